@@ -52,9 +52,11 @@ public sealed class TestHub : IAsyncDisposable
             builder.Services.AddSingleton(policy);
         foreach (var deadline in DeadlineLine.All(typeof(NotebookId).Assembly))
             builder.Services.AddSingleton(deadline);
+        SharedByHosts.GiveTo(builder.Services);
         configure?.Invoke(builder);
         var host = builder.Build();
         await host.StartAsync();
+        SharedByHosts.TakeFrom(host.Services);
         return new TestHub(host, folder);
     }
 
