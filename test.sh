@@ -74,6 +74,7 @@ trap stop_postgres EXIT
 trap 'kill $(jobs -p) 2>/dev/null; exit 130' INT TERM
 
 thrown_away='-c fsync=off -c full_page_writes=off -c jit=off -c max_connections=300'
+thrown_away+=' -c wal_level=minimal -c max_wal_senders=0 -c shared_buffers=64MB'
 
 start_postgres() {
   mkdir "$scratch/pg" && chmod 755 "$scratch" && chmod 700 "$scratch/pg" || return 1

@@ -37,7 +37,7 @@ public sealed class TestHub : IAsyncDisposable
         var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Configuration.AddInMemoryCollection(new Dictionary<string, string?>(StringComparer.Ordinal)
         {
-            ["ConnectionStrings:Hub"] = connectionString ?? $"Data Source={Path.Combine(folder!, "collab.db")}",
+            ["ConnectionStrings:Hub"] = WithFewConnections(connectionString) ?? $"Data Source={Path.Combine(folder!, "collab.db")}",
             ["Limits:WritingPerMinute"] = "1000000",
             ["Limits:OrdinaryPerMinute"] = "1000000",
         });
@@ -118,4 +118,8 @@ public sealed class TestHub : IAsyncDisposable
         if (folder is not null)
             Directory.Delete(folder, recursive: true);
     }
+
+    /// <summary>Each connection to PostgreSQL is a process that reads the catalog anew: more work than most tests give it.</summary>
+    private static string? WithFewConnections(string? database) =>
+        !Effort.IsLong && database?.StartsWith("Host=", StringComparison.Ordinal) is true ? $"Maximum Pool Size=4;{database}" : database;
 }
