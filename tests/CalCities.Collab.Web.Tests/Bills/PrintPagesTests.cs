@@ -40,19 +40,22 @@ public sealed class PrintPagesTests : IAsyncLifetime
         Assert.Contains("It related to street trees and now relates to housing and coast.", compared, StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("/bills/202520260SB9002/text/99", "The hub does not have the words of this version.")]
-    [InlineData("/bills/202520260SB9002/text/message", "The hub does not have the words of this version.")]
-    [InlineData("/bills/202520260SB9002/text/-1", "The hub does not have the words of this version.")]
-    [InlineData("/bills/202520260AB1/text/99", "the hub does not have this bill yet")]
-    [InlineData("/bills/hello/text/99", "the hub does not have this bill yet")]
-    [InlineData("/bills/202520260SB9002/compare/99/98", "The hub does not have the words of both versions.")]
-    [InlineData("/bills/202520260SB9002/compare/a/b", "The hub does not have the words of both versions.")]
-    public async Task A_text_that_is_not_there_says_what_would_work(string address, string said)
+    [Fact]
+    public async Task A_text_that_is_not_there_says_what_would_work()
     {
         await Import(folder.Path);
 
-        Assert.Contains(said, await Page(address), StringComparison.Ordinal);
+        (string Address, string Said)[] missing =
+        [
+            ("/bills/202520260SB9002/text/99", "The hub does not have the words of this version."),
+            ("/bills/202520260SB9002/text/message", "The hub does not have the words of this version."),
+            ("/bills/202520260SB9002/text/-1", "The hub does not have the words of this version."),
+            ("/bills/202520260AB1/text/99", "the hub does not have this bill yet"),
+            ("/bills/hello/text/99", "the hub does not have this bill yet"),
+            ("/bills/202520260SB9002/compare/99/98", "The hub does not have the words of both versions."),
+            ("/bills/202520260SB9002/compare/a/b", "The hub does not have the words of both versions."),
+        ];
+        await Assert.AllAsync(missing, async page => Assert.Contains(page.Said, await Page(page.Address), StringComparison.Ordinal));
     }
 
     /// <summary>The real case (../shared/data): a bill on gaming compacts became one on sweepstakes.</summary>

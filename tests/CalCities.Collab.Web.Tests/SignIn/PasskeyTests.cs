@@ -7,25 +7,25 @@ using CalCities.Collab.Shell;
 namespace CalCities.Collab.SignIn;
 
 /// <summary>What a device may answer, and what it may not, on the whole program. A browser would hold back most wrong answers; whoever drives the hub by hand does not.</summary>
-public sealed class PasskeyTests : IAsyncLifetime
+public sealed class PasskeyTests(OneHost shared) : IClassFixture<OneHost>, IAsyncLifetime
 {
     private const string Failed = "/signin?problem=PasskeyFailed", NotKept = "/me?problem=PasskeyNotKept", Added = "/me?done=passkey-added";
 
-    private WholeHost host = null!;
+    private readonly WholeHost host = shared.Host;
+    private readonly string clerkId = $"clerk-{Guid.NewGuid():N}", mayorId = $"mayor-{Guid.NewGuid():N}";
     private Authenticator device = null!;
 
     public async ValueTask InitializeAsync()
     {
-        host = await WholeHost.Start();
-        await host.Join("clerk", "City Clerk", "Davis", Duty.CityClerk);
-        await host.Join("mayor", "Mayor", "Davis");
+        await host.Join(clerkId, "City Clerk", "Davis", Duty.CityClerk);
+        await host.Join(mayorId, "Mayor", "Davis");
         device = new Authenticator(host.Address.GetLeftPart(UriPartial.Authority));
     }
 
     public ValueTask DisposeAsync()
     {
         device.Dispose();
-        return host.DisposeAsync();
+        return ValueTask.CompletedTask;
     }
 
     [Theory]
@@ -34,7 +34,7 @@ public sealed class PasskeyTests : IAsyncLifetime
     public async Task A_passkey_signs_in_its_member_and_each_of_its_answers_once_whether_or_not_the_device_counts(bool counts)
     {
         device.Counts = counts;
-        await Make("clerk");
+        await Make(clerkId);
         using var browser = await host.Browser(null);
         var asked = await Ask(browser);
         var answer = device.Answer(asked.Options);
@@ -60,7 +60,7 @@ public sealed class PasskeyTests : IAsyncLifetime
     [InlineData("a copy of the key")]
     public async Task An_answer_that_is_wrong_in_one_thing_gets_nobody_in(string wrong)
     {
-        await Make("clerk");
+        await Make(clerkId);
         using var browser = await host.Browser(null);
         Assert.Equal("/", await SignIn(browser));
 
@@ -79,15 +79,15 @@ public sealed class PasskeyTests : IAsyncLifetime
     public async Task A_passkey_that_is_made_wrongly_is_not_kept(string wrong)
     {
         Spoil(wrong);
-        using var member = await host.Browser(new MemberId("clerk"));
+        using var member = await host.Browser(new MemberId(clerkId));
         Assert.Equal(NotKept, await Add(member, await AskToAdd(member)));
     }
 
     [Fact]
     public async Task A_removed_passkey_signs_in_no_more_and_nobody_removes_anothers()
     {
-        using var member = await Make("clerk");
-        using var another = await host.Browser(new MemberId("mayor"));
+        using var member = await Make(clerkId);
+        using var another = await host.Browser(new MemberId(mayorId));
         using var tried = await another.Submit("/me", "/me/passkeys/remove", ("id", device.Id));
         using var browser = await host.Browser(null);
         Assert.Equal("/", await SignIn(browser));
@@ -101,8 +101,8 @@ public sealed class PasskeyTests : IAsyncLifetime
     [Fact]
     public async Task A_passkey_is_made_for_whom_it_was_asked_and_once()
     {
-        using var clerk = await host.Browser(new MemberId("clerk"));
-        using var mayor = await host.Browser(new MemberId("mayor"));
+        using var clerk = await host.Browser(new MemberId(clerkId));
+        using var mayor = await host.Browser(new MemberId(mayorId));
         Assert.Equal(NotKept, await Add(mayor, await AskToAdd(clerk)));
 
         var asked = await AskToAdd(clerk);
@@ -120,8 +120,8 @@ public sealed class PasskeyTests : IAsyncLifetime
     [Fact]
     public async Task Someone_suspended_is_known_by_their_passkey_and_not_let_in()
     {
-        await Make("clerk");
-        await host.Do(new MemberId("clerk"), new MemberCommand.Suspend("Left the city"));
+        await Make(clerkId);
+        await host.Do(new MemberId(clerkId), new MemberCommand.Suspend("Left the city"));
         using var browser = await host.Browser(null);
         Assert.Equal("/signin?problem=NoStanding", await SignIn(browser));
     }

@@ -8,31 +8,29 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.SignIn;
 
 /// <summary>The league's own sign-on, by a real provider on loopback.</summary>
-public sealed class SignOnTests : IAsyncLifetime
+public sealed class SignOnTests(SignOnTests.Both shared) : IClassFixture<SignOnTests.Both>, IAsyncLifetime
 {
-    private SignOnProvider provider = null!;
-    private WholeHost host = null!;
+    private readonly SignOnProvider provider = shared.Provider;
+    private readonly WholeHost host = shared.Host;
+    private readonly string clerk = Guid.NewGuid().ToString("N");
+
+    private string Email => $"clerk-{clerk}@davis.example";
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
-        provider = await SignOnProvider.Start();
-        host = await WholeHost.Start($"--SignIn:Oidc:Authority={provider.Address}", $"--SignIn:Oidc:ClientId={SignOnProvider.Client}", $"--SignIn:Oidc:ClientSecret={SignOnProvider.Secret}", "--SignIn:Oidc:Name=the league’s sign-on");
-        var clerk = await host.Join("m-clerk", "City Clerk", "Davis", Duty.CityClerk);
-        await host.Services.GetRequiredService<IAccountBook>().Keep([(clerk, "clerk@davis.example")], Cancel);
+        (provider.Wrong, provider.Tells) = ("", null);
+        var member = await host.Join(clerk, "City Clerk", "Davis", Duty.CityClerk);
+        await host.Services.GetRequiredService<IAccountBook>().Keep([(member, Email)], Cancel);
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await host.DisposeAsync();
-        await provider.DisposeAsync();
-    }
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
     public async Task A_verified_address_of_an_account_signs_in_and_from_then_on_the_person_whatever_their_address()
     {
-        provider.Says = Claims(("sub", "42"), ("email", "Clerk@davis.example"), ("email_verified", true));
+        provider.Says = Claims(("sub", clerk), ("email", Email.ToUpperInvariant()), ("email_verified", true));
         using var browser = await host.Browser(null);
         using (var page = await browser.Open("/signin"))
             Assert.Contains("Sign in with the league’s sign-on", WebUtility.HtmlDecode(await page.Text()), StringComparison.Ordinal);
@@ -40,7 +38,7 @@ public sealed class SignOnTests : IAsyncLifetime
         using (var me = await browser.Open("/me"))
             Assert.Contains("by sign-on", await me.Text(), StringComparison.Ordinal);
 
-        provider.Says = Claims(("sub", "42"), ("email", "other@davis.example"));
+        provider.Says = Claims(("sub", clerk), ("email", "other@davis.example"));
         using var later = await host.Browser(null);
         Assert.Equal("/", await SignOn(later));
         provider.Says = Claims(("sub", "43"), ("email", "other@davis.example"), ("email_verified", true));
@@ -51,18 +49,18 @@ public sealed class SignOnTests : IAsyncLifetime
     [Fact]
     public async Task An_address_that_the_provider_has_not_verified_lets_nobody_in()
     {
-        provider.Says = Claims(("sub", "7"), ("email", "clerk@davis.example"), ("email_verified", false));
+        provider.Says = Claims(("sub", "7"), ("email", Email), ("email_verified", false));
         using var browser = await host.Browser(null);
         Assert.Equal("/signin?problem=SignOnUnverified", await SignOn(browser));
-        provider.Says = Claims(("sub", "7"), ("email", "clerk@davis.example"));
+        provider.Says = Claims(("sub", "7"), ("email", Email));
         Assert.Equal("/signin?problem=SignOnUnverified", await SignOn(browser));
     }
 
     [Fact]
     public async Task Someone_suspended_is_known_there_and_not_let_in_here()
     {
-        await host.Do(new MemberId("m-clerk"), new MemberCommand.Suspend("Left"));
-        provider.Says = Claims(("sub", "42"), ("email", "clerk@davis.example"), ("email_verified", true));
+        await host.Do(new MemberId(clerk), new MemberCommand.Suspend("Left"));
+        provider.Says = Claims(("sub", clerk), ("email", Email), ("email_verified", true));
         using var browser = await host.Browser(null);
         Assert.Equal("/signin?problem=NoStanding", await SignOn(browser));
     }
@@ -76,7 +74,7 @@ public sealed class SignOnTests : IAsyncLifetime
     [InlineData("code")]
     public async Task What_is_not_the_providers_own_word_for_this_browser_is_refused(string wrong)
     {
-        provider.Says = Claims(("sub", "42"), ("email", "clerk@davis.example"), ("email_verified", true));
+        provider.Says = Claims(("sub", clerk), ("email", Email), ("email_verified", true));
         provider.Wrong = wrong;
         using var browser = await host.Browser(null);
         Assert.Equal("/signin?problem=SignOnFailed", await SignOn(browser));
@@ -88,14 +86,14 @@ public sealed class SignOnTests : IAsyncLifetime
     public async Task A_thin_token_as_Okta_sends_it_is_completed_by_what_UserInfo_says_of_the_same_person()
     {
         using var browser = await host.Browser(null);
-        provider.Says = Claims(("sub", "42"), ("email", "clerk@davis.example"));
-        provider.Tells = Claims(("sub", "43"), ("email", "clerk@davis.example"), ("email_verified", true));
+        provider.Says = Claims(("sub", clerk), ("email", Email));
+        provider.Tells = Claims(("sub", "43"), ("email", Email), ("email_verified", true));
         Assert.Equal("/signin?problem=SignOnUnverified", await SignOn(browser));
-        provider.Tells = Claims(("sub", "42"), ("email", "other@davis.example"), ("email_verified", true));
+        provider.Tells = Claims(("sub", clerk), ("email", "other@davis.example"), ("email_verified", true));
         Assert.Equal("/signin?problem=SignOnUnknown", await SignOn(browser));
 
-        provider.Says = Claims(("sub", "42"));
-        provider.Tells = Claims(("sub", "42"), ("email", "clerk@davis.example"), ("email_verified", true));
+        provider.Says = Claims(("sub", clerk));
+        provider.Tells = Claims(("sub", clerk), ("email", Email), ("email_verified", true));
         provider.Wrong = "userinfo";
         Assert.Equal("/signin?problem=SignOnFailed", await SignOn(browser));
         provider.Wrong = "";
@@ -106,16 +104,16 @@ public sealed class SignOnTests : IAsyncLifetime
     public async Task Entra_ID_vouches_for_an_address_by_the_owner_of_its_domain()
     {
         using var browser = await host.Browser(null);
-        provider.Says = Claims(("sub", "42"), ("email", "clerk@davis.example"), ("xms_edov", false));
+        provider.Says = Claims(("sub", clerk), ("email", Email), ("xms_edov", false));
         Assert.Equal("/signin?problem=SignOnUnverified", await SignOn(browser));
-        provider.Says = Claims(("sub", "42"), ("email", "clerk@davis.example"), ("xms_edov", true));
+        provider.Says = Claims(("sub", clerk), ("email", Email), ("xms_edov", true));
         Assert.Equal("/", await SignOn(browser));
     }
 
     [Fact]
     public async Task The_way_back_of_one_browser_lets_no_other_in()
     {
-        provider.Says = Claims(("sub", "42"), ("email", "clerk@davis.example"), ("email_verified", true));
+        provider.Says = Claims(("sub", clerk), ("email", Email), ("email_verified", true));
         using var one = await host.Browser(null);
         using var sent = await one.Open("/signin/sign-on");
         using var there = await one.GetAsync(sent.Headers.Location, Cancel);
@@ -139,5 +137,28 @@ public sealed class SignOnTests : IAsyncLifetime
         using var back = await browser.GetAsync(there.Headers.Location, Cancel);
         Assert.Equal(HttpStatusCode.Redirect, back.StatusCode);
         return back.Headers.Location!.OriginalString;
+    }
+
+    /// <summary>A provider, and a hub that trusts it.</summary>
+    public sealed class Both : IAsyncLifetime
+    {
+        internal SignOnProvider Provider { get; private set; } = null!;
+        internal WholeHost Host { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync()
+        {
+            Provider = await SignOnProvider.Start();
+            Host = await WholeHost.Start(
+                $"--SignIn:Oidc:Authority={Provider.Address}",
+                $"--SignIn:Oidc:ClientId={SignOnProvider.Client}",
+                $"--SignIn:Oidc:ClientSecret={SignOnProvider.Secret}",
+                "--SignIn:Oidc:Name=the league’s sign-on");
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            await Host.DisposeAsync();
+            await Provider.DisposeAsync();
+        }
     }
 }
