@@ -72,7 +72,7 @@ public abstract class NoticeKillTests(string database)
 
         async Task Until(Func<Task<bool>> isSo)
         {
-            using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(5));
+            using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(25));
             while (!await isSo())
                 await poll.WaitForNextTickAsync(limit.Token);
         }

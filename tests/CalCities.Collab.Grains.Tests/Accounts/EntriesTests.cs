@@ -77,9 +77,8 @@ public sealed class EntriesTests
     [Fact]
     public void What_is_kept_is_bounded_and_holds_neither_secret_nor_code()
     {
-        var entries = new Entries();
-        for (var hour = 0; hour < Entries.MaxKept + 1; hour++)
-            entries = entries.Issue(EntryKind.Mail, "", Noon.AddHours(hour))!.Value.After;
+        var entries = new Entries().Issue(EntryKind.Mail, "", Noon.AddHours(98))!.Value.After;
+        entries = entries with { Issued = [.. Enumerable.Repeat(entries.Issued[0], Entries.MaxKept)] };
         var (last, issued) = entries.Issue(EntryKind.Mail, "", Noon.AddHours(100))!.Value;
 
         Assert.Equal(Entries.MaxKept, last.Issued.Count);

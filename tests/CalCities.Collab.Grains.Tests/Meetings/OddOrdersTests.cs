@@ -11,7 +11,7 @@ namespace CalCities.Collab.Meetings;
 public sealed class OddOrdersTests
 {
     private const int Members = 5;
-    private const int Presses = 1_500;
+    private static readonly int Presses = Effort.Of(gate: 1_000, full: 1_500);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

@@ -92,16 +92,23 @@ public sealed class LetterPaperTests : BunitContext
     [Theory, MemberData(nameof(Hostile))]
     public void What_is_hostile_in_a_letter_stays_text(string name)
     {
-        var body = HostilePosts.All.Single(post => post.Name == name).Body;
-        // As the decider lets it in: without what can't be seen, and no longer than a field.
-        var answer = string.Concat(body.Where(c => c == '\n' || !char.IsControl(c)).Take(LetterText.MaxAnswerLength)).TrimEnd('\uD83D');
-        var paper = LetterPaper.Of(Finished with { Answers = Finished.Answers.SetItem("What would it cost?", answer).SetItem(LetterText.City, answer.Split('\n')[0]) }, Cites, new(2025, 7, 20));
+        var paper = Answered(HostilePosts.All.Single(post => post.Name == name).Body);
 
         var page = Render<PaperText>(p => p.Add(c => c.Paper, paper));
         Assert.DoesNotContain(page.FindAll("*"), element => element.LocalName is not ("p" or "h3" or "ul" or "ol" or "li" or "b" or "del") || element.Attributes.Length > 0);
         using var word = WordprocessingDocument.Open(new MemoryStream(PaperWord.Of(paper)), isEditable: false);
         Assert.Equal([], new OpenXmlValidator().Validate(word, Xunit.TestContext.Current.CancellationToken).Select(error => $"{error.Path?.XPath}: {error.Description}"));
-        Assert.Contains("Respectfully,", ReadPdf.Words(PaperPdf.Of(paper, Fonts)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Every_hostile_letter_is_printed_to_its_end()
+    {
+        // Embedding and reading the font is most of a file's work, so the gate prints many letters into one.
+        foreach (var letters in HostilePosts.All.Select(post => Answered(post.Body)).Chunk(Effort.Of(gate: 10, full: 1)))
+        {
+            var printed = PaperPdf.Of(letters[0] with { Parts = [.. letters.SelectMany(letter => letter.Parts)] }, Fonts);
+            Assert.Equal(letters.Length, ReadPdf.Words(printed).AsSpan().Count("Respectfully,"));
+        }
     }
 
     [Fact]
@@ -144,6 +151,14 @@ public sealed class LetterPaperTests : BunitContext
 
         static PositionFact League(Position position, string condition = "") => new("AB 831", new(position, condition, ""), null, "a");
         static DateTimeOffset Day(int day) => new(2025, 7, day, 20, 0, 0, TimeSpan.Zero);
+    }
+
+    private static Paper Answered(string body)
+    {
+        // As the decider lets it in: without what can't be seen, and no longer than a field.
+        var answer = string.Concat(body.Where(c => c == '\n' || !char.IsControl(c)).Take(LetterText.MaxAnswerLength)).TrimEnd('\uD83D');
+        var answers = Finished.Answers.SetItem("What would it cost?", answer).SetItem(LetterText.City, answer.Split('\n')[0]);
+        return LetterPaper.Of(Finished with { Answers = answers }, Cites, new(2025, 7, 20));
     }
 
     private static CityRow City(string slug, string county, string division) => new(new(slug), slug, county, new(division), true, 5);
