@@ -19,7 +19,7 @@ public sealed class HostilePostTests(DemonstrationHub hub, Chromium chromium)
         foreach (var (name, body) in HostilePosts.All)
         {
             await writer.Paste(body);
-            await writer.PostButton().ClickAsync();
+            await writer.Page.Locator(".composer [data-part=post]").PressAsync("Enter");
             // It is taken (the box is empty), or refused with a sentence (the text stays).
             var end = await writer.Page.WaitForFunctionAsync(
                 "() => document.querySelector('.composer textarea').value === '' ? 'posted' : document.querySelector('.composer .refusal').hidden ? null : 'refused'",

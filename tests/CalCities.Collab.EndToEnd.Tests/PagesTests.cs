@@ -36,11 +36,14 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
 
     [Theory]
     [MemberData(nameof(Pages))]
-    public async Task Axe_finds_nothing_serious_in_light_and_dark_on_a_desk_and_on_a_phone_and_nothing_scrolls_sideways(string name, string path)
+    public async Task A_page_shows_the_keyboard_passes_axe_in_both_colors_and_never_scrolls_sideways(string name, string path)
     {
         await using var visitor = await chromium.Visit(hub.Address);
-        await visitor.SignIn("eq-chair", "/health/live");
-        await Open(visitor, path);
+        var steps = path.Split(" → ");
+        await visitor.SignIn("eq-chair", steps[0]);
+        foreach (var link in steps[1..])
+            await visitor.Page.GotoAsync((await visitor.Page.Locator(link).First.GetAttributeAsync("href"))!);
+        await TheFirstKeySkipsTheBarAndTheFocusShows(visitor);
         await Look(visitor, name);
     }
 
@@ -91,40 +94,19 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         await visitor.Leave();
     }
 
-    [Fact]
-    public async Task The_first_key_skips_the_bar_and_wherever_the_keyboard_goes_one_sees_it()
+    private static async Task TheFirstKeySkipsTheBarAndTheFocusShows(Visitor visitor)
     {
-        await using var visitor = await chromium.Visit(hub.Address);
-        await visitor.SignIn("eq-chair");
-        foreach (var (_, path) in Pages.Select(page => page.Data))
+        await visitor.Page.WaitForLoadStateAsync(LoadState.NetworkIdle);
+        await visitor.Page.Keyboard.PressAsync("Tab");
+        Assert.Equal("Skip to the page", await visitor.Page.EvaluateAsync<string>("document.activeElement.textContent"));
+        await visitor.Page.Keyboard.PressAsync("Enter");
+        await visitor.Page.WaitForFunctionAsync("document.activeElement.matches('main#page')");
+        for (var presses = 0; presses < 12; presses++)
         {
-            await Open(visitor, path);
-            await visitor.Page.WaitForLoadStateAsync(LoadState.NetworkIdle);
             await visitor.Page.Keyboard.PressAsync("Tab");
-            Assert.Equal("Skip to the page", await visitor.Page.EvaluateAsync<string>("document.activeElement.textContent"));
-            await visitor.Page.Keyboard.PressAsync("Enter");
-            await visitor.Page.WaitForFunctionAsync("document.activeElement.matches('main#page')");
-            for (var presses = 0; presses < 12; presses++)
-            {
-                await visitor.Page.Keyboard.PressAsync("Tab");
-                var unseen = await visitor.Page.EvaluateAsync<string?>("""
-                    (() => { const at = document.activeElement; return at === document.body || getComputedStyle(at).outlineStyle !== 'none' ? null : at.outerHTML; })()
-                    """);
-                Assert.True(unseen is null, $"{path}: {unseen}");
-            }
-        }
-
-        visitor.Forgive("status of 404");
-        await visitor.Leave();
-    }
-
-    private static async Task Open(Visitor visitor, string path)
-    {
-        var steps = path.Split(" → ");
-        await visitor.Page.GotoAsync(steps[0]);
-        foreach (var link in steps[1..])
-        {
-            await visitor.Page.GotoAsync((await visitor.Page.Locator(link).First.GetAttributeAsync("href"))!);
+            Assert.Null(await visitor.Page.EvaluateAsync<string?>("""
+                (at => at === document.body || getComputedStyle(at).outlineStyle !== 'none' ? null : at.outerHTML)(document.activeElement)
+                """));
         }
     }
 

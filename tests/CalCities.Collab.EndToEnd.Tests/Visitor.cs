@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using CalCities.Collab.Testing;
 using Deque.AxeCore.Commons;
 using Microsoft.Playwright;
 
@@ -10,6 +11,8 @@ namespace CalCities.Collab;
 /// </summary>
 public sealed class Visitor : IAsyncDisposable
 {
+    private const string UserAgent = "Mozilla/5.0 (X11; Linux x86_64) Chrome/140.0";
+
     /// <summary>Axe takes some seconds for the longest page.</summary>
     private static readonly TimeSpan AxeWithin = TimeSpan.FromSeconds(60);
 
@@ -43,12 +46,13 @@ public sealed class Visitor : IAsyncDisposable
         return visitor;
     }
 
-    /// <summary>Signs in as a persona of the demonstration, with the button of the sign-in page, and comes to a page.</summary>
+    /// <summary>Signs in as a persona of the demonstration, by the form of the sign-in page, and comes to a page.</summary>
     public async Task SignIn(string persona, string page = "/")
     {
-        await Page.GotoAsync($"/signin?q={persona}&returnUrl={Uri.EscapeDataString(page)}");
-        await Page.Locator($"button[name=persona][value={persona}]").ClickAsync();
-        await Page.WaitForURLAsync(url => new Uri(url).AbsolutePath != "/signin");
+        var session = await HubSession.SignIn(host, persona, UserAgent);
+        await context.AddCookiesAsync(session.Cookies.GetAllCookies().Select(
+            cookie => new Cookie { Name = cookie.Name, Value = cookie.Value, Url = host.ToString(), HttpOnly = cookie.HttpOnly }));
+        await Page.GotoAsync(page);
     }
 
     /// <summary>Goes on with the Tab key until the keyboard stands on what the selector names.</summary>

@@ -27,11 +27,12 @@ public sealed partial class HubSession
     /// <summary>A browser that has these cookies already.</summary>
     public static HubSession With(Uri host, CookieContainer cookies, HttpTransportType by = HttpTransportType.WebSockets) => new(host, cookies) { By = by };
 
-    public static async Task<HubSession> SignIn(Uri host, string persona)
+    public static async Task<HubSession> SignIn(Uri host, string persona, string? userAgent = null)
     {
         var cookies = new CookieContainer();
         using var handler = new HttpClientHandler { CookieContainer = cookies, AllowAutoRedirect = false };
         using var http = new HttpClient(handler) { BaseAddress = host };
+        http.DefaultRequestHeaders.UserAgent.TryParseAdd(userAgent);
         var page = await http.GetStringAsync(new Uri($"/signin?q={persona}", UriKind.Relative));
         using var form = new FormUrlEncodedContent(new Dictionary<string, string>(StringComparer.Ordinal)
         {
