@@ -8,7 +8,7 @@ namespace CalCities.Collab;
 public sealed class HubDatabase : IAsyncDisposable
 {
     private static readonly Lock Filling = new();
-    private static Task<Dictionary<string, byte[]>>? filled;
+    private static readonly Dictionary<string, Task<HubDatabase>> Filled = [];
 
     private readonly Func<Task> drop;
 
@@ -31,12 +31,12 @@ public sealed class HubDatabase : IAsyncDisposable
     }
 
     /// <summary>Skips the test where ./test.sh has not started a PostgreSQL.</summary>
-    public static async Task<HubDatabase> OnPostgres()
+    public static async Task<HubDatabase> OnPostgres(string template = "template1")
     {
         var server = Environment.GetEnvironmentVariable("COLLAB_TEST_POSTGRES");
         Assert.SkipWhen(string.IsNullOrEmpty(server), "COLLAB_TEST_POSTGRES names no PostgreSQL; ./test.sh starts one.");
         var name = $"e2e_{Guid.NewGuid():N}";
-        await Run(server!, $"create database {name}");
+        await Run(server!, $"create database {name} template {template}");
         return new(new NpgsqlConnectionStringBuilder(server) { Database = name }.ConnectionString, () => Run(server!, $"drop database {name} with (force)"));
     }
 
@@ -48,24 +48,28 @@ public sealed class HubDatabase : IAsyncDisposable
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "SQLite or PostgreSQL."),
     };
 
-    /// <summary>For a host with Demo:Enabled. On SQLite it is a copy of the demonstration that was filled once for the run.</summary>
+    /// <summary>For a host with Demo:Enabled: a copy of the demonstration that was filled once for the run.</summary>
     public static async Task<HubDatabase> ForDemonstration(string kind = "SQLite")
     {
-        var database = await On(kind);
-        if (kind != "SQLite")
-            return database;
+        Task<HubDatabase> filling;
         lock (Filling)
-            filled ??= Fill();
-        foreach (var (name, content) in await filled)
-            await File.WriteAllBytesAsync(Path.Combine(database.Folder, name), content);
-        return database;
+            filling = Filled[kind] = Filled.GetValueOrDefault(kind) ?? Fill();
+        var filled = await filling;
+        if (kind != "SQLite")
+            return await OnPostgres(new NpgsqlConnectionStringBuilder(filled.ConnectionString).Database!);
 
-        static async Task<Dictionary<string, byte[]>> Fill()
+        var copy = OnSqlite();
+        foreach (var file in new DirectoryInfo(filled.Folder).GetFiles())
+            file.CopyTo(Path.Combine(copy.Folder, file.Name));
+        return copy;
+
+        // It goes with the run's temporary folder.
+        async Task<HubDatabase> Fill()
         {
-            await using var first = OnSqlite();
+            var first = await On(kind);
             await using var host = await HostProcess.Start(first, DemonstrationHub.Settings);
             await host.Stop();
-            return new DirectoryInfo(first.Folder).GetFiles().ToDictionary(file => file.Name, file => File.ReadAllBytes(file.FullName));
+            return first;
         }
     }
 

@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Testing;
 
 namespace CalCities.Collab;
 
@@ -45,7 +47,7 @@ public sealed class ImportTests : IDisposable
     [Fact]
     public async Task An_import_killed_halfway_goes_on_where_it_was_and_nothing_is_doubled()
     {
-        const int bills = 1_500;
+        var bills = Effort.Of(gate: 800, full: 1_500);
         const int eventsOfEach = 8;
         var many = Directory.CreateDirectory(Path.Combine(folder, "many")).FullName;
         foreach (var table in new[] { "BILL_TBL", "BILL_VERSION_TBL", "BILL_VERSION_AUTHORS_TBL", "BILL_HISTORY_TBL", "LOCATION_CODE_TBL" })
@@ -111,13 +113,21 @@ public sealed class ImportTests : IDisposable
         var (code, output, errors) = await Import(disturbed);
         Assert.Equal(("", 0), (errors, code));
         Assert.Equal((bills, 0, 0), (Figures(output).Bills, Figures(output).Changed, Figures(output).Refused));
-        Assert.Equal((bills, bills, 0, 0, 0), Figures((await Import(calm)).Output));
+        Assert.Equal((bills, bills, 0, 0, 0), await ImportHere(calm));
 
         Assert.True((await Held(calm)).Length > 8 * bills);
         Assert.Equal(await Held(calm), await Held(disturbed));
-        Assert.Equal((bills, 0, 0, bills, 0), Figures((await Import(disturbed)).Output));
+        Assert.Equal((bills, 0, 0, bills, 0), await ImportHere(disturbed));
 
         Task<(int Code, string Output, string Errors)> Import(HubDatabase database) => HostProcess.RunToEnd(folder, "import", extract, $"--ConnectionStrings:Hub={database.ConnectionString}");
+
+        async Task<(int, int, int, int, int)> ImportHere(HubDatabase database)
+        {
+            await using var hub = await TestHub.Start(
+                database.ConnectionString, settings: ("Cluster:SiloPort", $"{HostProcess.FreePort()}"));
+            var result = await BillImport.Of(hub.Services).Run(extract);
+            return (result.Bills, result.New, result.Changed, result.Unchanged, result.Refused);
+        }
 
         async Task KilledWhen(HubDatabase database, string table)
         {

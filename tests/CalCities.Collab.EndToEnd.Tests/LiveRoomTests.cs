@@ -20,7 +20,7 @@ public sealed class LiveRoomTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task The_same_holds_when_each_is_on_a_host_of_their_own_on_one_PostgreSQL()
     {
-        await using var database = await HubDatabase.OnPostgres();
+        await using var database = await HubDatabase.ForDemonstration("PostgreSQL");
         await using var first = await HostProcess.Start(database, DemonstrationHub.Settings);
         await using var second = await HostProcess.Start(database, DemonstrationHub.Settings);
 
