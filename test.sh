@@ -115,23 +115,18 @@ mkdir "$scratch/tmp"
 arguments=("$@")
 passed=0 failed=0 skipped=0 ran=0
 
-# Runs these projects beside each other: each waits much, for a database or a timer.
-run() {
-  local folder name only runners=() names=()
-  for folder in "$@"; do
-    name=$(basename "$folder") only=()
-    [[ $name == *"$word"* ]] || continue
-    if $quick && [[ $name != *Domain* ]]; then only=(-trait run=quick); fi
-    env "${short_lived[@]}" TMPDIR="$scratch/tmp" timeout --kill-after=30 "$project_limit" \
-      dotnet "$folder/bin/$configuration/net10.0/$name.dll" -noLogo -noColor -maxThreads 3 -result-xml "$reports/$name.xml" \
-      -longRunning 300 "${only[@]}" "${arguments[@]}" </dev/null >"$reports/$name.log" 2>&1 &
-    runners+=($!) names+=("$name")
-  done
-  [ ${#names[@]} = 0 ] || say "Running ${names[*]#CalCities.Collab.}"
-  for at in "${!names[@]}"; do
-    wait "${runners[at]}"
-    count "${names[at]}" $?
-  done
+runners=() names=()
+
+# start PROJECT [NICENESS]: its tests run in the background.
+start() {
+  local name=CalCities.Collab.$1.Tests only=()
+  [[ $name == *"$word"* ]] || return 0
+  if $quick && [ "$1" != Domain ]; then only=(-trait run=quick); fi
+  env "${short_lived[@]}" TMPDIR="$scratch/tmp" nice -n "${2:-0}" timeout --kill-after=30 "$project_limit" \
+    dotnet "tests/$name/bin/$configuration/net10.0/$name.dll" -noLogo -noColor -maxThreads 3 -result-xml "$reports/$name.xml" \
+    -longRunning 300 "${only[@]}" "${arguments[@]}" </dev/null >"$reports/$name.log" 2>&1 &
+  runners+=($!) names+=("$name")
+  echo "$1 begins at $((SECONDS - started)) s"
 }
 
 count() {
@@ -153,9 +148,17 @@ count() {
 }
 
 started=$SECONDS
-mapfile -t in_process < <(ls -d tests/*.Tests | grep -v EndToEnd)
-run "${in_process[@]}"
-$quick || run tests/*.EndToEnd.Tests   # apart from the others: its time limits are a person's
+say 'Testing'
+start Grains
+start Web
+# Time limits in a browser are a person's: its tests wait until one of the two has ended.
+while [ "$(jobs -r | wc -l)" -gt 1 ] && ! $quick; do sleep 1; done
+$quick || start EndToEnd
+start Domain 10   # the rules wait for nothing, and take the time that the others leave
+for at in "${!names[@]}"; do
+  wait "${runners[at]}"
+  count "${names[at]}" $?
+done
 echo "tested in $((SECONDS - started)) s"
 [ "$ran" -gt 0 ] || give_up "No test project has '$word' in its name."
 

@@ -9,7 +9,6 @@ using CalCities.Collab.Testing;
 namespace CalCities.Collab;
 
 /// <summary>The host dies again and again while an assembly votes: what was acknowledged is counted once, and nothing twice.</summary>
-[Collection(nameof(ProcessLane))]
 public abstract class BallotKillTests(string database)
 {
     private const int Electors = 480;

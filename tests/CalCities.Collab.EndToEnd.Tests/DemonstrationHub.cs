@@ -13,10 +13,6 @@ public sealed class FirstLane : ICollectionFixture<DemonstrationHub>;
 [CollectionDefinition(nameof(SecondLane))]
 public sealed class SecondLane : ICollectionFixture<DemonstrationHub>;
 
-/// <summary>Beside them, those that start and kill programs of their own.</summary>
-[CollectionDefinition(nameof(ProcessLane))]
-public sealed class ProcessLane;
-
 /// <summary>A demonstration that a lane's tests share.</summary>
 public sealed class DemonstrationHub : IAsyncLifetime
 {

@@ -6,7 +6,6 @@ using System.Text.RegularExpressions;
 namespace CalCities.Collab;
 
 /// <summary>The built program, as whoever runs it meets it.</summary>
-[Collection(nameof(ProcessLane))]
 public sealed class HostTests
 {
     private static readonly HttpClient Http = new(new HttpClientHandler { AllowAutoRedirect = false });

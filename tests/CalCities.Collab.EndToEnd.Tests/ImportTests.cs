@@ -7,7 +7,6 @@ using CalCities.Collab.Testing;
 namespace CalCities.Collab;
 
 /// <summary>The program's command "import", as whoever runs it meets it.</summary>
-[Collection(nameof(ProcessLane))]
 public sealed class ImportTests : IDisposable
 {
     private static readonly string Extract = Path.Combine(Repository.Root, "tests", "CalCities.Collab.Grains.Tests", "Bills", "extract");

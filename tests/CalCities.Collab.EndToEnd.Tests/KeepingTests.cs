@@ -7,7 +7,6 @@ using CalCities.Collab.Threads;
 namespace CalCities.Collab;
 
 /// <summary>The program's commands "verify", "backup" and "restore", as whoever runs them meets them.</summary>
-[Collection(nameof(ProcessLane))]
 public sealed class KeepingTests : IDisposable
 {
     private static readonly string[] Posts = ["Who pays for the bins?", "Rates:\n\\N\tfollow costs — “ä” 🗳️", "Noted."];

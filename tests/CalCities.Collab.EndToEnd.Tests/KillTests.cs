@@ -7,7 +7,6 @@ using CalCities.Collab.Threads;
 namespace CalCities.Collab;
 
 /// <summary>The host dies in the middle of work, again and again.</summary>
-[Collection(nameof(ProcessLane))]
 public abstract class KillTests(string database)
 {
     private const int Members = 40;

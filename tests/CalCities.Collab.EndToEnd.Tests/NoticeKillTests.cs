@@ -17,7 +17,6 @@ using MimeKit;
 namespace CalCities.Collab;
 
 /// <summary>The host dies while it tells a committee of posts, and again while it mails them: each member hears of each post once.</summary>
-[Collection(nameof(ProcessLane))]
 public abstract class NoticeKillTests(string database)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);

@@ -6,7 +6,6 @@ using Microsoft.Playwright;
 namespace CalCities.Collab;
 
 /// <summary>What people stored with the first release opens whole. The words looked for are those that its own pages showed.</summary>
-[Collection(nameof(FirstLane))]
 public sealed class ReleasedDataTests(Chromium chromium)
 {
     [Theory]
