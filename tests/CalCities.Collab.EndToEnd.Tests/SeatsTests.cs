@@ -35,12 +35,12 @@ public sealed class SeatsTests(DemonstrationHub hub, Chromium chromium)
         await visitor.Page.Keyboard.PressAsync("Enter");
         await Assertions.Expect(Asked(visitor)).ToBeVisibleAsync();
         await Look(visitor, "seat-vacating");
-        await visitor.TabTo(".ask .btn.q");
+        await visitor.TabTo(".ask .btn.quiet");
         await visitor.Page.Keyboard.PressAsync("Enter");
         await Assertions.Expect(visitor.Page.Locator($"tr:has(a[href='{Adelanto}']) .vacate")).ToBeFocusedAsync();
         await visitor.Page.Keyboard.PressAsync("Enter");
         await Assertions.Expect(Asked(visitor)).ToBeVisibleAsync();
-        await visitor.TabTo(".ask .btn.o");
+        await visitor.TabTo(".ask .btn.red");
         await visitor.Page.Keyboard.PressAsync("Enter");
 
         await Assertions.Expect(visitor.Page.GetByText("The seat of Council Member, Adelanto is vacant.")).ToBeFocusedAsync();

@@ -25,5 +25,5 @@ internal static class AlertWords
     public static string Of(string division) => division.Length > 0 ? division : "No division";
 
     /// <summary>The colour of an answer in a bar; the table beside it has the numbers.</summary>
-    public static string Colour(AlertAnswer done) => done switch { AlertAnswer.LetterSent => "s", AlertAnswer.Called => "c", AlertAnswer.Met => "a", _ => "o" };
+    public static string Color(AlertAnswer done) => done switch { AlertAnswer.LetterSent => "green", AlertAnswer.Called => "blue", AlertAnswer.Met => "gold", _ => "red" };
 }

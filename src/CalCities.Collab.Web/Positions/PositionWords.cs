@@ -20,11 +20,11 @@ internal static class PositionWords
     };
 
     /// <summary>The chip's colour: support, oppose, conditional, or none.</summary>
-    public static string Colour(Position position) => position switch
+    public static string Color(Position position) => position switch
     {
-        Position.Support or Position.Sponsor => "s",
-        Position.Oppose => "o",
-        Position.SupportIfAmended or Position.OpposeUnlessAmended or Position.Concerns => "a",
+        Position.Support or Position.Sponsor => "green",
+        Position.Oppose => "red",
+        Position.SupportIfAmended or Position.OpposeUnlessAmended or Position.Concerns => "gold",
         _ => "",
     };
 

@@ -18,9 +18,9 @@ internal static class StanceWords
     /// <summary>The chip's class in hub.css.</summary>
     public static string Chip(Stance stance) => stance switch
     {
-        Stance.For => "chip s",
-        Stance.Against => "chip o",
-        Stance.IfAmended => "chip a",
+        Stance.For => "chip green",
+        Stance.Against => "chip red",
+        Stance.IfAmended => "chip gold",
         _ => "chip",
     };
 }

@@ -90,7 +90,7 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
         var page = await Open("/bills?q=nonesuch", "No bills");
 
         Assert.StartsWith("No bill fits. Check the spelling", Text(page.Find("p.empty")), StringComparison.Ordinal);
-        Assert.Equal("/bills", page.Find("a.btn.q").GetAttribute("href"));
+        Assert.Equal("/bills", page.Find("a.btn.quiet").GetAttribute("href"));
     }
 
     [Fact]

@@ -110,7 +110,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
 
         await page.InvokeAsync(() => page.FindAll(".vacate")[1].ClickAsync());
         await Shows(page, ".ask .btn", "Vacate the seat", "Keep it");
-        await page.InvokeAsync(() => page.Find(".ask .btn.o").ClickAsync());
+        await page.InvokeAsync(() => page.Find(".ask .btn.red").ClickAsync());
 
         await Shows(page, "table[aria-labelledby=roster] tbody tr", "The President 1 vacant", "Sacramento Valley · division 1 vacant", "Colfax City Manager Vacate: City Manager, Colfax");
         await Shows(page, "#roster ~ .done", "The seat of Mayor, Davis is vacant.");

@@ -326,7 +326,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await SignIn(davis);
         Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(davis), FollowingId.Of(davis), new("follow"), new FollowingCommand.Follow(SubjectId.OfCommittee("CX15"))));
 
-        await Shows(Render<FollowedList>(), "ul[aria-label=Followed] .sp", "Assembly Local Government Committee of the Legislature");
+        await Shows(Render<FollowedList>(), "ul[aria-label=Followed] .grow", "Assembly Local Government Committee of the Legislature");
     }
 
     [Fact]
@@ -354,7 +354,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Type(page, "#keep-to", Day.AddDays(7).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
         await page.InvokeAsync(() => page.Find("form[aria-label='A bill of this hearing']").Submit());
 
-        await Shows(page, "ol.agenda .chip.a", $"Moved to {HearingWords.Day(Day.AddDays(7))}");
+        await Shows(page, "ol.agenda .chip.gold", $"Moved to {HearingWords.Day(Day.AddDays(7))}");
         await Hub.CaughtUp();
         await Shows(Open(HearingId.Of("CX15", Day.AddDays(7))), "ol.agenda .name", "AB 9001");
     }

@@ -144,7 +144,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await Shows(button, "button", "Following Rates, press to stop");
 
         var page = Render<InboxPage>();
-        await Shows(page, "ul[aria-label=Followed] .sp", "Rates Thread");
+        await Shows(page, "ul[aria-label=Followed] .grow", "Rates Thread");
         await Shows(page, "ul[aria-label='Your groups'] li", "Environmental Quality Mute its meetings: Environmental Quality");
         await page.InvokeAsync(() => page.Find("ul[aria-label='Your groups'] button").Click());
         await Shows(page, "ul[aria-label='Your groups'] button", "Hear of its meetings: Environmental Quality");

@@ -242,7 +242,7 @@ public sealed class LetterPagesTests : PagesOnAHub
         Assert.DoesNotContain("Download it, have it signed, and send it", page.Markup, StringComparison.Ordinal);
         await Shows(page, "#write", "Don’t send it");
         Assert.Equal($"Not to be sent: {LetterRefusals.PositionChanged.Sentence}", page.Find(".sheet-of-paper p").TextContent);
-        Assert.Equal("See what your city can send now", Assert.Single(page.FindAll(".btn.p")).TextContent);
+        Assert.Equal("See what your city can send now", Assert.Single(page.FindAll(".btn.primary")).TextContent);
 
         // What went out before is counted all the same.
         await page.InvokeAsync(() => page.Find("form").Submit());
@@ -400,7 +400,7 @@ public sealed class LetterPagesTests : PagesOnAHub
         var region = Region();
         await region.WaitForElementAsync("form", Patience);
         Assert.Equal("Write our city’s letter", region.Find("form button").TextContent);
-        await own.InvokeAsync(() => own.Find("button.q").Click());
+        await own.InvokeAsync(() => own.Find("button.quiet").Click());
         await region.WaitForAssertionAsync(() => Assert.Equal("Draft from the sample letter", region.Find("form button").TextContent), Patience);
     }
 

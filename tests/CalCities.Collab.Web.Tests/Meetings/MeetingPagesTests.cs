@@ -158,7 +158,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
         var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, "june"));
         await Shows(page, ".room-first > .card:first-of-type h2", "Check in");
         Assert.Empty(page.FindAll(".vote-now"));
-        await page.InvokeAsync(() => page.Find(".room-first .due .btn.p").ClickAsync(new()));
+        await page.InvokeAsync(() => page.Find(".room-first .due .btn.primary").ClickAsync(new()));
         await Shows(page, ".room-first > [role=status]", "You are checked in.");
         JSInterop.VerifyFocusAsyncInvoke();
         Assert.Equal("/meetings/june#ballot", page.Find(".vote-now").GetAttribute("href"));

@@ -176,7 +176,7 @@ public sealed partial class RoomTests
         var card = Render<VoteCard>(p => p.Add(c => c.Room, For(open, Ana)));
         Assert.Equal(("Ballot of Mayor, Arcata", "For Mayor, Arcata, entered by the clerk:"), (card.Find("#ballot").GetAttribute("aria-label"), Words(card.Find("#ballot p"))));
 
-        await card.Find(".ballots .btn.o").ClickAsync(new());
+        await card.Find(".ballots .btn.red").ClickAsync(new());
         var voted = Do(open, Clerk, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1));
         card.Render(p => p.Add(c => c.Room, For(voted, Ana)));
         Assert.StartsWith("You entered No; the member may have changed it since.", Words(card.Find(".receipt")), StringComparison.Ordinal);

@@ -17,7 +17,7 @@ public sealed partial class RoomTests
         answer.SetResult(new Outcome.Refused(MeetingRefusals.NoSuchVote));
         var open = VoteOpen(TallyPolicy.Live);
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
-        await card.Find(".ballots .btn.s").ClickAsync(new());
+        await card.Find(".ballots .btn.green").ClickAsync(new());
 
         var ended = Do(open, Chair, new MeetingCommand.VoidVote(1, "Misheard"));
         card.Render(p => p.Add(c => c.Room, RoomOf(ended, Ana)));
@@ -99,7 +99,7 @@ public sealed partial class RoomTests
     }
 
     [Theory]
-    [InlineData(".called .btn.s")]
+    [InlineData(".called .btn.green")]
     [InlineData(".called .row .btn")]
     [InlineData(".calling .btn")]
     public async Task A_name_that_has_just_moved_under_the_clerks_finger_takes_no_press(string button)
@@ -130,7 +130,7 @@ public sealed partial class RoomTests
 
         calling.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Clerk)));
         clock.Advance(Settling.Takes);
-        await onTheScreen.Find(".btn.s").ClickAsync(new());
+        await onTheScreen.Find(".btn.green").ClickAsync(new());
 
         Assert.Empty(sent);
         Assert.Equal(

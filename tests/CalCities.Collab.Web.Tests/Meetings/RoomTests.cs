@@ -39,7 +39,7 @@ public sealed partial class RoomTests : BunitContext
         Assert.Equal(["Yes false", "No false", "Abstain false"], Ballots(card), StringComparer.Ordinal);
         Assert.Equal("Not recorded yet.", Words(card.Find(".receipt")));
 
-        var pressing = card.Find(".ballots .btn.o").ClickAsync(new());
+        var pressing = card.Find(".ballots .btn.red").ClickAsync(new());
         card.Render();
         Assert.Equal("Sending your vote …", Words(card.Find(".receipt")));
         Assert.Equal(["Yes false", "No false", "Abstain false"], Ballots(card), StringComparer.Ordinal);
@@ -59,15 +59,15 @@ public sealed partial class RoomTests : BunitContext
     {
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ana)));
 
-        var first = card.Find(".ballots .btn.s").ClickAsync(new());
-        await card.Find(".ballots .btn.s").ClickAsync(new());
+        var first = card.Find(".ballots .btn.green").ClickAsync(new());
+        await card.Find(".ballots .btn.green").ClickAsync(new());
         Assert.Single(sent);
         answer.SetResult(new Outcome.Unknown());
         await first;
         Assert.Equal("The hub can’t be reached at the moment. Press again: it is done once.", card.Find("[role=alert]").TextContent);
         answer = new();
         answer.SetResult(new Outcome.Recorded(20, 20));
-        await card.Find(".ballots .btn.s").ClickAsync(new());
+        await card.Find(".ballots .btn.green").ClickAsync(new());
 
         Assert.Equal(2, sent.Count);
         Assert.Equal(sent[0], sent[1]);
@@ -79,7 +79,7 @@ public sealed partial class RoomTests : BunitContext
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ana)));
         answer.SetResult(new Outcome.Refused(MeetingRefusals.WordingChanged));
 
-        await card.Find(".ballots .btn.s").ClickAsync(new());
+        await card.Find(".ballots .btn.green").ClickAsync(new());
 
         Assert.Equal(MeetingRefusals.WordingChanged.Sentence, card.Find("[role=alert]").TextContent);
         Assert.Equal("Not recorded yet.", Words(card.Find(".receipt")));
@@ -100,7 +100,7 @@ public sealed partial class RoomTests : BunitContext
         Assert.Equal(["Seat", "Is"], roll.FindAll("thead th").Select(head => head.TextContent), StringComparer.Ordinal);
         Assert.Equal("Vote 1 is open. Roll call.", Spoken.After(null, room).Sentence);
         Assert.Equal(["Yes false", "No true", "Abstain false"], Ballots(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(voted, Ana)))), StringComparer.Ordinal);
-        Assert.NotEmpty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(Do(VoteOpen(TallyPolicy.Live), Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Ben))).FindAll(".hemicycle .seat.o"));
+        Assert.NotEmpty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(Do(VoteOpen(TallyPolicy.Live), Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Ben))).FindAll(".hemicycle .seat.red"));
     }
 
     [Fact]
@@ -204,7 +204,7 @@ public sealed partial class RoomTests : BunitContext
     [Fact]
     public void Closing_waits_for_who_is_not_accounted_for_and_says_so()
     {
-        IElement Close(FakeMeeting meeting) => Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(meeting, Chair))).Find(".btn.p");
+        IElement Close(FakeMeeting meeting) => Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(meeting, Chair))).Find(".btn.primary");
         var open = VoteOpen(TallyPolicy.Live);
         Assert.Equal(("true", "close-why"), (Close(open).GetAttribute("aria-disabled"), Close(open).GetAttribute("aria-describedby")));
         Assert.False(Close(new[] { Chair, Ana, Ben }.Aggregate(open, (now, person) => Do(now, person, new MeetingCommand.Cast(1, person.Member, Choice.No, 1)))).HasAttribute("aria-disabled"));
@@ -235,7 +235,7 @@ public sealed partial class RoomTests : BunitContext
 
         Assert.Equal(card.Find("#" + finish.GetAttribute("aria-describedby")).TextContent, card.Find("[role=alert]").TextContent);
         Assert.DoesNotContain(card.FindAll("button"), button => button.TextContent == "Close the vote");
-        Assert.Equal("Close the vote", Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Chair))).Find(".btn.p").TextContent);
+        Assert.Equal("Close the vote", Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Chair))).Find(".btn.primary").TextContent);
         Assert.Empty(sent);
     }
 
@@ -310,7 +310,7 @@ public sealed partial class RoomTests : BunitContext
         var vote = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(voted, Chair)));
         var chair = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(voted, Chair)));
         answer.SetResult(new Outcome.Recorded(40, 40));
-        var close = vote.Find(".btn.p");
+        var close = vote.Find(".btn.primary");
         await close.ClickAsync(new());
 
         var closed = Do(voted, Chair, new MeetingCommand.CloseVote(1));
@@ -373,17 +373,17 @@ public sealed partial class RoomTests : BunitContext
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ben)));
         var changed = Do(Do(Do(VoteOpen(TallyPolicy.Live), Chair, new MeetingCommand.VoidVote(1, "Read wrongly")),
             Clerk, new MeetingCommand.AmendFriendly(1, new(null, "", "to write to the governor"))), Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
-        var yes = card.Find(".ballots .btn.s");
+        var yes = card.Find(".ballots .btn.green");
 
         card.Render(p => p.Add(c => c.Room, RoomOf(changed, Ben)));
 
         Assert.Equal("The wording has changed since your ballot was opened. It was “to write to the author”.", Words(card.Find("[role=alert]")));
         Assert.Equal("“to write to the governor”", card.Find(".words").TextContent);
         await yes.ClickAsync(new());
-        await card.Find(".ballots .btn.s").ClickAsync(new());
+        await card.Find(".ballots .btn.green").ClickAsync(new());
         Assert.Empty(sent);
         await Button(card, "I have read the new words").ClickAsync(new());
-        await card.Find(".ballots .btn.s").ClickAsync(new());
+        await card.Find(".ballots .btn.green").ClickAsync(new());
         Assert.Equal([new MeetingCommand.Cast(2, Ben.Member, Choice.Yes, 2)], sent.Select(one => one.Command));
         Assert.Empty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(changed, Ana))).FindAll("[role=alert]"));   // who opens it now has opened these words
     }
@@ -394,9 +394,9 @@ public sealed partial class RoomTests : BunitContext
         answer.SetResult(new Outcome.Recorded(20, 20));
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Chair)));
 
-        await card.Find(".ballots .btn.s").ClickAsync(new() { Detail = 2 });
+        await card.Find(".ballots .btn.green").ClickAsync(new() { Detail = 2 });
         Assert.Empty(sent);
-        await card.Find(".ballots .btn.s").ClickAsync(new() { Detail = 1 });
+        await card.Find(".ballots .btn.green").ClickAsync(new() { Detail = 1 });
         Assert.Single(sent);
     }
 
