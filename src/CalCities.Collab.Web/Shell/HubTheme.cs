@@ -83,16 +83,16 @@ internal static class HubTheme
         LayoutProperties = new LayoutProperties { DefaultBorderRadius = "8px", AppbarHeight = "60px" },
         Typography = new Typography
         {
-            Default = new DefaultTypography { FontFamily = Font, FontSize = "1rem", LineHeight = "1.5", LetterSpacing = "normal" },
-            H6 = new H6Typography { FontFamily = Font, FontSize = "18px", FontWeight = "600", LetterSpacing = "normal" },
-            Body1 = new Body1Typography { FontFamily = Font, FontSize = "1rem", LetterSpacing = "normal" },
-            Body2 = new Body2Typography { FontFamily = Font, FontSize = "15px", LetterSpacing = "normal" },
-            Button = new ButtonTypography { FontFamily = Font, FontSize = "15px", FontWeight = "600", TextTransform = "none", LetterSpacing = "normal" },
-            Caption = new CaptionTypography { FontFamily = Font, FontSize = "14px", LetterSpacing = "normal" },
+            Default = new DefaultTypography { FontFamily = Font, FontSize = "var(--text)", LineHeight = "1.5", LetterSpacing = "normal" },
+            H6 = new H6Typography { FontFamily = Font, FontSize = "var(--heading)", FontWeight = "600", LetterSpacing = "normal" },
+            Body1 = new Body1Typography { FontFamily = Font, FontSize = "var(--text)", LetterSpacing = "normal" },
+            Body2 = new Body2Typography { FontFamily = Font, FontSize = "var(--meta)", LetterSpacing = "normal" },
+            Button = new ButtonTypography { FontFamily = Font, FontSize = "var(--meta)", FontWeight = "600", TextTransform = "none", LetterSpacing = "normal" },
+            Caption = new CaptionTypography { FontFamily = Font, FontSize = "var(--meta)", LetterSpacing = "normal" },
         },
     };
 
-    private static string[] Font => ["Roboto", "system-ui", "-apple-system", "Segoe UI", "sans-serif"];
+    private static string[] Font => ["Public Sans", "system-ui", "sans-serif"];
 
     /// <summary>The choice that a cookie names; null (follow the system) for anything but "light" and "dark".</summary>
     public static string? Choice(string? cookie) => cookie is "light" or "dark" ? cookie : null;
