@@ -29,6 +29,16 @@ document.addEventListener('keydown', event => {
     choices[to].focus();
 });
 
+// What a phone shows folded or cut short (Card, ShowAll). "Show all" goes away, so the keyboard goes on from the last row seen.
+document.addEventListener('click', ({ target }) => {
+    if (target.matches('.unfold')) target.setAttribute('aria-expanded', target.getAttribute('aria-expanded') === 'false');
+    if (!target.matches('.show-all')) return;
+    const last = [...target.previousElementSibling.querySelectorAll(':scope > li, tr')].findLast(row => row.offsetParent);
+    last.tabIndex = -1;
+    last.focus({ preventScroll: true });
+    target.dataset.pressed = '';
+});
+
 // A part of a page that says it changes by itself (an import) is fetched again while it says so.
 setInterval(async () => {
     const part = document.querySelector('[data-renews]');
