@@ -70,7 +70,8 @@ public sealed partial class TodayPage : LiveComponent
         : found.Rows.Where(row => (row.IsLive || (row.Stage == MeetingStage.Planned && row.Starts - Clock.GetUtcNow() < Ahead))
             && (standing.Duty is Duty.Staff or Duty.Clerk || standing.RoleIn(row.Group) is not null));
 
-    private bool Votes(MeetingRow meeting) => latest?.Viewer?.Standing.RoleIn(meeting.Group) is Role.Member or Role.Chair or Role.ViceChair or Role.SeatedAlternate;
+    private bool Votes(MeetingRow meeting) => latest?.Viewer?.Standing.RoleIn(meeting.Group)
+        is Role.Member or Role.Chair or Role.ViceChair or Role.SeatedAlternate or Role.Delegate;
 
     // A notice has come and the page was rendered from what it had: count what is new in what the lists hold now.
     protected override async Task OnAfterRenderAsync(bool firstRender)
