@@ -67,6 +67,10 @@ public abstract record PositionCommand : ICommand
     [GenerateSerializer, Immutable, Alias("positions.set-tier")]
     public sealed record SetTier(Tier? Tier) : PositionCommand;
 
+    /// <summary>Staff say in plain words what the measure does; an empty text removes it.</summary>
+    [GenerateSerializer, Immutable, Alias("positions.summarize")]
+    public sealed record Summarize(string Text) : PositionCommand;
+
     /// <summary>It has qualified for the ballot, as this measure ("Proposition 33, November 2028"); empty: it has not. From then on the league asks nobody for letters or calls on it.</summary>
     [GenerateSerializer, Immutable, Alias("positions.put-on-ballot")]
     public sealed record PutOnBallot(string Measure) : PositionCommand;

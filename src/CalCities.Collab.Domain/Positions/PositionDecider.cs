@@ -20,12 +20,15 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
     public const int MaxWordsLength = 1_000;
     public const int MaxReasonLength = 600;
 
+    /// <summary>What leaves room for the position and its button on a phone's first screen.</summary>
+    public const int MaxSummaryLength = 240;
+
     /// <summary>Of a measure without a text: a session, and the one before it.</summary>
     public const int MaxYears = 4;
 
     public static PositionView Initial => PositionView.Nothing;
 
-    public static int FoldVersion => 8;
+    public static int FoldVersion => 9;
 
     public static Decision<PositionEvent> Decide(PositionView state, PositionCommand command, Circumstances given) =>
         command switch
@@ -92,6 +95,12 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
                 return c.Tier is { } tier && !Enum.IsDefined(tier) ? PositionRefusals.BadWords
                     : c.Tier == state.Tier ? Decision<PositionEvent>.Accept()
                     : new PositionEvent.TierSet(c.Tier, Line(by));
+            case PositionCommand.Summarize c:
+                var summary = PlainText.Line(c.Text);
+                if (summary.Length > MaxSummaryLength)
+                    return PositionRefusals.SummaryTooLong;
+                return new PositionEvent.Summarized(bill.Number, summary, latest, Line(by));
+
             case PositionCommand.PutOnBallot c:
                 var measure = PlainText.Line(c.Measure);
                 return measure.Length > MaxReasonLength ? PositionRefusals.BadMeasure

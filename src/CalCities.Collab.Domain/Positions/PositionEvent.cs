@@ -66,6 +66,10 @@ public abstract record PositionEvent
     [GenerateSerializer, Immutable, Alias("positions.tier-set.v1")]
     public sealed record TierSet(Tier? Tier, Byline By) : PositionEvent;
 
+    /// <summary>Staff's plain summary of that print; empty where they removed it.</summary>
+    [GenerateSerializer, Immutable, Alias("positions.summarized.v1")]
+    public sealed record Summarized(string Number, string Text, string Print, Byline By) : PositionEvent;
+
     /// <summary>The measure reached its end. Words: the Legislature's; Asked: the position that was in force then, null when there was none on what it had become.</summary>
     [GenerateSerializer, Immutable, Alias("positions.concluded.v1")]
     public sealed record Concluded(string Number, Ending End, string Words, Asked? Asked) : PositionEvent;

@@ -28,4 +28,7 @@ public static class PositionRefusals
     public static readonly Refusal BadMeasure = new("BadMeasure", $"Name the ballot measure as voters will see it, in up to {PositionDecider.MaxReasonLength} characters, such as Proposition 33.");
     public static readonly Refusal NotStale = new("NotStale", "The position was taken on the text as it stands. To change it, reopen it.");
     public static readonly Refusal OfAnotherBody = new("OfAnotherBody", "Another body decided this position. Its chair can put it before that body again.");
+
+    public static readonly Refusal SummaryTooLong = new("SummaryTooLong",
+        $"Shorten the summary to {PositionDecider.MaxSummaryLength} characters. Put the details in the analysis.");
 }

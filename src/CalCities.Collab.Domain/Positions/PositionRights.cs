@@ -11,7 +11,8 @@ public sealed class PositionRights : IRights
     public static readonly Right See = new("any", Relations.Everyone | ActorKinds.ApiToken, KernelRefusals.NoStanding, "see position");
 
     public static readonly Right Advise = new("any", ActorKinds.Staff, PositionRefusals.OnlyStaff,
-        "positions.recommend", "positions.take-under-policy", "positions.confirm", "positions.set-tier", "positions.put-on-ballot")
+        "positions.recommend", "positions.take-under-policy", "positions.confirm", "positions.set-tier", "positions.put-on-ballot",
+        "positions.summarize")
     { Never = ActorKinds.Admin | ActorKinds.Follower };
 
     /// <summary>What bodies decided elsewhere: it is shown as entered by staff, and replaces no later decision.</summary>

@@ -24,6 +24,10 @@ public sealed record PositionView(string Number, ImmutableArray<PositionWord> Wo
     [Id(6)]
     public string OnBallot { get; init; } = "";
 
+    /// <summary>What the measure does, in staff's words; null while they have given none.</summary>
+    [Id(7)]
+    public PositionEvent.Summarized? Summary { get; init; }
+
     /// <summary>How voters will find it, whether it became a ballot measure or always was one; empty for all others.</summary>
     public string BeforeVoters => OnBallot.Length == 0 && BillNumber.IsProposition(Number) ? Number : OnBallot;
 
@@ -94,6 +98,7 @@ public sealed record PositionView(string Number, ImmutableArray<PositionWord> Wo
         PositionEvent.Reopened e => view with { Reopening = new(e.Group, false, e.Reason, recorded.Time, e.By) },
         PositionEvent.TierSet e => view with { Tier = e.Tier },
         PositionEvent.Concluded e => view with { Number = e.Number, Conclusion = new(e.End, e.Words, e.Asked, recorded.Time) },
+        PositionEvent.Summarized e => view with { Number = e.Number, Summary = PlainText.IsBlank(e.Text) ? null : e },
         PositionEvent.Resumed => view with { Conclusion = null },
         PositionEvent.PutOnBallot e => view with { Number = e.Number, OnBallot = e.Measure },
         _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),

@@ -44,6 +44,8 @@ internal sealed class HearingIndex : IIndex
                 batch.Touch(AnyHearing);
                 batch.TouchFound("select distinct 'bill/' || b.bill from hearing_bills b join hearings_list h on h.id = b.hearing where h.code = @key", rule.Committee);
                 break;
+            case PositionEvent.Summarized:
+                break;
             // Every bill's end is told to its position, also where nobody ever said anything of it.
             case PositionEvent said and not (PositionEvent.TierSet { Tier: null } or PositionEvent.Concluded { Asked: null } or PositionEvent.Resumed):
                 Mind(recorded.Stream.Key, League);

@@ -17,6 +17,8 @@ internal static class DemoPositions
         (Bill("SB72"), new PositionCommand.TakeUnderPolicy(new MotionWords(Position.Watch, "", ""), "Demonstration policy: follow measures that set state targets for water supply")),
         (DemoLetters.Bill, new PositionCommand.TakeUnderPolicy(new MotionWords(Position.Oppose, "", ""), "Demonstration policy: cities decide on building standards that their climate and ground ask for")),
         (Bill("SB594"), new PositionCommand.SetTier(Tier.Priority)),
+        (Bill("SB594"), new PositionCommand.Summarize("Requires a public hearing before a new landfill gets its permit.")),
+        (DemoLetters.Bill, new PositionCommand.Summarize("Until 2031, cities could not add their own building standards for homes.")),
     ];
 
     private static BillId Bill(string number) => new($"202520260{number}");

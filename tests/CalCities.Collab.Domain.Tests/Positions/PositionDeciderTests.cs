@@ -487,6 +487,19 @@ public sealed class PositionDeciderTests
     }
 
     [Fact]
+    public void Staff_summarize_a_bill_in_a_few_lines_and_an_empty_text_removes_the_summary()
+    {
+        var longest = new string('a', PositionDecider.MaxSummaryLength);
+        var summarized = Blank.Do(Staff, new PositionCommand.Summarize($" {longest}\n"));
+
+        Assert.Equal(longest, summarized.State.Summary?.Text);
+        summarized.When(new PositionCommand.Summarize($"{longest}a"), Staff).ThenRefused(PositionRefusals.SummaryTooLong);
+        summarized.When(new PositionCommand.Summarize("Mine"), new Actor.Program("test"))
+            .ThenRefused(PositionRefusals.OnlyStaff);
+        Assert.Null(summarized.Do(Staff, new PositionCommand.Summarize(" ")).State.Summary);
+    }
+
+    [Fact]
     public void Its_command_asks_for_the_bill_of_its_stream() =>
         Assert.Equal([Ab831.Stream], ((ICommand)new PositionCommand.SetTier(null)).NeedsAt(PositionId.Of(Ab831).Stream));
 
