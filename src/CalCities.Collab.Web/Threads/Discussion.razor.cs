@@ -56,6 +56,9 @@ public sealed partial class Discussion : LiveComponent
     /// <summary>True on the thread's own page: its title is the page's heading.</summary>
     [Parameter] public bool IsPage { get; set; }
 
+    /// <summary>How many of the latest posts it opens with.</summary>
+    [Parameter] public int Latest { get; set; } = AtFirst;
+
     /// <summary>Told what the thread is called, for the window's title.</summary>
     [Parameter] public EventCallback<string> TitleChanged { get; set; }
 
@@ -119,7 +122,7 @@ public sealed partial class Discussion : LiveComponent
         var count = view.Posts.Count;
         if (!isStarted)
         {
-            (from, to, heardUpTo, isStarted) = (Math.Max(0, count - AtFirst), count, view.Version, true);
+            (from, to, heardUpTo, isStarted) = (Math.Max(0, count - Latest), count, view.Version, true);
         }
         else if (to == LastShown && (atEnd || count - from <= AtMost))
         {
@@ -326,7 +329,7 @@ public sealed partial class Discussion : LiveComponent
             editing = edited is null ? editing : null;
             atEnd |= edited is null;
             if (edited is null && view is not null)
-                (from, to, LastShown) = (Math.Max(0, thread!.View!.Posts.Count - Math.Max(to - from, AtFirst)), thread.View.Posts.Count, thread.View.Posts.Count);
+                (from, to, LastShown) = (Math.Max(0, thread!.View!.Posts.Count - Math.Max(to - from, Latest)), thread.View.Posts.Count, thread.View.Posts.Count);
             StateHasChanged();
         }
 
