@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using CalCities.Collab.Hearings;
 using CalCities.Collab.Live;
 using Microsoft.AspNetCore.Components;
 
@@ -20,6 +21,7 @@ public sealed partial class BillsPage : LiveComponent
 
     private IndexWatch<FoundBills>? rows;
     private IndexWatch<Choices>? choices;
+    private IndexWatch<ImmutableHashSet<BillId>>? minded;
     private FoundBills? found;
     private string? text;
     private bool isChoosing;
@@ -31,6 +33,7 @@ public sealed partial class BillsPage : LiveComponent
     [SupplyParameterFromQuery(Name = "sort")] public string? Sort { get; set; }
     [SupplyParameterFromQuery(Name = "page")] public string? Page { get; set; }
 
+    [Inject] private HearingQueries Hearings { get; set; } = null!;
     [Inject] private BillQueries Queries { get; set; } = null!;
     [Inject] private NavigationManager Navigation { get; set; } = null!;
 
@@ -58,6 +61,8 @@ public sealed partial class BillsPage : LiveComponent
         var search = new BillSearch(Q, House, CommitteeCode, Status, SortOrders.FirstOrDefault(o => o.Value == (Sort ?? "")).Order, PageNow);
         choices = await WatchIndex(BillQueries.Topic, "choices", async cancel =>
             new Choices(await Queries.CommitteesWithBills(cancel), await Queries.Statuses(cancel)), (_, all) => all);
+        minded = await WatchIndex(HearingQueries.TopicOfAll, "minded",
+            async cancel => (await Hearings.MindedByLeague(cancel)).ToImmutableHashSet(), (_, all) => all);
         rows = await WatchIndex(BillQueries.Topic, search.ToString(), cancel => Queries.Find(search, cancel), (_, page) => page);
     }
 
