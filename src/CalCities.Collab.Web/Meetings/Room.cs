@@ -94,4 +94,7 @@ public sealed record Room(
 
     /// <summary>For a button in whose place another stands once it is pressed (the next speaker, or what takes it back): the second half of a double press does nothing there.</summary>
     public Task<bool> SendOnce(MouseEventArgs pressed, Sending sending, MeetingCommand command) => pressed.Detail > 1 ? Task.FromResult(false) : Send(sending, command);
+
+    /// <summary>Chair and clerk enter what others move, and say who.</summary>
+    public bool Enters => (Presides || IsClerk) && ActsFor is null;
 }
