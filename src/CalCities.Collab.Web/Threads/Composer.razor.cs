@@ -1,4 +1,3 @@
-using System.Text;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -16,25 +15,14 @@ public sealed partial class Composer : ComponentBase, IAsyncDisposable
     /// <summary>A quote without marked words is the post's first sentence or so.</summary>
     private const int QuoteLength = 200;
 
-    /// <summary>Parts of 2,500 units each fill the longest text of a desk.</summary>
-    private const int MaxParts = 20;
-
-    /// <summary>Someone typing is saved some once a second; a page driven by hand no more often than this.</summary>
-    private static readonly TimeSpan KeepEvery = TimeSpan.FromMilliseconds(250);
-
-    private readonly StringBuilder parts = new();
     private readonly string id = Guid.NewGuid().ToString("N")[..8];
     private DotNetObjectReference<Composer>? self;
     private IJSObjectReference? module, browser;
     private ElementReference root;
     private string key = "";
-    private (string Key, string Text) sent = ("", "");
     private PostId? inReplyTo;
     private Quote? quote;
     private PostView? of;
-    private long receiving = -1;
-    private int received;
-    private long lastKept = long.MinValue;
     private bool isReady, isGone, isSending;
 
     private CommandId Command => new($"{(Editing is null ? "post" : $"edit-{Editing.Id}")}-{key}");
@@ -186,105 +174,6 @@ public sealed partial class Composer : ComponentBase, IAsyncDisposable
         .. (await Queries.Names(kept?.Mentions ?? [])).Select(person => new NameToMention(person.Key.Value, person.Value)),
     ];
 
-    /// <summary>One part of a text, from the first on; anything else starts anew.</summary>
-    [JSInvokable]
-    public void TakePart(long revision, int index, string? text)
-    {
-        if (index == 0)
-        {
-            parts.Clear();
-            (receiving, received) = (revision, 0);
-        }
-
-        if (text is null || revision != receiving || index != received || index >= MaxParts || parts.Length + text.Length > IDeskGrain.MaxTextLength)
-        {
-            receiving = -1;
-            return;
-        }
-
-        parts.Append(text);
-        received++;
-    }
-
-    /// <summary>Puts what has been handed over on the desk; true when it is kept there durably.</summary>
-    [JSInvokable]
-    public async Task<bool> Keep(string? from, long revision, int count, string? stance, string[]? mentions)
-    {
-        if (isSending || !string.Equals(from, key, StringComparison.Ordinal) || Taken(revision, count, stance, mentions) is not { } draft || (lastKept != long.MinValue && Clock.GetElapsedTime(lastKept) < KeepEvery))
-            return false;
-        lastKept = Clock.GetTimestamp();
-        return await Desk.Keep(draft);
-    }
-
-    /// <summary>
-    /// A page that was loaded again has a text of its own under this key. True: the key is the draft's now. False: it was posted under that
-    /// key before the page went.
-    /// </summary>
-    [JSInvokable]
-    public bool Resume(string? from)
-    {
-        if (from is null || !new PostId(from).IsAcceptable || from.Contains('-', StringComparison.Ordinal) || (Editing is null && Look?.Find(new PostId(from)) is not null))
-            return false;
-        key = from;
-        return true;
-    }
-
-    /// <summary>Posts what has been handed over, under the key that its page knows.</summary>
-    [JSInvokable]
-    public async Task<PostAnswer> PostIt(string? from, long revision, int count, string? stance, string[]? mentions)
-    {
-        if (isSending)
-            return new("It is being sent already.", key) { IsUnsure = true };
-        if (Taken(revision, count, stance, mentions) is not { } draft)
-            return new("That didn't reach the hub whole. Your text is kept: send it again.", key);
-        if (!string.Equals(from, key, StringComparison.Ordinal))
-        {
-            // The answer to what was sent last never reached the page: the connection was lost between.
-            return string.Equals(from, sent.Key, StringComparison.Ordinal) && string.Equals(draft.Text, sent.Text, StringComparison.Ordinal)
-                ? new(null, key)
-                : new("What you sent before is posted already. If this is something new, send it again.", key);
-        }
-
-        isSending = true;
-        try
-        {
-            await AtTheDesk(Desk.Keep(draft));
-            var outcome = await Send(draft, Editing?.Id);
-            switch (outcome)
-            {
-                case Outcome.Recorded:
-                    sent = (key, draft.Text);
-                    await AtTheDesk(Desk.PutAway(Place, draft.Command));
-                    Renew();
-                    (of, inReplyTo, quote) = (null, null, null);
-                    StateHasChanged();
-                    return new(null, key);
-                case Outcome.Refused { Refusal: var refusal }:
-                    if (refusal == KernelRefusals.CommandIdReused || refusal == ThreadRefusals.PostIdTaken)
-                        Renew();   // another page of this member has posted under this draft's ids: this one needs its own
-                    return new(refusal.Sentence, key);
-                default:
-                    return new("The hub can't say yet whether that was recorded.", key) { IsUnsure = true };
-            }
-        }
-        finally
-        {
-            isSending = false;
-        }
-    }
-
-    private async Task AtTheDesk(Task keeping)
-    {
-        try
-        {
-            await keeping;
-        }
-        catch (Exception failure) // Whatever ails the storage of drafts must not keep a post from the log: the browser has the text too.
-        {
-            Logger.LogWarning(failure, "A draft could not be kept or put away.");
-        }
-    }
-
     /// <summary>People whose name holds this and who may read the thread.</summary>
     [JSInvokable]
     public async Task<NameToMention[]> Suggest(string? text) =>
@@ -316,13 +205,6 @@ public sealed partial class Composer : ComponentBase, IAsyncDisposable
 
         self?.Dispose();
     }
-
-    /// <summary>The draft of the parts that have come, or null where one is missing or something is no draft's.</summary>
-    private Draft? Taken(long revision, int count, string? stance, string[]? mentions) =>
-        isReady && revision == receiving && count == received && Enum.TryParse<Stance>(stance, out var said) && Enum.IsDefined(said) && mentions is null or { Length: <= ThreadDecider.MaxMentions }
-        && (mentions ?? []).All(mention => mention is { Length: <= StreamId.MaxKeyLength })
-            ? new Draft(Place, revision, Command, Post, parts.ToString(), said, inReplyTo, quote, [.. (mentions ?? []).Select(mention => new MemberId(mention))])
-            : null;
 
     /// <summary>The ids of a draft come from one key, so that a page can hold on to them over a reload.</summary>
     private void Renew() => key = Guid.NewGuid().ToString("N")[..20];

@@ -1,0 +1,133 @@
+using CalCities.Collab.Kernel;
+using Microsoft.JSInterop;
+
+namespace CalCities.Collab.Threads;
+
+// What a press on a post does, and sending what was written.
+public sealed partial class Discussion
+{
+    private readonly Dictionary<PostId, OpenedRow> opened = [];
+    private (PostId? Post, string Sentence)? said;
+    private Refusal? refused;
+    private PostId? editing, hiding;
+    private string reason = "";
+
+    /// <summary>
+    /// A press of a button in a row: what it is to do, and the post in whose row it stands. Both come from the browser: an act or a post that isn't
+    /// known is ignored, and whether the person may is decided with the command.
+    /// </summary>
+    [JSInvokable]
+    public async Task Press(string? act, string? at)
+    {
+        if (at is null || view?.Find(new PostId(at)) is not { } post)
+            return;
+        try
+        {
+            var done = Do(act, post);
+            StateHasChanged();
+            await done;
+            StateHasChanged();
+        }
+        catch (Exception failure) when (!Gone.IsCancellationRequested) // As from a handler of the framework's: the page says that it has failed.
+        {
+            await DispatchExceptionAsync(failure);
+        }
+    }
+
+    private Task Do(string? act, PostView post)
+    {
+        var row = opened.GetValueOrDefault(post.Id);
+        var shut = row with { More = false, Sure = false };
+        (opened[post.Id], var done) = act switch
+        {
+            "more" => (shut with { More = !row.More }, Task.CompletedTask),
+            "history" => (row with { History = !row.History }, Task.CompletedTask),
+            "everyone" => (row with { Everyone = true }, Task.CompletedTask),
+            "reply" => (shut, Cite(post, answers: true)),
+            "quote" => (shut, Cite(post, answers: false)),
+            "agree" => (shut, Run(post.Id, Agrees(post) ? new ThreadCommand.TakeBackAgreement(post.Id) : new ThreadCommand.Agree(post.Id))),
+            "edit" => (shut, Now(() => (editing, hiding) = (post.Id, null))),
+            "withdraw" when !row.Sure => (row with { Sure = true }, Task.CompletedTask),
+            "withdraw" => (shut, Run(post.Id, new ThreadCommand.Withdraw(post.Id))),
+            "pin" => (shut, Run(post.Id, view!.Pins.Contains(post.Id) ? new ThreadCommand.Unpin(post.Id) : new ThreadCommand.Pin(post.Id))),
+            "hide" => (shut, Now(() => (hiding, editing, reason) = (post.Id, null, ""))),
+            "unhide" => (shut, Run(post.Id, new ThreadCommand.Unhide(post.Id))),
+            _ => (row, Task.CompletedTask),
+        };
+        return done;
+    }
+
+    /// <summary>Puts words of a post into the composer: those that the person has marked in it, else its beginning.</summary>
+    private async Task Cite(PostView post, bool answers)
+    {
+        if (composer is null)
+            return;
+        var marked = browser is null ? null : await browser.InvokeAsync<string?>("marked", Gone, post.Id.Value);
+        await composer.Cite(post, answers, marked);
+    }
+
+    private static Task Now(Action act)
+    {
+        act();
+        return Task.CompletedTask;
+    }
+
+    // Told by the editor, in whose event only the editor would render.
+    private void StopEditing()
+    {
+        editing = null;
+        StateHasChanged();
+    }
+
+    private void StopHiding() => hiding = null;
+
+    private async Task Hide()
+    {
+        if (hiding is not { } post || !await Run(post, new ThreadCommand.Hide(post, reason)))
+            return;
+        hiding = null;
+    }
+
+    private Task<bool> CloseOrReopen() => Run(null, view!.Closing is null ? new ThreadCommand.Close() : new ThreadCommand.Reopen());
+
+    /// <summary>A single press: a command of its own, whose refusal is shown beside the post.</summary>
+    private async Task<bool> Run(PostId? at, ThreadCommand command)
+    {
+        said = null;
+        var outcome = await Execute(Thread, new CommandId(Guid.CreateVersion7().ToString("N")), command);
+        refused = (outcome as Outcome.Refused)?.Refusal;
+        said = outcome switch
+        {
+            Outcome.Refused { Refusal: var refusal } => (at, refusal.Sentence),
+            Outcome.Unknown => (at, "The hub can't be reached at the moment. Look again in a minute whether it was done."),
+            _ => null,
+        };
+        return outcome is Outcome.Recorded;
+    }
+
+    /// <summary>Sends what a composer holds, under the draft's own ids.</summary>
+    private async Task<Outcome> Send(Draft draft, PostId? edited)
+    {
+        said = null;
+        ThreadCommand command = edited is { } post
+            ? new ThreadCommand.Edit(post, draft.Text, draft.Mentions)
+            : new ThreadCommand.Post(draft.Post, draft.InReplyTo, draft.Quote, draft.Stance, draft.Text, draft.Mentions);
+        var outcome = await Execute(Thread, draft.Command, command);
+        if (refused != (outcome as Outcome.Refused)?.Refusal)
+        {
+            refused = (outcome as Outcome.Refused)?.Refusal;
+            StateHasChanged();
+        }
+
+        if (outcome is Outcome.Recorded)
+        {
+            editing = edited is null ? editing : null;
+            atEnd |= edited is null;
+            if (edited is null && view is not null)
+                (from, to, LastShown) = (Math.Max(0, thread!.View!.Posts.Count - Math.Max(to - from, Latest)), thread.View.Posts.Count, thread.View.Posts.Count);
+            StateHasChanged();
+        }
+
+        return outcome;
+    }
+}
