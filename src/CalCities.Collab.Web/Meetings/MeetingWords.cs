@@ -111,4 +111,8 @@ internal static class MeetingWords
     public const string HiddenYet = "How the others voted shows once another vote on this motion is closed, or the motion is gone.";
 
     public static string Count(int number, string one, string many) => string.Create(CultureInfo.InvariantCulture, $"{number:N0} {(number == 1 ? one : many)}");
+
+    /// <summary>The one sentence in which every page tells the quorum.</summary>
+    public static string Quorum(Session session) =>
+        $"{(session.HasQuorum ? "Quorum" : "No quorum")}: {session.Attending} of {session.AllSeats} present, {session.QuorumNeeded} needed";
 }
