@@ -120,7 +120,8 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
         await CaughtUp();
         foreach (var person in people)
         {
-            await person.Screen.WaitForAssertionAsync(() => Assert.Contains("3 yes, 1 no", person.Screen.Markup, StringComparison.Ordinal), Patience);
+            await person.Screen.WaitForAssertionAsync(
+                () => Assert.Equal(["3", "1", "0"], person.Screen.FindAll(".tally b").Select(count => count.TextContent)), Patience);
             await person.Room.WaitForAssertionAsync(() => Assert.Contains("Adopted: 3 Yes, 1 No", person.Room.Markup, StringComparison.Ordinal), Patience);
         }
 
