@@ -1,0 +1,34 @@
+using CalCities.Collab.Cities;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Members;
+
+/// <summary>A city with its people; without a city, those who belong to none that the hub knows.</summary>
+internal sealed record DirectoryRow(CityRow? City, string Region, MemberRow[] People)
+{
+    public string NameOf(MemberRow person) => (City is null ? person : person with { City = null }).DisplayName;
+}
+
+/// <summary>Everyone by city.</summary>
+internal sealed class LeagueDirectory(
+    IReadOnlyList<CityRow> cities, IReadOnlyDictionary<string, string> divisions, IEnumerable<MemberRow> everyone)
+{
+    /// <summary>Cities that match, with all their people, and other cities with the people who match; one's own city first.</summary>
+    public DirectoryRow[] Find(string text, CityId? own)
+    {
+        var words = SearchText.Words(text);
+        var known = cities.Select(city => (CityId?)city.City).ToHashSet();
+        var people = everyone.Where(person => !person.IsSuspended).ToLookup(person => known.Contains(person.Home) ? person.Home : null);
+        return [.. cities.Append(null).OrderBy(city => city?.City != own).Select(RowOf).OfType<DirectoryRow>()];
+
+        DirectoryRow? RowOf(CityRow? city)
+        {
+            var division = divisions.GetValueOrDefault(city?.Division.Value ?? "");
+            var region = city is null ? "" : $"{city.County} County{(division is null ? "" : $" · {division}")}";
+            var matches = city is not null && SearchText.Holds($"{city.Name} {city.City} {region}", words);
+            var found = people[city?.City].Where(person => matches || SearchText.Holds(person.DisplayName, words))
+                .OrderBy(person => person.DisplayName, SearchText.Alphabetical).ToArray();
+            return matches || found.Length > 0 ? new(city, region, found) : null;
+        }
+    }
+}
