@@ -50,6 +50,10 @@ public sealed class LetterQueries
     /// <summary>What cities have sent on a measure, the last first.</summary>
     public Task<LetterList> SentOn(BillId bill, CancellationToken cancel = default) => List("l.bill = @key and l.stage = 2", bill.Value, cancel);
 
+    /// <summary>What a city has sent, which every member may read.</summary>
+    public Task<LetterList> SentBy(CityId city, CancellationToken cancel = default) =>
+        List("l.city = @key and l.stage = 2", city.Value, cancel);
+
     /// <summary>All that a city has begun or sent: for its own officials.</summary>
     public Task<LetterList> Of(CityId city, CancellationToken cancel = default) => List("l.city = @key", city.Value, cancel);
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Conversations;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Letters;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Records;
@@ -17,12 +18,15 @@ public sealed partial class CityPage : LiveComponent
     private Watch<CityView>? city;
     private IndexWatch<Officials>? officials;
     private IndexWatch<ConversationList>? conversations;
+    private IndexWatch<RosterRow[]>? assembly;
+    private IndexWatch<LetterList>? letters;
     private GroupRow? division;
     private bool looked, allOfficials;
 
     [Parameter, EditorRequired] public required string Slug { get; set; }
 
     [Inject] private MemberQueries Members { get; set; } = null!;
+    [Inject] private LetterQueries Letters { get; set; } = null!;
     [Inject] private GroupQueries Groups { get; set; } = null!;
     [Inject] private ConversationQueries Conversations { get; set; } = null!;
 
@@ -47,14 +51,23 @@ public sealed partial class CityPage : LiveComponent
             return;
         var id = Id;
         officials = await WatchIndex(MemberQueries.TopicOf(id), "officials", async cancel => new Officials(await Members.Of(id, cancel)), (_, all) => all);
+        assembly = await WatchIndex($"groups/{GroupId.Assembly}", "seats",
+            async _ => (await Groups.Roster(GroupId.Assembly)).ToArray(), (_, all) => all);
+        letters = await WatchIndex(LetterQueries.TopicOf(id), "sent", cancel => Letters.SentBy(id, cancel), (_, all) => all);
         division = (await Groups.All()).FirstOrDefault(row => row.Group == view?.Division);
         conversations = IsItsClerk ? await WatchIndex(ConversationQueries.TopicOf(id), "council", cancel => Conversations.Of(id, cancel), ConversationList.For) : null;
     }
 
-    private static string NameOf(MemberRow person) => person.Name is null ? person.Office : $"{person.Name}, {person.Office}";
+    /// <summary>From the General Assembly's own roster, by which its roll is called.</summary>
+    private IEnumerable<RosterRow> Seated =>
+        (assembly?.Result ?? []).Where(row => row.By == Appointer.Of(Id)).OrderBy(row => (row.Role != Role.Delegate, RankOf(row)));
 
-    private string NameOf(MemberId member) =>
-        officials?.Result?.Rows.FirstOrDefault(row => row.Member == member) is { } row ? NameOf(row) : "Someone who is no official of this city now";
+    private int? RankOf(RosterRow seat) => view!.Delegation?.Alternates.IndexOf(seat.Member);
+
+    private string PartOf(RosterRow seat) => seat.Role == Role.Delegate ? "Voting delegate"
+        : RankOf(seat) switch { 0 => "First alternate", 1 => "Second alternate", _ => "Alternate" };
+
+    private static string NameOf(MemberRow person) => person.Name is null ? person.Office : $"{person.Name}, {person.Office}";
 
     private sealed record Officials(ImmutableArray<MemberRow> Rows);
 }
