@@ -30,7 +30,12 @@ public static class Pages
             circuits.DisconnectedCircuitMaxRetained = MaxRetainedCircuits;
             circuits.DisconnectedCircuitRetentionPeriod = TimeSpan.FromMinutes(3);
         });
-        builder.Services.AddMudServices();
+        builder.Services.AddMudServices(mud =>
+        {
+            mud.SnackbarConfiguration.PositionClass = MudBlazor.Defaults.Classes.Position.BottomCenter;
+            mud.SnackbarConfiguration.ShowTransitionDuration = 0;
+            mud.SnackbarConfiguration.HideTransitionDuration = 0;
+        });
         builder.Services.AddPageCompression();
         builder.Services.AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(WebRights).Assembly));
         builder.Services.AddSingleton<RightsGate>();

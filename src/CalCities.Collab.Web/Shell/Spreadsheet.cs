@@ -1,3 +1,6 @@
+using System.Text;
+using CsvHelper;
+
 namespace CalCities.Collab.Shell;
 
 /// <summary>Files that people open in a spreadsheet: nothing in them runs there.</summary>
@@ -10,4 +13,18 @@ internal static class Spreadsheet
     public static string Unguarded(string field) => field is ['\'', ..] && IsFormula(field[1..]) ? field[1..] : field;
 
     private static bool IsFormula(string field) => field is ['=' or '+' or '-' or '@' or '\t' or '\r', ..];
+
+    /// <summary>Rows as CSV, in the UTF-8 that Excel recognizes.</summary>
+    public static byte[] Csv(IEnumerable<IEnumerable<string?>> rows)
+    {
+        using var bytes = new MemoryStream();
+        bytes.Write(Encoding.UTF8.Preamble);
+        using (var csv = CsvWriter.Create(bytes, CsvWriterOptions.Default, leaveOpen: true))
+        {
+            foreach (var row in rows)
+                csv.WriteRecord([.. row.Select(field => Guarded(field ?? ""))]);
+        }
+
+        return bytes.ToArray();
+    }
 }

@@ -1,8 +1,8 @@
 namespace CalCities.Collab.Shell;
 
 /// <summary>
-/// On a page with MudBlazor's components: its document alone carries their 700 KB of style and script. Links to it must therefore
-/// load a new document (target="_top").
+/// On a desk: its document alone carries MudBlazor's 700 KB of style and script. A desk is also [ExcludeFromInteractiveRouting], so that
+/// every link to it and from it loads a new document, and holds its table as one interactive component.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class UsesMudBlazorAttribute : Attribute;

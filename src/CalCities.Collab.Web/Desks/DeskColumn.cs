@@ -1,0 +1,13 @@
+namespace CalCities.Collab.Desks;
+
+/// <summary>A column of a desk's table. Its text is what is shown, searched and exported.</summary>
+public sealed record DeskColumn<T>(string Title, Func<T, string?> Text)
+{
+    /// <summary>Where the text's own order is not the right one: dates, numbers.</summary>
+    public Func<T, object> SortBy { get; init; } = row => Text(row)?.ToUpperInvariant() ?? "";
+
+    public Func<T, string?>? Link { get; init; }
+
+    /// <summary>For sentences; all other cells keep to one line.</summary>
+    public bool Wraps { get; init; }
+}
