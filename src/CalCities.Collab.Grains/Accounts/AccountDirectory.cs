@@ -36,21 +36,16 @@ public sealed class AccountDirectory
         return await Rows([.. byName.Union(byAddress, StringComparer.Ordinal).Take(MaxFound)], cancel);
     }
 
-    /// <summary>People who were invited or have an address and never signed in, the longest waiting first; and how many there are.</summary>
-    public async Task<(ImmutableArray<AccountRow> Rows, int Count)> NeverSignedIn(CancellationToken cancel = default)
-    {
-        await using var connection = await state.Connections.OpenConnectionAsync(cancel);
-        var count = await connection.ExecuteScalarAsync<long>("select count(*) from accounts where signed_in is null and email is not null");
-        var ids = await connection.QueryAsync<string>("select id from accounts where signed_in is null and email is not null order by invited, id limit @MaxFound", new { MaxFound });
-        return (await Rows([.. ids], cancel), (int)count);
-    }
-
     /// <summary>People with an address whom nobody has invited yet and who never signed in, as a roster brings them; the first of them.</summary>
     public async Task<ImmutableArray<MemberId>> NotInvited(int most, CancellationToken cancel = default)
     {
         await using var connection = await state.Connections.OpenConnectionAsync(cancel);
         return [.. (await connection.QueryAsync<string>("select id from accounts where signed_in is null and invited is null and email is not null order by id limit @most", new { most })).Select(id => new MemberId(id))];
     }
+
+    /// <summary>Those of these people whom the hub knows; at most some hundred at a time.</summary>
+    public Task<ImmutableArray<AccountRow>> Of(IEnumerable<MemberId> members, CancellationToken cancel = default) =>
+        Rows([.. members.Select(member => member.Value)], cancel);
 
     /// <summary>One person.</summary>
     public async Task<AccountRow?> Of(MemberId member, CancellationToken cancel = default) => (await Rows([member.Value], cancel)).FirstOrDefault();

@@ -134,7 +134,7 @@ public static class AccountsEndpoints
                     return Back(refusal);
             }
 
-            return Results.LocalRedirect("/admin/accounts#waiting");
+            return Results.LocalRedirect("/admin/accounts");
         });
 
         app.MapPost("/admin/accounts/end-sessions", async (HttpContext http, IGrainFactory grains, IAudit audit, [FromForm] string? member) =>
