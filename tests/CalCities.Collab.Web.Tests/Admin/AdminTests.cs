@@ -78,14 +78,14 @@ public sealed class AdminTests(ApiHub hub) : IClassFixture<ApiHub>
     public async Task The_audit_names_people_goes_on_page_by_page_and_is_narrowed_to_a_person()
     {
         var audit = hub.Services.GetRequiredService<IAudit>();
-        for (var i = 0; i < 101; i++)
+        for (var i = 0; i <= AuditQueries.MaxPage; i++)
             await audit.Note("cs-chair", "signed-in", $"By a test, {i}. <script>x</script>");
         using var admin = await hub.BrowserOf("admin");
         using var first = await admin.Open("/admin/audit?person=cs-chair");
         var text = await first.Text();
 
-        Assert.Contains("Signed in.", text, StringComparison.Ordinal);
-        Assert.Contains("By a test, 100.", text, StringComparison.Ordinal);
+        Assert.Contains("Signed in", text, StringComparison.Ordinal);
+        Assert.Contains("By a test, 1000.", text, StringComparison.Ordinal);
         Assert.DoesNotContain("By a test, 0.", text, StringComparison.Ordinal);
         Assert.DoesNotContain("<script>x", text, StringComparison.Ordinal);
         Assert.DoesNotContain("12345 events", text, StringComparison.Ordinal);

@@ -35,21 +35,24 @@ public sealed record AuditEntry(long Id, DateTimeOffset At, string Actor, string
 public sealed class AuditQueries
 {
     /// <summary>What a page of it holds at most.</summary>
-    public const int MaxPage = 200;
+    public const int MaxPage = 1_000;
 
     private readonly IHubDatabase database;
 
     internal AuditQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>The entries before an id (null: the newest), of one actor or action if one is named.</summary>
-    public Task<ImmutableArray<AuditEntry>> Before(long? id, string? actor = null, string? action = null, int count = MaxPage) => database.Read(async connection =>
+    public Task<ImmutableArray<AuditEntry>> Before(long? id, string? actor = null, string? action = null, int count = MaxPage,
+        DateTimeOffset? until = null) => database.Read(async connection =>
     {
+        var end = until?.ToUnixTimeMilliseconds() ?? long.MaxValue;
         var rows = await connection.QueryAsync<(long Id, long At, string Actor, string Action, string Detail)>(
             """
             select id, at, actor, action, detail from audit
-            where id < @before and (@actor = '' or actor = @actor) and (@action = '' or action = @action)
+            where id < @before and at < @end and (@actor = '' or actor = @actor) and (@action = '' or action = @action)
             order by id desc limit @count
-            """, new { before = id ?? long.MaxValue, actor = actor ?? "", action = action ?? "", count = Math.Clamp(count, 1, MaxPage) });
+            """,
+            new { before = id ?? long.MaxValue, end, actor = actor ?? "", action = action ?? "", count = Math.Clamp(count, 1, MaxPage) });
         return rows.Select(row => new AuditEntry(row.Id, DateTimeOffset.FromUnixTimeMilliseconds(row.At), row.Actor, row.Action, row.Detail)).ToImmutableArray();
     });
 }
