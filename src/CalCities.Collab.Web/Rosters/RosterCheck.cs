@@ -14,12 +14,12 @@ internal sealed class RosterCheck
     /// <summary>Takes away what is there; an empty cell leaves it.</summary>
     private const string None = "none";
 
-    private static readonly ImmutableDictionary<string, Duty> Duties = ImmutableDictionary.CreateRange(StringComparer.OrdinalIgnoreCase,
+    public static readonly ImmutableDictionary<string, Duty> Duties = ImmutableDictionary.CreateRange(StringComparer.OrdinalIgnoreCase,
     [
         Of("none", Duty.None), Of("staff", Duty.Staff), Of("clerk", Duty.Clerk), Of("admin", Duty.Admin), Of("follower", Duty.Follower), Of("city clerk", Duty.CityClerk),
     ]);
 
-    private static readonly ImmutableDictionary<string, Role> Roles = ImmutableDictionary.CreateRange(StringComparer.OrdinalIgnoreCase,
+    public static readonly ImmutableDictionary<string, Role> Roles = ImmutableDictionary.CreateRange(StringComparer.OrdinalIgnoreCase,
     [
         Of("member", Role.Member), Of("chair", Role.Chair), Of("vice chair", Role.ViceChair), Of("alternate", Role.Alternate), Of("seated alternate", Role.SeatedAlternate),
         Of("partner", Role.Partner), Of("clerk", Role.Clerk), Of("guest", Role.Guest), Of("delegate", Role.Delegate),

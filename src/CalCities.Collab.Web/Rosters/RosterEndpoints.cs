@@ -59,7 +59,8 @@ public static class RosterEndpoints
                        let fields = columns.ToDictionary(column => column, column => form[column].ElementAtOrDefault(row)?.Trim() ?? "", StringComparer.Ordinal)
                        where fields["email"].Length > 0 || fields["member"].Length > 0
                        select new Dictionary<string, string>(fields, StringComparer.Ordinal) { ["group"] = slug };
-            return Results.LocalRedirect($"/admin/rosters?file={await texts.Keep(RosterFile.Write(rows), cancel)}&whole=true");
+            var whole = form.ContainsKey("only") ? "" : "&whole=true";
+            return Results.LocalRedirect($"/admin/rosters?file={await texts.Keep(RosterFile.Write(rows), cancel)}{whole}");
         });
 
         app.MapPost("/admin/rosters/apply", async (HttpContext http, RosterImport import, RosterQueries texts, IGrainFactory grains, [FromForm] string file, [FromForm] string id, [FromForm] string? whole, CancellationToken cancel) =>
