@@ -17,7 +17,7 @@ internal sealed class AdminRights : IRights
 
     public static ImmutableArray<Right> Rows { get; } =
     [
-        new("any", ActorKinds.Admin | ActorKinds.Staff, AdminRefusals.OnlyAdmins, "page /admin", "page /admin/imports"),
+        new("any", ActorKinds.Admin | ActorKinds.Staff, AdminRefusals.OnlyAdmins, "page /admin", "page /admin/imports", "page /admin/positions"),
         new("any", ActorKinds.Admin, AdminRefusals.OnlyAdmins, "page /admin/audit", "POST /admin/imports/upload"),
         Everything,
     ];
