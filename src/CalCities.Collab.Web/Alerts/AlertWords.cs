@@ -24,6 +24,7 @@ internal static class AlertWords
     /// <summary>A division's name; the league's own people belong to none.</summary>
     public static string Of(string division) => division.Length > 0 ? division : "No division";
 
-    /// <summary>The colour of an answer in a bar; the table beside it has the numbers.</summary>
-    public static string Color(AlertAnswer done) => done switch { AlertAnswer.LetterSent => "green", AlertAnswer.Called => "blue", AlertAnswer.Met => "gold", _ => "red" };
+    /// <summary>The token of an answer's color in a picture; the table beside it has the numbers.</summary>
+    public static string Color(AlertAnswer done) =>
+        done switch { AlertAnswer.LetterSent => "support", AlertAnswer.Called => "navy-2", AlertAnswer.Met => "gold", _ => "edge" };
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Alerts;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Letters;
@@ -26,6 +27,7 @@ internal sealed class WebRights : IRights
             "page /letters", "page /letters/{Bill}", "page /letters/{Bill}/sample", "page /letters/{Bill}/{City}/{Number}", "GET /letters/{bill}/{city}/{number}/letter.pdf", "GET /letters/{bill}/{city}/{number}/letter.docx",
             "any /_blazor", "any /_blazor/negotiate", "any /_blazor/initializers/"),
         new("any", ActorKinds.Staff, LetterRefusals.OnlyStaff, "POST /letters/{bill}/record"),
+        new("any", ActorKinds.Staff, AlertRefusals.OnlyStaff, "page /alerts/{Bill}/answers"),
         new("any", ActorKinds.Staff, BillRefusals.OnlyStaff, "POST /bills/{bill}/versions"),
         new("any", ActorKinds.Staff | ActorKinds.Admin, RosterRefusals.OnlyStaff,
             "page /admin/rosters", "GET /admin/rosters/export", "POST /admin/rosters/preview", "POST /admin/rosters/table", "POST /admin/rosters/apply", "POST /admin/rosters/undo",
