@@ -26,7 +26,7 @@ internal sealed class WebRights : IRights
             "page /directory", "page /cities/{Slug}", "page /people/{Id}",
             "page /letters", "page /letters/{Bill}", "page /letters/{Bill}/sample", "page /letters/{Bill}/{City}/{Number}", "GET /letters/{bill}/{city}/{number}/letter.pdf", "GET /letters/{bill}/{city}/{number}/letter.docx",
             "any /_blazor", "any /_blazor/negotiate", "any /_blazor/initializers/"),
-        new("any", ActorKinds.Staff, LetterRefusals.OnlyStaff, "POST /letters/{bill}/record"),
+        new("any", ActorKinds.Staff, LetterRefusals.OnlyStaff, "POST /letters/{bill}/record", "page /letters/{Bill}/cities"),
         new("any", ActorKinds.Staff, AlertRefusals.OnlyStaff, "page /alerts/{Bill}/answers"),
         new("any", ActorKinds.Staff, BillRefusals.OnlyStaff, "POST /bills/{bill}/versions"),
         new("any", ActorKinds.Staff | ActorKinds.Admin, RosterRefusals.OnlyStaff,
