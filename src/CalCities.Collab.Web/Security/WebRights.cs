@@ -23,7 +23,7 @@ internal sealed class WebRights : IRights
             "page /agendas/{Id}", "page /signin", "page /access", "POST /signin/demo", "POST /signout", "GET /_framework/opaque-redirect", "any /_blazor/disconnect/"),
         new("any", SignedIn, WebRefusals.SignInFirst,
             "page /", "page /bills", "page /bills/new", "GET /bills/{bill}/files/{hash}", "page /alerts/{Bill}", "page /bills/{Id}", "page /bills/{Id}/text/{Print}", "page /bills/{Id}/compare/{From}/{To}", "page /hearings", "page /hearings/letters", "page /hearings/letters/{Committee}", "page /hearings/{Id}", "page /groups", "page /groups/{Slug}", "page /threads/new", "page /threads/{Id}", "page /meetings", "page /meetings/new", "page /meetings/{Id}", "page /meetings/{Id}/screen", "page /meetings/{Id}/record", "page /meetings/{Id}/sheets", "GET /meetings/{id}/votes.csv", "GET /meetings/{id}/minutes.docx", "GET /meetings/{id}/minutes.pdf", "GET /meetings/{id}/results.pdf",
-            "page /directory", "page /cities/{Slug}", "page /people/{Id}",
+            "page /directory", "page /cities/{Slug}", "page /people/{Id}", "page /design",
             "page /letters", "page /letters/{Bill}", "page /letters/{Bill}/sample", "page /letters/{Bill}/{City}/{Number}", "GET /letters/{bill}/{city}/{number}/letter.pdf", "GET /letters/{bill}/{city}/{number}/letter.docx",
             "any /_blazor", "any /_blazor/negotiate", "any /_blazor/initializers/"),
         new("any", ActorKinds.Staff, LetterRefusals.OnlyStaff, "POST /letters/{bill}/record", "page /letters/{Bill}/cities"),
