@@ -19,12 +19,12 @@ public sealed partial class Ab831Tests(DemonstrationHub hub, Chromium chromium)
             await BringIn(admin, early, "1 new, 0 changed");
         await using var staff = await Enter("staff", "/bills/202520260AB831");
         await Open(staff, "Staff: recommend, or take a position");
-        var form = staff.Page.GetByRole(AriaRole.Form, new() { Name = "Staff’s word on this bill" });
+        var form = staff.Page.GetByRole(AriaRole.Form, new() { Name = "Staff position on this bill" });
         await form.GetByLabel("What is it?").SelectOptionAsync("UnderPolicy");
         await form.GetByLabel("Position", new() { Exact = true }).SelectOptionAsync("Watch");
         await form.GetByLabel("The existing policy that settles it").FillAsync("Existing policy on gaming compacts");
         await Press(staff, "Take the position");
-        await Assertions.Expect(Part(staff, "Positions").Locator(".force")).ToContainTextAsync("Watch");
+        await Assertions.Expect(Part(staff, "The league’s position")).ToContainTextAsync("Watch");
         await Assertions.Expect(Part(staff, "Positions").Locator(".stale")).ToHaveCountAsync(0);
 
         using (var later = Extract("pubinfo_later_two_bills", MadeLater))
@@ -37,8 +37,8 @@ public sealed partial class Ab831Tests(DemonstrationHub hub, Chromium chromium)
         Assert.Empty(await admin.SeriousBarriers());
         await admin.Picture("positions-stale");
 
-        await staff.Page.GetByRole(AriaRole.Link, new() { Name = "See what changed since" }).ClickAsync();
-        await Assertions.Expect(staff.Page.GetByRole(AriaRole.Region, new() { Name = "Another bill" })).ToContainTextAsync("This is another bill now (a “gut and amend”).");
+        await staff.Page.GetByRole(AriaRole.Link, new() { Name = "See what changed" }).ClickAsync();
+        await Assertions.Expect(staff.Page.GetByRole(AriaRole.Region, new() { Name = "A different bill" })).ToContainTextAsync("This is a different bill now (a “gut and amend”).");
         await Assertions.Expect(staff.Page.GetByText($"Its subject was “{Before}” and is now “{After}”")).ToBeVisibleAsync();
         await Assertions.Expect(staff.Page.GetByText("− Removed").First).ToBeVisibleAsync();
         await Assertions.Expect(staff.Page.GetByText("+ Added").First).ToBeVisibleAsync();

@@ -26,7 +26,7 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
 
         await visitor.Page.GotoAsync("/me");
         await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Remove the passkey Phone" }).ClickAsync();
-        await Assertions.Expect(visitor.Page.GetByText("The passkey is removed here.")).ToBeVisibleAsync();
+        await Assertions.Expect(visitor.Page.GetByText("Passkey removed.")).ToBeVisibleAsync();
         await SignOut(visitor);
         await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Sign in with a passkey" }).ClickAsync();
         await Assertions.Expect(visitor.Page.GetByText("The hub doesn’t know this passkey")).ToBeVisibleAsync();
@@ -87,8 +87,8 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
         await using var visitor = await chromium.Visit(Host);
         await Authenticator(visitor.Page, verifies: false);
         await visitor.SignIn("gtlr-member-05", "/me");
-        await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Make a passkey" }).ClickAsync();
-        await Assertions.Expect(visitor.Page.GetByText("The device gave no passkey.")).ToBeVisibleAsync();
+        await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Create a passkey" }).ClickAsync();
+        await Assertions.Expect(visitor.Page.GetByText("The device didn’t provide a passkey.")).ToBeVisibleAsync();
         await visitor.Leave();
     }
 
@@ -154,11 +154,11 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
         await host.Start();
         var second = await Printed(host, 2);
         await visitor.Page.GotoAsync(first);
-        await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Name = "This link is no good any more" })).ToBeVisibleAsync();
+        await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Name = "This link no longer works" })).ToBeVisibleAsync();
         await visitor.Page.GotoAsync(second);
         Assert.Equal([], await visitor.SeriousBarriers());
         await visitor.Picture("account-first");
-        await visitor.Page.GetByLabel("Your e-mail address").FillAsync("admin@league.example");
+        await visitor.Page.GetByLabel("Your email address").FillAsync("admin@league.example");
         await visitor.Page.GetByLabel("Your name").FillAsync("A Name");
         await visitor.Page.GetByLabel("Your office").FillAsync("Hub administrator");
         await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Become the first admin" }).ClickAsync();
@@ -205,8 +205,8 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
     {
         await visitor.SignIn(persona, "/me");
         await visitor.Page.GetByRole(AriaRole.Textbox, new() { Name = "A name for this device" }).FillAsync("Phone");
-        await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Make a passkey" }).ClickAsync();
-        await Assertions.Expect(visitor.Page.GetByText("The passkey is made.")).ToBeVisibleAsync();
+        await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Create a passkey" }).ClickAsync();
+        await Assertions.Expect(visitor.Page.GetByText("Passkey created.")).ToBeVisibleAsync();
     }
 
     private static async Task SignOut(Visitor visitor)

@@ -18,20 +18,20 @@ public sealed class AlertTests(DemonstrationHub hub, Chromium chromium)
         await staff.Page.GetByLabel("The existing policy that settles it").FillAsync("Summary of Existing Policy, p. 9");
         await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Take the position" }).ClickAsync();
         await staff.Page.GetByRole(AriaRole.Link, new() { Name = "Ask cities to act" }).ClickAsync();
-        await staff.Page.GetByLabel("What shall they do?").FillAsync("Call your assembly member.");
-        await staff.Page.GetByLabel("Until which day?").FillAsync(TimeProvider.System.GetUtcNow().AddDays(20).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
-        await staff.Page.GetByLabel("Single cities, with commas between").FillAsync("Davis");
-        await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Ask them" }).ClickAsync();
-        await Assertions.Expect(staff.Page.GetByText("They are asked: in their inbox, on Today and by mail.")).ToBeVisibleAsync();
+        await staff.Page.GetByLabel("What should they do?").FillAsync("Call your assembly member.");
+        await staff.Page.GetByLabel("Deadline").FillAsync(TimeProvider.System.GetUtcNow().AddDays(20).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
+        await staff.Page.GetByLabel("Cities, separated by commas").FillAsync("Davis");
+        await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Send the alert" }).ClickAsync();
+        await Assertions.Expect(staff.Page.GetByText("Sent to their inbox, their Today page and their email.")).ToBeVisibleAsync();
 
         await using var mayor = await chromium.Visit(hub.Address);
         await mayor.SignIn("eq-chair");
-        await mayor.Page.GetByRole(AriaRole.Link, new() { Name = "Act and answer" }).ClickAsync();
+        await mayor.Page.GetByRole(AriaRole.Link, new() { Name = "Respond" }).ClickAsync();
         await mayor.Page.GetByRole(AriaRole.Button, new() { Name = "Called" }).ClickAsync();
-        await Assertions.Expect(mayor.Page.GetByText("Thank you. The league’s staff see it.")).ToBeVisibleAsync();
+        await Assertions.Expect(mayor.Page.GetByText("Thank you. League staff can see your response.")).ToBeVisibleAsync();
         Assert.Empty(await mayor.SeriousBarriers());
 
-        await Assertions.Expect(staff.Page.GetByText("Answers by division: 1 of")).ToBeVisibleAsync();
+        await Assertions.Expect(staff.Page.GetByText("Responses by division: 1 of")).ToBeVisibleAsync();
         Assert.Empty(await staff.SeriousBarriers());
         await staff.Leave();
         await mayor.Leave();

@@ -32,13 +32,15 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(board.GetByRole(AriaRole.Heading, new() { Name = "AB 306" })).ToBeVisibleAsync();
 
         await Tap("Roll opened");
+        await OnPage.Press(desk, "Votes so far");
         await report.GetByLabel("Ayes").FillAsync("6");
         await report.GetByLabel("Noes").FillAsync("4");
-        await Tap("Votes so far");
+        await OnPage.Press(desk, "Yes, report it");
         await Assertions.Expect(hearings).ToContainTextAsync("Votes so far 6–4");
-        await Tap("On call: roll held open");
-        await report.GetByLabel("Ayes").FillAsync("9");
+        await OnPage.Press(desk, "On call: roll held open");
+        await OnPage.Press(desk, "Yes, report it");
         await OnPage.Press(desk, "Passed");
+        await report.GetByLabel("Ayes").FillAsync("9");
         await desk.Picture("hearing-asked-390");
         await OnPage.Press(desk, "Yes, report it");
 
@@ -92,7 +94,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
 
         await Open();
         await Assertions.Expect(heard.GetByLabel("Only you see this")).ToHaveValueAsync("Ask about haulers.");
-        await heard.GetByRole(AriaRole.Button, new() { Name = "Keep" }).ClickAsync();
+        await heard.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
         await Assertions.Expect(heard).ToContainTextAsync("Your note: Ask about haulers.");
         await Assertions.Expect(heard.GetByRole(AriaRole.Button, new() { Name = "Change your note on SB 594: Item is up" })).ToBeFocusedAsync();
         await member.Leave();

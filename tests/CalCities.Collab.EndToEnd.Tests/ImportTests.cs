@@ -39,7 +39,7 @@ public sealed class ImportTests : IDisposable
 
         var (code, output, errors) = await HostProcess.RunToEnd(folder, "import", folder);
 
-        Assert.Equal(("Not taken: BILL_TBL.dat, line 1: measure_num is no whole number: 'many'.\n", 0), (errors, code));
+        Assert.Equal(("Not taken: BILL_TBL.dat, line 1: measure_num is not a whole number: 'many'.\n", 0), (errors, code));
         Assert.Equal((3, 3, 0, 0, 1), Figures(output));
     }
 

@@ -23,7 +23,7 @@ public sealed partial class LetterTests(DemonstrationHub hub, Chromium chromium)
         await using var official = await chromium.Visit(hub.Address);
         await official.SignIn("eq-chair", $"/bills/{Bill}");
         var region = official.Page.GetByRole(AriaRole.Region, new() { Name = "Letters" });
-        await region.GetByRole(AriaRole.Button, new() { Name = "Draft from the sample letter" }).ClickAsync();
+        await region.GetByRole(AriaRole.Button, new() { Name = "Write our city’s letter" }).ClickAsync();
         await Assertions.Expect(official.Page).ToHaveURLAsync(DraftPage());
 
         // By keyboard alone, field by field.
@@ -36,10 +36,10 @@ public sealed partial class LetterTests(DemonstrationHub hub, Chromium chromium)
         await official.Page.Keyboard.TypeAsync("Fire does not wait.");
         await official.Page.Keyboard.PressAsync("Tab");
         await Assertions.Expect(official.Page.GetByText("Saved.", new() { Exact = true })).ToBeVisibleAsync();
-        await official.Page.GetByLabel("By which authority does your city say this?").SelectOptionAsync("Council");
-        await official.Page.GetByLabel("Day on which the council adopted or decided it").FillAsync("2025-03-04");
+        await official.Page.GetByLabel("Authority for this position").SelectOptionAsync("Council");
+        await official.Page.GetByLabel("Date of the council’s action").FillAsync("2025-03-04");
         await Assertions.Expect(official.Page.Locator("#missing")).ToHaveTextAsync("Still empty: who signs.");
-        await official.Page.GetByLabel("Who signs, with their office").FillAsync("Mayor");
+        await official.Page.GetByLabel("Signer’s name and title").FillAsync("Mayor");
         Assert.Empty(await official.SeriousBarriers());
         // What was saved before the preview heard of it stands there all the same.
         await Assertions.Expect(official.Page.Locator(".sheet-of-paper")).ToContainTextAsync("Mayor");
@@ -53,10 +53,10 @@ public sealed partial class LetterTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(official.Page.Locator(".sheet-of-paper")).ToContainTextAsync("City of Davisx");
         await city.PressAsync("Backspace");
         foreach (var authority in new[] { "Platform", "Council" })
-            await official.Page.GetByLabel("By which authority does your city say this?").SelectOptionAsync(authority);
-        await Assertions.Expect(official.Page.GetByLabel("Day on which the council adopted or decided it")).ToHaveValueAsync("2025-03-04");
+            await official.Page.GetByLabel("Authority for this position").SelectOptionAsync(authority);
+        await Assertions.Expect(official.Page.GetByLabel("Date of the council’s action")).ToHaveValueAsync("2025-03-04");
         // Pressed without the last field losing the focus, as a tap on some phones does.
-        await official.Page.GetByLabel("Who signs, with their office").FillAsync("Mayor of Davis");
+        await official.Page.GetByLabel("Signer’s name and title").FillAsync("Mayor of Davis");
         await official.Page.GetByRole(AriaRole.Button, new() { Name = "Finish the letter" }).DispatchEventAsync("click");
 
         await Assertions.Expect(official.Page.GetByRole(AriaRole.Button, new() { Name = "Mark as sent" })).ToBeVisibleAsync();
@@ -83,7 +83,7 @@ public sealed partial class LetterTests(DemonstrationHub hub, Chromium chromium)
         await using var official = await chromium.Visit(hub.Address);
         official.Forgive("console:");   // Blazor tells the console that its line was cut
         await official.SignIn("hced-chair", $"/bills/{Bill}");
-        await official.Page.GetByRole(AriaRole.Button, new() { Name = "Draft from the sample letter" }).ClickAsync();
+        await official.Page.GetByRole(AriaRole.Button, new() { Name = "Write our city’s letter" }).ClickAsync();
         await Assertions.Expect(official.Page.GetByLabel(Fact)).ToBeEnabledAsync();
 
         await official.Page.GetByLabel(Fact).FillAsync("Before");
@@ -109,7 +109,7 @@ public sealed partial class LetterTests(DemonstrationHub hub, Chromium chromium)
     {
         await using var one = await chromium.Visit(hub.Address);
         await one.SignIn("eq-vice-chair", $"/bills/{Bill}");
-        await one.Page.GetByRole(AriaRole.Button, new() { Name = "Draft from the sample letter" }).ClickAsync();
+        await one.Page.GetByRole(AriaRole.Button, new() { Name = "Write our city’s letter" }).ClickAsync();
         await Assertions.Expect(one.Page.GetByLabel(Fact)).ToBeEnabledAsync();
         await using var other = await chromium.Visit(hub.Address);
         await other.SignIn("eq-vice-chair", new Uri(one.Page.Url).PathAndQuery);
@@ -144,17 +144,17 @@ public sealed partial class LetterTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(one.Page.Locator(".sheet-of-paper")).ToContainTextAsync("We lose 140 homes.");
         await one.Page.GetByLabel(Fact).FillAsync("Nothing.");
         await one.Page.GetByLabel(Reasons).FocusAsync();
-        await one.Page.GetByRole(AriaRole.Button, new() { Name = "Take this one" }).ClickAsync();
+        await one.Page.GetByRole(AriaRole.Button, new() { Name = "Use theirs" }).ClickAsync();
         await Assertions.Expect(one.Page.GetByLabel(Fact)).ToHaveValueAsync("We lose 140 homes.");
         await Assertions.Expect(one.Page.GetByText("Saved.", new() { Exact = true })).ToBeVisibleAsync();
 
         // The day of one authority is not the day of another.
-        var day = one.Page.GetByLabel("Day on which the council adopted or decided it");
-        await one.Page.GetByLabel("By which authority does your city say this?").SelectOptionAsync("Platform");
+        var day = one.Page.GetByLabel("Date of the council’s action");
+        await one.Page.GetByLabel("Authority for this position").SelectOptionAsync("Platform");
         await day.FillAsync("2025-01-14");
         await one.Page.GetByLabel(Reasons).FocusAsync();
         await Assertions.Expect(one.Page.Locator(".sheet-of-paper")).ToContainTextAsync("adopted on January 14, 2025");
-        await one.Page.GetByLabel("By which authority does your city say this?").SelectOptionAsync("Council");
+        await one.Page.GetByLabel("Authority for this position").SelectOptionAsync("Council");
         await Assertions.Expect(day).ToHaveValueAsync("");
         await Assertions.Expect(one.Page.Locator("#missing")).ToContainTextAsync("your city’s authority, with its date");
         await one.Leave();

@@ -38,7 +38,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         // An item gets its paper after the posting: the public agenda is a revision that shows what is new.
         await Open(clerk, "Change, order and remove items");
         await Press(clerk, $"Change {Landfills} …");
-        await clerk.Page.GetByRole(AriaRole.Form, new() { Name = $"Change “{Landfills}" }).GetByLabel("Address, begins with https://").FillAsync("https://example.org/sb594.pdf");
+        await clerk.Page.GetByRole(AriaRole.Form, new() { Name = $"Change “{Landfills}" }).GetByLabel("Link, starting with https://").FillAsync("https://example.org/sb594.pdf");
         await Look("item-form", clerk);
         await Press(clerk, "Save the item");
         await Press(clerk, "Post the changed agenda");
@@ -102,7 +102,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(recused, "Take no part in it");
         await Assertions.Expect(recused.Page.GetByText("You are recused", new() { Exact = true })).ToBeVisibleAsync();
         await Assertions.Expect(Row(chair, Recused)).ToContainTextAsync("recused");
-        await Press(chair, "Nobody else: go on with the report");
+        await Press(chair, "Nobody else: continue to the report");
         await Assertions.Expect(phone.Page.GetByText("Do you have an interest in")).ToHaveCountAsync(0);
         await Press(chair, "Public comment");
         await Open(clerk, "Add someone without an account");
@@ -117,7 +117,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(chair, $"Next speaker: {Name(AtKeyboard)}");
         await Assertions.Expect(Part(phone, "Speakers")).ToContainTextAsync($"{Name(AtKeyboard)} has the floor");
         await Press(chair, "Done");
-        await clerk.Page.GetByLabel("Enter what a member without a device says").SelectOptionAsync(Name(WithoutDevice));
+        await clerk.Page.GetByLabel("Act for a member without a device").SelectOptionAsync(Name(WithoutDevice));
         await Press(clerk, "Against");
         await Look("entered", clerk);
         await Part(clerk, "Enter for a member").GetByRole(AriaRole.Button, new() { Name = "Done" }).ClickAsync();
@@ -125,7 +125,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(chair, "Done");
 
         // Who has no device asks the clerk, who enters it where the member would press it.
-        await clerk.Page.GetByLabel("Enter what a member without a device says").SelectOptionAsync(Name(WithoutDevice));
+        await clerk.Page.GetByLabel("Act for a member without a device").SelectOptionAsync(Name(WithoutDevice));
         await Press(clerk, "Question");
         await Assertions.Expect(Part(phone, "Speakers")).ToContainTextAsync($"{Name(WithoutDevice)} (entered by the clerk) Question");
         await Look("entering", clerk);
@@ -152,11 +152,11 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Open(phone, "Raise a point of order");
         await phone.Page.GetByLabel("What is not in order?").FillAsync("Staff has not reported yet.");
         await Press(phone, "Raise it");
-        await Assertions.Expect(keyboard.Page.GetByText("The floor waits until the chair has ruled.")).ToBeVisibleAsync();
+        await Assertions.Expect(keyboard.Page.GetByText("Business pauses until the chair rules.")).ToBeVisibleAsync();
         await Look("point-of-order", chair, phone);
         await chair.Page.GetByLabel("Reason for the ruling").FillAsync("The report is in the packet.");
         await Press(chair, "Not well taken");
-        await Assertions.Expect(keyboard.Page.GetByText("The floor waits until the chair has ruled.")).ToHaveCountAsync(0);
+        await Assertions.Expect(keyboard.Page.GetByText("Business pauses until the chair rules.")).ToHaveCountAsync(0);
 
         // The substitute: opened, voided and taken again.
         await Press(chair, "Open the roll call");
@@ -247,7 +247,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         // What was adopted is the committee's word on the bill, nobody's position yet, and waits for the Board's next agenda.
         await keyboard.Page.GotoAsync("/bills/202520260SB594");
         await Assertions.Expect(Part(keyboard, "Positions").GetByRole(AriaRole.Row).Filter(new() { HasText = "Environmental Quality" })).ToContainTextAsync("Support if amended");
-        await Assertions.Expect(Part(keyboard, "Positions")).ToContainTextAsync("No position is in force.");
+        await Assertions.Expect(Part(keyboard, "Positions")).ToContainTextAsync("The league has no position yet.");
         await phone.Page.GotoAsync("/groups/board");
         await Assertions.Expect(Part(phone, "Waiting for an agenda")).ToContainTextAsync("SB 594: recommendation of Environmental Quality");
         await Look("recommended", keyboard, phone);
@@ -275,7 +275,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(Part(one, "Roll")).ToContainTextAsync($"2 of {CityList.All.Count(city => city.IsMember)} present");
         await Press(president, "Call item 3");
         await clerk.Page.GetByLabel("Moved by").SelectOptionAsync($"{first} (Voting Delegate)");
-        await clerk.Page.GetByLabel("Seconded by, if someone has").SelectOptionAsync($"{last} (Voting Delegate)");
+        await clerk.Page.GetByLabel("Seconded by (optional)").SelectOptionAsync($"{last} (Voting Delegate)");
         await clerk.Page.GetByRole(AriaRole.Button, new() { Name = "Move the staff recommendation" }).ClickAsync();
         await Press(president, "Open the roll call");
         await Press(president, "Vote without it");
@@ -391,7 +391,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
     private static async Task Move(Visitor clerk, string mover, string seconder, string button)
     {
         await clerk.Page.GetByLabel("Moved by").GetByRole(AriaRole.Option, new() { Name = Name(mover), Exact = true }).ClickAsync();
-        await clerk.Page.GetByLabel("Seconded by, if someone has").GetByRole(AriaRole.Option, new() { Name = Name(seconder), Exact = true }).ClickAsync();
+        await clerk.Page.GetByLabel("Seconded by (optional)").GetByRole(AriaRole.Option, new() { Name = Name(seconder), Exact = true }).ClickAsync();
         await Press(clerk, button);
         await Assertions.Expect(Part(clerk, "On the floor")).ToContainTextAsync($"{Name(mover)} (entered by the clerk) · seconded {Name(seconder)} (entered by the clerk)");
     }

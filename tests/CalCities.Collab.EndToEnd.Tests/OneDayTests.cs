@@ -23,7 +23,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         await using var admin = await Enter("admin", "/admin/imports");
         await BringIn(admin, extract => extract, "4 new, 0 changed");
         await using var reader = await Enter("eq-member-23", "/bills/202520260SB9002/compare/99/98");
-        await Assertions.Expect(Part(reader, "Another bill")).ToContainTextAsync("gut and amend");
+        await Assertions.Expect(Part(reader, "A different bill")).ToContainTextAsync("gut and amend");
         await PagesTests.Look(reader, "compare");
 
         // Notice and packet.
@@ -32,9 +32,9 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         await Schedule(chair, "Trees meeting");
         await Open(chair, "Add an item");
         await chair.Page.GetByRole(AriaRole.Form, new() { Name = "New item" }).GetByLabel("Title").FillAsync("Street trees");
-        await chair.Page.GetByLabel("Bill, by its number").FillAsync(Bill);
+        await chair.Page.GetByLabel("Bill number (optional)").FillAsync(Bill);
         await chair.Page.GetByLabel("Staff recommends").SelectOptionAsync("Support");
-        await chair.Page.GetByLabel("Address, begins with https://").FillAsync("https://example.org/trees.pdf");
+        await chair.Page.GetByLabel("Link, starting with https://").FillAsync("https://example.org/trees.pdf");
         await Press(chair, "Add the item");
         await Press(chair, "Post the agenda");
         await Notified(member, "Agenda posted: Trees meeting");
@@ -42,8 +42,9 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
 
         // The committee recommends, and the Board finds it on its next agenda.
         await Decide(chair, member, item: 1);
+        await Part(member, "Agenda").GetByText("Street trees").ClickAsync();
         await member.Page.GetByRole(AriaRole.Link, new() { Name = $"{Bill} (2025–26)" }).First.ClickAsync();
-        await Assertions.Expect(Part(member, "Positions")).ToContainTextAsync("No position is in force.");
+        await Assertions.Expect(Part(member, "Positions")).ToContainTextAsync("The league has no position yet.");
         await using var president = await Enter("board-president", "/groups/board");
         await using var director = await Enter("board-member-01", "/");
         await Assertions.Expect(Part(president, "Waiting for an agenda")).ToContainTextAsync(Bill);
@@ -55,19 +56,20 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         await Decide(president, director, place);
 
         // The position is in force where the member looked, and a letter is a click away.
-        await Assertions.Expect(Part(member, "Positions")).Not.ToContainTextAsync("No position is in force.");
+        await Assertions.Expect(Part(member, "Positions")).Not.ToContainTextAsync("The league has no position yet.");
         await using var staff = await Enter("staff", Page);
-        await staff.Page.GetByRole(AriaRole.Link, new() { Name = $"All about letters on {Bill}" }).ClickAsync();
+        await staff.Page.GetByRole(AriaRole.Link, new() { Name = $"Letters on {Bill}" }).ClickAsync();
         await staff.Page.GetByRole(AriaRole.Link, new() { Name = "Sample letter" }).ClickAsync();
         await staff.Page.GetByLabel("The text, between the subject line and the signature").FillAsync("The {city} supports {bill}.\n\n{How many trees did you plant?}");
         await Press(staff, "Offer it to cities");
-        await Assertions.Expect(staff.Page.GetByText("Cities can begin from it now.")).ToBeVisibleAsync();
+        await Assertions.Expect(staff.Page.GetByText("Cities can use it now.")).ToBeVisibleAsync();
+        await Part(chair, "Agenda").GetByText("Street trees").ClickAsync();
         await chair.Page.GetByRole(AriaRole.Link, new() { Name = $"{Bill} (2025–26)" }).First.ClickAsync();
-        await Press(chair, "Draft from the sample letter");
+        await Press(chair, "Write our city’s letter");
         await chair.Page.GetByLabel("How many trees did you plant?").FillAsync("We planted 400.");
-        await chair.Page.GetByLabel("By which authority does your city say this?").SelectOptionAsync("Council");
-        await chair.Page.GetByLabel("Day on which the council adopted or decided it").FillAsync("2025-03-04");
-        await chair.Page.GetByLabel("Who signs, with their office").FillAsync("Mayor");
+        await chair.Page.GetByLabel("Authority for this position").SelectOptionAsync("Council");
+        await chair.Page.GetByLabel("Date of the council’s action").FillAsync("2025-03-04");
+        await chair.Page.GetByLabel("Signer’s name and title").FillAsync("Mayor");
         await Press(chair, "Finish the letter");
         await Press(chair, "Mark as sent");
         await Assertions.Expect(Part(member, "Letters")).ToContainTextAsync("1 city has sent its letter");
@@ -76,21 +78,22 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         await staff.Page.GetByRole(AriaRole.Navigation, new() { Name = "Places" }).GetByRole(AriaRole.Link, new() { Name = "Hearings" }).ClickAsync();
         await Open(staff, "Staff: enter a hearing that isn’t listed");
         await staff.Page.GetByLabel("Committee", new() { Exact = true }).SelectOptionAsync(new SelectOptionValue { Value = "CX15" });
-        await staff.Page.GetByLabel("Day", new() { Exact = true }).FillAsync(Kernel.California.Day(TimeProvider.System.GetUtcNow()).ToString("O", CultureInfo.InvariantCulture));
-        await Press(staff, "Go on: time and bills");
-        await Open(staff, "Add a bill, or say what became of one");
+        await staff.Page.GetByLabel("Date", new() { Exact = true }).FillAsync(Kernel.California.Day(TimeProvider.System.GetUtcNow()).ToString("O", CultureInfo.InvariantCulture));
+        await Press(staff, "Continue");
+        await Open(staff, "Add or update a bill");
         await staff.Page.GetByLabel("Bill", new() { Exact = true }).FillAsync(Bill);
         await staff.Page.GetByRole(AriaRole.Form, new() { Name = "A bill of this hearing" }).GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
         await Press(staff, $"Report on {Bill}");
         await Press(staff, "Item is up");
         await Assertions.Expect(Part(member, "Hearings")).ToContainTextAsync("Item is up");
+        await Press(staff, "Roll opened");
         await Press(staff, "Passed");
         await Press(staff, "Yes, report it");
         await Assertions.Expect(Part(member, "Hearings")).ToContainTextAsync("Passed");
 
         // Months later, the Legislature's next extract.
         await BringIn(admin, Chaptered, "0 new, 1 changed");
-        await Notified(member, $"What came of {Bill}: chaptered");
+        await Notified(member, $"Outcome of {Bill}: chaptered");
         await Assertions.Expect(member.Page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToContainTextAsync(Bill);
         foreach (var visitor in new[] { admin, chair, member, president, director, staff })
         {
@@ -112,8 +115,8 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
     {
         await visitor.Page.GetByRole(AriaRole.Link, new() { Name = "Schedule a meeting" }).ClickAsync();
         await visitor.Page.GetByLabel("Title", new() { Exact = true }).FillAsync(title);
-        await visitor.Page.GetByLabel("Day", new() { Exact = true }).FillAsync(TimeProvider.System.GetUtcNow().AddDays(7).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
-        await visitor.Page.GetByLabel("Time, Pacific").FillAsync("10:00");
+        await visitor.Page.GetByLabel("Date", new() { Exact = true }).FillAsync(TimeProvider.System.GetUtcNow().AddDays(7).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
+        await visitor.Page.GetByLabel("Time (Pacific)").FillAsync("10:00");
         await visitor.Page.GetByLabel("Address", new() { Exact = true }).FillAsync("1400 K Street, Sacramento");
         await Press(visitor, "Schedule the meeting");
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = title })).ToBeVisibleAsync();
@@ -127,7 +130,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         await Press(member, "I am in the room");
         await Press(chair, "Call to order");
         await Press(chair, $"Call item {item}");
-        await Press(chair, "Nobody else: go on with the report");
+        await Press(chair, "Nobody else: continue to the report");
         await Open(member, "Make a motion");
         await member.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Move the (staff )?recommendation", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(1)) }).ClickAsync();
         await Press(chair, "Second");

@@ -63,22 +63,22 @@ public sealed class SeatsTests(DemonstrationHub hub, Chromium chromium)
         await visitor.Page.Locator("form[action$='/preview'] button").ClickAsync();
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Name = "What this file would change" })).ToBeFocusedAsync();
         await Look(visitor, "roster-preview");
-        await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Bring all of it in" }).ClickAsync();
-        await Assertions.Expect(visitor.Page.GetByText("What came of the file stands below")).ToBeFocusedAsync();
+        await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Apply these changes" }).ClickAsync();
+        await Assertions.Expect(visitor.Page.GetByText("The import has started")).ToBeFocusedAsync();
         await WaitUntilBroughtIn(visitor);
 
         await visitor.Page.GotoAsync("/cities/yreka");
         await WhenComplete(visitor);
-        await visitor.Page.GetByText("Name the delegates").ClickAsync();
+        await visitor.Page.GetByText("Change the delegates").ClickAsync();
         await Enter(visitor);
-        await Assertions.Expect(visitor.Page.GetByText("Choose the voting delegate, and give the day on which the council acted.")).ToBeVisibleAsync();
+        await Assertions.Expect(visitor.Page.GetByText("Choose the voting delegate, and enter the date the council acted.")).ToBeVisibleAsync();
         await visitor.Page.GetByLabel("Voting delegate").SelectOptionAsync("Mayor");
         await visitor.Page.GetByLabel("First alternate").SelectOptionAsync("Vice Mayor");
         await visitor.Page.GetByLabel("Second alternate").SelectOptionAsync("City Manager");
-        await visitor.Page.GetByLabel("Day of the council’s action").FillAsync("2025-06-03");
+        await visitor.Page.GetByLabel("Date of the council’s action").FillAsync("2025-06-03");
         await Enter(visitor);
 
-        await Assertions.Expect(visitor.Page.GetByText("The delegates are entered.")).ToBeVisibleAsync();
+        await Assertions.Expect(visitor.Page.GetByText("Delegates saved.")).ToBeVisibleAsync();
         await Assertions.Expect(visitor.Page.Locator("[aria-labelledby=delegation] dd")).ToHaveTextAsync(["Mayor", "Vice Mayor", "City Manager", "Jun 3, 2025"]);
         await Look(visitor, "delegates");
         await visitor.Leave();
@@ -90,21 +90,21 @@ public sealed class SeatsTests(DemonstrationHub hub, Chromium chromium)
         await using var visitor = await chromium.Visit(hub.Address);
         await visitor.SignIn("staff", "/groups");
         await WhenComplete(visitor);
-        await visitor.Page.GetByText("Found a group").ClickAsync();
+        await visitor.Page.GetByText("Create a group").ClickAsync();
         await visitor.Page.GetByRole(AriaRole.Textbox, new() { Name = "Name", Exact = true }).FillAsync("Drought Task Force");
-        await visitor.Page.GetByLabel("What it deals with, in a sentence").FillAsync("Water in dry years.");
+        await visitor.Page.GetByLabel("Purpose, in a sentence").FillAsync("Water in dry years.");
         await Look(visitor, "group-founding");
-        await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Found the group" }).ClickAsync();
+        await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Create the group" }).ClickAsync();
 
         await Assertions.Expect(visitor.Page).ToHaveURLAsync(new Uri(hub.Address, "/groups/drought-task-force").ToString());
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = "Drought Task Force" })).ToBeVisibleAsync();
         await WhenComplete(visitor);
-        await visitor.Page.GetByText("Name and what it does").ClickAsync();
+        await visitor.Page.GetByText("Name and purpose").ClickAsync();
         await visitor.Page.GetByRole(AriaRole.Textbox, new() { Name = "Name", Exact = true }).FillAsync("Water Task Force");
         await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
 
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = "Water Task Force" })).ToBeVisibleAsync();
-        await visitor.Page.GetByText("What became of this group").ClickAsync();
+        await visitor.Page.GetByText("Group history").ClickAsync();
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Listitem).Filter(new() { HasText = "Drought Task Force" })).ToBeVisibleAsync();
         await Look(visitor, "group-renamed");
         await visitor.Leave();
@@ -120,12 +120,12 @@ public sealed class SeatsTests(DemonstrationHub hub, Chromium chromium)
     /// <summary>Loads the page again until the list of imports, which follows the log, tells that it is done.</summary>
     private static async Task WaitUntilBroughtIn(Visitor visitor)
     {
-        for (var load = 1; load <= 50 && await visitor.Page.GetByText("Brought in.").CountAsync() == 0; load++)
+        for (var load = 1; load <= 50 && await visitor.Page.GetByText("Imported.").CountAsync() == 0; load++)
         {
             await visitor.Page.ReloadAsync();
         }
 
-        await Assertions.Expect(visitor.Page.GetByText("Brought in.")).ToBeVisibleAsync();
+        await Assertions.Expect(visitor.Page.GetByText("Imported.")).ToBeVisibleAsync();
     }
 
     /// <summary>The page is live and nothing is looked up any more.</summary>

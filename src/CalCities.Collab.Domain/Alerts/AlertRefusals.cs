@@ -4,18 +4,18 @@ namespace CalCities.Collab.Alerts;
 
 public static class AlertRefusals
 {
-    public static readonly Refusal OnlyStaff = new("OnlyStaff", "The league's staff ask cities to act. Say in the bill's discussion what you would ask of them.");
-    public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "Notices of action end by themselves when the position moves. To end one sooner, withdraw it.");
-    public static readonly Refusal NotAsked = new("NotAsked", "You were not asked here. Tell the league's staff what you did in the bill's discussion.");
-    public static readonly Refusal NothingInForce = new("NothingInForce", "No position of the league is in force on this bill, so nobody can be asked to act for it. The Board decides, or staff take a position under existing policy.");
+    public static readonly Refusal OnlyStaff = new("OnlyStaff", "Only league staff can send action alerts. Suggest one in the bill's discussion.");
+    public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "Action alerts end automatically when the position changes. To end one sooner, withdraw it.");
+    public static readonly Refusal NotAsked = new("NotAsked", "This alert wasn't sent to you. Tell league staff what you did in the bill's discussion.");
+    public static readonly Refusal NothingInForce = new("NothingInForce", "An action alert needs a league position, and this bill has none. The Board decides, or staff take a position under existing policy.");
     public static readonly Refusal Declined = new("Declined", "The Board was asked whether this position still stands and voted No. Ask the chair to reopen it for the next agenda; ask cities when the Board has decided.");
     public static readonly Refusal Stale = new("Stale", "The bill was amended after the position was taken. Confirm first, on the bill's page, that the position still applies; then ask.");
     public static readonly Refusal OnBallot = new("OnBallot", "This measure has qualified for the ballot. Public resources may not urge a vote on it (Government Code 54964), so nobody is asked to act.");
-    public static readonly Refusal HasEnded = new("HasEnded", "The bill has reached its end. There is nothing left to ask for.");
+    public static readonly Refusal HasEnded = new("HasEnded", "The bill is no longer active, so action alerts are closed.");
     public static readonly Refusal NothingToAsk = new("NothingToAsk", "The league's position is Watch, Neutral or No position: there is nothing to ask cities for. When the Board decides to support or oppose, ask then.");
-    public static readonly Refusal BadAsk = new("BadAsk", $"Say what they shall do, in 1 to {AlertDecider.MaxAskLength} characters, such as: Call your senator and ask for an aye vote.");
-    public static readonly Refusal BadDue = new("BadDue", "Choose a deadline that is still to come, within a year.");
-    public static readonly Refusal Nobody = new("Nobody", $"Choose whom to ask: cities, divisions or groups with someone in them, {AlertDecider.MaxMembers} people at most.");
-    public static readonly Refusal TooMany = new("TooMany", $"{AlertDecider.MaxAlerts} notices of action went out on this bill. Tell the rest in its discussion.");
-    public static readonly Refusal NotOpen = new("NotOpen", "That notice has ended: nobody is asked to act any more.");
+    public static readonly Refusal BadAsk = new("BadAsk", $"Say what they should do, in 1 to {AlertDecider.MaxAskLength} characters, such as: Call your senator and ask for an aye vote.");
+    public static readonly Refusal BadDue = new("BadDue", "Choose a deadline within the next year.");
+    public static readonly Refusal Nobody = new("Nobody", $"Choose recipients: cities, divisions or groups with someone in them, {AlertDecider.MaxMembers} people at most.");
+    public static readonly Refusal TooMany = new("TooMany", $"{AlertDecider.MaxAlerts} action alerts have gone out on this bill. Post anything more in its discussion.");
+    public static readonly Refusal NotOpen = new("NotOpen", "That alert has ended. No action is needed.");
 }

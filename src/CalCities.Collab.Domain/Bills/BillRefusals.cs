@@ -5,25 +5,25 @@ namespace CalCities.Collab.Bills;
 public static class BillRefusals
 {
     public static readonly Refusal OnlyTheImport = new("OnlyTheImport",
-        "Bills come from the Legislature's extract. Ask the league's staff to import it.");
+        "Bills come from the Legislature's extract. Ask league staff to import it.");
     public static readonly Refusal OnlyStaff = new("OnlyStaff",
-        "The league's staff enter rulemakings, budget items, federal bills and ballot measures. Ask them for one that is missing.");
+        "League staff enter rulemakings, budget items, federal bills and ballot measures. Ask them for one that is missing.");
     public static readonly Refusal NotByHand = new("NotByHand",
         "The Legislature's own bills come from its extract. Here you enter a rulemaking, a budget item, a federal bill or a ballot measure, with its number.");
     public static readonly Refusal EnteredAlready = new("EnteredAlready",
         "A measure with this number is here already. Search for it, or choose another number.");
     public static readonly Refusal BadMeasure = new("BadMeasure",
-        $"Say what it is about and from whom it is, each in 1 to {BillDecider.MaxSubjectLength} characters; its page, if there is one, begins with https://.");
+        $"Enter its subject and source, each in 1 to {BillDecider.MaxSubjectLength} characters; its page, if there is one, begins with https://.");
     public static readonly Refusal CorrectedMeanwhile = new("CorrectedMeanwhile",
-        "Someone else has corrected this meanwhile. Look at how it stands now, then keep yours again.");
+        "Someone else just changed this. Review their changes, then save again.");
     public static readonly Refusal EarlierVersion = new("EarlierVersion",
-        "There is a text of a later day here already, and the last one added counts as the latest. Check the day; say in the history what was before.");
+        "A later version is already here. Check the date, or note the earlier version in the history.");
     public static readonly Refusal BadVersion = new("BadVersion",
-        "Name the version, give the day from which it reads so (today at the latest), and choose its file.");
+        "Name the version, enter its date (today or earlier), and choose its file.");
     public static readonly Refusal BadNote = new("BadNote",
-        $"Say what happened, in 1 to {BillDecider.MaxActionLength} characters, and on which day (today at the latest).");
+        $"Say what happened, in 1 to {BillDecider.MaxActionLength} characters, and when (today or earlier).");
     public static readonly Refusal OtherBill = new("OtherBill",
-        "This says something of another bill. Check the extract's bill_id.");
+        "This is about a different bill. Check the extract's bill_id.");
     public static readonly Refusal NotABill = new("NotABill",
         "A bill needs a session, a measure type such as AB, and a number.");
     public static readonly Refusal TooMuch = new("TooMuch",

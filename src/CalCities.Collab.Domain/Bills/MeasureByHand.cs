@@ -68,7 +68,7 @@ public sealed partial class BillDecider
                 : Cleaned(enter.Subject, enter.Facts) is not { } clean ? BillRefusals.BadMeasure
                 : Decision<BillEvent>.Accept(
                     new BillEvent.Introduced(enter.Number), new BillEvent.Titled(clean.Subject), new BillEvent.Described(clean.Facts, line),
-                    new BillEvent.HistoryTold([new(California.Day(given.Time), null, "Entered by the league’s staff.", null, null, null, null, null)]), new BillEvent.Placed(PlaceOf(clean.Facts, Measures.UnderWay)));
+                    new BillEvent.HistoryTold([new(California.Day(given.Time), null, "Entered by league staff.", null, null, null, null, null)]), new BillEvent.Placed(PlaceOf(clean.Facts, Measures.UnderWay)));
         if (state is not { Number.Kind: not null, Facts: { } facts, Place: { } place })
             return BillRefusals.NotByHand;
         switch (command)

@@ -7,11 +7,11 @@ public static class ConversationRefusals
 {
     public static readonly Refusal MajorityOfCouncil = new("MajorityOfCouncil",
         "With you, a majority of your council or commission would take part in this conversation, which the open-meeting law (Gov. Code 54952.2) forbids outside a noticed meeting. "
-        + "You may read on, speak and vote in your seat at a noticed meeting, or send your view to the league's staff or your city's clerk.");
+        + "You can keep reading, speak and vote in your seat at a noticed meeting, or send your view to league staff or your city's clerk.");
 
     public static readonly Refusal MajorityWarning = new("MajorityWarning",
         "With you, a majority of your council or commission would take part in this conversation. The open-meeting law (Gov. Code 54952.2) forbids that outside a noticed meeting. "
-        + "Ask your city attorney if you are unsure. You may read on, wait for a noticed meeting, or take note of this and go on.");
+        + "Ask your city attorney if you are unsure. You can keep reading, wait for a noticed meeting, or acknowledge this and continue.");
 
     public static readonly Refusal OnlyTheDoor = new("OnlyTheDoor", "The hub itself counts who takes part. Post in a thread to take part in its conversation.");
 

@@ -4,8 +4,8 @@ namespace CalCities.Collab.Dockets;
 
 public static class DocketRefusals
 {
-    public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "What waits for an agenda comes from votes and chairs' decisions. Add an item to the meeting's agenda instead.");
-    public static readonly Refusal OnlyItsKeepers = new("OnlyItsKeepers", "Chair, vice chair, clerk and staff keep what waits for the body's agenda. Ask one of them.");
-    public static readonly Refusal NotWaiting = new("NotWaiting", "That is not waiting any more: it is on an agenda, or was taken off.");
-    public static readonly Refusal Full = new("Full", $"{DocketDecider.MaxWaiting} items wait for an agenda already. Schedule a meeting.");
+    public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "Waiting items come from votes and chairs' decisions. Add an item to the meeting's agenda instead.");
+    public static readonly Refusal OnlyItsKeepers = new("OnlyItsKeepers", "The chair, vice chair, clerk and staff manage waiting items. Ask one of them.");
+    public static readonly Refusal NotWaiting = new("NotWaiting", "That item is no longer waiting: it is on an agenda, or was taken off.");
+    public static readonly Refusal Full = new("Full", $"{DocketDecider.MaxWaiting} items are already waiting for an agenda. Schedule a meeting.");
 }

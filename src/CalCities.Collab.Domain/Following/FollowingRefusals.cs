@@ -4,11 +4,11 @@ namespace CalCities.Collab.Following;
 
 public static class FollowingRefusals
 {
-    public static readonly Refusal NotYours = new("NotYours", "What someone follows, they choose alone. Sign in as yourself and follow from your own pages.");
+    public static readonly Refusal NotYours = new("NotYours", "You can only change what you follow yourself. Sign in as yourself and follow from your own pages.");
 
-    public static readonly Refusal NothingToFollow = new("NothingToFollow", "There is nothing here that you can follow: it may have ended, or be for others to read. Look for it on its group’s page.");
+    public static readonly Refusal NothingToFollow = new("NothingToFollow", "You can’t follow this. It may have ended, or be private. Look for it on its group’s page.");
 
-    public static readonly Refusal TooMany = new("TooMany", "You follow as much as the hub keeps for one person. Stop following something first: your inbox lists it all.");
+    public static readonly Refusal TooMany = new("TooMany", "You have reached the limit on what you can follow. Stop following something first: your inbox lists it all.");
 
-    public static readonly Refusal NoSeatToMute = new("NoSeatToMute", "You hold no seat in this group, so you hear of its meetings only if you follow it.");
+    public static readonly Refusal NoSeatToMute = new("NoSeatToMute", "You have no seat in this group, so you get its meeting notices only if you follow it.");
 }

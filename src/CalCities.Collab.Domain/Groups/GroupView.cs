@@ -44,7 +44,7 @@ public sealed record GroupView(
             {
                 Term = e.Name,
                 Next = null,
-                History = view.Past(recorded, e.HeldOver ? $"Term {e.Name} began with those who sat before: nobody was appointed for it yet" : $"Term {e.Name} began"),
+                History = view.Past(recorded, e.HeldOver ? $"Term {e.Name} began with the previous members, since no one had been appointed" : $"Term {e.Name} began"),
             },
             GroupEvent.Merged e => view with { End = new GroupEnd(e.Into, null), History = view.Past(recorded, "Merged into another group") },
             GroupEvent.Retired e => view with { End = new GroupEnd(null, e.Reason), History = view.Past(recorded, $"Retired: {e.Reason}") },

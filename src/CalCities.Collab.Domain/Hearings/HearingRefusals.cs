@@ -4,27 +4,27 @@ namespace CalCities.Collab.Hearings;
 
 public static class HearingRefusals
 {
-    public static readonly Refusal NoSuchHearing = new("NoSuchHearing", "No hearing can be called that. Choose one from the list of hearings.");
-    public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "The Legislature's own words come from its records. Staff can correct them on the hearing's page.");
-    public static readonly Refusal OnlyStaff = new("OnlyStaff", "The league's staff keep the list of hearings. Tell them what is missing or wrong.");
+    public static readonly Refusal NoSuchHearing = new("NoSuchHearing", "Hearing not found. Choose one from the list of hearings.");
+    public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "These details come from the Legislature's records. Staff can correct them on the hearing's page.");
+    public static readonly Refusal OnlyStaff = new("OnlyStaff", "League staff keep the list of hearings. Tell them what is missing or wrong.");
     public static readonly Refusal OnlyMembers = new("OnlyMembers", "Members of the league's bodies and staff report from hearings. Ask your city clerk if you should have a seat.");
-    public static readonly Refusal NotYours = new("NotYours", "Someone else reported this. Ask the league's staff to take it back if it is wrong.");
-    public static readonly Refusal NoSuchBill = new("NoSuchBill", "The hub doesn't know this bill. Check its number.");
-    public static readonly Refusal NotListed = new("NotListed", "This bill is not on the hearing's list. Ask the league's staff to add it.");
-    public static readonly Refusal InThePast = new("InThePast", "That day is over: its list can't be changed any more. What happened in the room can still be reported by staff.");
+    public static readonly Refusal NotYours = new("NotYours", "Someone else reported this. Ask league staff to take it back if it is wrong.");
+    public static readonly Refusal NoSuchBill = new("NoSuchBill", "Bill not found. Check its number.");
+    public static readonly Refusal NotListed = new("NotListed", "This bill is not on the hearing's list. Ask league staff to add it.");
+    public static readonly Refusal InThePast = new("InThePast", "That day is over: its list can't be changed anymore. What happened in the room can still be reported by staff.");
     public static readonly Refusal NotYet = new("NotYet", "This hearing has not begun. Report from the room on its day.");
     public static readonly Refusal NotUnderWay = new("NotUnderWay",
         "This hearing has not begun, so there is no result yet. If it has, report “Item is up” first; before the scheduled hour, " +
-        "the league’s staff must confirm that.");
-    public static readonly Refusal CalledOff = new("CalledOff", "This hearing was canceled. If it is being held, tell the league’s staff.");
-    public static readonly Refusal Over = new("Over", "This hearing was days ago. Tell the league's staff what is missing, and they add it.");
+        "league staff must confirm that.");
+    public static readonly Refusal CalledOff = new("CalledOff", "This hearing was canceled. If it is being held, tell league staff.");
+    public static readonly Refusal Over = new("Over", "This hearing was days ago. Tell league staff what is missing, and they will add it.");
     public static readonly Refusal BadWords = new("BadWords", $"That can't be recorded: words have {HearingDecider.MaxWordsLength} characters at most, and letters are due before the hearing.");
-    public static readonly Refusal DayMissing = new("DayMissing", "Say to which later day it was moved.");
+    public static readonly Refusal DayMissing = new("DayMissing", "Enter the later date it was moved to.");
     public static readonly Refusal VotesMissing = new("VotesMissing", $"Give the ayes and the noes as they were called, each from 0 to {HearingDecider.MaxVotes}.");
     public static readonly Refusal ResultIsIn = new("ResultIsIn", "The result on this bill is in already. If it is wrong, take it back first.");
     public static readonly Refusal NothingToReconsider = new("NothingToReconsider", "Reconsideration is granted after a bill has failed. Report first that it failed.");
-    public static readonly Refusal NoSuchEntry = new("NoSuchEntry", "That report is not there any more. Look at the list again.");
+    public static readonly Refusal NoSuchEntry = new("NoSuchEntry", "That report was removed. Check the list again.");
     public static readonly Refusal NoSuchCommittee = new("NoSuchCommittee", "The Legislature has no committee with this code. Choose one from the list of committees.");
-    public static readonly Refusal BadRule = new("BadRule", "Choose a day from the list, and give the address of the committee’s page that says so. It begins with https://.");
-    public static readonly Refusal TooMuch = new("TooMuch", $"A hearing holds {HearingDecider.MaxBills} bills and {HearingDecider.MaxEntries} reports at most. Tell the league's staff.");
+    public static readonly Refusal BadRule = new("BadRule", "Choose a day from the list, and enter a link to the committee’s page. It begins with https://.");
+    public static readonly Refusal TooMuch = new("TooMuch", $"A hearing holds {HearingDecider.MaxBills} bills and {HearingDecider.MaxEntries} reports at most. Tell league staff.");
 }

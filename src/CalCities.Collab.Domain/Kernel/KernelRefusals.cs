@@ -6,17 +6,17 @@ public static class KernelRefusals
     public static readonly Refusal CommandIdReused = new("CommandIdReused",
         "Something else was already recorded from this form. What was recorded is shown; send yours again as a new one.");
     public static readonly Refusal BadCommandId = new("BadCommandId",
-        "The id of this request isn't one that the hub takes. Reload the page and try again.");
+        "This request has an invalid id. Reload the page and try again.");
     public static readonly Refusal UnknownCommand = new("UnknownCommand",
-        "The hub doesn't know this request. Reload the page to get its present version.");
+        "The hub doesn't recognize this request. Reload the page and try again.");
     public static readonly Refusal NoStanding = new("NoStanding",
-        "Your account has no standing in the hub now. Ask your city clerk or the league's staff.");
+        "Your account isn't active. Ask your city clerk or league staff.");
     public static readonly Refusal TooFast = new("TooFast",
-        "That was more than the hub takes from one person in a minute. Your text is kept: wait a little and send it again.");
+        "Too many requests in one minute. Your text is safe. Wait a moment and send it again.");
     public static readonly Refusal SignedOut = new("SignedOut",
         "You were signed out on this device. Sign in again: your text is kept here.");
     public static readonly Refusal TokenReadsOnly = new("TokenReadsOnly",
-        "This token may read and not write. Make one that may write in your settings, if you need it.");
+        "This token is read-only. Create one with write access under Your account.");
     public static readonly Refusal NotByToken = new("NotByToken",
         "A program's token can't do this. Sign in and do it on the hub's page.");
 }

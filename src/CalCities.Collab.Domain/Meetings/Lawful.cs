@@ -15,7 +15,7 @@ public static class Lawful
     public static Reason? Against(Session session, MemberId member, SeatNow? seat, Move move) =>
         Moves.Against(RulesOf(session), FloorNow(session, move), Who(session, member, seat), move)
         ?? (move.Act is Act.OfferFriendlyAmendment && session.Top is { Second: not null } && seat?.Occupant == member && session.Presiding != member
-            ? Never(session, "SeconderAgrees", "who seconded the motion has to agree too. The chair asks them, and enters the new words.") : null);
+            ? Never(session, "SeconderAgrees", "the seconder has to agree too. The chair asks them, and enters the new words.") : null);
 
     /// <summary>What stands against giving this speaker the floor. A point of order is heard at any time; debate that is closed binds members, not who presents or comments for the public.</summary>
     public static Reason? Against(Session session, MemberId member, SpeakerNow speaker) =>

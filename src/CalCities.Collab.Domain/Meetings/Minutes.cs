@@ -16,7 +16,7 @@ internal static class Minutes
         {
             MeetingEvent.Scheduled e => Line($"Scheduled by {e.By.DisplayName}"),
             MeetingEvent.Rearranged e => Line($"Time, place or title changed by {e.By.DisplayName}"),
-            MeetingEvent.Cancelled e => Line($"Cancelled by {e.By.DisplayName}: {e.Reason}"),
+            MeetingEvent.Cancelled e => Line($"Canceled by {e.By.DisplayName}: {e.Reason}"),
             MeetingEvent.ItemAdded or MeetingEvent.ItemChanged or MeetingEvent.ItemMoved or MeetingEvent.ItemRemoved => [],
             MeetingEvent.AgendaPosted e => Line($"{(e.Revision == 1 ? "Agenda" : $"Agenda, revision {e.Revision},")} posted by {e.By.DisplayName}{(e.InTime ? "" : ", later than the notice hours")}"),
             MeetingEvent.ItemTabled e => Line($"“{e.Item.Text.Title}” tabled to “{e.ToTitle}” by {e.By.DisplayName}"),

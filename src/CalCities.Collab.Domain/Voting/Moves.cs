@@ -57,9 +57,9 @@ public static class Moves
             Act.CallToOrder or Act.CallItem or Act.FinishItem or Act.GoOnWithoutSecond or Act.DeclareNoSecond or Act.OpenRollCall or Act.OpenHandCount
                 or Act.AskConsent or Act.CloseVote or Act.VoidVote or Act.RuleOnPoint or Act.ObtainQuorum or Act.Recess or Act.Resume or Act.Adjourn
                 or Act.Recognise or Act.OpenStage or Act.OpenNominations or Act.CloseNominations =>
-                who.Chairs ? null : Never("ChairOnly", "the chair does this."),
+                who.Chairs ? null : Never("ChairOnly", "only the chair can do this."),
             Act.Motion or Act.Second or Act.Withdraw or Act.OfferFriendlyAmendment or Act.ObjectToConsent or Act.Vote or Act.RaisePointOfOrder or Act.Nominate or Act.AskToSpeak =>
-                who.Votes ? null : Never("MembersOnly", "a member who is present and votes here does this."),
+                who.Votes ? null : Never("MembersOnly", "only a voting member who is present can do this."),
             _ => throw new System.Diagnostics.UnreachableException($"Nobody is named for {move.Act}."),
         };
 
@@ -89,10 +89,10 @@ public static class Moves
         public Reason? OpenVote() => (floor.Vote, move.Act) switch
         {
             (null, Act.Vote or Act.CloseVote or Act.ObjectToConsent) => Never("NoVoteOpen", "no vote is open."),
-            (null, Act.VoidVote) when floor.BeforeVote is null => Never("NothingToVoid", "only an open vote, or the last one before other business, can be made void."),
+            (null, Act.VoidVote) when floor.BeforeVote is null => Never("NothingToVoid", "only an open vote, or the last one before other business, can be voided."),
             (null, _) => null,
             (not VoteMethod.RollCall, Act.CloseVote) when floor.RollCallOnly =>
-                new("RollCallOnly", "Gov. Code 54953", "someone has joined from elsewhere since, so this vote is a roll call. Void it, and open the roll call.", Yields: false),
+                new("RollCallOnly", "Gov. Code 54953", "someone has since joined remotely, so this vote is a roll call. Void it, and open the roll call.", Yields: false),
             (_, Act.CloseVote or Act.VoidVote or Act.RaisePointOfOrder or Act.RuleOnPoint or Act.ObtainQuorum or Act.AskToSpeak) => null,
             (VoteMethod.RollCall, Act.Vote) => null,
             (VoteMethod.HandCount, Act.Vote) => Never("HandsCounted", "hands are counted in the room. The clerk enters the numbers."),
@@ -106,13 +106,13 @@ public static class Moves
         {
             Act.Motion => Motion(rules[move.Motion!.Value]),
             Act.CallItem => Some(
-                floor.Item is not null ? Never("ItemOpen", "an item is open. It is finished first.") : null,
+                floor.Item is not null ? Never("ItemOpen", "an item is open. Finish it first.") : null,
                 OnTheFloor()),
             Act.FinishItem => Some(
                 floor.Item is null ? Never("NoItem", "no item is open.") : null,
                 // What can't be decided any more lapses.
                 !floor.LacksOnlyRecused ? OnTheFloor()
-                : floor.HidesBallots ? new("HiddenBallots", "This body's rule", "a vote was made void, and its ballots are hidden while its motion is pending. What is on the floor is withdrawn by its movers, or the clerk enters that; then finish the item.", Yields: false)
+                : floor.HidesBallots ? new("HiddenBallots", "This body's rule", "a vote was voided, and its ballots are hidden while its motion is pending. What is on the floor is withdrawn by its movers, or the clerk enters that; then finish the item.", Yields: false)
                 : null),
             Act.OpenStage => Some(floor.Item is null ? Never("NoItem", "no item is open.") : null),
             Act.OpenNominations => Some(
@@ -123,22 +123,22 @@ public static class Moves
             // A recused chair can't put to the vote what is on the floor, and must not be held by it.
             Act.Recess or Act.Adjourn => Some(floor.Quorum && !who.Recused && OnTheFloor() is { } reason ? reason with { Yields = true } : null),
             Act.Second => Some(
-                Waits() ? null : Never("NothingToSecond", top is { NeedsSecond: false } ? $"{top.Name} needs no second." : "no motion waits for a second."),
-                who.Made ? Never("OwnMotion", "who made a motion doesn't second it.") : null),
+                Waits() ? null : Never("NothingToSecond", top is { NeedsSecond: false } ? $"{top.Name} needs no second." : "no motion is waiting for a second."),
+                who.Made ? Never("OwnMotion", "the mover can't second their own motion.") : null),
             Act.GoOnWithoutSecond => Some(
-                Waits() ? null : Never("NothingToSecond", "no motion waits for a second."),
+                Waits() ? null : Never("NothingToSecond", "no motion is waiting for a second."),
                 rules.ChairMayWaiveSecond ? null : Order("SecondNeeded", "a motion needs a second before it is taken up.")),
             Act.DeclareNoSecond => Some(
-                Waits() ? null : Never("NothingToSecond", "no motion waits for a second."),
-                floor.HidesBallots ? new("HiddenBallots", "This body's rule", "a vote on this motion was made void, and its ballots are hidden while the motion is pending. Vote on it again.", Yields: false) : null),
+                Waits() ? null : Never("NothingToSecond", "no motion is waiting for a second."),
+                floor.HidesBallots ? new("HiddenBallots", "This body's rule", "a vote on this motion was voided, and its ballots are hidden while the motion is pending. Vote on it again.", Yields: false) : null),
             Act.Withdraw => Some(
                 NothingMoved(),
-                who.Made ? null : Never("NotYours", "only who made the motion that is taken next withdraws it."),
-                who.Chairs && floor.HidesBallots ? new("HiddenBallots", "This body's rule", "a vote on this motion was made void, and its ballots are hidden while the motion is pending. So who presides doesn't withdraw it: vote on it again, or the clerk enters that its mover withdraws it.", Yields: false) : null,
+                who.Made ? null : Never("NotYours", "only the mover of the pending motion can withdraw it."),
+                who.Chairs && floor.HidesBallots ? new("HiddenBallots", "This body's rule", "a vote on this motion was voided, and its ballots are hidden while the motion is pending. So the chair can't withdraw it: vote on it again, or the clerk enters that its mover withdraws it.", Yields: false) : null,
                 !rules.WithdrawnAtAnyTime && floor is { Top.Debated: true, LacksOnlyRecused: false } ? Order("BelongsToTheBody", "once it is debated a motion belongs to the body. The chair asks whether anyone objects.") : null),
             Act.OfferFriendlyAmendment => Some(
                 NothingMoved(),
-                who.Made ? null : Never("NotYours", "only who made the motion takes a friendly amendment into it. Ask them, or move to amend."),
+                who.Made ? null : Never("NotYours", "only the mover can accept a friendly amendment. Ask them, or move to amend."),
                 floor is { Item.Kind: ItemKind.Consent, Top.Kind: MotionKind.Main } ? OnCalendar() : null,
                 rules.FriendlyAmendments ? null : Order("NotFriendly", "a friendly amendment is an amendment like any other. Move to amend."),
                 top is { Amendable: false } ? Order("NotAmendable", $"{top.Name} can't be amended.") : null,
@@ -147,7 +147,7 @@ public static class Moves
             Act.OpenRollCall => Some(NothingMoved(), WaitsFor()),
             Act.OpenHandCount or Act.AskConsent => Some(
                 NothingMoved(),
-                floor.RollCallOnly ? new("RollCallOnly", "Gov. Code 54953", "someone takes part from elsewhere, so every vote is a roll call.", Yields: false) : null,
+                floor.RollCallOnly ? new("RollCallOnly", "Gov. Code 54953", "someone is attending remotely, so every vote is a roll call.", Yields: false) : null,
                 WaitsFor()),
             Act.AskToSpeak => Some(floor.IsListClosed ? Order("ListIsClosed", "the list of speakers is closed. Points of order can still be raised.") : null),
             Act.CallToOrder or Act.Resume or Act.ObjectToConsent or Act.Vote or Act.CloseVote or Act.VoidVote or Act.RaisePointOfOrder or Act.RuleOnPoint or Act.ObtainQuorum or Act.Recognise => [],
@@ -166,7 +166,7 @@ public static class Moves
         private Reason? DecidedFirst(MotionRule row) =>
             WaitsFor()
             ?? DebateIsShut(row)
-            ?? (rules.VoteAtOnce && top is { Debatable: false } ? Order("VotedAtOnce", $"{top.Name} is not debatable, and is voted at once.") : null)
+            ?? (rules.VoteAtOnce && top is { Debatable: false } ? Order("VotedAtOnce", $"{top.Name} is not debatable, and goes straight to a vote.") : null)
             ?? (row.When is not MotionTime.OnAMotion && top is not null && row.Rank <= top.Rank ? Order("Outranked", $"{top.Name} is decided before {row.Name}.") : null);
 
         private Reason? Time(MotionRule row) => row.When switch
@@ -177,7 +177,7 @@ public static class Moves
                 : floor.Motions.Count(motion => motion.IsOfSubstance) is var floorNow && floorNow >= rules.MostMotions ? Full()
                 : floorNow > 0 ? Never("OnTheFloor", $"{rules[MotionKind.Main].Name} is on the floor. Move to amend it, or move a substitute.")
                 : OnTheFloor() is { } pending ? pending
-                : floor.Nominations ? Order("NominationsOpen", "nominations are open. They are closed first.")
+                : floor.Nominations ? Order("NominationsOpen", "nominations are open. Close them first.")
                 : floor.Item.Kind is ItemKind.Informational or ItemKind.PublicComment ? Order("NotForAction", "this item is not for action.")
                 : null,
             MotionTime.OnAMotion =>
@@ -196,7 +196,7 @@ public static class Moves
             MotionTime.AnyTime => row.Kind is MotionKind.SuspendRules && floor.RulesSuspended ? Never("Suspended", "the rules are suspended already.") : null,
             MotionTime.NominationsOpen => NamesTaken(),
             MotionTime.AfterADecision => floor is not { Decided: true, Item: not null } ? Never("NothingDecided", "nothing was decided on this item that could be taken up again. To take up another, the chair calls its item first.") : OnTheFloor(),
-            MotionTime.AfterARuling => floor.Ruled ? null : Never("NoRuling", "an appeal follows at once upon a ruling of the chair, and there is none."),
+            MotionTime.AfterARuling => floor.Ruled ? null : Never("NoRuling", "an appeal must directly follow a ruling of the chair, and there is none."),
             MotionTime.OffTheAgenda =>
                 floor.Item is not { Posted: false, Found: false } ? Never("NoFindingNeeded", "the body may act on what is before it without a finding.")
                 : OnTheFloor(),
@@ -213,7 +213,7 @@ public static class Moves
 
         private Reason OnCalendar() => Never("OnCalendar", "the consent calendar is adopted as it is. Pull the item, and move it by itself.");
 
-        private Reason Full() => Never("ThreeMotions", $"{rules.MostMotions} motions are on the floor, and no more may be. The last one is decided first.");
+        private Reason Full() => Never("ThreeMotions", $"{rules.MostMotions} motions are on the floor, which is the limit. The last one is decided first.");
 
         private Reason? DebateIsShut(MotionRule row) => row.When is MotionTime.OnAMotion or MotionTime.InDebate ? DebateClosed() : null;
 
@@ -227,7 +227,7 @@ public static class Moves
 
         private bool Waits() => floor.Top is { TakenUp: false };
 
-        private Reason? WaitsFor() => Waits() ? Order("NoSecond", $"{top!.Name} waits for a second.") : null;
+        private Reason? WaitsFor() => Waits() ? Order("NoSecond", $"{top!.Name} is waiting for a second.") : null;
 
         private Reason Never(string code, string text) => new(code, rules.Name, text, Yields: false);
 

@@ -12,5 +12,5 @@ public static class VotingRefusals
     public static readonly Refusal ChairAlreadyVoted = new("ChairAlreadyVoted", "The chair has voted on this motion already, and votes once like everyone else.");
     public static readonly Refusal ChairNotAMember = new("ChairNotAMember", "This chair is not a voting member of the body, so a tie stands, and the motion fails.");
     public static readonly Refusal ChairDecidesNothing = new("ChairDecidesNothing", "By this body's rule the chair votes only where that changes the result, and here it would not.");
-    public static readonly Refusal ChairOnlyBreaksTies = new("ChairOnlyBreaksTies", "By this body's rule the chair votes only to break a tie, and this is none.");
+    public static readonly Refusal ChairOnlyBreaksTies = new("ChairOnlyBreaksTies", "By this body's rule the chair votes only to break a tie, and this is not a tie.");
 }

@@ -70,7 +70,7 @@ internal sealed class MailSenderGrain(MailSender sender, ILogger<MailSenderGrain
         }
         catch (Exception failure) // The database is away: the next poke tries again.
         {
-            logger.LogWarning(failure, "Mails could not be sent now.");
+            logger.LogWarning(failure, "Emails could not be sent now.");
         }
         finally
         {

@@ -71,7 +71,7 @@ public sealed class BillImport
         var turns = grains.GetGrain<IImportGrain>(IImportGrain.Key);
         var run = new ImportRun(Guid.NewGuid().ToString("N"), Path.GetFileName(Path.TrimEndingDirectorySeparator(path)), clock.GetUtcNow(), new ImportProgress("Opening", 0, 0));
         if (await TakeTurn(turns, run, cancel) is { } other)
-            throw new TimeoutException($"Another import is under way ({other.Source}). Import again when it has ended.");
+            throw new TimeoutException($"Another import is in progress ({other.Source}). Import again when it has ended.");
 
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var telling = Tell();

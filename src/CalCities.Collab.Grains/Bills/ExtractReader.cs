@@ -60,7 +60,7 @@ internal sealed partial class ExtractReader
         }
 
         if (reader.bills.Count == 0)
-            throw new NotAnExtractException($"No bill of {ExtractTable.Bill.FileName} counts any more: there is nothing in it to take.");
+            throw new NotAnExtractException($"No bill of {ExtractTable.Bill.FileName} is still valid: there is nothing to import.");
         ImmutableArray<BillObservation> observed = [.. reader.Observe(source)];
         return new(observed, reader.refused.ToImmutable(), reader.refusedCount, reader.bills.ToDictionary(bill => bill.Key, bill => bill.Value.AsOf, StringComparer.Ordinal), reader.leftOut,
             source.HasTexts ? [.. reader.texts.Select(text => new TextFile(text.Key, text.Value))] : []);
@@ -99,7 +99,7 @@ internal sealed partial class ExtractReader
     {
         var id = row.Text("bill_id");
         if (BillNumber.Of(new BillId(id)) is not { } number)
-            return $"'{id}' is no bill's id";
+            return $"'{id}' is not a bill id";
         if (id != $"{row.Text("session_year")}{row.Text("session_num")}{row.Text("measure_type")}{row.Text("measure_num")}")
             return $"'{id}' is not the id of this session, type and number";
         // All that is told later would be older, and be left out. The clocks of two computers differ by less than a day.
@@ -130,7 +130,7 @@ internal sealed partial class ExtractReader
     {
         var (id, bill) = (row.Text("bill_version_id"), row.Text("bill_id"));
         if (BillNumber.OfVersion(id)?.Id.Value != bill)
-            return $"'{id}' is no version of {bill}";
+            return $"'{id}' is not a version of {bill}";
         if (!row.IsActive)
             return null;
         versions[id] = new BillVersion(id, row.Count("version_num"), row.Day("bill_version_action_date"), Once(row.OptionalText("bill_version_action")),

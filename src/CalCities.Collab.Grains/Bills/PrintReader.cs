@@ -55,7 +55,7 @@ internal sealed class PrintReader
         }
         catch (XmlException wrong)
         {
-            return (null, wrong.Message.Contains("DTD", StringComparison.Ordinal) ? "it declares entities of its own (a DTD), which no text of the Legislature does" : $"it is no XML: {wrong.Message}");
+            return (null, wrong.Message.Contains("DTD", StringComparison.Ordinal) ? "it declares entities of its own (a DTD), which no text of the Legislature does" : $"it is not XML: {wrong.Message}");
         }
     }
 

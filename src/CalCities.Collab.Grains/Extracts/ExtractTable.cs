@@ -153,9 +153,9 @@ internal readonly struct ExtractRow(ExtractTable table, ImmutableArray<string?> 
                 return $"{column.Name} has {text.Length} characters instead of {column.MaxLength} at most";
             if (column.Kind == ColumnKind.Number && !(int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out _)
                     || column.Name is "bill_history_id" or "motion_id" && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out _)))
-                return $"{column.Name} is no whole number: '{Shorten(text)}'";
+                return $"{column.Name} is not a whole number: '{Shorten(text)}'";
             if (column.Kind == ColumnKind.Moment && !DateTime.TryParseExact(text, MomentFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out _))
-                return $"{column.Name} is no date with a time: '{Shorten(text)}'";
+                return $"{column.Name} is not a date with a time: '{Shorten(text)}'";
         }
 
         return null;

@@ -151,13 +151,13 @@ internal sealed class HearingImport(IDoor door, HearingQueries queries, IHubData
         {
             var bill = new BillId(id);
             if (bill.Number is null)
-                return $"'{id}' is no bill's id";
+                return $"'{id}' is not a bill id";
             if (!hearing.IsReal)
-                return $"'{hearing.Committee}' is no committee's code";
+                return $"'{hearing.Committee}' is not a committee code";
             // A session begins in the December before its first year.
             var year = hearing.Day.Month == 12 ? hearing.Day.Year + 1 : hearing.Day.Year;
             if (year < int.Parse(bill.Number.Years[..4], CultureInfo.InvariantCulture) || year > int.Parse(bill.Number.Years[4..], CultureInfo.InvariantCulture))
-                return $"{hearing.Day:yyyy-MM-dd} is no day of the bill's session";
+                return $"{hearing.Day:yyyy-MM-dd} is not in the bill's session";
             if (!Hearings.TryGetValue(hearing.Value, out var bills))
                 Hearings[hearing.Value] = bills = [];
             bills.Add(new(bill, item, HearingStanding.Set, null));

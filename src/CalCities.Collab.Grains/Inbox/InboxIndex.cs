@@ -359,7 +359,7 @@ internal sealed partial class InboxIndex : IIndex
                 HearingStanding.Postponed => (BillNewsKind.HearingPostponed, $"{Day(hearing.Day)} hearing postponed."),
                 HearingStanding.Moved => (BillNewsKind.HearingMoved, $"{Day(hearing.Day)} hearing moved{(bill.MovedTo is { } to ? $" to {Day(to)}" : "")}."),
                 HearingStanding.Gone => (BillNewsKind.HearingGone, $"{Day(hearing.Day)} hearing no longer scheduled."),
-                _ => (BillNewsKind.HearingCanceled, $"{Day(hearing.Day)} hearing cancelled."),
+                _ => (BillNewsKind.HearingCanceled, $"{Day(hearing.Day)} hearing canceled."),
             };
             var news = new BillNews("", kind, words, hearing.Committee) { Hearing = hearing.Day };
             if (bill is { Now: HearingStanding.Moved, MovedTo: { } day })

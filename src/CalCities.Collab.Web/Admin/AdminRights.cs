@@ -7,7 +7,7 @@ namespace CalCities.Collab.Admin;
 /// <summary>Refusals of the pages for whoever runs the hub.</summary>
 public static class AdminRefusals
 {
-    public static readonly Refusal OnlyAdmins = new("OnlyAdmins", "This is for those who run the hub. Ask the league's staff.");
+    public static readonly Refusal OnlyAdmins = new("OnlyAdmins", "This is for the hub's administrators. Ask league staff.");
 }
 
 /// <summary>Who may see how the hub runs: its admins, and of some things the league's staff. None of it shows what people wrote.</summary>

@@ -51,7 +51,7 @@ internal static class ImportCommand
         catch (OperationCanceledException)
         {
             bar.End();
-            await Console.Error.WriteLineAsync("Stopped. What was told to bills is recorded; import again and it goes on from there.");
+            await Console.Error.WriteLineAsync("Stopped. Progress is saved; import again to continue.");
             return 1;
         }
         catch (TimeoutException late)

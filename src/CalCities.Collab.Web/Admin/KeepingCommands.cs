@@ -30,7 +30,7 @@ internal static class KeepingCommands
     public static Task<int> Restore(HostApplicationBuilder builder, string file) => Run(builder, "Nothing was restored.", async (keeper, cancel) =>
     {
         var restored = await keeper.Restore(file, cancel);
-        Say($"The hub stands as it did on {restored.Made:yyyy-MM-dd} at {restored.Made:HH:mm:ss} UTC. It makes its lists anew when it starts.");
+        Say($"The hub is restored to how it was on {restored.Made:yyyy-MM-dd} at {restored.Made:HH:mm:ss} UTC. It rebuilds its lists when it starts.");
         Tell(new { events = restored.Events, rows = restored.Rows, bytes = restored.Bytes, seconds = restored.Seconds });
         return 0;
     });

@@ -14,11 +14,11 @@ internal static class AlertWords
     /// <summary>Why nobody is asked any more.</summary>
     public static string Of(AlertEnd why) => why switch
     {
-        AlertEnd.Withdrawn => "The league’s staff withdrew this. You need not act.",
-        AlertEnd.PositionChanged => "The league’s position has changed since. You need not act on this.",
-        AlertEnd.Replaced => "The bill was amended into another one since. You need not act on this.",
-        AlertEnd.OnBallot => "The measure has qualified for the ballot. Public resources may not urge a vote on it, so nobody is asked to act any more.",
-        _ => "The bill has reached its end. Thank you to everyone who acted.",
+        AlertEnd.Withdrawn => "League staff withdrew this. No action is needed.",
+        AlertEnd.PositionChanged => "The league’s position has changed since. No action is needed.",
+        AlertEnd.Replaced => "The bill has been amended into a different bill. No action is needed.",
+        AlertEnd.OnBallot => "The measure has qualified for the ballot. Public resources may not urge a vote on it, so nobody is asked to act anymore.",
+        _ => "The bill is no longer active. Thank you to everyone who acted.",
     };
 
     /// <summary>A division's name; the league's own people belong to none.</summary>

@@ -8,7 +8,7 @@ internal static class MeasureFileRefusals
 {
     public static readonly Refusal NoFile = new("NoFile", $"Choose a file of up to {MeasureFileQueries.MaxBytes / 1024 / 1024} MB.");
     public static readonly Refusal NotAText = new("NotAText", "A text is a PDF, a Word document (.docx) or plain text (.txt). Save it as one of these and choose it again.");
-    public static readonly Refusal NotReached = new("NotReached", "The hub can’t be reached at the moment. Send it again: it is kept once.");
+    public static readonly Refusal NotReached = new("NotReached", "The hub can’t be reached at the moment. Try again. It won’t be saved twice.");
 
     /// <summary>What the page says for the code in its address.</summary>
     public static readonly RefusalCodes All = new(typeof(MeasureFileRefusals), typeof(BillRefusals), typeof(KernelRefusals));

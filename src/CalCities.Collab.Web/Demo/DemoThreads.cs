@@ -65,7 +65,7 @@ internal static class DemoThreads
 
                 Please bring **one** repair each, and say which words are unclear.
                 """)
-            .Posts("hced-member-27", Stance.IfAmended, "The distance to a stop: from the platform, the gate or the edge of the station lot? Planners in two neighbouring cities should not get two answers for one building.")
+            .Posts("hced-member-27", Stance.IfAmended, "The distance to a stop: from the platform, the gate or the edge of the station lot? Planners in two neighboring cities should not get two answers for one building.")
             .Posts("hced-member-17", Stance.IfAmended, "Local alternative plans. We need to know how long the state may take to review one, and what holds at the counter while it does.")
             .Replies(3, "hced-vice-chair", Stance.None, "Yes. A deadline for the state, and silence counts as approval. That is what we are held to.", "how long the state may take to review one")
             .Posts("hced-member-05", Stance.Question, "What happens to a project when the bus route that qualified it is cut? I have not found an answer in the text.")
@@ -166,11 +166,11 @@ internal static class DemoThreads
                 Every city on the coast needs a sea level rise plan by 2034. We all ask the same questions of the same consultants. Let us share:
 
                 - the scope of work,
-                - what the modelling cost and who paid for it,
+                - what the modeling cost and who paid for it,
                 - what you would not buy again.
                 """)
             .Posts("eq-member-01", Stance.None, "Start with the assets that can't move: pump stations, outfalls, the coast road. A list with heights on one page helps more than a thick report.")
-            .Posts("eq-member-05", Stance.Question, "Has anyone done the plan together with a neighbour? Sand doesn't stop at the city limit.")
+            .Posts("eq-member-05", Stance.Question, "Has anyone done the plan together with a neighbor? Sand doesn't stop at the city limit.")
             .Replies(3, "eq-member-06", Stance.None, "I would like that. One model for the whole cell, and a chapter for each city.", "Sand doesn't stop at the city limit.")
             .Posts("eq-member-02", Stance.None, "On a bay it is groundwater that comes up first, not the waves. Put it in the scope of work by name, or you will not get it.")
             .Posts("cs-member-01", Stance.None, "Ask that the data be yours, in a format that your own staff can open.")
@@ -179,7 +179,7 @@ internal static class DemoThreads
             .Made(),
 
         new Talk("shared-building-official", "rural-city-information-exchange", "eq-member-09", "Sharing a building official", Readers.AllMembers, null)
-            .Posts("eq-member-09", Stance.None, "Has anyone here shared a building official with a neighbouring city or the county? I am looking for an agreement to read, and for what went wrong.")
+            .Posts("eq-member-09", Stance.None, "Has anyone here shared a building official with a neighboring city or the county? I am looking for an agreement to read, and for what went wrong.")
             .Posts("ps-member-02", Stance.None, "Fix the days of the week in the agreement, not the hours. People ask for the day.")
             .Posts("tcpw-member-17", Stance.None, "Agree whose software is used before you agree on the money.")
             .Posts("gtlr-member-14", Stance.Question, "Who signs the certificate when the official is on vacation? That will be the first question.")

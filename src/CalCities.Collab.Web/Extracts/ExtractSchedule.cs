@@ -52,7 +52,7 @@ internal sealed class ExtractSchedule(IGrainFactory grains, ExtractDownload down
         catch (Exception failure) when (!cancel.IsCancellationRequested)
         {
             await turns.End("", new ImportEnded(address.ToString(), clock.GetUtcNow(),
-                new ImportResult(0, 0, 0, 0, 0, 0, 0, [], $"It could not be downloaded ({failure.Message}). The hub tries again in an hour and goes on where it stopped.")));
+                new ImportResult(0, 0, 0, 0, 0, 0, 0, [], $"It could not be downloaded ({failure.Message}). The hub tries again in an hour and resumes where it stopped.")));
             throw;
         }
     }

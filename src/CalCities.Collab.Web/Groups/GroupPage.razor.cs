@@ -102,7 +102,7 @@ public sealed partial class GroupPage : LiveComponent
     }
 
     private static string NoMeeting =>
-        "No meeting is scheduled. Meetings stand here with their agenda once the group’s chair or clerk schedules one; " +
+        "No meeting is scheduled. The group’s chair or clerk can schedule one; " +
         "until then, prepare in a thread.";
 
     private IReadOnlyList<MeetingRow>? MeetingsByDay =>

@@ -10,8 +10,8 @@ internal static class GroupWords
     {
         GroupPower.Recommends => "Recommends positions to the Board",
         GroupPower.Decides => "Decides positions",
-        GroupPower.Shares => "Shares what it knows; votes on nothing",
-        _ => "Votes on no positions",
+        GroupPower.Shares => "Shares information; takes no votes",
+        _ => "Takes no positions",
     };
 
     /// <summary>One group of a kind: "division".</summary>
@@ -41,9 +41,9 @@ internal static class GroupWords
     /// <summary>What the guard does in this group's threads, for whoever sets it.</summary>
     public static string Of(GuardMode mode) => mode switch
     {
-        GuardMode.Warn => "Warn: the member reads why it may break the law, and may go on.",
-        GuardMode.Off => "Off: nobody is told. Choose it only where the talk is not about a council’s own business.",
-        _ => "Hold: what would make a majority of one council is not posted.",
+        GuardMode.Warn => "Warn: the member reads why it may break the law, and can continue.",
+        GuardMode.Off => "Off: no warning. Use only if the discussion is not about a council’s own business.",
+        _ => "Hold: a post that would bring in a council majority is blocked.",
     };
 
     /// <summary>An appointer's name; a group's own where it is known.</summary>

@@ -27,7 +27,7 @@ internal static class League
         .. Named(GroupKind.Caucus, "Open to every member: it speaks for its members' communities and appoints a member to each policy committee.",
             "African American", "Asian Pacific Islander", "LGBTQ", "Latino", "Women's"),
         new(new("coastal-cities-group"), "Coastal Cities Group", GroupKind.Exchange, "Cities in the coastal zone work on the coast's own matters. It takes no positions of its own."),
-        new(new("rural-city-information-exchange"), "Rural City Information Exchange", GroupKind.Exchange, "Small and rural cities learn from each other. It votes on nothing."),
+        new(new("rural-city-information-exchange"), "Rural City Information Exchange", GroupKind.Exchange, "Small and rural cities learn from each other. It takes no votes."),
         .. Named(GroupKind.Region, "Cities of one stretch of the coast: they appoint an elected official and a city manager to the Coastal Cities Group's leadership.",
             "North Coast", "North Central Coast", "Central Coast", "South Central Coast", "South Coast", "San Diego"),
         new(new("general-resolutions-committee"), "General Resolutions Committee", GroupKind.ResolutionsCommittee, "Looks at the resolutions that cities bring before the General Assembly votes on them."),

@@ -27,7 +27,7 @@ internal sealed record RosterPart(Appointer? By, string Title, string? Kind, Imm
         }
 
         var others = rows.Where(row => row.By is null).ToArray();
-        return others.Length == 0 ? parts : parts.Add(new RosterPart(null, parts.IsEmpty ? "" : "Beside the appointed seats", null, UnderTheirHolders(others), 0));
+        return others.Length == 0 ? parts : parts.Add(new RosterPart(null, parts.IsEmpty ? "" : "Additional seats", null, UnderTheirHolders(others), 0));
     }
 
     /// <summary>Whether it is one of the seats that vote; alternates, partners, guests and clerks sit beside them.</summary>

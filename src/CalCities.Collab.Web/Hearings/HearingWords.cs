@@ -42,7 +42,7 @@ internal static class HearingWords
     {
         HearingStanding.Set => "",
         HearingStanding.Postponed => "Postponed",
-        HearingStanding.Cancelled => "Cancelled",
+        HearingStanding.Cancelled => "Canceled",
         HearingStanding.Moved => movedTo is { } day ? $"Moved to {Day(day)}" : "Moved",
         _ => "No longer scheduled",
     };
@@ -73,11 +73,11 @@ internal static class HearingWords
     public static string Of(ListedWords lists) => lists switch
     {
         ListedWords.Unsaid => "Its page does not say",
-        ListedWords.PlainAlone => "Support and oppose alone",
+        ListedWords.PlainAlone => "Only support and oppose",
         ListedWords.OppositionToo => "Support and oppose; “Oppose unless amended” as opposition",
         ListedWords.Conditions => "Support and oppose, also with conditions",
         ListedWords.ConcernsToo => "Support and oppose, also with conditions, and concerns",
-        ListedWords.NoConditionalSupport => "Support and oppose; “Support if amended” and concerns not",
+        ListedWords.NoConditionalSupport => "Support and oppose; not “Support if amended” or concerns",
         _ => "Nobody’s position",
     };
 

@@ -46,7 +46,7 @@ internal sealed class InboxPost(
     {
         var places = about.Split(' ');
         var told = places.ToHashSet(StringComparer.Ordinal);
-        var list = await queries.Within(member, PositionOf(places[0]), PositionOf(places[^1])) ?? throw new InvalidOperationException("The inbox is being made anew.");
+        var list = await queries.Within(member, PositionOf(places[0]), PositionOf(places[^1])) ?? throw new InvalidOperationException("The inbox is being rebuilt.");
         if ((await grains.GetGrain<IMemberGrain>(member.Value).Tell()).Fact is not MemberFact { Standing: var standing } || !(await book.EmailsOf([member])).TryGetValue(member, out var to))
             return null;
         ImmutableArray<InboxRow> rows = [.. InboxList.For(new(member, standing), list).Rows.Where(row => told.Contains(PlaceOf(row)) && !(row.Due <= clock.GetUtcNow()))];
@@ -75,9 +75,9 @@ internal sealed class InboxPost(
             {Origin}{InboxWords.Address(entry)}
 
             --
-            You get this at once because you chose so, or because it needs you now. All of it stands in your inbox: {Origin}/inbox
-            No more mails about “{InboxWords.Of(row.Kind)}”: {Origin}{stop}
-            Other choices and quiet hours: {Origin}/me/notices
+            You got this because of your email settings, or because it is urgent. Everything is in your inbox: {Origin}/inbox
+            No more emails about “{InboxWords.Of(row.Kind)}”: {Origin}{stop}
+            Email settings: {Origin}/me/notices
             """, DateTimeOffset.MaxValue)
         { Unsubscribe = Origin + stop };
     }
@@ -88,14 +88,14 @@ internal sealed class InboxPost(
         var entries = InboxEntry.Of(new([.. rows.Reverse()]), InboxMarks.None, ImmutableDictionary<Threads.ThreadId, Versions>.Empty);
         var told = string.Join("\n\n", entries.Take(MaxInDigest).Select(entry => $"{Said(entry)}\n{Origin}{InboxWords.Address(entry)}"));
         var more = entries.Length > MaxInDigest ? string.Create(CultureInfo.InvariantCulture, $"\n\nAnd {entries.Length - MaxInDigest} more in your inbox.") : "";
-        return new(member, OfTheDay, to, entries.Length == 1 ? InboxWords.Title(entries[0]) : string.Create(CultureInfo.InvariantCulture, $"{entries.Length} new things in CalCities Collab"),
+        return new(member, OfTheDay, to, entries.Length == 1 ? InboxWords.Title(entries[0]) : string.Create(CultureInfo.InvariantCulture, $"{entries.Length} updates in CalCities Collab"),
             $"""
             {told}{more}
 
             --
-            This is your daily digest. All of it stands in your inbox: {Origin}/inbox
+            This is your daily digest. Everything is in your inbox: {Origin}/inbox
             No more digests: {Origin}{stop}
-            Other choices and quiet hours: {Origin}/me/notices
+            Email settings: {Origin}/me/notices
             """, DateTimeOffset.MaxValue)
         { Unsubscribe = Origin + stop };
     }

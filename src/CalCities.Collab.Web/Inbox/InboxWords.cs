@@ -30,16 +30,16 @@ internal static class InboxWords
         InboxNews.AgendaPosted => $"Agenda posted: {row.Title}",
         InboxNews.AgendaRevised => $"Agenda revised: {row.Title}",
         InboxNews.MeetingRearranged => $"Meeting changed: {row.Title}",
-        InboxNews.MeetingCancelled => $"Meeting cancelled: {row.Title}",
+        InboxNews.MeetingCancelled => $"Meeting canceled: {row.Title}",
         InboxNews.Result => $"Result: {row.Title}",
         InboxNews.Mentioned => $"{row.By} mentions you in {row.Title}",
-        InboxNews.Replied => $"{row.By} answers you in {row.Title}",
+        InboxNews.Replied => $"{row.By} replied to you in {row.Title}",
         InboxNews.Posted => $"New post in {row.Title}",
         InboxNews.ThreadOpened => $"New thread: {row.Title}",
         InboxNews.Bill => $"{row.Title}: {OfBill(row.Part)}",
         InboxNews.Alert => $"Please act: {row.Title}",
-        InboxNews.Outcome => $"What came of {row.Title}: {OfBill(row.Part?.Split(':')[0])}",
-        InboxNews.SeatGiven => $"You sit in {row.Title} as {OfRole(row.Words)}",
+        InboxNews.Outcome => $"Outcome of {row.Title}: {OfBill(row.Part?.Split(':')[0])}",
+        InboxNews.SeatGiven => $"You joined {row.Title} as {OfRole(row.Words)}",
         _ => $"Your seat in {row.Title} has ended",
     };
 
@@ -73,14 +73,14 @@ internal static class InboxWords
     /// <summary>What a kind is called where one chooses: "Mentions of you".</summary>
     public static string Of(InboxKind kind) => kind switch
     {
-        InboxKind.Meetings => "Agendas and changes of meetings",
+        InboxKind.Meetings => "Agendas and meeting changes",
         InboxKind.Results => "Results of votes in meetings",
         InboxKind.Mentions => "Mentions of you",
-        InboxKind.Replies => "Answers to your posts",
+        InboxKind.Replies => "Replies to your posts",
         InboxKind.Threads => "Posts and threads that you follow",
         InboxKind.Bills => "Bills that you follow",
-        InboxKind.Alerts => "What the league asks you to do for a bill",
-        InboxKind.Outcomes => "What came of bills that you took part in",
+        InboxKind.Alerts => "Action alerts",
+        InboxKind.Outcomes => "Outcomes of bills you worked on",
         _ => "Your seats",
     };
 
@@ -93,7 +93,7 @@ internal static class InboxWords
         InboxKind.Replies => "Answer",
         InboxKind.Threads => "Thread",
         InboxKind.Bills => "Bill",
-        InboxKind.Alerts => "Asked of you",
+        InboxKind.Alerts => "Action alert",
         InboxKind.Outcomes => "Outcome",
         _ => "Seat",
     };
@@ -108,13 +108,13 @@ internal static class InboxWords
         ? news switch
         {
             BillNewsKind.Amended => "amended",
-            BillNewsKind.Replaced => "amended into another bill (a “gut and amend”)",
+            BillNewsKind.Replaced => "amended into a different bill (a “gut and amend”)",
             BillNewsKind.HearingSet => "hearing set",
             BillNewsKind.HearingPostponed => "hearing postponed",
-            BillNewsKind.HearingCanceled => "hearing cancelled",
+            BillNewsKind.HearingCanceled => "hearing canceled",
             BillNewsKind.HearingMoved => "hearing moved",
             BillNewsKind.HearingGone => "hearing no longer scheduled",
-            BillNewsKind.HearingRearranged => "hearing at another hour or place",
+            BillNewsKind.HearingRearranged => "hearing time or place changed",
             BillNewsKind.PositionTaken => "the league’s position",
             BillNewsKind.OnSuspense => "on the suspense file",
             BillNewsKind.PassedHouse => "passed",

@@ -18,7 +18,7 @@ public abstract class DraftingComponent : LiveComponent
         var id = CityLettersId.Of(standing.Home!.Value, bill.Number!.Id);
         var letters = await Watch<LetterSight, CityLetters, LetterEvent>(id.Stream);
         var position = await Watch<PositionSight, PositionView, PositionEvent>(PositionId.Of(id.Bill).Stream);
-        if (await Sending.Send<LetterCommand>(new LetterCommand.Begin(to, LetterPaper.Letterhead(standing.City!)), (command, asked) => Execute(id, command, asked), "The draft is begun.")
+        if (await Sending.Send<LetterCommand>(new LetterCommand.Begin(to, LetterPaper.Letterhead(standing.City!)), (command, asked) => Execute(id, command, asked), "Draft started.")
             && letters.View?.UnsentTo(to, (BillFact)BillDecider.Tell(bill)!, PositionDecider.Tell(position.View ?? PositionView.Nothing) as PositionFact) is { } draft)
             Navigation.NavigateTo(LetterWords.Address(id, draft.Id));
     }

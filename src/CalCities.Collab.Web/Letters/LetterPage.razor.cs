@@ -159,7 +159,7 @@ public sealed partial class LetterPage : LiveComponent
     {
         await LastTyped();
         if (typed.Count > 0)
-            sending.Refuse($"Not saved yet: {string.Join("; ", typed.Keys.Select(field => IsOfAuthority(field) ? LetterText.ItsAuthority : LetterText.NameOf(field)).Distinct(StringComparer.Ordinal))}. Look at it once more, then finish the letter.");
+            sending.Refuse($"Not saved yet: {string.Join("; ", typed.Keys.Select(field => IsOfAuthority(field) ? LetterText.ItsAuthority : LetterText.NameOf(field)).Distinct(StringComparer.Ordinal))}. Check it, then finish the letter.");
         else
             await Send(new LetterCommand.Finish(Letter!.Id), "The letter is finished.");
     }
@@ -175,7 +175,7 @@ public sealed partial class LetterPage : LiveComponent
 
     private Task MarkSent() => day is { } on ? Send(new LetterCommand.MarkSent(Letter!.Id, on), "Marked as sent.") : Task.CompletedTask;
 
-    private Task<bool> MarkUnsent() => Send(new LetterCommand.MarkUnsent(Letter!.Id), "It counts as not sent.");
+    private Task<bool> MarkUnsent() => Send(new LetterCommand.MarkUnsent(Letter!.Id), "Marked as not sent.");
 
     private Task<bool> Send(LetterCommand command, string done) => sending.Send(command, (id, sent) => Execute(Id, id, sent), done);
 }

@@ -16,11 +16,16 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
     /// <summary>Hearings: those that the hub knows of the bill; without them what its history tells. Rules: how committees take letters; null before staff have set any.</summary>
     public static LetterWay Now(BillView bill, DateTimeOffset now, HearingList? hearings = null, LetterRules? rules = null) => bill.Place switch
     {
-        { Status: "Signed by Governor" } => Ended(bill, "signed by governor"),
-        _ when bill.End is { } end => Ended(bill, end.ToLowerInvariant()),
+        { Status: "Signed by Governor" } => Ended(bill, "was signed by the Governor"),
+        _ when bill.End is { } end => Ended(bill, end switch
+        {
+            "Chaptered" => "is now law",
+            "Died" => "has died",
+            _ => $"was {end.ToLowerInvariant()}",
+        }),
         _ when bill.Facts is not null => new(null, null, "The hub has no letters for measures like this one. Its official page says who takes comments.", []),
         { House: "Governor" } => BeforeGovernor(bill, now),
-        { Secondary: "E&E", Location: "Enrollment" } => bill.Number!.IsResolution ? new(null, null, $"{bill.Number} is adopted. No letter changes that any more.", []) : BeforeGovernor(bill, now),
+        { Secondary: "E&E", Location: "Enrollment" } => bill.Number!.IsResolution ? new(null, null, $"{bill.Number} is adopted. Letters are closed.", []) : BeforeGovernor(bill, now),
         { House: { } house, Secondary: "Committee", Location: { } code } => BeforeCommittee(bill, $"{house} {bill.NameOf(code)} Committee", (rules ?? LetterRules.Initial).Of(code), now, hearings),
         { House: { } house and ("Assembly" or "Senate"), Secondary: "Floor" } => new(FloorOf(house), null, $"The {house} votes on it next. Write to all its members before they do.", []),
         _ => new(null, null, "No committee has the bill yet. As soon as one does, you can write to it from here.", []),
@@ -42,7 +47,7 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
         where !row.Hearing.IsFloor && row.Hearing.Day >= Pacific.Day(now) && row is { IsCancelled: false, Bills: [{ Standing: HearingStanding.Set }] }
         select row;
 
-    private static LetterWay Ended(BillView bill, string how) => new(null, null, $"The way of {bill.Number} has ended: {how}. No letter changes that any more.", []);
+    private static LetterWay Ended(BillView bill, string how) => new(null, null, $"{bill.Number} {how}. Letters are closed.", []);
 
     private static Addressee FloorOf(string house) => new(AddresseeKind.Floor, $"{house[0]}FLOOR", house);
 
@@ -71,6 +76,6 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
         var due = Pacific.EndOf(clock.By);
         return due > now ? new(Governor, due, $"The Governor signs or vetoes it by {Pacific.Date(clock.By)}{(clock.IsCertain ? "" : ", or within 30 days after the Legislature’s recess began")}. Write now.", [])
             : new(Governor, due, $"The Governor’s time ended on {Pacific.Date(clock.By)}{(clock.IsCertain ? "" : ", or ends 30 days after the Legislature’s recess began")}.",
-                ["What became of it stands here as soon as the Legislature tells it.", "For what the bill leaves open, write to its author about the next session."]);
+                ["The outcome will appear here when the Legislature reports it.", "Write to the author about follow-up legislation next session."]);
     }
 }

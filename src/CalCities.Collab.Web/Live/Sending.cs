@@ -37,7 +37,7 @@ public sealed class Sending
             {
                 Outcome.Recorded => (null, null, done),
                 Outcome.Refused refused => (last, refused.Refusal.Sentence, null),
-                _ => (last, "The hub can’t be reached at the moment. Press again: it is done once.", (string?)null),
+                _ => (last, "The hub can’t be reached at the moment. Try again. It won’t be done twice.", (string?)null),
             };
             return outcome is Outcome.Recorded;
         }

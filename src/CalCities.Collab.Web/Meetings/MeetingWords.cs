@@ -88,7 +88,7 @@ internal static class MeetingWords
         MeetingStage.InSession => "In session",
         MeetingStage.InRecess => "In recess",
         MeetingStage.Adjourned => "Ended",
-        _ => "Cancelled",
+        _ => "Canceled",
     };
 
     /// <summary>What is to be told of a ballot beside its choice: that it took another's place, and that its seat did not cast it here.</summary>

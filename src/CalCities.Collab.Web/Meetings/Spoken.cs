@@ -20,7 +20,7 @@ internal sealed record Spoken(int Vote, VoteMethod? Method, int Quarter, string 
         // What was decided before the page was opened is no news.
         before ??= Nothing with { Result = result };
         if (session is { AsksRecusals: true, Vote: null, Floor.Item.Kind: ItemKind.Action or ItemKind.Consent })
-            return new(session.LastVote, null, 0, $"{room.Subject} is called. Who has an interest in it says so now.", result);
+            return new(session.LastVote, null, 0, $"{room.Subject} is called. If you have an interest in it, say so now.", result);
         if (session.Vote is not { } vote)
             return last is null || result == before.Result ? before : new(last.Vote.Vote, null, 0, $"Vote {last.Vote.Vote}: {ResultWords.Of(last)}. {MotionText.Meaning(room.Book, session, last)}", result);
 

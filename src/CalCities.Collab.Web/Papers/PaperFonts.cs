@@ -6,7 +6,7 @@ namespace CalCities.Collab.Papers;
 internal sealed class PaperFonts
 {
     /// <summary>Said where no font is found.</summary>
-    public const string Missing = "There is no PDF here: this machine has no font to write it with. Print the page instead, or ask whoever runs the hub to install fonts-dejavu-core.";
+    public const string Missing = "PDFs aren’t available because the server has no font for them. Print the page instead, or ask whoever runs the hub to install fonts-dejavu-core.";
 
     /// <summary>Letters that a paper of this league can't do without.</summary>
     private const string Needed = "La Cañada Flintridge “Yes” – ½ §";

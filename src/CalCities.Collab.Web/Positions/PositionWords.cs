@@ -31,7 +31,7 @@ internal static class PositionWords
     /// <summary>Who said it: "Staff", "Staff, under existing policy", or the body; and that staff entered it, where it didn't vote in the hub.</summary>
     public static string Who(PositionWord word) => word.Kind switch
     {
-        WordKind.Recommendation => "Staff recommend",
+        WordKind.Recommendation => "Staff recommendation",
         WordKind.UnderPolicy => "Staff, under existing policy",
         _ => word.IsEntered ? $"{word.By!.Name}, entered by staff" : word.By!.Name,
     };
@@ -43,13 +43,13 @@ internal static class PositionWords
         (ResolutionStanding.Rejected, _) => "The motion failed",
         (ResolutionStanding.Suspended, _) => "Suspended: being reconsidered",
         (ResolutionStanding.TakenBack, _) when word.IsEntered => $"Taken back by staff: {word.TakenBackFor}",
-        (ResolutionStanding.TakenBack, _) => "Taken back: the vote was voided, or the body decided anew",
+        (ResolutionStanding.TakenBack, _) => "Taken back: the vote was voided, or the body decided again",
         _ => "",
     };
 
     /// <summary>"the version amended June 23", as people name a print by its action and day.</summary>
     public static string Of(string print, IEnumerable<BillPrint> prints) =>
-        prints.FirstOrDefault(known => known.Id == print) is { } found ? $"{(found.Action.Length > 0 ? found.Action : "Printed")}, {Pacific.Date(found.Date)}" : "no text known then";
+        prints.FirstOrDefault(known => known.Id == print) is { } found ? $"{(found.Action.Length > 0 ? found.Action : "Printed")}, {Pacific.Date(found.Date)}" : "no text published yet";
 
     /// <summary>What became of the text since a word on it; null where it holds.</summary>
     public static string? Since(Freshness fresh) => fresh switch

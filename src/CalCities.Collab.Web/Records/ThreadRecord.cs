@@ -116,7 +116,7 @@ internal sealed class ThreadRecord
         if (happened is ThreadEvent.Posted posted)
         {
             if (posted.InReplyTo is { } parent)
-                yield return $"In answer to {OfAnother(parent)}";
+                yield return $"Replying to {OfAnother(parent)}";
             if (posted.Quote is { } quote)
                 yield return string.Create(CultureInfo.InvariantCulture, $"Quotes {quote.Length} characters of {OfAnother(quote.Of)}");
             if (posted.Stance is not Stance.None)

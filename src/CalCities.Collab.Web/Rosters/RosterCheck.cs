@@ -70,28 +70,28 @@ internal sealed class RosterCheck
         var email = line["email"];
         if (email.Length > 0 && EmailAddress.Read(email) is null)
         {
-            Problem(line, "email", $"“{email}” is no e-mail address. Write it like mayor@city.example.");
+            Problem(line, "email", $"“{email}” isn't an email address. Write it like mayor@city.example.");
             return;
         }
 
         if (MemberOf(line, known.Accounts) is not { } member)
         {
-            Problem(line, "email", "Nobody is named here. Give the person's e-mail address.");
+            Problem(line, "email", "This row names no one. Enter the person's email address.");
             return;
         }
 
         if (line["member"].Length > 0 && !known.People.ContainsKey(member))
         {
-            Problem(line, "member", $"There is no account “{member}”. Leave this empty for someone new, and give their e-mail address.");
+            Problem(line, "member", $"There is no account “{member}”. Leave this empty for someone new, and give their email address.");
             return;
         }
 
         if (Person(line, member) is { } state && !people.TryAdd(member, (line, email, state)) && people[member] is var first && first.State != state)
-            Problem(line, Differing(first.State, state), $"This differs from line {first.Line.Line}, which is the same person. Say the same in both.");
+            Problem(line, Differing(first.State, state), $"This differs from line {first.Line.Line}, which is the same person. Make both match.");
         if (line["group"].Length > 0)
             Seat(line, member);
         else if (line["role"].Length > 0 || line["appointer"].Length > 0)
-            Problem(line, "group", "A role is held in a group. Name the group, or leave role and appointer empty.");
+            Problem(line, "group", "A role needs a group. Name the group, or leave role and appointer empty.");
     }
 
     private PersonState? Person(RosterLine line, MemberId member)
@@ -116,10 +116,10 @@ internal sealed class RosterCheck
         if (Cell("duty") is { } word && !Duties.TryGetValue(word, out duty))
             Problem(line, "duty", $"There is no duty “{word}”.{Suggest.For(word, Duties.Keys)} Write none for an official of a city.");
         if (duty == Duty.CityClerk && said is null)
-            Problem(line, "city", "A city clerk is of a city. Name it.");
+            Problem(line, "city", "A city clerk needs a city. Enter one.");
         if (body is not null && (city is null || !known.Facts.TryGetValue(city.City, out var fact) || !fact.Bodies.ContainsKey(body)))
             Problem(line, "body", city is null
-                ? "A council or commission is a city's. Name the city, or write none here."
+                ? "A council or commission needs a city. Name the city, or write none here."
                 : $"{city.Name} has no body “{body}” in the hub. Write council, or add the commission on the city's page first.");
         if (member == known.By.Member && duty != before?.Duty)
             Problem(line, "duty", MemberRefusals.NotOneself.Sentence);
@@ -165,7 +165,7 @@ internal sealed class RosterCheck
 
         if (term is not null && by is null)
         {
-            Problem(line, "appointer", "A seat of the next term is somebody's to appoint. Name the appointer.");
+            Problem(line, "appointer", "A seat in the next term needs an appointer. Name the appointer.");
             return;
         }
 
@@ -175,12 +175,12 @@ internal sealed class RosterCheck
             holder ??= held?.AlternateFor;
         if (holder is not null && !isAlternate || by is not null && isAlternate && holder is null)
         {
-            Problem(line, "alternate_for", holder is null ? "An alternate is named for a holder of the same appointer. Give the holder's e-mail address." : "Only an alternate stands in for someone. Leave it empty, or make the role alternate.");
+            Problem(line, "alternate_for", holder is null ? "An alternate is named for a holder of the same appointer. Give the holder's email address." : "Only an alternate stands in for someone. Leave it empty, or make the role alternate.");
             return;
         }
 
         if (!seats.TryAdd((group.Group, term, member), (line, new SeatState(role, by, by is null ? null : holder?.Value))))
-            Problem(line, "group", $"This person's seat in {group.Name} stands in line {seats[(group.Group, term, member)].Line.Line} already. Keep one.");
+            Problem(line, "group", $"This person's seat in {group.Name} is on line {seats[(group.Group, term, member)].Line.Line} already. Keep one.");
     }
 
     private IEnumerable<PersonChange> People() =>

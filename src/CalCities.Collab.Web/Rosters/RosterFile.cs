@@ -58,9 +58,9 @@ internal static class RosterFile
             foreach (var name in header.Where(name => !Columns.Contains(name, StringComparer.Ordinal)))
                 problems.Add(new(1, name, $"There is no such column.{Suggest.For(name, Columns)} The columns are {string.Join(", ", Columns)}."));
             foreach (var name in header.CountBy(name => name, StringComparer.Ordinal).Where(count => count.Value > 1))
-                problems.Add(new(1, name.Key, "This column stands here twice. Keep one."));
+                problems.Add(new(1, name.Key, "This column appears twice. Keep one."));
             if (!header.Contains("email", StringComparer.Ordinal) && !header.Contains("member", StringComparer.Ordinal))
-                problems.Add(new(1, null, "People are known by a column email (or member). Add one."));
+                problems.Add(new(1, null, "The file needs an email (or member) column. Add one."));
             if (problems.Count > 0)
                 return ([], problems.ToImmutable());
             while (reader.Read())
@@ -70,16 +70,16 @@ internal static class RosterFile
                 if (row.All(string.IsNullOrWhiteSpace))
                     continue;
                 if (row.Length != header.Length)
-                    problems.Add(new(line, null, $"There are {row.Length} fields here and {header.Length} columns. A field that holds a comma stands between quotes."));
+                    problems.Add(new(line, null, $"There are {row.Length} fields here and {header.Length} columns. Put quotes around a field that contains a comma."));
                 else if (lines.Count >= MaxRows)
-                    return ([], [new(line, null, $"A file has {MaxRows:N0} rows at most. Divide it by groups.")]);
+                    return ([], [new(line, null, $"A file has {MaxRows:N0} rows at most. Split it by group.")]);
                 else
                     lines.Add(new(line, header.Zip(row).ToImmutableDictionary(pair => pair.First, pair => Spreadsheet.Unguarded(pair.Second.Trim()), StringComparer.Ordinal)));
             }
         }
         catch (CsvFormatException bad)
         {
-            return ([], [new(bad.LineNumber > 0 ? (int)bad.LineNumber : line, null, "This line can't be read: a quote stands in it that is not closed, or not doubled. Put the field between quotes, and write a quote within it twice.")]);
+            return ([], [new(bad.LineNumber > 0 ? (int)bad.LineNumber : line, null, "This line can't be read: it has a quote that is not closed, or not doubled. Put the field between quotes, and write a quote within it twice.")]);
         }
 
         return problems.Count > 0 ? ([], problems.ToImmutable()) : (lines.ToImmutable(), []);

@@ -57,7 +57,7 @@ internal sealed class RosterImport(
             case Outcome.Refused refused:
                 return refused.Refusal.Sentence;
             case Outcome.Unknown:
-                return "Nobody knows yet whether that was recorded. Press the button once more: it is safe.";
+                return "That may not have been saved. Press the button once more: it is safe.";
         }
 
         await RunUndo(import.Id, await Plan(import, cancel));
@@ -151,7 +151,7 @@ internal sealed class RosterImport(
             }
             catch (AddressTakenException)
             {
-                return "Two people would have one e-mail address. Give each their own.";
+                return "Two people would have one email address. Give each their own.";
             }
         }
 

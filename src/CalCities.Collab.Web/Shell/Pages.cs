@@ -72,6 +72,6 @@ public static class Pages
         if ((!looks || response.StatusCode != StatusCodes.Status404NotFound) && http.Features.Get<IStatusCodePagesFeature>() is { } pages)
             pages.Enabled = false;
         if (http.Features.Get<IAntiforgeryValidationFeature>() is { IsValid: false } && response is { HasStarted: false, StatusCode: StatusCodes.Status400BadRequest })
-            await response.WriteAsync("This form was open for too long, so the hub did not take it. Go back, load the page again and send it once more.");
+            await response.WriteAsync("This form was open for too long, so the hub did not take it. Go back, reload the page and send it again.");
     }
 }

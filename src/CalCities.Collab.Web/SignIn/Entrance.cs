@@ -32,7 +32,7 @@ internal sealed class Entrance(IGrainFactory grains, IAudit audit, AccountDirect
         }
 
         // A browser that signs in anew, perhaps as someone else, leaves nothing open behind.
-        await End(http, "signed in anew");
+        await End(http, "signed in again");
         var device = Device.Of(http.Request);
         var pass = await grains.GetGrain<IAccessGrain>(member.Value).Begin(device, by, until, meeting);
         await accounts.NoteSignedIn(member, clock.GetUtcNow());

@@ -27,7 +27,7 @@ internal static class Mails
         To sign in on another device, go to {origin}/signin/code there and type your address and this code:
         {issued.Code[..4]} {issued.Code[4..]}
 
-        Link and code work once, for 30 minutes. If you did not ask for this, do nothing: nobody gets in without this mail.
+        Link and code work once, for 30 minutes. If you did not ask for this, do nothing: no one can sign in without this email.
         """, issued.Ends);
 
     public static Mail Invitation(MemberId member, string to, string origin, IssuedEntry issued, string displayName) => new(member, InvitationKind, to, "You are invited to CalCities Collab",
@@ -39,6 +39,6 @@ internal static class Mails
 
         The link works once, until {Pacific.Day(issued.Ends)}. After that, go to {origin}/signin and ask for a sign-in link with this address: there is no password.
 
-        If you did not expect this, you can leave it: nothing happens without you.
+        If you did not expect this, you can ignore it.
         """, issued.Ends);
 }

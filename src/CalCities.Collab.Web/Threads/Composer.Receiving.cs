@@ -69,7 +69,7 @@ public sealed partial class Composer
         if (isSending)
             return new("It is being sent already.", key) { IsUnsure = true };
         if (Taken(revision, count, stance, mentions) is not { } draft)
-            return new("That didn't reach the hub whole. Your text is kept: send it again.", key);
+            return new("That didn't go through. Your text is kept: send it again.", key);
         if (!string.Equals(from, key, StringComparison.Ordinal))
         {
             // The answer to what was sent last never reached the page: the connection was lost between.

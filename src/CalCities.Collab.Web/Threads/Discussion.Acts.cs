@@ -99,7 +99,7 @@ public sealed partial class Discussion
         said = outcome switch
         {
             Outcome.Refused { Refusal: var refusal } => (at, refusal.Sentence),
-            Outcome.Unknown => (at, "The hub can't be reached at the moment. Look again in a minute whether it was done."),
+            Outcome.Unknown => (at, "The hub can't be reached at the moment. Check in a minute to see if it went through."),
             _ => null,
         };
         return outcome is Outcome.Recorded;

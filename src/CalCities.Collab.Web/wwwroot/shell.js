@@ -81,13 +81,13 @@ if (panel) {
     if (typed.size) watching.observe(document.body, { childList: true, subtree: true });
 
     const [title, text, act] = ['connection-title', 'connection-text', 'connection-act'].map(id => document.getElementById(id));
-    const lost = ['Connection lost', 'Connecting again by itself. You can go on writing: drafts are kept, and what you posted is recorded. Buttons work again once the connection is back.'];
+    const lost = ['Connection lost', 'Reconnecting. You can keep writing: drafts are kept, and what you posted is recorded. Buttons work again once the connection is back.'];
     const words = {
         show: lost,
         retrying: lost,
         failed: ['No connection', 'The hub can’t be reached from here. Check your network, then try again. Drafts are kept.', 'Try again', retry],
-        rejected: ['The hub was restarted', 'Opening this page again. Drafts are kept.'],
-        'resume-failed': ['The hub was restarted', 'Opening this page again. Drafts are kept.'],
+        rejected: ['The hub was restarted', 'Reloading this page. Drafts are kept.'],
+        'resume-failed': ['The hub was restarted', 'Reloading this page. Drafts are kept.'],
         paused: ['This page was paused', 'It was not used for a long time. Drafts are kept.', 'Continue', resume],
     };
 

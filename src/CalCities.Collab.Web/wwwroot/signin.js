@@ -41,7 +41,7 @@ for (const form of document.querySelectorAll('form[data-passkey]')) {
         if (button.ariaDisabled) return;
         problem.hidden = true;
         if (!window.PublicKeyCredential) {
-            problem.textContent = 'This browser can’t use passkeys here. Use the link by e-mail.';
+            problem.textContent = 'This browser can’t use passkeys here. Use the link by email.';
             problem.hidden = false;
             return;
         }
@@ -52,7 +52,7 @@ for (const form of document.querySelectorAll('form[data-passkey]')) {
         } catch (failure) {
             problem.textContent = failure?.name === 'InvalidStateError' ? 'This device has a passkey for your account already.'
                 : failure?.name === 'Error' && failure.message ? failure.message
-                : 'The device gave no passkey. Try again, or use the link by e-mail.';
+                : 'The device didn’t provide a passkey. Try again, or use the link by email.';
             problem.hidden = false;
         } finally {
             button.ariaDisabled = null;

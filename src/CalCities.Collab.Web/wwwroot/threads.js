@@ -160,7 +160,7 @@ export function compose(root, owner, { place, key, most, kept, text, stance, men
         settle();
         tell();
         const length = box.value.length;
-        if (!box.value.trim()) return tell('There is nothing to read in this post. Write a few words.');
+        if (!box.value.trim()) return tell('This post is empty. Write a few words.');
         if (length > most) return tell(`A post holds ${most.toLocaleString('en-US')} characters. Shorten it, or send it as two.`);
         pressed = Date.now();
         send();

@@ -42,7 +42,7 @@ public sealed class LetterDeciderTests
 
         Assert.Equal(["What would it cost your city?", "how many homes", "your city’s authority, with its date", "who signs"], begun.State.Find(1)!.Missing);
         begun.When(new LetterCommand.Finish(1), Official).ThenRefused(LetterRefusals.Unfilled(begun.State.Find(1)!.Missing));
-        Assert.Equal("It is a draft until nothing is missing. Still empty: who signs.", LetterRefusals.Unfilled(["who signs"]).Sentence);
+        Assert.Equal("Fill in every field to finish the letter. Still empty: who signs.", LetterRefusals.Unfilled(["who signs"]).Sentence);
 
         Filled(begun).When(new LetterCommand.Finish(1), Official)
             .ThenRecorded(new LetterEvent.Finished(1, new Citation("AB 831", "Valencia", "Gambling", Amended.Id, "Amended Senate", Amended.Date), Line))

@@ -26,7 +26,7 @@ public sealed class MovesTests
     [
         (RulesOfOrder.Rosenberg, MotionKind.Main, OnItem, Member, OnMain, Rosenberg + "a basic motion is on the floor. Move to amend it, or move a substitute."),
         (RulesOfOrder.Rosenberg, MotionKind.Amend, OnMain, Member, OnItem, Rosenberg + "there is no motion here that could be changed."),
-        (RulesOfOrder.Rosenberg, MotionKind.Substitute, OnAmendment, Member, OnSubstitute, Rosenberg + "3 motions are on the floor, and no more may be. The last one is decided first."),
+        (RulesOfOrder.Rosenberg, MotionKind.Substitute, OnAmendment, Member, OnSubstitute, Rosenberg + "3 motions are on the floor, which is the limit. The last one is decided first."),
         (RulesOfOrder.Rosenberg, MotionKind.LimitDebate, OnMain, Member, With(OnMain, MotionKind.Adjourn), Rosenberg + "a motion to adjourn is not debatable."),
         (RulesOfOrder.Rosenberg, MotionKind.CallTheQuestion, OnSubstitute, Member, Top(OnMain, motion => motion with { DebateClosed = true }), Rosenberg + "debate on a basic motion is closed. The vote follows."),
         (RulesOfOrder.Rosenberg, MotionKind.Table, OnSubstitute, Member, InSession, Rosenberg + "no item is open."),
@@ -36,13 +36,13 @@ public sealed class MovesTests
         (RulesOfOrder.Rosenberg, MotionKind.Emergency, OffTheAgenda, Member, With(OffTheAgenda, MotionKind.OffAgenda), Rosenberg + "a finding that an item must be added to the agenda is on the floor. It is decided first."),
         (RulesOfOrder.Rosenberg, MotionKind.Reconsider, AfterADecision, Member with { LastVote = VotedSide.Prevailing }, OnItem, Rosenberg + "nothing was decided on this item that could be taken up again. To take up another, the chair calls its item first."),
         (RulesOfOrder.Rosenberg, MotionKind.SuspendRules, OnMain, Member, OnMain with { RulesSuspended = true }, Rosenberg + "the rules are suspended already."),
-        (RulesOfOrder.Rosenberg, MotionKind.Appeal, OnMain with { Ruled = true }, Member, OnMain, Rosenberg + "an appeal follows at once upon a ruling of the chair, and there is none."),
-        (RulesOfOrder.Rosenberg, MotionKind.Recess, OnSubstitute, Member, With(OnMain, MotionKind.Table), Rosenberg + "a motion to table is not debatable, and is voted at once."),
+        (RulesOfOrder.Rosenberg, MotionKind.Appeal, OnMain with { Ruled = true }, Member, OnMain, Rosenberg + "an appeal must directly follow a ruling of the chair, and there is none."),
+        (RulesOfOrder.Rosenberg, MotionKind.Recess, OnSubstitute, Member, With(OnMain, MotionKind.Table), Rosenberg + "a motion to table is not debatable, and goes straight to a vote."),
         (RulesOfOrder.Rosenberg, MotionKind.Adjourn, OnSubstitute, Member, With(OnMain, MotionKind.Adjourn), Rosenberg + "a motion to adjourn is on the floor already."),
         (RulesOfOrder.Rosenberg, MotionKind.FixTimeToAdjourn, OnSubstitute, Member, Floor.Before, Rosenberg + "the meeting has not been called to order."),
 
         (RulesOfOrder.RobertSmallBoard, MotionKind.Main, OnItem, Member, OnMain, Robert + "a main motion is on the floor. Move to amend it, or move a substitute."),
-        (RulesOfOrder.RobertSmallBoard, MotionKind.Amend, OnAmendment, Member, With(OnAmendment, MotionKind.Amend), Robert + "3 motions are on the floor, and no more may be. The last one is decided first."),
+        (RulesOfOrder.RobertSmallBoard, MotionKind.Amend, OnAmendment, Member, With(OnAmendment, MotionKind.Amend), Robert + "3 motions are on the floor, which is the limit. The last one is decided first."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.Substitute, OnMain, Member, OnItem, Robert + "there is no motion here that could be changed."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.LimitDebate, OnMain, Member, With(OnMain, MotionKind.Recess), Robert + "a motion to recess is not debatable."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.CallTheQuestion, OnMain, Member, OnItem, Robert + "no motion is on the floor."),
@@ -53,7 +53,7 @@ public sealed class MovesTests
         (RulesOfOrder.RobertSmallBoard, MotionKind.Emergency, OffTheAgenda, Member, OffTheAgenda with { Item = Action with { Posted = false, Found = true } }, Robert + "the body may act on what is before it without a finding."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.Reconsider, AfterADecision, Member, With(AfterADecision, MotionKind.Main), Robert + "a main motion is on the floor. It is decided first."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.SuspendRules, OnMain, Member, With(OnMain, MotionKind.Recess), Robert + "a motion to recess is decided before a motion to suspend the rules."),
-        (RulesOfOrder.RobertSmallBoard, MotionKind.Appeal, OnMain with { Ruled = true }, Member, OnMain, Robert + "an appeal follows at once upon a ruling of the chair, and there is none."),
+        (RulesOfOrder.RobertSmallBoard, MotionKind.Appeal, OnMain with { Ruled = true }, Member, OnMain, Robert + "an appeal must directly follow a ruling of the chair, and there is none."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.Recess, With(OnMain, MotionKind.Table), Member, With(OnMain, MotionKind.Adjourn), Robert + "a motion to adjourn is decided before a motion to recess."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.Adjourn, With(OnMain, MotionKind.Recess), Member, With(OnMain, MotionKind.FixTimeToAdjourn), Robert + "a motion to fix the time to adjourn is decided before a motion to adjourn."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.FixTimeToAdjourn, With(OnMain, MotionKind.Adjourn), Member, OnMain with { Session = FloorPhase.InRecess }, Robert + "the body is in recess. The chair resumes the meeting."),
@@ -100,7 +100,7 @@ public sealed class MovesTests
         foreach (var kind in new[] { MotionKind.Main, MotionKind.Amend, MotionKind.Substitute })
         {
             var lifted = OnSubstitute with { RulesSuspended = true, RuledInOrder = [Move.Make(kind)] };
-            Assert.Equal(Rosenberg + "3 motions are on the floor, and no more may be. The last one is decided first.", Why(lifted, Member, Move.Make(kind)));
+            Assert.Equal(Rosenberg + "3 motions are on the floor, which is the limit. The last one is decided first.", Why(lifted, Member, Move.Make(kind)));
         }
     }
 
@@ -139,7 +139,7 @@ public sealed class MovesTests
         Assert.Equal("2 CCR 18707: you are recused from this item, and take no part in it.", Why(OnItem with { RulesSuspended = true }, Member with { Recused = true }, main));
         Assert.Equal("2 CCR 18707: you are recused from this item. Ask the vice chair to take the chair for it.", Why(OnMain, Chair with { Recused = true }, Move.Of(Act.OpenRollCall)));
         Assert.Null(Why(InSession, Member with { Recused = true }, Move.Make(MotionKind.Adjourn)));
-        Assert.Equal("Gov. Code 54953: someone takes part from elsewhere, so every vote is a roll call.", Why(OnMain with { RollCallOnly = true, RulesSuspended = true }, Chair, Move.Of(Act.AskConsent)));
+        Assert.Equal("Gov. Code 54953: someone is attending remotely, so every vote is a roll call.", Why(OnMain with { RollCallOnly = true, RulesSuspended = true }, Chair, Move.Of(Act.AskConsent)));
         Assert.Equal("RollCallOnly", Moves.Against(RuleSet.Rosenberg, OnMain with { RollCallOnly = true }, Chair, Move.Of(Act.OpenHandCount))?.Code);
         Assert.Null(Why(OnMain with { RollCallOnly = true }, Chair, Move.Of(Act.OpenRollCall)));
     }
@@ -201,11 +201,11 @@ public sealed class MovesTests
         var made = Course.After(RuleSet.Rosenberg, OnItem, Move.Make(MotionKind.Main));
 
         Assert.Equal([Move.Of(Act.GoOnWithoutSecond), Move.Of(Act.DeclareNoSecond)], InOrder(made, Chair).Where(move => move.Act is Act.GoOnWithoutSecond or Act.DeclareNoSecond or Act.OpenRollCall));
-        Assert.Equal(Rosenberg + "a basic motion waits for a second.", Why(made, Chair, Move.Of(Act.OpenRollCall)));
-        Assert.Equal(Rosenberg + "a basic motion waits for a second.", Why(made, Member, Move.Make(MotionKind.Amend)));
-        Assert.Equal(Rosenberg + "who made a motion doesn't second it.", Why(made, Maker, Move.Of(Act.Second)));
+        Assert.Equal(Rosenberg + "a basic motion is waiting for a second.", Why(made, Chair, Move.Of(Act.OpenRollCall)));
+        Assert.Equal(Rosenberg + "a basic motion is waiting for a second.", Why(made, Member, Move.Make(MotionKind.Amend)));
+        Assert.Equal(Rosenberg + "the mover can't second their own motion.", Why(made, Maker, Move.Of(Act.Second)));
         Assert.Null(Why(made, Member, Move.Of(Act.Second)));
-        Assert.Equal(Rosenberg + "no motion waits for a second.", Why(OnItem, Member, Move.Of(Act.Second)));
+        Assert.Equal(Rosenberg + "no motion is waiting for a second.", Why(OnItem, Member, Move.Of(Act.Second)));
         Assert.Equal(Robert + "a main motion needs no second.", Moves.Against(RuleSet.RobertSmallBoard, OnMain, Member, Move.Of(Act.Second))?.Sentence);
         Assert.Equal(Robert + "a motion needs a second before it is taken up.", Moves.Against(RuleSet.RobertSmallBoard, made, Chair, Move.Of(Act.GoOnWithoutSecond))?.Sentence);
         Assert.Empty(Course.After(RuleSet.Rosenberg, made, Move.Of(Act.DeclareNoSecond)).Motions);
@@ -217,7 +217,7 @@ public sealed class MovesTests
     {
         var debated = Course.Spoken(OnMain);
         Assert.Null(Why(debated, Maker, Move.Of(Act.Withdraw)));
-        Assert.Equal(Rosenberg + "only who made the motion that is taken next withdraws it.", Why(debated, Member, Move.Of(Act.Withdraw)));
+        Assert.Equal(Rosenberg + "only the mover of the pending motion can withdraw it.", Why(debated, Member, Move.Of(Act.Withdraw)));
         Assert.Null(Moves.Against(RuleSet.RobertSmallBoard, OnMain, Maker, Move.Of(Act.Withdraw)));
         Assert.Equal(
             Robert + "once it is debated a motion belongs to the body. The chair asks whether anyone objects.",
@@ -228,7 +228,7 @@ public sealed class MovesTests
     public void A_friendly_amendment_is_Rosenbergs()
     {
         Assert.Null(Why(OnMain, Maker, Move.Of(Act.OfferFriendlyAmendment)));
-        Assert.Equal(Rosenberg + "only who made the motion takes a friendly amendment into it. Ask them, or move to amend.", Why(OnMain, Member, Move.Of(Act.OfferFriendlyAmendment)));
+        Assert.Equal(Rosenberg + "only the mover can accept a friendly amendment. Ask them, or move to amend.", Why(OnMain, Member, Move.Of(Act.OfferFriendlyAmendment)));
         Assert.Equal(Rosenberg + "no motion is on the floor.", Why(OnItem, Member, Move.Of(Act.OfferFriendlyAmendment)));
         Assert.Equal(Rosenberg + "a motion to table can't be amended.", Why(With(OnMain, MotionKind.Table), Maker, Move.Of(Act.OfferFriendlyAmendment)));
         Assert.Equal(Robert + "a friendly amendment is an amendment like any other. Move to amend.", Moves.Against(RuleSet.RobertSmallBoard, OnMain, Maker, Move.Of(Act.OfferFriendlyAmendment))?.Sentence);
@@ -271,7 +271,7 @@ public sealed class MovesTests
         foreach (var act in new[] { Act.AskConsent, Act.OpenHandCount })
         {
             var joined = Course.After(RuleSet.Rosenberg, OnMain, Move.Of(act)) with { RollCallOnly = true };
-            Assert.Equal("Gov. Code 54953: someone has joined from elsewhere since, so this vote is a roll call. Void it, and open the roll call.", Why(joined, Chair, Move.Of(Act.CloseVote)));
+            Assert.Equal("Gov. Code 54953: someone has since joined remotely, so this vote is a roll call. Void it, and open the roll call.", Why(joined, Chair, Move.Of(Act.CloseVote)));
             Assert.Null(Why(Course.After(RuleSet.Rosenberg, joined, Move.Of(Act.VoidVote)), Chair, Move.Of(Act.OpenRollCall)));
         }
     }
@@ -285,7 +285,7 @@ public sealed class MovesTests
         Assert.Null(Why(closed, Chair, Move.Of(Act.VoidVote)));
         Assert.Equal(OnAmendment.Motions, Course.After(RuleSet.Rosenberg, closed, Move.Of(Act.VoidVote)).Motions);
         Assert.Equal(
-            Rosenberg + "only an open vote, or the last one before other business, can be made void.",
+            Rosenberg + "only an open vote, or the last one before other business, can be voided.",
             Why(Course.After(RuleSet.Rosenberg, closed, Move.Make(MotionKind.Substitute)), Chair, Move.Of(Act.VoidVote)));
     }
 
@@ -338,13 +338,13 @@ public sealed class MovesTests
     [Fact]
     public void The_chair_runs_the_meeting_and_members_move()
     {
-        Assert.Equal(Rosenberg + "the chair does this.", Why(OnMain, Member, Move.Of(Act.OpenRollCall)));
-        Assert.Equal(Rosenberg + "a member who is present and votes here does this.", Why(OnItem, Chair with { Votes = false }, Move.Make(MotionKind.Main)));
+        Assert.Equal(Rosenberg + "only the chair can do this.", Why(OnMain, Member, Move.Of(Act.OpenRollCall)));
+        Assert.Equal(Rosenberg + "only a voting member who is present can do this.", Why(OnItem, Chair with { Votes = false }, Move.Make(MotionKind.Main)));
         Assert.Null(Why(Floor.Before, Chair, Move.Of(Act.CallToOrder)));
         Assert.Equal(Rosenberg + "the meeting is called to order already.", Why(InSession, Chair, Move.Of(Act.CallToOrder)));
         Assert.Null(Why(InSession with { Session = FloorPhase.InRecess }, Chair, Move.Of(Act.Resume)));
         Assert.Equal(Rosenberg + "the body is not in recess.", Why(InSession, Chair, Move.Of(Act.Resume)));
-        Assert.Equal(Rosenberg + "an item is open. It is finished first.", Why(OnItem, Chair, Move.Of(Act.CallItem)));
+        Assert.Equal(Rosenberg + "an item is open. Finish it first.", Why(OnItem, Chair, Move.Of(Act.CallItem)));
         Assert.Null(Why(InSession, Chair, Move.Of(Act.CallItem)));
         Assert.Equal(Rosenberg + "a basic motion is on the floor. It is decided first.", Why(OnMain, Chair, Move.Of(Act.FinishItem)));
         Assert.Equal(Rosenberg + "a basic motion is on the floor. It is decided first.", Why(OnMain, Chair, Move.Of(Act.Adjourn)));

@@ -112,22 +112,22 @@ public sealed class ExtractReaderTests : IDisposable
     /// <summary>A damaged row, where it is reported, and the one bill that it stops.</summary>
     public static TheoryData<string, int, string, string, string, string?> DamagedRows => new()
     {
-        { "BILL_TBL", 1, "\t9001\t", "\tabc\t", "measure_num is no whole number: 'abc'", "202520260AB9001" },
+        { "BILL_TBL", 1, "\t9001\t", "\tabc\t", "measure_num is not a whole number: 'abc'", "202520260AB9001" },
         { "BILL_TBL", 1, "\t9001\t", "\t9002\t", "'202520260AB9001' is not the id of this session, type and number", "202520260AB9001" },
-        { "BILL_TBL", 1, "`202520260AB9001`", "`../../etc/passwd`", "'../../etc/passwd' is no bill's id", null },
+        { "BILL_TBL", 1, "`202520260AB9001`", "`../../etc/passwd`", "'../../etc/passwd' is not a bill id", null },
         { "BILL_TBL", 2, "`2025`\t`CHP`", "NULL\t`CHP`", "its chapter has no year, or a session that is no number", "202520260SB9002" },
         { "BILL_TBL", 1, "2025-03-03 14:05:22", "2052-03-03 14:05:22", "its last change, 2052-03-03 14:05:22, is still to come", "202520260AB9001" },
         { "BILL_VERSION_TBL", 1, "`202520260AB9001`\t99", "`202520260AB9001`\tNULL", "version_num is missing", "202520260AB9001" },
-        { "BILL_VERSION_TBL", 1, "`20250AB900199INT`", "`20250AB900299INT`", "'20250AB900299INT' is no version of 202520260AB9001", "202520260AB9001" },
+        { "BILL_VERSION_TBL", 1, "`20250AB900199INT`", "`20250AB900299INT`", "'20250AB900299INT' is not a version of 202520260AB9001", "202520260AB9001" },
         { "BILL_VERSION_AUTHORS_TBL", 1, "`LEAD_AUTHOR`", "`GHOST_WRITER`", "contribution 'GHOST_WRITER' is none that the hub knows", "202520260AB9001" },
-        { "BILL_HISTORY_TBL", 2, "2025-03-03 00:00:00", "2025-02-30 00:00:00", "action_date is no date with a time: '2025-02-30 00:00:00'", "202520260AB9001" },
+        { "BILL_HISTORY_TBL", 2, "2025-03-03 00:00:00", "2025-02-30 00:00:00", "action_date is not a date with a time: '2025-02-30 00:00:00'", "202520260AB9001" },
         { "BILL_HISTORY_TBL", 2, "`Assembly`\t", "", "it has 12 fields instead of 13", "202520260AB9001" },
         { "BILL_HISTORY_TBL", 2, "In Committee Process`", "In Committee Process", "field 13: its closing backtick is missing", "202520260AB9001" },
         { "BILL_HISTORY_TBL", 2, "`Referred", "`\\0Referred", "field 4: it holds a control character", "202520260AB9001" },
-        { "BILL_SUMMARY_VOTE_TBL", 1, "\t27\t", "\t-27\t", "ayes is no whole number: '-27'", "202520260SB9002" },
+        { "BILL_SUMMARY_VOTE_TBL", 1, "\t27\t", "\t-27\t", "ayes is not a whole number: '-27'", "202520260SB9002" },
         { "BILL_DETAIL_VOTE_TBL", 1, "`NOE`", "`NAY`", "vote_code 'NAY' is none of AYE, NOE and ABS", "202520260SB9002" },
         { "LOCATION_CODE_TBL", 3, "`CX29`", "`CX29999`", "location_code has 7 characters instead of 6 at most", null },
-        { "BILL_MOTION_TBL", 1, "147510", "147510.5", "motion_id is no whole number: '147510.5'", null },
+        { "BILL_MOTION_TBL", 1, "147510", "147510.5", "motion_id is not a whole number: '147510.5'", null },
     };
 
     [Theory, MemberData(nameof(DamagedRows))]
@@ -156,7 +156,7 @@ public sealed class ExtractReaderTests : IDisposable
         { "a table is missing", path => File.Delete(Table(path, "BILL_HISTORY_TBL")), "BILL_HISTORY_TBL.dat is missing." },
         { "an empty folder", path => Array.ForEach(Directory.GetFiles(path), File.Delete), "BILL_TBL.dat, BILL_HISTORY_TBL.dat are missing." },
         { "no bills", path => File.WriteAllText(Table(path, "BILL_TBL"), ""), "BILL_TBL.dat is empty" },
-        { "no bill that counts", path => File.WriteAllText(Table(path, "BILL_TBL"), File.ReadAllText(Table(path, "BILL_TBL")).Replace("\t`Y`\t", "\t`N`\t", StringComparison.Ordinal)), "No bill of BILL_TBL.dat counts any more" },
+        { "no bill that counts", path => File.WriteAllText(Table(path, "BILL_TBL"), File.ReadAllText(Table(path, "BILL_TBL")).Replace("\t`Y`\t", "\t`N`\t", StringComparison.Ordinal)), "No bill of BILL_TBL.dat is still valid" },
         { "other text", path => File.WriteAllText(Table(path, "BILL_TBL"), "Dear member,\nthe board meets on Friday.\n"), "none of its 2 lines is a row of that table: it has 1 fields instead of 19." },
         { "a page of the web", path => File.WriteAllText(Table(path, "BILL_HISTORY_TBL"), "<!doctype html>\n<title>404</title>\n"), "BILL_HISTORY_TBL.dat is not the Legislature's" },
         { "cut in a text", path => Cut(path, "BILL_HISTORY_TBL", 12), "BILL_HISTORY_TBL.dat breaks off in line 21." },

@@ -252,8 +252,8 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         var result = await Import();
         Assert.Equal(
             [
-                new RefusedRow("COMMITTEE_HEARING_TBL.dat", 2, "'AB9001' is no bill's id"), new("COMMITTEE_HEARING_TBL.dat", 3, "'CZ01' is no committee's code"),
-                new("COMMITTEE_HEARING_TBL.dat", 4, "hearing_date is no date with a time: 'soon'"), new("COMMITTEE_HEARING_TBL.dat", 5, "0001-01-01 is no day of the bill's session"),
+                new RefusedRow("COMMITTEE_HEARING_TBL.dat", 2, "'AB9001' is not a bill id"), new("COMMITTEE_HEARING_TBL.dat", 3, "'CZ01' is not a committee code"),
+                new("COMMITTEE_HEARING_TBL.dat", 4, "hearing_date is not a date with a time: 'soon'"), new("COMMITTEE_HEARING_TBL.dat", 5, "0001-01-01 is not in the bill's session"),
             ], result.Rows.OrderBy(row => row.Line));
         Assert.Equal("AB 9001", Numbers(await View(First)));
 

@@ -303,7 +303,7 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await Do(staff, second, new HearingCommand.Arrange(new("", "", "", null, true)));
         await Do(staff, second, new HearingCommand.Arrange(new("", "", "", null, false)));
         await Program(HearingId.Of("CX15", today.AddDays(-3)), Table(HearingStanding.Set, null));
-        Assert.Equal([$"Set for hearing {Day(second)}.", $"{Day(second)} hearing cancelled."], (await Told())[..2]);
+        Assert.Equal([$"Set for hearing {Day(second)}.", $"{Day(second)} hearing canceled."], (await Told())[..2]);
         Assert.Equal(4, (await Told()).Length);
 
         async Task<string[]> Told() => [.. (await Of(oakland)).Where(row => row.Kind == InboxKind.Bills).Select(row => row.Words)];

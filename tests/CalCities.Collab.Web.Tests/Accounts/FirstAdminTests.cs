@@ -18,7 +18,7 @@ public sealed class FirstAdminTests
         var (link, other) = ($"/first/{await grain.Issue()}", $"/first/{await grain.Issue()}");
         using var browser = await host.Browser(null);
         using (var guessed = await browser.Open("/first/guess"))
-            Assert.Contains("This link is no good any more", await guessed.Text(), StringComparison.Ordinal);
+            Assert.Contains("This link no longer works", await guessed.Text(), StringComparison.Ordinal);
 
         using var wrong = await browser.Submit(link, "/first", ("secret", link.Split('/')[^1]), ("email", "admin@league.example"), ("name", "A Name"), ("office", ""));
         Assert.Equal($"{link}?problem=NoOffice", wrong.Headers.Location?.OriginalString);
@@ -32,7 +32,7 @@ public sealed class FirstAdminTests
         foreach (var dead in new[] { link, other })
         {
             using var page = await late.Open(dead);
-            Assert.Contains("This link is no good any more", await page.Text(), StringComparison.Ordinal);
+            Assert.Contains("This link no longer works", await page.Text(), StringComparison.Ordinal);
             Assert.Equal(dead, await Press(late, dead, "second@league.example"));
         }
 

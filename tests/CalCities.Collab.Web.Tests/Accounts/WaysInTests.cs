@@ -194,7 +194,7 @@ public sealed class WaysInTests : IAsyncLifetime
         using var invited = await admin.Submit("/admin/accounts", "/admin/accounts/invite",
             ("email", "mayor@arcata.example"), ("office", "Mayor"), ("city", "Arcata"), ("duty", "None"));
         Assert.StartsWith("/admin/accounts?done=invited&member=m-", invited.Headers.Location?.OriginalString, StringComparison.Ordinal);
-        Assert.Contains("never signed in", await Page(admin, invited.Headers.Location!.OriginalString), StringComparison.Ordinal);
+        Assert.Contains("Never", await Page(admin, invited.Headers.Location!.OriginalString), StringComparison.Ordinal);
         var received = await mail.Next(Cancel);
         Assert.Equal("mayor@arcata.example", received.To);
         Assert.Contains("Mayor, Arcata", received.Text, StringComparison.Ordinal);
@@ -203,7 +203,7 @@ public sealed class WaysInTests : IAsyncLifetime
         using var browser = await host.Browser(null);
         using var pressed = await Press(browser, link, "/invitation");
         Assert.Equal("/me?done=welcome", pressed.Headers.Location?.OriginalString);
-        Assert.Contains("Make a passkey", await Page(browser, "/me?done=welcome"), StringComparison.Ordinal);
+        Assert.Contains("Create a passkey", await Page(browser, "/me?done=welcome"), StringComparison.Ordinal);
         Assert.Contains("You have an account", await Page(browser, link), StringComparison.Ordinal);
 
         using var twice = await admin.Submit("/admin/accounts", "/admin/accounts/invite", ("email", "MAYOR@arcata.example"), ("office", "Mayor"), ("city", "Arcata"), ("duty", "None"));
@@ -262,14 +262,14 @@ public sealed class WaysInTests : IAsyncLifetime
         await Account("m-one", "one@davis.example", "Mayor", "Davis");
         await Account("m-two", "two@davis.example", "Vice Mayor", "Davis");
         using var admin = await host.Browser(new MemberId("admin"));
-        Assert.Contains("who had no invitation yet", await Page(admin, "/admin/accounts"), StringComparison.Ordinal);
+        Assert.Contains("not yet invited", await Page(admin, "/admin/accounts"), StringComparison.Ordinal);
 
         using var sent = await admin.Submit("/admin/accounts", "/admin/accounts/invite-waiting");
         HashSet<string> invited = [(await mail.Next(Cancel)).To, (await mail.Next(Cancel)).To, (await mail.Next(Cancel)).To, (await mail.Next(Cancel)).To];
         using var twice = await admin.Submit("/admin/accounts", "/admin/accounts/invite-waiting");
 
         Assert.Equal(["admin@league.example", Email, "one@davis.example", "two@davis.example"], invited.Order(StringComparer.Ordinal));
-        Assert.DoesNotContain("who had no invitation yet", await Page(admin, "/admin/accounts"), StringComparison.Ordinal);
+        Assert.DoesNotContain("not yet invited", await Page(admin, "/admin/accounts"), StringComparison.Ordinal);
         await Until(async () => await host.Services.GetRequiredService<IOutbox>().Waiting(Cancel) == 0);
         Assert.True(mail.IsEmpty);
     }
@@ -311,7 +311,7 @@ public sealed class WaysInTests : IAsyncLifetime
         Assert.Equal("/signin", gone.Headers.Location?.AbsolutePath);
 
         using var reinstated = await admin.Submit("/admin/accounts", "/admin/accounts/reinstate", ("member", "m-clerk"));
-        Assert.Contains("may come in again", await Page(admin, reinstated.Headers.Location!.OriginalString), StringComparison.Ordinal);
+        Assert.Contains("can sign in again", await Page(admin, reinstated.Headers.Location!.OriginalString), StringComparison.Ordinal);
         using var asked = await theirs.Submit("/signin", "/signin/mail", ("email", Email));
         Assert.Equal(Email, (await mail.Next(Cancel)).To);
     }
@@ -333,7 +333,7 @@ public sealed class WaysInTests : IAsyncLifetime
         Assert.Contains(await host.Services.GetRequiredService<AuditQueries>().Before(null), entry => (entry.Actor, entry.Action, entry.Detail) == ("clerk", "code handed over", "m-clerk"));
 
         using var outsider = await host.Browser(new MemberId("m-clerk"));
-        Assert.Contains("Only clerks hand over codes", await Page(outsider, "/codes?q=davis"), StringComparison.Ordinal);
+        Assert.Contains("Only clerks can give out codes", await Page(outsider, "/codes?q=davis"), StringComparison.Ordinal);
         using var forced = await outsider.Submit("/me", "/codes", ("_handler", "give"), ("member", "admin"));
         Assert.DoesNotContain("class=\"code\"", await forced.Text(), StringComparison.Ordinal);
     }
@@ -353,7 +353,7 @@ public sealed class WaysInTests : IAsyncLifetime
         using var refused = await lent.Submit("/me/tokens", "/me/tokens", token);
         Assert.Contains(sentence, WebUtility.HtmlDecode(await refused.Text()), StringComparison.Ordinal);
         Assert.Empty(await host.Grains.GetGrain<ITokenGrain>("m-clerk").Tokens());
-        foreach (var (page, offers) in new[] { ("/me", "Make a passkey"), ("/me/feeds", "/feeds/") })
+        foreach (var (page, offers) in new[] { ("/me", "Create a passkey"), ("/me/feeds", "/feeds/") })
         {
             var (shown, ownPage) = (await Page(lent, page), await Page(own, page));
             Assert.Equal((true, false), (shown.Contains(sentence, StringComparison.Ordinal), shown.Contains(offers, StringComparison.Ordinal)));

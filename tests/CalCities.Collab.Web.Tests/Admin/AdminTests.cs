@@ -44,10 +44,10 @@ public sealed class AdminTests(ApiHub hub) : IClassFixture<ApiHub>
         using var part = await staff.Open("/admin");
         var (all, some) = (await full.Text(), await part.Text());
 
-        foreach (var shown in new[] { "Last good backup", "12345 events", "Room on the disk", "GB", "2 bills: 1 new", "/admin/audit", "/admin/rosters", "/admin/accounts", "Well", "Mail that failed", "No mail server is set" })
+        foreach (var shown in new[] { "Last good backup", "12345 events", "Disk space", "GB", "2 bills: 1 new", "/admin/audit", "/admin/rosters", "/admin/accounts", "OK", "waiting to be sent", "No mail server is set" })
             Assert.Contains(shown, all, StringComparison.Ordinal);
         Assert.Contains("2 bills: 1 new", some, StringComparison.Ordinal);
-        foreach (var hidden in new[] { "Last good backup", "Room on the disk", "/admin/audit" })
+        foreach (var hidden in new[] { "Last good backup", "Disk space", "/admin/audit" })
             Assert.DoesNotContain(hidden, some, StringComparison.Ordinal);
     }
 

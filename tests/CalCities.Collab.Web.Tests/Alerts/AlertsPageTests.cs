@@ -47,15 +47,15 @@ public sealed class AlertsPageTests : PagesOnAHub
         await page.WaitForAssertionAsync(() => Assert.Contains("No member city is called Ojia. Check the spelling.", page.Markup, StringComparison.Ordinal), Patience);
         await Type(page, "#ask-cities", "");
         await page.InvokeAsync(() => page.FindAll("label.check").Single(label => Words(label) == "Sacramento Valley").QuerySelector("input")!.Change(true));
-        await page.WaitForAssertionAsync(() => Assert.Contains("This asks one person.", page.Markup, StringComparison.Ordinal), Patience);
+        await page.WaitForAssertionAsync(() => Assert.Contains("This goes to one person.", page.Markup, StringComparison.Ordinal), Patience);
         Assert.Empty(page.FindAll("details[open]"));   // a list that opened by itself would push the others from under the finger
         await page.InvokeAsync(() => page.Find("form").Submit());
-        await Shows(page, "caption", "Answers by division: 0 of 1");
+        await Shows(page, "caption", "Responses by division: 0 of 1");
 
         await Hub.CaughtUp();
         await SignIn(ojai);
         var other = Render<TodayPage>();
-        await Shows(other, "[aria-labelledby=conversations] .empty", "Threads that you write in or are mentioned in stand here.");
+        await Shows(other, "[aria-labelledby=conversations] .empty", "Threads you post in or are mentioned in will appear here.");
         Assert.Empty(other.FindAll(".card.due"));
         await SignIn(davis);
         var today = Render<TodayPage>();
@@ -101,7 +101,7 @@ public sealed class AlertsPageTests : PagesOnAHub
         clock.Later = TimeSpan.FromDays(4);
 
         var today = Render<TodayPage>();
-        await Shows(today, "[aria-labelledby=conversations] .empty", "Threads that you write in or are mentioned in stand here.");
+        await Shows(today, "[aria-labelledby=conversations] .empty", "Threads you post in or are mentioned in will appear here.");
         Assert.Empty(today.FindAll(".card.due"));
     }
 

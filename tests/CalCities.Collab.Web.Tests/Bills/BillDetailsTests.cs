@@ -24,7 +24,7 @@ public sealed class BillDetailsTests : BunitContext
 
         Assert.Equal("AB 9001 Primero and Compañero", Text(page.Find("h1")));
         Assert.Equal("Street trees: grants.", Text(page.Find(".subject")));
-        Assert.Equal(["Positions", "Hearings", "History", "Roll calls", "Versions"],
+        Assert.Equal(["Status", "Positions", "Hearings", "History", "Roll calls", "Versions"],
             page.FindAll("section[role=region]").Select(s => Text(page.Find($"#{s.GetAttribute("aria-labelledby")}"))));
         Assert.Equal("talk", Text(page.Find("#talk")));
         Assert.Equal("Tercero", Text(page.Find("details p")));
@@ -61,7 +61,7 @@ public sealed class BillDetailsTests : BunitContext
         var page = Details(Bill with { Authors = [.. Bill.Authors, new BillAuthor("Cuarta", "Assembly", Authorship.Author, false, 3, "D"), new BillAuthor("Quinto", "Senate", Authorship.Author, false, 4, "D")] });
 
         Assert.Equal("AB 9001 Primero and 3 others", Text(page.Find("h1")));
-        Assert.Equal(["All authors (4) Primero, Compañero, Cuarta and Quinto", "Coauthors (1) Tercero"], page.FindAll(".more details").Select(Text));
+        Assert.Equal(["All authors (4) Primero, Compañero, Cuarta and Quinto", "Coauthors (1) Tercero"], page.FindAll("aside details").Select(Text));
     }
 
     [Fact]
@@ -75,7 +75,7 @@ public sealed class BillDetailsTests : BunitContext
         var history = page.Find("section[aria-labelledby=history]");
 
         Assert.Equal(["Mar 10, 2025 Action 10.", "Mar 9, 2025 Action 9."], history.QuerySelectorAll("tbody tr").Take(2).Select(Text));
-        Assert.All(history.QuerySelectorAll("table"), table => Assert.Equal(["Day", "Action"], table.QuerySelectorAll("th[scope=col]").Select(Text)));
+        Assert.All(history.QuerySelectorAll("table"), table => Assert.Equal(["Date", "Action"], table.QuerySelectorAll("th[scope=col]").Select(Text)));
         Assert.Equal(["2 earlier actions"], history.QuerySelectorAll("summary").Select(Text));
         Assert.Equal(["Mar 2, 2025 Action 2.", "Mar 1, 2025 Action 1."], history.QuerySelectorAll("details tbody tr").Select(Text));
     }
@@ -86,7 +86,7 @@ public sealed class BillDetailsTests : BunitContext
         var replaced = Bill.Versions[0] with { Id = "20250AB900198AMD", Order = 98, Action = "Amended Senate", Date = new DateOnly(2025, 6, 23), Subject = "Sweepstakes." };
         var page = Details(SomeBills.After(SomeBills.Observed, SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(112), Subject = replaced.Subject, Versions = [replaced, Bill.Versions[0]] }));
 
-        Assert.Equal(["Amended Senate Jun 23, 2025 ⚠ Another bill from here on (a “gut and amend”)", "Introduced Feb 19, 2025 Then about: Street trees: grants."],
+        Assert.Equal(["Amended Senate Jun 23, 2025 ⚠ A different bill from here on (a “gut and amend”)", "Introduced Feb 19, 2025 Subject then: Street trees: grants."],
             page.FindAll("section[aria-labelledby=versions] li").Select(Text));
     }
 
@@ -96,7 +96,7 @@ public sealed class BillDetailsTests : BunitContext
         var page = Details(SomeBills.After(SomeBills.Observed with { Subject = null, Authors = null, Versions = null, History = null, RollCalls = null, Committees = null }));
 
         Assert.Equal("AB 9001", Text(page.Find("h1")));
-        Assert.Equal("The Legislature has not told the subject yet.", Text(page.Find(".subject")));
+        Assert.Equal("The Legislature hasn’t published the subject yet.", Text(page.Find(".subject")));
         Assert.Equal(["history", "versions"], page.FindAll("section:has(> p.empty)").Select(s => s.GetAttribute("aria-labelledby")));
     }
 

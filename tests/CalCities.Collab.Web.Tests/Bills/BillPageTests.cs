@@ -79,7 +79,7 @@ public sealed class BillPageTests : BunitContext, IAsyncLifetime
         await MemoryLog.Until(() =>
         {
             log.Clock.Advance(Topic.TellEvery);
-            return page.FindAll("h1").Any(h1 => Text(h1) == "There is no such bill here");
+            return page.FindAll("h1").Any(h1 => Text(h1) == "Bill not found");
         });
         Assert.Equal("/bills", page.Find("a.btn").GetAttribute("href"));
     }

@@ -89,7 +89,7 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
 
         var page = await Open("/bills?q=nonesuch", "No bills");
 
-        Assert.StartsWith("No bill fits. Check the spelling", Text(page.Find("p.empty")), StringComparison.Ordinal);
+        Assert.StartsWith("No bills found. Remove a filter", Text(page.Find("p.empty")), StringComparison.Ordinal);
         Assert.Equal("/bills", page.Find("a.btn.quiet").GetAttribute("href"));
     }
 
@@ -98,7 +98,7 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
     {
         var page = await Open("/bills", "No bills");
 
-        Assert.StartsWith("There are no bills here yet.", Text(page.Find("p.empty")), StringComparison.Ordinal);
+        Assert.StartsWith("No bills yet.", Text(page.Find("p.empty")), StringComparison.Ordinal);
     }
 
     [Fact]

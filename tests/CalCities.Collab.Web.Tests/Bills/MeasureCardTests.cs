@@ -35,7 +35,7 @@ public sealed class MeasureCardTests : PagesOnAHub
         var corrected = await Known();
         card.Render(p => p.Add(c => c.Bill, corrected));
         await card.InvokeAsync(() => card.Find("form[aria-label='Correct the measure']").Submit());
-        await card.WaitForAssertionAsync(() => Assert.Contains("Kept.", card.Markup, StringComparison.Ordinal), Patience);
+        await card.WaitForAssertionAsync(() => Assert.Contains("Saved.", card.Markup, StringComparison.Ordinal), Patience);
         Assert.Equal(("Small off-road engines", Facts with { CommentsDue = Due.AddDays(15) }), ((await Known()).Subject, (await Known()).Facts));
     }
 
@@ -45,7 +45,7 @@ public sealed class MeasureCardTests : PagesOnAHub
         await SignIn(staff);
         var known = await Known();
 
-        await Shows(Render<MeasureCard>(p => p.Add(c => c.Bill, known)), ".vote-by p", $"Comments due {HearingWords.Due(Due)} ·", $"A committee of ours must have voted by {HearingWords.Due(LetterRule.VoteBy(Due))}");
+        await Shows(Render<MeasureCard>(p => p.Add(c => c.Bill, known)), ".vote-by p", $"Comments due {HearingWords.Due(Due)} ·", $"Our committee must vote by {HearingWords.Due(LetterRule.VoteBy(Due))}");
     }
 
     private async Task Send(string id, BillCommand command) =>

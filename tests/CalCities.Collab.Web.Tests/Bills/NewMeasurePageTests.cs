@@ -25,7 +25,7 @@ public sealed class NewMeasurePageTests : PagesOnAHub
         await page.InvokeAsync(() => page.Find("#measure-from").Change("Air Resources Board"));
 
         await page.InvokeAsync(() => page.Find("form").Submit());
-        await Shows(page, ".refusal", "The hub can’t be reached at the moment. Press again: it is done once.");
+        await Shows(page, ".refusal", "The hub can’t be reached at the moment. Try again. It won’t be done twice.");
         await Hub.CaughtUp();
         await page.InvokeAsync(() => page.Find("form").Submit());
 

@@ -47,13 +47,13 @@ public sealed class PrintPagesTests : IAsyncLifetime
 
         (string Address, string Said)[] missing =
         [
-            ("/bills/202520260SB9002/text/99", "The hub does not have the words of this version."),
-            ("/bills/202520260SB9002/text/message", "The hub does not have the words of this version."),
-            ("/bills/202520260SB9002/text/-1", "The hub does not have the words of this version."),
+            ("/bills/202520260SB9002/text/99", "The hub does not have the text of this version."),
+            ("/bills/202520260SB9002/text/message", "The hub does not have the text of this version."),
+            ("/bills/202520260SB9002/text/-1", "The hub does not have the text of this version."),
             ("/bills/202520260AB1/text/99", "the hub does not have this bill yet"),
             ("/bills/hello/text/99", "the hub does not have this bill yet"),
-            ("/bills/202520260SB9002/compare/99/98", "The hub does not have the words of both versions."),
-            ("/bills/202520260SB9002/compare/a/b", "The hub does not have the words of both versions."),
+            ("/bills/202520260SB9002/compare/99/98", "The hub does not have the text of both versions."),
+            ("/bills/202520260SB9002/compare/a/b", "The hub does not have the text of both versions."),
         ];
         await Assert.AllAsync(missing, async page => Assert.Contains(page.Said, await Page(page.Address), StringComparison.Ordinal));
     }
@@ -71,7 +71,7 @@ public sealed class PrintPagesTests : IAsyncLifetime
         await Import(later);
 
         var page = await Page("/bills/202520260AB831/compare/99/98");
-        Assert.Contains("This is another bill now (a “gut and amend”).", page, StringComparison.Ordinal);
+        Assert.Contains("This is a different bill now (a “gut and amend”).", page, StringComparison.Ordinal);
         Assert.Contains("Its subject was “Gaming: Tribal-state gaming compacts.” and is now “Gambling: operation of a contest or sweepstakes.”", page, StringComparison.Ordinal);
         Assert.Contains("It related to gaming and now relates to gambling.", page, StringComparison.Ordinal);
         Assert.Contains("− Removed</span> SECTION 1. Section 12012.25 of the Government Code is amended to read:", page, StringComparison.Ordinal);

@@ -17,6 +17,7 @@ public sealed class CityPageTests : PagesOnAHub
 
     protected override async Task Begin()
     {
+        await Hub.Found(GroupId.Assembly.Value, "General Assembly", GroupKind.GeneralAssembly);
         eq = await Hub.Found("eq", "Environmental Quality");
         valley = await Hub.Found("sacramento-valley", "Sacramento Valley", GroupKind.Division);
         await Do(Davis, new CityCommand.Register("Davis", "Yolo", valley));
@@ -43,7 +44,7 @@ public sealed class CityPageTests : PagesOnAHub
         await Shows(page, "header .chip", "Member of the league");
         await Shows(page, "[aria-labelledby=officials] li", "City Clerk", "Mayor On the council", "Vice Mayor On the council");
         await Shows(page, "[aria-labelledby=about] .told > div", "County Yolo", "Division Sacramento Valley",
-            "Council Size to be verified. Until the league’s staff give it, the open-meeting guard can’t count this council.", "Membership Since Jan 1, 2020 Jul 1, 1950 to Dec 31, 2017");
+            "Council Size to be verified. Until league staff enter it, the open-meeting guard can’t count this council.", "Membership Since Jan 1, 2020 Jul 1, 1950 to Dec 31, 2017");
         await Shows(page, "[aria-labelledby=delegation] .empty", "No delegate is named yet. The council names a voting delegate and up to two alternates; its clerk enters them here.");
         Assert.Empty(page.FindAll("form, #talks, a[href$='/record']"));
 
@@ -60,7 +61,7 @@ public sealed class CityPageTests : PagesOnAHub
         await Shows(page, "#delegate-0 option", "Choose an official", "City Clerk", "Mayor", "Vice Mayor");
 
         await page.InvokeAsync(() => page.Find("form[aria-label=Delegates]").SubmitAsync());
-        await Shows(page, "form .refusal", "Choose the voting delegate, and give the day on which the council acted.");
+        await Shows(page, "form .refusal", "Choose the voting delegate, and enter the date the council acted.");
 
         await page.InvokeAsync(() => page.Find("#delegate-0").ChangeAsync("mayor"));
         await page.InvokeAsync(() => page.Find("#delegate-1").ChangeAsync("mayor"));
@@ -73,7 +74,7 @@ public sealed class CityPageTests : PagesOnAHub
         await page.InvokeAsync(() => page.Find("form[aria-label=Delegates]").SubmitAsync());
 
         await Shows(page, "[aria-labelledby=delegation] .told > div", "Voting delegate Mayor", "First alternate Vice Mayor", "Council acted on Sep 1, 2026");
-        await Shows(page, "form .done", "The delegates are entered.");
+        await Shows(page, "form .done", "Delegates saved.");
         Assert.Equal("/cities/davis/record", page.Find("a[href$='/record']").GetAttribute("href"));
     }
 
@@ -85,7 +86,7 @@ public sealed class CityPageTests : PagesOnAHub
         await Shows(page, "form[aria-label=Membership] button", "End the membership");
 
         await Enter("");
-        await Shows(page, "form[aria-label=Membership] .refusal", "Give the day from which it holds.");
+        await Shows(page, "form[aria-label=Membership] .refusal", "Enter the effective date.");
         await Enter("2019-12-31");
         await Shows(page, "form[aria-label=Membership] .refusal", CityRefusals.BadDate.Sentence);
         await Enter("2020-01-01");
@@ -123,7 +124,7 @@ public sealed class CityPageTests : PagesOnAHub
 
         await SignIn(clerk);
         var own = Open("davis");
-        await Shows(own, "[aria-labelledby=talks] li .row", "AB 9001 Street trees: grants. 2 of 5 members", "A topic of a group’s own 1 of 5 members");
+        await Shows(own, "[aria-labelledby=talks] li .row", "AB 9001 Street trees: grants. 2 of 5 members", "A group’s own topic 1 of 5 members");
         Assert.Equal("/bills/202520260AB9001", own.Find("[aria-labelledby=talks] a").GetAttribute("href"));
         Assert.DoesNotContain("Brush that burns", own.Markup, StringComparison.Ordinal);
 

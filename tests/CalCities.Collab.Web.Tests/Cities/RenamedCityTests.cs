@@ -26,6 +26,7 @@ public sealed class RenamedCityTests : PagesOnAHub
 
     protected override async Task Begin()
     {
+        await Hub.Found(GroupId.Assembly.Value, "General Assembly", GroupKind.GeneralAssembly);
         eq = await Hub.Found("eq", "Environmental Quality");
         await Do(Alder, new CityCommand.Register("Alder Springs", "Glenn", await Hub.Found("sacramento-valley", "Sacramento Valley", GroupKind.Division)));
         await Do(Alder, new CityCommand.Admit(new DateOnly(1950, 7, 1)));
@@ -58,7 +59,7 @@ public sealed class RenamedCityTests : PagesOnAHub
         await Shows(page, "h1", "Alder Lake");
         await Shows(page, "[aria-labelledby=officials] li", "City Clerk", "Council Member On the council", "Council Member On the council", "Mayor On the council", "Vice Mayor On the council");
         await Shows(page, "[aria-labelledby=delegation] .told > div", "Voting delegate Council Member", "First alternate Mayor", "Second alternate Vice Mayor", "Council acted on Mar 1, 2025");
-        await Shows(page, "#talks", "Conversations of our council");
+        await Shows(page, "#talks", "Our council’s conversations");
         Assert.Equal("/cities/alder-springs/record", page.Find("a[href$='/record']").GetAttribute("href"));
     }
 

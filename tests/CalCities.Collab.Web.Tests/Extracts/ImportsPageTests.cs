@@ -39,7 +39,7 @@ public sealed class ImportsPageTests : IAsyncLifetime
 
         var page = await Until(page => page.Contains("4 bills: 4 new, 0 changed, 0 unchanged", StringComparison.Ordinal));
 
-        Assert.DoesNotContain("An import is under way", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("An import is in progress", page, StringComparison.Ordinal);
         await Until(_ => Directory.GetFiles(Inbox).Length == 0);   // it is put away after its result is told
         Assert.Single(Directory.GetFiles(Path.Combine(Inbox, "imported"), "upload-*.zip"));
     }
@@ -55,7 +55,7 @@ public sealed class ImportsPageTests : IAsyncLifetime
 
         await Until(_ => File.Exists(Path.Combine(Inbox, "refused", "torn.zip")));   // it is put away after its result is told
         using var sent = await Upload(admin, Encoding.UTF8.GetBytes("Dear member, the board meets on Friday."));
-        Assert.Contains("That is no zip.", await Page(admin, sent.Headers.Location!.ToString()), StringComparison.Ordinal);
+        Assert.Contains("That isn’t a zip file.", await Page(admin, sent.Headers.Location!.ToString()), StringComparison.Ordinal);
         Assert.DoesNotContain("Call this number", await Page(admin, "/admin/imports?problem=Call%20this%20number&done=Call%20this%20number&said=Call%20this%20number"), StringComparison.Ordinal);
         Assert.Empty(Directory.GetFiles(Inbox));
     }

@@ -178,7 +178,7 @@ public sealed class FeedsTests : IAsyncLifetime
 
         var replaced = Amended.Versions!.Value[0] with { Id = "20250AB900197AMD", Order = 97, Subject = "Sweepstakes." };
         await host.Do(Trees, new BillCommand.Observe(Amended with { AsOf = Amended.AsOf.AddDays(1), Subject = replaced.Subject, Versions = Amended.Versions!.Value.Insert(0, replaced) }));
-        Assert.Equal(["AB 9001: amended", "AB 9001: amended into another bill (a “gut and amend”)"],
+        Assert.Equal(["AB 9001: amended", "AB 9001: amended into a different bill (a “gut and amend”)"],
             (await Feed(address, entries: 3)).Items.Select(item => item.Title.Text).Where(title => title.Contains("amended", StringComparison.Ordinal)).Order(StringComparer.Ordinal));
 
         // Read again until the host has heard of it.
@@ -203,7 +203,7 @@ public sealed class FeedsTests : IAsyncLifetime
 
         await Do(staff, hearing, new HearingCommand.List(new(Trees, null, HearingStanding.Cancelled, null)));
         var cancelled = Assert.Single((await Feed(address)).Items);
-        Assert.Equal(("AB 9001: hearing cancelled", false), (cancelled.Title.Text, cancelled.Id == set.Id));
+        Assert.Equal(("AB 9001: hearing canceled", false), (cancelled.Title.Text, cancelled.Id == set.Id));
     }
 
     [Fact]
@@ -264,7 +264,7 @@ public sealed class FeedsTests : IAsyncLifetime
         using var again = new HttpRequestMessage(HttpMethod.Get, address) { Headers = { { "Last-Event-ID", last } } };
         using var reopened = await anyone.SendAsync(again, HttpCompletionOption.ResponseHeadersRead, Cancel);
         await using var missed = SseParser.Create(await reopened.Content.ReadAsStreamAsync(Cancel)).EnumerateAsync(Cancel).GetAsyncEnumerator(Cancel);
-        Assert.Equal(["AB 9001: hearing cancelled", "AB 9001: the league’s position is Support"], new[] { await Next(missed), await Next(missed) }.Order(StringComparer.Ordinal));
+        Assert.Equal(["AB 9001: hearing canceled", "AB 9001: the league’s position is Support"], new[] { await Next(missed), await Next(missed) }.Order(StringComparer.Ordinal));
     }
 
     [Fact]

@@ -18,21 +18,23 @@ public sealed class GroupComponentsTests : BunitContext
     {
         var directory = Render<GroupDirectory>(p => p.Add(d => d.Groups, [Eq, Ps, Bay, Coast]).Add(d => d.Seats, [new Seat(Eq.Group, Role.Chair)]));
 
-        Assert.Equal(["Policy committees 2", "Regional divisions 2"], directory.FindAll("h2").Select(heading => heading.TextContent), StringComparer.Ordinal);
+        Assert.Equal(["Your groups", "Policy committees", "Regional divisions"],
+            directory.FindAll("h2").Select(heading => heading.TextContent), StringComparer.Ordinal);
         Assert.Equal(
             [
-                "/groups/eq: Environmental Quality | Air and water. | 42 members | You chair it",
+                "/groups/eq: Environmental Quality | 42 members | Chair",
                 "/groups/ps: Public Safety | Fire and police. | 1 member",
                 "/groups/east-bay: East Bay | no members yet",
                 "/groups/peninsula: Peninsula | 7 members",
             ],
-            directory.FindAll("a").Select(tile => $"{tile.GetAttribute("href")}: {string.Join(" | ", tile.Children.Select(part => part.TextContent))}"), StringComparer.Ordinal);
+            directory.FindAll("a").Select(row => $"{row.GetAttribute("href")}: "
+                + string.Join(" | ", row.QuerySelectorAll("b, .line, .chip").Select(part => part.TextContent.Trim()))));
         Assert.Equal("Cities of one region.", directory.Find("section + section p").TextContent);
     }
 
     [Fact]
     public void A_hub_without_groups_says_who_founds_them() =>
-        Assert.Equal("No group has been founded yet. The league’s staff found them with their rosters.",
+        Assert.Equal("No groups yet. League staff create them.",
             Render<GroupDirectory>(p => p.Add(d => d.Groups, []).Add(d => d.Seats, [])).Find("p").TextContent);
 
     [Fact]

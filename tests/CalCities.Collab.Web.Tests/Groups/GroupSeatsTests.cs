@@ -40,8 +40,8 @@ public sealed class GroupSeatsTests : PagesOnAHub
         var page = Open("eq");
 
         await Shows(page, "table[aria-labelledby=roster] tbody tr", "The President 1 vacant", "Sacramento Valley · division 1 vacant", "Davis Mayor", "Colfax City Manager Alternate for Mayor, Davis You");
-        await Shows(page, "#roster", "Roster 2, 2 vacant");
-        await Shows(page, "#roster + p", "1 of 1 voting seats are held by elected officials.");
+        await Shows(page, "#roster", "Roster 2 seated, 2 vacant");
+        await Shows(page, "#roster + button + p", "1 of 1 voting seats are held by elected officials.");
         await Shows(page, "header .facts span", "Recommends positions to the Board", "Next term 2030–31 begins Oct 10, 2030");
         await Shows(page, "#next-term", "Next term 2030–31 begins Oct 10, 2030");
         await Shows(page, "table[aria-labelledby=next-term] tbody tr", "The President 1 vacant", "Sacramento Valley · division 1 vacant", "Colfax City Manager You");
@@ -89,7 +89,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(davis);
 
-        await Shows(Open("eq"), "#roster ~ .closed-note", "That is no majority. A policy committee needs one: ask those who appoint to fill seats with mayors and council members.");
+        await Shows(Open("eq"), "#roster ~ .closed-note", "That is not a majority. A policy committee needs one: ask the appointing bodies to fill seats with mayors and council members.");
     }
 
     [Fact]
@@ -137,11 +137,11 @@ public sealed class GroupSeatsTests : PagesOnAHub
     {
         await SignIn(staff);
         var page = Open("eq");
-        await Shows(page, "#seat-by option", "Sacramento Valley (1 vacant)", "The President (1 vacant)", "Nobody: a seat beside the appointed ones");
+        await Shows(page, "#seat-by option", "Sacramento Valley (1 vacant)", "The President (1 vacant)", "Nobody: an additional seat");
 
         await page.InvokeAsync(() => page.Find("#term-name").ChangeAsync("2030–31"));
         await page.InvokeAsync(() => page.Find("form[aria-label='Next term']").SubmitAsync());
-        await Shows(page, "form[aria-label='Next term'] .refusal", "Give the day on which the term begins.");
+        await Shows(page, "form[aria-label='Next term'] .refusal", "Enter the date the term begins.");
         await page.InvokeAsync(() => page.Find("#term-begins").ChangeAsync("2030-10-10"));
         await page.InvokeAsync(() => page.Find("form[aria-label='Next term']").SubmitAsync());
         await Shows(page, "#next-term", "Next term 2030–31 begins Oct 10, 2030");
@@ -167,7 +167,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
 
         var page = Open("ps");
 
-        await Shows(page, "[aria-label=Ended]", "This group has ended. Its work goes on in Environmental Quality. What was written here stays.");
+        await Shows(page, "[aria-label=Ended]", "This group has ended. Its work continues in Environmental Quality. Its posts are kept.");
         Assert.Equal("/groups/eq", page.Find("[aria-label=Ended] a").GetAttribute("href"));
         Assert.Empty(page.FindAll("#keeping, .vacate, header a.btn"));
         var groups = Render<GroupsPage>();
@@ -180,13 +180,13 @@ public sealed class GroupSeatsTests : PagesOnAHub
     {
         await SignIn(staff);
         var page = Open("eq");
-        await Shows(page, "#group-power option", "Votes on no positions", "Recommends positions to the Board", "Decides positions", "Shares what it knows; votes on nothing");
+        await Shows(page, "#group-power option", "Takes no positions", "Recommends positions to the Board", "Decides positions", "Shares information; takes no votes");
 
         await page.InvokeAsync(() => page.Find("#group-name").ChangeAsync("Environment"));
         await page.InvokeAsync(() => page.Find("#group-power").ChangeAsync("Shares"));
         await page.InvokeAsync(() => page.Find("form[aria-label=Name]").SubmitAsync());
         await Shows(page, "h1", "Environment");
-        await Shows(page, "header .facts b", "Shares what it knows; votes on nothing");
+        await Shows(page, "header .facts b", "Shares information; takes no votes");
 
         await page.InvokeAsync(() => page.Find("form[aria-label='Seats of an appointer']").SubmitAsync());
         await Shows(page, "form[aria-label='Seats of an appointer'] .refusal", "Choose who appoints.");
@@ -210,17 +210,17 @@ public sealed class GroupSeatsTests : PagesOnAHub
     {
         await SignIn(davis);
         var members = Render<GroupsPage>();
-        await members.WaitForAssertionAsync(() => Assert.NotEmpty(members.FindAll(".tile")), Patience);
-        Assert.Empty(members.FindAll("form[aria-label='Found a group']"));
+        await members.WaitForAssertionAsync(() => Assert.NotEmpty(members.FindAll(".columns a")), Patience);
+        Assert.Empty(members.FindAll("form[aria-label='Create a group']"));
 
         await SignIn(staff);
         var page = Render<GroupsPage>();
         await page.WaitForAssertionAsync(() => Assert.NotEmpty(page.FindAll("#found-name")), Patience);
         await page.InvokeAsync(() => page.Find("#found-name").ChangeAsync("!!!"));
-        await page.InvokeAsync(() => page.Find("form[aria-label='Found a group']").SubmitAsync());
-        await Shows(page, "form[aria-label='Found a group'] .refusal", "Give a name with letters or digits in it: the group's address is made of it.");
+        await page.InvokeAsync(() => page.Find("form[aria-label='Create a group']").SubmitAsync());
+        await Shows(page, "form[aria-label='Create a group'] .refusal", "Use letters or digits in the name. The group’s link is made from it.");
         await page.InvokeAsync(() => page.Find("#found-name").ChangeAsync("Water & Drought"));
-        await page.InvokeAsync(() => page.Find("form[aria-label='Found a group']").SubmitAsync());
+        await page.InvokeAsync(() => page.Find("form[aria-label='Create a group']").SubmitAsync());
 
         Assert.EndsWith("/groups/water-drought", Services.GetRequiredService<Microsoft.AspNetCore.Components.NavigationManager>().Uri, StringComparison.Ordinal);
     }

@@ -19,7 +19,7 @@ public sealed class RosterPartTests
         Assert.Equal(
             [
                 "The President (): chair, vacant 1", "Sacramento Valley (division): davis, davis-alternate, colfax", "City Clerks (department): , vacant 1", "Latino (caucus): woodland",
-                "Beside the appointed seats (): partner",
+                "Additional seats (): partner",
             ],
             Parts(
                 [

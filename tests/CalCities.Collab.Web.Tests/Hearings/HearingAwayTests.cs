@@ -27,7 +27,7 @@ public sealed class HearingAwayTests : PagesOnAHub
         var (page, board) = (Render<HearingPage>(p => p.Add(x => x.Id, hearing.Value)), Render<HearingNow>(p => p.Add(x => x.Hearing, hearing)));
         var bill = Render<BillPage>(p => p.Add(x => x.Id, SomeBills.Number.Id.Value));
         await Until(() => board.FindAll(".notice").Count > 0);
-        Assert.Equal(("Opening the hearing …", "Opening the bill …"), (page.Find(".empty").TextContent, bill.Find(".empty").TextContent));
+        Assert.Equal(("Loading the hearing …", "Loading the bill …"), (page.Find(".skeleton").TextContent, bill.Find(".skeleton").TextContent));
 
         log.BeforeCall = () => Task.CompletedTask;
         await Until(() => page.FindAll(".agenda .name").Count > 0 && board.FindAll(".notice").Count == 0);

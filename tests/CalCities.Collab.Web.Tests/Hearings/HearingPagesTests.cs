@@ -87,7 +87,7 @@ public sealed class HearingPagesTests : PagesOnAHub
             [
                 $"Senate CS75 hears it {HearingWords.Day(Later.Day)}.",
                 $"Letters due {HearingWords.Due(due)} ·",
-                $"A committee of ours must have voted by {HearingWords.Due(LetterRule.VoteBy(due))}",
+                $"Our committee must vote by {HearingWords.Due(LetterRule.VoteBy(due))}",
                 "⚠ This committee’s analysis does not list “Support if amended”: a letter is filed, and is not named there.",
             ], page.FindAll(".vote-by p").Select(Words), StringComparer.Ordinal), Patience);
         Assert.Equal([Later.Day, Day], page.FindAll("td.day a").Select(a => new HearingId(a.GetAttribute("href")!.Split('/')[^1]).Day));
@@ -145,7 +145,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(davis);
 
-        await Shows(Render<LetterRulesPage>(), "ul[aria-label=Committees] li", "Assembly Appropriations 5 business days before the hearing, noon A guess", "Assembly Local Government Thursday of the week before the hearing, 5 p.m.");
+        await Shows(Render<LetterRulesPage>(), "ul[aria-label=Committees] li", "Assembly Appropriations 5 business days before the hearing, noon Estimated", "Assembly Local Government Thursday of the week before the hearing, 5 p.m.");
     }
 
     [Fact]
@@ -179,7 +179,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         clock.Later = California.At(monday, new TimeOnly(8, 0)) - TimeProvider.System.GetUtcNow();
         await SignIn(davis);
 
-        await Shows(Render<HearingsThisWeek>(), "tbody span.line.small:last-child", $"{due} ·");
+        await Shows(Render<HearingsThisWeek>(), ".week > li > .small:last-child", $"{due} ·");
         var row = Assert.Single((await Services.GetRequiredService<HearingQueries>().Between(hearing.Day, hearing.Day)).Rows);
         Assert.Equal(due, CalCities.Collab.Feeds.CalendarEntry.Of(row, row.Bills, HearingView.Nothing, 1, default).Words);
     }
@@ -198,8 +198,8 @@ public sealed class HearingPagesTests : PagesOnAHub
 
         var week = Render<HearingsThisWeek>();
 
-        await Shows(week, "td:first-child", "Today 1:30 p.m.", $"{HearingWords.Day(near.Day)} 1:30 p.m.");
-        await Shows(week, "tbody tr:last-child .small", "Senate CS75", $"Letters due {HearingWords.Due(due)} ·", $"A committee of ours must have voted by {HearingWords.Due(LetterRule.VoteBy(due))}");
+        await Shows(week, ".week .muted", "Today 1:30 p.m.", $"{HearingWords.Day(near.Day)} 1:30 p.m.");
+        await Shows(week, ".week > li:last-child > .small", $"Letters due {HearingWords.Due(due)} ·", $"Our committee must vote by {HearingWords.Due(LetterRule.VoteBy(due))}");
     }
 
     [Fact]
@@ -229,7 +229,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Shows(Render<HearingsOfBill>(p => p.Add(x => x.Bill, SomeBills.After(SomeBills.Observed with { Number = other }))), ".going-on .chip", "Live hearing");
         var page = Render<HearingsOfBill>(p => p.Add(x => x.Bill, SomeBills.After(SomeBills.Observed)));
         await Shows(page, "tbody td:last-child", "Today, 1:30 p.m.");
-        await Shows(page, ".going-on .empty", "Nothing is reported yet.");
+        await Shows(page, ".going-on .empty", "No reports yet.");
     }
 
     [Fact]
@@ -240,7 +240,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(davis);
 
-        await Shows(Render<HearingsThisWeek>(p => p.Add(x => x.IsLive, true)), "td .line.small", "Assembly Local Government", "Roll opened");
+        await Shows(Render<HearingsThisWeek>(p => p.Add(x => x.IsLive, true)), ".week :is(b, .line.small)", "Assembly Local Government", "Roll opened");
     }
 
     [Fact]
@@ -253,7 +253,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await SignIn(davis);
         var (week, board, page) = (Render<HearingsThisWeek>(p => p.Add(x => x.IsLive, true)), Render<HearingNow>(p => p.Add(x => x.Hearing, Today)), Open(Today));
 
-        await Shows(week, "td a.chip", "Live: Assembly Local Government");
+        await Shows(week, ".chip.live", "Live");
         await Say("Passed (reported, not confirmed)");
         await Report(Bill, MomentKind.Passed);
         await Say("Passed");
@@ -262,7 +262,7 @@ public sealed class HearingPagesTests : PagesOnAHub
 
         async Task Say(string word)
         {
-            await Shows(week, "td .line.small", "Assembly Local Government", word);
+            await Shows(week, ".week :is(b, .line.small)", "Assembly Local Government", word);
             await Shows(board, "td", word);
             await Shows(page, "ol.agenda .row > .small", word);
         }
@@ -280,14 +280,14 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(davis);
         var (week, ofBill) = (Render<HearingsThisWeek>(), Render<HearingsOfBill>(p => p.Add(x => x.Bill, SomeBills.After(SomeBills.Observed))));
-        await Shows(week, "td:first-child", "Today 1:30 p.m.", $"{Day:ddd} 1:30 p.m.");
-        await week.WaitForAssertionAsync(() => Assert.Contains("Passed 9–4", week.FindAll("tbody tr:first-child .line").Select(Words), StringComparer.Ordinal), Patience);
+        await Shows(week, ".week .muted", "Today 1:30 p.m.", $"{Day:ddd} 1:30 p.m.");
+        await week.WaitForAssertionAsync(() => Assert.Contains("Passed 9–4", week.FindAll(".week > li:first-child .line").Select(Words), StringComparer.Ordinal), Patience);
         await Shows(ofBill, "tbody tr:last-child td:last-child", "Passed 9–4");
 
         clock.Later = TimeSpan.Zero;
         await Do(Later, Seen());
 
-        await Shows(week, "td:first-child", "Today 1:30 p.m.");
+        await Shows(week, ".week .muted", "Today 1:30 p.m.");
     }
 
     [Fact]
@@ -339,7 +339,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         var clock = Render<VoteBy>(p => p.Add(x => x.Bill, rule.Id));
 
         await clock.WaitForAssertionAsync(() => Assert.Equal(
-            [$"Comments due {HearingWords.Due(due)} ·", $"A committee of ours must have voted by {HearingWords.Due(LetterRule.VoteBy(due))}"],
+            [$"Comments due {HearingWords.Due(due)} ·", $"Our committee must vote by {HearingWords.Due(LetterRule.VoteBy(due))}"],
             clock.FindAll(".vote-by p").Select(Words), StringComparer.Ordinal), Patience);
     }
 
@@ -370,7 +370,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await page.WaitForElementAsync("#keep-bill", Patience);
 
         await List("9001");
-        await Shows(page, ".refusal", "More than one bill fits “9001”. Write it as on its page, for example SB 12.");
+        await Shows(page, ".refusal", "More than one bill matches “9001”. Write it as on its page, for example SB 12.");
         await List("sb9001");
         await Shows(page, "ol.agenda .name", "AB 9001", "SB 9001");
 
@@ -406,9 +406,10 @@ public sealed class HearingPagesTests : PagesOnAHub
         await SignIn(davis);
         var page = Open(Today);
         await Press(page, "Report on AB 9001");
+        await Shows(page, ".desk > .moves-of button", "Item is up", "Author presents", "Cal Cities testifies", "Roll opened");
+        await Press(page, "Failed");
         await Type(page, "#ayes", "3");
         await Type(page, "#noes", "6");
-        await Press(page, "Failed");
         await Press(page, "Yes, report it");
         await Shows(page, ".desk .muted", "The result is in: Failed 3–6 (reported, not confirmed).");
 
@@ -421,7 +422,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         var other = Open(Today);
         await Press(other, "Report on AB 9001");
         await Shows(other, ".desk .muted",
-            "The result is in: Passed (reported, not confirmed). If it is wrong, ask the league’s staff to take it back.");
+            "The result is in: Passed (reported, not confirmed). If it is wrong, ask league staff to take it back.");
     }
 
     [Fact]
@@ -458,19 +459,19 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Report(Bill, MomentKind.ItemUp);
         await SignIn(davis);
         var page = Open(Today);
-        await Shows(page, ".desk h2", "In the room? Say what happens with AB 9001");
+        await Shows(page, ".desk h2", "In the room? Report on AB 9001");
 
         await Report(next.Id, MomentKind.ItemUp);
         await Shows(page, "li[aria-current] .name", "AB 9002");
         await Shows(page, "ol.agenda .chip", "Up now");
 
-        await Shows(page, ".desk h2", "In the room? Say what happens with AB 9001");
+        await Shows(page, ".desk h2", "In the room? Report on AB 9001");
         Assert.Equal(2, page.FindAll("details[open] .moments").Count);
         await Press(page, "Passed");
         await Press(page, "Yes, report it");
         await Shows(page, ".desk [role=status]", "Reported: passed.");
         await Press(page, "AB 9002 is up now: report on it");
-        await Shows(page, ".desk h2", "In the room? Say what happens with AB 9002");
+        await Shows(page, ".desk h2", "In the room? Report on AB 9002");
         JSInterop.VerifyFocusAsyncInvoke(3);
     }
 
@@ -519,7 +520,7 @@ public sealed class HearingPagesTests : PagesOnAHub
 
         await Press(page, "Item is up");
         await Press(page, "Passed");
-        await Shows(page, ".desk [role=alert] b", "Report this result for AB 9001: Passed?");
+        await Shows(page, ".desk [role=alert] b", "Report AB 9001: Passed?");
         await Shows(page, ".moments b", "Item is up");
         await Press(page, "Yes, report it");
         await Shows(page, ".moments b", "Item is up", "Passed");
@@ -536,7 +537,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Shows(page, ".hearings .name", "Assembly Local Government");
 
         Services.GetRequiredService<NavigationManager>().NavigateTo("/hearings?day=2031-01-06");
-        await Shows(Render<HearingsPage>(), "p.empty", "No hearing is listed for Mon, Jan 6. Committees announce them some days ahead, and the Legislature’s records reach the hub once a night.");
+        await Shows(Render<HearingsPage>(), "p.empty", "No hearing is listed for Mon, Jan 6. Committees announce them a few days ahead, and the Legislature’s records reach the hub once a night.");
     }
 
     private static HearingCommand.Observe Seen() => new("", [new("1:30 p.m.", "Room 447", "")], [new(Bill, null, HearingStanding.Set, null)]);

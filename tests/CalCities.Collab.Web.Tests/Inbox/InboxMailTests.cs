@@ -63,12 +63,12 @@ public sealed class InboxMailTests : IAsyncLifetime
         using var anyone = await host.Browser(null);
         var opened = await anyone.GetAsync(new Uri(stop, UriKind.Relative), Cancel);
         var asked = await anyone.GetAsync(opened.Headers.Location, Cancel);
-        Assert.Contains("You will get no more mails about “Mentions of you”", WebUtility.HtmlDecode(await asked.Text()), StringComparison.Ordinal);
+        Assert.Contains("You will get no more emails about “Mentions of you”", WebUtility.HtmlDecode(await asked.Text()), StringComparison.Ordinal);
         Assert.Equal(MailWay.AtOnce, (await Choices()).WayOf(InboxKind.Mentions));
         using var press = new FormUrlEncodedContent([new("List-Unsubscribe", "One-Click")]);
         var stopped = await anyone.PostAsync(new Uri(stop, UriKind.Relative), press, Cancel);
         Assert.Equal(HttpStatusCode.Redirect, stopped.StatusCode);
-        Assert.Contains("You get no more mails about", await (await anyone.GetAsync(stopped.Headers.Location, Cancel)).Text(), StringComparison.Ordinal);
+        Assert.Contains("You will get no more emails about", await (await anyone.GetAsync(stopped.Headers.Location, Cancel)).Text(), StringComparison.Ordinal);
         Assert.Equal(MailChoices.Usual.Without(InboxKind.Mentions).Ways, (await Choices()).Ways);
 
         await Do(Post("two"));
@@ -111,7 +111,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         using var anyone = await host.Browser(null);
         using var press = new FormUrlEncodedContent([new("List-Unsubscribe", "One-Click")]);
         Assert.Equal(HttpStatusCode.NotFound, (await anyone.PostAsync(new Uri($"/inbox/stop/{token}", UriKind.Relative), press, Cancel)).StatusCode);
-        Assert.Contains("This link is not known here", await (await anyone.Open($"/inbox/stopping/{token}")).Text(), StringComparison.Ordinal);
+        Assert.Contains("This link doesn’t work", await (await anyone.Open($"/inbox/stopping/{token}")).Text(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -32,7 +32,7 @@ public sealed class InboxPageTests : PagesOnAHub
     {
         await SignIn(clerk);
         var page = Render<InboxPage>();
-        await Shows(page, "[aria-labelledby=notifications] .empty", "Nothing yet. Agendas of your groups come here by themselves, and so does whatever mentions or answers you. Follow a bill, a group or a thread on its page to hear of it too.");
+        await Shows(page, "[aria-labelledby=notifications] .empty", "Nothing yet. Agendas, mentions and replies arrive here. Follow a bill, group or thread to get its updates too.");
         await Shows(page, "#followed + .empty", "Nothing yet. Press “Follow” on a bill, a group or a thread.");
         await Shows(Render<Bell>(), ".count");
     }
@@ -45,14 +45,14 @@ public sealed class InboxPageTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(arcata);
         var (page, bell) = (Render<InboxPage>(), Render<Bell>());
-        await Shows(page, "ul[aria-label=Notifications] b", "New: New post in Rates", "New: You sit in Environmental Quality as member");
+        await Shows(page, "ul[aria-label=Notifications] b", "New: New post in Rates", "New: You joined Environmental Quality as member");
         await Shows(bell, ".bell", "2");
         Assert.Equal("", bell.Find("[role=status]").TextContent);
 
         await Post("two", "Second");
         await Post("three", "Third @Mayor, Arcata", arcata);
 
-        await Shows(page, "ul[aria-label=Notifications] b", "New: Mayor, Davis mentions you in Rates", "New: 2 new posts in Rates", "New: You sit in Environmental Quality as member");
+        await Shows(page, "ul[aria-label=Notifications] b", "New: Mayor, Davis mentions you in Rates", "New: 2 new posts in Rates", "New: You joined Environmental Quality as member");
         Assert.Equal(["/threads/rates#post-three", "/threads/rates#post-one", "/groups/eq"], page.FindAll("ul[aria-label=Notifications] a").Select(link => link.GetAttribute("href")!));
         await Shows(bell, ".bell", "4");
         Assert.Equal("Inbox, 4 new", bell.Find(".bell").GetAttribute("aria-label"));
@@ -69,7 +69,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await Shows(bell, ".bell", "");
         await Shows(page, "h1", "Inbox");
         Assert.Equal("", bell.Find("[role=status]").TextContent);
-        await Shows(page, "ul[aria-label=Notifications] b", "Mayor, Davis mentions you in Rates", "2 new posts in Rates", "You sit in Environmental Quality as member");
+        await Shows(page, "ul[aria-label=Notifications] b", "Mayor, Davis mentions you in Rates", "2 new posts in Rates", "You joined Environmental Quality as member");
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public sealed class InboxPageTests : PagesOnAHub
 
         await page.InvokeAsync(() => page.Find("button[aria-label^='Mark as read: Mayor, Davis mentions']").Click());
 
-        await Shows(page, "ul[aria-label=Notifications] b", "Mayor, Davis mentions you in Rates", "New: Mayor, Davis answers you in Rates", "New: You sit in Environmental Quality as member");
+        await Shows(page, "ul[aria-label=Notifications] b", "Mayor, Davis mentions you in Rates", "New: Mayor, Davis replied to you in Rates", "New: You joined Environmental Quality as member");
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class InboxPageTests : PagesOnAHub
 
         await Do(eq, new GroupCommand.VacateSeat(arcata));
 
-        await Shows(page, "ul[aria-label=Notifications] b", "New: Your seat in Environmental Quality has ended", "New: You sit in Environmental Quality as member");
+        await Shows(page, "ul[aria-label=Notifications] b", "New: Your seat in Environmental Quality has ended", "New: You joined Environmental Quality as member");
         await Shows(bell, ".bell", "2");
         Assert.DoesNotContain("Between us", page.Markup, StringComparison.Ordinal);
     }
@@ -145,9 +145,9 @@ public sealed class InboxPageTests : PagesOnAHub
 
         var page = Render<InboxPage>();
         await Shows(page, "ul[aria-label=Followed] .grow", "Rates Thread");
-        await Shows(page, "ul[aria-label='Your groups'] li", "Environmental Quality Mute its meetings: Environmental Quality");
+        await Shows(page, "ul[aria-label='Your groups'] li", "Environmental Quality Mute meetings: Environmental Quality");
         await page.InvokeAsync(() => page.Find("ul[aria-label='Your groups'] button").Click());
-        await Shows(page, "ul[aria-label='Your groups'] button", "Hear of its meetings: Environmental Quality");
+        await Shows(page, "ul[aria-label='Your groups'] button", "Unmute meetings: Environmental Quality");
         await page.InvokeAsync(() => page.Find("ul[aria-label=Followed] button").Click());
         await Shows(page, "#followed + .empty", "Nothing yet. Press “Follow” on a bill, a group or a thread.");
         await Shows(button, "button", "Follow Rates");

@@ -12,8 +12,8 @@ public sealed class InboxWordsTests
     public void A_bill_that_became_another_one_is_called_so_also_among_other_changes()
     {
         var replaced = Row(InboxNews.Bill, 2, "Replaced", "It is now about: Sweepstakes.");
-        Assert.Equal("AB 831: amended into another bill (a “gut and amend”)", InboxWords.Title(new InboxEntry([replaced], true)));
-        Assert.Equal("AB 831: amended into another bill (a “gut and amend”); 3 changes in all", InboxWords.Title(new InboxEntry([Row(InboxNews.Bill, 3, "HearingSet", ""), replaced, Row(InboxNews.Bill, 1, "Amended", "")], true)));
+        Assert.Equal("AB 831: amended into a different bill (a “gut and amend”)", InboxWords.Title(new InboxEntry([replaced], true)));
+        Assert.Equal("AB 831: amended into a different bill (a “gut and amend”); 3 changes in all", InboxWords.Title(new InboxEntry([Row(InboxNews.Bill, 3, "HearingSet", ""), replaced, Row(InboxNews.Bill, 1, "Amended", "")], true)));
         Assert.Equal("2 changes of AB 831", InboxWords.Title(new InboxEntry([Row(InboxNews.Bill, 3, "HearingSet", ""), Row(InboxNews.Bill, 1, "Amended", "")], true)));
     }
 

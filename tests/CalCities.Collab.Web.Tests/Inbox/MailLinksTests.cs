@@ -29,7 +29,7 @@ public sealed class MailLinksTests
 
         using var page = await admin.Open("/admin");
 
-        Assert.Contains("Not well", await page.Text(), StringComparison.Ordinal);
+        Assert.Contains("Problem", await page.Text(), StringComparison.Ordinal);
         Assert.Contains(MailLinks.Missing, await page.Text(), StringComparison.Ordinal);
     }
 }

@@ -58,7 +58,7 @@ public sealed class LetterFilesTests : IAsyncLifetime
         Assert.DoesNotContain("Not to be sent", await Read(), StringComparison.Ordinal);
 
         await host.CaughtUp(await Do(staff, PositionId.Of(Bill), new PositionCommand.TakeUnderPolicy(new(Meetings.Position.Support, "", ""), "Summary, p. 12")));
-        Assert.Contains("Not to be sent: The position that this letter speaks for", await Read(), StringComparison.Ordinal);
+        Assert.Contains("Not to be sent: The position has changed", await Read(), StringComparison.Ordinal);
 
         await host.CaughtUp(await Write(new LetterCommand.MarkSent(1, California.Day(TimeProvider.System.GetUtcNow()))));
         Assert.DoesNotContain("Not to be sent", await Read(), StringComparison.Ordinal);

@@ -42,7 +42,8 @@ public sealed class LetterPagesTests : PagesOnAHub
     {
         await SignIn(davis);
 
-        await Shows(Region(), ".stale p", LetterRefusals.NothingInForce.Sentence);
+        var ownPage = Render<BillLetters>(p => p.Add(c => c.Bill, view).Add(c => c.IsOnItsPage, true));
+        await Shows(ownPage, ".stale p", LetterRefusals.NothingInForce.Sentence);
         Assert.Empty(Region().FindAll("form"));
     }
 
@@ -53,14 +54,14 @@ public sealed class LetterPagesTests : PagesOnAHub
         await SignIn(davis);
         var region = Region();
         await region.WaitForElementAsync("form", Patience);
-        Assert.Equal("Draft from the sample letter", region.Find("form button").TextContent);
+        Assert.Equal("Write our city’s letter", region.Find("form button").TextContent);
         await region.InvokeAsync(() => region.Find("form").Submit());
         await region.WaitForAssertionAsync(() => Assert.EndsWith($"/letters/{Bill}/davis/1", Services.GetRequiredService<NavigationManager>().Uri, StringComparison.Ordinal), Patience);
 
         var page = Open("davis");
         await Shows(page, "#missing", $"Still empty: {Cost}; your city’s authority, with its date; who signs.");
         await page.InvokeAsync(() => Button(page, "Finish the letter").Click());
-        await page.WaitForAssertionAsync(() => Assert.Contains("It is a draft until nothing is missing.", page.Find(".refusal[role=alert]:not([hidden])").TextContent, StringComparison.Ordinal), Patience);
+        await page.WaitForAssertionAsync(() => Assert.Contains("Fill in every field to finish the letter.", page.Find(".refusal[role=alert]:not([hidden])").TextContent, StringComparison.Ordinal), Patience);
 
         // Typed text stands in the preview at once, and is kept when the browser hands it over.
         var fields = page.FindComponent<KeptFields>().Instance;
@@ -97,7 +98,7 @@ public sealed class LetterPagesTests : PagesOnAHub
         await Shows(page, "h1", "Today one thing needs you");
         await page.InvokeAsync(() => page.Find(".card.due button").Click());
         await page.WaitForAssertionAsync(() => Assert.EndsWith($"/letters/{Bill}/davis/1", Services.GetRequiredService<NavigationManager>().Uri, StringComparison.Ordinal), Patience);
-        await Shows(page, ".card.due a", "Go on with the letter: AB 9001");
+        await Shows(page, ".card.due a", "Continue letter: AB 9001");
 
         await SignIn(staff);
         var ofStaff = Render<TodayPage>();
@@ -144,7 +145,7 @@ public sealed class LetterPagesTests : PagesOnAHub
 
         // The Legislature's sources call a committee differently.
         await Send(davis, new LetterCommand.Begin(Committee with { Name = "Assembly Committee on Local Government" }, "City of Davis"));
-        await Shows(card, "a, button", "Go on with the letter: AB 9001");
+        await Shows(card, "a, button", "Continue letter: AB 9001");
         await Position(Meetings.Position.Support);
         await Shows(card, "a, button", "Draft letter: AB 9001");
 
@@ -172,7 +173,7 @@ public sealed class LetterPagesTests : PagesOnAHub
 
         await Hub.Join("late", "Mayor", "Ojai");
 
-        await Shows(region, "form button", "Draft from the sample letter");
+        await Shows(region, "form button", "Write our city’s letter");
         await Shows(list, "#mine", "Our city’s letters");
     }
 
@@ -202,7 +203,7 @@ public sealed class LetterPagesTests : PagesOnAHub
         foreach (var other in new[] { ojai, staff })
         {
             await SignIn(other);
-            await Shows(Open("davis"), "h1", "There is no such letter here");
+            await Shows(Open("davis"), "h1", "Letter not found");
         }
     }
 
@@ -270,7 +271,7 @@ public sealed class LetterPagesTests : PagesOnAHub
         await Shows(page, "#missing", "Still empty: your city’s authority, with its date.");
         Assert.Equal(new(false, LetterRefusals.BadAuthority.Sentence), await page.InvokeAsync(() => fields.Keep("{authority-day}", "2999-01-01")));
         await page.InvokeAsync(() => Button(page, "Finish the letter").Click());
-        await Shows(page, "#write ~ .refusal", "Not saved yet: your city’s authority, with its date. Look at it once more, then finish the letter.");
+        await Shows(page, "#write ~ .refusal", "Not saved yet: your city’s authority, with its date. Check it, then finish the letter.");
 
         Assert.Equal(new(true, null), await page.InvokeAsync(() => fields.Keep("{authority-day}", "2025-03-04")));
         await page.InvokeAsync(() => fields.Type("{authority-day}", "2025-03-04"));   // told late
@@ -283,7 +284,7 @@ public sealed class LetterPagesTests : PagesOnAHub
 
     [Theory]
     [InlineData("Keep mine", "A nurse.")]
-    [InlineData("Take this one", "Two teachers.")]
+    [InlineData("Use theirs", "Two teachers.")]
     public async Task Who_writes_where_a_colleague_has_written_meanwhile_sees_both_texts_and_chooses(string button, string chosen)
     {
         await Offer();
@@ -297,7 +298,7 @@ public sealed class LetterPagesTests : PagesOnAHub
 
         await Send(davis, new LetterCommand.Fill(1, Cost, "Two teachers."));
         Assert.Equal(new(false, null), await page.InvokeAsync(() => fields.Keep(Cost, "A nurse.", "A nurse")));
-        await Shows(page, ".stale p", $"{LetterRefusals.AnswerChanged.Sentence} It reads now:", "Two teachers.");
+        await Shows(page, ".stale p", $"{LetterRefusals.AnswerChanged.Sentence} It now reads:", "Two teachers.");
         Assert.Contains("A nurse.", page.Find(".sheet-of-paper").TextContent, StringComparison.Ordinal);
 
         await page.InvokeAsync(() => Button(page, button).Click());
@@ -318,7 +319,7 @@ public sealed class LetterPagesTests : PagesOnAHub
         Assert.Empty(page.FindAll(".stale"));
 
         await Do(Bill, new BillCommand.Observe(SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(9), Place = new BillPlace("Assembly", "Floor", null, "In Floor Process", "Introduced", null, null) }));
-        await Shows(page, ".stale p", "The Assembly Local Government Committee doesn’t have the bill now, and no hearing there is announced. Begin one to whoever has it.");
+        await Shows(page, ".stale p", "The Assembly Local Government Committee doesn’t have the bill now, and no hearing there is announced. Write to whoever has it now.");
         await Shows(page, "#write + .small", "The Assembly votes on it next. Write to all its members before they do.");
     }
 
@@ -330,13 +331,13 @@ public sealed class LetterPagesTests : PagesOnAHub
         await SignIn(staff);
         var (page, list) = (Render<SamplePage>(p => p.Add(c => c.Bill, Bill.Value)), Render<LettersPage>());
         await page.WaitForElementAsync("#sample", Patience);
-        await Shows(list, "#ready ~ ul li", "AB 9001 ◆▼ Oppose unless amended");
+        await Shows(list, "#ready ~ ul li", "AB 9001 ◆▼ Oppose unless amended Street trees: grants. 0 of 1 sent See letters on AB 9001");
         Assert.Empty(page.FindAll(".stale"));
 
         await Take("fees and local control stay");
 
-        await Shows(page, ".stale p", "This text speaks for “Oppose unless amended: fees stay”. Cities are offered no sample until you write one for the position in force.");
-        await Shows(list, "#ready ~ ul li", "AB 9001 Not offered at the moment ◆▼ Oppose unless amended");
+        await Shows(page, ".stale p", "This text was written for “Oppose unless amended: fees stay”. Cities are offered no sample until you write one for the current position.");
+        await Shows(list, "#ready ~ ul li :is(.chip, .muted)", "◆▼ Oppose unless amended", "Not offered at the moment");
 
         async Task Take(string condition) => Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(staff), PositionId.Of(Bill), new($"take-{++sent}"),
             new PositionCommand.TakeUnderPolicy(new(Meetings.Position.OpposeUnlessAmended, condition, ""), "Summary, p. 12")));
@@ -349,7 +350,7 @@ public sealed class LetterPagesTests : PagesOnAHub
         await Write("We oppose {bill}.");
         await SignIn(staff);
         var (page, list) = (Render<SamplePage>(p => p.Add(c => c.Bill, Bill.Value)), Render<LettersPage>());
-        await Shows(list, "#ready ~ ul li", "AB 9001 ▼ Oppose");
+        await Shows(list, "#ready ~ ul li :is(.chip, .small)", "▼ Oppose", "0 of 1 sent");
 
         await Do(Bill, new BillCommand.Observe(SomeBills.Observed with
         {
@@ -357,7 +358,7 @@ public sealed class LetterPagesTests : PagesOnAHub
             Versions = SomeBills.Observed.Versions!.Value.Add(new BillVersion("20250AB900198AMD", 98, new DateOnly(2025, 3, 10), "Amended Assembly", "Schools: lunch.", null, null, null, null, null, null)),
         }));
 
-        await Shows(page, "section .stale p", "The bill was replaced by another subject after this text was written. Cities are offered no sample until you write one for the position in force.");
+        await Shows(page, "section .stale p", "The bill was replaced by another subject after this text was written. Cities are offered no sample until you write one for the current position.");
         await Shows(list, "#ready ~ ul li .muted", "Not offered at the moment");
         await Write("We oppose {bill}.");
         await Shows(page, "section .stale p");
@@ -401,7 +402,7 @@ public sealed class LetterPagesTests : PagesOnAHub
         await region.WaitForElementAsync("form", Patience);
         Assert.Equal("Write our city’s letter", region.Find("form button").TextContent);
         await own.InvokeAsync(() => own.Find("button.quiet").Click());
-        await region.WaitForAssertionAsync(() => Assert.Equal("Draft from the sample letter", region.Find("form button").TextContent), Patience);
+        await region.WaitForAssertionAsync(() => Assert.Equal("Write our city’s letter", region.Find("form button").TextContent), Patience);
     }
 
     [Fact]
@@ -410,11 +411,11 @@ public sealed class LetterPagesTests : PagesOnAHub
         await Offer();
         await SignIn(davis);
         var region = Region();
-        await Begins("Draft from the sample letter", 1);
+        await Begins("Write our city’s letter", 1);
         await Send(davis, new LetterCommand.StandApart(new(Meetings.Position.Support, "", ""), new(AuthorityKind.Council, new(2025, 3, 4))));
         await Begins("Write our city’s letter", 2);
         await Send(davis, new LetterCommand.Rejoin());
-        await Begins("Draft from the sample letter", 1);
+        await Begins("Write our city’s letter", 1);
 
         async Task Begins(string button, int letter)
         {
@@ -435,7 +436,7 @@ public sealed class LetterPagesTests : PagesOnAHub
         await page.InvokeAsync(() => fields.Type("text", "We oppose {bill}: {why}"));
         await page.WaitForAssertionAsync(() => Assert.Contains("We oppose AB 9001: [why]", page.Find(".sheet-of-paper").TextContent, StringComparison.Ordinal), Patience);
         await page.InvokeAsync(() => Button(page, "Offer it to cities").Click());
-        await page.WaitForAssertionAsync(() => Assert.Contains("Cities can begin from it now.", page.Markup, StringComparison.Ordinal), Patience);
+        await page.WaitForAssertionAsync(() => Assert.Contains("Cities can use it now.", page.Markup, StringComparison.Ordinal), Patience);
 
         // A colleague's text takes the place of one's own that was offered before.
         await Write("A colleague’s text.");
@@ -443,9 +444,9 @@ public sealed class LetterPagesTests : PagesOnAHub
 
         await SignIn(davis);
         var list = Render<LettersPage>();
-        await Shows(list, "#ready ~ ul li", "AB 9001 ▼ Oppose");
+        await Shows(list, "#ready ~ ul li :is(.chip, .small)", "▼ Oppose", "0 of 1 sent");
         await Position(Meetings.Position.Support);
-        await Shows(list, "#ready ~ ul li", "AB 9001 Not offered at the moment ▲ Support");
+        await Shows(list, "#ready ~ ul li :is(.chip, .muted)", "▲ Support", "Not offered at the moment");
     }
 
     private static DateOnly Today => California.Day(TimeProvider.System.GetUtcNow());

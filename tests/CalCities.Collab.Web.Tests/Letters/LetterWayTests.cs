@@ -64,9 +64,9 @@ public sealed class LetterWayTests
         { "Governor", null, null, "Enrolled", "Governor", "The bill is on its way to the Governor" },
         { "Assembly", "E&E", "Enrollment", "Passed", "Governor", "The bill is on its way to the Governor" },
         { "Assembly", "E&E", "Engrossing", "In Desk Process", null, "No committee has the bill yet." },
-        { "Governor", null, null, "Vetoed", null, "The way of AB 9001 has ended: vetoed." },
-        { "Secretary of State", null, null, "Chaptered", null, "The way of AB 9001 has ended: chaptered." },
-        { "Assembly", "Committee", "CX15", "Died", null, "The way of AB 9001 has ended: died." },
+        { "Governor", null, null, "Vetoed", null, "AB 9001 was vetoed." },
+        { "Secretary of State", null, null, "Chaptered", null, "AB 9001 is now law." },
+        { "Assembly", "Committee", "CX15", "Died", null, "AB 9001 has died." },
     };
 
     [Theory, MemberData(nameof(Places))]
@@ -83,7 +83,7 @@ public sealed class LetterWayTests
     {
         var way = LetterWay.Now(SomeBills.After(SomeBills.Observed, SomeBills.Vetoed), Pacific.At(new(2025, 10, 15), new(9, 0)));
 
-        Assert.Equal((null, "The way of AB 9001 has ended: vetoed. No letter changes that any more."), (way.To, way.Words));
+        Assert.Equal((null, "AB 9001 was vetoed. Letters are closed."), (way.To, way.Words));
     }
 
     [Theory]
@@ -137,7 +137,7 @@ public sealed class LetterWayTests
         var adopted = LetterWay.Now(bill with { Number = bill.Number! with { Measure = "ACR" }, Place = Before("Assembly", "E&E", "Enrollment", "Passed") }, default);
         var rule = LetterWay.Now(bill with { Number = bill.Number! with { Measure = "RULE" }, Place = Before("", null, null, "Under way"), Facts = new("Air Resources Board", "", null, "") }, default);
 
-        Assert.Equal((null, "ACR 9001 is adopted. No letter changes that any more."), (adopted.To, adopted.Words));
+        Assert.Equal((null, "ACR 9001 is adopted. Letters are closed."), (adopted.To, adopted.Words));
         Assert.Equal((null, "The hub has no letters for measures like this one. Its official page says who takes comments."), (rule.To, rule.Words));
     }
 

@@ -26,7 +26,7 @@ public sealed class MeetingAwayTests : PagesOnAHub
         await SignIn(member);
         var page = Render<MeetingPage>(p => p.Add(c => c.Id, june.Value));
         await page.WaitForAssertionAsync(() => Assert.True(page.RenderCount > 1), Patience);
-        Assert.Equal("Opening the meeting …", page.Find("[role=status]").TextContent);
+        Assert.Equal("Loading the meeting …", page.Find("[role=status]").TextContent);
 
         log.BeforeCall = () => Task.CompletedTask;
         await Until(() => page.FindAll("h1").Any(title => title.TextContent == "June meeting"));

@@ -182,12 +182,12 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
         using var reads = await host.Browser(chair);
         var page = WebUtility.HtmlDecode(await Read(reads, "/meetings/june/sheets"));
         string[] voters = ["Mayor, Davis", "Mayor, La Cañada Flintridge", "Mayor, Ojai", "Mayor, Colusa"];
-        string[] sheets = [.. page.Split("<h2>Roll call: ").Skip(1)];
+        string[] sheets = [.. page.Split(">Roll call: ").Skip(1)];
         Assert.Equal(3, sheets.Length);   // the item, and two spare ones
         Assert.StartsWith("1. The air<", sheets[0], StringComparison.Ordinal);
         Assert.All(sheets, sheet =>
         {
-            Assert.Contains("Quorum: 2 of 4 seats.", sheet, StringComparison.Ordinal);
+            Assert.Contains("Quorum: ____ of 4 present, 2 needed.", sheet, StringComparison.Ordinal);
             foreach (var name in voters)
                 Assert.Contains($">{name}</th>", sheet, StringComparison.Ordinal);
             Assert.Equal(24, sheet.Split("class=\"tick\"").Length - 1);
@@ -228,7 +228,7 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
         using var reads = await bare.Browser(keeper);
 
         var page = WebUtility.HtmlDecode(await Read(reads, "/meetings/june/record"));
-        Assert.Contains("There is no PDF here: this machine has no font to write it with.", page, StringComparison.Ordinal);
+        Assert.Contains("PDFs aren’t available because the server has no font for them.", page, StringComparison.Ordinal);
         Assert.DoesNotContain("minutes.pdf", page, StringComparison.Ordinal);
         using var asked = await reads.GetAsync(new Uri("/meetings/june/minutes.pdf", UriKind.Relative), Cancel);
         Assert.Equal((HttpStatusCode.ServiceUnavailable, Papers.PaperFonts.Missing), (asked.StatusCode, await asked.Content.ReadAsStringAsync(Cancel)));

@@ -35,7 +35,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
     {
         await SignIn(member);
         var page = Render<MeetingsPage>();
-        await Shows(page, ".empty", "No meeting is scheduled. Meetings stand here with their agenda as soon as a chair or clerk schedules one.");
+        await Shows(page, ".empty", "No meeting is scheduled. A chair or clerk can schedule one.");
         Assert.Empty(page.FindAll("a[href='/meetings/new']"));
 
         await Act(clerk, new("june"), new MeetingCommand.Schedule(eq, "June meeting", false, Soon, Hall));
@@ -45,8 +45,8 @@ public sealed class MeetingPagesTests : PagesOnAHub
         await Act(clerk, new("april"), new MeetingCommand.Cancel("No quorum is to be had."));
         await Hub.CaughtUp();
 
-        await Shows(page, "ul[aria-label='Under way and to come'] b", "May meeting", "Canceled: April meeting", "June meeting");
-        await Shows(page, "ul[aria-label='Under way and to come'] .chip", "Roll open", "Planned");
+        await Shows(page, "ul[aria-label='Current and upcoming'] b", "May meeting", "Canceled: April meeting", "June meeting");
+        await Shows(page, "ul[aria-label='Current and upcoming'] .chip", "Roll open", "Planned");
         Assert.All(page.FindAll("li .small"), line => Assert.Contains(".m. Pacific time", line.TextContent, StringComparison.Ordinal));
         await Shows(page, "ul[aria-label='Past'] b");
 
@@ -61,7 +61,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
         await Act(clerk, new("june"), new MeetingCommand.Cancel("No quorum is to be had."));
         await SignIn(member);
 
-        await Shows(Render<ScreenPage>(parameters => parameters.Add(shown => shown.Id, "june")), ".words", "This meeting is cancelled.");
+        await Shows(Render<ScreenPage>(parameters => parameters.Add(shown => shown.Id, "june")), ".stage p", "This meeting is canceled.");
     }
 
     [Fact]
@@ -69,7 +69,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
     {
         await SignIn(member);
 
-        await Shows(Render<NewMeetingPage>(), ".empty", "Meetings are scheduled by a group’s chair, vice chair or clerk, and by the league’s staff. Ask one of them.");
+        await Shows(Render<NewMeetingPage>(), ".empty", "Meetings are scheduled by a group’s chair, vice chair or clerk, and by league staff. Ask one of them.");
     }
 
     [Fact]
@@ -83,7 +83,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
         await page.Find("#meeting-title").ChangeAsync(new ChangeEventArgs { Value = "July meeting" });
         await page.Find("#meeting-address").ChangeAsync(new ChangeEventArgs { Value = "1400 K Street, Sacramento" });
         await page.Find("form").SubmitAsync();
-        await Shows(page, "[role=alert]", "Give the day and the time at which the meeting starts.");
+        await Shows(page, "[role=alert]", "Enter the meeting’s date and start time.");
 
         await page.Find("#meeting-day").ChangeAsync(new ChangeEventArgs { Value = "2001-07-01" });
         await page.Find("#meeting-time").ChangeAsync(new ChangeEventArgs { Value = "10:00:00" });

@@ -26,7 +26,7 @@ public sealed partial class RoomTests
         Assert.Empty(other.FindAll("section"));
         Assert.Single(sent);   // who has none sends nothing
 
-        await Button(Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(Called, Chair))), "Nobody else: go on with the report").ClickAsync(new());
+        await Button(Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(Called, Chair))), "Nobody else: continue to the report").ClickAsync(new());
         Assert.Equal(new MeetingCommand.OpenStage(Stage.Report), sent[^1].Command);
         Assert.Empty(Render<Interests>(p => p.Add(c => c.Room, RoomOf(Do(Called, Chair, new MeetingCommand.OpenStage(Stage.Report)), Ana))).FindAll("section"));
     }
@@ -36,7 +36,7 @@ public sealed partial class RoomTests
     {
         var late = Do(Do(VoteOpen(TallyPolicy.Live), Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Ana, new MeetingCommand.Recuse(Ana.Member, 1, "Owns a landfill"));
         var told = string.Join(' ', Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(late, Chair))).FindAll(".refusal p").Select(Words));
-        Assert.StartsWith("Mayor, Arcata has named an interest late: Owns a landfill Voted on this item before, in vote 1.", told, StringComparison.Ordinal);
+        Assert.StartsWith("Mayor, Arcata disclosed an interest late: Owns a landfill Voted on this item before, in vote 1.", told, StringComparison.Ordinal);
         Assert.Contains("in an open vote they don’t count on this item.", told, StringComparison.Ordinal);   // on the rest of a calendar they do
         var closed = Do(Do(Do(late, Chair, new MeetingCommand.Cast(1, Chair.Member, Choice.Yes, 1)), Ben, new MeetingCommand.Cast(1, Ben.Member, Choice.Yes, 1)), Chair, new MeetingCommand.CloseVote(1));
         Assert.Contains(Render<ResultCards>(p => p.Add(c => c.Room, RoomOf(closed, Ben))).FindAll("td"), cell => Words(cell) == "No, recused since");
@@ -47,13 +47,13 @@ public sealed partial class RoomTests
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var recused = Do(Called, Ana, new MeetingCommand.Recuse(Ana.Member, 1, "Owns a landfill"));
-        await Button(Render<Agenda>(p => p.Add(c => c.Room, RoomOf(recused, Ana))), "Take the recusal back from item 1").ClickAsync(new());
+        await Button(Render<Agenda>(p => p.Add(c => c.Room, RoomOf(recused, Ana))), "Undo the recusal from item 1").ClickAsync(new());
         await Button(Render<Roll>(p => p.Add(c => c.Room, RoomOf(recused, Clerk))), "Mayor, Arcata: take back the recusal from “Solid waste”").ClickAsync(new());
         Assert.Equal([new MeetingCommand.TakeBackRecusal(Ana.Member, 1), new MeetingCommand.TakeBackRecusal(Ana.Member, 1)], sent.Select(one => one.Command));
 
         var ended = Render<Agenda>(p => p.Add(c => c.Room, RoomOf(Do(recused, Chair, new MeetingCommand.FinishItem()), Ana)));
         Assert.Equal("You are recused", Words(ended.Find("li .chip")));
-        Assert.DoesNotContain(ended.FindAll("button"), button => Words(button).StartsWith("Take the recusal back", StringComparison.Ordinal));
+        Assert.DoesNotContain(ended.FindAll("button"), button => Words(button).StartsWith("Undo the recusal", StringComparison.Ordinal));
         Assert.Empty(Render<Agenda>(p => p.Add(c => c.Room, RoomOf(recused, Ben))).FindAll("li .chip"));
     }
 
@@ -206,7 +206,7 @@ public sealed partial class RoomTests
         Assert.Empty(Render<ProTem>(p => p.Add(c => c.Room, RoomOf(Called, Clerk))).FindAll("form"));
         var form = Render<ProTem>(p => p.Add(c => c.Room, RoomOf(away, Clerk)));
         await form.Find("form").SubmitAsync();
-        Assert.Equal("Choose whom the body has named.", form.Find("[role=alert]").TextContent);
+        Assert.Equal("Choose the member the body named.", form.Find("[role=alert]").TextContent);
         await form.Find("#pro-tem").ChangeAsync(new() { Value = "ana" });
         await form.Find("form").SubmitAsync();
         Assert.Equal([new MeetingCommand.NameProTem(Ana.Member)], sent.Select(one => one.Command));
@@ -250,7 +250,7 @@ public sealed partial class RoomTests
         foreach (var (button, command) in new (Func<AngleSharp.Dom.IElement>, MeetingCommand)[]
                  {
                      (() => Button(chair, "Close nominations"), new MeetingCommand.CloseNominations()),
-                     (() => Button(chair, "Nobody else: go on with the report"), new MeetingCommand.OpenStage(Stage.Report)),
+                     (() => Button(chair, "Nobody else: continue to the report"), new MeetingCommand.OpenStage(Stage.Report)),
                      (() => Button(chair, "Recess"), new MeetingCommand.Recess()),
                      (() => Button(agenda, "Record me as voting No on this item (number 2, without pulling it)"), new MeetingCommand.Except(2, Ana.Member, Choice.No)),
                      (() => Button(agenda, "Pull item 2 from the consent calendar"), new MeetingCommand.PullItem(2, Ana.Member)),
@@ -356,7 +356,7 @@ public sealed partial class RoomTests
         foreach (var (meeting, why) in new[]
                  {
                      (Do(debated, Ana, new MeetingCommand.Recuse(Ana.Member, 1, "Owns a landfill")), "2 CCR 18707: you are recused from this item, and take no part in it."),
-                     (Do(debated, Ana, new MeetingCommand.StepOut(Ana.Member)), "Rosenberg's Rules: a member who is present and votes here does this."),
+                     (Do(debated, Ana, new MeetingCommand.StepOut(Ana.Member)), "Rosenberg's Rules: only a voting member who is present can do this."),
                      (Do(Called, Chair, new MeetingCommand.Recess()), "Rosenberg's Rules: the body is in recess. The chair resumes the meeting."),
                  })
         {

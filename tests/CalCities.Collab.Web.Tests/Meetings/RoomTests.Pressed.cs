@@ -62,7 +62,7 @@ public sealed partial class RoomTests
             said.Add(spoken.Sentence);
         }
 
-        const string Asked = "Water is called. Who has an interest in it says so now.";
+        const string Asked = "Water is called. If you have an interest in it, say so now.";
         Assert.StartsWith("Vote 1: adopted.", said[0], StringComparison.Ordinal);
         Assert.Equal([said[0], said[0], Asked, Asked], said);
         Assert.Equal("", Spoken.After(null, RoomOf(voted, Ana)).Sentence);   // nor to who comes later
@@ -134,7 +134,7 @@ public sealed partial class RoomTests
 
         Assert.Empty(sent);
         Assert.Equal(
-            "The roll has moved on from Mayor, Arcata, so that press entered nothing. Go on with the name shown.",
+            "The roll has moved on from Mayor, Arcata, so that press entered nothing. Continue with the name shown.",
             calling.Find("[role=alert]").TextContent);
     }
 

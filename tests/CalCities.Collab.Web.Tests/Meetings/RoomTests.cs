@@ -64,7 +64,7 @@ public sealed partial class RoomTests : BunitContext
         Assert.Single(sent);
         answer.SetResult(new Outcome.Unknown());
         await first;
-        Assert.Equal("The hub can’t be reached at the moment. Press again: it is done once.", card.Find("[role=alert]").TextContent);
+        Assert.Equal("The hub can’t be reached at the moment. Try again. It won’t be done twice.", card.Find("[role=alert]").TextContent);
         answer = new();
         answer.SetResult(new Outcome.Recorded(20, 20));
         await card.Find(".ballots .btn.green").ClickAsync(new());
@@ -95,9 +95,9 @@ public sealed partial class RoomTests : BunitContext
         var roll = Render<Roll>(p => p.Add(c => c.Room, room));
 
         Assert.Empty(vote.FindAll(".hemicycle"));
-        Assert.Contains("How it stands shows when the chair has closed the vote.", vote.Markup, StringComparison.Ordinal);
+        Assert.Contains("The tally shows when the chair has closed the vote.", vote.Markup, StringComparison.Ordinal);
         Assert.DoesNotContain(" to vote", vote.Markup, StringComparison.Ordinal);
-        Assert.Equal(["Seat", "Is"], roll.FindAll("thead th").Select(head => head.TextContent), StringComparer.Ordinal);
+        Assert.Equal(["Seat", "Status"], roll.FindAll("thead th").Select(head => head.TextContent), StringComparer.Ordinal);
         Assert.Equal("Vote 1 is open. Roll call.", Spoken.After(null, room).Sentence);
         Assert.Equal(["Yes false", "No true", "Abstain false"], Ballots(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(voted, Ana)))), StringComparer.Ordinal);
         Assert.NotEmpty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(Do(VoteOpen(TallyPolicy.Live), Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Ben))).FindAll(".hemicycle .seat.red"));
@@ -170,7 +170,7 @@ public sealed partial class RoomTests : BunitContext
         var receipt = View(closed).BallotOf(1, Ana.Member)!.Receipt;
 
         Assert.Equal("The motion fails.", results.Find(".result p b").TextContent);
-        Assert.Equal($"Your vote: Yes, in place of No, entered by the clerk. Receipt {receipt}: the roll has it by the same code.", Words(results.Find(".own")));
+        Assert.Equal($"Your vote: Yes, in place of No, entered by the clerk. Receipt {receipt}: the same code is on the roll.", Words(results.Find(".own")));
         Assert.Equal($"Mayor, Arcata Yes, in place of No, entered by the clerk {receipt}", string.Join(' ', results.Find("tr.mine").Children.Select(Words)));
         Assert.Contains("The motion fails.", Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(closed, Ben))).Markup, StringComparison.Ordinal);
     }
@@ -265,8 +265,8 @@ public sealed partial class RoomTests : BunitContext
 
         var approved = over.GivenBy(By.Rule, new MeetingEvent.MinutesApproved(new("july"), 2, "July", By.Start, 1));
         card = Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(approved, Clerk)));
-        Assert.Empty(card.FindAll("button"));
-        Assert.Equal("Approved as corrected on Mar 11, 2025 at “July”, by vote 2", card.Find("h2 .chip").TextContent);
+        Assert.Empty(card.FindAll("button:not(.show-all)"));
+        Assert.Equal("Approved as corrected on Mar 11, 2025 at “July”, by vote 2", card.Find("h2 .small").TextContent);
     }
 
     [Fact]
@@ -382,7 +382,7 @@ public sealed partial class RoomTests : BunitContext
         await yes.ClickAsync(new());
         await card.Find(".ballots .btn.green").ClickAsync(new());
         Assert.Empty(sent);
-        await Button(card, "I have read the new words").ClickAsync(new());
+        await Button(card, "I have read the new wording").ClickAsync(new());
         await card.Find(".ballots .btn.green").ClickAsync(new());
         Assert.Equal([new MeetingCommand.Cast(2, Ben.Member, Choice.Yes, 2)], sent.Select(one => one.Command));
         Assert.Empty(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(changed, Ana))).FindAll("[role=alert]"));   // who opens it now has opened these words
@@ -452,7 +452,7 @@ public sealed partial class RoomTests : BunitContext
         Assert.NotNull(floor.Find("[role=alert]").Closest("form")?.QuerySelector("#words"));
 
         var agenda = Render<Agenda>(p => p.Add(c => c.Room, RoomOf(Do(debated, Ana, new MeetingCommand.Recuse(Ana.Member, 1, "Owns a landfill")), Ana)));
-        await Button(agenda, "Take the recusal back from item 1").ClickAsync(new());
+        await Button(agenda, "Undo the recusal from item 1").ClickAsync(new());
         Assert.NotNull(agenda.Find("[role=alert]").Closest("li"));
     }
 
@@ -489,7 +489,7 @@ public sealed partial class RoomTests : BunitContext
         MeetingCommand.Cast yes = new(1, Ana.Member, Choice.Yes, 1);
         var open = VoteOpen(TallyPolicy.Live);
         IRenderedComponent<VoteCard> For(FakeMeeting meeting) => Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(meeting, Clerk) with { ActsFor = Ana.Member }));
-        await Button(For(Do(open, Clerk, yes)), "Entered by mistake: take it out").ClickAsync(new());
+        await Button(For(Do(open, Clerk, yes)), "Entered by mistake: undo").ClickAsync(new());
         Assert.Equal(new MeetingCommand.TakeOutBallot(1, Ana.Member, Choice.Yes), Assert.Single(sent).Command);
         Assert.All([open, Do(open, Ana, yes)], meeting => Assert.DoesNotContain(For(meeting).FindAll("button"), button => Words(button).StartsWith("Entered by mistake", StringComparison.Ordinal)));
     }
@@ -505,7 +505,7 @@ public sealed partial class RoomTests : BunitContext
         card.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Clerk, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Clerk)));
         Assert.Contains("Entered last: No for Mayor, Arcata.", card.Markup, StringComparison.Ordinal);
         clock.Advance(Settling.Takes);
-        await Button(card, "Entered by mistake: take it out").ClickAsync(new());
+        await Button(card, "Entered by mistake: undo").ClickAsync(new());
         Assert.Equal(new MeetingCommand.TakeOutBallot(1, Ana.Member, Choice.No), sent[^1].Command);
         card.Render(p => p.Add(c => c.Room, RoomOf(open, Clerk)));
         Assert.DoesNotContain("Entered last", card.Markup, StringComparison.Ordinal);
@@ -529,7 +529,7 @@ public sealed partial class RoomTests : BunitContext
         string List(FakeMeeting meeting) => Render<Speakers>(p => p.Add(c => c.Room, RoomOf(meeting, Chair))).Markup;
         var moved = Do(Do(Debated(TallyPolicy.Live), Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.LimitDebate, new(null, "", "One minute each"))), Ben, new MeetingCommand.SecondMotion(2, Ben.Member));
         var limited = Voted(moved, 2, 1);
-        Assert.Contains("The body limited debate on this motion: “One minute each”. Set the time for each by that.", List(limited), StringComparison.Ordinal);
+        Assert.Contains("The body limited debate on this motion: “One minute each”. Set the speaking time to match.", List(limited), StringComparison.Ordinal);
         Assert.All([moved, Voted(limited, 1, 2)], meeting => Assert.DoesNotContain("limited debate", List(meeting), StringComparison.Ordinal));
     }
 
@@ -537,7 +537,7 @@ public sealed partial class RoomTests : BunitContext
     public async Task The_chair_rules_in_order_what_only_the_rules_of_order_refuse()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
-        var debated = Do(Debated(TallyPolicy.Live), Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Table, new(null, "", "")));   // waits for a second
+        var debated = Do(Debated(TallyPolicy.Live), Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Table, new(null, "", "")));   // is waiting for a second
         var floor = Render<Floor>(p => p.Add(c => c.Room, RoomOf(debated, Chair)));
         var rule = floor.FindAll("button").First(button => Words(button) == "Rule it in order …");
         var kind = Enum.Parse<MotionKind>(rule.ParentElement!.QuerySelectorAll("[data-kind]")[1].GetAttribute("data-kind")!);
@@ -572,9 +572,9 @@ public sealed partial class RoomTests : BunitContext
         var waits = Do(asked, Ben, new MeetingCommand.AskMoreTime(1, Ben.Member));
         card.Render(p => p.Add(c => c.Room, RoomOf(waits, Ben)));
         Assert.Empty(card.FindAll("count-down"));
-        Assert.Contains("asked for more time: the window for objections waits.", card.Markup, StringComparison.Ordinal);
+        Assert.Contains("asked for more time: the time for objections is paused.", card.Markup, StringComparison.Ordinal);
         Assert.DoesNotContain(card.FindAll("button"), button => button.TextContent == "I need more time");
-        await Button(Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(waits, Chair))), "Let the window run on").ClickAsync(new());
+        await Button(Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(waits, Chair))), "Resume the time for objections").ClickAsync(new());
         Assert.Equal(new MeetingCommand.LetWindowRun(1), sent[^1].Command);
     }
 
@@ -607,7 +607,7 @@ public sealed partial class RoomTests : BunitContext
         card.Render(p => p.Add(c => c.Room, RoomOf(over, Chair) with { Divisions = new Dictionary<string, string>(StringComparer.Ordinal) { ["ana"] = "Redwood Empire" } }));
         Assert.Empty(card.FindAll("count-down"));
         Assert.Equal(["Redwood Empire 1 0:02", "Mayor, Arcata 1 0:02", "No seat here 1 0:01", "A resident, the public 1 0:01"],
-            card.FindAll("table[aria-label='Who has spoken how long'] tbody tr").Select(row => string.Join(' ', row.Children.Select(Words))), StringComparer.Ordinal);
+            card.FindAll("table[aria-label='Speaking time so far'] tbody tr").Select(row => string.Join(' ', row.Children.Select(Words))), StringComparer.Ordinal);
     }
 
     [Fact]
@@ -618,7 +618,7 @@ public sealed partial class RoomTests : BunitContext
 
         var roll = Render<Roll>(p => p.Add(c => c.Room, room));
 
-        Assert.Equal(["Mayor, Arcata in the room", "Mayor, Biggs in the room, not connected", "Mayor, Davis in the room"],
+        Assert.Equal(["Mayor, Davis in the room", "Mayor, Arcata in the room", "Mayor, Biggs in the room, not connected"],
             roll.FindAll("table[aria-label=Roll] tbody tr").Select(row => $"{Words(row.Children[0])} {row.Children[1].FirstChild!.TextContent.Trim()}"), StringComparer.Ordinal);
         Assert.StartsWith("Roll 3 of 3 present", Words(roll.Find("h2")), StringComparison.Ordinal);
         Assert.Equal(["At large 2 of 2", "Redwood Empire 1 of 1"], roll.FindAll("table[aria-label='Present by division'] tbody tr").Select(row => string.Join(' ', row.Children.Select(Words))), StringComparer.Ordinal);

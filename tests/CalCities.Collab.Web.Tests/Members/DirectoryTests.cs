@@ -8,6 +8,8 @@ namespace CalCities.Collab.Members;
 
 public sealed class DirectoryTests : PagesOnAHub
 {
+    private const string OfDavis = "Davis Yolo County · Sacramento Valley";
+    private const string OfCanada = "La Cañada Flintridge Los Angeles County · Not a member City Manager";
     private static readonly CityId Davis = new("davis"), Canada = new("la-canada-flintridge");
 
     private GroupId eq, valley;
@@ -30,31 +32,30 @@ public sealed class DirectoryTests : PagesOnAHub
     }
 
     [Fact]
-    public async Task People_and_cities_are_found_by_typing_with_their_seats_and_membership()
+    public async Task Cities_and_their_people_are_found_by_typing_and_ones_own_city_is_first()
     {
         var page = Render<DirectoryPage>();
-        await Shows(page, ".people-list > li", "Mayor, Davis Environmental Quality Sacramento Valley · Chair", "City Manager, La Cañada Flintridge");
-        await Shows(page, "[aria-labelledby=cities] li", "Davis Yolo County · Sacramento Valley", "La Cañada Flintridge Los Angeles County Not a member");
+        await Shows(page, ".directory > li", OfCanada, $"{OfDavis} Mayor");
 
         await page.InvokeAsync(() => page.Find("#q").InputAsync("yolo"));
-        await Shows(page, "[aria-labelledby=cities] li", "Davis Yolo County · Sacramento Valley");
-        await Shows(page, "[aria-labelledby=people] .empty", "Nobody fits. One word of the name, office or city is enough.");
+        await Shows(page, ".directory > li", $"{OfDavis} Mayor");
         Assert.EndsWith("/directory?q=yolo", Services.GetRequiredService<NavigationManager>().Uri, StringComparison.Ordinal);
 
-        await page.InvokeAsync(() => page.Find("#q").InputAsync("la canada"));
-        await Shows(page, "[aria-labelledby=cities] li", "La Cañada Flintridge Los Angeles County Not a member");
-        await Shows(page, ".people-list > li", "City Manager, La Cañada Flintridge");
+        await page.InvokeAsync(() => page.Find("#q").InputAsync("manager canada"));
+        await Shows(page, ".directory > li", OfCanada);
+        await page.InvokeAsync(() => page.Find("#q").InputAsync("mayor canada"));
+        await Shows(page, "[role=status]", "Nothing found. Try one word of a name, office, city or county.");
     }
 
     [Fact]
     public async Task Someone_who_joins_is_there_without_searching_again()
     {
         var page = Render<DirectoryPage>();
-        await Shows(page, ".people-list > li", "Mayor, Davis Environmental Quality Sacramento Valley · Chair", "City Manager, La Cañada Flintridge");
+        await Shows(page, ".directory > li", OfCanada, $"{OfDavis} Mayor");
 
         await Hub.Join("clerk", "City Clerk", "Davis", Duty.CityClerk);
 
-        await Shows(page, ".people-list > li", "City Clerk, Davis", "Mayor, Davis Environmental Quality Sacramento Valley · Chair", "City Manager, La Cañada Flintridge");
+        await Shows(page, ".directory > li", OfCanada, $"{OfDavis} City Clerk Mayor");
     }
 
     [Fact]
@@ -65,12 +66,12 @@ public sealed class DirectoryTests : PagesOnAHub
         await Hub.CaughtUp();
         Services.GetRequiredService<NavigationManager>().NavigateTo("/directory?q=alpine");
         var page = Render<DirectoryPage>();
-        await page.WaitForAssertionAsync(() => Assert.Equal(DirectoryPage.AtFirst, page.FindAll("[aria-labelledby=cities] li").Count), Patience);
+        await page.WaitForAssertionAsync(() => Assert.Equal(DirectoryPage.AtFirst, page.FindAll(".directory > li").Count), Patience);
         Assert.Equal("alpine", page.Find("#q").GetAttribute("value"));
 
-        await page.InvokeAsync(() => page.Find("[aria-labelledby=cities] button").ClickAsync());
+        await page.InvokeAsync(() => page.Find(".show-all").ClickAsync());
 
-        Assert.Equal(DirectoryPage.AtFirst + 1, page.FindAll("[aria-labelledby=cities] li").Count);
+        Assert.Equal(DirectoryPage.AtFirst + 1, page.FindAll(".directory > li").Count);
     }
 
     [Fact]
@@ -93,7 +94,7 @@ public sealed class DirectoryTests : PagesOnAHub
     {
         await Do(mayor, new MemberCommand.Suspend("Left office"));
 
-        await Shows(Person("mayor"), ".notice", "This account takes no part at present.");
+        await Shows(Person("mayor"), ".notice", "This account is suspended.");
     }
 
     [Theory]

@@ -35,7 +35,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         await SignIn(davis);
 
         var page = Open();
-        await Shows(page, "p.empty", "No position yet. When staff, a committee or the Board takes one, it stands here with the vote. Until then, say in the discussion what your city thinks.");
+        await Shows(page, "p.empty", "No position yet. Share your city’s view in the discussion.");
         Assert.Empty(page.FindAll("form, table"));
     }
 
@@ -46,14 +46,14 @@ public sealed class BillPositionsTests : PagesOnAHub
         var page = Open();
         await page.WaitForElementAsync("#say-position", Patience);
         await Type(page, "#say-position", "SupportIfAmended");
-        await page.InvokeAsync(() => page.Find("form[aria-label='Staff’s word on this bill']").Submit());
-        await Shows(page, "form[aria-label='Staff’s word on this bill'] [role=alert]", PositionRefusals.BadWords.Sentence);
+        await page.InvokeAsync(() => page.Find("form[aria-label='Staff position on this bill']").Submit());
+        await Shows(page, "form[aria-label='Staff position on this bill'] [role=alert]", PositionRefusals.BadWords.Sentence);
         await Type(page, "#say-condition", "local control stays");
         await Type(page, "#say-note", "Cities pay for it today.");
-        await page.InvokeAsync(() => page.Find("form[aria-label='Staff’s word on this bill']").Submit());
+        await page.InvokeAsync(() => page.Find("form[aria-label='Staff position on this bill']").Submit());
 
-        await Shows(page, "p.empty", "No position is in force. What stands below is advice until the Board decides.");
-        await Shows(page, "tbody th", $"Staff recommend {Shell.Pacific.Date(TimeProvider.System.GetUtcNow())}");
+        await Shows(page, "p.empty", "The league has no position yet. These are recommendations until the Board decides.");
+        await Shows(page, "tbody th", $"Staff recommendation {Shell.Pacific.Date(TimeProvider.System.GetUtcNow())}");
         await Shows(page, "tbody .chip", "◆▲ Support if amended");
         await SignIn(davis);
         Assert.Empty(Head().FindAll(".in-force"));
@@ -68,9 +68,9 @@ public sealed class BillPositionsTests : PagesOnAHub
         await Type(page, "#say-kind", "UnderPolicy");
         await Type(page, "#say-position", "Oppose");
         await Type(page, "#say-note", "Summary of Existing Policy, p. 12");
-        await page.InvokeAsync(() => page.Find("form[aria-label='Staff’s word on this bill']").Submit());
+        await page.InvokeAsync(() => page.Find("form[aria-label='Staff position on this bill']").Submit());
 
-        await Shows(page, ".force .chip", "▼ Oppose");
+        await Shows(Head(), ".chip, .warns", "▼ Oppose");
         await page.WaitForAssertionAsync(() => Assert.Contains("Policy: Summary of Existing Policy, p. 12", page.Markup, StringComparison.Ordinal), Patience);
     }
 
@@ -82,7 +82,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         await page.WaitForElementAsync("#tier", Patience);
         await Type(page, "#tier", "Hot");
 
-        await Shows(Head(), ".in-force .chip", "Hot bill");
+        await Shows(Head(), ".chip, .warns", "Hot bill");
         await Type(page, "#tier", "");
         await page.WaitForAssertionAsync(() => Assert.Contains("Saved.", page.Markup, StringComparison.Ordinal), Patience);
         var head = Head();
@@ -97,7 +97,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         await page.WaitForElementAsync("#say-position", Patience);
         await Type(page, "#say-position", "OpposeUnlessAmended");
         await Type(page, "#say-note", "Costs.");
-        await page.InvokeAsync(() => page.Find("form[aria-label='Staff’s word on this bill']").Submit());
+        await page.InvokeAsync(() => page.Find("form[aria-label='Staff position on this bill']").Submit());
 
         await page.WaitForAssertionAsync(() => Assert.Contains(PositionRefusals.BadWords.Sentence, page.Markup, StringComparison.Ordinal), Patience);
         Assert.Equal("Costs.", page.Find("#say-note").GetAttribute("value") ?? page.Find("#say-note").TextContent);
@@ -114,10 +114,9 @@ public sealed class BillPositionsTests : PagesOnAHub
         await Shows(page, ".apart .chip", "▲ Support", "● Watch");
         Assert.Empty(page.FindAll("table"));
         await Resolve(board, GroupPower.Decides, Position.Oppose);
-        await Shows(page, "tbody .chip", "▼ Oppose");
-        await Shows(page, ".force .chip", "▼ Oppose");
+        await Shows(page, "tbody .chip");
         await Shows(page, ".differ", "The committees differ: the Board decided.");
-        await Shows(Head(), ".in-force .chip", "▼ Oppose");
+        await Shows(Head(), ".chip, .warns", "▼ Oppose");
         Assert.Empty(page.FindAll("form, button"));
     }
 
@@ -144,7 +143,7 @@ public sealed class BillPositionsTests : PagesOnAHub
 
         view = await Observe(Amended("Gambling: sweepstakes."));
         await SignIn(davis);
-        await Shows(Open(), "tbody .chip", "▲ Support", "⚠ The bill was replaced since this position");
+        await Shows(Open(), "tbody :is(.chip, .warns)", "▲ Support", "⚠ The bill was replaced since this position");
         await Shows(Render<AgendaPage>(p => p.Add(c => c.Id, meeting.Value)), ".agenda .line",
             "Action · AB 9001 (2025–26)", "Recommended: Support", "⚠ The bill was replaced since: compare the versions");
     }
@@ -159,8 +158,8 @@ public sealed class BillPositionsTests : PagesOnAHub
         var page = Open();
         await Shows(page, ".stale b", "⚠ The bill was amended after this position was taken.");
         var elsewhere = Render<LeaguePosition>(p => p.Add(c => c.Bill, Bill));
-        await Shows(Head(), ".in-force .chip", "▼ Oppose", "⚠ Text changed since this position");
-        await Shows(elsewhere, ".chip", "▼ Oppose", "⚠ Text changed since this position");
+        await Shows(Head(), ".chip, .warns", "▼ Oppose", "⚠ Text changed since this position");
+        await Shows(elsewhere, ".chip, .warns", "▼ Oppose", "⚠ Text changed since this position");
         Assert.Equal($"/bills/{Bill}/compare/99/90", elsewhere.Find("a").GetAttribute("href"));
 
         await Type(page, "#confirm-reason", "Only dates moved.");
@@ -168,7 +167,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         await page.InvokeAsync(() => page.Find("form[aria-label='Confirm the position']").Submit());
 
         await page.WaitForAssertionAsync(() => Assert.Empty(page.FindAll(".stale")), Patience);
-        await Shows(elsewhere, ".chip", "▼ Oppose");
+        await Shows(elsewhere, ".chip, .warns", "▼ Oppose");
         Assert.Contains("Confirmed by Legislative staff on Amended Senate", page.Markup, StringComparison.Ordinal);
     }
 
@@ -178,12 +177,12 @@ public sealed class BillPositionsTests : PagesOnAHub
         await Resolve(board, GroupPower.Decides, Position.Support);
         await SignIn(davis);
         var (page, elsewhere) = (Open(), Render<LeaguePosition>(p => p.Add(c => c.Bill, Bill)));
-        await Shows(elsewhere, ".chip", "▲ Support");
+        await Shows(elsewhere, ".chip, .warns", "▲ Support");
 
         await Resolve(board, GroupPower.Decides, Position.Support, ResolutionStanding.Rejected, motion: 2);
 
-        await Shows(elsewhere, ".chip", "▲ Support", "⚠ The Board voted No since");
-        await Shows(Head(), ".in-force .chip", "▲ Support", "⚠ The Board voted No since");
+        await Shows(elsewhere, ".chip, .warns", "▲ Support", "⚠ The Board voted No since");
+        await Shows(Head(), ".chip, .warns", "▲ Support", "⚠ The Board voted No since");
         await Shows(page, ".stale p", PositionRefusals.Declined.Sentence);
     }
 
@@ -194,12 +193,12 @@ public sealed class BillPositionsTests : PagesOnAHub
         view = await Observe(Words('a', 1));
         await SignIn(davis);
         await Resolve(board, GroupPower.Decides, Position.Support);
-        await Shows(Head(), ".in-force .chip", "▲ Support");
+        await Shows(Head(), ".chip, .warns", "▲ Support");
 
         view = await Observe(Words('b', 2));
 
-        await Shows(Head(), ".in-force .chip", "▲ Support", "⚠ Text changed since this position");
-        await Shows(Render<LeaguePosition>(p => p.Add(c => c.Bill, Bill)), ".chip", "▲ Support", "⚠ Text changed since this position");
+        await Shows(Head(), ".chip, .warns", "▲ Support", "⚠ Text changed since this position");
+        await Shows(Render<LeaguePosition>(p => p.Add(c => c.Bill, Bill)), ".chip, .warns", "▲ Support", "⚠ Text changed since this position");
     }
 
     [Fact]
@@ -233,7 +232,7 @@ public sealed class BillPositionsTests : PagesOnAHub
     {
         await Resolve(board, GroupPower.Decides, Position.Oppose);
         await Hub.CaughtUp();
-        await Shows(Render<StalePositions>(), "p", "Every position in force was taken or confirmed on the latest text of its bill.");
+        await Shows(Render<StalePositions>(), "p", "Every current position was taken or confirmed on the latest text of its bill.");
 
         view = await Observe(Amended(SomeBills.Observed.Subject!));
         var stale = Render<StalePositions>();
@@ -251,19 +250,20 @@ public sealed class BillPositionsTests : PagesOnAHub
         await Type(page, "#entered-body", "board");
         await Type(page, "#entered-day", "2025-03-04");
         await Shows(page, "#entered-print option", "Introduced, Feb 19, 2025");
-        await Shows(page, "form[aria-label='A decision taken elsewhere'] p[role=status]", "This becomes the league’s position. Letters and notices go by it.", "");
+        await Shows(page, "form[aria-label='A decision taken elsewhere'] p[role=status]", "This becomes the league’s position. Letters and alerts will use it.", "");
         await Type(page, "#entered-position", "Oppose");
         await Type(page, "#entered-source", "https://example.org/minutes.pdf");
         await page.InvokeAsync(() => page.Find("form[aria-label='A decision taken elsewhere']").Submit());
 
-        await Shows(page, ".force .chip", "▼ Oppose");
-        await Shows(page, "tbody th", "Board of Directors, entered by staff Mar 4, 2025");
-        Assert.Equal("https://example.org/minutes.pdf", page.Find(".force a").GetAttribute("href"));
-        await Shows(page, "form[aria-label='A decision taken elsewhere'] [role=status]", "This becomes the league’s position. Letters and notices go by it.", "Entered. It stands above, marked as entered by staff.");
+        await Shows(Head(), ".chip, .warns", "▼ Oppose");
+        var head = Head();
+        await Shows(head, ".muted", "Board of Directors, entered by staff, Mar 4, 2025 Source");
+        Assert.Equal("https://example.org/minutes.pdf", head.Find("a").GetAttribute("href"));
+        await Shows(page, "form[aria-label='A decision taken elsewhere'] [role=status]", "This becomes the league’s position. Letters and alerts will use it.", "Saved and marked as entered by staff.");
 
         // What a later vote in the hub decides stays, whatever is entered of before.
         await Resolve(board, GroupPower.Decides, Position.Support);
-        await Shows(page, ".force .chip", "▲ Support");
+        await Shows(Head(), ".chip, .warns", "▲ Support");
         await Shows(page, "form[aria-label='A decision taken elsewhere'] p.small[role=status]:not(.done)", $"The decision of {Shell.Pacific.Date(TimeProvider.System.GetUtcNow())} is newer: it stays as it is, and this one is kept beside it.");
 
         await page.InvokeAsync(() => page.Find("[id^=mistake-]").Change("It was another bill."));

@@ -41,7 +41,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         Assert.Contains("# Water \\<b\\>first\\</b\\>", text, StringComparison.Ordinal);
         Assert.Contains("- Group: Environmental Quality", text, StringComparison.Ordinal);
         Assert.Contains("## Post #2 (withdrawn by its author on ", text, StringComparison.Ordinal);
-        Assert.Contains("- In answer to post #1 by Mayor, Davis of ", text, StringComparison.Ordinal);
+        Assert.Contains("- Replying to post #1 by Mayor, Davis of ", text, StringComparison.Ordinal);
         Assert.Contains("- Stance: against", text, StringComparison.Ordinal);
         Assert.Contains("```text\nMy first words.\n```", text, StringComparison.Ordinal);
         Assert.Contains("## Edited post #2", text, StringComparison.Ordinal);
@@ -223,7 +223,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         using var download = await browser.Submit("/me/record", "/cities/davis/record/download");
 
         var shown = await page.Text();
-        Assert.Contains("This record is not yours to open", shown, StringComparison.Ordinal);
+        Assert.Contains("You don’t have access to this record", shown, StringComparison.Ordinal);
         Assert.DoesNotContain("Download the record", shown, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.Forbidden, download.StatusCode);
         Assert.Equal(RecordRefusals.NotYourCity.Sentence, await download.Text());

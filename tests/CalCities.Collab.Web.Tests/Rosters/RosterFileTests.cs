@@ -9,10 +9,10 @@ public sealed class RosterFileTests
     {
         { "", "Line 1: The file is empty. Its first line names the columns: email, name, office, city, duty, body, group, role, appointer, term, alternate_for, member." },
         { "email,offce\n", "Line 1, column offce: There is no such column. Did you mean office? The columns are email, name, office, city, duty, body, group, role, appointer, term, alternate_for, member." },
-        { "email,email\n", "Line 1, column email: This column stands here twice. Keep one." },
-        { "name,office\n", "Line 1: People are known by a column email (or member). Add one." },
-        { "email,office\na@b.example,Mayor\nc@d.example,Mayor,Davis\n", "Line 3: There are 3 fields here and 2 columns. A field that holds a comma stands between quotes." },
-        { "email,office\na@b.example,\"Mayor\n", "Line 2: This line can't be read: a quote stands in it that is not closed, or not doubled. Put the field between quotes, and write a quote within it twice." },
+        { "email,email\n", "Line 1, column email: This column appears twice. Keep one." },
+        { "name,office\n", "Line 1: The file needs an email (or member) column. Add one." },
+        { "email,office\na@b.example,Mayor\nc@d.example,Mayor,Davis\n", "Line 3: There are 3 fields here and 2 columns. Put quotes around a field that contains a comma." },
+        { "email,office\na@b.example,\"Mayor\n", "Line 2: This line can't be read: it has a quote that is not closed, or not doubled. Put the field between quotes, and write a quote within it twice." },
     };
 
     [Theory, MemberData(nameof(Bad))]
@@ -55,6 +55,6 @@ public sealed class RosterFileTests
             rows.Append("a@b.example\n");
 
         Assert.Equal(RosterFile.MaxRows, RosterFile.Read(rows.ToString()).Lines.Length);
-        Assert.Equal([$"Line {RosterFile.MaxRows + 2}: A file has 30,000 rows at most. Divide it by groups."], RosterFile.Read(rows.Append("a@b.example\n").ToString()).Problems.Select(one => one.ToString()));
+        Assert.Equal([$"Line {RosterFile.MaxRows + 2}: A file has 30,000 rows at most. Split it by group."], RosterFile.Read(rows.Append("a@b.example\n").ToString()).Problems.Select(one => one.ToString()));
     }
 }

@@ -226,30 +226,30 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
 
     public static TheoryData<string, string> Wrong => new()
     {
-        { "nobody,,Mayor,Davis,,,,,,,", "Line 2, column email: “nobody” is no e-mail address. Write it like mayor@city.example." },
-        { ",,Mayor,Davis,,,,,,,", "Line 2, column email: Nobody is named here. Give the person's e-mail address." },
+        { "nobody,,Mayor,Davis,,,,,,,", "Line 2, column email: “nobody” isn't an email address. Write it like mayor@city.example." },
+        { ",,Mayor,Davis,,,,,,,", "Line 2, column email: This row names no one. Enter the person's email address." },
         { "a@b.example,,,Davis,,,,,,,", "Line 2, column office: An office has 1 to 80 characters, such as Mayor." },
         { "a@b.example,,Mayor,Daviss,,,,,,,", "Line 2, column city: There is no city “Daviss”. Did you mean Davis?" },
         {
             "a@b.example,,Mayor,Davis,stff,,,,,,",
             "Line 2, column duty: There is no duty “stff”. Did you mean staff? Write none for an official of a city."
         },
-        { "a@b.example,,Clerk,,city clerk,,,,,,", "Line 2, column city: A city clerk is of a city. Name it." },
+        { "a@b.example,,Clerk,,city clerk,,,,,,", "Line 2, column city: A city clerk needs a city. Enter one." },
         { "a@b.example,,Administrator,,admin,,,,,,", $"Line 2: {MemberRefusals.OnlyAnAdmin.Sentence}" },
         { "a@b.example,,Mayor,Davis,,planning,,,,,", "Line 2, column body: Davis has no body “planning” in the hub. Write council, or add the commission on the city's page first." },
         {
             "a@b.example,,Mayor,,,council,,,,,",
-            "Line 2, column body: A council or commission is a city's. Name the city, or write none here."
+            "Line 2, column body: A council or commission needs a city. Name the city, or write none here."
         },
         { "a@b.example,,Mayor,Davis,,,qe,,,,", "Line 2, column group: There is no group “qe”." },
-        { "a@b.example,,Mayor,Davis,,,,chair,,,", "Line 2, column group: A role is held in a group. Name the group, or leave role and appointer empty." },
+        { "a@b.example,,Mayor,Davis,,,,chair,,,", "Line 2, column group: A role needs a group. Name the group, or leave role and appointer empty." },
         { "a@b.example,,Mayor,Davis,,,eq,char,,,", "Line 2, column role: There is no role “char”. Did you mean chair? Roles are alternate, chair, clerk, delegate, guest, member, partner, seated alternate, vice chair." },
         { "a@b.example,,Mayor,Davis,,,eq,,sacramento-valey,,", "Line 2, column appointer: “sacramento-valey” appoints nobody to Environmental Quality. Did you mean sacramento-valley?" },
         { "a@b.example,,Mayor,Davis,,,eq,,sacramento-valley,2026–27,", "Line 2, column term: This group has no next term planned. Leave it empty, or plan the term first." },
-        { "a@b.example,,Mayor,Davis,,,eq,alternate,sacramento-valley,,", "Line 2, column alternate_for: An alternate is named for a holder of the same appointer. Give the holder's e-mail address." },
+        { "a@b.example,,Mayor,Davis,,,eq,alternate,sacramento-valley,,", "Line 2, column alternate_for: An alternate is named for a holder of the same appointer. Give the holder's email address." },
         { "a@b.example,,Mayor,Davis,,,eq,alternate,sacramento-valley,,c@d.example", "Line 2, column alternate_for: That person holds no seat of the same appointer here. An alternate is named for one who does." },
-        { "a@b.example,,Mayor,Davis,,,eq,,,,\na@b.example,,Clerk,Davis,,,,,,,", "Line 3, column office: This differs from line 2, which is the same person. Say the same in both." },
-        { "a@b.example,,Mayor,Davis,,,eq,,,,\na@b.example,,Mayor,Davis,,,eq,chair,,,", "Line 3, column group: This person's seat in Environmental Quality stands in line 2 already. Keep one." },
+        { "a@b.example,,Mayor,Davis,,,eq,,,,\na@b.example,,Clerk,Davis,,,,,,,", "Line 3, column office: This differs from line 2, which is the same person. Make both match." },
+        { "a@b.example,,Mayor,Davis,,,eq,,,,\na@b.example,,Mayor,Davis,,,eq,chair,,,", "Line 3, column group: This person's seat in Environmental Quality is on line 2 already. Keep one." },
         {
             "a@b.example,,Mayor,Davis,,,eq,,sacramento-valley,,\nb@b.example,,Mayor,Davis,,,eq,,sacramento-valley,,\nc@b.example,,Mayor,Davis,,,eq,,sacramento-valley,,",
             "Line 4, column appointer: sacramento-valley fills 2 seats of Environmental Quality, and with this line 3. Vacate one, or take this one out."

@@ -162,7 +162,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
         using var answer = await browser.PostAsync(new Uri(action, UriKind.Relative), content, TestContext.Current.CancellationToken);
 
         Assert.Equal(
-            (HttpStatusCode.BadRequest, "This form was open for too long, so the hub did not take it. Go back, load the page again and send it once more."),
+            (HttpStatusCode.BadRequest, "This form was open for too long, so the hub did not take it. Go back, reload the page and send it again."),
             (answer.StatusCode, await answer.Text()));
         Assert.False(answer.Headers.Contains("Set-Cookie"));
     }

@@ -63,7 +63,7 @@ public sealed class DiscussionTests : BunitContext, IAsyncLifetime
         Assert.Equal(
             ["Post 1 by Council Member, Arcata: Rates follow costs.", "Post 2 by Mayor, Davis: Noted."],
             page.FindAll("ol[aria-label=Posts] > li article").Select(post => $"{post.GetAttribute("aria-label")}: {post.QuerySelector(".words")!.TextContent.Trim()}"));
-        Assert.Equal(("In answer to Council Member, Arcata", "Rates"), (Words(page.Find("#post-p2 .cited a")), Words(page.Find("#post-p2 .cited p"))));
+        Assert.Equal(("Replying to Council Member, Arcata", "Rates"), (Words(page.Find("#post-p2 .cited a")), Words(page.Find("#post-p2 .cited p"))));
         Assert.Equal("▲ For 1", Words(page.Find(".stances")));
         Assert.Equal("Chair", page.Find("#post-p2 .chip").TextContent);
     }
@@ -169,7 +169,7 @@ public sealed class DiscussionTests : BunitContext, IAsyncLifetime
             composer.Instance.TakePart(1, 2, "three");
         });
         Assert.False(await page.InvokeAsync(() => composer.Instance.Keep(composer.Instance.Key, 1, 2, "None", [])));
-        Assert.Equal("That didn't reach the hub whole. Your text is kept: send it again.", (await Send(composer, 1, 2, "None", [])).Refusal);
+        Assert.Equal("That didn't go through. Your text is kept: send it again.", (await Send(composer, 1, 2, "None", [])).Refusal);
         await page.InvokeAsync(() =>
         {
             for (var i = 0; i < 20; i++)
@@ -308,7 +308,7 @@ public sealed class DiscussionTests : BunitContext, IAsyncLifetime
         await Say(member, "p1", "Rates follow costs.");
         var page = await Show(chair);
         await Press(page, "Reply");
-        Assert.Equal("In answer to Council Member, Arcata Rates follow costs.", Words(page.Find(".composer .cited")));
+        Assert.Equal("Replying to Council Member, Arcata Rates follow costs.", Words(page.Find(".composer .cited")));
         await Press(page, "More");
         await Press(page, "Quote");
         Assert.Equal(["Reply", "Agree", "More"], page.FindAll("#post-p1 .actions button").Select(Words));

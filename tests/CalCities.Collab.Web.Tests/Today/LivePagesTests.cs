@@ -103,7 +103,7 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
     {
         SignIn(new MemberId("nobody"), "Nobody");
 
-        await Shows(Render<TodayPage>(), "main h2, section h2", "Your account is not known here");
+        await Shows(Render<TodayPage>(), "main h2, section h2", "Your account isn’t active");
     }
 
     [Fact]
@@ -118,7 +118,8 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
         await Shows(page, "h1", "Environmental Quality");
         await Shows(page, "[aria-labelledby=threads] b", "Rate adjustments");
         await Shows(page, "table tbody tr", "DavisMayor Chair You");
-        Assert.Equal(["threads", "bills", "meetings"], page.FindAll("[role=region]").Select(region => region.GetAttribute("aria-labelledby")!), StringComparer.Ordinal);
+        Assert.Equal(["threads", "bills", "meetings", "officers", "roster"],
+            page.FindAll("[role=region]").Select(region => region.GetAttribute("aria-labelledby")!), StringComparer.Ordinal);
         Assert.Equal("/threads/new?group=eq", page.Find("header a.btn").GetAttribute("href"));
 
         SignIn(oakland, "Mayor, Oakland");

@@ -40,7 +40,7 @@ public static class ApiHosting
             Title = "CalCities Collab for programs",
             Version = "1",
             Description = "Reads threads, bills, groups and meetings as you may see them, and sends commands as you. "
-                + "Make a token on your page /me/tokens and send it with every request as \"Authorization: Bearer cct.…\". "
+                + "Create a token on your page /me/tokens and send it with every request as \"Authorization: Bearer cct.…\". "
                 + "For what happens live, follow /hubs/live (SignalR) with the same token.",
         };
         described.Components ??= new OpenApiComponents();
