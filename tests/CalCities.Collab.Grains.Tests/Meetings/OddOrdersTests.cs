@@ -48,7 +48,8 @@ public sealed class OddOrdersTests
             [
                 new MeetingCommand.CheckIn(room.Chair, room.Chair, false), new MeetingCommand.TakeTheChair(), new MeetingCommand.Resume(), new MeetingCommand.RuleOnPoint(true, "so it is"),
                 new MeetingCommand.VoidVote(session.LastVote, "the meeting ends"),
-                .. room.Electors.Select(seat => new MeetingCommand.MarkSilent(session.LastVote, seat, Silence.Unreachable)), new MeetingCommand.EnterHands(session.LastVote, 0, 0, 0), new MeetingCommand.LetWindowRun(session.LastVote), new MeetingCommand.CloseVote(session.LastVote), .. session.Motions.Reverse().Select(motion => new MeetingCommand.WithdrawMotion(motion.Motion)), new MeetingCommand.Adjourn(),
+                .. room.Electors.Select(seat => new MeetingCommand.MarkSilent(session.LastVote, seat, Silence.Unreachable)), new MeetingCommand.EnterHands(session.LastVote, 0, 0, 0), new MeetingCommand.LetWindowRun(session.LastVote), new MeetingCommand.CloseVote(session.LastVote), .. session.Motions.Reverse().Select(motion => new MeetingCommand.WithdrawMotion(motion.Motion)),
+                new MeetingCommand.RuleInOrder(Move.Of(Act.Adjourn), "its mover has left"), new MeetingCommand.Adjourn(),
             ];
             foreach (var (number, way) in ways.Index())
                 await hub.Door.Execute(room.Chair, room.Meeting, new(string.Create(CultureInfo.InvariantCulture, $"end-{tries}-{number}")), way, Cancel);
