@@ -145,7 +145,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         Assert.Equal(18, (await Choices()).DigestHour);
         var page = await (await browser.Open("/me/notices?problem=hours")).Text();
         Assert.Contains("Nothing was changed.", page, StringComparison.Ordinal);
-        Assert.Contains("""<option value="18" selected>6 p.m.</option>""", page, StringComparison.Ordinal);
+        Assert.Matches("""<option value="18" selected[^>]*>6 p.m.</option>""", page);
     }
 
     private async Task<MimeMessage> Mentioned(string post)
