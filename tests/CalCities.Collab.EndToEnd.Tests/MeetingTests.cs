@@ -1,5 +1,7 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using CalCities.Collab.Api;
+using CalCities.Collab.Cities;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Testing;
@@ -134,7 +136,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
 
         // A basic motion, an amendment and a substitute; a fourth has to wait and says why.
         await Use(keyboard, keyboard.Page.Locator("summary", new() { HasText = "Make a motion" }));
-        await Use(keyboard, keyboard.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Move the staff recommendation: Support if amended", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(1)) }));
+        await Use(keyboard, keyboard.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Move the staff recommendation: Support if amended", RegexOptions.None, TimeSpan.FromSeconds(1)) }));
         await Press(phone, "Second");
         await Write(phone, MotionKind.Amend, "and asks for hearings in the evening");
         await Use(keyboard, Button(keyboard, "Second"));
@@ -164,9 +166,9 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(phone, "No");
         await Assertions.Expect(Receipt(phone)).ToContainTextAsync("Recorded: No.");
         await Assertions.Expect(Part(recused, "Vote")).ToContainTextAsync("You are recused from this item and have no ballot.");
-        await using var wall = await Enter("follower");
+        await using var wall = await Enter("follower", new(1920, 1080));
         await wall.Page.GotoAsync($"{Meeting}/screen");
-        await Assertions.Expect(wall.Page.GetByText("✕ 2 no")).ToBeVisibleAsync();
+        await Assertions.Expect(wall.Page.Locator(".tally p")).ToHaveTextAsync(["0 ✓ Yes", "2 ✕ No", "0 Abstain"]);
         await Look("vote-open", chair, clerk, keyboard, phone, recused, wall);
         await Open(chair, "Void vote 3");
         await chair.Page.GetByLabel("Why?").FillAsync("The wording was read wrongly.");
@@ -189,7 +191,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Results(keyboard, "Vote 4: failed");
         await Assertions.Expect(Part(keyboard, "Vote")).ToContainTextAsync("The motion before it, “");
         await Assertions.Expect(wall.Page.GetByText("Vote 4: failed")).ToBeVisibleAsync();
-        await Look("result", chair, keyboard);
+        await Look("result", chair, keyboard, wall);
         var roll = keyboard.Page.GetByRole(AriaRole.Table, new() { Name = "Roll of vote 4" });
         await Assertions.Expect(roll.GetByRole(AriaRole.Row, new() { Name = Name(AtKeyboard) })).ToContainTextAsync("No, in place of Yes");
         await Assertions.Expect(roll.GetByRole(AriaRole.Row, new() { Name = Name(WithoutDevice) })).ToContainTextAsync("Abstain, entered by the clerk");
@@ -272,7 +274,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(one, "I am in the room");
         await Press(other, "I am in the room");
         await Press(president, "Call to order");
-        await Assertions.Expect(Part(one, "Roll")).ToContainTextAsync($"2 of {CityList.All.Count(city => city.IsMember)} present");
+        await QuorumAndDelegateReadTheSameEverywhere(one, first);
         await Press(president, "Call item 3");
         await clerk.Page.GetByLabel("Moved by").SelectOptionAsync($"{first} (Voting Delegate)");
         await clerk.Page.GetByLabel("Seconded by (optional)").SelectOptionAsync($"{last} (Voting Delegate)");
@@ -284,6 +286,9 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(Receipt(one)).ToContainTextAsync("Recorded: Yes.");
         await Assertions.Expect(Button(president, "Yes")).ToHaveCountAsync(0);
         await Look("assembly", president, clerk, one);
+        await one.Page.GotoAsync("/");
+        await Assertions.Expect(one.Page.Locator(".duty").First).ToContainTextAsync("You voted Yes");
+        await one.Page.GetByRole(AriaRole.Link, new() { Name = "Change: " }).ClickAsync();
         await Press(clerk, $"Yes for {last} (Voting Delegate)");
         await Press(president, "Close the vote");
 
@@ -297,18 +302,40 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         }
     }
 
-    /// <summary>At the phone's lower edge its buttons are what a thumb meets; cut by that edge, "Vote now" leads to them.</summary>
+    private static async Task QuorumAndDelegateReadTheSameEverywhere(Visitor seated, string city)
+    {
+        var (room, counts) = (seated.Page.Url, $"of {CityList.All.Count(known => known.IsMember)} present, 2 needed");
+        await seated.Page.GotoAsync($"/cities/{CityId.OfName(city)}");
+        await Names("[aria-labelledby=delegation]");
+        await seated.Page.GotoAsync("/groups/assembly");
+        await Names(".roster .mine");
+        await seated.Page.GotoAsync($"/directory?q={city}");
+        await Names(".directory");
+        Assert.Contains(counts, await (await seated.Page.APIRequest.GetAsync($"{room}/sheets")).TextAsync(), StringComparison.Ordinal);
+        foreach (var page in new[] { $"{room}/screen", room })
+        {
+            await seated.Page.GotoAsync(page);
+            await Assertions.Expect(seated.Page.GetByText(new Regex(@"of \d+ present"))).ToHaveTextAsync([$"Quorum: 2 {counts}"]);
+        }
+
+        await Assertions.Expect(seated.Page.Locator(".roll .mine")).ToContainTextAsync($"{city} (Voting Delegate)");
+
+        Task Names(string where) =>
+            Assertions.Expect(seated.Page.Locator($"{where} a[href='/people/delegate-001']")).ToHaveTextAsync("Voting Delegate");
+    }
+
+    /// <summary>Buttons and receipt stay whole at a short phone's lower edge; far below them, "Vote now" leads back.</summary>
     private static async Task NothingCoversTheBallot(Visitor phone)
     {
-        var yes = (await Button(phone, "Yes").BoundingBoxAsync())!;
         var voteNow = phone.Page.Locator(".vote-now");
-        var bottom = (int)(yes.Y + yes.Height) + await phone.Page.EvaluateAsync<int>("Math.ceil(scrollY)");
-        await phone.Page.EvaluateAsync("scrollTo(0, 0)");
-        await phone.See(new(390, bottom - 30));
+        await Assertions.Expect(Receipt(phone)).ToBeVisibleAsync();
+        await phone.See(new(390, 660));
+        await phone.Page.EvaluateAsync("scrollTo(0, 9999)");
         await Assertions.Expect(voteNow).ToBeVisibleAsync();
-        await phone.See(new(390, bottom + 4));
+        await phone.Page.EvaluateAsync("scrollTo(0, 0)");
         await Assertions.Expect(voteNow).ToBeHiddenAsync();
-        Assert.True(await phone.Page.EvaluateAsync<bool>("!!document.elementFromPoint(70, innerHeight - 16).closest('#ballot button')"));
+        await Assertions.Expect(phone.Page.Locator("#ballot .ballots")).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Assertions.Expect(Receipt(phone)).ToBeInViewportAsync(new() { Ratio = 1 });
         await phone.See(new(390, 844));
     }
 
@@ -404,16 +431,15 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Row(clerk, persona).GetByRole(AriaRole.Button, new() { Name = to, Exact = true }).ClickAsync();
     }
 
-    /// <summary>No page has a serious barrier, or scrolls sideways.</summary>
+    /// <summary>No page has a serious barrier, or breaks a rule of the layout.</summary>
     private static async Task Look(string step, params Visitor[] visitors)
     {
         foreach (var (number, visitor) in visitors.Index())
         {
             var look = string.Create(CultureInfo.InvariantCulture, $"meeting-{step}-{number}");
             await visitor.Picture(look);
-            var barriers = await visitor.SeriousBarriers();
+            List<string> barriers = [.. await visitor.SeriousBarriers(), .. await visitor.LayoutFaults()];
             Assert.True(barriers.Count == 0, $"{look}:\n{string.Join('\n', barriers)}");
-            Assert.Equal(0, await visitor.Page.EvaluateAsync<int>("Math.max(0, document.documentElement.scrollWidth - document.documentElement.clientWidth)"));
         }
     }
 }

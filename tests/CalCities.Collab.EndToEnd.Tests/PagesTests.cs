@@ -1,4 +1,4 @@
-using System.Globalization;
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 
 namespace CalCities.Collab;
@@ -7,52 +7,103 @@ namespace CalCities.Collab;
 [Collection(nameof(SecondLane))]
 public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
 {
-    /// <summary>Each page by its name, and how one gets there: an address, and where it is not known before, the first such link on that page.</summary>
-    public static TheoryData<string, string> Pages => new()
+    private const string Bill = "202520260AB306";
+
+    /// <summary>Who opens which addresses. After an arrow: the first link on that page that begins so.</summary>
+    private static readonly Dictionary<string, string[]> Pages = new()
     {
-        { "today", "/" },
-        { "bills", "/bills" },
-        { "bill", "/bills → main a[href^='/bills/2']" },
-        { "thread", "/threads/sb594-landfills" },
-        { "new-thread", "/threads/new?group=eq" },
-        { "hearings", "/hearings" },
-        { "hearing", "/hearings → main a[href^='/hearings/C']" },
-        { "letter-rules", "/hearings/letters" },
-        { "letter-rule", "/hearings/letters → main a[href^='/hearings/letters/C']" },
-        { "feeds", "/me/feeds" },
-        { "notices", "/me/notices" },
-        { "groups", "/groups" },
-        { "group", "/groups/eq" },
-        { "directory", "/directory" },
-        { "directory-search", "/directory?q=davis" },
-        { "city", "/cities/davis" },
-        { "person", "/people/eq-chair" },
-        { "missing", "/threads/there-is-none" },
+        ["eq-chair"] =
+        [
+            "/", "/bills", $"/bills/{Bill}", "/bills/202520260SB594", "/threads/sb594-landfills", "/threads/new?group=eq", "/hearings",
+            "/hearings → /hearings/C", "/hearings/letters", "/hearings/letters → /hearings/letters/C", "/me/feeds", "/me/notices",
+            "/groups", "/groups/eq", "/directory", "/directory?q=davis", "/cities/davis", "/people/eq-chair", "/threads/there-is-none",
+        ],
+        ["eq-member-01"] =
+        [
+            "/inbox", "/me", "/me/record", "/me/tokens", "/letters", $"/letters/{Bill}", $"/letters/{Bill} → /letters/{Bill}/",
+            "/meetings", "/meetings/eq-next", "/meetings/eq-next/screen", "/meetings/eq-next/record", $"/bills/{Bill}/text/98",
+        ],
+        ["clerk"] = ["/codes", "/meetings/new", "/meetings/eq-next/sheets", "/cities/davis/record"],
+        ["staff"] = ["/bills/new", $"/alerts/{Bill}", $"/letters/{Bill}/sample", "/groups/assembly"],
+        ["admin"] = ["/design", "/admin", "/admin/imports"],
+        ["nobody"] = ["/signin", "/signin/code", "/signin/sent", "/agendas/eq-next", "/access"],
     };
 
-    /// <summary>An open page is looked at in each. Axe takes seconds: it judges both colours and both layouts, once each.</summary>
-    private static readonly (VisitorSettings Settings, bool WithAxe)[] Looks =
-        [(new(), true), (new(Dark: true), false), (new(390, 844), false), (new(320, 640), false), (new(390, 844, Dark: true), true)];
+    /// <summary>In the gate the narrowest of each layout, where things collide first, and the widest.</summary>
+    private static readonly int[] Widths =
+        [390, 320, 901, 1920, .. Effort.Of(gate: [], full: Enumerable.Range(0, 40).Select(step => 341 + (40 * step)))];
+
+    public static TheoryData<string> People => [.. Pages.Keys];
 
     [Theory]
-    [MemberData(nameof(Pages))]
-    public async Task A_page_shows_the_keyboard_passes_axe_in_both_colors_and_never_scrolls_sideways(string name, string path)
+    [MemberData(nameof(People))]
+    public async Task Every_page_fits_every_window_shows_the_keyboard_passes_axe_and_comes_without_MudBlazor(string persona)
     {
         await using var visitor = await chromium.Visit(hub.Address);
-        var steps = path.Split(" → ");
-        await visitor.SignIn("eq-chair", steps[0]);
-        foreach (var link in steps[1..])
-            await visitor.Page.GotoAsync((await visitor.Page.Locator(link).First.GetAttributeAsync("href"))!);
-        await TheFirstKeySkipsTheBarAndTheFocusShows(visitor);
-        await Look(visitor, name);
+        if (persona != "nobody")
+            await visitor.SignIn(persona, "/health/live");
+        List<string> faults = [];
+        foreach (var page in Pages[persona])
+        {
+            var steps = page.Split(" → ");
+            await visitor.Page.GotoAsync(steps[0]);
+            foreach (var link in steps[1..])
+                await visitor.Page.GotoAsync((await visitor.Page.Locator($"main a[href^='{link}']").First.GetAttributeAsync("href"))!);
+
+            // Axe and the keyboard take longest. The gate spends them on the pages in daily use, and on the first of the others.
+            var isThorough = Effort.IsLong || persona == "eq-chair" || page == Pages[persona][0];
+            faults.AddRange(await Faults(visitor, $"page{Regex.Replace(page, @"\W+", "-")}", isThorough));
+            if (isThorough)
+                await TheFirstKeySkipsTheBarAndTheFocusShows(visitor);
+            Assert.False(await HasMudBlazor(visitor), page);
+        }
+
+        Assert.True(faults.Count == 0, string.Join('\n', faults));
+        await visitor.Leave();
     }
 
     [Fact]
-    public async Task The_sign_in_page_holds_to_the_same()
+    public async Task A_phone_opens_on_a_bills_summary_position_and_button_and_unfolds_the_rest_when_asked()
     {
-        await using var visitor = await chromium.Visit(hub.Address);
-        await visitor.Page.GotoAsync("/signin");
-        await Look(visitor, "signin");
+        await using var phone = await chromium.Visit(hub.Address, new(390, 844));
+        await phone.SignIn("eq-member-01", $"/bills/{Bill}");
+        await Assertions.Expect(phone.Page.Locator(".does")).ToContainTextAsync("building standards for homes");
+        await Assertions.Expect(OnPage.Part(phone, "The league’s position")).ToContainTextAsync("Oppose");
+        var button = (await OnPage.Button(phone, "Write our city’s letter").BoundingBoxAsync())!;
+        Assert.InRange(button.Y + button.Height, 0, (await phone.Page.Locator(".places").BoundingBoxAsync())!.Y);
+
+        var history = OnPage.Part(phone, "History").Locator("table").First;
+        await Assertions.Expect(history).ToBeHiddenAsync();
+        await OnPage.Button(phone, "History").PressAsync("Enter");
+        await Assertions.Expect(history).ToBeVisibleAsync();
+
+        await phone.Page.GotoAsync("/directory?q=los+angeles");
+        var rows = phone.Page.Locator(".directory > li:visible");
+        await Assertions.Expect(rows).ToHaveCountAsync(8);
+        await phone.Page.GetByText("Show all 88").PressAsync("Enter");
+        await Assertions.Expect(rows).ToHaveCountAsync(88);
+        await Assertions.Expect(rows.Nth(7)).ToBeFocusedAsync();
+        await phone.Leave();
+    }
+
+    [Fact]
+    public async Task A_position_is_the_same_on_every_page_that_names_it_and_stands_once_on_its_bills()
+    {
+        await using var staff = await chromium.Visit(hub.Address);
+        await staff.SignIn("staff", "/health/live");
+        (string Page, string Where)[] places =
+        [
+            ("/", ".week .row:has-text('AB 306')"), ("/bills?q=AB+306", ".bills"), ($"/bills/{Bill}", "main"),
+            ("/letters", "main li:has-text('AB 306')"), ($"/letters/{Bill}/sample", "main"),
+        ];
+        foreach (var (page, where) in places)
+        {
+            await staff.Page.GotoAsync(page);
+            await staff.Loaded();
+            await Assertions.Expect(staff.Page.Locator(where).First.Locator(".position:visible")).ToHaveTextAsync(["▼Oppose"]);
+        }
+
+        await staff.Leave();
     }
 
     [Fact]
@@ -81,7 +132,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
     {
         await using var visitor = await chromium.Visit(hub.Address);
         await visitor.SignIn("eq-chair", "/me");
-        foreach (var width in new[] { 901, 960, 1024, 1200, 1201, 1400 })
+        foreach (var width in new[] { 901, 960, 1024, 1279, 1280, 1400 })
         {
             await visitor.See(new(width));
             var edges = await visitor.Page.EvaluateAsync<int[]>("""
@@ -96,12 +147,11 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
 
     private static async Task TheFirstKeySkipsTheBarAndTheFocusShows(Visitor visitor)
     {
-        await visitor.Page.WaitForLoadStateAsync(LoadState.NetworkIdle);
         await visitor.Page.Keyboard.PressAsync("Tab");
         Assert.Equal("Skip to the page", await visitor.Page.EvaluateAsync<string>("document.activeElement.textContent"));
         await visitor.Page.Keyboard.PressAsync("Enter");
         await visitor.Page.WaitForFunctionAsync("document.activeElement.matches('main#page')");
-        for (var presses = 0; presses < 12; presses++)
+        for (var presses = 0; presses < Effort.Of(gate: 6, full: 12); presses++)
         {
             await visitor.Page.Keyboard.PressAsync("Tab");
             Assert.Null(await visitor.Page.EvaluateAsync<string?>("""
@@ -112,27 +162,36 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
 
     internal static async Task Look(Visitor visitor, string name)
     {
-        if (visitor.Page.Url.EndsWith("/there-is-none", StringComparison.Ordinal))
-        {
-            visitor.Forgive("status of 404");
-        }
-
-        await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToHaveCountAsync(1);
-        // "Looking up the groups …": what is judged is the page with its content.
-        await Assertions.Expect(visitor.Page.Locator("main [role=status]", new() { HasText = "…" })).ToHaveCountAsync(0);
-        await Assertions.Expect(visitor.Page).ToHaveTitleAsync(new System.Text.RegularExpressions.Regex("CalCities Collab$", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(1)));
-        await visitor.Page.WaitForLoadStateAsync(LoadState.NetworkIdle);
-        foreach (var (settings, withAxe) in Looks)
-        {
-            var look = string.Create(CultureInfo.InvariantCulture, $"{name}-{settings.Width}-{(settings.Dark ? "dark" : "light")}");
-            await visitor.See(settings);
-            await visitor.Picture(look);
-            var wide = await visitor.Page.EvaluateAsync<int>("document.documentElement.scrollWidth - document.documentElement.clientWidth");
-            Assert.True(wide <= 0, $"{look}: {wide} pixels scroll sideways.");
-            var barriers = withAxe ? await visitor.SeriousBarriers() : [];
-            Assert.True(barriers.Count == 0, $"{look}:\n{string.Join('\n', barriers)}");
-        }
-
+        var faults = await Faults(visitor, name);
+        Assert.True(faults.Count == 0, string.Join('\n', faults));
         await visitor.Leave();
+    }
+
+    internal static Task<bool> HasMudBlazor(Visitor visitor) =>
+        visitor.Page.EvaluateAsync<bool>("performance.getEntriesByType('resource').some(file => file.name.includes('MudBlazor'))");
+
+    /// <summary>Axe judges both colors and both layouts, once each. The page is left at a desk's width.</summary>
+    internal static async Task<List<string>> Faults(Visitor visitor, string name, bool withAxe = true)
+    {
+        await visitor.Loaded();
+        await Assertions.Expect(visitor.Page.Locator("h1")).ToHaveCountAsync(1);
+        await Assertions.Expect(visitor.Page).ToHaveTitleAsync(new Regex("CalCities Collab$"));
+        List<string> faults = [];
+        foreach (var width in Effort.Of<int[]>(gate: [], full: [390, 1024, 1400]))
+        {
+            await visitor.See(new(width, Dark: true));
+            await visitor.Picture($"{name}-{width}-dark");
+            await visitor.See(new(width));
+            await visitor.Picture($"{name}-{width}-light");
+        }
+
+        foreach (var width in Widths)
+        {
+            await visitor.See(new(width, 844, Dark: width == 390));
+            var barriers = withAxe && width is 390 or 1920 ? await visitor.SeriousBarriers() : [];
+            faults.AddRange(barriers.Concat(await visitor.LayoutFaults()).Select(fault => $"{name} at {width}: {fault}"));
+        }
+
+        return faults;
     }
 }

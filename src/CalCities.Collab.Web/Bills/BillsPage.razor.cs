@@ -46,7 +46,7 @@ public sealed partial class BillsPage : LiveComponent
 
     private string Summary => found switch
     {
-        null => "Looking up the bills …",
+        null => "",
         { Total: 0 } => "No bills",
         { Total: 1 } => "1 bill",
         { Total: var total } => string.Create(CultureInfo.InvariantCulture, $"{total:N0} bills{(PageNow > 1 && PageNow <= Pages ? $", page {PageNow:N0} of {Pages:N0}" : "")}"),
