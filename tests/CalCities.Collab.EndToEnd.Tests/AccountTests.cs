@@ -164,7 +164,9 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
         await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Become the first admin" }).ClickAsync();
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Name = "Welcome" })).ToBeVisibleAsync();
         await visitor.Page.GotoAsync("/admin/accounts");
+        await visitor.Loaded();
         await visitor.Picture("account-admin-real");
+        await visitor.Page.GotoAsync("/me");
 
         await host.Stop();
         await host.Start();

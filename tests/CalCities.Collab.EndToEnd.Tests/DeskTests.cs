@@ -1,0 +1,161 @@
+using CalCities.Collab.Alerts;
+using CalCities.Collab.Api;
+using CalCities.Collab.Testing;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace CalCities.Collab;
+
+/// <summary>The desks of staff and admins, worked with the keyboard alone.</summary>
+[Collection(nameof(SecondLane))]
+public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
+{
+    private const string Bill = "202520260AB306";
+
+    [Fact]
+    public async Task Letters_by_city_are_filtered_sorted_selected_and_exported_and_a_link_out_leaves_MudBlazor_behind()
+    {
+        await using var staff = await chromium.Visit(hub.Address);
+        await staff.SignIn("staff", $"/letters/{Bill}");
+        await staff.Page.GetByText("Letters by city").PressAsync("Enter");
+        await Filter(staff, "yolo", 4);
+
+        await staff.TabTo(".sort-direction-icon");
+        await Expect(staff.Page.Locator(":focus")).ToHaveCSSAsync("opacity", "1");
+        await staff.Page.Keyboard.PressAsync("Enter");
+        await staff.Page.Keyboard.PressAsync("Enter");
+        await Expect(Rows(staff)).ToContainTextAsync(["Woodland", "Winters", "West Sacramento", "Davis"]);
+        await staff.TabTo(".mud-table-body tr:nth-child(2) input");
+        await staff.Page.Keyboard.PressAsync("Space");
+        var file = await staff.Page.RunAndWaitForDownloadAsync(() => staff.Page.GetByText("Export 1 selected").PressAsync("Enter"));
+
+        Assert.Equal(["City,County,Division,Letter,Date,Position", "Winters,Yolo,Sacramento Valley,None,,"],
+            await File.ReadAllLinesAsync(await file.PathAsync(), TestContext.Current.CancellationToken));
+        await Judge(staff, "letters");
+        await Use(staff, "a[href='/cities/winters']");
+        await Expect(staff.Page.Locator("h1")).ToHaveTextAsync("Winters");
+        Assert.False(await PagesTests.HasMudBlazor(staff));
+        await staff.Leave();
+    }
+
+    [Fact]
+    public async Task An_account_is_suspended_in_a_dialog_and_the_audit_finds_it_by_person_and_day()
+    {
+        await using var admin = await chromium.Visit(hub.Address);
+        await admin.SignIn("admin", "/admin/accounts");
+        await Filter(admin, "yountville delegate", 1);
+        await Judge(admin, "accounts");
+        await Edit(admin);
+        await admin.Page.Keyboard.PressAsync("Escape");
+        await Expect(Rows(admin).Locator(".btn")).ToBeFocusedAsync();
+        await Edit(admin);
+        await Type(admin, "#reason", "Left office\n");
+        await Expect(admin.Page.GetByText("Voting Delegate, Yountville is suspended")).ToBeVisibleAsync();
+
+        await admin.Page.GotoAsync("/admin/audit?show=standing");
+        await admin.Loaded();
+        await Type(admin, "#person", "yountville del");
+        await Expect(admin.Page.GetByRole(AriaRole.Option)).ToHaveTextAsync(["Voting Delegate, Yountville"]);
+        await admin.Page.Keyboard.PressAsync("Enter");
+        await Expect(Rows(admin)).ToContainTextAsync(["Suspended", "Appointed", "Joined as Voting Delegate, Yountville"]);
+        await Judge(admin, "audit");
+        await Type(admin, "#until", "1/2/2020");
+        await admin.Page.Keyboard.PressAsync("Tab");
+        await Expect(Rows(admin)).ToHaveCountAsync(0);
+        await admin.Leave();
+    }
+
+    [Fact]
+    public async Task One_seat_is_edited_in_a_dialog_and_its_preview_vacates_no_other()
+    {
+        await using var staff = await chromium.Visit(hub.Address);
+        await staff.SignIn("staff", "/admin/rosters?group=ps");
+        await Filter(staff, "vice chair", 1);
+        await Judge(staff, "rosters");
+        await Edit(staff);
+        await Type(staff, "#office", "Harbor Master\n");
+
+        await Expect(staff.Page.Locator("[aria-label=Changes] li"))
+            .ToHaveTextAsync(["1 people with a changed name, office, city, duty or council"]);
+        await staff.Leave();
+    }
+
+    [Fact]
+    public async Task A_bills_priority_is_set_from_the_positions_desk()
+    {
+        await using var staff = await chromium.Visit(hub.Address);
+        await staff.SignIn("staff", "/admin/positions");
+        await Filter(staff, "306", 1);
+        await Expect(Rows(staff).Locator("[data-label=Position]")).ToHaveTextAsync("Oppose");
+        await Judge(staff, "positions");
+        await Edit(staff);
+        await Type(staff, "#tier", "H");
+        await Expect(staff.Page.GetByText("Saved.")).ToBeVisibleAsync();
+        await staff.Page.Keyboard.PressAsync("Escape");
+
+        await Expect(Rows(staff)).ToContainTextAsync("Hot bill");
+        await staff.Leave();
+    }
+
+    [Fact]
+    public async Task A_response_to_an_alert_reaches_its_desk_while_it_is_open()
+    {
+        var due = TimeProvider.System.GetUtcNow().AddDays(3);
+        await Send("staff", new AlertCommand.Call("Call", due, ["Two"], [new(new("ps-chair"), "North"), new(new("cs-chair"), "South")]));
+        await using var staff = await chromium.Visit(hub.Address);
+        await staff.SignIn("staff", $"/alerts/{Bill}/answers");
+        await Filter(staff, "no response", 2);
+
+        await Send("ps-chair", new AlertCommand.Answer(1, AlertAnswer.Called));
+
+        await Expect(Rows(staff).Locator("[data-label=Division]")).ToHaveTextAsync(["South"]);
+        await Expect(staff.Page.Locator(".totals td")).ToHaveTextAsync(["0", "1", "0", "0", "1"]);
+        await Judge(staff, "responses");
+        await staff.Leave();
+    }
+
+    private async Task Send(string persona, AlertCommand command)
+    {
+        await using var program = await (await HubSession.SignIn(hub.Address, persona)).Connect(TestContext.Current.CancellationToken);
+        var answer = await program.Execute(AlertId.Of(new(Bill)).Stream, persona, command, TestContext.Current.CancellationToken);
+        Assert.True(answer.Outcome is ExecuteAnswer.Recorded, answer.ToString());
+    }
+
+    private static ILocator Rows(Visitor visitor) => visitor.Page.Locator(".mud-table-body tr:has(td)");
+
+    private static async Task Filter(Visitor visitor, string words, int left)
+    {
+        await Expect(visitor.Page.Locator(".mud-table:not([inert] *)")).ToBeVisibleAsync();
+        await visitor.TabTo("#filter");
+        await visitor.Page.Keyboard.InsertTextAsync(words);
+        await Expect(Rows(visitor)).ToHaveCountAsync(left);
+    }
+
+    private static async Task Type(Visitor visitor, string field, string text)
+    {
+        await visitor.Page.Locator(field).WaitForAsync();
+        await visitor.TabTo(field);
+        await visitor.Page.Keyboard.TypeAsync(text);
+    }
+
+    private static async Task Use(Visitor visitor, string control)
+    {
+        await visitor.TabTo(control);
+        await visitor.Page.Keyboard.PressAsync("Enter");
+    }
+
+    private static async Task Edit(Visitor visitor)
+    {
+        await Use(visitor, ".mud-table-body .btn");
+        await Expect(visitor.Page.Locator(".mud-dialog:focus-within")).ToHaveCSSAsync("opacity", "1");
+        await visitor.Loaded();
+        Assert.Empty(await visitor.SeriousBarriers());
+    }
+
+    private static async Task Judge(Visitor visitor, string desk)
+    {
+        var faults = await PagesTests.Faults(visitor, $"desk-{desk}");
+        Assert.True(faults.Count == 0, string.Join('\n', faults));
+        Assert.True(await PagesTests.HasMudBlazor(visitor));
+    }
+}

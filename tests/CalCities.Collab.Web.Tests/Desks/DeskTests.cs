@@ -1,0 +1,58 @@
+using System.Reflection;
+using System.Text;
+using Bunit;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Shell;
+using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.DependencyInjection;
+using MudBlazor.Services;
+
+namespace CalCities.Collab.Desks;
+
+public sealed class DeskTests : PagesOnAHub
+{
+    protected override void Exchange(IServiceCollection services)
+    {
+        JSInterop.Mode = JSRuntimeMode.Loose;
+        services.AddMudServices().AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(Desk).Assembly));
+    }
+
+    protected override Task Begin() => Task.CompletedTask;
+
+    [Fact]
+    public async Task A_desk_shows_its_table_only_while_its_member_may_open_the_page()
+    {
+        var staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
+        await SignIn(staff);
+        var (accounts, audit) = (Open("/admin/accounts"), Open("/admin/audit"));
+        const string Closed = "You no longer have access to this page. Ask an admin if you need it.";
+
+        await Shows(accounts, "p", "Addresses");
+        await Shows(audit, "p", Closed);
+        await Do(staff, new MemberCommand.Suspend("Left"));
+        await Shows(accounts, "p", Closed);
+    }
+
+    private IRenderedComponent<Desk> Open(string page) =>
+        Render<Desk>(desk => desk.Add(one => one.Page, page).AddChildContent("<p>Addresses</p>"));
+}
+
+[Quick]
+public sealed class DeskPagesTests
+{
+    [Fact]
+    public void Only_the_desks_use_MudBlazor_and_each_is_a_document_of_its_own()
+    {
+        var desks = typeof(Desk).Assembly.GetTypes().Where(page => page.IsDefined(typeof(UsesMudBlazorAttribute))).ToList();
+
+        Assert.Equal(
+            ["/admin/accounts", "/admin/audit", "/admin/positions", "/admin/rosters", "/alerts/{Bill}/answers", "/letters/{Bill}/cities"],
+            desks.Select(page => page.GetCustomAttribute<RouteAttribute>()!.Template).Order());
+        Assert.All(desks, page => Assert.True(page.IsDefined(typeof(ExcludeFromInteractiveRoutingAttribute))));
+    }
+
+    [Fact]
+    public void An_export_keeps_accents_and_commas_and_runs_no_formula() => Assert.Equal(
+        "\uFEFF\"Mayor, La Cañada\",'=1+1,\r\n", Encoding.UTF8.GetString(Spreadsheet.Csv([["Mayor, La Cañada", "=1+1", null]])));
+}
