@@ -85,6 +85,7 @@ internal static class HubTheme
         {
             Default = new DefaultTypography { FontFamily = Font, FontSize = "var(--text)", LineHeight = "1.5", LetterSpacing = "normal" },
             H6 = new H6Typography { FontFamily = Font, FontSize = "var(--heading)", FontWeight = "600", LetterSpacing = "normal" },
+            Subtitle2 = new Subtitle2Typography { FontFamily = Font, FontSize = "var(--meta)", FontWeight = "600" },
             Body1 = new Body1Typography { FontFamily = Font, FontSize = "var(--text)", LetterSpacing = "normal" },
             Body2 = new Body2Typography { FontFamily = Font, FontSize = "var(--meta)", LetterSpacing = "normal" },
             Button = new ButtonTypography { FontFamily = Font, FontSize = "var(--meta)", FontWeight = "600", TextTransform = "none", LetterSpacing = "normal" },
