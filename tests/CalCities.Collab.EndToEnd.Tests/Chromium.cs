@@ -12,6 +12,8 @@ public sealed class Chromium : IAsyncLifetime
     [
         "--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
         "--disable-background-networking", "--disable-component-update", "--disable-sync",
+        // Pages of a few seconds gain nothing from more processes or from optimized scripts.
+        "--in-process-gpu", "--enable-features=NetworkServiceInProcess2", "--js-flags=--max-opt=1 --min-semi-space-size=32",
     ];
 
     // The shell is the same engine without the browser's own windows, which cost more than our pages.

@@ -18,6 +18,9 @@ public sealed class Visitor : IAsyncDisposable
 
     private static readonly string Axe = new BundledAxeScriptProvider().GetScript();
 
+    /// <summary>Lettering that axe has passed in this run: color, size and weight on its backgrounds.</summary>
+    private static readonly ConcurrentBag<string> Legible = [];
+
     private readonly IBrowserContext context;
     private readonly Uri host;
     private readonly ConcurrentQueue<string> faults = new();
@@ -89,8 +92,21 @@ public sealed class Visitor : IAsyncDisposable
     {
         if (await Page.EvaluateAsync<bool>("!window.axe"))
             await Page.EvaluateAsync(Axe);
-        return await Page.EvaluateAsync<string[]>("""
-            async everything => {
+        var judged = await Page.EvaluateAsync<string[][]>("""
+            async ([everything, legible]) => {
+                // Contrast is half of axe's work, and the same wherever the same lettering stands on the same backgrounds.
+                const contrast = axe._audit.rules.find(({ id }) => id === 'color-contrast'), lettering = new Set();
+                const hasText = contrast.hasText ??= contrast.matches;
+                contrast.matches = (node, ...rest) => {
+                    const { color, fontSize, fontWeight } = getComputedStyle(node), kind = new Set([`${color} ${fontSize} ${fontWeight}`]);
+                    for (let at = node; at; at = at.parentElement) {
+                        const { backgroundColor, opacity } = getComputedStyle(at);
+                        if (backgroundColor !== 'rgba(0, 0, 0, 0)' || opacity < 1) kind.add(backgroundColor + opacity);
+                    }
+                    const key = [...kind].join();
+                    return (everything || !legible.includes(key)) && hasText(node, ...rest) && !!lettering.add(key);
+                };
+
                 // A row or card that stands as it stood when it passed, in the same window and colors, is not judged again.
                 const passed = window.passedAxe ??= new Set();
                 const look = `${innerWidth} ${getComputedStyle(document.body).color}`;
@@ -98,13 +114,17 @@ public sealed class Visitor : IAsyncDisposable
                 const exclude = everything ? [] : parts.filter(([, form]) => passed.has(form)).map(([part]) => part);
                 const slight = axe._audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
                 const rules = Object.fromEntries(slight.map(({ id }) => [id, { enabled: false }]));
-                const found = (await axe.run({ exclude }, { rules, resultTypes: ['violations'], selectors: false })).violations
+                const found = (await axe.run({ exclude }, { rules, resultTypes: ['violations'], selectors: false, preload: everything }))
+                    .violations
                     .filter(({ impact }) => impact === 'serious' || impact === 'critical')
                     .flatMap(({ id, impact, help, nodes }) => nodes.map(({ html }) => `${id} (${impact}): ${help}: ${html}`));
                 if (!found.length) for (const [part, form] of parts) if (part.checkVisibility()) passed.add(form);
-                return found;
+                return [found, found.length ? [] : [...lettering]];
             }
-            """, Effort.IsLong).WaitAsync(AxeWithin);
+            """, new object[] { Effort.IsLong, Legible.Distinct().ToArray() }).WaitAsync(AxeWithin);
+        foreach (var lettering in judged[1])
+            Legible.Add(lettering);
+        return judged[0];
     }
 
     /// <summary>In a long run, keeps a picture of the whole page under artifacts/pages, to be looked at.</summary>
