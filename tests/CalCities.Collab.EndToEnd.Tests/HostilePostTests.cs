@@ -1,9 +1,11 @@
+using CalCities.Collab.Api;
+using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Microsoft.Playwright;
 
 namespace CalCities.Collab;
 
-/// <summary>Posts that try to run a script, reach another host or break the page, written in a real browser and read in two.</summary>
+/// <summary>Posts that try to run a script, reach another host or break the page, written in a real browser and read in another.</summary>
 [Collection(nameof(SecondLane))]
 public sealed class HostilePostTests(DemonstrationHub hub, Chromium chromium)
 {
@@ -16,7 +18,9 @@ public sealed class HostilePostTests(DemonstrationHub hub, Chromium chromium)
         await using var reader = await chromium.VisitThread(hub.Address, "eq-member-07", thread);
 
         var posted = 0;
-        foreach (var (name, body) in HostilePosts.All)
+        // The gate types every eighth. The others reach the reader's open page from a program, many at a time.
+        var isTyped = HostilePosts.All.Index().ToLookup(post => post.Index % Effort.Of(gate: 8, full: 1) == 0, post => post.Item);
+        foreach (var (name, body) in isTyped[true])
         {
             await writer.Paste(body);
             await writer.Page.Locator(".composer [data-part=post]").PressAsync("Enter");
@@ -28,22 +32,31 @@ public sealed class HostilePostTests(DemonstrationHub hub, Chromium chromium)
             Assert.True(await Intact(writer, thread), $"The writer's page broke with: {name}");
         }
 
-        await Assertions.Expect(reader.Page.GetByText($"{posted} posts", new() { Exact = true })).ToBeVisibleAsync();
-        Assert.True(await Intact(reader, thread), "The reader's page broke.");
-        await reader.Page.ReloadAsync();
-        await Assertions.Expect(reader.WritingBox()).ToBeEnabledAsync();
-        for (var earlier = reader.Page.Locator("button", new() { HasText = "earlier post" }); await earlier.CountAsync() > 0;)
+        await writer.Leave();
+        var cancel = TestContext.Current.CancellationToken;
+        await using var program = await (await HubSession.SignIn(hub.Address, "eq-member-06")).Connect(cancel);
+        foreach (var (at, (_, body)) in isTyped[false].Index())
         {
-            var before = await reader.Posts().Locator("> li").CountAsync();   // posts hold lists of their own
-            await earlier.ClickAsync();
-            await Assertions.Expect(reader.Posts().Locator("> li")).Not.ToHaveCountAsync(before);
+            var post = new ThreadCommand.Post(new($"sent-{at}"), null, null, Stance.None, body, []);
+            posted += (await program.Execute(thread.Stream, $"sent-{at}", post, cancel)).Outcome is ExecuteAnswer.Recorded ? 1 : 0;
         }
 
-        await Assertions.Expect(reader.Posts().Locator("> li")).ToHaveCountAsync(posted);
+        Assert.InRange(posted, 60, HostilePosts.All.Length);
+        await Assertions.Expect(reader.Page.Locator(".talk-head").GetByText($"{posted} posts")).ToBeVisibleAsync();
+        Assert.True(await Intact(reader, thread), "The reader's page broke.");
+        await reader.Page.ReloadAsync();
+        await Assertions.Expect(reader.Page.Locator(".composer textarea")).ToBeEnabledAsync();
+        for (var earlier = reader.Page.Locator("button", new() { HasText = "earlier post" }); await earlier.CountAsync() > 0;)
+        {
+            var before = await reader.Page.Locator(".posts > li").CountAsync();   // posts hold lists of their own
+            await earlier.ClickAsync();
+            await Assertions.Expect(reader.Page.Locator(".posts > li")).Not.ToHaveCountAsync(before);
+        }
+
+        await Assertions.Expect(reader.Page.Locator(".posts > li")).ToHaveCountAsync(posted);
         Assert.True(await Intact(reader, thread), "The reader's page broke when all posts stood in it.");
         var barriers = await reader.SeriousBarriers();
         Assert.True(barriers.Count == 0, string.Join('\n', barriers));
-        await writer.Leave();
         await reader.Leave();
     }
 

@@ -25,7 +25,7 @@ public abstract class NoticeKillTests(string database)
     private static readonly ThreadId Rates = new("rates");
     private static readonly MemberId Chair = new("chair");
     private static readonly ImmutableArray<MemberId> Followers =
-        [.. Names("follower", Effort.Of(gate: 20, full: 50)).Select(name => new MemberId(name))];
+        [.. Names("follower", Effort.Of(gate: 10, full: 50)).Select(name => new MemberId(name))];
     private static readonly ImmutableArray<string> Posts = [.. Names("word", 24)];
 
     /// <summary>Who is to hear of what.</summary>

@@ -244,7 +244,6 @@ public sealed class ThreadPageTests(DemonstrationHub hub, Chromium chromium)
         Assert.Equal(0, await visitor.Page.EvaluateAsync<int>("document.documentElement.scrollWidth - document.documentElement.clientWidth"));
         var look = string.Create(CultureInfo.InvariantCulture, $"debate-{width}-{(dark ? "dark" : "light")}");
         await visitor.Picture(look);
-        await visitor.Page.ScreenshotAsync(new() { Path = Path.Combine(Repository.Artifacts("pages"), look + "-end.png") });
         await NoBarriers(visitor);
         await visitor.Leave();
     }

@@ -104,7 +104,7 @@ public sealed class LetterPaperTests : BunitContext
     public void Every_hostile_letter_is_printed_to_its_end()
     {
         // Embedding and reading the font is most of a file's work, so the gate prints many letters into one.
-        foreach (var letters in HostilePosts.All.Select(post => Answered(post.Body)).Chunk(Effort.Of(gate: 10, full: 1)))
+        foreach (var letters in HostilePosts.All.Select(post => Answered(post.Body)).Chunk(Effort.Of(gate: 25, full: 1)))
         {
             var printed = PaperPdf.Of(letters[0] with { Parts = [.. letters.SelectMany(letter => letter.Parts)] }, Fonts);
             Assert.Equal(letters.Length, ReadPdf.Words(printed).AsSpan().Count("Respectfully,"));

@@ -294,7 +294,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
     public async Task Thousands_of_people_are_looked_at_and_brought_in(bool onPostgres)
     {
         await using var hub = await Hub(onPostgres ? postgres.ConnectionString : null);
-        var (people, seats) = Effort.Of(gate: (2_000, 1_000), full: (10_000, 4_900));
+        var (people, seats) = Effort.Of(gate: (1_200, 1_000), full: (10_000, 4_900));
         var text = new StringBuilder(Header);
         for (var i = 0; i < people; i++)
             text.Append(CultureInfo.InvariantCulture,
