@@ -95,7 +95,22 @@ public static class MotionText
     public static (string Yes, string No) Effects(AgendaBook book, Session session, ImmutableArray<MotionNow> motions) => Effects(
         // A substitute that settles nothing rewords the main motion, as an amendment does.
         motions[^1] is { Kind: MotionKind.Substitute } rewords && !Lawful.Disposes(session, MotionKind.Substitute) ? rewords with { Kind = MotionKind.Amend } : motions[^1],
-        motions.Length > 1 ? motions[^2] : null, motions[^1].Item is { } item && book.Subject(item) is { } about ? about.BillNumber ?? about.Text.Title : "this", session.Power, BodyOf(book, session.Power));
+        motions.Length > 1 ? motions[^2] : null, SubjectOf(book, motions[^1]), session.Power, BodyOf(book, session.Power));
+
+    /// <summary>A ballot has the motion just above, and quotes it again only where two wordings compete.</summary>
+    public static (string Yes, string No) EffectsOnBallot(AgendaBook book, Session session)
+    {
+        var (yes, no) = Effects(book, session, session.Motions);
+        if (session.Top is not { Kind: MotionKind.Main, Covers.IsEmpty: true } motion)
+            return (yes, no);
+        var body = BodyOf(book, session.Power);
+        if (motion.Words.Position is null)
+            return ($"{body} adopts this motion.", no);
+        return ($"{body} {(session.Power == GroupPower.Decides ? "takes" : "recommends")} this position on {SubjectOf(book, motion)}.", no);
+    }
+
+    private static string SubjectOf(AgendaBook book, MotionNow motion) =>
+        motion.Item is { } item && book.Subject(item) is { } about ? about.BillNumber ?? about.Text.Title : "this";
 
     /// <summary>How a body is called where it acts.</summary>
     private static string BodyOf(AgendaBook book, GroupPower power) => power switch
