@@ -174,6 +174,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await chair.Page.GetByLabel("Why?").FillAsync("The wording was read wrongly.");
         await Press(chair, "Void the vote");
         await Results(phone, "Vote 3: void");
+        await Assertions.Expect(wall.Page.Locator(".stage")).ToContainTextAsync("Vote 3 was voided and will be taken again.");
         await Press(chair, "Open the roll call");
 
         // Taken again: a vote changed, an abstention spoken to the clerk, and a phone that sleeps.
@@ -288,7 +289,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Look("assembly", president, clerk, one);
         await one.Page.GotoAsync("/");
         await Assertions.Expect(one.Page.Locator(".duty").First).ToContainTextAsync("You voted Yes");
-        await one.Page.GetByRole(AriaRole.Link, new() { Name = "Change: " }).ClickAsync();
+        await one.Page.Locator(".duty").GetByRole(AriaRole.Link, new() { Name = "Change" }).ClickAsync();
         await Press(clerk, $"Yes for {last} (Voting Delegate)");
         await Press(president, "Close the vote");
 
@@ -307,7 +308,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         var (room, counts) = (seated.Page.Url, $"of {CityList.All.Count(known => known.IsMember)} present, 2 needed");
         await seated.Page.GotoAsync($"/cities/{CityId.OfName(city)}");
         await Names("[aria-labelledby=delegation]");
-        await seated.Page.GotoAsync("/groups/assembly");
+        await seated.Page.GotoAsync("/groups/general-assembly");
         await Names(".roster .mine");
         await seated.Page.GotoAsync($"/directory?q={city}");
         await Names(".directory");

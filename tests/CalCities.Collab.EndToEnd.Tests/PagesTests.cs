@@ -24,7 +24,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/meetings", "/meetings/eq-next", "/meetings/eq-next/screen", "/meetings/eq-next/record", $"/bills/{Bill}/text/98",
         ],
         ["clerk"] = ["/codes", "/meetings/new", "/meetings/eq-next/sheets", "/cities/davis/record"],
-        ["staff"] = ["/bills/new", $"/alerts/{Bill}", $"/letters/{Bill}/sample", "/groups/assembly"],
+        ["staff"] = ["/bills/new", $"/alerts/{Bill}", $"/letters/{Bill}/sample", "/groups/general-assembly"],
         ["admin"] = ["/design", "/admin", "/admin/imports"],
         ["nobody"] = ["/signin", "/signin/code", "/signin/sent", "/agendas/eq-next", "/access"],
     };

@@ -15,7 +15,7 @@ public sealed class MailSettings
 
     public int Port { get; set; } = 587;
 
-    /// <summary>Who the mails are from: "hub@example.org" or "CalCities Collab &lt;hub@example.org&gt;".</summary>
+    /// <summary>The sender: "hub@example.org" or "CalCities Collab &lt;hub@example.org&gt;".</summary>
     public string From { get; set; } = "";
 
     public string UserName { get; set; } = "";

@@ -15,7 +15,7 @@ internal static class DemoPositions
             new MotionWords(Position.SupportIfAmended, "the state names the map and the measure by which a burden is found", ""),
             "The bill asks for public hearings before a landfill is permitted. Cities hold such hearings today. What counts as a burdened community is left open; the condition closes that.")),
         (Bill("SB72"), new PositionCommand.TakeUnderPolicy(new MotionWords(Position.Watch, "", ""), "Demonstration policy: follow measures that set state targets for water supply")),
-        (DemoLetters.Bill, new PositionCommand.TakeUnderPolicy(new MotionWords(Position.Oppose, "", ""), "Demonstration policy: cities decide on building standards that their climate and ground ask for")),
+        (DemoLetters.Bill, new PositionCommand.TakeUnderPolicy(new MotionWords(Position.Oppose, "", ""), "Demonstration policy: cities set the building standards that local climate and geology require")),
         (Bill("SB594"), new PositionCommand.SetTier(Tier.Priority)),
         (Bill("SB594"), new PositionCommand.Summarize("Requires a public hearing before a new landfill gets its permit.")),
         (DemoLetters.Bill, new PositionCommand.Summarize("Until 2031, cities could not add their own building standards for homes.")),

@@ -66,7 +66,7 @@ internal sealed class ExtractInbox(IServiceProvider services, IOptions<ExtractOp
             // What the hub can't do now holds for the next file too, and an older extract goes first. What else fails is this file's own.
             catch (Exception failure) when (failure is not (TimeoutException or OperationCanceledException))
             {
-                logger.LogWarning(failure, "{File} can't be brought in and waits: {Reason}", file.Name, failure.Message);
+                logger.LogWarning(failure, "{File} can't be imported yet: {Reason}", file.Name, failure.Message);
             }
         }
     }

@@ -25,11 +25,12 @@ public sealed class DeskTests : PagesOnAHub
     {
         var staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
         await SignIn(staff);
-        var (accounts, audit) = (Open("/admin/accounts"), Open("/admin/audit"));
         const string Closed = "You no longer have access to this page. Ask an admin if you need it.";
 
+        await Shows(Open("/admin/audit"), "p", Closed);
+        await DisposeComponentsAsync();
+        var accounts = Open("/admin/accounts");
         await Shows(accounts, "p", "Addresses");
-        await Shows(audit, "p", Closed);
         await Do(staff, new MemberCommand.Suspend("Left"));
         await Shows(accounts, "p", Closed);
     }

@@ -35,7 +35,7 @@ public sealed class HearingAwayTests : PagesOnAHub
 
         log.BeforeCall = () => throw new TimeoutException();
         await Until(() => page.FindAll(".notice").Count > 0 && board.FindAll(".notice").Count > 0);
-        Assert.StartsWith("The connection to the hub’s records is being repaired.", page.Find(".notice").TextContent, StringComparison.Ordinal);
+        Assert.StartsWith("Reconnecting.", page.Find(".notice").TextContent, StringComparison.Ordinal);
     }
 
     private Task Until(Func<bool> reached) => MemoryLog.Until(() =>

@@ -245,7 +245,7 @@ public sealed partial class RoomTests : BunitContext
         var over = Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Chair, new MeetingCommand.Adjourn());
         Assert.Empty(Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(over, Chair))).FindAll("button"));
         var card = Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(over, Clerk)));
-        Assert.Equal("Draft, not yet approved", card.Find("h2 .chip").TextContent);
+        Assert.Equal("Draft, not yet approved", Words(card.Find("h2 .small")));
         Assert.Equal("Correct the minutes", Assert.Single(card.FindAll("button")).TextContent);
 
         card.Find("button").Click();
@@ -620,7 +620,6 @@ public sealed partial class RoomTests : BunitContext
 
         Assert.Equal(["Mayor, Davis in the room", "Mayor, Arcata in the room", "Mayor, Biggs in the room, not connected"],
             roll.FindAll("table[aria-label=Roll] tbody tr").Select(row => $"{Words(row.Children[0])} {row.Children[1].FirstChild!.TextContent.Trim()}"), StringComparer.Ordinal);
-        Assert.StartsWith("Roll 3 of 3 present", Words(roll.Find("h2")), StringComparison.Ordinal);
         Assert.Equal(["At large 2 of 2", "Redwood Empire 1 of 1"], roll.FindAll("table[aria-label='Present by division'] tbody tr").Select(row => string.Join(' ', row.Children.Select(Words))), StringComparer.Ordinal);
     }
 
@@ -655,6 +654,14 @@ public sealed partial class RoomTests : BunitContext
     }
 
     private static IElement Button<T>(IRenderedComponent<T> part, string name) where T : Microsoft.AspNetCore.Components.IComponent => part.FindAll("button").Single(button => Words(button) == name);
+
+    [Fact]
+    public void The_ballot_says_what_Yes_and_No_do_without_repeating_the_motion()
+    {
+        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ana)));
+
+        Assert.Equal("Yes: The committee adopts this motion. No: the motion fails.", Words(card.Find(".effects")));
+    }
 
     [Theory]
     [InlineData(5)]

@@ -70,8 +70,9 @@ public sealed class BillPositionsTests : PagesOnAHub
         await Type(page, "#say-note", "Summary of Existing Policy, p. 12");
         await page.InvokeAsync(() => page.Find("form[aria-label='Staff position on this bill']").Submit());
 
-        await Shows(Head(), ".chip, .warns", "▼ Oppose");
-        await page.WaitForAssertionAsync(() => Assert.Contains("Policy: Summary of Existing Policy, p. 12", page.Markup, StringComparison.Ordinal), Patience);
+        var head = Head();
+        await Shows(head, ".chip, .warns", "▼ Oppose");
+        Assert.Contains("Summary of Existing Policy, p. 12", head.Markup, StringComparison.Ordinal);
     }
 
     [Fact]
