@@ -29,7 +29,8 @@ public sealed partial class Composer
             (receiving, received) = (revision, 0);
         }
 
-        if (text is null || revision != receiving || index != received || index >= MaxParts || parts.Length + text.Length > IDeskGrain.MaxTextLength)
+        if (text is null || revision != receiving || index != received || index >= MaxParts
+            || parts.Length + text.Length > IDeskGrain.MaxTextLength)
         {
             receiving = -1;
             return;
@@ -43,7 +44,8 @@ public sealed partial class Composer
     [JSInvokable]
     public async Task<bool> Keep(string? from, long revision, int count, string? stance, string[]? mentions)
     {
-        if (isSending || !string.Equals(from, key, StringComparison.Ordinal) || Taken(revision, count, stance, mentions) is not { } draft || (lastKept != long.MinValue && Clock.GetElapsedTime(lastKept) < KeepEvery))
+        if (isSending || !string.Equals(from, key, StringComparison.Ordinal) || Taken(revision, count, stance, mentions) is not { } draft
+            || (lastKept != long.MinValue && Clock.GetElapsedTime(lastKept) < KeepEvery))
             return false;
         lastKept = Clock.GetTimestamp();
         return await Desk.Keep(draft);
@@ -56,7 +58,8 @@ public sealed partial class Composer
     [JSInvokable]
     public bool Resume(string? from)
     {
-        if (from is null || !new PostId(from).IsAcceptable || from.Contains('-', StringComparison.Ordinal) || (Editing is null && Look?.Find(new PostId(from)) is not null))
+        if (from is null || !new PostId(from).IsAcceptable || from.Contains('-', StringComparison.Ordinal)
+            || (Editing is null && Look?.Find(new PostId(from)) is not null))
             return false;
         key = from;
         return true;
@@ -120,8 +123,10 @@ public sealed partial class Composer
 
     /// <summary>The draft of the parts that have come, or null where one is missing or something is no draft's.</summary>
     private Draft? Taken(long revision, int count, string? stance, string[]? mentions) =>
-        isReady && revision == receiving && count == received && Enum.TryParse<Stance>(stance, out var said) && Enum.IsDefined(said) && mentions is null or { Length: <= ThreadDecider.MaxMentions }
+        isReady && revision == receiving && count == received && Enum.TryParse<Stance>(stance, out var said)
+            && Enum.IsDefined(said) && mentions is null or { Length: <= ThreadDecider.MaxMentions }
         && (mentions ?? []).All(mention => mention is { Length: <= StreamId.MaxKeyLength })
-            ? new Draft(Place, revision, Command, Post, parts.ToString(), said, inReplyTo, quote, [.. (mentions ?? []).Select(mention => new MemberId(mention))])
+            ? new Draft(Place, revision, Command, Post, parts.ToString(), said, inReplyTo, quote,
+                [.. (mentions ?? []).Select(mention => new MemberId(mention))])
             : null;
 }

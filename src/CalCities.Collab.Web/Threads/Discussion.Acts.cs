@@ -13,8 +13,8 @@ public sealed partial class Discussion
     private string reason = "";
 
     /// <summary>
-    /// A press of a button in a row: what it is to do, and the post in whose row it stands. Both come from the browser: an act or a post that isn't
-    /// known is ignored, and whether the person may is decided with the command.
+    /// A press of a button in a row: what it is to do, and the post in whose row it stands. Both come from the browser:
+    /// an act or a post that isn't known is ignored, and whether the person may is decided with the command.
     /// </summary>
     [JSInvokable]
     public async Task Press(string? act, string? at)
@@ -28,7 +28,7 @@ public sealed partial class Discussion
             await done;
             StateHasChanged();
         }
-        catch (Exception failure) when (!Gone.IsCancellationRequested) // As from a handler of the framework's: the page says that it has failed.
+        catch (Exception failure) when (!Gone.IsCancellationRequested) // The page says that it failed, as with any handler.
         {
             await DispatchExceptionAsync(failure);
         }
@@ -124,7 +124,10 @@ public sealed partial class Discussion
             editing = edited is null ? editing : null;
             atEnd |= edited is null;
             if (edited is null && view is not null)
-                (from, to, LastShown) = (Math.Max(0, thread!.View!.Posts.Count - Math.Max(to - from, Latest)), thread.View.Posts.Count, thread.View.Posts.Count);
+            {
+                var count = thread!.View!.Posts.Count;
+                (from, to, LastShown) = (Math.Max(0, count - Math.Max(to - from, Latest)), count, count);
+            }
             StateHasChanged();
         }
 

@@ -54,8 +54,11 @@ public sealed partial class Discussion
         }
 
         here = passing.Select(p => p.Member).Distinct().Count();
-        hereNames = string.Join("; ", passing.Select(p => names.GetValueOrDefault(p.Member, "")).Where(name => name.Length > 0).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
-        var writers = passing.Where(p => p.Member != Me && string.Equals(p.Kind, Kernel.Passing.Writing, StringComparison.Ordinal)).Select(p => names.GetValueOrDefault(p.Member, "")).Where(name => name.Length > 0).Distinct(StringComparer.Ordinal).ToArray();
+        hereNames = string.Join("; ", passing.Select(p => names.GetValueOrDefault(p.Member, "")).Where(name => name.Length > 0)
+            .Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
+        var writers = passing.Where(p => p.Member != Me && string.Equals(p.Kind, Kernel.Passing.Writing, StringComparison.Ordinal))
+            .Select(p => names.GetValueOrDefault(p.Member, "")).Where(name => name.Length > 0)
+            .Distinct(StringComparer.Ordinal).ToArray();
         writing = writers switch
         {
             [] => "",

@@ -36,7 +36,8 @@ public sealed class WordingTests
 
     [Fact]
     public void Every_text_is_spelled_as_in_America() => None(With(
-        @"(cancel|label|travel|model)l(ed|ing)|(col|fav|hon|lab|behavi|neighb)our\w*|(organ|recogn|author|summar|final)is(e|ed|es|ing|ation)"
+        @"(cancel|label|travel|model)l(ed|ing)|(col|fav|hon|lab|behavi|neighb)our\w*"
+        + "|(organ|recogn|author|summar|final)is(e|ed|es|ing|ation)"
         + "|centre|licence|defence|programme|grey|whilst|amongst|judgement|afterwards|towards|councillors?"));
 
     [Fact]
