@@ -112,7 +112,8 @@ public sealed class DemoFillTests : IDisposable
         List<Recorded<TEvent>> events = [];
         while ((await grain.ReadAfter(events.Count)).Events is { Length: > 0 } page)
             events.AddRange(page);
-        return [.. events.Select(recorded => $"{recorded.Stream} {recorded.Actor} {recorded.Event.GetType().Name} {Kinds.Write(recorded.Event)}")];
+        // The fill and a policy both allot a city's vote, and either may come first: programs are not told apart.
+        return [.. events.Select(one => $"{one.Stream} {one.Actor.Member} {one.Event.GetType().Name} {Kinds.Write(one.Event)}")];
     }
 
     private static async Task<TFact?> Fact<TFact>(TestHub hub, StreamId stream) where TFact : Fact =>
