@@ -34,7 +34,7 @@ catch (Exception refusal) when (refusal is StartRefusedException or HubDatabaseE
 internal sealed partial class Program
 {
     /// <summary>The whole program, not yet started.</summary>
-    internal static WebApplication Build(string[] args)
+    internal static WebApplication Build(string[] args, Action<IServiceCollection>? exchange = null)
     {
         // The program's own files lie beside it; data lies below the folder one calls from.
         var builder = WebApplication.CreateBuilder(new WebApplicationOptions { Args = args, ContentRootPath = AppContext.BaseDirectory });
@@ -54,6 +54,7 @@ internal sealed partial class Program
         builder.AddFeeds();               // calendars, Atom and events by secret addresses
         builder.AddPapers();              // fonts for what is written as PDF
         builder.AddPages();
+        exchange?.Invoke(builder.Services);
 
         var app = builder.Build();
         app.MapPages();

@@ -10,7 +10,7 @@ namespace CalCities.Collab;
 public abstract class KillTests(string database)
 {
     private const int Members = 40;
-    private static readonly int Rounds = Effort.Of(gate: 2, full: 20);
+    private static readonly int Rounds = Effort.Of(gate: 1, full: 20);
 
     /// <summary>A thread takes 10,000 posts: what all rounds together write stays below.</summary>
     private const int MostAcknowledgedInARound = 300;

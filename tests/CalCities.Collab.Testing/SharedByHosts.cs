@@ -6,7 +6,7 @@ using Orleans.Statistics;
 namespace CalCities.Collab.Testing;
 
 /// <summary>What is the same for every host of a process and costly to make. None of it holds a hub's data.</summary>
-internal static class SharedByHosts
+public static class SharedByHosts
 {
     private static TypeConverter? typeNames;
     private static IEnvironmentStatisticsProvider? statistics;

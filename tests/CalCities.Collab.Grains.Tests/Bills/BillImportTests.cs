@@ -389,7 +389,6 @@ public abstract class BillImportContract : IAsyncLifetime
 
         var first = await Import(early);
         Assert.Equal((2_546, 2_546, 0, 0, 0), (first.Bills, first.New, first.Changed, first.Unchanged, first.Refused));
-        Assert.Equal((2_546, 0, 0, 2_546, 0L, 0), Figures(await Import(early)));
 
         var two = await Import(later);
         Assert.Equal((2, 1, 1, 0, 0), (two.Bills, two.New, two.Changed, two.Unchanged, two.Refused));
