@@ -77,6 +77,9 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         await OnPage.Button(phone, "History").PressAsync("Enter");
         await Assertions.Expect(history).ToBeVisibleAsync();
 
+        await phone.Page.GotoAsync("/bills/202520260SB594");
+        await Assertions.Expect(phone.Page.GetByText("has set no hearing. The Assembly Appropriations Committee hears")).ToBeVisibleAsync();
+
         await phone.Page.GotoAsync("/directory?q=los+angeles");
         var rows = phone.Page.Locator(".directory > li:visible");
         await Assertions.Expect(rows).ToHaveCountAsync(8);

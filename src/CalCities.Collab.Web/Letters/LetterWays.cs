@@ -58,7 +58,12 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
         var known = Coming(hearings, now).FirstOrDefault(row => row.Hearing.Committee == rule.Committee);
         // Of a day that the hub knows the history may not have heard the last.
         if ((known?.Hearing.Day ?? HearingsInHistory.Of(bill).FirstOrDefault(told => told.News == HearingNews.Set && told.Date >= today && hearings?.Rows.Any(row => row.Hearing.Day == told.Date) != true)?.Date) is not { } next)
+        {
+            if (Coming(hearings, now).Where(row => row.LettersDue > now).MinBy(row => row.LettersDue) is { LettersDue: { } first } other)
+                return new(to, null, $"The {name} has the bill and has set no hearing. The {other.Committee} Committee hears it on "
+                    + $"{Pacific.Date(other.Hearing.Day)}; letters to it are due {Pacific.DateAndTime(first).TrimEnd('.')}.", []);
             return new(to, null, $"The {name} has the bill; no hearing is announced. Letters are due {rule.ToString().TrimEnd('.')}.{check}", []);
+        }
         var due = known?.LettersDue ?? rule.DueFor(next);
         return due > now ? new(to, due, $"The {name} hears it on {Pacific.Date(next)}. Letters are due {Pacific.DateAndTime(due).TrimEnd('.')}.{check}", [])
             : new(to, due, $"Letters to the {name} were due {Pacific.DateAndTime(due)}; it hears the bill on {Pacific.Date(next)}.",
