@@ -337,8 +337,8 @@ public sealed class DiscussionTests : BunitContext, IAsyncLifetime
         for (var i = 1; i <= 4; i++)
             await Do(await hub.Join($"eq-member-1{i}", "Mayor", $"City {i}", Duty.None, (Eq, Role.Member)), new ThreadCommand.Agree(new("p1")));
         var page = await Show(chair);
-        Assert.Equal("Mayor, City 1; Mayor, City 2; Mayor, City 3 and 1 more agreeName all 4", Words(page.Find(".agreed")));
-        await Press(page, "Name all 4");
+        Assert.Equal("Mayor, City 1; Mayor, City 2; Mayor, City 3 and 1 more agreeShow all 4", Words(page.Find(".agreed")));
+        await Press(page, "Show all 4");
         Assert.Equal("Mayor, City 1; Mayor, City 2; Mayor, City 3; Mayor, City 4 agree", Words(page.Find(".agreed")));
     }
 

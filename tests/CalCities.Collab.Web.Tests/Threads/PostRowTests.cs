@@ -63,7 +63,7 @@ public sealed class PostRowTests : BunitContext
         var agreed = Post() with { Agreements = [.. Enumerable.Range(1, 5).Select(i => new Agreement(new($"m{i}"), By))] };
         var full = Shown(agreed, Alone with { Answers = "Mayor, Davis", Quoted = "Rates", IsPinned = true }) with { IsFirstUnread = true, MayChair = true, MayHide = true };
         var row = Row(full);
-        Assert.Equal(["Name all 5", "Reply", "Agree 5", "More"], row.FindAll("button").Select(button => button.TextContent));
+        Assert.Equal(["Show all 5", "Reply", "Agree 5", "More"], row.FindAll("button").Select(button => button.TextContent));
 
         using var builder = new RenderTreeBuilder();
         typeof(PostRow).GetMethod("BuildRenderTree", BindingFlags.Instance | BindingFlags.NonPublic)!.Invoke(row.Instance, [builder]);
