@@ -102,8 +102,8 @@ public sealed class LetterPagesTests : PagesOnAHub
 
         await SignIn(staff);
         var ofStaff = Render<TodayPage>();
-        await ofStaff.WaitForElementAsync("h1", Patience);
-        await Shows(ofStaff, ".card.due");
+        await Shows(ofStaff, ".card.due h2", "Set up this hub");
+        await Shows(ofStaff, "h1", "Today");
 
         foreach (var command in new LetterCommand[]
                  {
