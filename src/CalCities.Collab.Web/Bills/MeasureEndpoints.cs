@@ -21,11 +21,11 @@ internal static class MeasureEndpoints
 
     public static void MapMeasures(this WebApplication app)
     {
-        app.MapPost("/bills/{bill}/versions", async (HttpContext http, string bill, IDoor door, MeasureFileQueries files, IFormFile? file, [FromForm] string? name, [FromForm] string? on, [FromForm] string? act) =>
+        app.MapPost("/bills/{bill}/versions", async (HttpContext http, string bill, IDoor door, FileQueries files, IFormFile? file, [FromForm] string? name, [FromForm] string? on, [FromForm] string? act) =>
         {
             if (BillNumber.Of(new(bill)) is null)
                 return Results.NotFound();
-            if (file is not { Length: > 0 } || file.Length > MeasureFileQueries.MaxBytes)
+            if (file is not { Length: > 0 } || file.Length > FileQueries.MaxBytes)
                 return Back(MeasureFileRefusals.NoFile);
             var content = new byte[file.Length];
             await using (var read = file.OpenReadStream())
@@ -45,13 +45,13 @@ internal static class MeasureEndpoints
             IResult Back(Refusal refusal) => Results.LocalRedirect($"/bills/{bill}?problem={refusal.Code}");
         }).WithMetadata(new RequestSizeLimitAttribute(MaxSent));
 
-        app.MapGet("/bills/{bill}/files/{hash}", async (HttpContext http, string bill, string hash, LiveTopics topics, MeasureFileQueries files) =>
+        app.MapGet("/bills/{bill}/files/{hash}", async (HttpContext http, string bill, string hash, LiveTopics topics, FileQueries files) =>
         {
             if (BillNumber.Of(new(bill)) is null)
                 return Results.NotFound();
             await using var watch = await topics.Watch<BillSight, BillView, BillEvent>(new BillId(bill).Stream, http.User.Caller().Member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
             // Only what this measure names: rosters and others' texts are kept in the same place.
-            return watch.View?.Files.Values.FirstOrDefault(file => file.Hash == hash) is { } named && await files.Find(named, http.RequestAborted) is { } content
+            return watch.View?.Files.Values.FirstOrDefault(file => file.Hash == hash) is { } named && await files.Find(named.Hash, http.RequestAborted) is { } content
                 ? Results.File(content, Kinds.GetValueOrDefault(Path.GetExtension(named.Name)).Type ?? "application/octet-stream", named.Name) : Results.NotFound();
         });
     }

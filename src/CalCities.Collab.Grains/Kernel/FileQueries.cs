@@ -1,16 +1,16 @@
 using CalCities.Collab.Kernel.Log;
 
-namespace CalCities.Collab.Bills;
+namespace CalCities.Collab.Kernel;
 
-/// <summary>Files of measures that staff entered, kept once under the hash of their content, before a command names them.</summary>
-public sealed class MeasureFileQueries
+/// <summary>Files that staff upload, kept once under the hash of their content, before a command names them.</summary>
+public sealed class FileQueries
 {
     /// <summary>A regulation with its reasons has some hundred pages.</summary>
     public const int MaxBytes = 20 * 1024 * 1024;
 
     private readonly IHubDatabase database;
 
-    internal MeasureFileQueries(IHubDatabase database) => this.database = database;
+    internal FileQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>Keeps it and gives its hash.</summary>
     public async Task<string> Keep(byte[] content, CancellationToken cancel = default)
@@ -20,6 +20,6 @@ public sealed class MeasureFileQueries
         return kept.Hash;
     }
 
-    /// <summary>Null where there is none. Whoever asks has checked that a measure names it: other things are kept there too.</summary>
-    public Task<byte[]?> Find(MeasureFile file, CancellationToken cancel = default) => KeptText.Find(database, file.Hash, cancel);
+    /// <summary>Null where there is none. Whoever asks has checked that the reader may have it: rosters are kept there too.</summary>
+    public Task<byte[]?> Find(string hash, CancellationToken cancel = default) => KeptText.Find(database, hash, cancel);
 }
