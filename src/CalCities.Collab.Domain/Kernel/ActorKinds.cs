@@ -63,6 +63,9 @@ public static class Relations
     public const ActorKinds Everyone = Seats | ActorKinds.Follower | ActorKinds.OtherMember | ActorKinds.CommitteeClerk | ActorKinds.CityClerk | ActorKinds.AppointingOfficer
         | ActorKinds.Staff | ActorKinds.BoardMember | ActorKinds.Admin | ActorKinds.CityOfficial;
 
+    /// <summary>The public.</summary>
+    public const ActorKinds Anyone = Everyone | ActorKinds.Suspended | ActorKinds.Anonymous;
+
     /// <summary>Who acts, whatever the thing.</summary>
     public static ActorKinds Of(Actor actor) => actor switch
     {

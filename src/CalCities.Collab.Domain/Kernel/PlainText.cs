@@ -58,4 +58,7 @@ internal static class PlainText
         Rune.GetUnicodeCategory(rune) is not (UnicodeCategory.SpaceSeparator or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator
             or UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.NonSpacingMark or UnicodeCategory.EnclosingMark or UnicodeCategory.SpacingCombiningMark)
         && rune.Value is not (0x2800 or 0x3164 or 0x115F or 0x1160 or 0xFFA0);     // braille blank and Hangul fillers
+
+    /// <summary>Whether there is something to see, in at most so many characters.</summary>
+    public static bool Fits(string text, int most) => text.Length <= most && !IsBlank(text);
 }

@@ -13,13 +13,11 @@ internal sealed class WebRights : IRights
     /// <summary>Signed in, with or without standing: what needs standing says so on its own page.</summary>
     private const ActorKinds SignedIn = Relations.Everyone | ActorKinds.Suspended;
 
-    private const ActorKinds Anyone = SignedIn | ActorKinds.Anonymous;
-
     public static ImmutableArray<Right> Rows { get; } =
     [
-        new("any", Anyone | ActorKinds.ApiToken, WebRefusals.NotFound,
+        new("any", Relations.Anyone | ActorKinds.ApiToken, WebRefusals.NotFound,
             "GET file", "GET /{**path:file}", "any /health/live", "any /health/ready", "page /not-found", "page /error"),
-        new("any", Anyone, WebRefusals.NotFound,
+        new("any", Relations.Anyone, WebRefusals.NotFound,
             "page /agendas/{Id}", "page /signin", "page /access", "POST /signin/demo", "POST /signout", "GET /_framework/opaque-redirect", "any /_blazor/disconnect/"),
         new("any", SignedIn, WebRefusals.SignInFirst,
             "page /", "page /bills", "page /bills/new", "GET /bills/{bill}/files/{hash}", "page /alerts/{Bill}", "page /bills/{Id}", "page /bills/{Id}/text/{Print}", "page /bills/{Id}/compare/{From}/{To}", "page /hearings", "page /hearings/letters", "page /hearings/letters/{Committee}", "page /hearings/{Id}", "page /groups", "page /groups/{Slug}", "page /threads/new", "page /threads/{Id}", "page /meetings", "page /meetings/new", "page /meetings/{Id}", "page /meetings/{Id}/screen", "page /meetings/{Id}/record", "page /meetings/{Id}/sheets", "GET /meetings/{id}/votes.csv", "GET /meetings/{id}/minutes.docx", "GET /meetings/{id}/minutes.pdf", "GET /meetings/{id}/results.pdf",

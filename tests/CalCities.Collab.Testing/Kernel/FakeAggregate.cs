@@ -100,4 +100,7 @@ public static class By
     /// <summary>Someone who works for the league, or follows it.</summary>
     public static Actor Person(string slug, Duty duty) =>
         new Actor.Person(new MemberId(slug), new Standing(duty.ToString(), null, duty, []));
+
+    /// <summary>A person as sights know them.</summary>
+    public static Viewer Looking(this Actor person) => new(((Actor.Person)person).Member, ((Actor.Person)person).Standing);
 }

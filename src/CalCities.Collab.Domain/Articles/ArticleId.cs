@@ -1,0 +1,12 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Articles;
+
+/// <summary>A text that staff publish for anyone to read, by the last part of its address.</summary>
+[GenerateSerializer, Immutable, Alias("articles.id")]
+public readonly record struct ArticleId(string Value) : IAggregateId<ArticleCommand, ArticleEvent>
+{
+    public StreamId Stream => new("article", Value);
+
+    public override string ToString() => Value;
+}

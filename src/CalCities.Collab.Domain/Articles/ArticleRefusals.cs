@@ -1,0 +1,19 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Articles;
+
+public static class ArticleRefusals
+{
+    public static readonly Refusal OnlyStaff = new("OnlyStaff", "Only league staff can change the public pages.");
+    public static readonly Refusal TitleTaken = new("TitleTaken",
+        "Something with this title was already published. Choose another title, or edit that one.");
+    public static readonly Refusal ChangedMeanwhile = new("ChangedMeanwhile",
+        "This was changed while you were writing. Check the public page, then publish again to replace it with your text.");
+    public static readonly Refusal BadTitle = new("BadTitle", $"Give a title of up to {ArticleDecider.MaxTitleLength} characters.");
+    public static readonly Refusal BadSummary = new("BadSummary", $"Give a summary of up to {ArticleDecider.MaxSummaryLength} characters.");
+    public static readonly Refusal TooLong = new("TooLong",
+        $"Shorten the text to {ArticleDecider.MaxBodyLength:N0} characters, or add it to the library.");
+    public static readonly Refusal BadPriority = new("BadPriority",
+        $"A priority needs a year such as 2027, a number from 1 to {ArticleDecider.MaxRank}, and at most {ArticleDecider.MaxBills} bills.");
+    public static readonly Refusal BadContact = new("BadContact", "Give the office, a phone number and one email address.");
+}
