@@ -3,6 +3,9 @@ namespace CalCities.Collab.Kernel;
 /// <summary>Clock and calendar of the state's offices, in the capital and in city halls.</summary>
 public static class California
 {
+    /// <summary>An earlier date is a slip, such as a year typed with two digits.</summary>
+    public static readonly DateOnly Statehood = new(1850, 9, 9);
+
     private static readonly TimeZoneInfo Zone = TimeZoneInfo.FindSystemTimeZoneById("America/Los_Angeles");
 
     /// <summary>What clocks there show at an instant.</summary>

@@ -1,0 +1,27 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace CalCities.Collab.Library;
+
+/// <summary>One paragraph of one edition, for ever: "/library/bylaws/2/7.3". A text cites it by holding that address.</summary>
+public sealed partial record ParagraphAddress(DocumentId Document, int Edition, int Chapter, int Paragraph)
+{
+    public string Number => string.Create(CultureInfo.InvariantCulture, $"{Chapter}.{Paragraph}");
+
+    /// <summary>What a text cites, in its order and each once.</summary>
+    public static IEnumerable<ParagraphAddress> In(string text) => Pattern().Matches(text).Select(Of).Distinct();
+
+    public static bool IsIn(string text) => Pattern().IsMatch(text);
+
+    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"/library/{Document}/{Edition}/{Number}");
+
+    private static ParagraphAddress Of(Match found)
+    {
+        return new(new(found.Groups[1].Value), Part(2), Part(3), Part(4));
+
+        int Part(int group) => int.Parse(found.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
+    }
+
+    [GeneratedRegex(@"/library/([a-z0-9-]{1,120})/([0-9]{1,3})/([0-9]{1,5})\.([0-9]{1,5})(?![0-9])", RegexOptions.CultureInvariant, 1000)]
+    private static partial Regex Pattern();
+}

@@ -1,0 +1,10 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Library;
+
+[Alias("library.IDocumentGrain")]
+public interface IDocumentGrain : IEventSourcedGrain<DocumentCommand, DocumentEvent>;
+
+[GrainType("document")]
+internal sealed class DocumentGrain(GrainLog log, TimeProvider clock)
+    : EventSourcedGrain<DocumentDecider, DocumentView, DocumentCommand, DocumentEvent>(log, clock), IDocumentGrain;

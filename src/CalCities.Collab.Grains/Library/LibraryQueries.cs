@@ -1,0 +1,79 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Text.Json;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
+using Dapper;
+
+namespace CalCities.Collab.Library;
+
+/// <summary>A document and its editions, the first first.</summary>
+public sealed record DocumentRow(DocumentId Id, ImmutableArray<EditionHead> Editions)
+{
+    public EditionHead Latest => Editions[^1];
+}
+
+public sealed record Edition(DocumentId Document, EditionHead Head, ImmutableArray<EditionChapter> Chapters)
+{
+    public IEnumerable<Passage> Passages =>
+        from chapter in Chapters.Index()
+        from paragraph in chapter.Item.Paragraphs.Index()
+        select new Passage(new(Document, Head.Number, chapter.Index + 1, paragraph.Index + 1), Head, chapter.Item.Title, paragraph.Item);
+}
+
+/// <summary>A paragraph's words, with where they stand.</summary>
+public sealed record Passage(ParagraphAddress Address, EditionHead Edition, string Chapter, string Words);
+
+/// <summary>The library, from its index; anyone may read it.</summary>
+public sealed class LibraryQueries
+{
+    /// <summary>Editions never change, and a room cites the same one on every page. This many take 30 MB at most.</summary>
+    private const int MaxKept = 50;
+
+    private readonly ConcurrentDictionary<(DocumentId, int), Edition> kept = new();
+    private readonly IHubDatabase database;
+
+    internal LibraryQueries(IHubDatabase database) => this.database = database;
+
+    public async Task<ImmutableArray<DocumentRow>> All()
+    {
+        var rows = await database.Read(connection =>
+            connection.QueryAsync<(string Document, string Head)>("select document, head from editions order by document, number"));
+        return
+        [
+            .. rows.GroupBy(row => new DocumentId(row.Document), row => Read<EditionHead>(row.Head))
+                .Select(editions => new DocumentRow(editions.Key, [.. editions])),
+        ];
+    }
+
+    /// <summary>The latest edition of each document.</summary>
+    public async Task<IEnumerable<Edition>> Current() =>
+        (await Task.WhenAll((await All()).Select(document => Find(document.Id, document.Latest.Number)))).OfType<Edition>();
+
+    public async Task<Edition?> Find(DocumentId document, int number)
+    {
+        if (kept.TryGetValue((document, number), out var known))
+            return known;
+        var (head, chapters) = await database.Read(connection => connection.QuerySingleOrDefaultAsync<(string?, string)>(
+            "select head, chapters from editions where document = @id and number = @number", new { id = document.Value, number }));
+        if (head is null)
+            return null;
+        if (kept.Count >= MaxKept)
+            kept.Clear();
+        return kept[(document, number)] = new(document, Read<EditionHead>(head), Read<ImmutableArray<EditionChapter>>(chapters));
+    }
+
+    public async Task<Passage?> Find(ParagraphAddress address) =>
+        (await Find(address.Document, address.Edition))?.Passages.FirstOrDefault(passage => passage.Address == address);
+
+    /// <summary>The paragraphs of current editions that hold all these words.</summary>
+    public async Task<IEnumerable<Passage>> Search(string? typed)
+    {
+        if (SearchText.Words(typed) is not { Length: > 0 } words)
+            return [];
+        return (await Current()).SelectMany(edition => edition.Passages)
+            .Where(passage => SearchText.Holds($"{passage.Edition.Title} {passage.Chapter} {passage.Words}", words));
+    }
+
+    private static T Read<T>(string json) => JsonSerializer.Deserialize<T>(json, Kinds.Json)!;
+}
