@@ -1,0 +1,14 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Filings;
+
+/// <summary>The campaign filings that a filer must also post on its own website (Government Code 84222.5).</summary>
+[GenerateSerializer, Immutable, Alias("filings.id")]
+public readonly record struct FilingsId(string Value) : IAggregateId<FilingCommand, FilingEvent>
+{
+    public static FilingsId League { get; } = new("league");
+
+    public StreamId Stream => new("filings", Value);
+
+    public override string ToString() => Value;
+}

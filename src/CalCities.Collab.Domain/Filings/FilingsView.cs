@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Filings;
+
+/// <summary>A filing with its number, from 1, and the moment at which the hub made it public.</summary>
+[GenerateSerializer, Immutable, Alias("filings.posted-filing")]
+public sealed record PostedFiling(int Number, Filing Filing, DateTimeOffset Posted);
+
+/// <summary>All filings, in the order of their posting.</summary>
+[GenerateSerializer, Immutable, Alias("filings.view")]
+public sealed record FilingsView(ImmutableArray<PostedFiling> All) : IView<FilingsView, FilingEvent>
+{
+    public static FilingsView Blank(StreamId stream) => FilingDecider.Initial;
+
+    public static FilingsView Fold(FilingsView view, Recorded<FilingEvent> recorded) => recorded.Event switch
+    {
+        FilingEvent.Posted e => new(view.All.Add(new(view.All.Length + 1, e.Filing, recorded.Time))),
+        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
+    };
+
+    public PostedFiling? Find(int number) => All.FirstOrDefault(posted => posted.Number == number);
+
+    public PostedFiling? AmendmentOf(int number) => All.LastOrDefault(later => later.Filing.Amends == number);
+}
+
+/// <summary>Filings are public by law.</summary>
+public sealed class FilingSight : ISight<FilingsView, FilingEvent>
+{
+    public static string StreamType => "filings";
+
+    public static FilingsView ForAnyone(FilingsView view) => view;
+
+    public static FilingsView? For(Viewer viewer, FilingsView view) => view;
+
+    public static Recorded<FilingEvent>? For(Viewer viewer, FilingsView view, Recorded<FilingEvent> recorded) => recorded;
+}
