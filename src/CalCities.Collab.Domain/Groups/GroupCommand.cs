@@ -12,7 +12,12 @@ public abstract record GroupCommand : ICommand
 {
     private GroupCommand() { }
 
-    ImmutableArray<StreamId> ICommand.Needs => this is Merge c && StreamId.TryParse(c.Into.Stream.ToString(), out var into) ? [into] : [];
+    ImmutableArray<StreamId> ICommand.Needs => this switch
+    {
+        Merge c when StreamId.TryParse(c.Into.Stream.ToString(), out var into) => [into],
+        Join c => [c.City.Stream],
+        _ => [],
+    };
 
     [GenerateSerializer, Immutable, Alias("groups.found")]
     public sealed record Found(string Name, GroupKind Kind, string Scope) : GroupCommand;
@@ -50,6 +55,17 @@ public abstract record GroupCommand : ICommand
 
     [GenerateSerializer, Immutable, Alias("groups.vacate-seat")]
     public sealed record VacateSeat(MemberId Member) : GroupCommand;
+
+    /// <summary>Says whether officials may join by themselves, and so read the group's own threads.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.set-open")]
+    public sealed record SetOpen(bool IsOpen) : GroupCommand;
+
+    /// <summary>An official of this city takes a seat in an open group.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.join")]
+    public sealed record Join(CityId City) : GroupCommand;
+
+    [GenerateSerializer, Immutable, Alias("groups.leave")]
+    public sealed record Leave : GroupCommand;
 
     /// <summary>Takes someone off the roster that the next term begins with.</summary>
     [GenerateSerializer, Immutable, Alias("groups.vacate-next")]

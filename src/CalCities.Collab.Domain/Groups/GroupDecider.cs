@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 
@@ -48,6 +49,10 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
     /// <summary>Seats that their appointers have not filled.</summary>
     [Id(6)]
     public int Vacancies { get; init; }
+
+    /// <summary>Officials may join by themselves.</summary>
+    [Id(8)]
+    public bool IsOpen { get; init; }
 }
 
 /// <summary>A seat that someone holds: appointed by whom (null: counted by no appointer), and for an alternate whose holder's.</summary>
@@ -100,19 +105,12 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static Body Initial => new Body.Unfounded();
-    public static int FoldVersion => 3;
+    public static int FoldVersion => 4;
 
     public static Decision<GroupEvent> Decide(Body state, GroupCommand command, Circumstances given) =>
         (state, command) switch
         {
-            (_, GroupCommand.BeginTerm) when GroupRights.BeginTerm.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
-            (_, GroupCommand.Appoint c) when GroupRights.Appoint.Against(GroupRights.To(given.Actor, c.Appointer)) is { } refusal => refusal,
-            (_, GroupCommand.VacateSeat c) when GroupRights.Appoint.Against(GroupRights.To(given.Actor, SeatOf(state, c.Member)?.By)) is { } refusal => refusal,
-            (_, GroupCommand.VacateNext c) when GroupRights.Appoint.Against(GroupRights.To(given.Actor, NextSeatOf(state, c.Member)?.By)) is { } refusal => refusal,
-            (_, GroupCommand.FillSeat or GroupCommand.SeatDelegation) when GroupRights.Fill.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
-            (_, GroupCommand.Allot { Appointer.IsCity: true }) when GroupRights.AllotVote.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
-            (_, not (GroupCommand.Allot { Appointer.IsCity: true } or GroupCommand.FillSeat or GroupCommand.SeatDelegation or GroupCommand.BeginTerm or GroupCommand.Appoint or GroupCommand.VacateSeat or GroupCommand.VacateNext))
-                when GroupRights.Keep.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
+            _ when Forbidden(state, command, given.Actor) is { } refusal => refusal,
 
             (Body.Unfounded, GroupCommand.Found c) => Unnamed(c.Name, c.Scope) is { } refusal ? refusal : new GroupEvent.Founded(c.Name, c.Kind, c.Scope),
             (_, GroupCommand.Found) => GroupRefusals.AlreadyFounded,
@@ -126,6 +124,9 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
                 : c.Rules.LeavesOutItsChair ? GroupRefusals.ChairLeftOut
                 : g.Known.Rules == c.Rules ? Decision<GroupEvent>.Accept() : new GroupEvent.RulesSet(c.Rules),
             (Body.Founded g, GroupCommand.Allot c) => Allot(g, c),
+            (Body.Founded g, GroupCommand.SetOpen c) => Joining.SetOpen(g.Known, c.IsOpen),
+            (Body.Founded g, GroupCommand.Join c) => Joining.Join(g, (Actor.Person)given.Actor, given.Fact<CityFact>(c.City.Stream)),
+            (Body.Founded g, GroupCommand.Leave) => Joining.Leave(g, ((Actor.Person)given.Actor).Member),
 
             (Body.Founded g, GroupCommand.FillSeat c) when SeatOf(g, c.Member) is { } held && held.Role == c.Role => Decision<GroupEvent>.Accept(),
             (Body.Founded { Known.Kind: GroupKind.GeneralAssembly }, GroupCommand.FillSeat c) when new Held(c.Role, null, null).Counts => GroupRefusals.OnlyCitiesVote,
@@ -159,6 +160,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded g, GroupEvent.Renamed e) => g with { Known = g.Known with { Name = e.Name } },
             (Body.Founded g, GroupEvent.Empowered e) => g with { Power = e.Power },
             (Body.Founded g, GroupEvent.GuardSet e) => g with { Known = g.Known with { Guard = e.Mode } },
+            (Body.Founded g, GroupEvent.OpenSet e) => g with { Known = g.Known with { IsOpen = e.IsOpen } },
             (Body.Founded g, GroupEvent.RulesSet e) => g with { Known = g.Known with { Rules = e.Rules } },
             (Body.Founded g, GroupEvent.Allotted e) => g with { Allotments = e.Seats == 0 ? g.Allotments.Remove(e.Appointer.Value) : g.Allotments.SetItem(e.Appointer.Value, e.Seats) },
             (Body.Founded g, GroupEvent.SeatFilled e) => g with { Seats = g.Seats.SetItem(e.Member.Value, new Held(e.Role, null, null)) },
@@ -198,6 +200,19 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         GroupKind.PolicyCommittee or GroupKind.ResolutionsCommittee => GroupPower.Recommends,
         GroupKind.Board or GroupKind.GeneralAssembly => GroupPower.Decides,
         _ => GroupPower.Discusses,
+    };
+
+    private static Refusal? Forbidden(Body state, GroupCommand command, Actor actor) => command switch
+    {
+        GroupCommand.BeginTerm => GroupRights.BeginTerm.Against(Relations.Of(actor)),
+        GroupCommand.Appoint c => GroupRights.Appoint.Against(GroupRights.To(actor, c.Appointer)),
+        GroupCommand.VacateSeat c => GroupRights.Appoint.Against(GroupRights.To(actor, SeatOf(state, c.Member)?.By)),
+        GroupCommand.VacateNext c => GroupRights.Appoint.Against(GroupRights.To(actor, NextSeatOf(state, c.Member)?.By)),
+        GroupCommand.FillSeat or GroupCommand.SeatDelegation => GroupRights.Fill.Against(Relations.Of(actor)),
+        GroupCommand.Allot { Appointer.IsCity: true } => GroupRights.AllotVote.Against(Relations.Of(actor)),
+        GroupCommand.Join c => GroupRights.Join.Against(actor is Actor.Person person ? person.Standing.To(c.City) : ActorKinds.Nobody),
+        GroupCommand.Leave => GroupRights.Leave.Against(actor is Actor.Person ? ActorKinds.Oneself : ActorKinds.Nobody),
+        _ => GroupRights.Keep.Against(Relations.Of(actor)),
     };
 
     private static Refusal? Unnamed(string? name, string? scope) =>

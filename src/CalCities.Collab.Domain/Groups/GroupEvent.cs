@@ -24,6 +24,9 @@ public abstract record GroupEvent
     [GenerateSerializer, Immutable, Alias("groups.rules-set.v1")]
     public sealed record RulesSet(BodyRules Rules) : GroupEvent;
 
+    [GenerateSerializer, Immutable, Alias("groups.open-set.v1")]
+    public sealed record OpenSet(bool IsOpen) : GroupEvent;
+
     [GenerateSerializer, Immutable, Alias("groups.allotted.v1")]
     public sealed record Allotted(Appointer Appointer, int Seats) : GroupEvent;
 

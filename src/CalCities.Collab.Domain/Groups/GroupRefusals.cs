@@ -27,4 +27,12 @@ public static class GroupRefusals
     public static readonly Refusal BadTerm = new("BadTerm", $"A term has a name of 1 to {GroupDecider.MaxTermLength} characters, such as 2026–27, and begins in the future.");
     public static readonly Refusal IntoItself = new("IntoItself", "Choose a different group to merge into.");
     public static readonly Refusal ReasonMissing = new("ReasonMissing", $"Say why in 1 to {GroupDecider.MaxReasonLength} characters: the reason is shown on the group's page.");
+
+    public static readonly Refusal NeverOpen = new("NeverOpen", "Only divisions, departments, caucuses and exchanges can be open to join.");
+    public static readonly Refusal NotOpen = new("NotOpen", "This group isn’t open to join. Ask league staff for a seat.");
+    public static readonly Refusal OnlyOfficials = new("OnlyOfficials",
+        "Officials of member cities can join. If that is you, ask league staff to check your account.");
+    public static readonly Refusal OtherDivision = new("OtherDivision",
+        "Your city is in another division. Find it in the list of member cities.");
+    public static readonly Refusal AskToLeave = new("AskToLeave", "To give up this seat, ask whoever appointed you, or league staff.");
 }

@@ -8,7 +8,8 @@ namespace CalCities.Collab.Groups;
 public sealed class GroupRights : IRights
 {
     public static readonly Right Keep = new("any", ActorKinds.Program | ActorKinds.Admin | ActorKinds.Staff, GroupRefusals.OnlyTheHub,
-        "groups.found", "groups.rename", "groups.empower", "groups.set-guard", "groups.set-rules", "groups.allot", "groups.plan-term", "groups.merge", "groups.retire");
+        "groups.found", "groups.rename", "groups.empower", "groups.set-guard", "groups.set-rules", "groups.allot",
+        "groups.set-open", "groups.plan-term", "groups.merge", "groups.retire");
 
     /// <summary>Also by the rule that follows who is a member city.</summary>
     public static readonly Right AllotVote = new("a member city's vote", ActorKinds.Program | ActorKinds.Rule | ActorKinds.Admin | ActorKinds.Staff, GroupRefusals.OnlyTheHub, "groups.allot");
@@ -19,11 +20,15 @@ public sealed class GroupRights : IRights
     public static readonly Right Appoint = new("a seat of one's appointing", ActorKinds.Program | ActorKinds.Rule | ActorKinds.Admin | ActorKinds.Staff | ActorKinds.AppointingOfficer,
         GroupRefusals.OnlyItsAppointer, "groups.appoint", "groups.vacate-seat", "groups.vacate-next");
 
+    public static readonly Right Join = new("an open group", ActorKinds.CityOfficial, GroupRefusals.OnlyOfficials, "groups.join");
+
+    public static readonly Right Leave = new("one's own seat", ActorKinds.Oneself, GroupRefusals.AskToLeave, "groups.leave");
+
     public static readonly Right BeginTerm = new("any", ActorKinds.Program | ActorKinds.Rule, GroupRefusals.OnlyTheHub, "groups.begin-term");
 
     public static readonly Right See = new("any", Relations.Everyone | ActorKinds.ApiToken, KernelRefusals.NoStanding, "see group");
 
-    public static ImmutableArray<Right> Rows { get; } = [Keep, AllotVote, Fill, Appoint, BeginTerm, See];
+    public static ImmutableArray<Right> Rows { get; } = [Keep, AllotVote, Fill, Appoint, Join, Leave, BeginTerm, See];
 
     public static bool MayKeep(Standing standing) => Keep.Allows(Relations.Of(standing));
 

@@ -27,6 +27,8 @@ internal static class LeagueSeed
         var position = await door.Send(group.Group, $"found-{group.Group}", new GroupCommand.Found(group.Name, group.Kind, group.Scope), cancel);
         if (group.Group == Rural)
             position = await door.Send(group.Group, $"empower-{group.Group}", new GroupCommand.Empower(GroupPower.Shares), cancel);
+        if (group.Group == Rural || group.Kind is GroupKind.Caucus or GroupKind.Division)
+            position = await door.Send(group.Group, $"open-{group.Group}", new GroupCommand.SetOpen(true), cancel);
         // Sent together, appended together.
         var allotted = await Task.WhenAll(League.Allotments.Where(seats => seats.Group == group.Group)
             .Select(seats => door.Send(group.Group, $"allot-{group.Group}-{seats.By}", new GroupCommand.Allot(seats.By, seats.Seats), cancel)));
