@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using CalCities.Collab.Applications;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -66,6 +67,10 @@ public abstract record GroupCommand : ICommand
 
     [GenerateSerializer, Immutable, Alias("groups.leave")]
     public sealed record Leave : GroupCommand;
+
+    /// <summary>An appointment from a round of applications, which is answered by an event whether or not the seat can be given.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.seat-applicant")]
+    public sealed record SeatApplicant(RoundId Round, MemberId Member, Role Role, Appointer By, bool NextTerm) : GroupCommand;
 
     /// <summary>Takes someone off the roster that the next term begins with.</summary>
     [GenerateSerializer, Immutable, Alias("groups.vacate-next")]

@@ -53,6 +53,9 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
     /// <summary>Officials may join by themselves.</summary>
     [Id(8)]
     public bool IsOpen { get; init; }
+
+    [Id(9)]
+    public bool HasNextTerm { get; init; }
 }
 
 /// <summary>A seat that someone holds: appointed by whom (null: counted by no appointer), and for an alternate whose holder's.</summary>
@@ -115,6 +118,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Unfounded, GroupCommand.Found c) => Unnamed(c.Name, c.Scope) is { } refusal ? refusal : new GroupEvent.Founded(c.Name, c.Kind, c.Scope),
             (_, GroupCommand.Found) => GroupRefusals.AlreadyFounded,
             (Body.Unfounded, _) => GroupRefusals.NotFounded,
+            (_, GroupCommand.SeatApplicant c) => Answer(c, SeatApplicant(state, c, given.Actor)),
             (Body.Ended, _) => GroupRefusals.Ended,
 
             (Body.Founded, GroupCommand.Rename c) => Unnamed(c.Name, c.Scope) is { } refusal ? refusal : new GroupEvent.Renamed(c.Name, c.Scope),
@@ -170,6 +174,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded { Next: { } next } g, GroupEvent.NextAppointed e) =>
                 g with { Next = next with { Seats = next.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) } },
             (Body.Founded { Next: { } next } g, GroupEvent.NextVacated e) => g with { Next = next with { Seats = next.Seats.Remove(e.Member.Value) } },
+            (_, GroupEvent.ApplicantAnswered) => state,
             (Body.Founded g, GroupEvent.TermBegun) => g with { Next = null },
             (Body.Founded g, GroupEvent.Merged or GroupEvent.Retired) => new Body.Ended(g.Known with { HasEnded = true }),
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
@@ -180,6 +185,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         Body.Founded g => g.Known with
         {
             Power = g.Power,
+            HasNextTerm = g.Next is not null,
             Seats = g.Seats,
             Vacancies = VacanciesIn(g.Allotments, g.Seats),
         },
@@ -211,6 +217,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         GroupCommand.FillSeat or GroupCommand.SeatDelegation => GroupRights.Fill.Against(Relations.Of(actor)),
         GroupCommand.Allot { Appointer.IsCity: true } => GroupRights.AllotVote.Against(Relations.Of(actor)),
         GroupCommand.Join c => GroupRights.Join.Against(actor is Actor.Person person ? person.Standing.To(c.City) : ActorKinds.Nobody),
+        GroupCommand.SeatApplicant => GroupRights.SeatApplicant.Against(Relations.Of(actor)),
         GroupCommand.Leave => GroupRights.Leave.Against(actor is Actor.Person ? ActorKinds.Oneself : ActorKinds.Nobody),
         _ => GroupRights.Keep.Against(Relations.Of(actor)),
     };
@@ -254,6 +261,24 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             : seats.TryGetValue(c.Member.Value, out var before) && before == held ? Decision<GroupEvent>.Accept()
             : c.NextTerm ? new GroupEvent.NextAppointed(c.Member, c.Role, c.Appointer, c.AlternateFor)
             : new GroupEvent.Appointed(c.Member, c.Role, c.Appointer, c.AlternateFor);
+    }
+
+    private static Decision<GroupEvent> Answer(GroupCommand.SeatApplicant c, Decision<GroupEvent> seating) =>
+        Decision<GroupEvent>.Accept([.. seating.Events, new GroupEvent.ApplicantAnswered(c.Round, c.Member, seating.Refusal?.Sentence)]);
+
+    private static Decision<GroupEvent> SeatApplicant(Body state, GroupCommand.SeatApplicant c, Actor actor)
+    {
+        if (state is not Body.Founded g)
+            return GroupRefusals.Ended;
+        if ((c.NextTerm ? g.Next?.Seats : g.Seats) is not { } seats)
+            return GroupRefusals.NoTermPlanned;
+        if (c.Role != Role.Member && seats.Any(seat => seat.Value.Role == c.Role && seat.Key != c.Member.Value))
+            return GroupRefusals.OfficeFilled;
+
+        // Who sits here already keeps their appointer, and loses no office.
+        var held = seats.GetValueOrDefault(c.Member.Value) is { Counts: true } counted ? counted : null;
+        var role = c.Role == Role.Member ? held?.Role ?? c.Role : c.Role;
+        return Appoint(g, new(c.Member, role, held?.By ?? c.By, null, c.NextTerm), actor);
     }
 
     private static Decision<GroupEvent> PlanTerm(Body.Founded g, GroupCommand.PlanTerm c, Circumstances given) =>

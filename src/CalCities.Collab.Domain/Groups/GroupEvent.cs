@@ -1,3 +1,4 @@
+using CalCities.Collab.Applications;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Groups;
@@ -39,6 +40,10 @@ public abstract record GroupEvent
 
     [GenerateSerializer, Immutable, Alias("groups.seat-vacated.v1")]
     public sealed record SeatVacated(MemberId Member) : GroupEvent;
+
+    /// <summary>Hindrance: why they have no seat; null when they have it.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.applicant-answered.v1")]
+    public sealed record ApplicantAnswered(RoundId Round, MemberId Member, string? Hindrance) : GroupEvent;
 
     [GenerateSerializer, Immutable, Alias("groups.term-planned.v1")]
     public sealed record TermPlanned(string Name, DateTimeOffset Begins) : GroupEvent;

@@ -34,5 +34,6 @@ public static class GroupRefusals
         "Officials of member cities can join. If that is you, ask league staff to check your account.");
     public static readonly Refusal OtherDivision = new("OtherDivision",
         "Your city is in another division. Find it in the list of member cities.");
+    public static readonly Refusal OfficeFilled = new("OfficeFilled", "That office is filled. Vacate it on the group’s page first.");
     public static readonly Refusal AskToLeave = new("AskToLeave", "To give up this seat, ask whoever appointed you, or league staff.");
 }

@@ -41,6 +41,7 @@ public sealed record GroupView(
             GroupEvent.SeatFilled e => view with { Seats = view.Seats.SetItem(e.Member.Value, new Held(e.Role, null, null)) },
             GroupEvent.Appointed e => view with { Seats = view.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) },
             GroupEvent.SeatVacated e => view with { Seats = view.Seats.Remove(e.Member.Value) },
+            GroupEvent.ApplicantAnswered => view,
             GroupEvent.TermPlanned e => view with { Next = new NextTerm(e.Name, e.Begins, view.Next?.Seats ?? NoSeats) },
             GroupEvent.NextAppointed e => view with { Next = view.Next! with { Seats = view.Next.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) } },
             GroupEvent.NextVacated e => view with { Next = view.Next! with { Seats = view.Next.Seats.Remove(e.Member.Value) } },
@@ -64,12 +65,13 @@ public sealed record GroupEnd(GroupId? Into, string? Reason);
 /// <summary>What became of a group at a time, in words.</summary>
 public sealed record GroupPast(DateTimeOffset At, string What);
 
-/// <summary>Every member may see every group and who sits in it.</summary>
+/// <summary>Every member may see every group and who sits in it, but not who applied.</summary>
 public sealed class GroupSight : ISight<GroupView, GroupEvent>
 {
     public static string StreamType => "group";
 
     public static GroupView? For(Viewer viewer, GroupView view) => view;
 
-    public static Recorded<GroupEvent>? For(Viewer viewer, GroupView view, Recorded<GroupEvent> recorded) => recorded;
+    public static Recorded<GroupEvent>? For(Viewer viewer, GroupView view, Recorded<GroupEvent> recorded) =>
+        recorded.Event is GroupEvent.ApplicantAnswered ? null : recorded;
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Alerts;
+using CalCities.Collab.Applications;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Conversations;
 using CalCities.Collab.Following;
@@ -60,8 +61,8 @@ internal sealed class RecordOf
                 return false;
             if (record.member is { } person)
                 return who == person;
-            // What someone follows is theirs alone.
-            if (recorded.Event is FollowingEvent)
+            // What someone follows or applies for is theirs alone.
+            if (recorded.Event is FollowingEvent or RoundEvent)
                 return false;
             // These are of the city that their stream names, wherever the person is now, and read by its own clerk.
             if (recorded.Event is LetterEvent or ConversationEvent)

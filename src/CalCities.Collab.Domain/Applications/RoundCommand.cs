@@ -1,0 +1,50 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Applications;
+
+/// <summary>Everything that can be asked of a round. By: the desk on which the officer saw the application.</summary>
+[GenerateSerializer, Alias("applications.command")]
+public abstract record RoundCommand : ICommand
+{
+    private RoundCommand() { }
+
+    ImmutableArray<StreamId> ICommand.Needs => this switch
+    {
+        Open c => [.. c.Plan.Groups.Select(group => group.Stream)],
+        Apply c => [c.City.Stream, .. c.Choices.Concat(c.Through).Select(group => group.Stream)],
+        _ => [],
+    };
+
+    [GenerateSerializer, Immutable, Alias("applications.open")]
+    public sealed record Open(RoundPlan Plan) : RoundCommand;
+
+    [GenerateSerializer, Immutable, Alias("applications.move-deadline")]
+    public sealed record MoveDeadline(DateOnly LastDay) : RoundCommand;
+
+    /// <summary>Choices: the first first. Through: the applicant's division, department and caucus, or their coastal region.</summary>
+    [GenerateSerializer, Immutable, Alias("applications.apply")]
+    public sealed record Apply(CityId City, ImmutableArray<GroupId> Choices, ImmutableArray<GroupId> Through, string Brings, bool HasServed)
+        : RoundCommand;
+
+    [GenerateSerializer, Immutable, Alias("applications.withdraw")]
+    public sealed record Withdraw : RoundCommand;
+
+    /// <summary>This desk does not appoint them: the next gets the application, and after the last they are not placed.</summary>
+    [GenerateSerializer, Immutable, Alias("applications.pass")]
+    public sealed record Pass(MemberId Member, Appointer By) : RoundCommand;
+
+    [GenerateSerializer, Immutable, Alias("applications.appoint")]
+    public sealed record Appoint(MemberId Member, Appointer By, Offer Offer) : RoundCommand;
+
+    /// <summary>The group's answer to an appointment: why it gave no seat, or null when it gave one.</summary>
+    [GenerateSerializer, Immutable, Alias("applications.settle")]
+    public sealed record Settle(MemberId Member, string? Hindrance) : RoundCommand;
+
+    /// <summary>Whoever still waits is not placed.</summary>
+    [GenerateSerializer, Immutable, Alias("applications.finish")]
+    public sealed record Finish : RoundCommand;
+}

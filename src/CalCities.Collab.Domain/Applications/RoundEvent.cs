@@ -1,0 +1,99 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Applications;
+
+/// <summary>Everything that can have happened in a round. Kinds are added, never changed: the log keeps them for ever.</summary>
+[GenerateSerializer, Alias("applications.event")]
+public abstract record RoundEvent
+{
+    private RoundEvent() { }
+
+    [GenerateSerializer, Immutable, Alias("applications.opened.v1")]
+    public sealed record Opened(RoundPlan Plan) : RoundEvent;
+
+    [GenerateSerializer, Immutable, Alias("applications.deadline-moved.v1")]
+    public sealed record DeadlineMoved(DateOnly LastDay) : RoundEvent;
+
+    [GenerateSerializer, Immutable, Alias("applications.applied.v1")]
+    public sealed record Applied(Application Application) : RoundEvent;
+
+    [GenerateSerializer, Immutable, Alias("applications.withdrawn.v1")]
+    public sealed record Withdrawn(MemberId Member) : RoundEvent;
+
+    [GenerateSerializer, Immutable, Alias("applications.passed-on.v1")]
+    public sealed record PassedOn(MemberId Member, Reviewer To) : RoundEvent;
+
+    /// <summary>The group is asked for the seat; the applicant hears nothing until it has answered.</summary>
+    [GenerateSerializer, Immutable, Alias("applications.chosen.v1")]
+    public sealed record Chosen(MemberId Member, Appointer By, Offer Offer) : RoundEvent;
+
+    /// <summary>The seat was gone: the application is back on the same desk.</summary>
+    [GenerateSerializer, Immutable, Alias("applications.returned.v1")]
+    public sealed record Returned(MemberId Member, string Hindrance) : RoundEvent;
+
+    [GenerateSerializer, Immutable, Alias("applications.appointed.v1")]
+    public sealed record Appointed(MemberId Member, Offer Offer, string GroupName) : RoundEvent;
+
+    [GenerateSerializer, Immutable, Alias("applications.not-placed.v1")]
+    public sealed record NotPlaced(MemberId Member) : RoundEvent;
+
+    [GenerateSerializer, Immutable, Alias("applications.finished.v1")]
+    public sealed record Finished : RoundEvent;
+
+    /// <summary>Who is told of it and in which words, in their inbox and on their application; null where no applicant is.</summary>
+    public (MemberId Applicant, string Words)? News() => this switch
+    {
+        Applied { Application: var sent } => (sent.Member, $"Received. It goes first to the {sent.Route[0].Name}."),
+        Withdrawn e => (e.Member, "You withdrew your application."),
+        PassedOn e => (e.Member, $"No seat yet. It is now with the {e.To.Name}."),
+        Appointed e => (e.Member, $"You are appointed {e.Offer.InWords(e.GroupName)}."),
+        NotPlaced e => (e.Member, "You were not placed this time. Thank you for applying. You can attend meetings and apply next time."),
+        Opened or DeadlineMoved or Chosen or Returned or Finished => null,
+        _ => throw new UnreachableException($"No news of {GetType().Name}."),
+    };
+}
+
+/// <summary>What a round fills.</summary>
+[GenerateSerializer, Alias("applications.purpose")]
+public enum Purpose
+{
+    PolicyCommittees = 0,
+    Chairs = 1,
+    CoastalLeadership = 2,
+    CaucusBoards = 3,
+}
+
+/// <summary>Officials apply from the first to the last day, both included, in California.</summary>
+[GenerateSerializer, Immutable, Alias("applications.plan")]
+public sealed record RoundPlan(
+    string Title, Purpose Purpose, ImmutableArray<GroupId> Groups, DateOnly FirstDay, DateOnly LastDay, bool ForNextTerm)
+{
+    public bool IsOpenAt(DateTimeOffset time) => FirstDay <= California.Day(time) && California.Day(time) <= LastDay;
+}
+
+/// <summary>What was sent, by whom as they were then. Route: the desks that it goes to, in their order.</summary>
+[GenerateSerializer, Immutable, Alias("applications.application")]
+public sealed record Application(
+    MemberId Member, string Name, GroupId Division, bool IsElected, bool HasServed, string Brings,
+    ImmutableArray<Wish> Choices, ImmutableArray<Reviewer> Route);
+
+[GenerateSerializer, Immutable, Alias("applications.wish")]
+public sealed record Wish(GroupId Group, string Name);
+
+/// <summary>A desk, with its name as it follows "the": "East Bay division".</summary>
+[GenerateSerializer, Immutable, Alias("applications.reviewer")]
+public sealed record Reviewer(Appointer By, string Name);
+
+/// <summary>A seat, now or on the next term's roster.</summary>
+[GenerateSerializer, Immutable, Alias("applications.offer")]
+public sealed record Offer(GroupId Group, Role Role, bool NextTerm)
+{
+    /// <summary>"to Public Safety", "vice chair of Public Safety, for the next term".</summary>
+    public string InWords(string group) =>
+        Role switch { Role.Chair => $"chair of {group}", Role.ViceChair => $"vice chair of {group}", _ => $"to {group}" }
+        + (NextTerm ? ", for the next term" : "");
+}

@@ -1,0 +1,105 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Applications;
+
+/// <summary>A round with its applicants by member, for deciding and for pages; no plan before it is opened.</summary>
+[GenerateSerializer, Immutable, Alias("applications.view")]
+public sealed record RoundView(RoundPlan? Plan, bool IsFinished, ImmutableSortedDictionary<string, Applicant> Applicants)
+    : IView<RoundView, RoundEvent>
+{
+    public static RoundView Blank(StreamId stream) => RoundDecider.Initial;
+
+    public static RoundView Fold(RoundView view, Recorded<RoundEvent> recorded)
+    {
+        var after = view.After(recorded.Event);
+        return recorded.Event.News() is var (member, words)
+            ? after.With(member, one => one with { Steps = one.Steps.Add(new(recorded.Time, words)) })
+            : after;
+    }
+
+    public Applicant? Find(MemberId member) => Applicants.GetValueOrDefault(member.Value);
+
+    private RoundView After(RoundEvent happened) => happened switch
+    {
+        RoundEvent.Opened e => this with { Plan = e.Plan },
+        RoundEvent.DeadlineMoved e => this with { Plan = Plan! with { LastDay = e.LastDay } },
+        RoundEvent.Applied { Application: var sent } =>
+            this with { Applicants = Applicants.SetItem(sent.Member.Value, new(sent, 0, new Progress.Waiting(null), [])) },
+        RoundEvent.Withdrawn e => With(e.Member, new Progress.Withdrawn()),
+        RoundEvent.PassedOn e => With(e.Member, one => one with { Passed = one.Passed + 1, Progress = new Progress.Waiting(null) }),
+        RoundEvent.Chosen e => With(e.Member, new Progress.Chosen(e.Offer)),
+        RoundEvent.Returned e => With(e.Member, new Progress.Waiting(e.Hindrance)),
+        RoundEvent.Appointed e => With(e.Member, new Progress.Appointed(e.Offer)),
+        RoundEvent.NotPlaced e => With(e.Member, new Progress.NotPlaced()),
+        RoundEvent.Finished => this with { IsFinished = true },
+        _ => throw new UnreachableException($"No view of {happened.GetType().Name}."),
+    };
+
+    private RoundView With(MemberId member, Progress progress) => With(member, one => one with { Progress = progress });
+
+    private RoundView With(MemberId member, Func<Applicant, Applicant> change) =>
+        this with { Applicants = Applicants.SetItem(member.Value, change(Applicants[member.Value])) };
+}
+
+/// <summary>An application on its way. Passed: how many desks have passed it on. Steps: what its writer was told.</summary>
+[GenerateSerializer, Immutable, Alias("applications.applicant")]
+public sealed record Applicant(Application Application, int Passed, Progress Progress, ImmutableArray<ApplicantStep> Steps)
+{
+    /// <summary>The desk that has it, or had it last.</summary>
+    public Reviewer With => Application.Route[Passed];
+
+    public Reviewer? Next => Application.Route.ElementAtOrDefault(Passed + 1);
+
+    public IEnumerable<Reviewer> Reached => Application.Route.Take(Passed + 1);
+
+    public bool WaitsFor(Appointer by) => Progress is Progress.Waiting && With.By == by;
+}
+
+[GenerateSerializer, Immutable, Alias("applications.step")]
+public sealed record ApplicantStep(DateTimeOffset At, string Words);
+
+[GenerateSerializer, Alias("applications.progress")]
+public abstract record Progress
+{
+    private Progress() { }
+
+    /// <summary>Hindrance: why this desk's last appointment came to nothing.</summary>
+    [GenerateSerializer, Immutable, Alias("applications.progress.waiting")]
+    public sealed record Waiting(string? Hindrance) : Progress;
+
+    [GenerateSerializer, Immutable, Alias("applications.progress.chosen")]
+    public sealed record Chosen(Offer Offer) : Progress;
+
+    [GenerateSerializer, Immutable, Alias("applications.progress.appointed")]
+    public sealed record Appointed(Offer Offer) : Progress;
+
+    [GenerateSerializer, Immutable, Alias("applications.progress.not-placed")]
+    public sealed record NotPlaced : Progress;
+
+    [GenerateSerializer, Immutable, Alias("applications.progress.withdrawn")]
+    public sealed record Withdrawn : Progress;
+}
+
+/// <inheritdoc cref="RoundRights"/>
+public sealed class RoundSight : ISight<RoundView, RoundEvent>
+{
+    public static string StreamType => "round";
+
+    public static RoundView? For(Viewer viewer, RoundView view) => view with
+    {
+        Applicants = view.Applicants.RemoveRange(from one in view.Applicants where !MayRead(viewer, one.Value) select one.Key),
+    };
+
+    public static Recorded<RoundEvent>? For(Viewer viewer, RoundView view, Recorded<RoundEvent> recorded) =>
+        RoundRights.MayKeep(viewer.Standing) || recorded.Event.News()?.Applicant == viewer.Member ? recorded : null;
+
+    private static bool MayRead(Viewer viewer, Applicant applicant)
+    {
+        var self = applicant.Application.Member == viewer.Member ? ActorKinds.Oneself : ActorKinds.Nobody;
+        return applicant.Reached.Any(desk => RoundRights.Read.Allows(self | RoundRights.To(viewer.Standing, desk.By)));
+    }
+}

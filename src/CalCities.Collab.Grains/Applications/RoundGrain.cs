@@ -1,0 +1,10 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Applications;
+
+[Alias("applications.IRoundGrain")]
+public interface IRoundGrain : IEventSourcedGrain<RoundCommand, RoundEvent>;
+
+[GrainType("round")]
+internal sealed class RoundGrain(GrainLog log, TimeProvider clock)
+    : EventSourcedGrain<RoundDecider, RoundView, RoundCommand, RoundEvent>(log, clock), IRoundGrain;

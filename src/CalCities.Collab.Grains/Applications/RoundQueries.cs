@@ -1,0 +1,67 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Members;
+using Dapper;
+
+namespace CalCities.Collab.Applications;
+
+public sealed record RoundRow(RoundId Id, RoundPlan Plan, bool IsFinished);
+
+/// <summary>How many applications of a round wait on a desk.</summary>
+public sealed record WaitingRow(RoundId Round, string Title, Appointer Desk, int Count);
+
+public sealed record WaitingList(ImmutableArray<WaitingRow> Rows)
+{
+    /// <summary>The desks that are the viewer's own.</summary>
+    public static WaitingList For(Viewer viewer, WaitingList all) =>
+        new(all.Rows.RemoveAll(row => !RoundRights.Presides(viewer.Standing, row.Desk)));
+}
+
+/// <summary>Rounds of applications, from their index.</summary>
+public sealed class RoundQueries
+{
+    /// <summary>Told when an application comes to a desk or leaves it.</summary>
+    public const string Topic = "rounds/desks";
+
+    private readonly IHubDatabase database;
+
+    internal RoundQueries(IHubDatabase database) => this.database = database;
+
+    /// <summary>For anyone; the latest deadline first.</summary>
+    public Task<ImmutableArray<RoundRow>> All() => List("", "");
+
+    /// <summary>For anyone: those that take applications now or will; the nearest deadline first.</summary>
+    public async Task<ImmutableArray<RoundRow>> Ahead(DateTimeOffset now) =>
+        [.. (await All()).Where(round => !round.IsFinished && round.Plan.LastDay >= California.Day(now)).Reverse()];
+
+    /// <summary>For that member alone: those in which they have applied.</summary>
+    public Task<ImmutableArray<RoundRow>> Of(MemberId member) =>
+        List("where id in (select round from round_applicants where member = @member)", member.Value);
+
+    /// <summary>Uncut: pages read it through <see cref="WaitingList.For"/>.</summary>
+    public async Task<WaitingList> Waiting()
+    {
+        var rows = await database.Read(connection => connection.QueryAsync<(string Id, string Plan, string Desk, long Count)>(
+            """
+            select r.id, r.plan, a.desk, count(*) from round_applicants a join rounds r on r.id = a.round
+            where a.desk is not null group by r.id, r.plan, a.desk order by r.id, a.desk
+            """));
+        return new([.. rows.Select(row => new WaitingRow(new(row.Id), Read(row.Plan).Title, new(row.Desk), (int)row.Count))]);
+    }
+
+    private static RoundPlan Read(string plan) => JsonSerializer.Deserialize<RoundPlan>(plan, Kinds.Json)!;
+
+    private async Task<ImmutableArray<RoundRow>> List(string where, string member)
+    {
+        var rows = await database.Read(connection => connection.QueryAsync<(string Id, string Plan, int Day, int Finished)>(
+            $"select id, plan, last_day, finished from rounds {where} order by last_day desc, id", new { member }));
+        return
+        [
+            .. from row in rows
+               select new RoundRow(new(row.Id), Read(row.Plan) with { LastDay = DateOnly.FromDayNumber(row.Day) }, row.Finished == 1),
+        ];
+    }
+}
