@@ -24,6 +24,7 @@ public enum InboxNews
     SeatEnded = 11,
     Outcome = 12,
     Alert = 13,
+    Application = 14,
 }
 
 /// <summary>What a member can choose to hear of by mail, and how.</summary>
@@ -39,6 +40,7 @@ public enum InboxKind
     Seats = 6,
     Outcomes = 7,
     Alerts = 8,
+    Applications = 9,
 }
 
 /// <summary>
@@ -74,6 +76,7 @@ public sealed record InboxRow(
         InboxNews.Bill => InboxKind.Bills,
         InboxNews.Outcome => InboxKind.Outcomes,
         InboxNews.Alert => InboxKind.Alerts,
+        InboxNews.Application => InboxKind.Applications,
         _ => InboxKind.Seats,
     };
 

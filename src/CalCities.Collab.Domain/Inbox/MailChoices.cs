@@ -27,7 +27,8 @@ public sealed record MailChoices(ImmutableDictionary<InboxKind, MailWay> Ways, b
         DigestHour is >= 0 and < 24 && QuietFrom is >= 0 and < 24 && QuietUntil is >= 0 and < 24
         && Ways is not null && Ways.All(way => Enum.IsDefined(way.Key) && Enum.IsDefined(way.Value));
 
-    public MailWay WayOf(InboxKind kind) => Ways.TryGetValue(kind, out var chosen) ? chosen : kind is InboxKind.Meetings or InboxKind.Mentions or InboxKind.Alerts ? MailWay.AtOnce : MailWay.InDigest;
+    public MailWay WayOf(InboxKind kind) => Ways.GetValueOrDefault(kind,
+        kind is InboxKind.Meetings or InboxKind.Mentions or InboxKind.Alerts or InboxKind.Applications ? MailWay.AtOnce : MailWay.InDigest);
 
     /// <summary>How this row goes: at once only what needs the member now, so of meetings those of a body that they sit in, and what would be too late in the digest.</summary>
     public MailWay WayOf(InboxRow row, bool sits)

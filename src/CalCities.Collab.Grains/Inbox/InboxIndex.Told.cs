@@ -36,8 +36,12 @@ internal sealed partial class InboxIndex
         public void To(string member, InboxNews news)
         {
             if (member != By)
-                Run($"{Rows} values (@member, @position, 0, @news) on conflict (position, item, member) do nothing", new { member, position = recorded.Position, news = (int)news });
+                ToEvenIfTheyActed(member, news);
         }
+
+        public void ToEvenIfTheyActed(string member, InboxNews news) => Run(
+            $"{Rows} values (@member, @position, 0, @news) on conflict (position, item, member) do nothing",
+            new { member, position = recorded.Position, news = (int)news });
 
         /// <summary>Someone whom this post hasn't mentioned before.</summary>
         public void ToNewly(string member, string post) => Run(

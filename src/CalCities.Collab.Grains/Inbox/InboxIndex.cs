@@ -1,4 +1,5 @@
 using CalCities.Collab.Alerts;
+using CalCities.Collab.Applications;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
@@ -66,6 +67,13 @@ internal sealed partial class InboxIndex : IIndex
                 break;
             case LetterEvent e:
                 Take(e, told);
+                break;
+            case RoundEvent.Opened e:
+                told.About(e.Plan.Title, "", null);
+                break;
+            case RoundEvent e when e.News() is var (applicant, words):
+                told.ToEvenIfTheyActed(applicant.Value, InboxNews.Application);
+                told.Words("", words);
                 break;
             case AlertEvent.Called e:
                 told.About(e.Number, "", null);

@@ -37,6 +37,7 @@ internal static class InboxWords
         InboxNews.Posted => $"New post in {row.Title}",
         InboxNews.ThreadOpened => $"New thread: {row.Title}",
         InboxNews.Bill => $"{row.Title}: {OfBill(row.Part)}",
+        InboxNews.Application => $"Your application: {row.Title}",
         InboxNews.Alert => $"Please act: {row.Title}",
         InboxNews.Outcome => $"Outcome of {row.Title}: {OfBill(row.Part?.Split(':')[0])}",
         InboxNews.SeatGiven => $"You joined {row.Title} as {OfRole(row.Words)}",
@@ -54,7 +55,7 @@ internal static class InboxWords
         InboxNews.Mentioned or InboxNews.Replied => row.Words,
         InboxNews.ThreadOpened => $"{row.By}, {row.GroupName}",
         InboxNews.Bill => row.Words,
-        InboxNews.Alert => row.Words,
+        InboxNews.Alert or InboxNews.Application => row.Words,
         InboxNews.Outcome => $"{Asked(row)} {row.Words}",
         _ => "",
     };
@@ -65,6 +66,7 @@ internal static class InboxWords
         { Subject: { Type: SubjectId.Thread, Key: var thread }, Post: { } post } => $"/threads/{thread}#post-{post}",
         { Subject: { Type: SubjectId.Thread, Key: var thread } } => $"/threads/{thread}",
         { Subject: { Type: SubjectId.Meeting, Key: var meeting } } => $"/meetings/{meeting}",
+        { News: InboxNews.Application, Subject.Key: var round } => $"/apply/{round}",
         { News: InboxNews.Alert, Subject.Key: var asked } => $"/alerts/{asked}",
         { Subject: { Type: SubjectId.Bill, Key: var bill } } => $"/bills/{bill}",
         var row => $"/groups/{row.Subject.Key}",
@@ -80,6 +82,7 @@ internal static class InboxWords
         InboxKind.Threads => "Posts and threads that you follow",
         InboxKind.Bills => "Bills that you follow",
         InboxKind.Alerts => "Action alerts",
+        InboxKind.Applications => "Your applications",
         InboxKind.Outcomes => "Outcomes of bills you worked on",
         _ => "Your seats",
     };
@@ -94,6 +97,7 @@ internal static class InboxWords
         InboxKind.Threads => "Thread",
         InboxKind.Bills => "Bill",
         InboxKind.Alerts => "Action alert",
+        InboxKind.Applications => "Application",
         InboxKind.Outcomes => "Outcome",
         _ => "Seat",
     };
