@@ -8,6 +8,7 @@ using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Members;
+using CalCities.Collab.Roadmaps;
 using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Records;
@@ -61,8 +62,8 @@ internal sealed class RecordOf
                 return false;
             if (record.member is { } person)
                 return who == person;
-            // What someone follows or applies for is theirs alone.
-            if (recorded.Event is FollowingEvent or RoundEvent)
+            // What someone follows, applies for or notes is theirs alone.
+            if (recorded.Event is FollowingEvent or RoundEvent or RoadmapEvent)
                 return false;
             // These are of the city that their stream names, wherever the person is now, and read by its own clerk.
             if (recorded.Event is LetterEvent or ConversationEvent)

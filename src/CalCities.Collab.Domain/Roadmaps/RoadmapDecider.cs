@@ -1,0 +1,37 @@
+using System.Diagnostics;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Roadmaps;
+
+/// <summary>The rules of a roadmap: a member's own notes, which prove nothing to anyone.</summary>
+public sealed class RoadmapDecider : IDecider<RoadmapView, RoadmapCommand, RoadmapEvent>
+{
+    public static RoadmapView Initial { get; } = new("", null, null, HasWatched: false);
+
+    public static int FoldVersion => 1;
+
+    public static Decision<RoadmapEvent> Decide(RoadmapView state, RoadmapCommand command, Circumstances given)
+    {
+        if (RoadmapRights.Against((given.Actor as Actor.Person)?.Member, given.To.Key) is { } refusal)
+            return refusal;
+        return command switch
+        {
+            RoadmapCommand.SetDates c => SetDates(c, California.Day(given.Time)),
+            RoadmapCommand.WatchMeeting => state.HasWatched ? Decision<RoadmapEvent>.Accept() : new RoadmapEvent.MeetingWatched(),
+            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
+        };
+    }
+
+    public static RoadmapView Fold(RoadmapView state, Recorded<RoadmapEvent> recorded) => RoadmapView.Fold(state, recorded);
+
+    public static Fact? Tell(RoadmapView state) => null;
+
+    private static Decision<RoadmapEvent> SetDates(RoadmapCommand.SetDates c, DateOnly today)
+    {
+        if (c.TookOffice < California.Statehood || c.TookOffice > today.AddYears(1))
+            return RoadmapRefusals.BadStart;
+        if (c.Trained < California.Statehood || c.Trained > today)
+            return RoadmapRefusals.BadTraining;
+        return new RoadmapEvent.DatesSet(c.TookOffice, c.Trained);
+    }
+}

@@ -1,0 +1,17 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Roadmaps;
+
+/// <summary>A roadmap is its member's alone.</summary>
+public sealed class RoadmapRights : IRights
+{
+    public static readonly Right Own =
+        new("one's own", ActorKinds.Oneself, RoadmapRefusals.NotYours, "roadmaps.set-dates", "roadmaps.watch-meeting", "see roadmap");
+
+    public static ImmutableArray<Right> Rows { get; } = [Own];
+
+    internal static Refusal? Against(MemberId? member, string owner) =>
+        Own.Against(member?.Value == owner ? ActorKinds.Oneself : ActorKinds.Nobody);
+}

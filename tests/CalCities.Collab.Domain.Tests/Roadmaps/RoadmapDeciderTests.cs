@@ -1,0 +1,41 @@
+using System.Globalization;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Roadmaps;
+
+using FakeRoadmap = FakeAggregate<RoadmapDecider, RoadmapView, RoadmapCommand, RoadmapEvent>;
+
+public sealed class RoadmapDeciderTests
+{
+    private static readonly Actor Official = By.Person("davis"), Staff = By.Person("staff", Duty.Staff);
+    private static readonly FakeRoadmap None = new(new RoadmapId("davis").Stream);
+
+    [Theory]
+    [InlineData("2026-12-08", null, "2027-06-08")]
+    [InlineData("2026-08-31", null, "2027-02-28")]
+    [InlineData("2025-12-31", null, "2026-12-31")]
+    [InlineData("2026-12-08", "2027-01-22", "2029-01-22")]
+    [InlineData("2026-12-08", "2019-01-22", "2027-06-08")]
+    public void Ethics_training_is_due_in_six_months_and_then_every_two_years(string tookOffice, string? trained, string due) =>
+        Assert.Equal(Day(due), new RoadmapView("davis", Day(tookOffice), Day(trained), false).EthicsDue);
+
+    [Fact]
+    public void The_first_meeting_is_noted_once_and_for_the_member_alone()
+    {
+        var watched = None.When(new RoadmapCommand.WatchMeeting(), Official).ThenRecorded(new RoadmapEvent.MeetingWatched());
+        watched.When(new RoadmapCommand.WatchMeeting(), Official).ThenNothing();
+        None.When(new RoadmapCommand.WatchMeeting(), Staff).ThenRefused(RoadmapRefusals.NotYours);
+        Assert.True(RoadmapSight.For(Official.Looking(), watched.State)!.HasWatched);
+        Assert.Null(RoadmapSight.For(Staff.Looking(), watched.State));
+    }
+
+    [Fact]
+    public void A_slip_in_a_date_is_refused()
+    {
+        None.When(new RoadmapCommand.SetDates(new(24, 12, 10), null), Official).ThenRefused(RoadmapRefusals.BadStart);
+        None.When(new RoadmapCommand.SetDates(new(2024, 12, 10), new(2025, 3, 12)), Official).ThenRefused(RoadmapRefusals.BadTraining);
+    }
+
+    private static DateOnly? Day(string? text) => text is null ? null : DateOnly.Parse(text, CultureInfo.InvariantCulture);
+}
