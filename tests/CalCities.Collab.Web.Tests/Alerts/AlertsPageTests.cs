@@ -40,7 +40,7 @@ public sealed class AlertsPageTests : PagesOnAHub
     {
         await SignIn(staff);
         var page = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, Bill.Value));
-        await page.WaitForElementAsync("#ask-what", Patience);
+        await page.WaitForElementAsync(".boxes input", Patience);
         await Type(page, "#ask-what", "Call your senator.");
         await Type(page, "#ask-day", TimeProvider.System.GetUtcNow().AddDays(9).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
         await Type(page, "#ask-cities", "Ojia");
@@ -115,7 +115,7 @@ public sealed class AlertsPageTests : PagesOnAHub
         }));
         await SignIn(staff);
         var page = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, Bill.Value));
-        await page.WaitForElementAsync("#ask-what", Patience);
+        await page.WaitForElementAsync(".boxes input", Patience);
         await Type(page, "#ask-what", "Call your senator.");
         await Type(page, "#ask-day", TimeProvider.System.GetUtcNow().AddDays(9).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
         await Type(page, "#ask-cities", "Ojai, davis");

@@ -103,6 +103,9 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
         foreach (var person in people)   // the last to come is there too; three others have no page open
             await person.Room.WaitForAssertionAsync(() => Assert.Equal(3, person.Room.Markup.Split("not connected").Length - 1), Patience);
         var before = await Everything(people);
+        // Parts that are still loading draw a page again by themselves.
+        for (var looks = 0; looks < 10 && await Everything(people) is var now && !now.SequenceEqual(before); looks++)
+            before = now;
 
         await Do(cal, Votes(cal, Choice.Yes));
         await Do(cal, Votes(cal, Choice.No));
