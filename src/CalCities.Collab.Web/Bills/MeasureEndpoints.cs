@@ -1,5 +1,6 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
+using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Mvc;
 
@@ -8,9 +9,6 @@ namespace CalCities.Collab.Bills;
 /// <summary>Texts of measures that staff enter, as files in and out.</summary>
 internal static class MeasureEndpoints
 {
-    /// <summary>Far more than a text may have: whoever chose too large a file is told so, and not cut off.</summary>
-    private const long MaxSent = 128 * 1024 * 1024;
-
     /// <summary>What opens on any computer and runs nothing by itself; what it is served as.</summary>
     private static readonly Dictionary<string, (string Type, byte[] Begins)> Kinds = new(StringComparer.OrdinalIgnoreCase)
     {
@@ -21,15 +19,13 @@ internal static class MeasureEndpoints
 
     public static void MapMeasures(this WebApplication app)
     {
-        app.MapPost("/bills/{bill}/versions", async (HttpContext http, string bill, IDoor door, FileQueries files, IFormFile? file, [FromForm] string? name, [FromForm] string? on, [FromForm] string? act) =>
+        app.MapPost("/bills/{bill}/versions", async (HttpContext http, string bill, IDoor door, FileQueries files,
+            IFormFile? file, [FromForm] string? name, [FromForm] string? on, [FromForm] string? act) =>
         {
             if (BillNumber.Of(new(bill)) is null)
                 return Results.NotFound();
-            if (file is not { Length: > 0 } || file.Length > FileQueries.MaxBytes)
+            if (file is null || await Uploads.Read(file, http.RequestAborted) is not { } content)
                 return Back(MeasureFileRefusals.NoFile);
-            var content = new byte[file.Length];
-            await using (var read = file.OpenReadStream())
-                await read.ReadExactlyAsync(content, http.RequestAborted);
             if (!Kinds.TryGetValue(Path.GetExtension(file.FileName), out var kind) || !content.AsSpan().StartsWith(kind.Begins))
                 return Back(MeasureFileRefusals.NotAText);
             var day = DateOnly.TryParseExact(on, "yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture, System.Globalization.DateTimeStyles.None, out var given) ? given : default;
@@ -43,7 +39,7 @@ internal static class MeasureEndpoints
             };
 
             IResult Back(Refusal refusal) => Results.LocalRedirect($"/bills/{bill}?problem={refusal.Code}");
-        }).WithMetadata(new RequestSizeLimitAttribute(MaxSent));
+        }).WithMetadata(new RequestSizeLimitAttribute(Uploads.MaxSent));
 
         app.MapGet("/bills/{bill}/files/{hash}", async (HttpContext http, string bill, string hash, LiveTopics topics, FileQueries files) =>
         {
@@ -51,7 +47,8 @@ internal static class MeasureEndpoints
                 return Results.NotFound();
             await using var watch = await topics.Watch<BillSight, BillView, BillEvent>(new BillId(bill).Stream, http.User.Caller().Member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
             // Only what this measure names: rosters and others' texts are kept in the same place.
-            return watch.View?.Files.Values.FirstOrDefault(file => file.Hash == hash) is { } named && await files.Find(named.Hash, http.RequestAborted) is { } content
+            return watch.View?.Files.Values.FirstOrDefault(file => file.Hash == hash) is { } named
+                && await files.Find(named.Hash, http.RequestAborted) is { } content
                 ? Results.File(content, Kinds.GetValueOrDefault(Path.GetExtension(named.Name)).Type ?? "application/octet-stream", named.Name) : Results.NotFound();
         });
     }

@@ -1,4 +1,5 @@
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Security;
 
 namespace CalCities.Collab.Live;
 
@@ -37,7 +38,7 @@ public sealed class Sending
             {
                 Outcome.Recorded => (null, null, done),
                 Outcome.Refused refused => (last, refused.Refusal.Sentence, null),
-                _ => (last, "The hub can’t be reached at the moment. Try again. It won’t be done twice.", (string?)null),
+                _ => (last, WebRefusals.NotReached.Sentence, (string?)null),
             };
             return outcome is Outcome.Recorded;
         }

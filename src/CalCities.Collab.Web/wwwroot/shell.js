@@ -48,6 +48,13 @@ setInterval(async () => {
     if (now) part.replaceWith(now);
 }, 2000);
 
+// A text in a form that comes back to its page (PostForm) is nowhere else until it is recorded: the browser asks before leaving it.
+document.addEventListener('input', ({ target }) => target.closest('.posts-back')?.toggleAttribute('data-unsent', true));
+document.addEventListener('submit', ({ target }) => target.removeAttribute('data-unsent'));
+addEventListener('beforeunload', event => {
+  if ([...document.querySelectorAll('[data-unsent] textarea')].some(field => field.value)) event.preventDefault();
+});
+
 // What was typed when the page went. A page that isn't live (someone signs out, another one signs in) forgets it.
 const typed = new Map(JSON.parse(sessionStorage.getItem('typed') ?? '[]'));
 sessionStorage.removeItem('typed');
