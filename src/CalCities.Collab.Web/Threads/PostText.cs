@@ -3,6 +3,8 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
+using CalCities.Collab.Articles;
+using CalCities.Collab.SignIn;
 using Ganss.Xss;
 using Markdig;
 using Markdig.Syntax;
@@ -42,23 +44,40 @@ internal static class PostText
     /// <summary>A revision is one object for all pages of a host, so each text is worked out once.</summary>
     private static readonly ConditionalWeakTable<Revision, string> Known = [];
 
+    /// <summary>The same for the paragraphs of an edition.</summary>
+    private static readonly ConditionalWeakTable<string, string> KnownArticles = [];
+
     /// <summary>The words for a page to render.</summary>
     internal static MarkupString Of(Revision text) =>
         new(Known.GetValue(text, static text => $"<div class=\"words\">{Html(text.Body, text.Mentions)}</div>"));
 
+    /// <summary>What staff publish: as a post, and with its headings, links within the hub and the hub's own pictures.</summary>
+    internal static MarkupString OfArticle(string body) =>
+        new(KnownArticles.GetValue(body, static body => Html(body, [], isArticle: true)));
+
     /// <summary>Safe HTML of a post's Markdown. What can't be read as Markdown within the limits is shown as it was typed.</summary>
-    internal static string Html(string body, ImmutableArray<Mention> mentions)
+    internal static string Html(string body, ImmutableArray<Mention> mentions, bool isArticle = false)
     {
         try
         {
             if (Read(body) is not { } document)
                 return AsTyped(body);
-            foreach (var image in document.Descendants<LinkInline>().Where(link => link.IsImage))
+            foreach (var image in document.Descendants<LinkInline>().Where(link => link.IsImage && !(isArticle && IsOwnPicture(link.Url))))
                 image.IsImage = false;   // a picture from elsewhere would tell its host who reads: its words become a link
-            using var safe = NewSanitizer().SanitizeDom(document.ToHtml(Markdown));
+            var sanitizer = NewSanitizer();
+            if (isArticle)
+            {
+                sanitizer.AllowedTags.Add("img");
+                sanitizer.AllowedAttributes.UnionWith(["src", "alt"]);
+            }
+            using var safe = sanitizer.SanitizeDom(document.ToHtml(Markdown));
             if (safe.Body is { } root && IsWithinLimits(root))
             {
-                Tidy(safe, root);
+                if (isArticle)
+                    RankHeadings(safe, root);
+                else
+                    FlattenHeadings(safe, root);
+                TidyLinks(root, isArticle);
                 Mark(safe, root, mentions);
                 return root.InnerHtml;
             }
@@ -138,8 +157,25 @@ internal static class PostText
         return true;
     }
 
-    /// <summary>Headings of a post are no headings of the page; links say where they lead and nothing of who follows them.</summary>
-    private static void Tidy(IHtmlDocument document, IElement root)
+    private static bool IsOwnPicture(string? address) =>
+        ArticleText.PicturesIn(address ?? "").Any(hash => ArticleText.AddressOfPicture(hash) == address);
+
+    /// <summary>Whichever levels its writer chose, an article's headings come right below the page's own.</summary>
+    private static void RankHeadings(IHtmlDocument document, IElement root)
+    {
+        var highest = '6';
+        foreach (var heading in root.QuerySelectorAll("h1, h2, h3, h4, h5, h6").ToArray())
+        {
+            var level = heading.LocalName[1];
+            highest = level < highest ? level : highest;
+            var ranked = document.CreateElement(level == highest ? "h2" : "h3");
+            ranked.Append([.. heading.ChildNodes]);
+            heading.Replace(ranked);
+        }
+    }
+
+    /// <summary>Headings of a post are no headings of the page.</summary>
+    private static void FlattenHeadings(IHtmlDocument document, IElement root)
     {
         foreach (var heading in root.QuerySelectorAll("h1, h2, h3, h4, h5, h6").ToArray())
         {
@@ -148,9 +184,15 @@ internal static class PostText
             paragraph.Append(strong);
             heading.Replace(paragraph);
         }
+    }
 
+    /// <summary>Links say where they lead and nothing of who follows them.</summary>
+    private static void TidyLinks(IElement root, bool keepsLocal)
+    {
         foreach (var link in root.QuerySelectorAll("a").ToArray())
         {
+            if (keepsLocal && link.GetAttribute("href") is { } href && SignInEndpoints.Local(href) == href)
+                continue;
             if (!IsSound(link.GetAttribute("href")))
             {
                 link.Replace([.. link.ChildNodes]);
