@@ -1,4 +1,5 @@
 using CalCities.Collab.Demo;
+using CalCities.Collab.Front;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Security;
 using Microsoft.AspNetCore.Antiforgery;
@@ -40,6 +41,7 @@ public static class Pages
         builder.Services.AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(WebRights).Assembly));
         builder.Services.AddSingleton<RightsGate>();
         builder.Services.AddSingleton<OpenCircuits>();
+        builder.Services.AddSingleton<PublicRecord>();
         builder.Services.AddScoped<CircuitHandler, CircuitCap>();
     }
 

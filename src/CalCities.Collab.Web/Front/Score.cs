@@ -1,0 +1,26 @@
+using CalCities.Collab.Letters;
+
+namespace CalCities.Collab.Front;
+
+/// <summary>What became of the bills on one side. "Support if amended", concerns and watched bills are on neither.</summary>
+public sealed record Score(int Law, int Vetoed, int WithGovernor, int Died)
+{
+    public int Reached => Law + Vetoed + WithGovernor;
+
+    public static Score OfSupported(IEnumerable<PublicBill> bills) => Of(bills.Where(bill => IsSupported(bill) is true));
+
+    public static Score OfOpposed(IEnumerable<PublicBill> bills) => Of(bills.Where(bill => IsSupported(bill) is false));
+
+    /// <summary>The bills that count, by year, the latest first.</summary>
+    public static IEnumerable<IGrouping<int, PublicBill>> ByYear(IEnumerable<PublicBill> bills) =>
+        bills.Where(bill => bill.Fate != Fate.Open && IsSupported(bill) is not null)
+            .GroupBy(bill => bill.Year).OrderByDescending(year => year.Key);
+
+    private static bool? IsSupported(PublicBill bill) => bill.Position is { } position ? LetterDecider.AsksToSign(position) : null;
+
+    private static Score Of(IEnumerable<PublicBill> side)
+    {
+        var fates = side.ToLookup(bill => bill.Fate);
+        return new(fates[Fate.Law].Count(), fates[Fate.Vetoed].Count(), fates[Fate.WithGovernor].Count(), fates[Fate.Died].Count());
+    }
+}
