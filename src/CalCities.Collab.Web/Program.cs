@@ -5,6 +5,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Extracts;
 using CalCities.Collab.Feeds;
+using CalCities.Collab.Front;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
@@ -70,6 +71,7 @@ internal sealed partial class Program
         app.MapInbox();
         app.MapFeeds();
         app.MapMeasures();
+        app.MapFront();
         app.MapHealth();
         return app;
     }

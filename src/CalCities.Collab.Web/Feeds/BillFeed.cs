@@ -1,10 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Security.Cryptography;
 using System.ServiceModel.Syndication;
-using System.Text;
 using System.Text.Json.Serialization;
-using System.Xml;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Inbox;
@@ -86,16 +83,10 @@ internal static class BillFeed
         {
             Items = [.. entries.Reverse().Select(entry => new SyndicationItem(entry.Title, entry.Words, page, UuidOf(bill, entry.Id), entry.At))],
         };
-        feed.Authors.Add(new SyndicationPerson { Name = "CalCities Collab" });
-        feed.Links.Add(SyndicationLink.CreateSelfLink(self, "application/atom+xml"));
-        using var written = new MemoryStream();
-        using (var xml = XmlWriter.Create(written, new XmlWriterSettings { Encoding = new UTF8Encoding(false) }))
-            feed.SaveAsAtom10(xml);
-        return written.ToArray();
+        return Feeds.Atom.Write(feed, self);
     }
 
     private static string IdOf(long version, int item) => string.Create(CultureInfo.InvariantCulture, $"{version:D9}-{item:D3}");
 
-    /// <summary>The same on every host, whatever it is called.</summary>
-    private static string UuidOf(BillView bill, string entry) => $"urn:uuid:{new Guid(SHA256.HashData(Encoding.UTF8.GetBytes($"{bill.Number!.Id}/{entry}")).AsSpan(0, 16))}";
+    private static string UuidOf(BillView bill, string entry) => Feeds.Atom.IdOf($"{bill.Number!.Id}/{entry}");
 }

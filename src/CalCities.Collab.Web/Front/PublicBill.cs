@@ -29,6 +29,9 @@ public sealed record PublicBill(BillId Id, string Subject, string Status)
 
     public bool IsAmendedSince { get; init; }
 
+    /// <summary>It has not ended, and is not before the voters.</summary>
+    public bool TakesLetters { get; init; }
+
     public Fate Fate { get; init; }
 
     /// <summary>In which it met its fate; 0 while that is open.</summary>
@@ -49,6 +52,7 @@ public sealed record PublicBill(BillId Id, string Subject, string Status)
         {
             Position = isAfterTheEnd ? EarlierAsked(said, word!) : word?.Words.Position,
             IsAmendedSince = freshness == Freshness.Stale && bill.End is null,
+            TakesLetters = bill.End is null && said.BeforeVoters.Length == 0,
             Fate = fate,
             Year = fate == Fate.Open ? 0 : day.Year,
             Adopted =

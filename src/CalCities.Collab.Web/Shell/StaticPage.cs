@@ -38,8 +38,7 @@ public abstract class StaticPage : ComponentBase
     public sealed override async Task SetParametersAsync(ParameterView parameters)
     {
         parameters.SetParameterProperties(this);
-        if (Http.User.Caller().Member is { Value.Length: > 0 } member && await Presence.StandingOf(Grains, member) is { } standing)
-            Viewer = new(member, standing);
+        Viewer = await Presence.ViewerOf(Grains, Http.User);
         if (HttpMethods.IsPost(Http.Request.Method))
             form = await Http.Request.ReadFormAsync(Http.RequestAborted);
         await Load();

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Security.Claims;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -73,6 +74,12 @@ internal sealed class Presence(Func<Caller, Task<bool>> holds, TimeProvider cloc
     /// <summary>The standing that a member has now; null for nobody and for those who may not act.</summary>
     public static async Task<Standing?> StandingOf(IGrainFactory grains, MemberId member) =>
         Kernel.StreamId.TryParse(member.Stream.ToString(), out _) && (await grains.GetGrain<ITellingGrain>(GrainId.Create("member", member.Value)).Tell()).Fact is MemberFact fact ? fact.Standing : null;
+
+    /// <summary>Null for the public, and for a suspended account.</summary>
+    public static async Task<Viewer?> ViewerOf(IGrainFactory grains, ClaimsPrincipal user) =>
+        user.Caller().Member is { Value.Length: > 0 } member && await StandingOf(grains, member) is { } standing
+            ? new(member, standing)
+            : null;
 
     private sealed class Opened(Presence presence, Action ended) : IDisposable
     {

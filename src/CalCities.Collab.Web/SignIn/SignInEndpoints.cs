@@ -70,11 +70,11 @@ public static class SignInEndpoints
         await context.HttpContext.SignOutAsync();
     }
 
-    // A page is sent to sign in and back; a program or a circuit is told plainly.
+    // A page is sent to sign in and back, the start page to the front door; a program or a circuit is told plainly.
     private static Task Redirect(RedirectContext<CookieAuthenticationOptions> context, int status)
     {
         if (HttpMethods.IsGet(context.Request.Method) && !Security.OriginCheck.IsLive(context.Request.Path) && !context.Request.Path.StartsWithSegments("/api", StringComparison.OrdinalIgnoreCase))
-            context.Response.Redirect(context.RedirectUri);
+            context.Response.Redirect(context.Request.Path == "/" ? "/welcome" : context.RedirectUri);
         else
             context.Response.StatusCode = status;
         return Task.CompletedTask;

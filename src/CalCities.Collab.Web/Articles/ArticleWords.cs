@@ -1,0 +1,38 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Articles;
+
+/// <summary>What articles are called, and where they are.</summary>
+internal static class ArticleWords
+{
+    public static string Of(ArticleKind kind) => kind switch
+    {
+        ArticleKind.News => "news story",
+        ArticleKind.Magazine => "magazine article",
+        ArticleKind.Priority => "priority",
+        ArticleKind.Contact => "contact",
+        _ => "page",
+    };
+
+    /// <summary>A standing page knows its own.</summary>
+    public static string AddressOf(ArticleId id, ArticleKind kind) => kind switch
+    {
+        ArticleKind.Priority => $"/priorities/{id}",
+        ArticleKind.Contact => "/contact",
+        _ => $"/news/{id}",
+    };
+
+    public static string Address(this ArticleRow row) => AddressOf(row.Id, row.Text.Kind);
+
+    public static string EditOf(ArticleId id) => $"/admin/front/write?id={id}";
+
+    public static string New(ArticleKind kind) => $"/admin/front/write?kind={kind}";
+
+    /// <summary>From its first title, so that links go on working when that is changed.</summary>
+    public static ArticleId IdOfNew(ArticleText text, DateOnly today) => new(text switch
+    {
+        { Kind: ArticleKind.Priority, Priority.Year: > 0 and var year } => FormattableString.Invariant($"{year}-{Slug.Of(text.Title)}"),
+        { Kind: ArticleKind.Contact } => $"contact.{Slug.Of(text.Title)}",
+        _ => FormattableString.Invariant($"{today:yyyy-MM-dd}-{Slug.Of(text.Title)}"),
+    });
+}

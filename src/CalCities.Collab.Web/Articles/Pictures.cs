@@ -1,0 +1,44 @@
+using SkiaSharp;
+
+namespace CalCities.Collab.Articles;
+
+/// <summary>Pictures of articles. Each is drawn again, so that it is small and upright, and no longer says where it was taken.</summary>
+internal static class Pictures
+{
+    public const string Wanted = "Choose a JPEG, PNG or WebP picture of up to 20 MB and 50 megapixels. Export a HEIC photo as JPEG first.";
+
+    /// <summary>Twice the width of an article's column, for sharp screens.</summary>
+    private const int MaxSide = 1_440;
+
+    /// <summary>A phone's largest; unpacked it takes 200 MB.</summary>
+    private const long MaxPixels = 51_000_000;
+
+    /// <summary>Whether a kept file is one that <see cref="ForTheWeb"/> could have made.</summary>
+    public static bool IsOne(ReadOnlySpan<byte> content) => content.Length > 12 && content[8..].StartsWith("WEBP"u8);
+
+    /// <summary>As WebP; null for what is not <see cref="Wanted"/>.</summary>
+    public static byte[]? ForTheWeb(byte[] file)
+    {
+        using var data = SKData.CreateCopy(file);
+        using var codec = SKCodec.Create(data);
+        if (codec?.EncodedFormat is not (SKEncodedImageFormat.Jpeg or SKEncodedImageFormat.Png or SKEncodedImageFormat.Webp))
+            return null;
+        if ((long)codec.Info.Width * codec.Info.Height > MaxPixels)
+            return null;
+        using var packed = SKImage.FromEncodedData(data);
+        using var image = packed?.ToRasterImage(ensurePixelData: true);
+        if (image is null)
+            return null;
+
+        long longest = Math.Max(MaxSide, Math.Max(image.Width, image.Height));
+        var size = new SKImageInfo(Scaled(image.Width), Scaled(image.Height)) { ColorSpace = SKColorSpace.CreateSrgb() };
+        using var surface = SKSurface.Create(size);
+        surface.Canvas.Clear(SKColors.White);   // a chart with black lines on nothing would vanish in dark colors
+        surface.Canvas.DrawImage(image, size.Rect, new SKSamplingOptions(SKFilterMode.Linear, SKMipmapMode.Linear));
+        using var drawn = surface.Snapshot();
+        using var written = drawn.Encode(SKEncodedImageFormat.Webp, quality: 80);
+        return written.ToArray();
+
+        int Scaled(long side) => (int)Math.Max(1, side * MaxSide / longest);
+    }
+}

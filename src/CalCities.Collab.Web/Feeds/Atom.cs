@@ -1,0 +1,23 @@
+using System.Security.Cryptography;
+using System.ServiceModel.Syndication;
+using System.Text;
+using System.Xml;
+
+namespace CalCities.Collab.Feeds;
+
+/// <summary>Feeds as RFC 4287 has them.</summary>
+internal static class Atom
+{
+    public static byte[] Write(SyndicationFeed feed, Uri self)
+    {
+        feed.Authors.Add(new SyndicationPerson { Name = "CalCities Collab" });
+        feed.Links.Add(SyndicationLink.CreateSelfLink(self, "application/atom+xml"));
+        using var written = new MemoryStream();
+        using (var xml = XmlWriter.Create(written, new XmlWriterSettings { Encoding = new UTF8Encoding(false) }))
+            feed.SaveAsAtom10(xml);
+        return written.ToArray();
+    }
+
+    /// <summary>The same on every host, whatever it is called.</summary>
+    public static string IdOf(string name) => $"urn:uuid:{new Guid(SHA256.HashData(Encoding.UTF8.GetBytes(name)).AsSpan(0, 16))}";
+}

@@ -1,0 +1,23 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+
+namespace CalCities.Collab.Front;
+
+/// <summary>The groups of one kind as the public meets them. Other kinds have no public page.</summary>
+public sealed record GroupFamily(GroupKind Kind, string Slug, string Title, string Summary)
+{
+    public static ImmutableArray<GroupFamily> All { get; } =
+    [
+        new(GroupKind.PolicyCommittee, "committees", "Policy committees", "Debate bills and recommend positions to the Board."),
+        new(GroupKind.Division, "divisions", "Regional divisions", "Meet the officials and legislators of your region."),
+        new(GroupKind.Department, "departments", "Departments", "Learn from people who do your job in other cities."),
+        new(GroupKind.Caucus, "caucuses", "Caucuses", "Speak for a community, with a seat on the Board."),
+        new(GroupKind.Exchange, "exchanges", "Coastal and rural cities", "Work with cities that face what yours does."),
+        new(GroupKind.Board, "board", "Board of Directors", "Adopts the league’s priorities and positions."),
+        new(GroupKind.GeneralAssembly, "assembly", "General Assembly", "One vote for each member city, once a year."),
+    ];
+
+    public string Address => $"/league?kind={Slug}";
+
+    public static GroupFamily? Of(GroupKind kind) => All.FirstOrDefault(family => family.Kind == kind);
+}

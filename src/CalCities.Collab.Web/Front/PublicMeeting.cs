@@ -1,0 +1,19 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+
+namespace CalCities.Collab.Front;
+
+/// <summary>What the public is told of a meeting: whose it is and when. All else is on its agenda, once that is posted.</summary>
+public sealed record PublicMeeting(GroupId Group, string GroupName, DateTimeOffset Starts, string? Agenda)
+{
+    /// <summary>Today's and later ones, the next first.</summary>
+    public static ImmutableArray<PublicMeeting> Coming(MeetingList meetings, DateTimeOffset now) =>
+    [
+        .. from row in meetings.Rows
+           where row.Stage is not (MeetingStage.Adjourned or MeetingStage.Cancelled) && California.Day(row.Starts) >= California.Day(now)
+           orderby row.Starts
+           select new PublicMeeting(row.Group, row.GroupName, row.Starts, row.Revision > 0 ? $"/agendas/{row.Meeting}" : null),
+    ];
+}

@@ -1,0 +1,44 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Articles;
+using CalCities.Collab.Groups;
+
+namespace CalCities.Collab.Front;
+
+/// <summary>A public page that is always there, with the title and summary that it has until staff write their own.</summary>
+public sealed record StandingPage(ArticleId Id, string Address, string Title, string Summary)
+{
+    public static readonly StandingPage Welcome = new(new("welcome"), "/welcome", "Your city has a voice in Sacramento",
+        "City officials decide together what California’s cities say about new laws. Here is how to get involved.");
+
+    public static readonly StandingPage Mission = new(new("mission"), "/mission", "Mission, vision and beliefs",
+        "What the league is and what it stands for.");
+
+    public static readonly StandingPage Membership = new(new("membership"), "/membership", "Membership and benefits",
+        "When a city joins, all of its officials belong.");
+
+    public static readonly StandingPage Delivers = new(new("delivers"), "/delivers", "Cal Cities Delivers",
+        "What became of the bills the league supported and opposed, counted from the Legislature’s own records.");
+
+    public static readonly StandingPage Advocacy = new(new("advocacy"), "/advocacy", "Advocacy tools",
+        "How a bill becomes law, where you can act, and what is being heard this week.");
+
+    public static readonly StandingPage Fppc = new(new("fppc"), "/fppc", "FPPC compliance",
+        "The league’s campaign disclosures, posted under Government Code section 84222.5.");
+
+    public static ImmutableArray<StandingPage> All { get; } = [Welcome, Mission, Membership, Delivers, Advocacy, Fppc];
+
+    public ArticleText AtFirst => new(ArticleKind.Page, Title, Summary, "", null, null);
+
+    public static StandingPage Of(GroupRow group) =>
+        new(new($"group.{group.Group}"), $"/league/{group.Group}", TitleOf(group), group.Scope);
+
+    /// <summary>All of them, with those of groups.</summary>
+    public static IEnumerable<StandingPage> With(IEnumerable<GroupRow> groups) =>
+        All.Concat(groups.Where(group => GroupFamily.Of(group.Kind) is not null).Select(Of));
+
+    /// <summary>"Latino Caucus": a name alone says little in a search result.</summary>
+    private static string TitleOf(GroupRow group) =>
+        GroupWords.Of(group.Kind) is { } kind && !group.Name.EndsWith(kind, StringComparison.OrdinalIgnoreCase)
+            ? $"{group.Name} {char.ToUpperInvariant(kind[0])}{kind[1..]}"
+            : group.Name;
+}
