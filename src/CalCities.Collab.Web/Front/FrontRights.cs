@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Articles;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Security;
 
@@ -14,5 +15,7 @@ internal sealed class FrontRights : IRights
             "page /priorities", "page /priorities/{Id}", "page /delivers", "page /advocacy", "page /contact",
             "page /news", "page /magazine", "page /news/{Id}", "GET /news.atom", "GET /pictures/{hash}.webp",
             "GET /sitemap.xml", "GET /robots.txt"),
+        new("any", ActorKinds.Staff, ArticleRefusals.OnlyStaff,
+            "page /admin/front", "page /admin/front/write"),
     ];
 }
