@@ -37,7 +37,8 @@ public static partial class Outline
 
         void Add(List<string> paragraphs, string line)
         {
-            if (before.Length > 0 && Bullet().IsMatch(line))
+            var followsLead = before is ['*', '*', .., '*', '*'];
+            if (followsLead || (before.Length > 0 && Bullet().IsMatch(line)))
                 paragraphs[^1] += $"\n{line}";
             else if (before.Length > 0 && !SentenceEnd().IsMatch(before))
                 paragraphs[^1] += $" {line}";
@@ -53,6 +54,10 @@ public static partial class Outline
             lead = "";
         }
     }
+
+    /// <summary>A text that is divided into these chapters again, for the next edition to start from.</summary>
+    public static string TextOf(IEnumerable<EditionChapter> chapters) => string.Join("\n\n", chapters.SelectMany(
+        chapter => chapter.Title.Length > 0 ? chapter.Paragraphs.Prepend($"# {chapter.Title}") : chapter.Paragraphs));
 
     /// <summary>0 without headings. One that stands first, and above all the others, is the document's own title.</summary>
     private static int ChapterLevel(string[] lines) =>

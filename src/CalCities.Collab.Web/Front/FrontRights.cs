@@ -14,8 +14,9 @@ internal sealed class FrontRights : IRights
             "page /welcome", "page /mission", "page /membership", "page /member-cities", "page /league", "page /league/{Slug}",
             "page /priorities", "page /priorities/{Id}", "page /delivers", "page /advocacy", "page /contact",
             "page /news", "page /magazine", "page /news/{Id}", "GET /news.atom", "GET /pictures/{hash}.webp",
+            "page /library", "page /library/{Id}", "page /library/{Id}/{EditionNumber}", "page /library/{Id}/{EditionNumber}/{Paragraph}",
             "GET /sitemap.xml", "GET /robots.txt"),
         new("any", ActorKinds.Staff, ArticleRefusals.OnlyStaff,
-            "page /admin/front", "page /admin/front/write"),
+            "page /admin/front", "page /admin/front/write", "page /admin/library"),
     ];
 }

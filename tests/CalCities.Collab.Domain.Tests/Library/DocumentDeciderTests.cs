@@ -43,8 +43,11 @@ public sealed class DocumentDeciderTests
         "ARTICLE I: General[One.|Article II applies.] Article II[Two.]")]
     [InlineData("Cities set\nthe “rates.”\nThey may:\n•\tlend\n•\tborrow", "[Cities set the “rates.”|They may:\n- lend\n- borrow]")]
     [InlineData("#1 is roads.", "[#1 is roads.]")]
-    public void Text_is_numbered_as_its_writer_would_whether_Markdown_or_pasted(string text, string outline) =>
-        Assert.Equal(outline, string.Join(' ', Outline.Of(text).Select(one => $"{one.Title}[{string.Join('|', one.Paragraphs)}]")));
+    public void Text_is_numbered_as_its_writer_would_whether_Markdown_or_pasted(string text, string outline)
+    {
+        foreach (var chapters in new[] { Outline.Of(text), Outline.Of(Outline.TextOf(Outline.Of(text))) })
+            Assert.Equal(outline, string.Join(' ', chapters.Select(one => $"{one.Title}[{string.Join('|', one.Paragraphs)}]")));
+    }
 
     [Theory]
     [InlineData("Under https://hub.example.org/library/bylaws/2/7.13.", "/library/bylaws/2/7.13")]
