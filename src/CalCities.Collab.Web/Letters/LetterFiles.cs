@@ -4,6 +4,7 @@ using System.IO.Compression;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Library;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Papers;
@@ -67,8 +68,13 @@ public static class LetterFiles
         await using var letters = await topics.Watch<LetterSight, CityLetters, LetterEvent>(stream, member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
         await using var bill = await topics.Watch<BillSight, BillView, BillEvent>(id.Bill.Stream, member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
         await using var position = await topics.Watch<PositionSight, PositionView, PositionEvent>(PositionId.Of(id.Bill).Stream, member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
-        return letters.View?.Find(letter) is { } found && bill.View is { } view && BillDecider.Tell(view) is BillFact measure
-            ? PaperOf(found, measure, position is { View: null, State: not LiveState.Live } ? null : letters.View.Against(found, measure, PositionDecider.Tell(position.View ?? PositionView.Nothing) as PositionFact), clock.GetUtcNow()) : null;
+        if (letters.View?.Find(letter) is not { } found || bill.View is not { } view || BillDecider.Tell(view) is not BillFact measure)
+            return null;
+        var against = position is { View: null, State: not LiveState.Live }
+            ? null
+            : letters.View.Against(found, measure, PositionDecider.Tell(position.View ?? PositionView.Nothing) as PositionFact);
+        var library = http.RequestServices.GetRequiredService<LibraryQueries>();
+        return await library.WithCited(PaperOf(found, measure, against, clock.GetUtcNow()));
     }
 
     private static string FileOf(LetterRow row, bool asPdf) => string.Create(CultureInfo.InvariantCulture, $"{row.City}-{row.Letter}.{(asPdf ? "pdf" : "docx")}");

@@ -83,7 +83,7 @@ internal static class LetterPaper
 
     private static string Date(DateOnly day) => day.ToString("MMMM d, yyyy", CultureInfo.InvariantCulture);
 
-    private static IEnumerable<PaperPart> Parts(string text) =>
+    public static IEnumerable<PaperPart> Parts(string text) =>
         PostText.Read(text) is { } document ? document.SelectMany(Parts) : text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(PaperPart.Plain);
 
     private static IEnumerable<PaperPart> Parts(Block block) => block switch

@@ -1,6 +1,7 @@
 using System.Globalization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Library;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Papers;
@@ -19,16 +20,25 @@ public static class MeetingFiles
     public static void MapMeetings(this WebApplication app)
     {
         Map("/meetings/{id}/votes.csv", "text/csv; charset=utf-8", (view, _, _) => VotesOf(view), "votes", "csv");
-        Map("/meetings/{id}/minutes.docx", "application/vnd.openxmlformats-officedocument.wordprocessingml.document", (view, names, _) => PaperWord.Of(MinutesText.Of(view, names)), "minutes", "docx");
-        Map("/meetings/{id}/minutes.pdf", "application/pdf", (view, names, press) => press.Print(MinutesText.Of(view, names)), "minutes", "pdf");
+        Map("/meetings/{id}/minutes.docx", "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+            (_, minutes, _) => PaperWord.Of(minutes), "minutes", "docx");
+        Map("/meetings/{id}/minutes.pdf", "application/pdf", (_, minutes, press) => press.Print(minutes), "minutes", "pdf");
         Map("/meetings/{id}/results.pdf", "application/pdf", (view, _, press) => press.Print(ResultPaper.Of(view)), "results", "pdf");
 
-        void Map(string address, string type, Func<MeetingView, IReadOnlyDictionary<string, string>, PaperPress, byte[]?> file, string name, string ending) =>
-            app.MapGet(address, async (HttpContext http, LiveTopics topics, GroupQueries groups, PaperPress press, string id) =>
-                await Look(topics, http, id) is not { } view ? Results.Text(MeetingRefusals.NoSuchMeeting.Sentence, statusCode: StatusCodes.Status404NotFound)
-                : file(view, SeatNames.Of(await groups.Roster(view.Book!.Group)).ByMember, press) is { } bytes ? Results.File(bytes, type, $"{name}-{view.Meeting}.{ending}")
-                : Results.Text(PaperFonts.Missing, statusCode: StatusCodes.Status503ServiceUnavailable));
+        void Map(string address, string type, Func<MeetingView, Paper, PaperPress, byte[]?> file, string name, string ending) => app.MapGet(
+            address,
+            async (HttpContext http, LiveTopics topics, GroupQueries groups, LibraryQueries library, PaperPress press, string id) =>
+            {
+                if (await Look(topics, http, id) is not { } view)
+                    return Results.Text(MeetingRefusals.NoSuchMeeting.Sentence, statusCode: StatusCodes.Status404NotFound);
+                return file(view, await MinutesOf(view, groups, library), press) is { } bytes
+                    ? Results.File(bytes, type, $"{name}-{view.Meeting}.{ending}")
+                    : Results.Text(PaperFonts.Missing, statusCode: StatusCodes.Status503ServiceUnavailable);
+            });
     }
+
+    internal static async Task<Paper> MinutesOf(MeetingView view, GroupQueries groups, LibraryQueries library) =>
+        await library.WithCited(MinutesText.Of(view, SeatNames.Of(await groups.Roster(view.Book!.Group)).ByMember));
 
     /// <summary>A meeting as who asks may see it now; null when there is none that they may see.</summary>
     internal static async Task<MeetingView?> Look(LiveTopics topics, HttpContext http, string id)
