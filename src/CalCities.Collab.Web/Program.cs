@@ -5,6 +5,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Extracts;
 using CalCities.Collab.Feeds;
+using CalCities.Collab.Filings;
 using CalCities.Collab.Front;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
@@ -72,6 +73,7 @@ internal sealed partial class Program
         app.MapFeeds();
         app.MapMeasures();
         app.MapFront();
+        app.MapFilings();
         app.MapHealth();
         return app;
     }

@@ -10,6 +10,6 @@ public static class FilingRefusals
     public static readonly Refusal BadPeriod = new("BadPeriod", "Enter the first and the last day of the period, in that order.");
     public static readonly Refusal BadDate = new("BadDate",
         "Enter the date it was filed: not in the future, and not before its period began.");
-    public static readonly Refusal NothingToAmend = new("NothingToAmend", "Choose a posted filing to amend, or “Nothing”.");
+    public static readonly Refusal NothingToAmend = new("NothingToAmend", "Choose a posted filing to amend, or “None”.");
     public static readonly Refusal NoFile = new("NoFile", "Choose the filing as a PDF file of up to 20 MB.");
 }

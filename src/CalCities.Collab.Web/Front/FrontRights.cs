@@ -15,8 +15,9 @@ internal sealed class FrontRights : IRights
             "page /priorities", "page /priorities/{Id}", "page /delivers", "page /advocacy", "page /contact",
             "page /news", "page /magazine", "page /news/{Id}", "GET /news.atom", "GET /pictures/{hash}.webp",
             "page /library", "page /library/{Id}", "page /library/{Id}/{EditionNumber}", "page /library/{Id}/{EditionNumber}/{Paragraph}",
+            "page /fppc", "GET /fppc/{number}.pdf",
             "GET /sitemap.xml", "GET /robots.txt"),
         new("any", ActorKinds.Staff, ArticleRefusals.OnlyStaff,
-            "page /admin/front", "page /admin/front/write", "page /admin/library"),
+            "page /admin/front", "page /admin/front/write", "page /admin/filings", "page /admin/library"),
     ];
 }
