@@ -137,7 +137,7 @@ public sealed class RoundDecider : IDecider<RoundView, RoundCommand, RoundEvent>
             return RoundRefusals.MovedOn;
         if (c.Hindrance is { } hindrance)
             return new RoundEvent.Returned(c.Member, hindrance);
-        return new RoundEvent.Appointed(c.Member, offer, applicant.Application.Choices.First(wish => wish.Group == offer.Group).Name);
+        return new RoundEvent.Appointed(c.Member, offer, applicant.Application.NameOf(offer.Group));
     }
 
     private static Decision<RoundEvent> Finish(RoundView state)

@@ -79,7 +79,10 @@ public sealed record RoundPlan(
 [GenerateSerializer, Immutable, Alias("applications.application")]
 public sealed record Application(
     MemberId Member, string Name, GroupId Division, bool IsElected, bool HasServed, string Brings,
-    ImmutableArray<Wish> Choices, ImmutableArray<Reviewer> Route);
+    ImmutableArray<Wish> Choices, ImmutableArray<Reviewer> Route)
+{
+    public string NameOf(GroupId choice) => Choices.First(wish => wish.Group == choice).Name;
+}
 
 [GenerateSerializer, Immutable, Alias("applications.wish")]
 public sealed record Wish(GroupId Group, string Name);

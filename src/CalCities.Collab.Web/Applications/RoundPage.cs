@@ -1,0 +1,36 @@
+using CalCities.Collab.Groups;
+using CalCities.Collab.Live;
+using CalCities.Collab.Members;
+using CalCities.Collab.Shell;
+using Microsoft.AspNetCore.Components;
+
+namespace CalCities.Collab.Applications;
+
+/// <summary>A page of one round, with the applications that the member may read and the groups that it fills.</summary>
+public abstract class RoundPage : StaticPage
+{
+    [Parameter, EditorRequired] public required string Id { get; set; }
+
+    [Inject] protected GroupQueries Groups { get; set; } = null!;
+
+    protected override bool IsThere => Round.Plan is not null;
+
+    protected RoundId RoundId => new(Id);
+
+    protected RoundView Round { get; private set; } = null!;
+
+    protected RoundPlan Plan => Round.Plan!;
+
+    protected IReadOnlyList<GroupView> Filled { get; private set; } = [];
+
+    protected Standing Standing => Viewer!.Standing;
+
+    protected override async Task Load()
+    {
+        Round = await Look();
+        var groups = (Round.Plan?.Groups ?? []).Select(group => Grains.Look<GroupSight, GroupView, GroupEvent>(group.Stream, Viewer!));
+        Filled = [.. (await Task.WhenAll(groups)).OfType<GroupView>().Where(group => group.End is null)];
+    }
+
+    protected async Task<RoundView> Look() => (await Grains.Look<RoundSight, RoundView, RoundEvent>(RoundId.Stream, Viewer!))!;
+}
