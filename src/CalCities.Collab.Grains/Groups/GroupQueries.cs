@@ -73,15 +73,18 @@ public sealed class GroupQueries
     public async Task<IEnumerable<RosterRow>> Leaders() => (await Roster(GroupId.Board)).Where(row => row.Role is Role.Chair or Role.ViceChair);
 
     /// <summary>A prepared roster in the same order; who has no account is left out.</summary>
-    public async Task<ImmutableArray<RosterRow>> Roster(NextTerm next, CancellationToken cancel = default)
+    public Task<ImmutableArray<RosterRow>> Roster(NextTerm next, CancellationToken cancel = default) => Roster(next.Seats, cancel);
+
+    /// <summary>The same of any seats, by member.</summary>
+    public async Task<ImmutableArray<RosterRow>> Roster(IReadOnlyDictionary<string, Held> seats, CancellationToken cancel = default)
     {
         List<RosterRow> found = [];
-        foreach (var members in next.Seats.Keys.Chunk(MaxNamed))
+        foreach (var members in seats.Keys.Chunk(MaxNamed))
         {
             var (list, parameters) = Named(members);
             found.AddRange((await database.Read(connection => connection.QueryAsync<Row>(new CommandDefinition(
                 $"select member as Member, name as Name, office as Office, city as City, body as Body from members_list where member in ({list})", parameters, cancellationToken: cancel)), cancel))
-                .Select(row => RowOf(row, next.Seats[row.Member])));
+                .Select(row => RowOf(row, seats[row.Member])));
         }
 
         return

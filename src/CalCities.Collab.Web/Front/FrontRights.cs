@@ -19,8 +19,8 @@ internal sealed class FrontRights : IRights
             "page /apply",
             "GET /sitemap.xml", "GET /robots.txt"),
         new("any", ActorKinds.Staff, ArticleRefusals.OnlyStaff,
-            "page /admin/front", "page /admin/front/write", "page /admin/filings", "page /admin/library"),
+            "page /admin/front", "page /admin/front/write", "page /admin/rounds", "page /admin/filings", "page /admin/library"),
         new("any", Relations.Everyone, KernelRefusals.NoStanding,
-            "page /apply/{Id}"),
+            "page /apply/{Id}", "page /appointments", "page /appointments/{Id}/{Desk}"),
     ];
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Alerts;
+using CalCities.Collab.Applications;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
@@ -35,6 +36,7 @@ public sealed partial class TodayPage : LiveComponent
 
     private IndexWatch<MeetingList>? meetings;
     private IndexWatch<AlertList>? alerts;
+    private IndexWatch<WaitingList>? applicants;
     private ImmutableArray<ThreadRow>? conversations;
     private ImmutableArray<ThreadRow>? elsewhere;
     private IReadOnlyList<MentionRow>? needs;
@@ -44,11 +46,17 @@ public sealed partial class TodayPage : LiveComponent
     [Inject] private ThreadQueries Threads { get; set; } = null!;
     [Inject] private MeetingQueries Meetings { get; set; } = null!;
     [Inject] private AlertQueries Alerts { get; set; } = null!;
+
+    [Inject] private RoundQueries Rounds { get; set; } = null!;
     [Inject] private GroupQueries Groups { get; set; } = null!;
     [Inject] private IGrainFactory Grains { get; set; } = null!;
     [Inject] private TimeProvider Clock { get; set; } = null!;
 
     private int NewPosts => unread.Values.Sum();
+
+    private ImmutableArray<WaitingRow> Applicants => applicants?.Result?.Rows ?? [];
+
+    private int Duties => ToAct.Count + letters + Applicants.Length + (needs?.Count ?? 0);
 
     protected override async Task Follow()
     {
@@ -57,6 +65,7 @@ public sealed partial class TodayPage : LiveComponent
         own = await WatchIndex(ThreadQueries.TopicOf(Me), "rows", cancel => Threads.Of(Me, cancel), ThreadList.For);
         mentions = await WatchIndex(ThreadQueries.TopicOf(Me), "mentions", cancel => Threads.MentionsOf(Me, cancel), MentionList.For);
         meetings = await WatchIndex(MeetingQueries.TopicOfAll, "rows", Meetings.All, (_, all) => all);
+        applicants = await WatchIndex(RoundQueries.Topic, "waiting", _ => Rounds.Waiting(), WaitingList.For);
         alerts = await WatchIndex(AlertQueries.TopicOf(Me), "asked", cancel => Alerts.Of(Me, Clock.GetUtcNow(), cancel), (_, own) => own);
         await Arrange();
     }
