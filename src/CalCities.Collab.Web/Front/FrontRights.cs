@@ -16,7 +16,7 @@ internal sealed class FrontRights : IRights
             "page /news", "page /magazine", "page /news/{Id}", "GET /news.atom", "GET /pictures/{hash}.webp",
             "page /library", "page /library/{Id}", "page /library/{Id}/{EditionNumber}", "page /library/{Id}/{EditionNumber}/{Paragraph}",
             "page /fppc", "GET /fppc/{number}.pdf",
-            "page /apply",
+            "page /apply", "page /roadmap",
             "GET /sitemap.xml", "GET /robots.txt"),
         new("any", ActorKinds.Staff, ArticleRefusals.OnlyStaff,
             "page /admin/front", "page /admin/front/write", "page /admin/rounds", "page /admin/filings", "page /admin/library"),
