@@ -86,7 +86,10 @@ internal sealed class Door(IGrainFactory grains, GrainInterfaceTypeResolver name
                 var who = await whoActs();
                 if (who.Actor is not { } actor)
                     return new Outcome.Refused(who.Refusal!);
-                ImmutableArray<KnownFact> facts = [.. await Task.WhenAll(command.NeedsAt(to).Distinct().Select(Ask))];
+                // A policy's facts must include the event that it follows.
+                var asked = command.NeedsAt(to).Distinct()
+                    .Select(need => actor is Actor.Policy ? Grain<ITellingGrain>(need).TellSettled() : Ask(need));
+                ImmutableArray<KnownFact> facts = [.. await Task.WhenAll(asked)];
                 var outcome = actor is Actor.Person { Standing.Body: not null } person && command.Joins(to, (await Ask(to)).Fact) is { } talk
                     ? await Say(person, talk, to, id.Of(actor), command, facts)
                     : await Grain<ICommandedGrain<TCommand>>(to).Execute(id.Of(actor), command, actor, facts);

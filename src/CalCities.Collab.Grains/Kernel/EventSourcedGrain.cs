@@ -127,6 +127,9 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
 
     public Task<KnownFact> Tell() => Task.FromResult(new KnownFact(stream, committedVersion, TDecider.Tell(committed)));
 
+    public async Task<KnownFact> TellSettled() =>
+        await settled ? await Tell() : throw new StreamGrewException($"{stream} may have grown; the next call starts from the log.");
+
     private Circumstances Given(Actor actor, ImmutableArray<KnownFact> facts)
     {
         var now = clock.GetUtcNow();

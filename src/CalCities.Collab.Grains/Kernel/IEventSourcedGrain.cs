@@ -46,6 +46,12 @@ public interface ITellingGrain : IGrainWithStringKey
 {
     [AlwaysInterleave, Alias("Tell")]
     Task<KnownFact> Tell();
+
+    /// <summary>
+    /// Waits for appends under way first: the feed can read an event from the log before its grain has heard of the commit.
+    /// </summary>
+    [AlwaysInterleave, Alias("TellSettled")]
+    Task<KnownFact> TellSettled();
 }
 
 /// <summary>A page of a stream's events; Committed is the stream's committed version when it was read.</summary>

@@ -57,6 +57,26 @@ public sealed class EventSourcedGrainTests : IAsyncLifetime
         folder.Delete(recursive: true);
     }
 
+    [Theory, InlineData(Fault.None), InlineData(Fault.AfterCommit)]
+    public async Task A_policy_is_told_no_fact_older_than_an_append_under_way(Fault fault)
+    {
+        var (begun, gate) = (new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously), new TaskCompletionSource());
+        (store.Gate, store.Plan) = (gate.Task, _ => begun.TrySetResult() ? fault : Fault.None);
+        var grain = hub.Grains.GetGrain<INotebookGrain>(Notebook.Value);
+        var writing = Write("c1", "one");
+        await begun.Task;
+
+        var told = grain.TellSettled();
+        Assert.Equal(0, (await grain.Tell()).Version);
+        gate.SetResult();
+
+        if (fault == Fault.None)
+            Assert.Equal(1, (await told).Version);
+        else
+            await Assert.ThrowsAsync<StreamGrewException>(() => told);
+        await writing;
+    }
+
     [Fact]
     public async Task The_same_id_for_something_else_is_refused_and_changes_nothing()
     {
