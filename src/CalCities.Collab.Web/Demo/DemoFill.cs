@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using CalCities.Collab.Applications;
+using CalCities.Collab.Articles;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
@@ -32,7 +34,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, TimeProvider cl
         var follower = Personas.All.Single(persona => persona.Duty == Duty.Follower);
         if (await grains.GetGrain<ITellingGrain>(GrainId.Create("member", follower.Slug)).Tell() is { Fact: MemberFact })
         {
-            await CaughtUp(await Hear(cancellationToken), cancellationToken);
+            await CaughtUp(await AllOf([Hear, Publish], cancellationToken), cancellationToken);
             return;
         }
 
@@ -48,8 +50,8 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, TimeProvider cl
         ], cancellationToken);
         await CaughtUp(await AllOf([.. Personas.Seats.Select(FillSeat), .. Personas.Delegates.Select(persona => FillSeat(new PersonaSeat(persona, persona.Seats[0], Appointer.Of(CityId.OfName(persona.City!))))), .. Personas.All.Where(Personas.SitsOnCouncil).Select(Sit)], cancellationToken), cancellationToken);
         await AllOf([.. DemoThreads.All.Select(Talk), .. DemoMeetings.All.Select(Prepare), Hear, .. DemoPositions.All.Select(Advise)], cancellationToken);
-        await Offer(cancellationToken);
-        await AllOf(DemoLetters.All.Select(Write), cancellationToken);
+        await AllOf([Offer, Publish], cancellationToken);
+        await AllOf([.. DemoLetters.All.Select(Write), Apply, .. DemoPositions.Past.Select(Enter)], cancellationToken);
         await CaughtUp(await Join(follower)(cancellationToken), cancellationToken);
     }
 
@@ -74,10 +76,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, TimeProvider cl
     {
         var position = 0L;
         foreach (var (index, act) in talk.Acts.Index())
-        {
-            var id = new CommandId($"demo-{talk.Thread}-{index}");
-            position = Recorded(id, await door.Execute(Caller.InProcess(act.By), talk.Thread, id, act.Command, cancel));
-        }
+            position = await Play(act.By.Value, talk.Thread, $"{index}", act.Command, cancel);
 
         return position;
     };
@@ -88,6 +87,50 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, TimeProvider cl
         var id = new CommandId($"demo-position-{word.Bill}-{Kinds.OfTheHub.NameOf(word.Command)}");
         return Recorded(id, await door.Execute(Caller.InProcess(new MemberId("staff")), PositionId.Of(word.Bill), id, word.Command, cancel));
     };
+
+    /// <summary>
+    /// What the front door shows, also in a demonstration that an earlier version filled. A round's days are of its first start.
+    /// </summary>
+    private async Task<long> Publish(CancellationToken cancel)
+    {
+        var position = 0L;
+        foreach (var (round, plan) in DemoRounds.From(California.Day(clock.GetUtcNow())))
+        {
+            if (await grains.GetGrain<IRoundGrain>(round.Value).Tell() is not { Version: 0 })
+                continue;
+            if (round == DemoRounds.Committees)
+                await WriteTexts(cancel);
+            position = await Play("staff", round, "open", new RoundCommand.Open(plan), cancel);
+        }
+        return position;
+    }
+
+    private async Task WriteTexts(CancellationToken cancel)
+    {
+        foreach (var (id, text) in DemoArticles.All)
+            await Play("staff", id, "first", new ArticleCommand.Publish(text, 0), cancel);
+        foreach (var (id, edition) in DemoLibrary.All)
+            await Play("staff", id, $"{edition.Head.Number}", edition, cancel);
+    }
+
+    private Func<CancellationToken, Task<long>> Enter((BillId Bill, PositionCommand.EnterDecision Decision) past) => cancel =>
+        Play("staff", PositionId.Of(past.Bill), past.Decision.Group.Value, past.Decision, cancel);
+
+    private async Task<long> Apply(CancellationToken cancel)
+    {
+        var position = 0L;
+        foreach (var (index, (by, command)) in DemoRounds.Acts.Index())
+            position = await Play(by, DemoRounds.Committees, $"{index}", command, cancel);
+        return position;
+    }
+
+    private async Task<long> Play<TCommand, TEvent>(
+        string persona, IAggregateId<TCommand, TEvent> to, string part, TCommand command, CancellationToken cancel)
+        where TCommand : class, ICommand
+    {
+        var id = new CommandId($"demo-{to}-{part}");
+        return Recorded(id, await door.Execute(Caller.InProcess(new(persona)), to, id, command, cancel));
+    }
 
     /// <summary>The league's sample letter.</summary>
     private async Task<long> Offer(CancellationToken cancel)
@@ -106,11 +149,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, TimeProvider cl
         var today = California.Day(clock.GetUtcNow());
         return await Send(new LetterCommand.MarkSent(1, today), today.ToString("yyyyMMdd", System.Globalization.CultureInfo.InvariantCulture));
 
-        async Task<long> Send(LetterCommand command, string part)
-        {
-            var id = new CommandId($"demo-{letters}-{part}");
-            return Recorded(id, await door.Execute(Caller.InProcess(new MemberId(letter.By.Slug)), letters, id, command, cancel));
-        }
+        Task<long> Send(LetterCommand command, string part) => Play(letter.By.Slug, letters, part, command, cancel);
     };
 
     /// <summary>Who presides schedules the meeting and writes its agenda. Its day is of the first start, so one that is scheduled already is left.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
 using Position = CalCities.Collab.Meetings.Position;
@@ -21,5 +22,20 @@ internal static class DemoPositions
         (DemoLetters.Bill, new PositionCommand.Summarize("Until 2031, cities could not add their own building standards for homes.")),
     ];
 
-    private static BillId Bill(string number) => new($"202520260{number}");
+    /// <summary>On bills that have ended, what a committee and then the Board decided.</summary>
+    public static ImmutableArray<(BillId Bill, PositionCommand.EnterDecision Command)> Past { get; } =
+    [
+        .. Decided("SB346", "rt", Position.Support), .. Decided("SB63", "tcpw", Position.Support),
+        .. Decided("SB79", "hced", Position.Oppose), .. Decided("AB648", "hced", Position.Oppose),
+    ];
+
+    public static BillId Bill(string number) => new($"202520260{number}");
+
+    private static IEnumerable<(BillId, PositionCommand.EnterDecision)> Decided(string number, string committee, Position position)
+    {
+        var print = DemoBills.All.Single(seen => seen.Number.Id == Bill(number)).Versions!.Value
+            .Where(version => version.Action is not ("Enrolled" or "Chaptered")).MinBy(version => version.Order)!;
+        return new[] { new(committee), GroupId.Board }.Select(body => (Bill(number),
+            new PositionCommand.EnterDecision(body, new(position, "", ""), print.Date, print.Id, "Demonstration", ForBoard: false)));
+    }
 }

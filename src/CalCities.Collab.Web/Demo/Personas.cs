@@ -18,6 +18,12 @@ public sealed record Persona(string Slug, string Office, string? City, Duty Duty
     /// <summary>Where the persona stands on the sign-in page.</summary>
     public (string Id, string Name) Section => Duty == Duty.None ? (Seats[0].Group.Value, Personas.NameOf(Seats[0].Group)) : ("league", "The league");
 
+    /// <summary>"President, East Bay"; empty for who leads nothing beside their first group.</summary>
+    public string Presides => string.Join("; ",
+        from seat in Seats.Skip(1)
+        where seat.Role == Role.Chair
+        select $"President, {League.Groups.First(known => known.Group == seat.Group).Name}");
+
     /// <summary>What the persona may be tried for, under the section's name: "Chair".</summary>
     public string Part => Duty switch
     {
@@ -98,7 +104,7 @@ public static class Personas
     {
         var words = SearchText.Words(search);
         return All.Concat(words.Length == 0 ? [] : Delegates)
-            .Where(persona => SearchText.Holds($"{persona.DisplayName} {persona.Part} {persona.Section.Name} {persona.Slug}", words));
+            .Where(one => SearchText.Holds($"{one.DisplayName} {one.Part} {one.Section.Name} {one.Presides} {one.Slug}", words));
     }
 
     /// <summary>Holds an elected office: sits on the council at home.</summary>
@@ -158,7 +164,15 @@ public static class Personas
         var (followed, _) = drawn.Next();
         yield return new("follower", "Council Member", followed, Duty.Follower, []);
         foreach (var persona in made)
-            yield return persona;
+            yield return Presiding(persona, made);
+    }
+
+    /// <summary>Of each division, department, caucus and exchange, the last persona who sits in it presides.</summary>
+    private static Persona Presiding(Persona persona, List<Persona> all)
+    {
+        return persona with { Seats = [persona.Seats[0], .. persona.Seats[1..].Select(Promoted)] };
+
+        Seat Promoted(Seat seat) => all.FindLast(other => other.Seats.Contains(seat)) == persona ? seat with { Role = Role.Chair } : seat;
     }
 
     // Elected officials hold the majority of every committee; of ten seats one is a city manager's and one a department head's.
