@@ -39,13 +39,17 @@ public static class SignInEndpoints
 
     public static void MapSignIn(this WebApplication app)
     {
-        app.MapPost("/signin/demo", async (HttpContext http, Demonstration demonstration, IGrainFactory grains, IAudit audit, [FromForm] string? persona, [FromForm] string? returnUrl) =>
+        app.MapPost("/signin/demo", async (HttpContext http, Demonstration demonstration, IGrainFactory grains, IAudit audit,
+            [FromForm] string? persona, [FromForm] string? tour, [FromForm] string? returnUrl) =>
         {
             if (!demonstration.IsOn || Personas.Find(persona) is not { } found)
                 return Results.Text("This hub has no such persona. Go back and choose one from the list.", statusCode: StatusCodes.Status404NotFound);
             var pass = await grains.GetGrain<IAccessGrain>(found.Slug).Begin(Device.Of(http.Request), "persona");
             await audit.Note(found.Slug, "signed in", $"by persona, {Device.Of(http.Request)}");
-            await http.SignInAsync(SignedIn.Principal(new Caller(new MemberId(found.Slug), pass), found.DisplayName), new AuthenticationProperties { IsPersistent = false });
+            var user = SignedIn.Principal(new Caller(new MemberId(found.Slug), pass), found.DisplayName);
+            if (Tour.Find(tour) is { } guided)
+                user.Identities.Single().AddClaim(new(Tour.Claim, guided.Id));
+            await http.SignInAsync(user, new AuthenticationProperties { IsPersistent = false });
             return Results.LocalRedirect(Local(returnUrl));
         });
         app.MapPost("/signout", async (HttpContext http, Entrance entrance, [FromForm] string? returnUrl) =>
