@@ -24,9 +24,24 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/meetings", "/meetings/eq-next", "/meetings/eq-next/screen", "/meetings/eq-next/record", $"/bills/{Bill}/text/98",
         ],
         ["clerk"] = ["/codes", "/meetings/new", "/meetings/eq-next/sheets", "/cities/davis/record"],
-        ["staff"] = ["/bills/new", $"/alerts/{Bill}", $"/letters/{Bill}/sample", "/groups/general-assembly"],
+        ["staff"] =
+        [
+            "/bills/new", $"/alerts/{Bill}", $"/letters/{Bill}/sample", "/groups/general-assembly", "/admin/front/write?id=2026-housing",
+            .. Effort.Of<string[]>(gate: [], full: ["/admin/front", "/admin/library", "/admin/filings", "/admin/rounds", "/appointments"]),
+        ],
         ["admin"] = ["/design", "/admin", "/admin/imports"],
-        ["nobody"] = ["/signin", "/signin/code", "/signin/sent", "/agendas/eq-next", "/access"],
+        ["board-president"] = ["/appointments/policy-committees/president", "/apply/policy-committees", "/roadmap"],
+        ["nobody"] =
+        [
+            "/signin", "/signin/code", "/signin/sent", "/agendas/eq-next", "/access", "/welcome", "/league/hced", "/league/board",
+            "/priorities", "/delivers", "/advocacy", "/library/policy",
+            .. Effort.Of<string[]>(gate: [], full:
+            [
+                "/mission", "/membership", "/member-cities?q=davis", "/league", "/league?kind=divisions", "/league/eq", "/league/latino",
+                "/priorities/2026-housing", "/news", "/magazine → /news/", "/contact", "/library?q=water", "/library/policy/1/2.1",
+                "/fppc", "/apply",
+            ]),
+        ],
     };
 
     /// <summary>In the gate the narrowest of each layout, where things collide first, and the widest.</summary>
@@ -51,7 +66,8 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
                 await visitor.Page.GotoAsync((await visitor.Page.Locator($"main a[href^='{link}']").First.GetAttributeAsync("href"))!);
 
             // Axe and the keyboard take longest. The gate spends them on the pages in daily use, and on the first of the others.
-            var isThorough = Effort.IsLong || persona == "eq-chair" || page == Pages[persona][0];
+            var isThorough = Effort.IsLong || persona == "eq-chair" || page == Pages[persona][0]
+                || page is "/welcome" or "/league/hced";
             faults.AddRange(await Faults(visitor, $"page{Regex.Replace(page, @"\W+", "-")}", isThorough));
             if (isThorough)
                 await TheFirstKeySkipsTheBarAndTheFocusShows(visitor);
