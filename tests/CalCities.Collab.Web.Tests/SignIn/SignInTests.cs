@@ -12,14 +12,15 @@ public sealed class SignInTests
         await using var host = await ShellHost.Start();
         using var browser = host.Browser();
 
-        using var asked = await browser.Open("/access/../?tab=1");
-        Assert.Equal("/signin?returnUrl=%2F%3Ftab%3D1", asked.Headers.Location!.PathAndQuery);
+        using var asked = await browser.Open("/access/../me?tab=1");
+        Assert.Equal("/signin?returnUrl=%2Fme%3Ftab%3D1", asked.Headers.Location!.PathAndQuery);
 
         var page = await browser.GetStringAsync(asked.Headers.Location, TestContext.Current.CancellationToken);
-        Assert.Contains("name=\"returnUrl\" value=\"/?tab=1\"", page, StringComparison.Ordinal);
+        Assert.Contains("name=\"returnUrl\" value=\"/me?tab=1\"", page, StringComparison.Ordinal);
 
-        using var signedIn = await browser.Submit(asked.Headers.Location.PathAndQuery, "/signin/demo", ("persona", "eq-chair"), ("returnUrl", "/?tab=1"));
-        Assert.Equal((HttpStatusCode.Redirect, "/?tab=1"), (signedIn.StatusCode, signedIn.Headers.Location!.OriginalString));
+        using var signedIn = await browser.Submit(asked.Headers.Location.PathAndQuery, "/signin/demo",
+            ("persona", "eq-chair"), ("returnUrl", "/me?tab=1"));
+        Assert.Equal((HttpStatusCode.Redirect, "/me?tab=1"), (signedIn.StatusCode, signedIn.Headers.Location!.OriginalString));
     }
 
     [Fact]
@@ -45,7 +46,7 @@ public sealed class SignInTests
         using var signedOut = await browser.Submit("/signin", "/signout");
         using var after = await browser.Open("/");
 
-        Assert.Equal(("/signin", "/signin?returnUrl=%2F"), (signedOut.Headers.Location!.OriginalString, after.Headers.Location!.PathAndQuery));
+        Assert.Equal(("/signin", "/welcome"), (signedOut.Headers.Location!.OriginalString, after.Headers.Location!.OriginalString));
     }
 
     [Fact]
