@@ -400,7 +400,9 @@ export function follow(room, owner) {
     on(document, 'visibilitychange', markLater);
 
     const watching = new MutationObserver(() => {
-        if (kept?.element.isConnected) {
+        // Who has neither scrolled nor touched the discussion is reading what stands above it, and that may still be loading.
+        const readsAbove = scrollY === 0 && !section.contains(document.activeElement) && !document.querySelector('.talk-page');
+        if (kept?.element.isConnected && !readsAbove) {
             // Measured in the page, not in the window: one may have scrolled in this frame. Unless the page is too short now for where one was.
             const scrolled = kept.at > document.documentElement.scrollHeight - innerHeight ? 0 : scrollY - kept.at;
             const shift = kept.element.getBoundingClientRect().top - kept.top + scrolled;
