@@ -42,13 +42,18 @@ public sealed class PersonasTests
         });
 
     [Fact]
+    public void Every_group_with_members_has_one_chair() => Assert.All(
+        Personas.All.SelectMany(persona => persona.Seats).GroupBy(seat => seat.Group),
+        seats => Assert.Single(seats, seat => seat.Role == Role.Chair));
+
+    [Fact]
     public void Every_official_sits_in_the_division_of_the_city_and_in_the_department_of_the_office()
     {
         var divisions = CityList.ByDivision.SelectMany(division => division.Cities.Select(city => (city, division.Division))).ToDictionary(StringComparer.Ordinal);
 
         Assert.All(Personas.All.Where(persona => persona.Duty == Duty.None), persona =>
         {
-            Assert.Equal(new Seat(new GroupId(divisions[persona.City!]), Role.Member), persona.Seats[1]);
+            Assert.Equal(new GroupId(divisions[persona.City!]), persona.Seats[1].Group);
             Assert.Equal(persona.Seats.Length, persona.Seats.Select(seat => seat.Group).Distinct().Count());
         });
         Assert.Equal(

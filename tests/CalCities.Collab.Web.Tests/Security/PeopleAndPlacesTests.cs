@@ -52,7 +52,7 @@ public sealed class PeopleAndPlacesTests : IAsyncLifetime
             var where = answer.Headers.Location?.OriginalString ?? "";
             var came = answer.StatusCode switch
             {
-                HttpStatusCode.Redirect when where.Contains("/signin", StringComparison.Ordinal) => "sign in",
+                HttpStatusCode.Redirect when where == "/welcome" || where.Contains("/signin", StringComparison.Ordinal) => "sign in",
                 HttpStatusCode.Redirect when where.Contains("/access", StringComparison.Ordinal) => "no access",
                 HttpStatusCode.Unauthorized => "sign in",
                 HttpStatusCode.Forbidden => "no access",
