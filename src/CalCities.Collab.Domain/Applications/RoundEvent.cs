@@ -44,6 +44,9 @@ public abstract record RoundEvent
     [GenerateSerializer, Immutable, Alias("applications.finished.v1")]
     public sealed record Finished : RoundEvent;
 
+    /// <summary>The desk to which it brings an application; null where it brings none.</summary>
+    public Reviewer? ComesTo() => this is Applied e ? e.Application.Route[0] : (this as PassedOn)?.To;
+
     /// <summary>Who is told of it and in which words, in their inbox and on their application; null where no applicant is.</summary>
     public (MemberId Applicant, string Words)? News() => this switch
     {

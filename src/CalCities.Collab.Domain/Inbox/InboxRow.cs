@@ -25,6 +25,7 @@ public enum InboxNews
     Outcome = 12,
     Alert = 13,
     Application = 14,
+    ApplicationWaits = 15,
 }
 
 /// <summary>What a member can choose to hear of by mail, and how.</summary>

@@ -43,6 +43,16 @@ internal sealed partial class InboxIndex
             $"{Rows} values (@member, @position, 0, @news) on conflict (position, item, member) do nothing",
             new { member, position = recorded.Position, news = (int)news });
 
+        /// <summary>That an application waits for whoever presides over a group: the event's second item, after the applicant's.</summary>
+        public void ToOfficers(string group, string words)
+        {
+            var (position, at) = (recorded.Position, recorded.Time.ToUnixTimeMilliseconds());
+            var given = new { position, at, news = (int)InboxNews.ApplicationWaits, group, words, subject = Subject };
+            Run($"{Rows} select member, @position, 1, @news from inbox_seats where group_slug = @group and presides = 1", given);
+            Keep("1", "''", "@words", "''", given);
+            Touch();
+        }
+
         /// <summary>Someone whom this post hasn't mentioned before.</summary>
         public void ToNewly(string member, string post) => Run(
             $"""

@@ -7,6 +7,7 @@ using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
@@ -32,7 +33,7 @@ internal sealed partial class InboxIndex : IIndex
     private static readonly DateTimeOffset Void = DateTimeOffset.UnixEpoch;
 
     public string Name => "inbox";
-    public int Version => 15;
+    public int Version => 16;
 
     public IReadOnlyList<string> Tables =>
         ["inbox", "inbox_events", "inbox_subjects", "inbox_follows", "inbox_seats", "inbox_posts", "inbox_told", "inbox_motions", "inbox_items", "inbox_votes", "inbox_roll", "inbox_recused", "inbox_parts", "inbox_letters"];
@@ -74,6 +75,8 @@ internal sealed partial class InboxIndex : IIndex
             case RoundEvent e when e.News() is var (applicant, words):
                 told.ToEvenIfTheyActed(applicant.Value, InboxNews.Application);
                 told.Words("", words);
+                if (e.ComesTo() is { } desk)
+                    told.ToOfficers(desk.By.Group.Value, $"It is with the {desk.Name}.");
                 break;
             case AlertEvent.Called e:
                 told.About(e.Number, "", null);
@@ -142,22 +145,24 @@ internal sealed partial class InboxIndex : IIndex
                 told.About(e.Name, e.Scope, told.Key);
                 break;
             case GroupEvent.SeatFilled e:
-                Seat(e.Member.Value, 1);
+                Seat(e.Member.Value, e.Role);
                 Tell(e.Member.Value, InboxNews.SeatGiven, e.Role.ToString());
                 break;
             case GroupEvent.Appointed e:
-                Seat(e.Member.Value, 1);
+                Seat(e.Member.Value, e.Role);
                 Tell(e.Member.Value, InboxNews.SeatGiven, e.Role.ToString());
                 break;
             case GroupEvent.SeatVacated e:
-                Seat(e.Member.Value, 0);
+                Seat(e.Member.Value, null);
                 Tell(e.Member.Value, InboxNews.SeatEnded, "");
                 break;
         }
 
-        void Seat(string member, int seated) => told.Run(
-            "insert into inbox_seats (group_slug, member, seated) values (@group, @member, @seated) on conflict (group_slug, member) do update set seated = excluded.seated",
-            new { group = told.Key, member, seated });
+        void Seat(string member, Role? role) => told.Run(
+            """
+            insert into inbox_seats (group_slug, member, seated, presides) values (@group, @member, @seated, @presides)
+            on conflict (group_slug, member) do update set seated = excluded.seated, presides = excluded.presides
+            """, new { group = told.Key, member, seated = role is null ? 0 : 1, presides = role == Role.Chair ? 1 : 0 });
 
         void Tell(string member, InboxNews news, string words)
         {

@@ -17,6 +17,7 @@ internal static class InboxWords
         return row.News switch
         {
             InboxNews.Posted when count > 1 => $"{Number(count)} new posts in {row.Title}",
+            InboxNews.ApplicationWaits when count > 1 => $"{Number(count)} new applications: {row.Title}",
             InboxNews.Result when count > 1 => $"{Number(count)} results: {row.Title}",
             // That it is another bill now is not to be lost among hearings.
             InboxNews.Bill when count > 1 => entry.Rows.FirstOrDefault(change => change.Part == nameof(BillNewsKind.Replaced)) is { } replaced
@@ -37,6 +38,7 @@ internal static class InboxWords
         InboxNews.Posted => $"New post in {row.Title}",
         InboxNews.ThreadOpened => $"New thread: {row.Title}",
         InboxNews.Bill => $"{row.Title}: {OfBill(row.Part)}",
+        InboxNews.ApplicationWaits => $"New application: {row.Title}",
         InboxNews.Application => $"Your application: {row.Title}",
         InboxNews.Alert => $"Please act: {row.Title}",
         InboxNews.Outcome => $"Outcome of {row.Title}: {OfBill(row.Part?.Split(':')[0])}",
@@ -55,7 +57,7 @@ internal static class InboxWords
         InboxNews.Mentioned or InboxNews.Replied => row.Words,
         InboxNews.ThreadOpened => $"{row.By}, {row.GroupName}",
         InboxNews.Bill => row.Words,
-        InboxNews.Alert or InboxNews.Application => row.Words,
+        InboxNews.Alert or InboxNews.Application or InboxNews.ApplicationWaits => row.Words,
         InboxNews.Outcome => $"{Asked(row)} {row.Words}",
         _ => "",
     };
@@ -67,6 +69,7 @@ internal static class InboxWords
         { Subject: { Type: SubjectId.Thread, Key: var thread } } => $"/threads/{thread}",
         { Subject: { Type: SubjectId.Meeting, Key: var meeting } } => $"/meetings/{meeting}",
         { News: InboxNews.Application, Subject.Key: var round } => $"/apply/{round}",
+        { News: InboxNews.ApplicationWaits } => "/appointments",
         { News: InboxNews.Alert, Subject.Key: var asked } => $"/alerts/{asked}",
         { Subject: { Type: SubjectId.Bill, Key: var bill } } => $"/bills/{bill}",
         var row => $"/groups/{row.Subject.Key}",
