@@ -7,6 +7,7 @@ using CalCities.Collab.Articles;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Filings;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Hearings;
 using CalCities.Collab.Library;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
@@ -92,15 +93,19 @@ public abstract partial class FrontDoorContract(SmallLeague league)
     {
         var (position, support) = (PositionId.Of(SomeBills.Number.Id), new MotionWords(Position.Support, "", ""));
         await league.ByStaff(position, new PositionCommand.Recommend(support, "For members alone."));
+        await league.Host.Do(HearingId.Of("CX15", Pacific.Day(DateTimeOffset.UtcNow).AddDays(2)),
+            new HearingCommand.Observe("Local Government", null, [new(SomeBills.Number.Id, null, HearingStanding.Set, null)]));
         var form = await Staff.Press(await Staff.Read("/admin/front/write?kind=Priority"), "Publish",
             ("title", "Trees"), ("summary", "Shade."), ("year", 2027), ("rank", 1), ("bills", "A.B. 9001 (Ramos) and ab9001."));
         Assert.StartsWith("“A.B. 9001” isn’t one bill of that year’s session.", form.Says(".refusal")[0], StringComparison.Ordinal);
         await Staff.Press(form, "Publish", ("year", 2025));
         Assert.Equal(["AB 9001", "No position"], (await Anyone.Read("/priorities")).Says(".item b, .item .chip"));
+        Assert.Empty((await Anyone.Read("/advocacy")).Says("#hearings ~ ul .line"));
 
         var print = SomeBills.After(SomeBills.Observed).Prints[0];
         await league.ByStaff(position, new PositionCommand.EnterDecision(GroupId.Board, support, print.Date, print.Id, "Minutes", false));
         Assert.Equal(["AB 9001", "▲Support"], (await Anyone.Read("/priorities/2025-trees")).Says(".item b, .item .chip"));
+        Assert.Equal(["AB 9001"], (await Anyone.Read("/advocacy")).Says("#hearings ~ ul .line"));
 
         await league.Host.Do(SomeBills.Number.Id, new BillCommand.Observe(SomeBills.Observed with
         {

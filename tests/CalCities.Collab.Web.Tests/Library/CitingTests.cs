@@ -1,0 +1,33 @@
+using Bunit;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Testing;
+
+namespace CalCities.Collab.Library;
+
+public sealed class CitingTests : PagesOnAHub
+{
+    protected override async Task Begin()
+    {
+        var staff = await Hub.Join("staff", "Staff", null, Duty.Staff);
+        foreach (var (number, text) in new[] { (1, "Notify neighbors."), (2, "Fund roads.\nHear neighbors.") })
+        {
+            var edition = new DocumentCommand.AddEdition(new(number, Shelf.StandingPolicies, "Policy", new(2022, 5, 13)), text);
+            Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(staff, new DocumentId("policy"), new($"{number}"), edition));
+        }
+        await Hub.CaughtUp();
+    }
+
+    [Fact]
+    public async Task A_search_cites_the_current_edition_and_a_text_shows_each_edition_it_names_or_says_that_there_is_none()
+    {
+        ParagraphAddress? chosen = null;
+        var search = Render<CitePolicy>(given => given.Add(one => one.Chosen, address => chosen = address));
+        await search.InvokeAsync(() => search.Find("input").Input("NEIGHBORS"));
+        await Shows(search, "blockquote", "Hear neighbors.");
+        await search.InvokeAsync(() => search.Find("button").Click());
+
+        var cited = Render<Cited>(given => given.Add(one => one.In, $"{chosen}, /library/policy/1/1.1, /library/policy/1/1.2"));
+        await Shows(cited, "p", "Hear neighbors.", "Notify neighbors.", "The library has no paragraph at /library/policy/1/1.2.");
+    }
+}
