@@ -20,12 +20,17 @@ public abstract record Actor
     [GenerateSerializer, Immutable, Alias("kernel.actor.program")]
     public sealed record Program(string Name) : Actor;
 
+    /// <summary>Someone with an emailed pass to one stream, and no standing anywhere.</summary>
+    [GenerateSerializer, Immutable, Alias("kernel.actor.guest")]
+    public sealed record Guest(string Id, StreamId Of) : Actor;
+
     /// <summary>Who stands in the log: the person, or the name of the rule or program.</summary>
     public ActorName NameInLog => this switch
     {
         Person p => new ActorName(p.Member, null),
         Policy p => new ActorName(p.OnBehalfOf, p.Name),
         Program p => new ActorName(null, p.Name),
+        Guest => new ActorName(null, "guest"),
         _ => throw new System.Diagnostics.UnreachableException($"No name for {GetType().Name}."),
     };
 }

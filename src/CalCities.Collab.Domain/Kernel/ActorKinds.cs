@@ -51,6 +51,10 @@ public enum ActorKinds
 
     /// <summary>An official of the city at hand, elected or of its staff.</summary>
     CityOfficial = 1 << 23,
+    /// <summary>
+    /// Holds a pass to the briefing at hand. Not among <see cref="Relations.Everyone"/>, who read what is open to all members.
+    /// </summary>
+    Guest = 1 << 24,
 }
 
 /// <summary>Who someone is to a thing, from what the server knows of them.</summary>
@@ -71,6 +75,7 @@ public static class Relations
     {
         Actor.Person person => Of(person.Standing),
         Actor.Program => ActorKinds.Program,
+        Actor.Guest => ActorKinds.Guest,
         _ => ActorKinds.Rule,
     };
 

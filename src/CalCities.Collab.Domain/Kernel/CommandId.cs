@@ -19,6 +19,7 @@ public readonly record struct CommandId(string Value)
     public CommandId Of(Actor actor) => actor switch
     {
         Actor.Person person => new($"{person.Member.Value}:{Value}"),
+        Actor.Guest guest => new($"{guest.Id}:{Value}"),
         Actor.Program program => new($"{program.Name}:{Value}"),
         _ => this,
     };

@@ -38,6 +38,7 @@ public static class Cluster
         services.AddSingleton<IAttendance>(provider => (IAttendance)provider.GetRequiredService(typeof(Cluster).Assembly.GetTypes().Single(type => type is { IsAbstract: false } && typeof(IAttendance).IsAssignableFrom(type))));
         services.AddSingleton(typeof(ITalkGuard), typeof(Cluster).Assembly.GetTypes().Single(type => type is { IsAbstract: false } && typeof(ITalkGuard).IsAssignableFrom(type)));
         services.AddSingleton<Door>();
+        services.AddSingleton<IGuestDoor>(provider => provider.GetRequiredService<Door>());
         services.AddSingleton<IDoor>(provider => provider.GetRequiredService<Door>());
         // Queries are public for pages, their database isn't: hence the constructor that only this assembly calls.
         foreach (var queries in typeof(Cluster).Assembly.GetTypes().Where(type => type is { IsPublic: true, IsSealed: true } && type.Name.EndsWith("Queries", StringComparison.Ordinal)))

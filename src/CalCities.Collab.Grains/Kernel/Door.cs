@@ -23,8 +23,17 @@ public interface IDoor
         where TCommand : class, ICommand;
 }
 
+/// <summary>The same door for guests. It leads only to the stream that their pass names.</summary>
+public interface IGuestDoor
+{
+    Task<Outcome> Execute<TCommand>(Actor.Guest guest, CommandId id, TCommand command, CancellationToken cancel = default)
+        where TCommand : class, ICommand;
+}
+
 /// <inheritdoc cref="IDoor"/>
-internal sealed class Door(IGrainFactory grains, GrainInterfaceTypeResolver names, TimeProvider clock, TokenBuckets buckets, ITalkGuard guard, Kinds kinds, ILogger<Door> logger) : IDoor, IDoorway
+internal sealed class Door(
+    IGrainFactory grains, GrainInterfaceTypeResolver names, TimeProvider clock, TokenBuckets buckets, ITalkGuard guard,
+    Kinds kinds, ILogger<Door> logger) : IDoor, IGuestDoor, IDoorway
 {
     /// <summary>A failover takes some ten seconds; a person waits no longer than this before they are told.</summary>
     private static readonly TimeSpan RetryFor = TimeSpan.FromSeconds(30);
@@ -66,6 +75,16 @@ internal sealed class Door(IGrainFactory grains, GrainInterfaceTypeResolver name
     public Task<Outcome> Execute<TCommand, TEvent>(Actor.Program program, IAggregateId<TCommand, TEvent> to, CommandId id, TCommand command, CancellationToken cancel = default)
         where TCommand : class, ICommand =>
         Send(() => Task.FromResult<(Actor?, Refusal?)>((program, null)), to.Stream, id, command, cancel);
+
+    public Task<Outcome> Execute<TCommand>(Actor.Guest guest, CommandId id, TCommand command, CancellationToken cancel = default)
+        where TCommand : class, ICommand
+    {
+        if (!id.IsAcceptable)
+            return Refused(KernelRefusals.BadCommandId);
+        if (!buckets.TryTake(new(guest.Id), command.Pace))
+            return Refused(KernelRefusals.TooFast);
+        return Send(() => Task.FromResult<(Actor?, Refusal?)>((guest, null)), guest.Of, id, command, cancel);
+    }
 
     /// <summary>Sends a policy's command, whose id derives from the event that it follows.</summary>
     internal Task<Outcome> Execute<TCommand>(Actor.Policy policy, StreamId to, CommandId id, TCommand command, CancellationToken cancel)
