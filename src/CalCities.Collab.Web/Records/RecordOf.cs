@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Alerts;
 using CalCities.Collab.Applications;
+using CalCities.Collab.Briefings;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Conversations;
 using CalCities.Collab.Following;
@@ -62,8 +63,8 @@ internal sealed class RecordOf
                 return false;
             if (record.member is { } person)
                 return who == person;
-            // What someone follows, applies for or notes is theirs alone.
-            if (recorded.Event is FollowingEvent or RoundEvent or RoadmapEvent)
+            // What someone follows, applies or registers for, or notes is theirs alone.
+            if (recorded.Event is FollowingEvent or RoundEvent or RoadmapEvent or BriefingEvent)
                 return false;
             // These are of the city that their stream names, wherever the person is now, and read by its own clerk.
             if (recorded.Event is LetterEvent or ConversationEvent)

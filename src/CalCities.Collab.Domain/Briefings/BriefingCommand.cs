@@ -1,0 +1,84 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>Everything that can be asked of a briefing. Questions and polls count from 1, choices from 0.</summary>
+[GenerateSerializer, Alias("briefings.command")]
+public abstract record BriefingCommand : ICommand
+{
+    private BriefingCommand() { }
+
+    Pace ICommand.Pace => this is Ask ? Pace.Writing : Pace.Ordinary;
+
+    /// <summary>Revision: the plan's that the writer began from, 0 for a new briefing.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.announce")]
+    public sealed record Announce(BriefingPlan Plan, long Revision) : BriefingCommand;
+
+    [GenerateSerializer, Immutable, Alias("briefings.call-off")]
+    public sealed record CallOff(string Reason) : BriefingCommand;
+
+    /// <summary>Accepts the event policies too. Sent again, it changes the particulars. IsAnother: a namesake is someone else.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.register")]
+    public sealed record Register(Particulars Particulars, bool IsAnother) : BriefingCommand;
+
+    /// <summary>Staff register a partner's list. Who has registered or canceled before is left as they are.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.enter")]
+    public sealed record Enter(ImmutableArray<Listed> People) : BriefingCommand;
+
+    [GenerateSerializer, Immutable, Alias("briefings.cancel")]
+    public sealed record Cancel(AttendeeId Attendee) : BriefingCommand;
+
+    /// <summary>The time that the plan had set for it has come.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.reach")]
+    public sealed record Reach(Milestone Milestone, DateTimeOffset At) : BriefingCommand;
+
+    [GenerateSerializer, Immutable, Alias("briefings.set-moderator")]
+    public sealed record SetModerator(AttendeeId Attendee, bool Moderates) : BriefingCommand;
+
+    [GenerateSerializer, Immutable, Alias("briefings.ask")]
+    public sealed record Ask(string Words) : BriefingCommand;
+
+    [GenerateSerializer, Immutable, Alias("briefings.vote-up")]
+    public sealed record VoteUp(int Question) : BriefingCommand;
+
+    /// <summary>Answer: empty while there is none. Topic: what the moderator groups it under.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.handle")]
+    public sealed record Handle(int Question, string Topic, string Answer, bool IsHidden) : BriefingCommand;
+
+    [GenerateSerializer, Immutable, Alias("briefings.add-poll")]
+    public sealed record AddPoll(string Words, ImmutableArray<string> Choices) : BriefingCommand;
+
+    [GenerateSerializer, Immutable, Alias("briefings.set-poll")]
+    public sealed record SetPoll(int Poll, bool IsOpen) : BriefingCommand;
+
+    [GenerateSerializer, Immutable, Alias("briefings.answer-poll")]
+    public sealed record AnswerPoll(int Poll, int Choice) : BriefingCommand;
+
+    [GenerateSerializer, Immutable, Alias("briefings.give-floor")]
+    public sealed record GiveFloor(string Speaker) : BriefingCommand;
+
+    [GenerateSerializer, Immutable, Alias("briefings.share")]
+    public sealed record Share(SharedLink Link) : BriefingCommand;
+
+    [GenerateSerializer, Immutable, Alias("briefings.unshare")]
+    public sealed record Unshare(string Address) : BriefingCommand;
+
+    /// <summary>A host says who has the live page open now.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.note-present")]
+    public sealed record NotePresent(ImmutableArray<AttendeeId> Attendees) : BriefingCommand;
+
+    /// <summary>For who listened without the live page, as the video provider's report shows.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.correct-minutes")]
+    public sealed record CorrectMinutes(AttendeeId Attendee, int Minutes) : BriefingCommand;
+
+    [GenerateSerializer, Immutable, Alias("briefings.end")]
+    public sealed record End : BriefingCommand;
+
+    /// <summary>Makes the summary, the recording, the links and the answered questions public.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.publish-recap")]
+    public sealed record PublishRecap(Recap Recap) : BriefingCommand;
+}
+
+[GenerateSerializer, Immutable, Alias("briefings.listed")]
+public sealed record Listed(AttendeeId Attendee, Particulars Particulars);

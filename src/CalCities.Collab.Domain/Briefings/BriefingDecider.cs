@@ -1,0 +1,66 @@
+using System.Diagnostics;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Briefings;
+
+using static BriefingCommand;
+
+/// <summary>
+/// The rules of a briefing, in three parts: <see cref="Planning"/>, <see cref="Registering"/> and <see cref="TakingPart"/>.
+/// </summary>
+public sealed class BriefingDecider : IDecider<BriefingView, BriefingCommand, BriefingEvent>
+{
+    public static BriefingView Initial { get; } = new();
+
+    public static int FoldVersion => 1;
+
+    internal static Decision<BriefingEvent> Nothing => Decision<BriefingEvent>.Accept();
+
+    public static Decision<BriefingEvent> Decide(BriefingView state, BriefingCommand command, Circumstances given)
+    {
+        if (BriefingRights.Against(command, given.Actor, state) is { } refusal)
+            return refusal;
+        if (state.Plan is null)
+            return command is Announce first ? Planning.Announce(state, first, given.Time) : BriefingRefusals.NoSuchBriefing;
+        return (state.PhaseAt(given.Time), command) switch
+        {
+            (BriefingPhase.CalledOff or BriefingPhase.Over, Reach or End) or (not BriefingPhase.Live, NotePresent) => Nothing,
+            (BriefingPhase.CalledOff, _) => BriefingRefusals.IsCalledOff,
+            (BriefingPhase.Over, CallOff or Enter or Cancel or Ask or VoteUp or AddPoll or SetPoll or AnswerPoll) =>
+                BriefingRefusals.IsOver,
+            (not BriefingPhase.Over, PublishRecap or CorrectMinutes) => BriefingRefusals.NotOver,
+            (not BriefingPhase.Live, End or SetPoll or AnswerPoll) => BriefingRefusals.NotLive,
+
+            (_, Announce c) => Planning.Announce(state, c, given.Time),
+            (_, CallOff c) => Planning.CallOff(PlainText.Line(c.Reason)),
+            (_, Reach c) => Planning.Reach(state, c),
+            (_, End) => new BriefingEvent.Ended(),
+            (_, PublishRecap c) => Planning.Publish(state, new(PlainText.Lines(c.Recap.Summary), c.Recap.Recording.Trim())),
+
+            (_, Register c) => Registering.Register(state, c, given),
+            (_, Enter c) => Registering.Enter(state, c.People, given.Time),
+            (_, Cancel c) => Registering.Cancel(state, c.Attendee, given.Time),
+            (_, SetModerator c) when state.Find(c.Attendee) is not { HasPlace: true } => BriefingRefusals.Gone,
+            (_, SetModerator c) => new BriefingEvent.ModeratorSet(c.Attendee, c.Moderates),
+
+            (_, Ask c) => TakingPart.Ask(state, state.Of(given.Actor)!, PlainText.Line(c.Words)),
+            (_, VoteUp c) => TakingPart.VoteUp(state, state.Of(given.Actor)!, c.Question),
+            (_, Handle c) => TakingPart.Handle(state, new(c.Question, PlainText.Line(c.Topic), PlainText.Lines(c.Answer), c.IsHidden)),
+            (_, AddPoll c) => TakingPart.AddPoll(state, PlainText.Line(c.Words), Planning.Lines(c.Choices)),
+            (_, SetPoll c) when c.Poll < 1 || c.Poll > state.Polls.Length => BriefingRefusals.Gone,
+            (_, SetPoll c) => new BriefingEvent.PollSet(c.Poll, c.IsOpen),
+            (_, AnswerPoll c) => TakingPart.Answer(state, state.Of(given.Actor)!, c),
+            (_, GiveFloor c) when !state.Plan.Speakers.Contains(c.Speaker, StringComparer.Ordinal) => BriefingRefusals.Gone,
+            (_, GiveFloor c) => new BriefingEvent.FloorGiven(c.Speaker),
+            (_, Share c) => TakingPart.Share(state, new(PlainText.Line(c.Link.Title), c.Link.Address.Trim())),
+            (_, Unshare c) => state.Links.Any(link => link.Address == c.Address) ? new BriefingEvent.Unshared(c.Address) : Nothing,
+            (_, NotePresent c) => TakingPart.NotePresent(state, c.Attendees, given.Time),
+            (_, CorrectMinutes c) => TakingPart.Correct(state, c),
+            _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
+        };
+    }
+
+    public static BriefingView Fold(BriefingView state, Recorded<BriefingEvent> recorded) => BriefingView.Fold(state, recorded);
+
+    public static Fact? Tell(BriefingView state) => null;
+}

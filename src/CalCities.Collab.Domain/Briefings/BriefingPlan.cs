@@ -1,0 +1,73 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>What staff announce. Speakers: a line each. Video and Captions: links for those with a place; empty until known.</summary>
+[GenerateSerializer, Immutable, Alias("briefings.plan")]
+public sealed record BriefingPlan(
+    string Title, string Summary, BillId? Bill, DateTimeOffset Starts, int Minutes, ImmutableArray<string> Speakers,
+    string Video, string Captions, Admission Admission, ImmutableArray<Credit> Credits, string Contact)
+{
+    public DateTimeOffset Ends => Starts.AddMinutes(Minutes);
+}
+
+/// <summary>
+/// Who may register and until when. GuestsFrom: until that day members alone. NeedsBy: the last day on which captions or an interpreter
+/// can be promised. Questions: the event's own, on its form.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("briefings.admission")]
+public sealed record Admission(
+    int Places, DateTimeOffset Closes, bool TakesGuests, DateOnly? GuestsFrom, DateOnly NeedsBy, ImmutableArray<Partner> Partners,
+    ImmutableArray<string> Questions, string Contact)
+{
+    /// <summary>A clock that shows 12:00:00 is in time for noon.</summary>
+    public bool IsClosedAt(DateTimeOffset time) => time >= Closes.AddSeconds(1);
+}
+
+/// <summary>An organization whose people are counted apart. Held: places kept for them until registration closes.</summary>
+[GenerateSerializer, Immutable, Alias("briefings.partner")]
+public sealed record Partner(string Name, int Held);
+
+[GenerateSerializer, Alias("briefings.credit-kind")]
+public enum CreditKind
+{
+    Ethics = 0,
+    Mcle = 1,
+    Aicp = 2,
+    Cpe = 3,
+}
+
+/// <summary>Amount: as the certificate says it ("1.5 hours, approved"). Minutes and Polls: what earns it.</summary>
+[GenerateSerializer, Immutable, Alias("briefings.credit")]
+public sealed record Credit(CreditKind Kind, string Amount, int Minutes, int Polls)
+{
+    public bool IsEarnedBy(Registration one) => one.Minutes >= Minutes && one.PollAnswers.Count >= Polls;
+}
+
+/// <summary>
+/// What someone says of themselves. Partner, License (a bar or other number) and OtherNeeds are empty where there is none.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("briefings.particulars")]
+public sealed record Particulars(
+    string Name, string Organization, string Partner, string License, bool NeedsCaptions, bool NeedsInterpreter, string OtherNeeds,
+    ImmutableArray<Reply> Replies)
+{
+    public bool HasNeeds => NeedsCaptions || NeedsInterpreter || OtherNeeds.Length > 0;
+
+    /// <summary>The same for one person under two addresses: "City of Davis" is "Davis".</summary>
+    public string Likeness => $"{SearchText.Of(Name)}/{PlaceIn(Organization)}";
+
+    public static Particulars Of(string name, string organization, string partner = "") =>
+        new(name, organization, partner, "", NeedsCaptions: false, NeedsInterpreter: false, "", []);
+
+    public static string PlaceIn(string organization) =>
+        string.Join(' ', SearchText.Words(organization).SkipWhile(word => word is "the" or "city" or "town" or "of"));
+}
+
+[GenerateSerializer, Immutable, Alias("briefings.reply")]
+public sealed record Reply(string Question, string Answer);
+
+[GenerateSerializer, Immutable, Alias("briefings.link")]
+public sealed record SharedLink(string Title, string Address);

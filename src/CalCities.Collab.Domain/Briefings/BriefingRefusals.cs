@@ -1,0 +1,48 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Briefings;
+
+public static class BriefingRefusals
+{
+    public static readonly Refusal OnlyStaff = new("OnlyStaff", "Only league staff can do this.");
+    public static readonly Refusal OnlyModerators = new("OnlyModerators", "Only the moderator or league staff can do this.");
+    public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "The hub records this by itself.");
+    public static readonly Refusal WhoAreYou = new("WhoAreYou", "Sign in, or open the link from your email.");
+    public static readonly Refusal NoPlace = new("NoPlace", "You need a confirmed place for this. See the briefing’s page.");
+    public static readonly Refusal NoSuchBriefing = new("NoSuchBriefing", "There is no such briefing. Choose one from the list.");
+    public static readonly Refusal ChangedMeanwhile = new("ChangedMeanwhile",
+        "This briefing was created or changed while you were writing. Open it in a new tab and edit it there.");
+    public static readonly Refusal BadWords = new("BadWords",
+        $"Give a title, summary and contacts. A summary can have {Planning.MaxText:N0} characters, other lines {Planning.MaxLine}.");
+    public static readonly Refusal BadTime = new("BadTime",
+        $"Enter a future start and 1 to {Planning.MaxMinutes} minutes. A briefing that is over can’t be moved: copy it instead.");
+    public static readonly Refusal BadClosing = new("BadClosing",
+        "Registration must close by the end of the briefing, and after it opens to non-members.");
+    public static readonly Refusal BadPlaces = new("BadPlaces",
+        $"Enter 1 to {Planning.MaxPlaces:N0} places: no fewer than are confirmed, or than partners hold together.");
+    public static readonly Refusal BadCredit = new("BadCredit",
+        "A credit needs its minutes, within the briefing’s length: at least 15 for AICP, and 50 with three polls for CPE.");
+    public static readonly Refusal BadLink = new("BadLink", "Enter the whole link, starting with https://.");
+    public static readonly Refusal TooMany = new("TooMany", "This list is full. Remove something, or ask league staff.");
+    public static readonly Refusal IsCalledOff = new("IsCalledOff", "This briefing is canceled. See the list for others.");
+    public static readonly Refusal IsOver = new("IsOver", "This briefing is over. Its page has what was shared.");
+    public static readonly Refusal NotOver = new("NotOver", "This can be done once the briefing is over.");
+    public static readonly Refusal NotLive = new("NotLive", "This can be done once the briefing has started.");
+    public static readonly Refusal Closed = new("Closed",
+        "Registration has closed. Ask the registration contact whether you can still be added.");
+    public static readonly Refusal MembersFirst = new("MembersFirst",
+        "Only members can register at this time. If your city is a member, sign in.");
+    public static readonly Refusal BadParticulars = new("BadParticulars",
+        $"Give your name and organization, and keep each answer to {Planning.MaxLine} characters.");
+    public static readonly Refusal Namesake = new("Namesake",
+        "Someone with this name and organization is already registered. If that is you, use the link in that email.");
+    public static readonly Refusal BadText = new("BadText", $"Write 1 to {Planning.MaxText:N0} characters.");
+    public static readonly Refusal EnoughQuestions = new("EnoughQuestions",
+        $"The limit is {TakingPart.MaxOwnQuestions} questions each and {TakingPart.MaxQuestions} in all. Vote for one that is close.");
+    public static readonly Refusal Gone = new("Gone", "That is no longer there. Reload the page.");
+    public static readonly Refusal BadPoll = new("BadPoll",
+        $"A poll needs a question and 2 to {TakingPart.MaxChoices} different choices, one on each line.");
+    public static readonly Refusal PollClosed = new("PollClosed", "This poll is closed, so this answer wasn’t counted.");
+    public static readonly Refusal BadRecap = new("BadRecap", $"Write a summary of up to {Planning.MaxRecap:N0} characters.");
+    public static readonly Refusal BadMinutes = new("BadMinutes", "Enter the minutes attended, up to the briefing’s length.");
+}

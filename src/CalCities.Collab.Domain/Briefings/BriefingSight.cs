@@ -1,0 +1,45 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>Staff see who comes; everyone else only themselves. The room is for those with a place, until its recap is published.</summary>
+public sealed class BriefingSight : ISight<BriefingView, BriefingEvent>
+{
+    public static string StreamType => "briefing";
+
+    public static BriefingView? For(Viewer viewer, BriefingView view) => For(new Actor.Person(viewer.Member, viewer.Standing), view);
+
+    public static Recorded<BriefingEvent>? For(Viewer viewer, BriefingView view, Recorded<BriefingEvent> recorded) =>
+        BriefingRights.Organize.Allows(Relations.Of(viewer.Standing)) ? recorded : null;
+
+    /// <summary>For a member, a guest, or (null) the public.</summary>
+    public static BriefingView For(Actor? who, BriefingView view)
+    {
+        var seen = For(BriefingRights.CircleOf(who, view), view);
+        return view.Of(who) is { } own ? seen with { People = seen.People.SetItem(own.Attendee.Value, own) } : seen;
+    }
+
+    /// <summary>What all of a circle see alike.</summary>
+    public static BriefingView For(Circle circle, BriefingView view)
+    {
+        if (circle == Circle.Organizers || view.Plan is not { } plan)
+            return view;
+        view = view with { People = view.People.Clear() };
+        if (circle == Circle.Moderators)
+            return view;
+        view = view with
+        {
+            Questions = [.. view.Questions.Where(question => !question.IsHidden).Select(question => question with { By = "" })],
+            Polls = view.Polls.RemoveAll(poll => poll.IsOpen is null),
+        };
+        if (circle == Circle.Listeners)
+            return view;
+        return view with
+        {
+            Plan = plan with { Video = "", Captions = "" },
+            Questions = view.Recap is null ? [] : view.Questions.RemoveAll(question => question.Answer.Length == 0),
+            Links = view.Recap is null ? [] : view.Links,
+            Polls = [],
+        };
+    }
+}

@@ -1,0 +1,160 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>By: who asked, for moderators.</summary>
+[GenerateSerializer, Immutable, Alias("briefings.question")]
+public sealed record Question(int Number, string Words, string By, int Votes, string Topic, string Answer, bool IsHidden);
+
+/// <summary>IsOpen is null while it is a draft. Counts: by choice.</summary>
+[GenerateSerializer, Immutable, Alias("briefings.poll")]
+public sealed record Poll(int Number, string Words, ImmutableArray<string> Choices, ImmutableArray<int> Counts, bool? IsOpen);
+
+public enum BriefingPhase
+{
+    Coming,
+    /// <summary>The hour before it, from which the video can be opened.</summary>
+    Soon,
+    Live,
+    Over,
+    CalledOff,
+}
+
+/// <summary>
+/// A briefing, for deciding and, through its sight, for pages. All that is one person's own is in their registration; the rest are
+/// counts. No plan before it is announced.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("briefings.view")]
+public sealed record BriefingView : IView<BriefingView, BriefingEvent>
+{
+    /// <summary>The room stays open for a briefing that runs late, unless its moderator ends it.</summary>
+    private static readonly TimeSpan Overtime = TimeSpan.FromMinutes(30);
+
+    [Id(0)] public BriefingPlan? Plan { get; init; }
+
+    [Id(1)] public Change Changed { get; init; } = new(0, default);
+
+    [Id(2)] public string? CalledOffFor { get; init; }
+
+    [Id(3)] public bool HasEnded { get; init; }
+
+    [Id(4)] public ImmutableSortedDictionary<string, Registration> People { get; init; } = ByName<Registration>();
+
+    /// <summary>Confirmed places by partner; "" for those who named none.</summary>
+    [Id(5)] public ImmutableSortedDictionary<string, int> Taken { get; init; } = ByName<int>();
+
+    /// <summary>The turns of those who wait.</summary>
+    [Id(6)] public ImmutableSortedSet<long> Waiting { get; init; } = [];
+
+    [Id(7)] public ImmutableArray<Question> Questions { get; init; } = [];
+
+    [Id(8)] public ImmutableArray<Poll> Polls { get; init; } = [];
+
+    [Id(9)] public ImmutableArray<SharedLink> Links { get; init; } = [];
+
+    [Id(10)] public string Speaking { get; init; } = "";
+
+    [Id(11)] public Recap? Recap { get; init; }
+
+    public int Confirmed => Taken.Values.Sum();
+
+    public static BriefingView Blank(StreamId stream) => new();
+
+    public static BriefingView Fold(BriefingView view, Recorded<BriefingEvent> recorded) =>
+        view.After(recorded.Event, new(recorded.Version, recorded.Time));
+
+    public Registration? Find(AttendeeId attendee) => People.GetValueOrDefault(attendee.Value);
+
+    public Registration? Of(Actor? who) => AttendeeId.Of(who) is { } attendee ? Find(attendee) : null;
+
+    /// <summary>From 1.</summary>
+    public int PlaceInLine(Registration one) => Waiting.IndexOf(one.Registered.Version) + 1;
+
+    public BriefingPhase PhaseAt(DateTimeOffset time)
+    {
+        if (CalledOffFor is not null)
+            return BriefingPhase.CalledOff;
+        if (HasEnded || time >= Plan!.Ends + Overtime)
+            return BriefingPhase.Over;
+        if (time >= Plan.Starts)
+            return BriefingPhase.Live;
+        return time >= Plan.Starts.AddHours(-1) ? BriefingPhase.Soon : BriefingPhase.Coming;
+    }
+
+    internal BriefingView After(BriefingEvent happened, Change now) => happened switch
+    {
+        BriefingEvent.Announced e => this with { Plan = e.Plan, Changed = now },
+        BriefingEvent.CalledOff e => this with { CalledOffFor = e.Reason, Changed = now },
+        BriefingEvent.Registered e => Register(e, now),
+        BriefingEvent.Described e => With(e.Attendee, one => one with { Particulars = e.Particulars, Likeness = e.Particulars.Likeness }),
+        BriefingEvent.Canceled e => Book(Find(e.Attendee)! with { Booking = Booking.Canceled, Changed = now, Moderates = false }),
+        BriefingEvent.MovedUp e => Book(Find(e.Attendee)! with { Booking = Booking.Confirmed, Changed = now }),
+        BriefingEvent.Reached => this,
+        BriefingEvent.ModeratorSet e => With(e.Attendee, one => one with { Moderates = e.Moderates }),
+        BriefingEvent.Asked e => Ask(Find(e.Attendee)!, e.Words),
+        BriefingEvent.VotedUp e => With(e.Attendee, one => one with { VotedFor = one.VotedFor.Add(e.Question) })
+            .With(Questions[e.Question - 1] with { Votes = Questions[e.Question - 1].Votes + 1 }),
+        BriefingEvent.Handled e => With(Questions[e.Question - 1] with { Topic = e.Topic, Answer = e.Answer, IsHidden = e.IsHidden }),
+        BriefingEvent.PollAdded e =>
+            this with { Polls = Polls.Add(new(Polls.Length + 1, e.Words, e.Choices, [.. e.Choices.Select(_ => 0)], null)) },
+        BriefingEvent.PollSet e => With(Polls[e.Poll - 1] with { IsOpen = e.IsOpen }),
+        BriefingEvent.PollAnswered e => Answer(Polls[e.Poll - 1], e),
+        BriefingEvent.FloorGiven e => this with { Speaking = e.Speaker },
+        BriefingEvent.Shared e => this with { Links = Links.RemoveAll(link => link.Address == e.Link.Address).Add(e.Link) },
+        BriefingEvent.Unshared e => this with { Links = Links.RemoveAll(link => link.Address == e.Address) },
+        BriefingEvent.Attended e => e.Attendees.Aggregate(this,
+            (view, attendee) => view.With(attendee, one => one with { Minutes = one.Minutes + 1, LastMinute = e.Minute })),
+        BriefingEvent.MinutesCorrected e => With(e.Attendee, one => one with { Minutes = e.Minutes, AreMinutesCorrected = true }),
+        BriefingEvent.Ended => this with { HasEnded = true },
+        BriefingEvent.RecapPublished e => this with { Recap = e.Recap },
+        _ => throw new UnreachableException($"No view of {happened.GetType().Name}."),
+    };
+
+    private static ImmutableSortedDictionary<string, T> ByName<T>() => ImmutableSortedDictionary.Create<string, T>(StringComparer.Ordinal);
+
+    /// <summary>Who registers again keeps their votes, which are still counted.</summary>
+    private BriefingView Register(BriefingEvent.Registered e, Change now)
+    {
+        var booking = e.HasPlace ? Booking.Confirmed : Booking.Waiting;
+        var one = Find(e.Attendee) is { } before
+            ? before with { Particulars = e.Particulars, Booking = booking, Registered = now, Changed = now }
+            : new(e.Attendee, e.Particulars, booking, now, now);
+        return Book(one with { Likeness = e.Particulars.Likeness });
+    }
+
+    private BriefingView Book(Registration one)
+    {
+        var (partner, turn) = (one.Particulars.Partner, one.Registered.Version);
+        var more = (one.HasPlace ? 1 : 0) - (Find(one.Attendee) is { HasPlace: true } ? 1 : 0);
+        return this with
+        {
+            People = People.SetItem(one.Attendee.Value, one),
+            Taken = Taken.SetItem(partner, Taken.GetValueOrDefault(partner) + more),
+            Waiting = one.Booking == Booking.Waiting ? Waiting.Add(turn) : Waiting.Remove(turn),
+        };
+    }
+
+    private BriefingView Ask(Registration by, string words)
+    {
+        var question = new Question(Questions.Length + 1, words, $"{by.Particulars.Name}, {by.Particulars.Organization}", 0, "", "", false);
+        return With(by.Attendee, one => one with { QuestionsAsked = one.QuestionsAsked + 1 }) with { Questions = Questions.Add(question) };
+    }
+
+    private BriefingView Answer(Poll poll, BriefingEvent.PollAnswered e)
+    {
+        var counts = poll.Counts.SetItem(e.Choice, poll.Counts[e.Choice] + 1);
+        if (Find(e.Attendee)!.PollAnswers.TryGetValue(e.Poll, out var before))
+            counts = counts.SetItem(before, counts[before] - 1);
+        return With(poll with { Counts = counts })
+            .With(e.Attendee, one => one with { PollAnswers = one.PollAnswers.SetItem(e.Poll, e.Choice) });
+    }
+
+    private BriefingView With(AttendeeId attendee, Func<Registration, Registration> change) =>
+        this with { People = People.SetItem(attendee.Value, change(People[attendee.Value])) };
+
+    private BriefingView With(Question question) => this with { Questions = Questions.SetItem(question.Number - 1, question) };
+
+    private BriefingView With(Poll poll) => this with { Polls = Polls.SetItem(poll.Number - 1, poll) };
+}

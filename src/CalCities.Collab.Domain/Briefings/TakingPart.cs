@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>The rules of the room: questions, polls, links, and minutes present.</summary>
+public static class TakingPart
+{
+    /// <summary>Ten times what 90 minutes can answer.</summary>
+    public const int MaxQuestions = 400;
+
+    public const int MaxOwnQuestions = 5;
+
+    public const int MaxChoices = 8;
+
+    internal static Decision<BriefingEvent> Ask(BriefingView state, Registration by, string words)
+    {
+        if (!PlainText.Fits(words, Planning.MaxText))
+            return BriefingRefusals.BadText;
+        if (state.Questions.FirstOrDefault(known => known.Words == words && !known.IsHidden) is { } same)
+            return VoteUp(state, by, same.Number);
+        if (by.QuestionsAsked >= MaxOwnQuestions || state.Questions.Length >= MaxQuestions)
+            return BriefingRefusals.EnoughQuestions;
+        return Decision<BriefingEvent>.Accept(
+            new BriefingEvent.Asked(by.Attendee, words), new BriefingEvent.VotedUp(by.Attendee, state.Questions.Length + 1));
+    }
+
+    internal static Decision<BriefingEvent> VoteUp(BriefingView state, Registration by, int question)
+    {
+        if (state.Questions.ElementAtOrDefault(question - 1) is not { IsHidden: false })
+            return BriefingRefusals.Gone;
+        return by.VotedFor.Contains(question) ? BriefingDecider.Nothing : new BriefingEvent.VotedUp(by.Attendee, question);
+    }
+
+    internal static Decision<BriefingEvent> Handle(BriefingView state, BriefingEvent.Handled handled)
+    {
+        if (state.Questions.ElementAtOrDefault(handled.Question - 1) is null)
+            return BriefingRefusals.Gone;
+        return handled is { Topic.Length: <= Planning.MaxLine, Answer.Length: <= Planning.MaxText } ? handled : BriefingRefusals.BadText;
+    }
+
+    internal static Decision<BriefingEvent> AddPoll(BriefingView state, string words, ImmutableArray<string> choices)
+    {
+        if (choices.Length is < 2 or > MaxChoices || !choices.Add(words).All(line => PlainText.Fits(line, Planning.MaxLine)))
+            return BriefingRefusals.BadPoll;
+        return state.Polls.Length < Planning.MaxInList ? new BriefingEvent.PollAdded(words, choices) : BriefingRefusals.TooMany;
+    }
+
+    internal static Decision<BriefingEvent> Answer(BriefingView state, Registration by, BriefingCommand.AnswerPoll c)
+    {
+        if (by.PollAnswers.Contains(new KeyValuePair<int, int>(c.Poll, c.Choice)))
+            return BriefingDecider.Nothing;
+        if (state.Polls.ElementAtOrDefault(c.Poll - 1) is not { IsOpen: true } poll)
+            return BriefingRefusals.PollClosed;
+        if (c.Choice < 0 || c.Choice >= poll.Choices.Length)
+            return BriefingRefusals.Gone;
+        return new BriefingEvent.PollAnswered(by.Attendee, c.Poll, c.Choice);
+    }
+
+    internal static Decision<BriefingEvent> Share(BriefingView state, SharedLink link)
+    {
+        if (!PlainText.Fits(link.Title, Planning.MaxText))
+            return BriefingRefusals.BadText;
+        if (!Planning.IsLink(link.Address))
+            return BriefingRefusals.BadLink;
+        return state.Links.Length < Planning.MaxInList ? new BriefingEvent.Shared(link) : BriefingRefusals.TooMany;
+    }
+
+    /// <summary>Only the announced minutes count: a page left open afterward earns nothing.</summary>
+    internal static Decision<BriefingEvent> NotePresent(BriefingView state, ImmutableArray<AttendeeId> present, DateTimeOffset now)
+    {
+        var minute = now.ToUnixTimeSeconds() / 60;
+        var uncounted = present.Distinct().Where(attendee => state.Find(attendee) is { HasPlace: true } one
+            && one.LastMinute < minute && one.Minutes < state.Plan!.Minutes).ToImmutableArray();
+        return uncounted.IsEmpty || now >= state.Plan!.Ends ? BriefingDecider.Nothing : new BriefingEvent.Attended(minute, uncounted);
+    }
+
+    internal static Decision<BriefingEvent> Correct(BriefingView state, BriefingCommand.CorrectMinutes c)
+    {
+        if (state.Find(c.Attendee) is not { HasPlace: true })
+            return BriefingRefusals.Gone;
+        if (c.Minutes < 0 || c.Minutes > state.Plan!.Minutes)
+            return BriefingRefusals.BadMinutes;
+        return new BriefingEvent.MinutesCorrected(c.Attendee, c.Minutes);
+    }
+}
