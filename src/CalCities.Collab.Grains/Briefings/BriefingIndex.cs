@@ -1,0 +1,76 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>Briefings, who is registered for them, and who is owed which email. Topic: <see cref="BriefingQueries.Topic"/>.</summary>
+internal sealed class BriefingIndex : IIndex
+{
+    public string Name => "briefings";
+
+    public int Version => 1;
+
+    public IReadOnlyList<string> Tables => ["briefings", "briefing_people", "briefing_notices"];
+
+    public void Project(Recorded<object> recorded, IndexBatch batch)
+    {
+        var (id, position, at) = (recorded.Stream.Key, recorded.Position, recorded.Time.ToUnixTimeMilliseconds());
+        switch (recorded.Event)
+        {
+            case BriefingEvent.Announced { Plan: var plan } e:
+                var (starts, ends) = (plan.Starts.ToUnixTimeMilliseconds(), plan.Ends.ToUnixTimeMilliseconds());
+                batch.Run(
+                    """
+                    insert into briefings (id, title, bill, starts, ends, called_off) values (@id, @title, @bill, @starts, @ends, 0)
+                    on conflict (id) do update set title = @title, bill = @bill, starts = @starts, ends = @ends
+                    """, new { id, title = plan.Title, bill = plan.Bill?.Value ?? "", starts, ends });
+                batch.Touch("all");
+                if (e.Moves)
+                    TellAll(BriefingNews.Moved, upTo: Booking.Waiting);
+                break;
+            case BriefingEvent.CalledOff:
+                batch.Run("update briefings set called_off = 1 where id = @id", new { id });
+                batch.Touch("all");
+                TellAll(BriefingNews.CalledOff, upTo: Booking.Waiting);
+                break;
+            case BriefingEvent.Ended:
+                batch.Run("update briefings set ends = @at where id = @id", new { id, at });
+                break;
+            case BriefingEvent.Registered { HasPlace: true } e:
+                Book(e.Attendee, Booking.Confirmed, BriefingNews.Confirmed);
+                break;
+            case BriefingEvent.Registered e:
+                Book(e.Attendee, Booking.Waiting, BriefingNews.Waiting);
+                break;
+            case BriefingEvent.MovedUp e:
+                Book(e.Attendee, Booking.Confirmed, BriefingNews.MovedUp);
+                break;
+            case BriefingEvent.Canceled e:
+                Book(e.Attendee, Booking.Canceled, BriefingNews.Canceled);
+                break;
+            case BriefingEvent.Reached { Milestone: not Milestone.RegistrationCloses } e:
+                TellAll(e.Milestone == Milestone.DayBefore ? BriefingNews.DayBefore : BriefingNews.HourBefore, upTo: Booking.Confirmed);
+                break;
+            case BriefingEvent.RecapPublished { IsFirst: true }:
+                TellAll(BriefingNews.Recap, upTo: Booking.Waiting);
+                break;
+        }
+
+        void Book(AttendeeId attendee, Booking booking, BriefingNews news)
+        {
+            batch.Run(
+                """
+                insert into briefing_people (briefing, attendee, booking) values (@id, @attendee, @booking)
+                on conflict (briefing, attendee) do update set booking = @booking
+                """, new { id, attendee = attendee.Value, booking = (int)booking });
+            batch.Run(
+                "insert into briefing_notices (position, attendee, briefing, news, at) values (@position, @attendee, @id, @news, @at)",
+                new { id, attendee = attendee.Value, position, news = (int)news, at });
+        }
+
+        void TellAll(BriefingNews news, Booking upTo) => batch.Run(
+            """
+            insert into briefing_notices (position, attendee, briefing, news, at)
+            select @position, attendee, briefing, @news, @at from briefing_people where briefing = @id and booking <= @upTo
+            """, new { id, position, news = (int)news, at, upTo = (int)upTo });
+    }
+}

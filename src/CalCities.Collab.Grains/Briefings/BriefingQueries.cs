@@ -1,0 +1,72 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Members;
+using Dapper;
+
+namespace CalCities.Collab.Briefings;
+
+public sealed record BriefingRow(BriefingId Id, string Title, DateTimeOffset Starts, DateTimeOffset Ends, bool IsCalledOff);
+
+/// <summary>The latest first.</summary>
+public sealed record BriefingList(ImmutableArray<BriefingRow> Rows)
+{
+    /// <summary>Those that have not ended, the next first.</summary>
+    public IEnumerable<BriefingRow> Coming(DateTimeOffset now) => Rows.Where(row => row.Ends > now).Reverse();
+}
+
+/// <summary>What an email about a briefing tells. The numbers stand in the index's rows.</summary>
+public enum BriefingNews
+{
+    Confirmed = 0,
+    Waiting = 1,
+    MovedUp = 2,
+    Canceled = 3,
+    Moved = 4,
+    CalledOff = 5,
+    DayBefore = 6,
+    HourBefore = 7,
+    Recap = 8,
+}
+
+public sealed record BriefingNotice(long Position, BriefingId Briefing, AttendeeId Attendee, BriefingNews News);
+
+/// <summary>Briefings, from their index. Anyone may read the lists, but for a member's own.</summary>
+public sealed class BriefingQueries
+{
+    /// <summary>Told when one is announced, changed or called off.</summary>
+    public const string Topic = "briefings/all";
+
+    /// <summary>Some three years of them.</summary>
+    private const int MaxRows = 300;
+
+    private readonly IHubDatabase database;
+
+    internal BriefingQueries(IHubDatabase database) => this.database = database;
+
+    public Task<BriefingList> All() => List("", "");
+
+    public Task<BriefingList> On(BillId bill) => List("where bill = @key and called_off = 0", bill.Value);
+
+    /// <summary>Those in which they have a place.</summary>
+    public Task<BriefingList> Of(MemberId member) =>
+        List("where id in (select briefing from briefing_people where attendee = @key and booking = 0)", member.Value);
+
+    /// <summary>All that is owed for events after a position and since a time, oldest first.</summary>
+    public async Task<ImmutableArray<BriefingNotice>> Notices(long after, DateTimeOffset since)
+    {
+        var rows = await database.Read(connection => connection.QueryAsync<(long Position, string Briefing, string Attendee, int News)>(
+            "select position, briefing, attendee, news from briefing_notices where position > @after and at > @since order by position",
+            new { after, since = since.ToUnixTimeMilliseconds() }));
+        return [.. rows.Select(row => new BriefingNotice(row.Position, new(row.Briefing), new(row.Attendee), (BriefingNews)row.News))];
+    }
+
+    private async Task<BriefingList> List(string where, string key)
+    {
+        var rows = await database.Read(connection => connection.QueryAsync<(string Id, string Title, long Starts, long Ends, int Off)>(
+            $"select id, title, starts, ends, called_off from briefings {where} order by starts desc, id limit {MaxRows}", new { key }));
+        return new([.. rows.Select(row => new BriefingRow(new(row.Id), row.Title, At(row.Starts), At(row.Ends), row.Off == 1))]);
+
+        static DateTimeOffset At(long milliseconds) => DateTimeOffset.FromUnixTimeMilliseconds(milliseconds);
+    }
+}
