@@ -123,7 +123,10 @@ internal sealed class MailSender(
         if (due.Subject.Length > 0 || author is null)
             return due;
         if (await author.Write(new(due.Member), due.Kind, due.Body) is { } mail)
-            return due with { Recipient = mail.To, Subject = mail.Subject, Body = mail.Text, Unsubscribe = mail.Unsubscribe };
+        {
+            var written = due with { Recipient = mail.To, Subject = mail.Subject, Body = mail.Text };
+            return written with { Unsubscribe = mail.Unsubscribe, Calendar = mail.Calendar };
+        }
         await outbox.Drop(due);
         return null;
     }
@@ -194,6 +197,13 @@ internal sealed class MailSender(
     {
         var from = MailboxAddress.Parse(mail.From);
         var message = new MimeMessage { Subject = due.Subject, MessageId = $"{due.Id}@{from.Domain}", Body = new TextPart("plain") { Text = due.Body } };
+        if (due.Calendar is { } entry)
+        {
+            var calendar = new TextPart("calendar") { Text = entry.Text, FileName = "invite.ics" };
+            calendar.ContentTransferEncoding = ContentEncoding.Base64;
+            calendar.ContentType.Parameters["method"] = entry.Method;
+            message.Body = new Multipart("mixed") { message.Body, calendar };
+        }
         message.From.Add(from);
         message.To.Add(MailboxAddress.Parse(due.Recipient));
         // A holiday's answer to a sign-in link helps nobody.

@@ -19,10 +19,16 @@ public sealed record Mail(MemberId Member, string Kind, string To, string Subjec
 
     /// <summary>It waits until then; null sends it at once.</summary>
     public DateTimeOffset? NotBefore { get; init; }
+
+    /// <summary>An entry that goes with it. The outbox keeps none: only what an <see cref="IMailAuthor"/> writes can have one.</summary>
+    public MailedEntry? Calendar { get; init; }
 }
 
 /// <summary>A mail that went, waits or failed, without its subject and text, which may tell of what only its member reads: when it was asked for, how often it was tried, and what the last try met.</summary>
 public sealed record MailRow(string Id, MemberId Member, string Kind, string To, DateTimeOffset Made, int Tries, string? Why, MailState State);
+
+/// <summary>A calendar entry in a mail (RFC 6047). Method: "REQUEST" or "CANCEL", as in its text.</summary>
+public sealed record MailedEntry(string Method, string Text);
 
 /// <summary>Where a mail is.</summary>
 public enum MailState
@@ -165,4 +171,8 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
 }
 
 /// <summary>A mail with its text, as the sender takes it; Until in milliseconds of 1970.</summary>
-internal sealed record DueMail(string Id, string Member, string Kind, string Recipient, string Subject, string Body, long Until, long Tries, string? Unsubscribe);
+internal sealed record DueMail(
+    string Id, string Member, string Kind, string Recipient, string Subject, string Body, long Until, long Tries, string? Unsubscribe)
+{
+    public MailedEntry? Calendar { get; init; }
+}

@@ -1,3 +1,4 @@
+using CalCities.Collab.Accounts;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Meetings;
@@ -58,31 +59,44 @@ internal sealed record CalendarEntry(string Id, int Changes, DateTimeOffset Chan
 /// <summary>Entries as calendars read them (RFC 5545).</summary>
 internal static class CalendarText
 {
+    private const string Product = "-//CalCities Collab//EN";
+
     /// <summary>Origin: what addresses begin with ("https://hub.example").</summary>
     public static string Of(string name, IEnumerable<CalendarEntry> entries, string origin)
     {
-        var calendar = new Calendar { ProductId = "-//CalCities Collab//EN", Method = "PUBLISH" };
+        var calendar = new Calendar { ProductId = Product, Method = "PUBLISH" };
         calendar.AddProperty("X-WR-CALNAME", name);
         // Calendars ask once a day unless told otherwise; a room changes within hours.
         calendar.AddProperty("X-PUBLISHED-TTL", "PT1H");
-        foreach (var entry in entries)
-            calendar.Events.Add(new CalendarEvent
-            {
-                Uid = $"{entry.Id}@calcities-collab",
-                DtStamp = Utc(entry.Changed),
-                LastModified = Utc(entry.Changed),
-                Sequence = entry.Changes,
-                Status = entry.IsCancelled ? EventStatus.Cancelled : EventStatus.Confirmed,
-                // Outlook shows a subscribed entry alike whatever its status.
-                Summary = entry.IsCancelled ? $"Canceled: {entry.Title}" : entry.Title,
-                Start = entry.AllOf is { } day ? new CalDateTime(day) : Utc(entry.Starts),
-                Duration = entry.Length is { } length ? Duration.FromTimeSpanExact(length) : null,
-                Location = entry.Place,
-                Description = entry.Words,
-                Url = new Uri(origin + entry.Path),
-            });
+        calendar.Events.AddRange(entries.Select(entry => EventOf(entry, origin)));
         return new CalendarSerializer().SerializeToString(calendar)!;
     }
+
+    /// <summary>For a mail. Mail programs replace or cancel an entry by themselves only if it names its organizer and its reader.</summary>
+    public static MailedEntry Invitation(CalendarEntry entry, string origin, string from, string to)
+    {
+        var (method, invited) = (entry.IsCancelled ? "CANCEL" : "REQUEST", EventOf(entry, origin));
+        invited.Organizer = new($"mailto:{from}");
+        invited.Attendees.Add(new($"mailto:{to}") { Rsvp = false, ParticipationStatus = EventParticipationStatus.Accepted });
+        var calendar = new Calendar { ProductId = Product, Method = method, Events = { invited } };
+        return new(method, new CalendarSerializer().SerializeToString(calendar)!);
+    }
+
+    private static CalendarEvent EventOf(CalendarEntry entry, string origin) => new()
+    {
+        Uid = $"{entry.Id}@calcities-collab",
+        DtStamp = Utc(entry.Changed),
+        LastModified = Utc(entry.Changed),
+        Sequence = entry.Changes,
+        Status = entry.IsCancelled ? EventStatus.Cancelled : EventStatus.Confirmed,
+        // Outlook shows a subscribed entry alike whatever its status.
+        Summary = entry.IsCancelled ? $"Canceled: {entry.Title}" : entry.Title,
+        Start = entry.AllOf is { } day ? new CalDateTime(day) : Utc(entry.Starts),
+        Duration = entry.Length is { } length ? Duration.FromTimeSpanExact(length) : null,
+        Location = entry.Place,
+        Description = entry.Words,
+        Url = new Uri(origin + entry.Path),
+    };
 
     private static CalDateTime Utc(DateTimeOffset at) => new(at.UtcDateTime);
 }
