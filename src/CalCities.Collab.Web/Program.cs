@@ -2,6 +2,7 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Admin;
 using CalCities.Collab.Api.V1;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Briefings;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Extracts;
 using CalCities.Collab.Feeds;
@@ -53,6 +54,7 @@ internal sealed partial class Program
         builder.AddAdmin();               // denials noted in the audit
         builder.AddRecords();             // exports of what people wrote
         builder.AddInbox();               // mails of what stands in inboxes; after accounts and live
+        builder.AddBriefings();           // passes for guests, their mails, and live rooms without circuits
         builder.AddFeeds();               // calendars, Atom and events by secret addresses
         builder.AddPapers();              // fonts for what is written as PDF
         builder.AddPages();
@@ -72,6 +74,7 @@ internal sealed partial class Program
         app.MapInbox();
         app.MapFeeds();
         app.MapMeasures();
+        app.MapBriefings();
         app.MapFront();
         app.MapFilings();
         app.MapHealth();

@@ -62,10 +62,12 @@ internal static class CalendarText
     private const string Product = "-//CalCities Collab//EN";
 
     /// <summary>Origin: what addresses begin with ("https://hub.example").</summary>
-    public static string Of(string name, IEnumerable<CalendarEntry> entries, string origin)
+    public static string Of(string? name, IEnumerable<CalendarEntry> entries, string origin)
     {
         var calendar = new Calendar { ProductId = Product, Method = "PUBLISH" };
-        calendar.AddProperty("X-WR-CALNAME", name);
+        // A file with a name is opened as a calendar of its own.
+        if (name is not null)
+            calendar.AddProperty("X-WR-CALNAME", name);
         // Calendars ask once a day unless told otherwise; a room changes within hours.
         calendar.AddProperty("X-PUBLISHED-TTL", "PT1H");
         calendar.Events.AddRange(entries.Select(entry => EventOf(entry, origin)));

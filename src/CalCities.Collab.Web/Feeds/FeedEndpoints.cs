@@ -3,9 +3,11 @@ using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
 using System.Text;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Briefings;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
@@ -66,7 +68,7 @@ internal static class FeedEndpoints
                     entries.Add(CalendarEntry.Of(row, followed, view, version, last.Time));
             }
 
-            return Calendar(http, "CalCities Collab", entries);
+            return Calendar(http, "CalCities Collab", [.. entries, .. await BriefingsOf(http, viewer, clock.GetUtcNow())]);
         });
 
         app.MapGet("/feeds/{key}/groups/{group}.ics", async (HttpContext http, string key, string group, FeedKeys keys, GroupQueries groups, MeetingQueries meetings) =>
@@ -114,6 +116,19 @@ internal static class FeedEndpoints
             if (isFirst || !await reader.Moved(Heartbeat, clock, cancel))
                 yield return new(null, "here");
         }
+    }
+
+    /// <summary>Those of the last month and later in which the member has a place.</summary>
+    private static async Task<List<CalendarEntry>> BriefingsOf(HttpContext http, Viewer viewer, DateTimeOffset now)
+    {
+        var (services, who) = (http.RequestServices, new Actor.Person(viewer.Member, viewer.Standing));
+        List<CalendarEntry> entries = [];
+        foreach (var row in (await services.GetRequiredService<BriefingQueries>().Of(viewer.Member)).Coming(now.AddMonths(-1)))
+        {
+            var briefing = await services.GetRequiredService<Reception>().LookSettled(row.Id, who);
+            entries.Add(BriefingWords.EntryOf(row.Id, briefing, briefing.Of(who)!, OriginOf(http)));
+        }
+        return entries;
     }
 
     private static Task Still(Action step) => Task.CompletedTask;

@@ -15,7 +15,7 @@ internal static class InboxEndpoints
         builder.Services.AddSingleton<StopLinks>();
         builder.Services.AddSingleton<MailLinks>();
         builder.AddInboxMail<InboxPost>();
-        builder.Services.AddSingleton<IMailAuthor>(services => (InboxPost)services.GetRequiredService<IInboxPost>());
+        builder.Services.AddSingleton<IMailAuthor, MailAuthors>();
     }
 
     public static void MapInbox(this WebApplication app)

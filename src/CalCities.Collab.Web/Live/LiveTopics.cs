@@ -30,6 +30,8 @@ public sealed class LiveTopics
     /// <summary>Views kept warm without a page: at some 100 KB each, 200 MB at most.</summary>
     internal const int MaxResting = 2_000;
 
+    private static readonly TimeSpan LookWithin = TimeSpan.FromSeconds(20);
+
     private static readonly TimeSpan StopWithin = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<object, Topic> topics = new();
@@ -109,6 +111,26 @@ public sealed class LiveTopics
         {
             await watch.DisposeAsync();
             throw;
+        }
+    }
+
+    /// <summary>A stream through a sight, once the shared view has reached a version: for a reader who is no member.</summary>
+    /// <exception cref="TimeoutException">The stream can't be read now.</exception>
+    internal async Task<TSeen> Look<TView, TEvent, TSeen>(StreamId stream, long version, Func<TView, TSeen> sight)
+        where TView : class, IView<TView, TEvent>
+    {
+        var glance = new Glance();
+        var topic = Join<TView, TEvent>(stream, glance);
+        try
+        {
+            await topic.Ready.WaitAsync(LookWithin, Clock);
+            if (!await topic.Reach(version, LookWithin, CancellationToken.None))
+                throw new TimeoutException($"{stream} can't be read now.");
+            return sight(topic.Now.View);
+        }
+        finally
+        {
+            topic.Leave(glance);
         }
     }
 

@@ -35,6 +35,14 @@ internal interface IWatcher
     void Changed();
 }
 
+/// <summary>A reader that looks when it wants to.</summary>
+internal sealed class Glance : IWatcher
+{
+    public void Changed()
+    {
+    }
+}
+
 /// <summary>
 /// One thing that this host follows for all its pages: the loop that follows and pulls (never two at once, failures with growing pauses),
 /// the pages, told at most twenty times a second, and the end after five minutes without a page.

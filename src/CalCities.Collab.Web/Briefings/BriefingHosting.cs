@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+using System.Text;
+using CalCities.Collab.Feeds;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Security;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>Who may ask for briefings' addresses. What they get there, the briefing's own rights decide.</summary>
+internal sealed class BriefingAddresses : IRights
+{
+    public static ImmutableArray<Right> Rows { get; } =
+    [
+        new("any", Relations.Anyone, WebRefusals.NotFound,
+            "page /briefings", "page /briefings/{Id}", "GET /briefings/{id}/pass/{secret}", "GET /briefings/{id}/calendar.ics"),
+    ];
+}
+
+internal static class BriefingHosting
+{
+    public static void AddBriefings(this WebApplicationBuilder builder)
+    {
+        builder.Services.AddSingleton<GuestPasses>().AddSingleton<Reception>().AddSingleton<BriefingMails>();
+        builder.Services.AddSingleton<BriefingPost>().AddHostedService(services => services.GetRequiredService<BriefingPost>());
+    }
+
+    public static void MapBriefings(this WebApplication app)
+    {
+        app.MapGet("/briefings/{id}/pass/{secret}", TakePass);
+        app.MapGet("/briefings/{id}/calendar.ics", Calendar);
+    }
+
+    /// <summary>It changes nothing but a cookie: mail filters open every link.</summary>
+    private static IResult TakePass(HttpContext http, string id, string secret, string? to, GuestPasses passes)
+    {
+        if (passes.Read(new(id), secret) is null)
+            return Results.LocalRedirect($"/briefings/{Uri.EscapeDataString(id)}?to=ask-again");
+        http.Response.Cookies.Append(GuestPasses.Cookie, secret, GuestPasses.For(http.Request, new(id)));
+        return Results.LocalRedirect($"/briefings/{id}{(to == "cancel" ? "?to=cancel" : "")}");
+    }
+
+    private static async Task<IResult> Calendar(HttpContext http, string id, Reception reception)
+    {
+        var who = await reception.WhoIs(http, new(id));
+        var briefing = await reception.Look(new(id), who);
+        if (briefing.Of(who) is not { } own)
+            return Results.NotFound();
+        var origin = $"{http.Request.Scheme}://{http.Request.Host}";
+        var text = CalendarText.Of(null, [BriefingWords.EntryOf(new(id), briefing, own, origin)], origin);
+        return Results.File(Encoding.UTF8.GetBytes(text), "text/calendar; charset=utf-8", $"{id}.ics");
+    }
+}

@@ -1,0 +1,37 @@
+using CalCities.Collab.Feeds;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Shell;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>Briefings in words, the same on pages, in emails and on paper.</summary>
+internal static class BriefingWords
+{
+    public const string Policies = "/library#event-and-meeting-policies";
+
+    /// <summary>"Thursday, Oct 5, 2023, 10:00 a.m. to 11:30 a.m. Pacific time".</summary>
+    public static string When(BriefingPlan plan) =>
+        $"{Pacific.Day(plan.Starts).DayOfWeek}, {Pacific.DateAndTime(plan.Starts)} to {Pacific.Time(plan.Ends)} Pacific time";
+
+    public static string Of(CreditKind kind) => kind == CreditKind.Ethics ? "Ethics" : kind.ToString().ToUpperInvariant();
+
+    public static string Of(Credit credit) => $"{Of(credit.Kind)}: {credit.Amount}";
+
+    public static string Requires(Credit credit) => credit.Polls > 0 ? Part(credit.Minutes, credit.Polls) : Minutes(credit.Minutes);
+
+    public static string Part(int minutes, int polls) => $"{Minutes(minutes)} and {MeetingWords.Count(polls, "poll", "polls")}";
+
+    public static string Needs(Particulars of) => string.Join(", ",
+        new[] { of.NeedsCaptions ? "captions" : "", of.NeedsInterpreter ? "interpreter" : "", of.OtherNeeds }.Where(need => need != ""));
+
+    /// <summary>It holds neither a pass nor the video's link, since calendars are shared.</summary>
+    public static CalendarEntry EntryOf(BriefingId id, BriefingView briefing, Registration own, string origin)
+    {
+        var (plan, last) = (briefing.Plan!, own.Changed.Version > briefing.Changed.Version ? own.Changed : briefing.Changed);
+        return new(
+            $"briefing-{id}", (int)last.Version, last.At, briefing.CalledOffFor is not null || !own.HasPlace, plan.Title, plan.Starts,
+            plan.Ends - plan.Starts, $"Online: {origin}/briefings/{id}", $"{When(plan)}\n{plan.Summary}", $"/briefings/{id}");
+    }
+
+    private static string Minutes(int minutes) => MeetingWords.Count(minutes, "minute", "minutes");
+}

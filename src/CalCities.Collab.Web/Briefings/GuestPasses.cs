@@ -1,0 +1,41 @@
+using System.Security.Cryptography;
+using CalCities.Collab.Kernel;
+using Microsoft.AspNetCore.DataProtection;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>
+/// Passes to one briefing: a secret in an emailed link, then in a cookie for that briefing's pages. A member's emails hold one too, so
+/// that "I can't come" needs no sign-in.
+/// </summary>
+public sealed class GuestPasses(IDataProtectionProvider protection)
+{
+    public const string Cookie = "collab-pass";
+
+    private readonly IDataProtector protector = protection.CreateProtector("briefing-pass");
+
+    public string Secret(BriefingId briefing, AttendeeId attendee, string email) => protector.Protect($"{briefing} {attendee} {email}");
+
+    public string Link(BriefingId briefing, AttendeeId attendee, string email) =>
+        $"/briefings/{briefing}/pass/{Secret(briefing, attendee, email)}";
+
+    /// <summary>Null for what this hub never wrote, or wrote for another briefing.</summary>
+    public Pass? Read(BriefingId briefing, string? secret)
+    {
+        try
+        {
+            return secret is not null && protector.Unprotect(secret).Split(' ') is [var of, var attendee, var email] && of == briefing.Value
+                ? new(new(attendee, briefing.Stream), email)
+                : null;
+        }
+        catch (CryptographicException)
+        {
+            return null;
+        }
+    }
+
+    internal static CookieOptions For(HttpRequest request, BriefingId briefing) =>
+        new() { Path = $"/briefings/{briefing}", HttpOnly = true, Secure = request.IsHttps, SameSite = SameSiteMode.Lax };
+}
+
+public sealed record Pass(Actor.Guest Guest, string Email);

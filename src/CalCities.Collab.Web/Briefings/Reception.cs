@@ -1,0 +1,54 @@
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.SignIn;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>Where members and guests meet a briefing: who they are, what they see of it, and the door that is theirs.</summary>
+public sealed class Reception(
+    IGrainFactory grains, LiveTopics topics, GuestPasses passes, IAccountBook accounts, IDoor door, IGuestDoor guestDoor)
+{
+    /// <summary>Someone else's pass comes before the browser's own account: its link was opened for them. Null is the public.</summary>
+    public async Task<Actor?> WhoIs(HttpContext http, BriefingId briefing)
+    {
+        var guest = PassOf(http, briefing)?.Guest;
+        if (await Presence.ViewerOf(grains, http.User) is { } viewer && (guest is null || guest.Id == viewer.Member.Value))
+            return new Actor.Person(viewer.Member, viewer.Standing);
+        return guest;
+    }
+
+    public Pass? PassOf(HttpContext http, BriefingId briefing) => passes.Read(briefing, http.Request.Cookies[GuestPasses.Cookie]);
+
+    /// <summary>As it is committed now; without a plan where there is no such briefing.</summary>
+    public async Task<BriefingView> Look(BriefingId briefing, Actor? who) => StreamId.TryParse(briefing.Stream.ToString(), out _)
+        ? await Look(await grains.GetGrain<IBriefingGrain>(briefing.Value).Tell(), who)
+        : BriefingDecider.Initial;
+
+    /// <summary>With all that an index can have read of it.</summary>
+    public async Task<BriefingView> LookSettled(BriefingId briefing, Actor who) =>
+        await Look(await grains.GetGrain<IBriefingGrain>(briefing.Value).TellSettled(), who);
+
+    public Task<Outcome> Execute(HttpContext http, Actor? who, BriefingId briefing, CommandId id, BriefingCommand command) => who switch
+    {
+        Actor.Guest guest => guestDoor.Execute(guest, id, command, http.RequestAborted),
+        Actor.Person => door.Execute(http.User.Caller(), briefing, id, command, http.RequestAborted),
+        _ => Task.FromResult<Outcome>(new Outcome.Refused(BriefingRefusals.WhoAreYou)),
+    };
+
+    /// <summary>A member is the same attendee by their address as by their account.</summary>
+    public async Task<AttendeeId> AttendeeAt(BriefingId briefing, string email) =>
+        (await accounts.MembersOf([email])).TryGetValue(email, out var member) ? new(member.Value) : AttendeeId.OfGuest(briefing, email);
+
+    /// <summary>Before they are registered, so that nobody is who can't be written to.</summary>
+    public Task KeepAddress(AttendeeId attendee, string email) =>
+        attendee.IsGuest() ? grains.GetGrain<IGuestGrain>(attendee.Value).Keep(email) : Task.CompletedTask;
+
+    /// <summary>Null for a member without one.</summary>
+    public async Task<string?> AddressOf(AttendeeId attendee) => attendee.IsGuest()
+        ? await grains.GetGrain<IGuestGrain>(attendee.Value).Email()
+        : (await accounts.EmailsOf([new(attendee.Value)])).Values.FirstOrDefault();
+
+    private Task<BriefingView> Look(KnownFact told, Actor? who) =>
+        topics.Look<BriefingView, BriefingEvent, BriefingView>(told.Stream, told.Version, view => BriefingSight.For(who, view));
+}
