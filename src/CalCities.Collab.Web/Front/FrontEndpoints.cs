@@ -15,7 +15,7 @@ internal static class FrontEndpoints
     private const int InFeed = 50;
 
     private static readonly string[] Lists =
-        ["/member-cities", "/league", "/priorities", "/news", "/magazine", "/library", "/contact", "/apply", "/roadmap"];
+        ["/member-cities", "/league", "/priorities", "/news", "/magazine", "/library", "/contact", "/apply", "/roadmap", "/briefings"];
 
     public static void MapFront(this WebApplication app)
     {

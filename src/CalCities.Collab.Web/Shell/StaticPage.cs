@@ -48,6 +48,9 @@ public abstract class StaticPage : ComponentBase
             Navigation.NotFound();
     }
 
+    internal static CommandId IdOf(IFormCollection form, ICommand command) =>
+        new($"{form["form-id"]}{Convert.ToHexStringLower(Kinds.OfTheHub.Fingerprint(command))[..16]}");
+
     /// <summary>Reads all that the page shows; nothing is drawn before.</summary>
     protected abstract Task Load();
 
@@ -77,11 +80,13 @@ public abstract class StaticPage : ComponentBase
     /// Null when it is recorded and lists show it; otherwise why not, which is also the page's <see cref="Problem"/>. The same form with
     /// the same content is recorded once.
     /// </summary>
-    protected async Task<Refusal?> Send<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command)
-        where TCommand : class, ICommand
+    protected Task<Refusal?> Send<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand =>
+        Await(Door.Execute(Http.User.Caller(), to, IdOf(form!, command), command, Http.RequestAborted));
+
+    /// <summary>The same for a command that was sent another way.</summary>
+    protected async Task<Refusal?> Await(Task<Outcome> sent)
     {
-        var id = new CommandId(Typed("form-id") + Convert.ToHexStringLower(Kinds.OfTheHub.Fingerprint(command))[..16]);
-        var outcome = await Door.Execute(Http.User.Caller(), to, id, command, Http.RequestAborted);
+        var outcome = await sent;
         if (outcome is Outcome.Recorded recorded)
         {
             await Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(recorded.Position);

@@ -1,0 +1,132 @@
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Demo;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Shell;
+using CalCities.Collab.SignIn;
+using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.Options;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>A briefing's own page: registering before it, one's place, and the recap after it.</summary>
+public sealed partial class BriefingPage
+{
+    private string? linkSent, shownLink;
+
+    [Inject] private GuestPasses Passes { get; set; } = null!;
+
+    [Inject] private IOutbox Outbox { get; set; } = null!;
+
+    [Inject] private SignInLimits Limits { get; set; } = null!;
+
+    [Inject] private IOptions<MailSettings> Mail { get; set; } = null!;
+
+    [Inject] private Demonstration Demonstration { get; set; } = null!;
+
+    private string Here => $"/briefings/{Id}";
+
+    private Pass? Pass => Reception.PassOf(Http, BriefingId);
+
+    private string? BadLink =>
+        Asked("to") == "ask-again" && linkSent is null ? "That link is incomplete. Copy all of it, or ask for a new one below." : null;
+
+    private string? Done => linkSent ?? (Asked("done"), Own) switch
+    {
+        ("saved", { HasPlace: true, Particulars.HasNeeds: true }) when Pacific.Day(Now) > Plan.Admission.NeedsBy =>
+            "Saved. It is too late to promise what you need, but staff will try. Please also tell the registration contact.",
+        ("saved", { HasPlace: true }) => "Your registration is saved.",
+        ("saved", { Booking: Booking.Waiting }) => "All places are taken. If one opens up for you, we will email you.",
+        ("canceled", { Booking: Booking.Canceled }) => "Your registration is canceled. Thank you for letting us know.",
+        _ => null,
+    };
+
+    private string Places
+    {
+        get
+        {
+            var (free, all) = (Registering.Free(Briefing, "", Now), Plan.Admission.Places);
+            var left = free > 0 ? FormattableString.Invariant($"{free:N0} of {all:N0} places are open.") : "There is a waiting list.";
+            return $"{left} Register by {Pacific.Appointment(Plan.Admission.Closes)}.";
+        }
+    }
+
+    private Particulars Particulars
+    {
+        get
+        {
+            if (!IsChecked("register"))
+                return Own?.Particulars ?? OfAccount((Who as Actor.Person)?.Standing);
+            return new(
+                Typed("name"), Typed("organization"), Typed("partner"), Typed("license"), IsChecked("captions"), IsChecked("interpreter"),
+                Typed("needs"), [.. Plan.Admission.Questions.Select(asked => new Reply(asked, Typed(ParticularsFields.FieldOf(asked))))]);
+        }
+    }
+
+    private static Particulars OfAccount(Standing? standing) =>
+        standing is null ? Particulars.Of("", "") : Particulars.Of(standing.Name ?? standing.Office, standing.City ?? "The league");
+
+    private string TitleOf(Registration own)
+    {
+        if (Phase == BriefingPhase.Over)
+            return "This briefing is over";
+        return own.HasPlace ? "You have a place" : FormattableString.Invariant($"You are number {Briefing.PlaceInLine(own)} in line");
+    }
+
+    private string Instead(Refusal against)
+    {
+        if (against == BriefingRefusals.IsOver)
+            return "This briefing is over. Those who attended get their certificate here.";
+        if (against == BriefingRefusals.MembersFirst && Plan.Admission is { TakesGuests: true, GuestsFrom: { } day })
+            return $"{against.Sentence} Everyone can register from {Pacific.Date(day)}.";
+        return against.Sentence;
+    }
+
+    private async Task Take()
+    {
+        if (IsChecked("leave"))
+        {
+            Http.Response.Cookies.Delete(GuestPasses.Cookie, GuestPasses.For(Http.Request, BriefingId));
+            Navigation.NavigateTo(Here);
+        }
+        else if (IsChecked("email"))
+            await SendLink();
+        else if (AttendeeId.Of(Who) is not { } me || me.Value != Typed("cancel") + Typed("register"))
+            Problem = BriefingRefusals.WhoAreYou.Sentence;   // another person's link was opened since this page was
+        else if (IsChecked("cancel"))
+            await Do(new BriefingCommand.Cancel(me), $"{Here}?done=canceled");
+        else
+            await Register(me);
+    }
+
+    private async Task Register(AttendeeId me)
+    {
+        if (Pass is { } pass)
+            await Reception.KeepAddress(me, pass.Email);
+        await Do(new BriefingCommand.Register(Particulars, IsChecked("another")), $"{Here}?done=saved");
+    }
+
+    private async Task SendLink()
+    {
+        if (EmailAddress.Read(Typed("email")) is not { } email)
+            Problem = "Enter a whole email address, such as clerk@example.org.";
+        else if (!Limits.TryTake(email, Http.Connection.RemoteIpAddress))
+            Problem = "Too many requests. Wait a minute and try again.";
+        else if (!Mail.Value.IsSet && !Demonstration.IsOn)
+            Problem = $"This hub can’t send email yet. Please tell {Plan.Admission.Contact}.";
+        else
+            await SendLink(await Reception.AttendeeAt(BriefingId, email), email);
+    }
+
+    private async Task SendLink(AttendeeId attendee, string email)
+    {
+        var link = Passes.Link(BriefingId, attendee, email);
+        if (Demonstration.IsOn && !Mail.Value.IsSet)
+        {
+            (linkSent, shownLink) = ("This demonstration sends no email. Your link is below.", link);
+            return;
+        }
+        await Outbox.Send(BriefingMails.WithLink(attendee, email, Plan, Navigation.ToAbsoluteUri(link), Now));
+        linkSent = $"Check your email at {email} and open the link to continue. If that address is mistyped, correct it below.";
+    }
+}
