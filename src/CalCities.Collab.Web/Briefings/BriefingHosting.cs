@@ -12,7 +12,8 @@ internal sealed class BriefingAddresses : IRights
     public static ImmutableArray<Right> Rows { get; } =
     [
         new("any", Relations.Anyone, WebRefusals.NotFound,
-            "page /briefings", "page /briefings/{Id}", "GET /briefings/{id}/pass/{secret}", "GET /briefings/{id}/calendar.ics"),
+            "page /briefings", "page /briefings/{Id}", "GET /briefings/{id}/pass/{secret}", "GET /briefings/{id}/calendar.ics",
+            "page /briefings/{Id}/live", "GET /briefings/{id}/events", "POST /briefings/{id}/acts", "GET /briefings/{id}/video"),
     ];
 }
 
@@ -20,7 +21,7 @@ internal static class BriefingHosting
 {
     public static void AddBriefings(this WebApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<GuestPasses>().AddSingleton<Reception>().AddSingleton<BriefingMails>();
+        builder.Services.AddSingleton<GuestPasses>().AddSingleton<Reception>().AddSingleton<BriefingMails>().AddSingleton<BriefingRooms>();
         builder.Services.AddSingleton<BriefingPost>().AddHostedService(services => services.GetRequiredService<BriefingPost>());
     }
 
@@ -28,6 +29,7 @@ internal static class BriefingHosting
     {
         app.MapGet("/briefings/{id}/pass/{secret}", TakePass);
         app.MapGet("/briefings/{id}/calendar.ics", Calendar);
+        app.MapRooms();
     }
 
     /// <summary>It changes nothing but a cookie: mail filters open every link.</summary>

@@ -1,0 +1,117 @@
+using System.Globalization;
+using CalCities.Collab.Feeds;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Shell;
+using CalCities.Collab.SignIn;
+using Microsoft.AspNetCore.Http.Extensions;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>What a briefing's live page talks to: its events, its presses, and the way to the video.</summary>
+internal static class RoomEndpoints
+{
+    /// <summary>Then the page comes back by itself, and is asked again who it is.</summary>
+    private static readonly TimeSpan ListenFor = TimeSpan.FromMinutes(10);
+
+    public static void MapRooms(this WebApplication app)
+    {
+        app.MapGet("/briefings/{id}/events", Listen);
+        app.MapPost("/briefings/{id}/acts", Act);
+        app.MapGet("/briefings/{id}/video", Video);
+    }
+
+    /// <summary>What a pressed button means; null for what no page sends.</summary>
+    public static BriefingCommand? CommandIn(IFormCollection form)
+    {
+        return Field("do").Split(' ') switch
+        {
+            ["ask"] => new BriefingCommand.Ask(Field("words")),
+            ["vote", var question] => new BriefingCommand.VoteUp(Number(question)),
+            ["answer", var poll, var choice] => new BriefingCommand.AnswerPoll(Number(poll), Number(choice)),
+            [("show" or "hide") and var verb, var question] =>
+                new BriefingCommand.Handle(Number(question), Field($"topic-{question}"), Field($"answer-{question}"), verb == "hide"),
+            ["poll"] => new BriefingCommand.AddPoll(Field("words"), [.. Field("choices").Split('\n')]),
+            [("open" or "close") and var verb, var poll] => new BriefingCommand.SetPoll(Number(poll), verb == "open"),
+            ["floor", .. var speaker] => new BriefingCommand.GiveFloor(string.Join(' ', speaker)),
+            ["share"] => new BriefingCommand.Share(new(Field("words"), Field("address"))),
+            ["unshare", .. var address] => new BriefingCommand.Unshare(string.Join(' ', address)),
+            ["end"] => new BriefingCommand.End(),
+            _ => null,
+        };
+
+        string Field(string name) => form[name].ToString();
+
+        static int Number(string text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;
+    }
+
+    private static async Task<IResult> Act(HttpContext http, string id, IFormCollection form, Reception reception)
+    {
+        if (CommandIn(form) is not { } command)
+            return Results.BadRequest();
+        var who = await reception.WhoIs(http, new(id));
+        return await reception.Execute(http, who, new(id), StaticPage.IdOf(form, command), command) switch
+        {
+            Outcome.Recorded => Results.NoContent(),
+            Outcome.Refused refused => Results.Text(refused.Refusal.Sentence, statusCode: StatusCodes.Status409Conflict),
+            _ => Results.StatusCode(StatusCodes.Status503ServiceUnavailable),
+        };
+    }
+
+    private static async Task<IResult> Video(HttpContext http, string id, Reception reception) =>
+        await reception.Look(new(id), await reception.WhoIs(http, new(id))) is { Plan.Video: { Length: > 0 } video }
+            ? Results.Redirect(UriHelper.Encode(new Uri(video)))
+            : Results.LocalRedirect($"/briefings/{Uri.EscapeDataString(id)}");
+
+    private static async Task Listen(
+        HttpContext http, string id, Reception reception, BriefingRooms rooms, OpenStreams streams, Presence presence,
+        IHostApplicationLifetime host)
+    {
+        var (who, response) = (await reception.WhoIs(http, new(id)), http.Response);
+        var briefing = await reception.Look(new(id), who);
+        var circle = BriefingRights.CircleOf(who, briefing);
+        (response.ContentType, response.Headers["X-Accel-Buffering"]) = ("text/event-stream", "no");
+        if (briefing.Plan is null || circle == Circle.Public || AttendeeId.Of(who) is not { } attendee)
+        {
+            await response.WriteAsync("event: reload\ndata:\n\n", http.RequestAborted);
+            return;
+        }
+        using var place = streams.TryOpen(new(attendee.Value));
+        if (place is null)
+        {
+            response.StatusCode = StatusCodes.Status429TooManyRequests;
+            return;
+        }
+
+        using var signedIn = who is Actor.Person ? presence.Watch(http.User.Caller(), http.Abort) : null;
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, host.ApplicationStopping);
+        ending.CancelAfter(ListenFor);
+        try
+        {
+            await Tell(response, rooms.Attend(new(id), attendee, ending.Token), who!, circle, ending.Token);
+            await response.WriteAsync("event: reload\ndata:\n\n", ending.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            if (ending.IsCancellationRequested)
+                await response.WriteAsync("event: again\ndata:\n\n", CancellationToken.None);
+        }
+    }
+
+    /// <summary>Ends when they are of another circle than they were.</summary>
+    private static async Task Tell(
+        HttpResponse to, IAsyncEnumerable<RoomMoment> moments, Actor who, Circle circle, CancellationToken cancel)
+    {
+        var isFirst = true;
+        await foreach (var moment in moments)
+        {
+            // The first may have been drawn just before they got their place.
+            if (!isFirst && moment.CircleOf(who) != circle)
+                return;
+            if ((isFirst ? moment.For(circle).Whole.Value : moment.For(circle).Changes) is { Length: > 0 } news)
+                await to.BodyWriter.WriteAsync(news, cancel);
+            else if (moment.IsBeat)
+                await to.WriteAsync(":\n\n", cancel);
+            isFirst = false;
+        }
+    }
+}
