@@ -13,7 +13,10 @@ internal sealed class BriefingAddresses : IRights
     [
         new("any", Relations.Anyone, WebRefusals.NotFound,
             "page /briefings", "page /briefings/{Id}", "GET /briefings/{id}/pass/{secret}", "GET /briefings/{id}/calendar.ics",
-            "page /briefings/{Id}/live", "GET /briefings/{id}/events", "POST /briefings/{id}/acts", "GET /briefings/{id}/video"),
+            "page /briefings/{Id}/live", "GET /briefings/{id}/events", "POST /briefings/{id}/acts", "GET /briefings/{id}/video",
+            "page /briefings/{Id}/certificate", "GET /briefings/{id}/certificate.pdf"),
+        new("any", ActorKinds.Staff, BriefingRefusals.OnlyStaff,
+            "GET /admin/briefings/{id}/people.csv"),
     ];
 }
 
@@ -30,6 +33,7 @@ internal static class BriefingHosting
         app.MapGet("/briefings/{id}/pass/{secret}", TakePass);
         app.MapGet("/briefings/{id}/calendar.ics", Calendar);
         app.MapRooms();
+        app.MapBriefingFiles();
     }
 
     /// <summary>It changes nothing but a cookie: mail filters open every link.</summary>
