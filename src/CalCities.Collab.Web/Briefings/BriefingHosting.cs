@@ -16,7 +16,8 @@ internal sealed class BriefingAddresses : IRights
             "page /briefings/{Id}/live", "GET /briefings/{id}/events", "POST /briefings/{id}/acts", "GET /briefings/{id}/video",
             "page /briefings/{Id}/certificate", "GET /briefings/{id}/certificate.pdf"),
         new("any", ActorKinds.Staff, BriefingRefusals.OnlyStaff,
-            "page /admin/briefings", "page /admin/briefings/{Id}", "GET /admin/briefings/{id}/people.csv"),
+            "page /admin/briefings", "page /admin/briefings/{Id}", "GET /admin/briefings/{id}/people.csv",
+            "page /admin/briefings/{Id}/list"),
     ];
 }
 
