@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using CalCities.Collab.Applications;
 using CalCities.Collab.Articles;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Briefings;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -34,7 +35,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, TimeProvider cl
         var follower = Personas.All.Single(persona => persona.Duty == Duty.Follower);
         if (await grains.GetGrain<ITellingGrain>(GrainId.Create("member", follower.Slug)).Tell() is { Fact: MemberFact })
         {
-            await CaughtUp(await AllOf([Hear, Publish], cancellationToken), cancellationToken);
+            await CaughtUp(await AllOf([Hear, Publish, Announce], cancellationToken), cancellationToken);
             return;
         }
 
@@ -50,8 +51,8 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, TimeProvider cl
         ], cancellationToken);
         await CaughtUp(await AllOf([.. Personas.Seats.Select(FillSeat), .. Personas.Delegates.Select(persona => FillSeat(new PersonaSeat(persona, persona.Seats[0], Appointer.Of(CityId.OfName(persona.City!))))), .. Personas.All.Where(Personas.SitsOnCouncil).Select(Sit)], cancellationToken), cancellationToken);
         await AllOf([.. DemoThreads.All.Select(Talk), .. DemoMeetings.All.Select(Prepare), Hear, .. DemoPositions.All.Select(Advise)], cancellationToken);
-        await AllOf([Offer, Publish], cancellationToken);
-        await AllOf([.. DemoLetters.All.Select(Write), Apply, .. DemoPositions.Past.Select(Enter)], cancellationToken);
+        await AllOf([Offer, Publish, Announce], cancellationToken);
+        await AllOf([.. DemoLetters.All.Select(Write), Apply, Register, .. DemoPositions.Past.Select(Enter)], cancellationToken);
         await CaughtUp(await Join(follower)(cancellationToken), cancellationToken);
     }
 
@@ -105,6 +106,17 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, TimeProvider cl
         return position;
     }
 
+    private async Task<long> Announce(CancellationToken cancel)
+    {
+        var position = 0L;
+        foreach (var (briefing, plan) in DemoBriefings.From(clock.GetUtcNow()))
+        {
+            if (await grains.GetGrain<IBriefingGrain>(briefing.Value).Tell() is { Version: 0 })
+                position = await Play("staff", briefing, "announce", new BriefingCommand.Announce(plan, 0), cancel);
+        }
+        return position;
+    }
+
     private async Task WriteTexts(CancellationToken cancel)
     {
         foreach (var (id, text) in DemoArticles.All)
@@ -116,11 +128,17 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, TimeProvider cl
     private Func<CancellationToken, Task<long>> Enter((BillId Bill, PositionCommand.EnterDecision Decision) past) => cancel =>
         Play("staff", PositionId.Of(past.Bill), past.Decision.Group.Value, past.Decision, cancel);
 
-    private async Task<long> Apply(CancellationToken cancel)
+    private Task<long> Apply(CancellationToken cancel) => PlayAll(DemoRounds.Committees, DemoRounds.Acts, cancel);
+
+    private Task<long> Register(CancellationToken cancel) => PlayAll(DemoBriefings.Coming, DemoBriefings.Acts, cancel);
+
+    private async Task<long> PlayAll<TCommand, TEvent>(
+        IAggregateId<TCommand, TEvent> to, IEnumerable<(string, TCommand)> acts, CancellationToken cancel)
+        where TCommand : class, ICommand
     {
         var position = 0L;
-        foreach (var (index, (by, command)) in DemoRounds.Acts.Index())
-            position = await Play(by, DemoRounds.Committees, $"{index}", command, cancel);
+        foreach (var (index, (by, command)) in acts.Index())
+            position = await Play(by, to, $"{index}", command, cancel);
         return position;
     }
 
