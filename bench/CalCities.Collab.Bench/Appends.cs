@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Kernel.Notebooks;
@@ -46,7 +44,7 @@ internal static class Appends
 
     private static async Task OnStore(Table table, string name, string? connectionString)
     {
-        await using var hub = await TestHub.Start(connectionString, null, ("Cluster:SiloPort", FormattableString.Invariant($"{FreePort()}")));
+        await using var hub = await TestHub.Start(connectionString, null, ("Cluster:SiloPort", $"{Ports.Reserve()}"));
         var members = new List<MemberId>();
         for (var i = 1; i <= 8; i++)
             members.Add(await hub.Join(FormattableString.Invariant($"member-{i}"), "Mayor", "Davis"));
@@ -164,12 +162,5 @@ internal static class Appends
         var database = new PostgresFixture();
         await database.InitializeAsync();
         return database;
-    }
-
-    internal static int FreePort()
-    {
-        using var socket = new TcpListener(IPAddress.Loopback, 0);
-        socket.Start();
-        return ((IPEndPoint)socket.LocalEndpoint).Port;
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Net;
 using CalCities.Collab.Api;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
@@ -51,7 +52,8 @@ internal static class Ballots
     private static async Task OnStore(Table table, string store, string connectionString, int electors, int followers)
     {
         var (room, cookies, raw) = await Assemble(connectionString, electors);
-        await using var host = await MeasuredHost.Start($"--ConnectionStrings:Hub={connectionString}", FormattableString.Invariant($"--Cluster:SiloPort={Appends.FreePort()}"));
+        await using var host = await MeasuredHost.Start(
+            $"--ConnectionStrings:Hub={connectionString}", $"--Cluster:SiloPort={Ports.Reserve()}");
         var clients = new HubClient[electors];
         List<Follower> following = [];
         try
@@ -95,7 +97,7 @@ internal static class Ballots
     /// <summary>Makes the assembly in this process: its vote is open and its electors are signed in. Beside it, what the store takes raw.</summary>
     private static async Task<(OpenVote Room, ImmutableArray<CookieContainer> Cookies, double RawPerSecond)> Assemble(string connectionString, int electors)
     {
-        await using var hub = await TestHub.Start(connectionString, null, ("Cluster:SiloPort", FormattableString.Invariant($"{Appends.FreePort()}")));
+        await using var hub = await TestHub.Start(connectionString, null, ("Cluster:SiloPort", $"{Ports.Reserve()}"));
         var room = await OpenVote.InSession(hub, electors);
         await room.Put();
         var cookies = await room.SignIn();

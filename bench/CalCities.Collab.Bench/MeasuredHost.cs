@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.IO.Pipes;
 using System.Net;
-using System.Net.Sockets;
+using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Bench;
 
@@ -17,7 +17,7 @@ internal sealed class MeasuredHost : IAsyncDisposable
 
     private MeasuredHost(string[] settings)
     {
-        Address = new Uri(FormattableString.Invariant($"http://127.0.0.1:{FreePort()}"));
+        Address = new Uri(FormattableString.Invariant($"http://127.0.0.1:{Ports.Reserve()}"));
         pipe = Path.Combine(folder, "memory");
         // The host as the build made it, in the same configuration as this program.
         var program = Path.Combine(Repository.Root, "src", "CalCities.Collab.Web", "bin",
@@ -100,12 +100,5 @@ internal sealed class MeasuredHost : IAsyncDisposable
         await process.WaitForExitAsync();
         process.Dispose();
         Directory.Delete(folder, recursive: true);
-    }
-
-    private static int FreePort()
-    {
-        using var socket = new TcpListener(IPAddress.Loopback, 0);
-        socket.Start();
-        return ((IPEndPoint)socket.LocalEndpoint).Port;
     }
 }

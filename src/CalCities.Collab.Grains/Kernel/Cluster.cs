@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using System.Reflection;
 using CalCities.Collab.Extracts;
 using CalCities.Collab.Kernel.Log;
@@ -75,7 +74,7 @@ public static class Cluster
             }
             else
             {
-                silo.UseLocalhostClustering(siloPort: FreePort(), gatewayPort: 0, serviceId: "collab", clusterId: "collab");
+                silo.UseLocalhostClustering(siloPort: Ports.Reserve(), gatewayPort: 0, serviceId: "collab", clusterId: "collab");
             }
 
             silo.AddStateStorage(database);
@@ -83,13 +82,5 @@ public static class Cluster
         services.AddHostedService<FeedHints>();
         services.AddHealthChecks().AddCheck<HubReadiness>("hub");
         return builder;
-    }
-
-    /// <summary>A single host needs no port that others know.</summary>
-    private static int FreePort()
-    {
-        using var socket = new TcpListener(IPAddress.Loopback, 0);
-        socket.Start();
-        return ((IPEndPoint)socket.LocalEndpoint).Port;
     }
 }

@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using CalCities.Collab.Extracts;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
@@ -576,10 +574,7 @@ public sealed class PostgresBillImportTests : BillImportContract
     protected override async Task<TestHub> Start()
     {
         await database.InitializeAsync();
-        using var socket = new TcpListener(IPAddress.Loopback, 0);
-        socket.Start();
-        var port = ((IPEndPoint)socket.LocalEndpoint).Port;
-        socket.Stop();
+        var port = Ports.Reserve();
         return await TestHub.Start(database.ConnectionString, settings: ("Cluster:SiloPort", port.ToString(CultureInfo.InvariantCulture)));
     }
 

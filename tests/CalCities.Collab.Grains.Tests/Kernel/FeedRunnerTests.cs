@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using System.Net;
-using System.Net.Sockets;
 using System.Threading.Channels;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -179,7 +177,8 @@ public abstract class FeedRunnerContract : IAsyncLifetime
 
     private static DateTimeOffset Now => DateTimeOffset.UtcNow;
 
-    private Task<TestHub> Start(Action<IHostApplicationBuilder>? configure = null) => TestHub.Start(ConnectionString, configure, ("Cluster:SiloPort", FormattableString.Invariant($"{FreePort()}")));
+    private Task<TestHub> Start(Action<IHostApplicationBuilder>? configure = null) =>
+        TestHub.Start(ConnectionString, configure, ("Cluster:SiloPort", $"{Ports.Reserve()}"));
 
     private async Task Restart(Action<IHostApplicationBuilder>? configure = null)
     {
@@ -215,13 +214,6 @@ public abstract class FeedRunnerContract : IAsyncLifetime
         var ear = new Ear(hub.Grains, hub.Grains.GetGrain<INotebookGrain>(notebook.Value));
         await ear.Begin();
         return ear;
-    }
-
-    private static int FreePort()
-    {
-        using var socket = new TcpListener(IPAddress.Loopback, 0);
-        socket.Start();
-        return ((IPEndPoint)socket.LocalEndpoint).Port;
     }
 
     /// <summary>Follows a notebook and hears the lines that are written into it.</summary>

@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
@@ -72,15 +70,8 @@ public sealed class SmallLeagueOnPostgres : SmallLeague
 {
     private readonly PostgresFixture database = new();
 
-    protected override string[] Settings
-    {
-        get
-        {
-            using var free = new TcpListener(IPAddress.Loopback, 0);
-            free.Start();
-            return [$"--ConnectionStrings:Hub={database.ConnectionString}", $"--Cluster:SiloPort={((IPEndPoint)free.LocalEndpoint).Port}"];
-        }
-    }
+    protected override string[] Settings =>
+        [$"--ConnectionStrings:Hub={database.ConnectionString}", $"--Cluster:SiloPort={Ports.Reserve()}"];
 
     public override async ValueTask InitializeAsync()
     {

@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -149,7 +147,7 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
 
     /// <summary>A host with the followed topics as the program has them.</summary>
     private static Task<TestHub> Start(string? database = null) =>
-        TestHub.Start(database, builder => LiveHosting.AddTopics(builder.Services), ("Cluster:SiloPort", FreePort()));
+        TestHub.Start(database, builder => LiveHosting.AddTopics(builder.Services), ("Cluster:SiloPort", $"{Ports.Reserve()}"));
 
     private static LiveTopics Live(TestHub hub) => hub.Services.GetRequiredService<LiveTopics>();
 
@@ -177,11 +175,4 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
     }
 
     private static Task Until(Func<bool> reached) => MemoryLog.Until(reached);
-
-    private static string FreePort()
-    {
-        using var socket = new TcpListener(IPAddress.Loopback, 0);
-        socket.Start();
-        return ((IPEndPoint)socket.LocalEndpoint).Port.ToString(System.Globalization.CultureInfo.InvariantCulture);
-    }
 }

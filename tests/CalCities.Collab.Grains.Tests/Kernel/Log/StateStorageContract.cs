@@ -2,7 +2,6 @@ using System.Data;
 using System.Data.Common;
 using System.Globalization;
 using System.Net;
-using System.Net.Sockets;
 using Dapper;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -152,19 +151,12 @@ public abstract class StateStorageContract : IAsyncLifetime
         {
             silo.Configure<ClusterOptions>(options => (options.ClusterId, options.ServiceId) = ("collab", "collab"));
             if (cluster is null)
-                silo.UseLocalhostClustering(FreePort(), gatewayPort: 0, serviceId: "collab", clusterId: "collab");
+                silo.UseLocalhostClustering(Ports.Reserve(), gatewayPort: 0, serviceId: "collab", clusterId: "collab");
             else
                 cluster(silo, database);
             silo.AddStateStorage(database);
         });
         return builder.Build();
-    }
-
-    private protected static int FreePort()
-    {
-        using var socket = new TcpListener(IPAddress.Loopback, 0);
-        socket.Start();
-        return ((IPEndPoint)socket.LocalEndpoint).Port;
     }
 
     /// <summary>Runs queries of OrleansQuery by key, with parameters named and typed as the providers name and type them; answers all rows of all results.</summary>
@@ -260,7 +252,8 @@ public sealed class PostgresStateStorageTests : StateStorageContract
     [Fact]
     public async Task Two_hosts_find_each_other_and_see_one_leave()
     {
-        IHost Member() => Build((silo, database) => silo.AddPostgresClustering(database).ConfigureEndpoints(IPAddress.Loopback, FreePort(), gatewayPort: 0));
+        IHost Member() => Build((silo, database) =>
+            silo.AddPostgresClustering(database).ConfigureEndpoints(IPAddress.Loopback, Ports.Reserve(), gatewayPort: 0));
         using var first = Member();
         using var second = Member();
         await first.StartAsync(Ending);
