@@ -1,4 +1,5 @@
 using CalCities.Collab.Accounts;
+using CalCities.Collab.Briefings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Shell;
 
@@ -14,6 +15,7 @@ internal static class Mails
     {
         SignInKind => "Sign-in link",
         InvitationKind => "Invitation",
+        BriefingMails.Kind => "About a briefing",
         _ => "News from their inbox",
     };
 
