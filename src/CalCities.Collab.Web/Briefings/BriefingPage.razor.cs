@@ -1,6 +1,7 @@
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
@@ -45,8 +46,8 @@ public sealed partial class BriefingPage
     {
         get
         {
-            var (free, all) = (Registering.Free(Briefing, "", Now), Plan.Admission.Places);
-            var left = free > 0 ? FormattableString.Invariant($"{free:N0} of {all:N0} places are open.") : "There is a waiting list.";
+            var free = Registering.Free(Briefing, "", Now);
+            var left = free > 0 ? $"{MeetingWords.Count(free, "place is", "places are")} open." : "There is a waiting list.";
             return $"{left} Register by {Pacific.Appointment(Plan.Admission.Closes)}.";
         }
     }

@@ -23,7 +23,7 @@ internal static class Certificate
             new PaperPart.Heading(1, who.Name),
             PaperPart.Plain(who.License.Length > 0 ? $"{who.Organization}, bar or license number {who.License}" : who.Organization),
             new PaperPart.Heading(2, plan.Title),
-            PaperPart.Plain($"Live online, {BriefingWords.When(plan)}"),
+            PaperPart.Plain($"Live online, scheduled for {BriefingWords.When(plan)}"),
             PaperPart.Plain(FormattableString.Invariant(
                 $"Minutes present: {one.Minutes} of {plan.Minutes}{(one.AreMinutesCorrected ? ", as entered by league staff" : "")}")),
             PaperPart.Plain(FormattableString.Invariant($"Polls answered: {one.PollAnswers.Count} of {polls}")),
