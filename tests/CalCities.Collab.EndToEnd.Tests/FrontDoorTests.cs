@@ -47,6 +47,38 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
     }
 
     [Fact]
+    public async Task A_guest_registers_from_the_front_door_on_a_phone_and_gets_an_answer_in_the_room()
+    {
+        await using var phone = await chromium.Visit(hub.Address, new(390, 844));
+        await phone.Page.GotoAsync("/");
+        await phone.Page.ClickAsync("main a[href='/briefings/water-targets']");
+        await phone.Page.GetByLabel("Your email address").FillAsync("clerk@county.example");
+        await Press(phone, "Email me my link");
+        await Follow(phone, "Open the link that the email would hold");
+        await phone.Page.GetByLabel("Your name").FillAsync("County Clerk");
+        await phone.Page.GetByLabel("City or organization").FillAsync("Yolo County");
+        await Press(phone, "Accept and register");
+        await Shows(phone, "main", "You have a place");
+
+        await using var staff = await chromium.Visit(hub.Address);
+        await staff.SignIn("staff");
+        await staff.Page.GotoAsync("/briefings/water-targets/live");
+        await Follow(phone, "Ask a question");
+        await phone.Page.Locator("body[data-listening] #words").FillAsync("Who pays <b>first</b>?");
+        await Press(phone, "Ask");
+        await Shows(staff, "#question-3", "County Clerk");
+        await staff.Page.ClickAsync("#question-3 summary");
+        await staff.Page.FillAsync("#answer-3", "The state.");
+        await staff.Page.PressAsync("button[value='show 3']", "Enter");
+
+        await Shows(phone, "#question-3", "The state.");
+        await Shows(phone, "#question-3", "Who pays <b>first</b>?");
+        await Assertions.Expect(phone.Page.Locator("main")).Not.ToContainTextAsync("County Clerk");
+        await phone.Leave();
+        await staff.Leave();
+    }
+
+    [Fact]
     public async Task The_guide_leads_a_chair_to_a_vote_whose_motion_keeps_the_cited_words_after_a_new_edition()
     {
         const string Old = "Neighbors should be heard in public";

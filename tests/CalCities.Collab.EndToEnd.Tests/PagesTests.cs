@@ -27,6 +27,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         ["staff"] =
         [
             "/bills/new", $"/alerts/{Bill}", $"/letters/{Bill}/sample", "/groups/general-assembly", "/admin/front/write?id=2026-housing",
+            "/admin/briefings/water-targets", "/briefings/water-targets/live",
             .. Effort.Of<string[]>(gate: [], full: ["/admin/front", "/admin/library", "/admin/filings", "/admin/rounds", "/appointments"]),
         ],
         ["admin"] = ["/design", "/admin", "/admin/imports"],
@@ -34,12 +35,12 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         ["nobody"] =
         [
             "/signin", "/signin/code", "/signin/sent", "/agendas/eq-next", "/access", "/welcome", "/league/hced", "/league/board",
-            "/priorities", "/delivers", "/advocacy", "/library/policy",
+            "/priorities", "/delivers", "/advocacy", "/library/policy", "/briefings/water-targets",
             .. Effort.Of<string[]>(gate: [], full:
             [
                 "/mission", "/membership", "/member-cities?q=davis", "/league", "/league?kind=divisions", "/league/eq", "/league/latino",
                 "/priorities/2026-housing", "/news", "/magazine → /news/", "/contact", "/library?q=water", "/library/policy/1/2.1",
-                "/fppc", "/apply",
+                "/fppc", "/apply", "/briefings",
             ]),
         ],
     };

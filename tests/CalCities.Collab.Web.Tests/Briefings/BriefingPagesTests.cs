@@ -1,0 +1,123 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using CalCities.Collab.Front;
+using CalCities.Collab.Shell;
+using Microsoft.Extensions.DependencyInjection;
+using MimeKit;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>Guests with nothing but their email, at a briefing with one place.</summary>
+public sealed class BriefingPagesTests(BriefingPagesTests.MailingLeague league) : IClassFixture<BriefingPagesTests.MailingLeague>
+{
+    private static readonly int Year = TimeProvider.System.GetUtcNow().Year + 2;
+
+    private readonly BriefingId id = new($"{Guid.NewGuid():N}");
+
+    private string Page => $"/briefings/{id}";
+
+    [Fact]
+    public async Task The_calendar_entry_follows_a_new_day_and_hour_and_says_when_it_is_canceled()
+    {
+        await Announce(id);
+        using var guest = await Register("clerk");
+        var first = await EntryIn("Registered");
+        await league.Staff.Press(
+            await league.Staff.Read($"/admin/briefings?id={id}"), "Save and announce", ("day", $"{Year}-01-11"), ("time", "14:00"));
+        var moved = await EntryIn("Changed");
+        await league.ByStaff(id, new BriefingCommand.CallOff("The bill died."));
+        var canceled = await EntryIn("Canceled");
+
+        Assert.Equal(("REQUEST", $"{Year}0110T180000Z"), (first["METHOD"], first["DTSTART"]));
+        Assert.Equal((first["UID"], $"{Year}0111T220000Z"), (moved["UID"], moved["DTSTART"]));
+        Assert.Equal((first["UID"], "CANCEL", "Canceled: Packaging"), (canceled["UID"], canceled["METHOD"], canceled["SUMMARY"]));
+        Assert.Equal(["2", "3", "4"], new[] { first, moved, canceled }.Select(entry => entry["SEQUENCE"]));
+    }
+
+    [Fact]
+    public async Task A_place_given_up_from_the_email_goes_to_the_next_in_line_who_is_told()
+    {
+        await Announce(id);
+        using var first = await Register("clerk");
+        using var second = await Register("counsel");
+        Assert.Contains("number 1 in line", (await MailTo("counsel", "Waiting list")).TextBody, StringComparison.Ordinal);
+
+        var asked = await first.Read(LinkIn(await MailTo("clerk", "Registered"), "cancel"));
+        Assert.Equal(["You are number 1 in line"], (await second.Read(Page)).Says("h2").Take(1));
+        await first.Press(asked, "I can’t come");
+
+        Assert.Equal(["You have a place"], (await second.Read(LinkIn(await MailTo("counsel", "You have a place")))).Says("h2").Take(1));
+    }
+
+    [Fact]
+    public async Task A_pass_opens_the_video_for_one_with_a_place_and_nothing_else_in_the_hub()
+    {
+        await Announce(id);
+        await Announce(new("another"));
+        using var seated = await Register("clerk");
+        using var waiting = await Register("counsel");
+        var elsewhere = LinkIn(await MailTo("clerk", "Registered")).Replace(Page, "/briefings/another", StringComparison.Ordinal);
+
+        Assert.Equal("https://video.example/secret", await Leads(seated, $"{Page}/video"));
+        Assert.Equal(Page, await Leads(waiting, $"{Page}/video"));
+        Assert.Equal(Page, await Leads(league.Anyone, $"{Page}/video"));
+        Assert.Equal("/briefings/another?to=ask-again", await Leads(seated, elsewhere));
+        foreach (var closed in new[] { "/bills", $"/admin{Page}", $"/admin{Page}/people.csv" })
+            Assert.NotEqual(HttpStatusCode.OK, await seated.StatusOf(closed));
+    }
+
+    private static async Task<string?> Leads(HttpClient browser, string address)
+    {
+        using var answer = await browser.Open(address);
+        return answer.Headers.Location?.OriginalString;
+    }
+
+    private static string LinkIn(MimeMessage mail, string ending = "") => Regex.Match(mail.TextBody!, $@"/briefings/\S+{ending}").Value;
+
+    private Task Announce(BriefingId briefing) =>
+        league.ByStaff(briefing, new BriefingCommand.Announce(SomeBriefings.At(new(Year, 1, 10, 18, 0, 0, default), places: 1), 0));
+
+    private async Task<HttpClient> Register(string office)
+    {
+        var browser = await league.Host.Browser(null);
+        await browser.Press(await browser.Read(Page), "Email me my link", ("email", $"{office}@{id}.example"));
+        var form = await browser.Read(LinkIn(await MailTo(office, "Your link")));
+        await browser.Press(form, "Accept and register", ("name", office), ("organization", "Yolo County"));
+        return browser;
+    }
+
+    private async Task<Dictionary<string, string>> EntryIn(string subject)
+    {
+        var entry = (await MailTo("clerk", subject)).BodyParts.OfType<TextPart>().First(one => one.ContentType.MediaSubtype == "calendar");
+        return Regex.Matches(entry.Text, @"(?m)^([A-Z]+):([^\r\n]*)").DistinctBy(line => line.Groups[1].Value)
+            .ToDictionary(line => line.Groups[1].Value, line => line.Groups[2].Value);
+    }
+
+    private async Task<MimeMessage> MailTo(string office, string subject)
+    {
+        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
+        while (true)
+        {
+            await league.Host.Services.GetRequiredService<BriefingPost>().PostOwed(limit.Token);
+            var mails = league.Mails.GetFiles("*.eml").Select(file => MimeMessage.Load(file.FullName));
+            if (mails.FirstOrDefault(one => $"{one.To} {one.Subject}" == $"{office}@{id}.example {subject}: Packaging") is { } found)
+                return found;
+            await poll.WaitForNextTickAsync(limit.Token);
+        }
+    }
+
+    public sealed class MailingLeague : SmallLeague
+    {
+        public DirectoryInfo Mails { get; } = Directory.CreateTempSubdirectory("collab-mails-");
+
+        protected override string[] Settings =>
+            [$"--Mail:PickupFolder={Mails.FullName}", "--Mail:From=hub@league.example", "--Mail:Links=https://hub.example"];
+
+        public override async ValueTask DisposeAsync()
+        {
+            await base.DisposeAsync();
+            Mails.Delete(recursive: true);
+        }
+    }
+}
