@@ -69,7 +69,7 @@ public sealed class BriefingPagesTests(BriefingPagesTests.MailingLeague league) 
     private static async Task<string?> Leads(HttpClient browser, string address)
     {
         using var answer = await browser.Open(address);
-        return answer.Headers.Location?.OriginalString;
+        return answer.Headers.Location?.ToString();
     }
 
     private static string LinkIn(MimeMessage mail, string ending = "") => Regex.Match(mail.TextBody!, $@"/briefings/\S+{ending}").Value;
