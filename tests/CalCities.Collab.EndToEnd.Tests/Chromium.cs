@@ -43,6 +43,9 @@ public sealed class Chromium : IAsyncLifetime
             Locale = "en-US",
             TimezoneId = "America/Los_Angeles",
         });
+        // A test presses faster than anybody reads. To the page a press comes a minute later, unless the test says when it came.
+        await context.AddInitScriptAsync(
+            "Object.defineProperty(Event.prototype, 'timeStamp', { get: () => window.pressedAt ?? performance.now() + 60000 })");
         return await Visitor.Enter(context, host);
     }
 

@@ -36,19 +36,13 @@ function show(id, html) {
   else document.getElementById(id.startsWith('poll') ? 'polls' : 'questions').append(sent);
 }
 
-// A button that has just appeared, moved or changed its meaning was not what the finger was aimed at.
-const movedAt = new WeakMap();
-const places = () => new Map([...document.querySelectorAll('button[form]')]
-  .map(button => [button, `${button.value} ${Math.round(button.getBoundingClientRect().top)}`]));
-
 function listen() {
   const news = new EventSource(`${room}/events`);
   news.onmessage = ({ data }) => {
-    const [{ isWhole, parts }, before] = [JSON.parse(data), places()];
+    const { isWhole, parts } = JSON.parse(data);
     if (isWhole) for (const part of document.querySelectorAll('#questions > *')) if (!(part.id in parts)) part.remove();
     if (said.textContent === lost) say('');
     for (const [id, html] of Object.entries(parts)) show(id, html);
-    for (const [button, place] of places()) if (before.get(button) !== place) movedAt.set(button, performance.now());
     document.body.dataset.listening = '';
   };
   const again = pause => { news.close(); setTimeout(listen, pause); };
@@ -57,12 +51,6 @@ function listen() {
   news.onerror = () => { say(lost, true); again(1000 + Math.random() * 4000); };
 }
 listen();
-
-document.addEventListener('click', event => {
-  if (!event.detail || !(performance.now() - movedAt.get(event.target.closest('button')) < 700)) return;
-  event.preventDefault();
-  say('The page just moved. Please press again.');
-}, true);
 
 // One after another: the last answer pressed is the one that counts.
 let sending = Promise.resolve();

@@ -1,4 +1,83 @@
-// The shell's own script: the choice of colours, and what the connection is doing. No page needs it to be read.
+// The shell's own script: which presses count, the choice of colors, and what the connection is doing. No page needs it to be read.
+
+// A press acts on what the person saw. It is stopped where, less than 700 ms ago, they pressed already, or another control stood,
+// or the same one with another name. That is longer than a slow double press, and shorter than reading a name aloud.
+const settles = 700, remembered = 5000;
+const acting = 'button, [role="button"]', pressable = `${acting}, summary, a[href]`;
+let standing = new Map(), hasChanged = false, frame, lastPress, downAt;
+
+// Places that controls have left. A form that was just sent left its button's place with its page.
+const sent = JSON.parse(sessionStorage.getItem('pressed'));
+let gone = sent ? [{ place: sent, at: performance.now() }] : [];
+sessionStorage.removeItem('pressed');
+addEventListener('pagehide', () => {
+  if (performance.now() - lastPress?.at < remembered) sessionStorage.setItem('pressed', JSON.stringify(lastPress.place));
+});
+
+// A count on a toggle ("Agree 3") is no part of its name.
+function meaningOf(control) {
+  if (!control?.matches(acting)) return '';
+  const name = control.getAttribute('aria-label') ?? control.textContent;
+  return control.value || (control.hasAttribute('aria-pressed') ? name.replace(/[\d\s]/g, '') : name);
+}
+
+function look() {
+  const now = new Map(), at = performance.now();
+  for (const control of document.querySelectorAll(`${pressable}, input, select, textarea`)) {
+    if (control.checkVisibility?.() === false) continue;
+    const place = control.getBoundingClientRect(), hadFocus = control === document.activeElement;
+    if (hadFocus || (place.bottom > 0 && place.top < innerHeight)) now.set(control, { control, name: meaningOf(control), place, hadFocus });
+  }
+  const stays = (was, is) => is?.name === was.name && ['x', 'y', 'width', 'height'].every(edge => is.place[edge] === was.place[edge]);
+  gone = gone.filter(was => at - was.at < remembered);
+  if (hasChanged) for (const was of standing.values()) if (!stays(was, now.get(was.control))) gone.push({ ...was, at });
+  [standing, hasChanged, frame] = [now, false, null];
+}
+const lookSoon = () => { frame ??= requestAnimationFrame(look); };
+const changed = () => { hasChanged = true; lookSoon(); };
+new MutationObserver(changed).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
+lookSoon();
+
+// Scrolling, typing and going on with a key are the person's own: they see where that leads.
+const on = (types, listener) => types.split(' ').forEach(type => addEventListener(type, listener, { capture: true, passive: true }));
+on('scroll resize', lookSoon);
+on('focusin', changed);
+on('wheel pointercancel input', () => { [gone, lastPress] = [[], null]; });
+on('pointerdown', event => { downAt = event.timeStamp; });
+on('keydown', ({ key }) => {
+  if (key === 'Enter' || key === ' ') return;
+  lastPress = null;
+  for (const was of gone) was.hadFocus = false;
+});
+
+addEventListener('click', event => {
+  if (!event.isTrusted) return;
+  if (hasChanged) look();
+  const { clientX: x, clientY: y, detail: byPointer } = event;
+  const control = event.target.closest(pressable), name = meaningOf(control), before = lastPress;
+  const began = (byPointer && downAt) || event.timeStamp;
+  const isUnder = ({ left, right, top, bottom }) => left <= x && x <= right && top <= y && y <= bottom;
+  const wasHere = was => was && began - was.at < settles && (byPointer ? isUnder(was.place) : was.hadFocus);
+  const isOther = was => was.control !== control || was.name !== name;
+  const place = control?.getBoundingClientRect() ?? new DOMRect(x - 4, y - 4, 8, 8);
+  [lastPress, downAt] = [{ control, name, place, hadFocus: true, at: performance.now() }, null];
+  // Leafing through a table or a calendar is meant to be repeated.
+  if (!control || control.closest('.mud-table-pagination, .mud-picker-calendar-header')) return;
+  if (wasHere(before)) stop(event, isOther(before) && 'Two presses in a row: only the first one counted.');
+  else if (control.matches(acting) && gone.some(was => wasHere(was) && isOther(was))) {
+    stop(event, 'The page changed just as you pressed, so nothing was done. Check it, then press again.');
+  } else document.querySelector('.stopped')?.remove();
+}, true);
+
+function stop(event, why) {
+  event.preventDefault();
+  event.stopImmediatePropagation();
+  if (!why) return;
+  document.querySelector('.stopped')?.remove();
+  const note = Object.assign(document.createElement('p'), { className: 'stopped', role: 'alert', textContent: why });
+  (event.target.closest('dialog') ?? document.body).append(note);
+  setTimeout(() => note.remove(), remembered);
+}
 
 const media = { dark: 'all', light: 'not all', system: '(prefers-color-scheme: dark)' };
 const chosen = () => document.documentElement.dataset.theme ?? 'system';
