@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -14,6 +15,10 @@ namespace CalCities.Collab.Meetings;
 public abstract record MeetingCommand : ICommand
 {
     private MeetingCommand() { }
+
+    /// <summary>What it was pressed on: it is refused if that has moved on. Null where nobody looked.</summary>
+    [Id(0), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Scene? On { get; init; }
 
     ImmutableArray<StreamId> ICommand.Needs => this switch
     {
@@ -144,7 +149,7 @@ public abstract record MeetingCommand : ICommand
     public sealed record Leave(MemberId Seat) : MeetingCommand
     {
         /// <summary>They were never there: someone else was meant.</summary>
-        [Id(30), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingDefault)]
+        [Id(30), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool WasMistaken { get; init; }
     }
 
@@ -204,7 +209,7 @@ public abstract record MeetingCommand : ICommand
     public sealed record MakeMotion(MemberId Seat, MotionKind Kind, MotionWords Words) : MeetingCommand
     {
         /// <summary>Who seconded it in the same breath, where chair or clerk enter what was spoken.</summary>
-        [Id(30), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(30), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public MemberId? SecondedBy { get; init; }
     }
 
@@ -253,11 +258,11 @@ public abstract record MeetingCommand : ICommand
         public int? After { get; init; }
 
         /// <summary>What this motion needs, where the bylaws ask more for it than for others (two thirds of the directors present for a position on a ballot measure); null: the body's rule.</summary>
-        [Id(31), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(31), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Threshold? Needs { get; init; }
 
         /// <summary>The roll was called on paper then, the hub being away: chair or clerk enter it from the sheet.</summary>
-        [Id(2), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public DateTimeOffset? TakenOnPaper { get; init; }
     }
 

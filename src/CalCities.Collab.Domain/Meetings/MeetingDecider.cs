@@ -51,7 +51,7 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
 
     public static Meeting Initial => new Meeting.Unscheduled();
 
-    public static int FoldVersion => 13;
+    public static int FoldVersion => 14;
 
     public static Decision<MeetingEvent> Decide(Meeting state, MeetingCommand command, Circumstances given) =>
         (given.Actor, command) switch
@@ -67,6 +67,8 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
     private static Decision<MeetingEvent> Decide(Meeting state, MeetingCommand command, Actor.Person by, Circumstances given) =>
         (state, command) switch
         {
+            (Meeting.Sitting m, { On: not null })
+                when Scene.Against(command, m.Session, MeetingRights.KeepRoll.Allows(ToChair(m, by))) is { } movedOn => movedOn,
             (Meeting.Unscheduled, MeetingCommand.Schedule c) => Schedule(c, by, given),
             (Meeting.Unscheduled, _) => MeetingRefusals.NoSuchMeeting,
             (_, MeetingCommand.Schedule) => MeetingRefusals.AlreadyScheduled,

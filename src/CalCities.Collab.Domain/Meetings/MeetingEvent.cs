@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -24,7 +25,7 @@ public abstract record MeetingEvent
     public sealed record Rearranged(string Title, DateTimeOffset Starts, Place Place, Byline By) : MeetingEvent
     {
         /// <summary>Whose meeting it is; not told before 2026-11-24.</summary>
-        [Id(4), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public GroupId? Group { get; init; }
     }
 
@@ -32,11 +33,11 @@ public abstract record MeetingEvent
     public sealed record Cancelled(string Reason, Byline By) : MeetingEvent
     {
         /// <inheritdoc cref="Rearranged.Group" />
-        [Id(2), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public GroupId? Group { get; init; }
 
         /// <inheritdoc cref="Adjourned.Unfinished" />
-        [Id(3), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<AgendaItem>? Unfinished { get; init; }
     }
 
@@ -57,7 +58,7 @@ public abstract record MeetingEvent
     public sealed record ItemTabled(AgendaItem Item, MeetingId To, string ToTitle, DateTimeOffset ToStarts, Byline By) : MeetingEvent
     {
         /// <summary>Whose meeting it is; told of what came from the body's docket.</summary>
-        [Id(5), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public GroupId? Group { get; init; }
     }
 
@@ -70,7 +71,7 @@ public abstract record MeetingEvent
     public sealed record AgendaPosted(int Revision, ImmutableArray<AgendaItem> Items, bool InTime, Byline By) : MeetingEvent
     {
         /// <inheritdoc cref="Rearranged.Group" />
-        [Id(4), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public GroupId? Group { get; init; }
     }
 
@@ -95,11 +96,11 @@ public abstract record MeetingEvent
     public sealed record Adjourned(Byline By) : MeetingEvent
     {
         /// <summary>Whose meeting it was; not told before 2026-12-17.</summary>
-        [Id(1), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public GroupId? Group { get; init; }
 
         /// <summary>What came from the body's docket and was not dealt with, as it reads now; null where there is none.</summary>
-        [Id(2), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<AgendaItem>? Unfinished { get; init; }
     }
 
@@ -133,7 +134,7 @@ public abstract record MeetingEvent
     public sealed record Left(MemberId Seat) : MeetingEvent
     {
         /// <summary>They had been checked in by mistake, and did not attend; left away in the log otherwise.</summary>
-        [Id(1), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingDefault)]
+        [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool WasMistaken { get; init; }
     }
 
@@ -149,7 +150,7 @@ public abstract record MeetingEvent
     public sealed record AskedToSpeak(int Speaker, MemberId? Seat, string Name, string Affiliation, Side Side) : MeetingEvent
     {
         /// <summary>A time of their own, given by the clerk; left away in the log otherwise.</summary>
-        [Id(5), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public int? Seconds { get; init; }
     }
 
@@ -227,7 +228,7 @@ public abstract record MeetingEvent
     public sealed record VoteOpened(int Vote, int Motion, VoteMethod Method, VotingRule Rule) : MeetingEvent
     {
         /// <summary>When the roll was called on paper, where it was; left away in the log otherwise.</summary>
-        [Id(4), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public DateTimeOffset? TakenOnPaper { get; init; }
     }
 
@@ -235,7 +236,7 @@ public abstract record MeetingEvent
     public sealed record Voted(int Vote, MemberId Seat, Choice Choice) : MeetingEvent
     {
         /// <summary>Its receipt comes of the act alone (<see cref="Receipts"/>); false in logs from before that was so.</summary>
-        [Id(3), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingDefault)]
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool HasBlindReceipt { get; init; }
     }
 
@@ -274,10 +275,10 @@ public abstract record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.vote-closed.v1")]
     public sealed record VoteClosed(int Vote, Derivation Why) : MeetingEvent
     {
-        [Id(2), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<ItemOutcome>? Apart { get; init; }
 
-        [Id(3), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<int>? Pulled { get; init; }
     }
 
@@ -323,7 +324,7 @@ public sealed record Place(string Address, string Room, string Video, string Tel
 public sealed record ItemText(ItemKind Kind, string Title, BillId? Bill, MotionWords? Recommends, ImmutableArray<Attachment> Attachments)
 {
     /// <summary>The version of the bill that a committee recommended this on; null for what someone wrote, and left away in the log.</summary>
-    [Id(5), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+    [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Print { get; init; }
 
     /// <summary>How it reads once the same is recommended anew: an agenda that is posted doesn't get the later one any more, so the title says what is recommended now.</summary>
@@ -349,7 +350,7 @@ public sealed record Attachment(string Name, string Address);
 public sealed record AgendaItem(int Item, ItemText Text, string? BillNumber)
 {
     /// <summary>What brought it here by the body's docket; null for what someone wrote, and left away in the log.</summary>
-    [Id(3), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+    [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Source { get; init; }
 }
 
@@ -386,7 +387,7 @@ public enum Side
 public sealed record MotionWords(Position? Position, string Condition, string Text)
 {
     /// <summary>The meeting whose minutes these words approve; null for everything else, and left away in the log.</summary>
-    [Id(3), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+    [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public MeetingId? Approves { get; init; }
 
     /// <summary>As lists of other slices have them: "Support if amended: to set a deadline of 60 days".</summary>
@@ -412,7 +413,7 @@ public sealed record ItemOutcome(int Item, Derivation Why);
 public sealed record Resolution(int Item, BillId Bill, string BillNumber, MotionWords Words, ResolutionStanding Standing)
 {
     /// <summary>When the vote that decided it was taken, where it was on paper and entered later; null otherwise, and left away in the log.</summary>
-    [Id(5), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+    [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? TakenOnPaper { get; init; }
 }
 

@@ -102,4 +102,7 @@ public static class MeetingRefusals
 
     /// <summary>Who is present and has neither ballot nor a word why.</summary>
     public static Refusal Unaccounted(string names) => new("Unaccounted", $"Not yet accounted for: {names}. Call them; then enter their vote, or say that they are not voting or can't be reached.");
+
+    /// <summary>What a button was pressed on is not before the body any more.</summary>
+    public static Refusal MovedOn(string how) => new("MovedOn", $"{how}, so that press did nothing. Check what is shown now.");
 }

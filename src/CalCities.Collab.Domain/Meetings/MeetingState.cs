@@ -402,6 +402,9 @@ public sealed record VoteNow(
     [Id(37)]
     public ImmutableSortedDictionary<string, Choice> Own { get; init; } = ImmutableSortedDictionary.Create<string, Choice>(StringComparer.Ordinal);
 
+    /// <summary>It has a ballot, or a word why not.</summary>
+    public bool HasAnswered(MemberId seat) => Ballots.ContainsKey(seat.Value) || Silent.ContainsKey(seat.Value);
+
     /// <summary>A seat as it was when its ballot was cast; as it is, where nobody else has sat down in it since.</summary>
     public SeatNow CastBy(SeatNow seat) => Former.GetValueOrDefault(seat.Seat.Holder.Value, seat);
 

@@ -1,7 +1,6 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
-using Microsoft.AspNetCore.Components.Web;
 
 namespace CalCities.Collab.Meetings;
 
@@ -90,10 +89,12 @@ public sealed record Room(
     /// <summary>Whether the occupant's device is here; presence is what the roll says, this only tells the chair whom to call.</summary>
     public bool IsConnected(SeatNow seat) => seat.Occupant is { } occupant && Connected.Contains(occupant.Value);
 
-    public Task<bool> Send(Sending sending, MeetingCommand command, string done = "") => sending.Send(command, Execute, done);
-
-    /// <summary>For a button in whose place another stands once it is pressed (the next speaker, or what takes it back): the second half of a double press does nothing there.</summary>
-    public Task<bool> SendOnce(MouseEventArgs pressed, Sending sending, MeetingCommand command) => pressed.Detail > 1 ? Task.FromResult(false) : Send(sending, command);
+    /// <summary>
+    /// Sends a command with what this room showed. A handler calls it on the room that it was drawn with, kept in a local variable: when
+    /// a press arrives, the component's parameter may be a later one.
+    /// </summary>
+    public Task<bool> Send(Sending sending, MeetingCommand command, string done = "") =>
+        sending.Send(command with { On = command.On ?? Scene.For(command, Session) }, Execute, done);
 
     /// <summary>Chair and clerk enter what others move, and say who.</summary>
     public bool Enters => (Presides || IsClerk) && ActsFor is null;

@@ -221,26 +221,19 @@ public sealed partial class RoomTests
         Do(Enumerable.Range(2, 2).Aggregate(Session(tally, [Chair, Ana, Ben]), (meeting, item) => Do(meeting, Clerk, new MeetingCommand.AddItem(new ItemText(ItemKind.Consent, $"Routine {item}", null, null, [])))), Clerk, new MeetingCommand.PostAgenda());
 
     [Fact]
-    public async Task The_second_half_of_a_double_press_takes_nobody_s_turn()
+    public async Task The_buttons_of_the_list_name_their_speaker()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var listed = Do(Do(Called, Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)), Ben, new MeetingCommand.AskToSpeak(Ben.Member, Side.For));
         var (chair, list) = (Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(listed, Chair))), Render<Speakers>(p => p.Add(c => c.Room, RoomOf(listed, Chair))));
-        async Task Press(int detail)
-        {
-            await Button(chair, "Next speaker: Mayor, Arcata").ClickAsync(new() { Detail = detail });
-            foreach (var place in Enumerable.Range(0, 3))
-                await list.FindAll("li:first-child button")[place].ClickAsync(new() { Detail = detail });
-        }
-
-        await Press(2);
-        Assert.Empty(sent);
-        await Press(1);
+        await Button(chair, "Next speaker: Mayor, Arcata").ClickAsync(new());
+        foreach (var place in Enumerable.Range(0, 3))
+            await list.FindAll("li:first-child button")[place].ClickAsync(new());
         Assert.Equal([new MeetingCommand.Recognise(1, 180), new MeetingCommand.Recognise(1, 180), new MeetingCommand.SkipSpeaker(1), new MeetingCommand.TakeOffList(1)], sent.Select(one => one.Command));
     }
 
     [Fact]
-    public async Task The_second_half_of_a_double_press_does_not_undo_the_first_or_do_what_stands_in_its_place()
+    public async Task A_button_in_whose_place_another_comes_sends_what_it_says()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var chair = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(Do(Called, Chair, new MeetingCommand.OpenNominations()), Chair)));
@@ -260,9 +253,7 @@ public sealed partial class RoomTests
                  })
         {
             sent.Clear();
-            await button().ClickAsync(new() { Detail = 2 });
-            Assert.Empty(sent);
-            await button().ClickAsync(new() { Detail = 1 });
+            await button().ClickAsync(new());
             Assert.Equal([command], sent.Select(one => one.Command));
         }
     }
@@ -400,13 +391,11 @@ public sealed partial class RoomTests
     }
 
     [Fact]
-    public async Task The_chair_is_offered_the_next_item_and_a_double_press_calls_one()
+    public async Task The_chair_is_offered_the_next_item_and_calls_it_with_one_press()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var card = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Chair)));
-        await Button(card, "Next: 1. Solid waste").ClickAsync(new() { Detail = 2 });
-        Assert.Empty(sent);
-        await Button(card, "Next: 1. Solid waste").ClickAsync(new() { Detail = 1 });
+        await Button(card, "Next: 1. Solid waste").ClickAsync(new());
         Assert.Equal([new MeetingCommand.CallItem(1)], sent.Select(one => one.Command));
     }
 }

@@ -28,6 +28,7 @@ public sealed partial class RoomTests : BunitContext
     private readonly MotionNeeds needs = new();
     private readonly FakeTimeProvider clock = new();
     private TaskCompletionSource<Outcome> answer = new();
+    private Scene? pressedOn;
 
     public RoomTests() => Services.AddSingleton<TimeProvider>(clock);
 
@@ -389,18 +390,6 @@ public sealed partial class RoomTests : BunitContext
     }
 
     [Fact]
-    public async Task The_second_half_of_a_double_press_is_no_ballot()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Chair)));
-
-        await card.Find(".ballots .btn.green").ClickAsync(new() { Detail = 2 });
-        Assert.Empty(sent);
-        await card.Find(".ballots .btn.green").ClickAsync(new() { Detail = 1 });
-        Assert.Single(sent);
-    }
-
-    [Fact]
     public async Task A_friendly_amendment_is_made_where_the_rules_have_it_and_says_by_its_rule_why_not()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
@@ -699,7 +688,8 @@ public sealed partial class RoomTests : BunitContext
         MeetingSight.For(new Viewer(who.Member, who.Standing), View(meeting))!, who.Member, who.Standing, By.Start, SeatNames.None, ImmutableHashSet<string>.Empty,
         (id, command) =>
         {
-            sent.Add((id, command));
+            sent.Add((id, command with { On = null }));
+            pressedOn = command.On;
             return answer.Task;
         })
     { Needs = needs };
