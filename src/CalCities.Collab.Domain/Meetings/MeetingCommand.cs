@@ -298,6 +298,14 @@ public abstract record MeetingCommand : ICommand
     [GenerateSerializer, Immutable, Alias("meetings.mark-silent")]
     public sealed record MarkSilent(int Vote, MemberId Seat, Silence Silence) : MeetingCommand;
 
+    /// <summary>All of these seats are not voting: none answered. Who has voted meanwhile is left out.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.mark-all-silent")]
+    public sealed record MarkAllSilent(int Vote, ImmutableArray<MemberId> Seats) : MeetingCommand;
+
+    /// <summary>What was noted last of a seat without a ballot was a mistake.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.take-back-silence")]
+    public sealed record TakeBackSilence(int Vote, MemberId Seat) : MeetingCommand;
+
     /// <summary>Hands raised, as counted and entered by the clerk.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.enter-hands")]
     public sealed record EnterHands(int Vote, int Yes, int No, int Abstain) : MeetingCommand;

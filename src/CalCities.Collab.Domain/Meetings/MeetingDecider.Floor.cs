@@ -156,6 +156,11 @@ public sealed partial class MeetingDecider
             MeetingEvent.DidNotAnswer e => Open(session, vote => vote with { Unanswered = vote.Unanswered.Add(e.Seat) }),
             MeetingEvent.BallotTakenOut e => Open(session, vote => vote with { Ballots = vote.Ballots.Remove(e.Seat.Value), Former = vote.Former.Remove(e.Seat.Value), Entered = vote.Entered.Remove(e.Seat) }),
             MeetingEvent.MarkedSilent e => Open(session, vote => vote with { Silent = vote.Silent.SetItem(e.Seat.Value, e.Silence) }),
+            MeetingEvent.AllMarkedSilent e => Open(session, vote =>
+                vote with { Silent = vote.Silent.SetItems(e.Seats.Select(seat => KeyValuePair.Create(seat.Value, Silence.NotVoting))) }),
+            MeetingEvent.SilenceTakenBack e => Open(session, vote => vote.Silent.ContainsKey(e.Seat.Value)
+                ? vote with { Silent = vote.Silent.Remove(e.Seat.Value) }
+                : vote with { Unanswered = vote.Unanswered.Remove(e.Seat) }),
             MeetingEvent.HandsEntered e => Open(session, vote => vote with { Hands = new HandsNow(e.Yes, e.No, e.Abstain) }),
             MeetingEvent.VoteClosed e => Closed(session, e),
             MeetingEvent.VoteVoided e => Voided(session, e),

@@ -347,4 +347,24 @@ public sealed partial class MeetingDecider
             Ruling = done is { Motion.Kind: MotionKind.Appeal, Why.Outcome: VoteOutcome.Adopted } && session.Ruling is { } ruling ? ruling with { IsWellTaken = !ruling.IsWellTaken } : session.Ruling,
         };
     }
+
+    private static Decision<MeetingEvent> MarkAllSilent(Meeting.Sitting m, MeetingCommand.MarkAllSilent c, Actor.Person by)
+    {
+        if (MeetingRights.KeepRoll.Against(ToChair(m, by)) is { } refusal)
+            return refusal;
+        if (m.Session.Vote is not { Method: VoteMethod.RollCall } vote || vote.Vote != c.Vote)
+            return MeetingRefusals.NoSuchVote;
+        if (Lawful.Against(m.Session, Voting.Move.Of(Act.Vote)) is { } nobodyCouldVote)
+            return nobodyCouldVote.Refusal;
+        var silent = Unaccounted(m.Session, vote).Select(seat => seat.Seat.Holder).Intersect(c.Seats).ToImmutableArray();
+        return silent.IsEmpty ? Decision<MeetingEvent>.Accept() : new MeetingEvent.AllMarkedSilent(c.Vote, silent);
+    }
+
+    private static Decision<MeetingEvent> TakeBackSilence(Meeting.Sitting m, MeetingCommand.TakeBackSilence c, Actor.Person by)
+    {
+        if (NotCalled(m, c.Vote, c.Seat, by) is { } refusal)
+            return refusal;
+        var isNoted = m.Session.Vote!.Silent.ContainsKey(c.Seat.Value) || m.Session.Vote.Unanswered.Contains(c.Seat);
+        return isNoted ? new MeetingEvent.SilenceTakenBack(c.Vote, c.Seat) : Decision<MeetingEvent>.Accept();
+    }
 }

@@ -159,6 +159,8 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
             MeetingCommand.TakeOutBallot c => TakeOutBallot(m, c, by),
             MeetingCommand.CallAgain c => CallAgain(m, c, by),
             MeetingCommand.MarkSilent c => MarkSilent(m, c, by),
+            MeetingCommand.MarkAllSilent c => MarkAllSilent(m, c, by),
+            MeetingCommand.TakeBackSilence c => TakeBackSilence(m, c, by),
             MeetingCommand.EnterHands c => EnterHands(m, c, by),
             MeetingCommand.CloseVote c => CloseVote(m, c, by, given),
             MeetingCommand.VoidVote c => VoidVote(m, c, by),

@@ -258,6 +258,14 @@ public abstract record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.did-not-answer.v1")]
     public sealed record DidNotAnswer(int Vote, MemberId Seat) : MeetingEvent;
 
+    /// <summary>Present and not voting, all at once: none answered.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.all-marked-silent.v1")]
+    public sealed record AllMarkedSilent(int Vote, ImmutableArray<MemberId> Seats) : MeetingEvent;
+
+    /// <summary>The seat is not marked as silent any more; where it wasn't, its first call is open again.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.silence-taken-back.v1")]
+    public sealed record SilenceTakenBack(int Vote, MemberId Seat) : MeetingEvent;
+
     /// <summary>It was entered for that seat, by mistake: the seat has yet to vote.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.ballot-taken-out.v1")]
     public sealed record BallotTakenOut(int Vote, MemberId Seat) : MeetingEvent;

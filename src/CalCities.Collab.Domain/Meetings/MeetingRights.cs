@@ -37,7 +37,7 @@ public sealed class MeetingRights : IRights
     public static readonly Right NameProTem = new("neither chair nor vice chair can preside", ActorKinds.CommitteeClerk | ActorKinds.Staff, MeetingRefusals.ProTemByClerk, "meetings.name-pro-tem") { Never = Apart };
 
     public static readonly Right KeepRoll = new("planned or in session", Chairs | ActorKinds.CommitteeClerk, MeetingRefusals.OnlyChairOrClerk,
-        "meetings.open-roll", "meetings.add-speaker", "meetings.call-again", "meetings.mark-silent", "meetings.enter-hands")
+        "meetings.open-roll", "meetings.add-speaker", "meetings.call-again", "meetings.mark-silent", "meetings.mark-all-silent", "meetings.take-back-silence", "meetings.enter-hands")
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>For oneself; chair and clerk enter it for anyone, marked so.</summary>

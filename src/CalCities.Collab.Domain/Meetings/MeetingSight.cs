@@ -42,7 +42,7 @@ public sealed class MeetingSight : ISight<MeetingView, MeetingEvent>
           select vote;
 
     /// <summary>Tells how an open vote stands, and nothing else.</summary>
-    internal static bool IsOfTheTally(MeetingEvent happened) => happened is MeetingEvent.Voted or MeetingEvent.BallotTakenOut or MeetingEvent.DidNotAnswer or MeetingEvent.MarkedSilent or MeetingEvent.HandsEntered;
+    internal static bool IsOfTheTally(MeetingEvent happened) => happened is MeetingEvent.Voted or MeetingEvent.BallotTakenOut or MeetingEvent.DidNotAnswer or MeetingEvent.MarkedSilent or MeetingEvent.AllMarkedSilent or MeetingEvent.SilenceTakenBack or MeetingEvent.HandsEntered;
 
     /// <summary>Who presides and who keeps the roll; they see no more than others of how it stands.</summary>
     private static bool SeesWhomToCall(Viewer viewer, MeetingView view) => MeetingRights.MayKeepRoll(viewer.Member, viewer.Standing, view.Book!.Group, view.Session);

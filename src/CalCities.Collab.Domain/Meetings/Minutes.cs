@@ -68,6 +68,9 @@ internal static class Minutes
             MeetingEvent.BallotTakenOut e => Line($"{Name(e.Seat)}: {Word(before!.Vote!.Ballots[e.Seat.Value])}, entered by mistake, is taken out", e.Vote, tally: true),
             MeetingEvent.DidNotAnswer e => Line($"{Name(e.Seat)}: called, did not answer", e.Vote, tally: true),
             MeetingEvent.MarkedSilent e => Line($"{Name(e.Seat)}: {(e.Silence == Silence.Unreachable ? "could not be reached" : session?.Vote?.TakenOnPaper is not null ? "present, not voting (taken on paper)" : "present, called twice, did not vote")}", e.Vote, tally: true),
+            MeetingEvent.AllMarkedSilent e => Line(
+                $"Present, no answer, marked as not voting: {string.Join("; ", e.Seats.Select(Name).Order(SearchText.Alphabetical))}", e.Vote, tally: true),
+            MeetingEvent.SilenceTakenBack e => Line($"{Name(e.Seat)}: the last entry was a mistake, and is taken out", e.Vote, tally: true),
             MeetingEvent.HandsEntered e => Line(string.Create(CultureInfo.InvariantCulture, $"Hands counted: {e.Yes} yes, {e.No} no, {e.Abstain} abstaining"), e.Vote, tally: true),
             MeetingEvent.VoteClosed e =>
             [

@@ -74,6 +74,13 @@ public sealed record Room(
     public IEnumerable<MemberId> InOrder(IEnumerable<MemberId> seats) =>
         seats.OrderBy(seat => Order.GetValueOrDefault(seat.Value, int.MaxValue)).ThenBy(NameOf, SearchText.Alphabetical);
 
+    /// <summary>The first of these seats by name, as the roll is called, and how many more there are.</summary>
+    public string NamesOf(IReadOnlyCollection<MemberId> seats)
+    {
+        const int Most = 15;
+        return string.Join("; ", InOrder(seats).Take(Most).Select(NameOf)) + (seats.Count > Most ? $" and {seats.Count - Most} more" : "");
+    }
+
     public bool IsRecused => Mine is { } seat && Session!.IsOut(seat);
 
     /// <summary>The division of a seat, or where it comes from instead.</summary>

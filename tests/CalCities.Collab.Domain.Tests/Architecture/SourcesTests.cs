@@ -69,6 +69,13 @@ public sealed partial class SourcesTests
                      where Sleep().IsMatch(file.Text)
                      select file.Path);
 
+    /// <summary>The parameter is the room when the press arrives, which on a slow line is not the one that was pressed on.</summary>
+    [Fact]
+    public void A_meetings_buttons_send_from_the_room_that_they_were_drawn_with() =>
+        Assert.Empty(from file in Files("src/CalCities.Collab.Web/Meetings", ".razor")
+                     where file.Text.Contains("Room.Send(", StringComparison.Ordinal)
+                     select file.Path);
+
     [Fact]
     public void Nothing_is_left_to_do_in_the_code() =>
         Assert.Empty(from file in Files("src", ".cs", ".razor", ".css", ".js", ".sql").Concat(Files("tests", ".cs", ".razor")).Concat(Files("bench", ".cs"))

@@ -98,44 +98,20 @@ public sealed partial class RoomTests
         Assert.Equal(2, sent.Count);
     }
 
-    [Theory]
-    [InlineData(".called .btn.green")]
-    [InlineData(".called .row .btn")]
-    [InlineData(".calling .btn")]
-    public async Task A_name_that_has_just_moved_under_the_clerks_finger_takes_no_press(string button)
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        var open = VoteOpen(TallyPolicy.Live);
-        var calling = Render<CallingRoll>(p => p.Add(c => c.Room, RoomOf(open, Clerk)));
-        clock.Advance(Settling.Takes);
-
-        calling.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Clerk)));
-        clock.Advance(TimeSpan.FromMilliseconds(250));
-        await calling.Find(button).ClickAsync(new() { Detail = 1 });
-        Assert.Empty(sent);
-        Assert.StartsWith("Nothing was entered for Mayor, ", calling.Find("[role=alert]").TextContent, StringComparison.Ordinal);
-
-        clock.Advance(Settling.Takes);
-        await calling.Find(button).ClickAsync(new() { Detail = 1 });
-        Assert.Single(sent);
-    }
-
     [Fact]
-    public async Task A_press_that_was_on_its_way_while_the_called_member_voted_enters_nothing_for_anybody()
+    public async Task The_called_name_stays_when_that_member_votes_by_phone_until_the_clerk_moves_on()
     {
-        answer.SetResult(new Outcome.Recorded(20, 20));
+        answer.SetResult(new Outcome.Refused(MeetingRefusals.VotedAlready));
         var open = VoteOpen(TallyPolicy.Live);
         var calling = Render<CallingRoll>(p => p.Add(c => c.Room, RoomOf(open, Clerk)));
-        var onTheScreen = Render(calling.FindComponent<Settling>().Instance.ChildContent(true));
 
         calling.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Clerk)));
-        clock.Advance(Settling.Takes);
-        await onTheScreen.Find(".btn.green").ClickAsync(new());
+        await calling.Find(".called .btn.green").ClickAsync(new());
 
-        Assert.Empty(sent);
-        Assert.Equal(
-            "The roll has moved on from Mayor, Arcata, so that press entered nothing. Continue with the name shown.",
-            calling.Find("[role=alert]").TextContent);
+        Assert.Equal("Mayor, Arcata needs no entry now", Words(calling.Find(".called .words")));
+        Assert.Equal(Scene.Calling(Ana.Member), pressedOn);
+        await Button(calling, "Next name").ClickAsync(new());
+        Assert.Equal("Mayor, Biggs 2 names left", Words(calling.Find(".called .words")));
     }
 
     [Fact]

@@ -137,23 +137,18 @@ public sealed partial class RoomTests : BunitContext
         IEnumerable<IElement> NotVoting() => calling.FindAll("button").Where(button => Words(button).StartsWith("Not voting", StringComparison.Ordinal));
         Assert.Empty(NotVoting());
 
-        clock.Advance(Settling.Takes);
         await Button(calling, "No answer: call again later for Mayor, Davis").ClickAsync(new());
         Assert.Equal([new MeetingCommand.CallAgain(1, Chair.Member)], sent.Select(one => one.Command));
         // Whoever keeps the roll sees it, though the tally is hidden.
         var called = Do(open, Clerk, new MeetingCommand.CallAgain(1, Chair.Member));
         calling.Render(p => p.Add(c => c.Room, InOrder(called)));
-        clock.Advance(Settling.Takes);
         Assert.Equal("Mayor, Biggs 3 names left", Words(calling.Find(".called .words")));
         Assert.Equal(["Mayor, Davis"], NotVoting().Select(button => Words(button.QuerySelector(".vh")!)));
-        await Button(calling, "✕No for Mayor, Biggs").ClickAsync(new() { Detail = 2 });   // the second half of the press before
-        Assert.Single(sent);
-        await Button(calling, "✕No for Mayor, Biggs").ClickAsync(new() { Detail = 1 });
+        await Button(calling, "✕No for Mayor, Biggs").ClickAsync(new());
         Assert.Equal(new MeetingCommand.Cast(1, Ben.Member, Choice.No, 1), sent[^1].Command);
 
         var two = Do(Do(called, Clerk, new MeetingCommand.Cast(1, Ben.Member, Choice.No, 1)), Clerk, new MeetingCommand.Cast(1, Ana.Member, Choice.Yes, 1));
         calling.Render(p => p.Add(c => c.Room, InOrder(two)));
-        clock.Advance(Settling.Takes);
         Assert.Equal("Mayor, Davis second call, 1 name left", Words(calling.Find(".called .words")));
         Assert.DoesNotContain(calling.FindAll("button"), button => Words(button).StartsWith("No answer", StringComparison.Ordinal));
         await NotVoting().Single().ClickAsync(new());
@@ -489,11 +484,9 @@ public sealed partial class RoomTests : BunitContext
         answer.SetResult(new Outcome.Recorded(20, 20));
         var open = Do(Do(VoteOpen(TallyPolicy.AfterClose), Chair, new MeetingCommand.Cast(1, Chair.Member, Choice.Yes, 1)), Ben, new MeetingCommand.Cast(1, Ben.Member, Choice.Yes, 1));
         var card = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(open, Clerk)));
-        clock.Advance(Settling.Takes);
         await Button(card, "✕No for Mayor, Arcata").ClickAsync(new());
         card.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Clerk, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Clerk)));
         Assert.Contains("Entered last: No for Mayor, Arcata.", card.Markup, StringComparison.Ordinal);
-        clock.Advance(Settling.Takes);
         await Button(card, "Entered by mistake: undo").ClickAsync(new());
         Assert.Equal(new MeetingCommand.TakeOutBallot(1, Ana.Member, Choice.No), sent[^1].Command);
         card.Render(p => p.Add(c => c.Room, RoomOf(open, Clerk)));
