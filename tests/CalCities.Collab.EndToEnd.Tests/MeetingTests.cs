@@ -54,6 +54,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
 
         // The roll.
         await Press(clerk, "Open the roll");
+        await Press(clerk, "Yes, open the roll now");
         await Use(keyboard, Button(keyboard, "I am in the room"));
         await Press(phone, "I am in the room");
         await Press(recused, "I am in the room");
@@ -62,6 +63,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(chair.Page.GetByText("Quorum: 5 of 63 present, 3 needed")).ToBeVisibleAsync();
         await Look("roll", chair, clerk, phone);
         await Press(chair, "Call to order");
+        await Press(chair, "Yes, call to order now");
         await Assertions.Expect(phone.Page.GetByText("In session", new() { Exact = true })).ToBeVisibleAsync();
 
         // The consent calendar, less the item that a member pulls.
@@ -272,9 +274,11 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         var (first, last) = (Personas.Find("delegate-001")!.City!, Personas.Find("delegate-476")!.City!);
 
         await Press(clerk, "Open the roll");
+        await Press(clerk, "Yes, open the roll now");
         await Press(one, "I am in the room");
         await Press(other, "I am in the room");
         await Press(president, "Call to order");
+        await Press(president, "Yes, call to order now");
         await QuorumAndDelegateReadTheSameEverywhere(one, first);
         await Press(president, "Call item 3");
         await clerk.Page.GetByLabel("Moved by").SelectOptionAsync($"{first} (Voting Delegate)");

@@ -126,9 +126,11 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
     private static async Task Decide(Visitor chair, Visitor member, int item)
     {
         await Press(chair, "Open the roll");
+        await Press(chair, "Yes, open the roll now");
         await Press(chair, "I am in the room");
         await Press(member, "I am in the room");
         await Press(chair, "Call to order");
+        await Press(chair, "Yes, call to order now");
         await Press(chair, $"Call item {item}");
         await Press(chair, "Nobody else: continue to the report");
         await Open(member, "Make a motion");

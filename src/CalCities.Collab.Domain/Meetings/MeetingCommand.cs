@@ -110,6 +110,14 @@ public abstract record MeetingCommand : ICommand
     [GenerateSerializer, Immutable, Alias("meetings.adjourn")]
     public sealed record Adjourn : MeetingCommand;
 
+    /// <summary>The roll was opened by mistake: the meeting is planned again, for its day. Only until business was done.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.close-roll")]
+    public sealed record CloseRoll : MeetingCommand;
+
+    /// <summary>It came too early: the roll is open again, with all who checked in. Only until business was done.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.undo-call-to-order")]
+    public sealed record UndoCallToOrder : MeetingCommand;
+
     /// <summary>The chair or vice chair presides from now on.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.take-the-chair")]
     public sealed record TakeTheChair : MeetingCommand;

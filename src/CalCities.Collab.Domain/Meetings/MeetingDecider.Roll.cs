@@ -320,6 +320,7 @@ public sealed partial class MeetingDecider
             MeetingEvent.Excepted e => session with { Exceptions = session.Exceptions.SetItem(e.Item, session.Exceptions.GetValueOrDefault(e.Item, NoExceptions).SetItem(e.Seat.Value, e.Choice)) },
             MeetingEvent.Resolved => session,
             MeetingEvent.CalledToOrder => Presides(After(session, Voting.Move.Of(Act.CallToOrder)), recorded.Actor.Member) with { Phase = Phase.InSession },
+            MeetingEvent.CallToOrderUndone => session with { Phase = Phase.RollOpen, Presiding = null, Floor = Floor.Before, Speakers = [] },
             MeetingEvent.ChairTaken => Presides(session, recorded.Actor.Member),
             // Before the call to order nobody presides yet.
             MeetingEvent.ProTemNamed e => session with { ProTem = e.Member, Presiding = session.Phase == Phase.RollOpen ? null : e.Member },
@@ -445,4 +446,20 @@ public sealed partial class MeetingDecider
     /// <summary>Who goes is off the list; a ballot that they cast stands.</summary>
     private static Session Gone(Session session, MemberId at, Attendance attendance) =>
         Queued(With(session, at, seat => seat with { Attendance = attendance }), speaker => speaker.Seat != at);
+
+    private static Decision<MeetingEvent> CloseRoll(Meeting.Sitting m, Actor.Person by)
+    {
+        if (MeetingRights.KeepRoll.Against(ToChair(m, by)) is { } refusal)
+            return refusal;
+        return m.HasDoneBusiness ? MeetingRefusals.BusinessDone : new MeetingEvent.RollClosed(m.Book.Group, Line(m, by));
+    }
+
+    private static Decision<MeetingEvent> UndoCallToOrder(Meeting.Sitting m, Actor.Person by)
+    {
+        if (Preside(m, by) is { } refusal)
+            return refusal;
+        if (m.HasDoneBusiness)
+            return MeetingRefusals.BusinessDone;
+        return m.Session.Phase == Phase.RollOpen ? Decision<MeetingEvent>.Accept() : new MeetingEvent.CallToOrderUndone(Line(m, by));
+    }
 }

@@ -111,6 +111,8 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
             MeetingCommand.TakeTheChair => TakeTheChair(m, by),
             MeetingCommand.NameProTem c => NameProTem(m, c, by),
             MeetingCommand.CallToOrder => CallToOrder(m, by),
+            MeetingCommand.UndoCallToOrder => UndoCallToOrder(m, by),
+            MeetingCommand.CloseRoll => CloseRoll(m, by),
             MeetingCommand.Resume => Preside(m, by, Voting.Move.Of(Act.Resume)) is { } refusal ? refusal : new MeetingEvent.Resumed(Line(m, by)),
             MeetingCommand.Adjourn => Preside(m, by, Voting.Move.Of(Act.Adjourn)) is { } refusal ? refusal : Adjourned(m, m.Session, by),
             MeetingCommand.Recess => Preside(m, by, Voting.Move.Of(Act.Recess)) is { } refusal ? refusal : new MeetingEvent.Recessed(Line(m, by)),
@@ -208,6 +210,7 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
             }),
             (Meeting.Sitting m, MeetingEvent.ItemPulled e) => Pulled(m, e.Item),
             (_, MeetingEvent.RollOpened e) => new Meeting.Sitting(BookOf(state), SessionOf(e, (state as Meeting.Sitting)?.Session)),
+            (Meeting.Sitting m, MeetingEvent.RollClosed) => new Meeting.Planned(m.Book),
             (Meeting.Sitting m, MeetingEvent.Adjourned) => new Meeting.Adjourned(m.Book, Spoke(m.Session, recorded.Time) with { Item = null, Speech = null, Speakers = [] }),
             // The calendar was called by an item that somebody pulled, or that was left undecided apart from the rest: that one is still to be taken up.
             (Meeting.Sitting { Session.Floor.Item.Kind: ItemKind.Consent } m, MeetingEvent.ItemFinished e) when m.Book.Pulled.Contains(e.Item) || IsLeftOpen(m.Session, e.Item) =>

@@ -107,6 +107,13 @@ public abstract record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.chair-taken.v1")]
     public sealed record ChairTaken(Byline By) : MeetingEvent;
 
+    /// <summary>It was opened by mistake: nobody has attended, and the meeting is planned again.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.roll-closed.v1")]
+    public sealed record RollClosed(GroupId Group, Byline By) : MeetingEvent;
+
+    [GenerateSerializer, Immutable, Alias("meetings.call-to-order-undone.v1")]
+    public sealed record CallToOrderUndone(Byline By) : MeetingEvent;
+
     /// <summary>The body named who sits there (Member) to preside, neither chair nor vice chair being able to. By: who entered it.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.pro-tem-named.v1")]
     public sealed record ProTemNamed(MemberId Seat, MemberId Member, Byline By) : MeetingEvent;

@@ -94,6 +94,8 @@ public static class MeetingRefusals
     public static readonly Refusal BadLine = new("BadLine", $"Say how the line should read in 1 to {MeetingDecider.MaxWordsLength} characters.");
     public static readonly Refusal TooManyCorrections = new("TooManyCorrections", $"The minutes of a meeting take {MeetingDecider.MaxCorrections} corrections at most.");
     public static readonly Refusal MinutesApproved = new("MinutesApproved", "These minutes are approved and stand as they are. To change them, put it on the agenda of a later meeting and move there to amend something adopted.");
+    public static readonly Refusal BusinessDone = new("BusinessDone",
+        "The meeting has taken up business, so its opening can't be undone. Recess or adjourn it instead.");
     public static readonly Refusal NoSuchMinutes = new("NoSuchMinutes", "There are no such minutes to approve. Choose a meeting of this group that has ended.");
     public static readonly Refusal NotTheseMinutes = new("NotTheseMinutes", "A motion approves the minutes that its item is about. Call the item of those minutes first.");
 

@@ -27,7 +27,7 @@ public sealed class MeetingRights : IRights
 
     /// <summary>Beside the right: it is the one who presides now.</summary>
     public static readonly Right Preside = new("in session", Chairs, MeetingRefusals.OnlyTheChairPresides,
-        "meetings.call-to-order", "meetings.recess", "meetings.resume", "meetings.adjourn", "meetings.take-the-chair", "meetings.call-item", "meetings.open-stage",
+        "meetings.call-to-order", "meetings.undo-call-to-order", "meetings.recess", "meetings.resume", "meetings.adjourn", "meetings.take-the-chair", "meetings.call-item", "meetings.open-stage",
         "meetings.finish-item", "meetings.recognise", "meetings.extend-time", "meetings.end-speech", "meetings.close-list", "meetings.open-list", "meetings.skip-speaker", "meetings.limit-speeches",
         "meetings.rule-on-point", "meetings.rule-in-order", "meetings.settle-second", "meetings.open-vote", "meetings.close-vote", "meetings.void-vote",
         "meetings.let-window-run", "meetings.remind-in", "meetings.open-nominations", "meetings.close-nominations")
@@ -37,7 +37,7 @@ public sealed class MeetingRights : IRights
     public static readonly Right NameProTem = new("neither chair nor vice chair can preside", ActorKinds.CommitteeClerk | ActorKinds.Staff, MeetingRefusals.ProTemByClerk, "meetings.name-pro-tem") { Never = Apart };
 
     public static readonly Right KeepRoll = new("planned or in session", Chairs | ActorKinds.CommitteeClerk, MeetingRefusals.OnlyChairOrClerk,
-        "meetings.open-roll", "meetings.add-speaker", "meetings.call-again", "meetings.mark-silent", "meetings.mark-all-silent", "meetings.take-back-silence", "meetings.enter-hands")
+        "meetings.open-roll", "meetings.close-roll", "meetings.add-speaker", "meetings.call-again", "meetings.mark-silent", "meetings.mark-all-silent", "meetings.take-back-silence", "meetings.enter-hands")
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>For oneself; chair and clerk enter it for anyone, marked so.</summary>

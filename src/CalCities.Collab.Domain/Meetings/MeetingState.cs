@@ -72,7 +72,14 @@ public abstract record Meeting
 
     /// <summary>The roll is open, or it is in session.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.state.sitting")]
-    public sealed record Sitting(AgendaBook Book, Session Session) : Meeting;
+    public sealed record Sitting(AgendaBook Book, Session Session) : Meeting
+    {
+        /// <summary>Until then its opening can be undone.</summary>
+        public bool HasDoneBusiness => !Book.Pulled.IsEmpty || Session is not
+        {
+            Item: null, Before.IsEmpty: true, LastMotion: 0, Point: null, Ruling: null, Exceptions.IsEmpty: true, Speech: null, Spoken: [],
+        };
+    }
 
     [GenerateSerializer, Immutable, Alias("meetings.state.adjourned")]
     public sealed record Adjourned(AgendaBook Book, Session Session) : Meeting;

@@ -40,7 +40,8 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
         {
             State = state,
             Version = recorded.Version,
-            Earlier = recorded.Event is MeetingEvent.CheckedIn sits && before is { Phase: not Phase.RollOpen }
+            Earlier = recorded.Event is MeetingEvent.RollClosed or MeetingEvent.CallToOrderUndone ? []
+                : recorded.Event is MeetingEvent.CheckedIn sits && before is { Phase: not Phase.RollOpen }
                 ? [.. view.Earlier.Where(sat => sat.Occupant != sits.Occupant), .. before.Find(sits.Seat) is { Occupant: { } left } handed && left != sits.Occupant ? [handed] : Array.Empty<SeatNow>()]
                 : view.Earlier,
             Told = MeetingSight.IsOfTheTally(recorded.Event) ? view.Told : recorded.Version,

@@ -217,6 +217,10 @@ internal sealed partial class InboxIndex : IIndex
                 told.Run("insert into inbox_roll (meeting, seat, member, vote, here) values (@meeting, @seat, @member, 0, 1) on conflict (meeting, seat) do update set member = excluded.member, here = 1",
                     new { meeting = told.Key, seat = e.Seat.Value, member = e.Occupant.Value });
                 break;
+            case MeetingEvent.RollClosed:
+                told.Run("delete from inbox_roll where meeting = @meeting", new { meeting = told.Key });
+                told.Run("delete from inbox_recused where meeting = @meeting", new { meeting = told.Key });
+                break;
             case MeetingEvent.SteppedOut e:
                 IsHere(e.Seat.Value, 0);
                 break;

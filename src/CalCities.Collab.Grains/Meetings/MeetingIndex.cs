@@ -47,7 +47,11 @@ internal sealed class MeetingIndex : IIndex
                 batch.Run("update meetings_list set revision = @revision, noticed = case when @inTime = 1 or noticed < starts then starts else noticed end where id = @id",
                     new { id, revision = e.Revision, inTime = e.InTime ? 1 : 0 });
                 break;
-            case MeetingEvent.RollOpened:
+            case MeetingEvent.RollClosed:
+                Move(MeetingStage.Planned);
+                batch.Run("delete from meeting_present where meeting = @id", new { id });
+                break;
+            case MeetingEvent.RollOpened or MeetingEvent.CallToOrderUndone:
                 Move(MeetingStage.RollOpen);
                 break;
             case MeetingEvent.CalledToOrder or MeetingEvent.Resumed:

@@ -1,0 +1,30 @@
+using CalCities.Collab.Shell;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>What is asked before a meeting is opened ahead of its posted time; null when it is about time.</summary>
+internal static class TooEarly
+{
+    /// <summary>Members arrive and check in for about this long.</summary>
+    private static readonly TimeSpan RollAhead = TimeSpan.FromHours(1);
+
+    /// <summary>The public may rely on the posted time, but watches differ.</summary>
+    private static readonly TimeSpan OrderAhead = TimeSpan.FromMinutes(5);
+
+    public static string? ForTheRoll(DateTimeOffset starts, DateTimeOffset now) => starts - now <= RollAhead ? null
+        : $"{StartsIn(starts, now)} Open the roll now? Every member will see the meeting as under way.";
+
+    public static string? ForOrder(DateTimeOffset starts, DateTimeOffset now) => starts - now <= OrderAhead ? null
+        : $"{StartsIn(starts, now)} Call it to order before its posted time?";
+
+    private static string StartsIn(DateTimeOffset starts, DateTimeOffset now)
+    {
+        var left = (starts - now) switch
+        {
+            { Days: > 0 } => MeetingWords.Count(Pacific.Day(starts).DayNumber - Pacific.Day(now).DayNumber, "day", "days"),
+            { Hours: > 0 } span => MeetingWords.Count(span.Hours, "hour", "hours"),
+            var span => MeetingWords.Count(span.Minutes, "minute", "minutes"),
+        };
+        return $"This meeting starts in {left} ({Pacific.Appointment(starts)}).";
+    }
+}
