@@ -325,6 +325,10 @@ public abstract record MeetingCommand : ICommand
     [GenerateSerializer, Immutable, Alias("meetings.void-vote")]
     public sealed record VoidVote(int Vote, string Reason) : MeetingCommand;
 
+    /// <summary>The quorum was lost during the open vote: in one act it is voided, and the meeting recessed or adjourned.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.abandon-vote")]
+    public sealed record AbandonVote(int Vote, bool Adjourns) : MeetingCommand;
+
     // The minutes
 
     /// <summary>The clerk sets right a line of the minutes, named by the version of its event. Was: how it read when they did.</summary>

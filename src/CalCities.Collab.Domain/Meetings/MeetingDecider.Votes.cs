@@ -367,4 +367,16 @@ public sealed partial class MeetingDecider
         var isNoted = m.Session.Vote!.Silent.ContainsKey(c.Seat.Value) || m.Session.Vote.Unanswered.Contains(c.Seat);
         return isNoted ? new MeetingEvent.SilenceTakenBack(c.Vote, c.Seat) : Decision<MeetingEvent>.Accept();
     }
+
+    private static Decision<MeetingEvent> AbandonVote(Meeting.Sitting m, MeetingCommand.AbandonVote c, Actor.Person by)
+    {
+        if (Preside(m, by, Voting.Move.Of(Act.VoidVote)) is { } refusal)
+            return refusal;
+        if (m.Session.Vote?.Vote != c.Vote)
+            return MeetingRefusals.NoSuchVote;
+        if (!m.Session.HasLostQuorumInVote)
+            return MeetingRefusals.QuorumIsBack;
+        MeetingEvent ended = c.Adjourns ? Adjourned(m, m.Session, by) : new MeetingEvent.Recessed(Line(m, by));
+        return Decision<MeetingEvent>.Accept([.. Voided(m, new MeetingEvent.VoteVoided(c.Vote, "The quorum was lost", Line(m, by))).Events, ended]);
+    }
 }

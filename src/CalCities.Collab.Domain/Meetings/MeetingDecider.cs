@@ -165,6 +165,7 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
             MeetingCommand.TakeBackSilence c => TakeBackSilence(m, c, by),
             MeetingCommand.EnterHands c => EnterHands(m, c, by),
             MeetingCommand.CloseVote c => CloseVote(m, c, by, given),
+            MeetingCommand.AbandonVote c => AbandonVote(m, c, by),
             MeetingCommand.VoidVote c => VoidVote(m, c, by),
 
             _ => throw new UnreachableException($"No rule for {command.GetType().Name} in a meeting under way."),

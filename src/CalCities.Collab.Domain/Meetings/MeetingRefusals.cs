@@ -96,6 +96,8 @@ public static class MeetingRefusals
     public static readonly Refusal MinutesApproved = new("MinutesApproved", "These minutes are approved and stand as they are. To change them, put it on the agenda of a later meeting and move there to amend something adopted.");
     public static readonly Refusal BusinessDone = new("BusinessDone",
         "The meeting has taken up business, so its opening can't be undone. Recess or adjourn it instead.");
+    public static readonly Refusal QuorumIsBack = new("QuorumIsBack",
+        "There is a quorum again, so the vote goes on. Close it when everyone is accounted for.");
     public static readonly Refusal NoSuchMinutes = new("NoSuchMinutes", "There are no such minutes to approve. Choose a meeting of this group that has ended.");
     public static readonly Refusal NotTheseMinutes = new("NotTheseMinutes", "A motion approves the minutes that its item is about. Call the item of those minutes first.");
 

@@ -29,7 +29,7 @@ public sealed class MeetingRights : IRights
     public static readonly Right Preside = new("in session", Chairs, MeetingRefusals.OnlyTheChairPresides,
         "meetings.call-to-order", "meetings.undo-call-to-order", "meetings.recess", "meetings.resume", "meetings.adjourn", "meetings.take-the-chair", "meetings.call-item", "meetings.open-stage",
         "meetings.finish-item", "meetings.recognise", "meetings.extend-time", "meetings.end-speech", "meetings.close-list", "meetings.open-list", "meetings.skip-speaker", "meetings.limit-speeches",
-        "meetings.rule-on-point", "meetings.rule-in-order", "meetings.settle-second", "meetings.open-vote", "meetings.close-vote", "meetings.void-vote",
+        "meetings.rule-on-point", "meetings.rule-in-order", "meetings.settle-second", "meetings.open-vote", "meetings.close-vote", "meetings.void-vote", "meetings.abandon-vote",
         "meetings.let-window-run", "meetings.remind-in", "meetings.open-nominations", "meetings.close-nominations")
     { Never = Apart | ActorKinds.Staff };
 

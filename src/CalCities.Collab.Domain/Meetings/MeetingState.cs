@@ -287,6 +287,9 @@ public sealed record Session(
 
     public bool HasQuorum => Attending >= QuorumNeeded;
 
+    /// <summary>A vote is open that can't go on with so few. One to recess or adjourn can.</summary>
+    public bool HasLostQuorumInVote => Vote is { } vote && vote.Rule.Quorum != QuorumRule.NotAsked && !HasQuorum;
+
     /// <summary>There would be a quorum for another item: only who is recused from this one is missing.</summary>
     public bool LacksOnlyRecused => !HasQuorum && Occupancy.Of(Seats).Present >= QuorumNeeded;
 
