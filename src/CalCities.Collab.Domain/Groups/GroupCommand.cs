@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using CalCities.Collab.Applications;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Groups;
@@ -95,6 +96,10 @@ public abstract record GroupCommand : ICommand
 
     [GenerateSerializer, Immutable, Alias("groups.retire")]
     public sealed record Retire(string Reason) : GroupCommand;
+
+    /// <summary>A meeting of the group has opened its roll, or needs it no more.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.note-meeting")]
+    public sealed record NoteMeeting(MeetingId Meeting, bool IsSitting) : GroupCommand;
 }
 
 /// <summary>What a body does with positions (DOMAIN §1, §2).</summary>

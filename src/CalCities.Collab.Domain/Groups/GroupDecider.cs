@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Groups;
@@ -81,7 +82,12 @@ public abstract record Body
 
     /// <summary>Seats by member; allotments by appointer.</summary>
     [GenerateSerializer, Immutable, Alias("groups.state.founded")]
-    public sealed record Founded(GroupId Id, GroupFact Known, GroupPower Power, ImmutableSortedDictionary<string, Held> Seats, ImmutableSortedDictionary<string, int> Allotments, NextTerm? Next) : Body;
+    public sealed record Founded(GroupId Id, GroupFact Known, GroupPower Power, ImmutableSortedDictionary<string, Held> Seats, ImmutableSortedDictionary<string, int> Allotments, NextTerm? Next) : Body
+    {
+        /// <summary>Its meetings under way, whose rolls follow its seats.</summary>
+        [Id(20)]
+        public ImmutableArray<MeetingId> Sitting { get; init; } = [];
+    }
 
     [GenerateSerializer, Immutable, Alias("groups.state.ended")]
     public sealed record Ended(GroupFact Known) : Body;
@@ -108,9 +114,12 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static Body Initial => new Body.Unfounded();
-    public static int FoldVersion => 4;
+    public static int FoldVersion => 5;
 
     public static Decision<GroupEvent> Decide(Body state, GroupCommand command, Circumstances given) =>
+        SittingMeetings.Tell(state, Rule(state, command, given));
+
+    private static Decision<GroupEvent> Rule(Body state, GroupCommand command, Circumstances given) =>
         (state, command) switch
         {
             _ when Forbidden(state, command, given.Actor) is { } refusal => refusal,
@@ -119,6 +128,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (_, GroupCommand.Found) => GroupRefusals.AlreadyFounded,
             (Body.Unfounded, _) => GroupRefusals.NotFounded,
             (_, GroupCommand.SeatApplicant c) => Answer(c, SeatApplicant(state, c, given.Actor)),
+            (_, GroupCommand.NoteMeeting c) => SittingMeetings.Note(state, c),
             (Body.Ended, _) => GroupRefusals.Ended,
 
             (Body.Founded, GroupCommand.Rename c) => Unnamed(c.Name, c.Scope) is { } refusal ? refusal : new GroupEvent.Renamed(c.Name, c.Scope),
@@ -174,7 +184,9 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded { Next: { } next } g, GroupEvent.NextAppointed e) =>
                 g with { Next = next with { Seats = next.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) } },
             (Body.Founded { Next: { } next } g, GroupEvent.NextVacated e) => g with { Next = next with { Seats = next.Seats.Remove(e.Member.Value) } },
-            (_, GroupEvent.ApplicantAnswered) => state,
+            (_, GroupEvent.ApplicantAnswered or GroupEvent.SeatsChangedInMeeting) => state,
+            (Body.Founded g, GroupEvent.MeetingNoted { IsSitting: true } e) => g with { Sitting = [.. g.Sitting.Union([e.Meeting])] },
+            (Body.Founded g, GroupEvent.MeetingNoted e) => g with { Sitting = g.Sitting.Remove(e.Meeting) },
             (Body.Founded g, GroupEvent.TermBegun) => g with { Next = null },
             (Body.Founded g, GroupEvent.Merged or GroupEvent.Retired) => new Body.Ended(g.Known with { HasEnded = true }),
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
@@ -217,7 +229,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         GroupCommand.FillSeat or GroupCommand.SeatDelegation => GroupRights.Fill.Against(Relations.Of(actor)),
         GroupCommand.Allot { Appointer.IsCity: true } => GroupRights.AllotVote.Against(Relations.Of(actor)),
         GroupCommand.Join c => GroupRights.Join.Against(actor is Actor.Person person ? person.Standing.To(c.City) : ActorKinds.Nobody),
-        GroupCommand.SeatApplicant => GroupRights.SeatApplicant.Against(Relations.Of(actor)),
+        GroupCommand.SeatApplicant or GroupCommand.NoteMeeting => GroupRights.ByRule.Against(Relations.Of(actor)),
         GroupCommand.Leave => GroupRights.Leave.Against(actor is Actor.Person ? ActorKinds.Oneself : ActorKinds.Nobody),
         _ => GroupRights.Keep.Against(Relations.Of(actor)),
     };

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using CalCities.Collab.Applications;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Groups;
@@ -63,4 +65,11 @@ public abstract record GroupEvent
 
     [GenerateSerializer, Immutable, Alias("groups.retired.v1")]
     public sealed record Retired(string Reason) : GroupEvent;
+
+    [GenerateSerializer, Immutable, Alias("groups.meeting-noted.v1")]
+    public sealed record MeetingNoted(MeetingId Meeting, bool IsSitting) : GroupEvent;
+
+    /// <summary>Follows a change of seats while these meetings sit.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.seats-changed-in-meeting.v1")]
+    public sealed record SeatsChangedInMeeting(ImmutableArray<MeetingId> Meetings) : GroupEvent;
 }

@@ -24,13 +24,14 @@ public sealed class GroupRights : IRights
 
     public static readonly Right Leave = new("one's own seat", ActorKinds.Oneself, GroupRefusals.AskToLeave, "groups.leave");
 
-    public static readonly Right SeatApplicant = new("any", ActorKinds.Rule, GroupRefusals.OnlyTheHub, "groups.seat-applicant");
+    public static readonly Right ByRule = new("any", ActorKinds.Rule, GroupRefusals.OnlyTheHub,
+        "groups.seat-applicant", "groups.note-meeting");
 
     public static readonly Right BeginTerm = new("any", ActorKinds.Program | ActorKinds.Rule, GroupRefusals.OnlyTheHub, "groups.begin-term");
 
     public static readonly Right See = new("any", Relations.Everyone | ActorKinds.ApiToken, KernelRefusals.NoStanding, "see group");
 
-    public static ImmutableArray<Right> Rows { get; } = [Keep, AllotVote, Fill, Appoint, Join, Leave, SeatApplicant, BeginTerm, See];
+    public static ImmutableArray<Right> Rows { get; } = [Keep, AllotVote, Fill, Appoint, Join, Leave, ByRule, BeginTerm, See];
 
     public static bool MayKeep(Standing standing) => Keep.Allows(Relations.Of(standing));
 

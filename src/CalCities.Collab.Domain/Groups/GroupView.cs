@@ -41,7 +41,7 @@ public sealed record GroupView(
             GroupEvent.SeatFilled e => view with { Seats = view.Seats.SetItem(e.Member.Value, new Held(e.Role, null, null)) },
             GroupEvent.Appointed e => view with { Seats = view.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) },
             GroupEvent.SeatVacated e => view with { Seats = view.Seats.Remove(e.Member.Value) },
-            GroupEvent.ApplicantAnswered => view,
+            GroupEvent.ApplicantAnswered or GroupEvent.MeetingNoted or GroupEvent.SeatsChangedInMeeting => view,
             GroupEvent.TermPlanned e => view with { Next = new NextTerm(e.Name, e.Begins, view.Next?.Seats ?? NoSeats) },
             GroupEvent.NextAppointed e => view with { Next = view.Next! with { Seats = view.Next.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) } },
             GroupEvent.NextVacated e => view with { Next = view.Next! with { Seats = view.Next.Seats.Remove(e.Member.Value) } },
@@ -73,5 +73,5 @@ public sealed class GroupSight : ISight<GroupView, GroupEvent>
     public static GroupView? For(Viewer viewer, GroupView view) => view;
 
     public static Recorded<GroupEvent>? For(Viewer viewer, GroupView view, Recorded<GroupEvent> recorded) =>
-        recorded.Event is GroupEvent.ApplicantAnswered ? null : recorded;
+        recorded.Event is GroupEvent.ApplicantAnswered or GroupEvent.MeetingNoted or GroupEvent.SeatsChangedInMeeting ? null : recorded;
 }

@@ -24,6 +24,7 @@ public abstract record MeetingCommand : ICommand
     {
         Schedule c => [c.Group.Stream],
         OpenRoll c => [c.Group.Stream],
+        ReviseRoll c => [c.Group.Stream],
         AddItem c => [.. NeedsOf(c.Item)],
         ChangeItem c => [.. NeedsOf(c.To)],
         ReviseItem c => [.. NeedsOf(c.To)],
@@ -142,6 +143,10 @@ public abstract record MeetingCommand : ICommand
     }
 
     // The roll
+
+    /// <summary>The roll follows the seats of the group as they are now; only the hub's own rule asks so.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.revise-roll")]
+    public sealed record ReviseRoll(GroupId Group) : MeetingCommand;
 
     /// <summary>Someone takes a seat: its holder, or an alternate named for them.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.check-in")]

@@ -79,7 +79,7 @@ public sealed partial class MeetingDecider
     private static Refusal? Reworded(Meeting.Sitting m, int number, Actor.Person by, Act act)
     {
         var motion = m.Session.Motions.FirstOrDefault(pending => pending.Motion == number);
-        var mover = motion is null ? null : m.Session.Find(motion.Mover);
+        var mover = motion is null ? null : m.Session.FindEver(motion.Mover);
         return MeetingRights.TakeBack.Against(MeetingRights.To(by, m.Book.Group, mover, m.Session)) is { } refusal ? refusal
             : motion is null ? MeetingRefusals.NoSuchMotion
             : m.Session.Top != motion ? MeetingRefusals.NotLastMotion

@@ -18,18 +18,8 @@ public sealed partial class MeetingDecider
             return MeetingRefusals.OfAnotherGroup;
         if (given.Fact<GroupFact>(book.Group.Stream) is not { HasEnded: false } group)
             return MeetingRefusals.NoSuchGroup;
-        var alternates = group.Seats.Where(seat => seat.Value.Role is Role.Alternate or Role.SeatedAlternate).ToArray();
-        // Once cities have votes, a delegate seated before that, or by mistake, for no city would be one vote more.
-        var isByCity = group.Kind == GroupKind.GeneralAssembly && (group.Vacancies > 0 || group.Seats.Values.Any(seat => seat.By is { IsCity: true }));
-        return new MeetingEvent.RollOpened(
-            [
-                .. from seat in @group.Seats
-                   where seat.Value.Counts && (!isByCity || seat.Value.By is not null)
-                   select new RollSeat(new MemberId(seat.Key), seat.Value.Role, seat.Value.By,
-                       [.. alternates.Where(alternate => alternate.Value.AlternateFor?.Value == seat.Key).Select(alternate => new MemberId(alternate.Key))]),
-            ],
-            [.. alternates.Where(alternate => alternate.Value.AlternateFor is null).Select(alternate => new MemberId(alternate.Key))],
-            group.Vacancies, group.Rules, group.Power, Byline.Of(by.Standing, book.Group));
+        var (seats, alternates) = Roster.Of(group);
+        return new MeetingEvent.RollOpened(seats, alternates, group.Vacancies, group.Rules, group.Power, Byline.Of(by.Standing, book.Group)) { Group = book.Group };
     }
 
     /// <summary>A roll that is opened anew takes over who has checked in, where they may still sit.</summary>
@@ -49,7 +39,7 @@ public sealed partial class MeetingDecider
             : seat is null ? MeetingRefusals.NoSuchSeat
             : given.Fact<MemberFact>(c.Occupant.Stream) is not { } occupant || !MaySit(m.Session, seat, c.Occupant, given) ? MeetingRefusals.NotItsAlternate
             : m.Session.Of(c.Occupant) is { } other && other != seat ? MeetingRefusals.SeatedElsewhere
-            : m.Session.Vote is { } vote && m.Session.Seats.Values.Any(voted => voted != seat && vote.Ballots.ContainsKey(voted.Seat.Holder.Value) && vote.CastBy(voted).Occupant == c.Occupant) ? MeetingRefusals.VotedElsewhere
+            : m.Session.Vote is { } vote && !vote.Successors.ContainsKey(c.Seat) && m.Session.Seats.Values.Concat(m.Session.Vacated.Values).Any(voted => voted != seat && vote.Ballots.ContainsKey(voted.Seat.Holder.Value) && vote.CastBy(voted).Occupant == c.Occupant) ? MeetingRefusals.VotedElsewhere
             : c.Occupant != c.Seat && seat.Occupant != c.Occupant && m.Session.TakesPart(seat) && (seat.Occupant == c.Seat || !MeetingRights.KeepRoll.Allows(kinds))
                 ? seat.Occupant == c.Seat ? MeetingRefusals.HolderSits : MeetingRefusals.AlternateSits
             : m.Session.IsKeptOut(seat, c.Occupant) ? MeetingRefusals.RecusedMeanwhile
@@ -303,6 +293,7 @@ public sealed partial class MeetingDecider
         recorded.Event switch
         {
             MeetingEvent.CheckedIn e => With(Handed(session, e), e.Seat, seat => seat with { Attendance = Attendance.Present, Occupant = e.Occupant, Name = e.Name, IsRemote = e.IsRemote }),
+            MeetingEvent.RollRevised e => RollRevised(session, e),
             MeetingEvent.SteppedOut e => Gone(session, e.Seat, Attendance.SteppedOut),
             MeetingEvent.Returned e => With(session, e.Seat, seat => seat with { Attendance = Attendance.Present }),
             // Before the call to order nobody has attended yet: who checked in by mistake did not.
@@ -461,5 +452,46 @@ public sealed partial class MeetingDecider
         if (m.HasDoneBusiness)
             return MeetingRefusals.BusinessDone;
         return m.Session.Phase == Phase.RollOpen ? Decision<MeetingEvent>.Accept() : new MeetingEvent.CallToOrderUndone(Line(m, by));
+    }
+
+    private static Decision<MeetingEvent> ReviseRoll(Meeting state, Circumstances given)
+    {
+        if (state is not Meeting.Sitting { Session: var roll } m || given.Fact<GroupFact>(m.Book.Group.Stream) is not { } body)
+            return Decision<MeetingEvent>.Accept();
+        var roster = Roster.Of(body);
+        var vacated = roll.Seats.Values.Select(seat => seat.Seat.Holder).Except(roster.Seats.Select(seat => seat.Holder));
+        var emptied = from seat in roster.Seats
+                      where roll.Find(seat.Holder) is { Attendance: Attendance.Present or Attendance.SteppedOut, Occupant: { } sits } && !roster.Names(sits, seat)
+                      select seat.Holder;
+        var revised = new MeetingEvent.RollRevised(
+            [.. vacated], [.. roster.Seats.Where(seat => !seat.ReadsAs(roll.Find(seat.Holder)?.Seat))], [.. emptied], roster.Alternates, body.Vacancies);
+        var isSame = revised is { Vacated: [], Seats: [] } && body.Vacancies == roll.Vacancies && roster.Alternates.SequenceEqual(roll.Alternates);
+        return isSame ? Decision<MeetingEvent>.Accept() : revised;
+    }
+
+    private static Session RollRevised(Session session, MeetingEvent.RollRevised e)
+    {
+        var next = e.Vacated.Concat(e.Emptied).Where(seat => session.Find(seat)!.Occupant is not null).Aggregate(session, (now, seat) => Gone(now, seat, Attendance.Left));
+        foreach (var seat in e.Vacated)
+            next = next with { Seats = next.Seats.Remove(seat.Value), Vacated = next.Vacated.SetItem(seat.Value, next.Seats[seat.Value]) };
+        foreach (var seat in e.Seats)
+        {
+            var known = next.FindEver(seat.Holder) ?? new SeatNow(seat, Attendance.Absent, false, null, null);
+            next = next with { Seats = next.Seats.SetItem(seat.Holder.Value, known with { Seat = seat }), Vacated = next.Vacated.Remove(seat.Holder.Value) };
+        }
+
+        if (next.Vote is { } vote)
+        {
+            var successors = vote.Successors.RemoveRange(e.Vacated);
+            foreach (var seat in e.Seats.Where(seat => session.Find(seat.Holder) is null && !vote.Ballots.ContainsKey(seat.Holder.Value)))
+            {
+                if (next.VacatedSince(vote).FirstOrDefault(gone => gone.Seat.By == seat.By && !successors.ContainsValue(gone.Seat.Holder)) is { } before)
+                    successors = successors.Add(seat.Holder, before.Seat.Holder);
+            }
+
+            next = next with { Vote = vote with { Successors = successors } };
+        }
+
+        return next with { Alternates = e.Alternates, Vacancies = e.Vacancies };
     }
 }

@@ -26,6 +26,7 @@ public sealed partial class MeetingDecider
     private static Decision<MeetingEvent> Cast(Meeting.Sitting m, MeetingCommand.Cast c, Actor.Person by) =>
         m.Session.Vote is not { } vote || vote.Vote != c.Vote ? NotOpen(m, c.Seat, by)
         : MayEnter(m, vote, c.Seat, by) is { } refusal ? refusal
+        : vote.Successors.ContainsKey(c.Seat) ? MeetingRefusals.SeatHasVoted
         : m.Session.Top!.Wording != c.Wording ? MeetingRefusals.WordingChanged
         : vote.Ballots.TryGetValue(c.Seat.Value, out var cast) && cast == c.Choice && !Confirms(m.Session, vote, c.Seat, by) ? Decision<MeetingEvent>.Accept()
         : OnlyBreaksTies(m.Session, vote, m.Session.Find(c.Seat)!) && !IsTied(m.Session, vote) ? MeetingRefusals.OnlyToBreakATie
@@ -53,7 +54,7 @@ public sealed partial class MeetingDecider
     /// <summary>As many Yes as No, without the one who breaks ties and without who takes no part.</summary>
     private static bool IsEven(Session session, VoteNow vote)
     {
-        var others = OfWhoTakesPart(session, vote).Where(ballot => session.Seats[ballot.Key].Occupant != session.Presiding).Select(ballot => ballot.Value).ToArray();
+        var others = OfWhoTakesPart(session, vote).Where(ballot => session.FindEver(new(ballot.Key))!.Occupant != session.Presiding).Select(ballot => ballot.Value).ToArray();
         return others.Count(choice => choice == Choice.Yes) == others.Count(choice => choice == Choice.No);
     }
 
@@ -69,11 +70,11 @@ public sealed partial class MeetingDecider
     public static ImmutableSortedDictionary<string, Choice> Counting(Session session, VoteNow vote) =>
         // Each of an assembly's followers counts anew: nobody is looked up where the rule is another.
         !session.Rules.ChairBreaksTies ? OfWhoTakesPart(session, vote)
-        : OfWhoTakesPart(session, vote).RemoveRange(vote.Ballots.Keys.Where(seat => HasNoTie(session, vote, session.Seats[seat])));
+        : OfWhoTakesPart(session, vote).RemoveRange(vote.Ballots.Keys.Where(seat => HasNoTie(session, vote, session.FindEver(new(seat))!)));
 
     /// <summary>Without the ballots of those who have named an interest since.</summary>
     private static ImmutableSortedDictionary<string, Choice> OfWhoTakesPart(Session session, VoteNow vote) =>
-        session.Recusals.IsEmpty ? vote.Ballots : vote.Ballots.RemoveRange(vote.Ballots.Keys.Where(seat => session.IsOut(vote.CastBy(session.Seats[seat]))));
+        session.Recusals.IsEmpty ? vote.Ballots : vote.Ballots.RemoveRange(vote.Ballots.Keys.Where(seat => session.IsOut(vote.CastBy(session.FindEver(new(seat))!))));
 
     private static Decision<MeetingEvent> Object(Meeting.Sitting m, MeetingCommand.Object c, Actor.Person by) =>
         m.Session.Vote?.Vote != c.Vote ? NotOpen(m, c.Seat, by)
@@ -174,7 +175,7 @@ public sealed partial class MeetingDecider
     internal static ImmutableArray<SeatNow> Unaccounted(Session session, VoteNow vote) =>
     [
         .. session.Taking.Where(seat => !vote.Ballots.ContainsKey(seat.Seat.Holder.Value) && !vote.Silent.ContainsKey(seat.Seat.Holder.Value)
-            && !OnlyBreaksTies(session, vote, seat)),
+            && !vote.Successors.ContainsKey(seat.Seat.Holder) && !OnlyBreaksTies(session, vote, seat)),
     ];
 
     /// <summary>The result of a vote as it stands, and why; a pure function of the roll, the ballots and the rule.</summary>
@@ -209,7 +210,7 @@ public sealed partial class MeetingDecider
         var counting = Counting(session, vote);
         return
         [
-            .. session.Seats.Select(now => KeyValuePair.Create(now.Key, vote.CastBy(now.Value))).Select(seat => new RollLine(seat.Value.Called ?? "",
+            .. session.SeatsIn(vote).Select(now => KeyValuePair.Create(now.Seat.Holder.Value, vote.CastBy(now))).Select(seat => new RollLine(seat.Value.Called ?? "",
                 (item is null ? session.IsOut(seat.Value) : session.IsRecused(seat.Value, item)) ? SeatVote.Recused
                 : item is { } one && session.Exceptions.GetValueOrDefault(one)?.GetValueOrDefault(seat.Key, Choice.Yes) is Choice.No or Choice.Abstain
                     && (seat.Value.Attendance == Attendance.Present || vote.Ballots.ContainsKey(seat.Key)) && !OnlyBreaksTies(session, vote, seat.Value) ? session.Exceptions[one][seat.Key] == Choice.No ? SeatVote.No : SeatVote.Abstain
@@ -218,7 +219,7 @@ public sealed partial class MeetingDecider
                 : vote.Silent.TryGetValue(seat.Key, out var silence) && silence == Silence.Unreachable ? SeatVote.Unreachable
                 : vote.Method == VoteMethod.UnanimousConsent && !OnlyBreaksTies(session, vote, seat.Value) ? SeatVote.Yes
                 : SeatVote.NotVoting)),
-            .. Enumerable.Range(1, session.Vacancies).Select(_ => new RollLine("", session.IsByCity ? SeatVote.Absent : SeatVote.Vacant)),
+            .. Enumerable.Range(1, Math.Max(0, session.Vacancies - session.VacatedSince(vote).Count(gone => gone.Seat.By is not null && !vote.Successors.ContainsValue(gone.Seat.Holder)))).Select(_ => new RollLine("", session.IsByCity ? SeatVote.Absent : SeatVote.Vacant)),
         ];
     }
 

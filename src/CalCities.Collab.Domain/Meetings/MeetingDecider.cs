@@ -61,6 +61,7 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
             (Actor.Policy, MeetingCommand.TakeOver taken) => TakeOver(state, taken),
             (Actor.Policy, MeetingCommand.AddItem placed) => PlaceItem(state, placed, given),
             (Actor.Policy, MeetingCommand.ReviseItem revised) => ReviseItem(state, revised),
+            (Actor.Policy, MeetingCommand.ReviseRoll) => ReviseRoll(state, given),
             _ => MeetingRefusals.OnlyPeople,
         };
 
@@ -73,6 +74,7 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
             (Meeting.Unscheduled, _) => MeetingRefusals.NoSuchMeeting,
             (_, MeetingCommand.Schedule) => MeetingRefusals.AlreadyScheduled,
             (_, MeetingCommand.TakeOver) => MeetingRefusals.OnlyByTabling,
+            (_, MeetingCommand.ReviseRoll) => MeetingRefusals.OnlyByRoster,
             (_, MeetingCommand.ReviseItem) => MeetingRefusals.OnlyByDocket,
             (_, MeetingCommand.CorrectLine c) => CorrectLine(state, c, by),
             (Meeting.Cancelled or Meeting.Adjourned, _) => MeetingRefusals.HasEnded,

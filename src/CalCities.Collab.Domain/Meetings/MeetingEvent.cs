@@ -80,7 +80,21 @@ public abstract record MeetingEvent
 
     /// <summary>The roster that everything later rests on. Alternates: those who are named for no single seat, but for their city's.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.roll-opened.v1")]
-    public sealed record RollOpened(ImmutableArray<RollSeat> Seats, ImmutableArray<MemberId> Alternates, int Vacancies, BodyRules Rules, GroupPower Power, Byline By) : MeetingEvent;
+    public sealed record RollOpened(ImmutableArray<RollSeat> Seats, ImmutableArray<MemberId> Alternates, int Vacancies, BodyRules Rules, GroupPower Power, Byline By) : MeetingEvent
+    {
+        /// <summary>Whose meeting it is; null in logs from before rolls followed their groups.</summary>
+        [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public GroupId? Group { get; init; }
+    }
+
+    /// <summary>
+    /// The body's seats changed while the meeting sat. Seats: those that are new or read otherwise; Emptied: those in which an alternate
+    /// sat who is none any more. Alternates and Vacancies: as they are from now on.
+    /// </summary>
+    [GenerateSerializer, Immutable, Alias("meetings.roll-revised.v1")]
+    public sealed record RollRevised(
+        ImmutableArray<MemberId> Vacated, ImmutableArray<RollSeat> Seats, ImmutableArray<MemberId> Emptied,
+        ImmutableArray<MemberId> Alternates, int Vacancies) : MeetingEvent;
 
     /// <summary>Who presides, from then on.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.called-to-order.v1")]
@@ -383,7 +397,11 @@ public enum Stage
 
 /// <summary>A seat on the roll: its holder, the alternates named for them, the role, and who appointed it.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.roll-seat")]
-public sealed record RollSeat(MemberId Holder, Role Role, Appointer? By, ImmutableArray<MemberId> Alternates);
+public sealed record RollSeat(MemberId Holder, Role Role, Appointer? By, ImmutableArray<MemberId> Alternates)
+{
+    public bool ReadsAs(RollSeat? other) =>
+        other is not null && (Holder, Role, By) == (other.Holder, other.Role, other.By) && Alternates.SequenceEqual(other.Alternates);
+}
 
 /// <summary>Why someone asks for the floor.</summary>
 [GenerateSerializer, Alias("meetings.side")]

@@ -98,6 +98,10 @@ public static class MeetingRefusals
         "The meeting has taken up business, so its opening can't be undone. Recess or adjourn it instead.");
     public static readonly Refusal QuorumIsBack = new("QuorumIsBack",
         "There is a quorum again, so the vote goes on. Close it when everyone is accounted for.");
+    public static readonly Refusal OnlyByRoster = new("OnlyByRoster",
+        "The roll follows the group's roster by itself. Change the seat on the group's page.");
+    public static readonly Refusal SeatHasVoted = new("SeatHasVoted",
+        "This seat's previous holder voted on this motion, and that ballot stands. The new member votes from the next vote on.");
     public static readonly Refusal NoSuchMinutes = new("NoSuchMinutes", "There are no such minutes to approve. Choose a meeting of this group that has ended.");
     public static readonly Refusal NotTheseMinutes = new("NotTheseMinutes", "A motion approves the minutes that its item is about. Call the item of those minutes first.");
 

@@ -74,7 +74,9 @@ public sealed class MeetingRights : IRights
     /// <summary>What the docket placed follows what it rests on.</summary>
     public static readonly Right Revise = new("placed from the docket", ActorKinds.Rule, MeetingRefusals.OnlyByDocket, "meetings.revise-item");
 
-    public static ImmutableArray<Right> Rows { get; } = [See, Keep, PlaceByRule, Revise, ComeOver, Preside, NameProTem, KeepRoll, EnterPaper, Attend, TakePart, Move, TakeBack, Correct, Approve];
+    public static readonly Right FollowRoster = new("under way", ActorKinds.Rule, MeetingRefusals.OnlyByRoster, "meetings.revise-roll");
+
+    public static ImmutableArray<Right> Rows { get; } = [See, Keep, PlaceByRule, Revise, FollowRoster, ComeOver, Preside, NameProTem, KeepRoll, EnterPaper, Attend, TakePart, Move, TakeBack, Correct, Approve];
 
     public static bool MayKeep(Standing standing, GroupId group) => Keep.Allows(standing.To(group));
 

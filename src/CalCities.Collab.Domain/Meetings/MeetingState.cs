@@ -220,6 +220,18 @@ public sealed record Session(
     public bool IsLed => Taking.Any(seat =>
         (seat.Occupant == seat.Seat.Holder && seat.Seat.Role is Role.Chair or Role.ViceChair) || (seat.Occupant == Presiding && Presiding != ProTem));
 
+    /// <summary>Seats that their body vacated during the meeting, as they were last.</summary>
+    [Id(38)]
+    public ImmutableSortedDictionary<string, SeatNow> Vacated { get; init; } = ImmutableSortedDictionary.Create<string, SeatNow>(StringComparer.Ordinal);
+
+    public SeatNow? FindEver(MemberId seat) => Find(seat) ?? Vacated.GetValueOrDefault(seat.Value);
+
+    public IEnumerable<SeatNow> VacatedSince(VoteNow vote) => Vacated.Values.Where(seat => vote.Ballots.ContainsKey(seat.Seat.Holder.Value));
+
+    /// <summary>Each filled seat once: one that was vacated after its ballot stands in the place of its successor.</summary>
+    public IEnumerable<SeatNow> SeatsIn(VoteNow vote) =>
+        Seats.Values.Where(seat => !(vote.Successors.TryGetValue(seat.Seat.Holder, out var before) && Find(before) is null)).Concat(VacatedSince(vote));
+
     public SeatNow? Find(MemberId seat) => seat.Value is { } key ? Seats.GetValueOrDefault(key) : null;
 
     /// <summary>Whether who sits there entered what is recorded of a seat, or who keeps the roll did in their name.</summary>
@@ -260,7 +272,7 @@ public sealed record Session(
     public IEnumerable<SeatNow> Taking => Seats.Values.Where(TakesPart);
 
     /// <summary>Seats that count in a vote: who takes part, and whose ballot stands though they have left since.</summary>
-    public IEnumerable<SeatNow> Voting(VoteNow vote) => Seats.Values.Where(seat => !IsOut(vote.CastBy(seat)) && (seat.Attendance == Attendance.Present || vote.Ballots.ContainsKey(seat.Seat.Holder.Value)));
+    public IEnumerable<SeatNow> Voting(VoteNow vote) => SeatsIn(vote).Where(seat => !IsOut(vote.CastBy(seat)) && (seat.Attendance == Attendance.Present || vote.Ballots.ContainsKey(seat.Seat.Holder.Value)));
 
     /// <summary>It is to be taken up another time: the body has tabled the item and done nothing on it since, or there was no quorum for it, by itself or when the rest of its calendar was decided.</summary>
     public bool IsPutOff(int item) => Finished.Contains(item)
@@ -411,6 +423,10 @@ public sealed record VoteNow(
     /// <summary>What was cast last in a seat by whoever sits there themselves: it counts again when what was entered in its place is taken out.</summary>
     [Id(37)]
     public ImmutableSortedDictionary<string, Choice> Own { get; init; } = ImmutableSortedDictionary.Create<string, Choice>(StringComparer.Ordinal);
+
+    /// <summary>Seats filled during this vote, each with the one before it whose ballot stands: a seat votes once.</summary>
+    [Id(38)]
+    public ImmutableDictionary<MemberId, MemberId> Successors { get; init; } = ImmutableDictionary<MemberId, MemberId>.Empty;
 
     /// <summary>It has a ballot, or a word why not.</summary>
     public bool HasAnswered(MemberId seat) => Ballots.ContainsKey(seat.Value) || Silent.ContainsKey(seat.Value);

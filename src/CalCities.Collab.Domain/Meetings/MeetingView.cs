@@ -96,6 +96,11 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     /// <summary>Who sat in the meeting before another took the seat.</summary>
     public ImmutableArray<SeatNow> Earlier { get; private init; } = [];
 
+    /// <summary>Every seat of the roll, and whoever else attended in one.</summary>
+    public IEnumerable<SeatNow> Attendance => Session is not { } session ? []
+        : session.Seats.Values.Concat(Earlier).Concat(session.Vacated.Values.Where(gone =>
+            gone.Occupant is { } sat && session.Seats.Values.All(seat => seat.Occupant != sat)));
+
     /// <summary>The version of the last event that told more than how an open vote stands.</summary>
     public long Told { get; private init; }
 
@@ -148,7 +153,7 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
 
     /// <summary>What nobody's ballot shows through; the same for all who may not see the tally.</summary>
     private MeetingView WithoutTally() => MeetingSight.HiddenIn(State).Aggregate(this, (view, hidden) =>
-        view.With(hidden.Vote, vote => vote with { Ballots = vote.Ballots.Clear(), Former = vote.Former.Clear(), Entered = [], Own = vote.Own.Clear(), Silent = vote.Silent.Clear(), Unanswered = [], Hands = null }) with
+        view.With(hidden.Vote, vote => vote with { Ballots = vote.Ballots.Clear(), Former = vote.Former.Clear(), Entered = [], Successors = vote.Successors.Clear(), Own = vote.Own.Clear(), Silent = vote.Silent.Clear(), Unanswered = [], Hands = null }) with
         {
             Hidden = view.Hidden.Add(hidden.Vote),
             Ballots = view.Ballots.Remove(hidden.Vote),

@@ -28,6 +28,11 @@ internal static class Minutes
                 ? $"Roll opened by {e.By.DisplayName}: {session.Filled} member cities, {e.Vacancies} of them without a delegate"
                 : $"Roll opened by {e.By.DisplayName}: {e.Seats.Length} seats filled, {e.Vacancies} vacant"),
             MeetingEvent.CalledToOrder e => Line($"Called to order by {e.By.DisplayName}; present {session!.Attending}, quorum {session.QuorumNeeded}"),
+            MeetingEvent.RollRevised e => Line("The roster changed: " + string.Join("; ",
+            [
+                .. e.Vacated.Concat(e.Emptied).Select(seat => before!.Find(seat)!.Called).OfType<string>().Select(name => $"{name} no longer sits"),
+                $"{session!.Seats.Count} seats filled, {e.Vacancies} vacant, quorum {session.QuorumNeeded}",
+            ])),
             MeetingEvent.RollClosed e => Line($"Roll closed again by {e.By.DisplayName}: it was opened by mistake, and no business was done"),
             MeetingEvent.CallToOrderUndone e => Line($"Call to order undone by {e.By.DisplayName}: no business was done"),
             MeetingEvent.Recessed => Line("Recess"),

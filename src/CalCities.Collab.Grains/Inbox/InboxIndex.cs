@@ -221,6 +221,10 @@ internal sealed partial class InboxIndex : IIndex
                 told.Run("delete from inbox_roll where meeting = @meeting", new { meeting = told.Key });
                 told.Run("delete from inbox_recused where meeting = @meeting", new { meeting = told.Key });
                 break;
+            case MeetingEvent.RollRevised e:
+                foreach (var seat in e.Vacated.Concat(e.Emptied))
+                    IsHere(seat.Value, 0);
+                break;
             case MeetingEvent.SteppedOut e:
                 IsHere(e.Seat.Value, 0);
                 break;

@@ -77,7 +77,11 @@ internal sealed class MeetingIndex : IIndex
                     """, new { id, seat = e.Seat.Value, member = e.Occupant.Value });
                 return;
             case MeetingEvent.Left e:
-                batch.Run("delete from meeting_present where meeting = @id and seat = @seat", new { id, seat = e.Seat.Value });
+                Gone(e.Seat.Value);
+                return;
+            case MeetingEvent.RollRevised e:
+                foreach (var seat in e.Vacated.Concat(e.Emptied))
+                    Gone(seat.Value);
                 return;
             default:
                 return;   // no list shows it
@@ -88,6 +92,8 @@ internal sealed class MeetingIndex : IIndex
 
         void JoinedBy(Place place) => batch.Run(
             "update meetings_list set video = @Video, telephone = @Telephone where id = @id", new { id, place.Video, place.Telephone });
+
+        void Gone(string seat) => batch.Run("delete from meeting_present where meeting = @id and seat = @seat", new { id, seat });
 
         void Move(MeetingStage stage) => batch.Run("update meetings_list set stage = @stage where id = @id", new { id, stage = (int)stage });
     }

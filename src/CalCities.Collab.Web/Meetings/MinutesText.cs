@@ -48,7 +48,7 @@ internal static class MinutesText
         if (view.Session is { } session)
         {
             yield return new PaperPart.Heading(1, "Attendance");
-            var seated = session.Seats.Values.Concat(view.Earlier).ToList();
+            var seated = view.Attendance.ToList();
             foreach (var (title, seats) in new[]
                      {
                          ("In the room", seated.Where(seat => seat is { Name: not null, IsRemote: false })),
@@ -106,5 +106,5 @@ internal static class MinutesText
             yield return PaperPart.Plain($"“{(book.Subject(apart.Item) is { } item ? MeetingWords.TitleOf(item) : "")}” apart from the rest: {string.Join(" ", apart.Why.Sentences.Take(2))}");
     }
 
-    internal static string NameOf(Session session, MemberId seat) => session.Find(seat)?.Called ?? seat.Value;
+    internal static string NameOf(Session session, MemberId seat) => session.FindEver(seat)?.Called ?? seat.Value;
 }

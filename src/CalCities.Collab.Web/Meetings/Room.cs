@@ -43,6 +43,7 @@ public sealed record Room(
 
     /// <summary>The open roll call waits for this person's own ballot.</summary>
     public bool OwesBallot => ActsFor is null && !IsRecused && Session is { Vote: { Method: Voting.VoteMethod.RollCall, TakenOnPaper: null } vote } && Mine is { Attendance: Attendance.Present } seat
+        && !vote.Successors.ContainsKey(seat.Seat.Holder)
         && View.BallotOf(vote.Vote, seat.Seat.Holder) is null && !MeetingDecider.OnlyBreaksTies(Session, vote, seat);
 
     /// <summary>Who acts on this page: this person, or the member for whom the clerk enters.</summary>
@@ -88,10 +89,10 @@ public sealed record Room(
 
     public string NameOf(SeatNow seat) => seat.Called ?? Names.GetValueOrDefault(seat.Seat.Holder.Value, seat.Seat.Holder.Value);
 
-    public string NameOf(MemberId seat) => Session?.Find(seat) is { } now ? NameOf(now) : Names.GetValueOrDefault(seat.Value, seat.Value);
+    public string NameOf(MemberId seat) => Session?.FindEver(seat) is { } now ? NameOf(now) : Names.GetValueOrDefault(seat.Value, seat.Value);
 
     /// <summary>Someone who sits here, by who they are.</summary>
-    public string NameOfMember(MemberId member) => Session?.Seats.Values.FirstOrDefault(seat => seat.Occupant == member) is { } seat ? NameOf(seat) : Names.GetValueOrDefault(member.Value, member.Value);
+    public string NameOfMember(MemberId member) => View.Attendance.FirstOrDefault(seat => seat.Occupant == member) is { } seat ? NameOf(seat) : Names.GetValueOrDefault(member.Value, member.Value);
 
     /// <summary>Whether the occupant's device is here; presence is what the roll says, this only tells the chair whom to call.</summary>
     public bool IsConnected(SeatNow seat) => seat.Occupant is { } occupant && Connected.Contains(occupant.Value);

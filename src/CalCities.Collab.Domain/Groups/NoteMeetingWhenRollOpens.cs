@@ -1,0 +1,26 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+
+namespace CalCities.Collab.Groups;
+
+/// <summary>A group hears when one of its meetings begins to sit, and when that is over.</summary>
+public sealed class NoteMeetingWhenRollOpens : IPolicy<MeetingEvent, GroupCommand>
+{
+    public static string Name => "note-meeting-when-roll-opens";
+
+    public static ImmutableArray<PolicyCommand<GroupCommand>> When(Recorded<MeetingEvent> recorded)
+    {
+        return recorded.Event switch
+        {
+            MeetingEvent.RollOpened { Group: { } group } => Note(group, isSitting: true),
+            MeetingEvent.RollClosed e => Note(e.Group, isSitting: false),
+            MeetingEvent.Adjourned { Group: { } group } => Note(group, isSitting: false),
+            MeetingEvent.Cancelled { Group: { } group } => Note(group, isSitting: false),
+            _ => [],
+        };
+
+        ImmutableArray<PolicyCommand<GroupCommand>> Note(GroupId group, bool isSitting) =>
+            [new(group.Stream, new GroupCommand.NoteMeeting(new(recorded.Stream.Key), isSitting))];
+    }
+}
