@@ -84,10 +84,10 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
         const string Old = "Neighbors should be heard in public";
         await using var chair = await chromium.Visit(hub.Address);
         await chair.Page.GotoAsync("/");
-        foreach (var button in new[] { Tour.Chair.Title, "Open the roll", "Let everyone arrive" })
+        foreach (var button in new[] { Tour.Chair.Title, "Open the roll", "Yes, open the roll now", "Let everyone arrive" })
             await Press(chair, button);
         await Shows(chair, ".guide", "step 3 of 8");
-        foreach (var button in new[] { "Call to order", "Call item 5", "Let a member move it" })
+        foreach (var button in new[] { "Call to order", "Yes, call to order now", "Call item 5", "Let a member move it" })
             await Press(chair, button);
         await Shows(chair, ".motion .passage", Old);
 

@@ -50,9 +50,9 @@ internal static class TourSteps
             return [last];
         return
         [
-            new(session is not null, room, "Press “Open the roll” so that members can check in."),
+            new(session is not null, room, "Press “Open the roll” so that members can check in. It is early, so the hub asks first."),
             new(session?.HasQuorum is true, room, "You need a quorum.") { Others = ("Let everyone arrive", Arriving(seats)) },
-            new(session is { Phase: not Phase.RollOpen }, room, "Press “Call to order”."),
+            new(session is { Phase: not Phase.RollOpen }, room, "Press “Call to order”, and confirm."),
             new(session?.Item == Item, room, "Skip ahead: find SB 594 under Agenda, and call that item."),
             new(session?.Top is not null, room, "Nothing is decided without a motion.")
             {

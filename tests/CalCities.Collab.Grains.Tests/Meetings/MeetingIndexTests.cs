@@ -232,6 +232,23 @@ public abstract class MeetingIndexContract(string database) : IAsyncLifetime
         Assert.Equal(listed, await All());
     }
 
+    [Fact]
+    public async Task A_vacated_seat_leaves_the_open_roll_and_a_closed_roll_is_a_planned_meeting_again()
+    {
+        await Schedule(chair, June, Eq, "June meeting", Soon);
+        await Do(clerk, June, new MeetingCommand.OpenRoll(Eq));
+        await CheckIn(chair, chair);
+        await CheckIn(member, member);
+
+        await hub!.Door.Execute(new Actor.Program("test"), Eq, new("vacate"), new GroupCommand.VacateSeat(member), Cancel);
+        Assert.Equal([(June, MeetingStage.RollOpen)], await Stages());
+        Assert.Equal((true, false), (await Queries.IsCheckedIn(chair), await Queries.IsCheckedIn(member)));
+
+        await Do(clerk, June, new MeetingCommand.CloseRoll());
+        Assert.Equal([(June, MeetingStage.Planned)], await Stages());
+        Assert.False(await Queries.IsCheckedIn(chair));
+    }
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     private async Task<ImmutableArray<MeetingRow>> All() => [.. (await Queries.All(Cancel)).Rows.Select(Timeless)];

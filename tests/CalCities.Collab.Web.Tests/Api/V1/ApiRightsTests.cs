@@ -51,7 +51,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
             new GroupCommand.Allot(Appointer.President, 1), new GroupCommand.FillSeat(Author, Role.Chair), new GroupCommand.Appoint(Author, Role.Member, new("sacramento-valley"), null, false),
             new GroupCommand.SeatDelegation(new("davis"), Author, [], []), new GroupCommand.VacateSeat(Author), new GroupCommand.VacateNext(Author), new GroupCommand.PlanTerm("Next", DateTimeOffset.UnixEpoch), new GroupCommand.BeginTerm("Next"),
             new GroupCommand.Merge(new("cs")), new GroupCommand.Retire("why"), new GroupCommand.SetOpen(true),
-            new GroupCommand.Join(new("davis")), new GroupCommand.Leave(),
+            new GroupCommand.Join(new("davis")), new GroupCommand.Leave(), new GroupCommand.NoteMeeting(new("june"), true),
             new GroupCommand.SeatApplicant(new("round"), Author, Role.Member, Appointer.President, false),
         }.Select(command => ("groups", (ICommand)command)),
     ];

@@ -1,0 +1,125 @@
+using CalCities.Collab.Api;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Testing;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab;
+
+/// <summary>A committee of five of its own in a demonstration, whose meetings a test brings to a moment by commands.</summary>
+internal sealed class SmallCommittee : IAsyncDisposable
+{
+    public const string Chair = "eq-chair", Clerk = "clerk", Staff = "staff";
+
+    public static readonly MemberId[] Members = [.. Enumerable.Range(1, 4).Select(number => new MemberId($"eq-member-0{number}"))];
+
+    private readonly Dictionary<string, HubClient> clients = new(StringComparer.Ordinal);
+    private readonly GroupId group = new($"g{Guid.NewGuid():N}");
+    private long read;
+
+    /// <summary>Each comes after the one before it.</summary>
+    public enum Moment
+    {
+        Drafted,
+        Posted,
+        RollOpen,
+        InSession,
+        Calendar,
+        Speaking,
+        Moved,
+        Seconded,
+        RollCall,
+        QuorumLost,
+    }
+
+    public MeetingId Meeting { get; private set; }
+
+    public string Title => $"Meeting {Meeting.Value[^6..]}";
+
+    public static async Task<SmallCommittee> Found(Uri host)
+    {
+        var committee = new SmallCommittee();
+        foreach (var persona in new[] { Chair, Clerk, Staff, Members[0].Value })
+            committee.clients[persona] = await (await HubSession.SignIn(host, persona)).Connect();
+        await committee.Do(new GroupCommand.Found("Water", GroupKind.PolicyCommittee, ""));
+        await committee.Do(new GroupCommand.Allot(Appointer.President, 5));
+        foreach (var member in Members.Append(new(Chair)))
+        {
+            var role = member.Value == Chair ? Role.Chair : Role.Member;
+            await committee.Do(new GroupCommand.Appoint(member, role, Appointer.President, null, false));
+        }
+
+        // A rule of the hub brings each seat to its member, a moment later.
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        var first = new MeetingId(committee.group.Value).Stream;
+        while ((await committee.clients[Chair].Execute(first, "first", committee.Schedule("First"))).Outcome != ExecuteAnswer.Recorded)
+            patience.Token.ThrowIfCancellationRequested();
+        return committee;
+    }
+
+    /// <summary>A new meeting, a month ahead, brought to this moment and shown to these people.</summary>
+    public async Task Meet(Moment until, params Visitor[] visitors)
+    {
+        (Meeting, read) = (new($"m{Guid.NewGuid():N}"), 0);
+        foreach (var command in Enum.GetValues<Moment>().Where(moment => moment <= until).SelectMany(StepsTo))
+            await Do(command);
+        await News();
+        foreach (var page in visitors.Select(visitor => visitor.Page))
+        {
+            await page.Locator("main[data-live]").WaitForAsync();
+            await page.EvaluateAsync("to => Blazor.navigateTo(to)", $"/meetings/{Meeting}");
+            await page.WaitForFunctionAsync("title => document.querySelector('.room h1')?.textContent === title", Title);
+        }
+    }
+
+    public Task Do(MeetingCommand command, string by = Chair) => Send(by, Meeting.Stream, command);
+
+    public Task Do(GroupCommand command) => Send(Staff, group.Stream, command);
+
+    /// <summary>What the meeting has recorded since the last look.</summary>
+    public async Task<List<MeetingEvent>> News()
+    {
+        var told = await clients[Clerk].Follow(Meeting.Stream, read).TakeWhile(message => message.Event is not null).ToListAsync();
+        read += told.Count;
+        return [.. told.Select(message => Kinds.OfTheHub.Read<MeetingEvent>(message.Event!.Kind, message.Event.Body.GetRawText()))];
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var client in clients.Values)
+            await client.DisposeAsync();
+    }
+
+    private IEnumerable<MeetingCommand> StepsTo(Moment moment) => moment switch
+    {
+        Moment.Drafted =>
+            [Schedule(Title), Item(ItemKind.PublicComment, "Comment"), Item(ItemKind.Consent, "Wells"), Item(ItemKind.Action, "Rates")],
+        Moment.Posted => [new MeetingCommand.PostAgenda()],
+        Moment.RollOpen => [new MeetingCommand.OpenRoll(group), .. Members[1..].Append(new(Chair)).Select(CheckIn)],
+        Moment.InSession => [CheckIn(Members[0]), new MeetingCommand.CallToOrder()],
+        Moment.Calendar => [new MeetingCommand.CallItem(2)],
+        Moment.Speaking =>
+            [new MeetingCommand.CallItem(3), Waits("A farmer"), Waits("A resident"), Waits("A grocer"), new MeetingCommand.Recognise(1, 180)],
+        Moment.Moved => [new MeetingCommand.MakeMotion(Members[1], MotionKind.Main, new(null, "", "Keep the rates"))],
+        Moment.Seconded => [new MeetingCommand.SecondMotion(1, Members[2])],
+        Moment.RollCall => [new MeetingCommand.OpenVote(1, VoteMethod.RollCall)],
+        _ => [.. Members[..3].Select(member => new MeetingCommand.StepOut(member))],
+    };
+
+    private MeetingCommand.Schedule Schedule(string title) =>
+        new(group, title, false, TimeProvider.System.GetUtcNow().AddDays(30), new("1400 K Street", "", "", "", true));
+
+    private static MeetingCommand.AddItem Item(ItemKind kind, string title) => new(new(kind, title, null, null, []));
+
+    private static MeetingCommand.CheckIn CheckIn(MemberId member) => new(member, member, false);
+
+    private static MeetingCommand.AddSpeaker Waits(string name) => new(name, "");
+
+    private async Task Send(string by, StreamId to, ICommand command)
+    {
+        var answer = await clients[by].Execute(to, Guid.NewGuid().ToString("N"), command);
+        Assert.True(answer.Outcome is ExecuteAnswer.Recorded, $"{command}: {answer}");
+    }
+}
