@@ -100,5 +100,5 @@ public sealed class ReleasedDataTests(Chromium chromium)
         Assert.NotEqual(0, found.Lists);
     }
 
-    private static HubKeeper Keeper(HubDatabase database) => new(HubDatabaseSetting.Parse(database.ConnectionString), TimeProvider.System);
+    private static DatabaseMaintenance Keeper(HubDatabase database) => new(HubDatabaseSetting.Parse(database.ConnectionString), TimeProvider.System);
 }

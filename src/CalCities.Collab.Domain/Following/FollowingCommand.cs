@@ -10,7 +10,7 @@ public abstract record FollowingCommand : ICommand
 {
     private FollowingCommand() { }
 
-    ImmutableArray<StreamId> ICommand.Needs => this is Follow { Subject.Told: { } stream } ? [stream] : [];
+    ImmutableArray<StreamId> ICommand.Needs => this is Follow { Subject.FactStream: { } stream } ? [stream] : [];
 
     [GenerateSerializer, Immutable, Alias("following.follow")]
     public sealed record Follow(SubjectId Subject) : FollowingCommand;

@@ -53,7 +53,7 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
     public static Fact? Tell(Followed state) => null;
 
     private static bool IsThere(SubjectId subject, Circumstances given) =>
-        subject.Told is not { } stream ? subject.IsCommittee
+        subject.FactStream is not { } stream ? subject.IsCommittee
         : stream.Type switch
         {
             SubjectId.Bill => given.Fact<BillFact>(stream) is not null,

@@ -34,7 +34,7 @@ public readonly record struct SubjectId(string Value)
     public string Key => Value.Split('/', 2) is [_, var key] ? key : "";
 
     /// <summary>The stream that tells whether there is such a thing; null for a committee, of which only its code is known, and for what nobody follows.</summary>
-    internal StreamId? Told => StreamId.TryParse(Value, out var stream) && stream.Type is Bill or Group or Thread ? stream : null;
+    internal StreamId? FactStream => StreamId.TryParse(Value, out var stream) && stream.Type is Bill or Group or Thread ? stream : null;
 
     internal bool IsCommittee => StreamId.TryParse(Value, out var stream) && stream is { Type: Committee, Key.Length: <= MaxCodeLength } && stream.Key.All(c => char.IsAsciiLetterUpper(c) || char.IsAsciiDigit(c));
 

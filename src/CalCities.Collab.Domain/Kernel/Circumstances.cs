@@ -16,11 +16,11 @@ public sealed record Circumstances(Actor Actor, DateTimeOffset Time, ImmutableAr
         Facts.FirstOrDefault(known => known.Stream == stream)?.Fact as TFact;
 
     /// <summary>Whether someone is a member of the actor's own council who takes part here, so that answering them is held (or, warns, held until the actor has taken note).</summary>
-    public bool IsFellow(MemberId member, out bool warns)
+    public bool IsColleague(MemberId member, out bool warns)
     {
-        var fellows = Facts.Select(known => known.Fact).OfType<Fellows>().FirstOrDefault();
-        warns = fellows is { Warns: true };
-        return fellows?.Members.Contains(member) is true;
+        var colleagues = Facts.Select(known => known.Fact).OfType<CouncilColleagues>().FirstOrDefault();
+        warns = colleagues is { Warns: true };
+        return colleagues?.Members.Contains(member) is true;
     }
 }
 
@@ -46,7 +46,7 @@ public interface ICommand
     Pace Pace => Pace.Ordinary;
 
     /// <summary>What the command, sent to this stream that tells this fact, would say something in between meetings; null when it says nothing to others, or in a noticed meeting.</summary>
-    Talk? Joins(StreamId to, Fact? told) => null;
+    ConversationTopic? Joins(StreamId to, Fact? told) => null;
 }
 
 /// <summary>How often a person may send a command: each pace has a bucket of its own in the door, with a setting under Limits.</summary>

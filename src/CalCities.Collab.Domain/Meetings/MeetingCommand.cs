@@ -36,8 +36,8 @@ public abstract record MeetingCommand : ICommand
     private static IEnumerable<StreamId> NeedsOf(ItemText item) => new[] { item.Bill?.Stream, item.Recommends?.Approves is { IsAcceptable: true } minutes ? minutes.Stream : null }.OfType<StreamId>();
 
     /// <summary>What is said in a noticed meeting is said in public; in one that was not noticed it is one conversation with all that is said of its subject (Gov. Code 54952.2).</summary>
-    Talk? ICommand.Joins(StreamId to, Fact? told) =>
-        this is AskToSpeak or MakeMotion or SecondMotion or RaisePoint && told is MeetingFact { IsNoticed: false } meeting ? new Talk(meeting.Group, meeting.Subject ?? to.Key) : null;
+    ConversationTopic? ICommand.Joins(StreamId to, Fact? told) =>
+        this is AskToSpeak or MakeMotion or SecondMotion or RaisePoint && told is MeetingFact { IsNoticed: false } meeting ? new ConversationTopic(meeting.Group, meeting.Subject ?? to.Key) : null;
 
     // The meeting and its agenda
 

@@ -7,7 +7,7 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>Motions and points of order. What is in order, the body's rules of order say (<see cref="Lawful"/>); what the floor is afterwards, <see cref="Course"/>.</summary>
+/// <summary>Motions and points of order. What is in order, the body's rules of order say (<see cref="Parliamentarian"/>); what the floor is afterwards, <see cref="Course"/>.</summary>
 public sealed partial class MeetingDecider
 {
     private static Decision<MeetingEvent> MakeMotion(Meeting.Sitting m, MeetingCommand.MakeMotion c, Actor.Person by)
@@ -24,12 +24,12 @@ public sealed partial class MeetingDecider
             return MeetingRefusals.CalendarDecided;
         if (c.Kind == MotionKind.Main && session.Floor.Item is { Kind: ItemKind.Consent } && c.Words.Position is not null)
             return MeetingRefusals.CalendarAsItIs;
-        if (Lawful.AgainstPosition(session, Voting.Move.Make(c.Kind), c.Words) is { } decided)
+        if (Parliamentarian.AgainstPosition(session, Voting.Move.Make(c.Kind), c.Words) is { } decided)
             return decided.Refusal;
-        var words = Lawful.SaysItself(c.Kind) && PlainText.IsBlank(PlainText.Line(c.Words.Text)) ? c.Words with { Text = Sentence(Lawful.RulesOf(session)[c.Kind].Name) } : c.Words;
+        var words = Parliamentarian.SaysItself(c.Kind) && PlainText.IsBlank(PlainText.Line(c.Words.Text)) ? c.Words with { Text = Sentence(Parliamentarian.RulesOf(session)[c.Kind].Name) } : c.Words;
         return Cleaned(words) is not { } clean ? MeetingRefusals.BadWords
             : ApprovesOthers(m, c.Kind, clean) ? MeetingRefusals.NotTheseMinutes
-            : Seconded(m, new MeetingEvent.Moved(session.LastMotion + 1, session.Item, c.Seat, c.Kind, Approving(session, c.Kind, clean), Lawful.RulesOf(session)[c.Kind].NeedsSecond, Covered(m, c.Kind)), c.SecondedBy, by);
+            : Seconded(m, new MeetingEvent.Moved(session.LastMotion + 1, session.Item, c.Seat, c.Kind, Approving(session, c.Kind, clean), Parliamentarian.RulesOf(session)[c.Kind].NeedsSecond, Covered(m, c.Kind)), c.SecondedBy, by);
     }
 
     private static Decision<MeetingEvent> Nominate(Meeting.Sitting m, MeetingCommand.Nominate c, Actor.Person by)
@@ -52,7 +52,7 @@ public sealed partial class MeetingDecider
 
     /// <summary>The consent calendar is adopted in one vote, by whichever of its items it was called.</summary>
     private static ImmutableArray<int> Covered(Meeting.Sitting m, MotionKind kind) =>
-        kind == MotionKind.Main && m.Session.Floor.Item is { Kind: ItemKind.Consent } ? [.. m.Book.OnCalendar(m.Session).Select(item => item.Item)] : [];
+        kind == MotionKind.Main && m.Session.Floor.Item is { Kind: ItemKind.Consent } ? [.. m.Plan.OnCalendar(m.Session).Select(item => item.Item)] : [];
 
     private static Decision<MeetingEvent> SecondMotion(Meeting.Sitting m, MeetingCommand.SecondMotion c, Actor.Person by) =>
         m.Session.Top is { } top && top.Motion == c.Motion && top.Second == c.Seat ? Decision<MeetingEvent>.Accept()
@@ -72,7 +72,7 @@ public sealed partial class MeetingDecider
         Reworded(m, c.Motion, by, Act.OfferFriendlyAmendment) is { } refusal ? refusal
         : Cleaned(c.Words with { Approves = m.Session.Top!.Words.Approves }) is not { } words ? MeetingRefusals.BadWords
         : words == m.Session.Top!.Words ? Decision<MeetingEvent>.Accept()
-        : Lawful.AgainstPosition(m.Session, Voting.Move.Of(Act.OfferFriendlyAmendment), words) is { } decided ? decided.Refusal
+        : Parliamentarian.AgainstPosition(m.Session, Voting.Move.Of(Act.OfferFriendlyAmendment), words) is { } decided ? decided.Refusal
         : new MeetingEvent.AmendedByConsent(c.Motion, words);
 
     /// <summary>Why this person may not take back or reword this motion now, if so: it is its mover's, the clerk and the one who presides enter it for them.</summary>
@@ -80,10 +80,10 @@ public sealed partial class MeetingDecider
     {
         var motion = m.Session.Motions.FirstOrDefault(pending => pending.Motion == number);
         var mover = motion is null ? null : m.Session.FindEver(motion.Mover);
-        return MeetingRights.TakeBack.Against(MeetingRights.To(by, m.Book.Group, mover, m.Session)) is { } refusal ? refusal
+        return MeetingRights.TakeBack.Against(MeetingRights.To(by, m.Plan.Group, mover, m.Session)) is { } refusal ? refusal
             : motion is null ? MeetingRefusals.NoSuchMotion
             : m.Session.Top != motion ? MeetingRefusals.NotLastMotion
-            : Lawful.Against(m.Session, by.Member, mover, Voting.Move.Of(act))?.Refusal;
+            : Parliamentarian.Against(m.Session, by.Member, mover, Voting.Move.Of(act))?.Refusal;
     }
 
     private static Decision<MeetingEvent> RaisePoint(Meeting.Sitting m, MeetingCommand.RaisePoint c, Actor.Person by) =>
@@ -99,8 +99,8 @@ public sealed partial class MeetingDecider
     /// <summary>The software never overrules the body: what its rules of order refuse, the chair may rule in order, with a reason and subject to appeal.</summary>
     private static Decision<MeetingEvent> RuleInOrder(Meeting.Sitting m, MeetingCommand.RuleInOrder c, Actor.Person by) =>
         Preside(m, by) is { } refusal ? refusal
-        : m.Session.Floor.Session != FloorPhase.InSession || m.Session.Vote is not null || m.Session.Point is not null || !Voting.Move.All.Contains(c.Move) ? MeetingRefusals.NotNow
-        : (Lawful.Against(m.Session, c.Move) ?? Lawful.AgainstPosition(m.Session, c.Move)) is not { } against ? Decision<MeetingEvent>.Accept()
+        : m.Session.Floor.Session != SessionPhase.InSession || m.Session.Vote is not null || m.Session.Point is not null || !Voting.Move.All.Contains(c.Move) ? MeetingRefusals.NotNow
+        : (Parliamentarian.Against(m.Session, c.Move) ?? Parliamentarian.AgainstPosition(m.Session, c.Move)) is not { } against ? Decision<MeetingEvent>.Accept()
         : !against.Yields ? against.Refusal
         : Reason(c.Reason) is not { } reason ? MeetingRefusals.BadReason
         : c.Move.Motion is { } kind ? new MeetingEvent.RuledInOrder(kind, reason, Line(m, by))
@@ -109,11 +109,11 @@ public sealed partial class MeetingDecider
     private static Session PutInOrder(Session session, Move move, string reason) => session with
     {
         Floor = session.Floor with { RuledInOrder = session.Floor.RuledInOrder.Add(move), Ruled = true },
-        Ruling = Ruled(session, new RulingNow(Lawful.RulesOf(session).NameOf(move), true, reason) { PutInOrder = move }),
+        Ruling = Ruled(session, new ChairsRuling(Parliamentarian.RulesOf(session).NameOf(move), true, reason) { PutInOrder = move }),
     };
 
     /// <summary>The ruling that can be appealed from: while an appeal is pending, the one that it is from.</summary>
-    private static RulingNow? Ruled(Session session, RulingNow last) => session.Motions.Any(motion => motion.Kind == MotionKind.Appeal) ? session.Ruling : last;
+    private static ChairsRuling? Ruled(Session session, ChairsRuling last) => session.Motions.Any(motion => motion.Kind == MotionKind.Appeal) ? session.Ruling : last;
 
     private static Session FoldFloor(Session session, Recorded<MeetingEvent> recorded) =>
         recorded.Event switch
@@ -124,11 +124,11 @@ public sealed partial class MeetingDecider
             MeetingEvent.DiedForWantOfSecond => Gone(After(session, Voting.Move.Of(Act.DeclareNoSecond))),
             MeetingEvent.MotionWithdrawn => Gone(After(session, Voting.Move.Of(Act.Withdraw))),
             MeetingEvent.AmendedByConsent e => Pending(After(session, Voting.Move.Of(Act.OfferFriendlyAmendment)), e.Motion, motion => motion with { Words = e.Words, Wording = motion.Wording + 1 }),
-            MeetingEvent.PointRaised e => After(session, Voting.Move.Of(Act.RaisePointOfOrder)) with { Point = new PointNow(e.Seat, e.Words) { Entered = session.EntryOf(e.Seat, recorded.Actor) } },
+            MeetingEvent.PointRaised e => After(session, Voting.Move.Of(Act.RaisePointOfOrder)) with { Point = new RaisedPoint(e.Seat, e.Words) { Entered = session.EntryOf(e.Seat, recorded.Actor) } },
             MeetingEvent.PointRuledOn e => After(session, Voting.Move.Of(Act.RuleOnPoint)) with
             {
                 Point = null,
-                Ruling = Ruled(session, new RulingNow(session.Point!.Words, e.IsWellTaken, e.Reason)),
+                Ruling = Ruled(session, new ChairsRuling(session.Point!.Words, e.IsWellTaken, e.Reason)),
                 // Nobody could object meanwhile: the window for objections begins anew.
                 Vote = session.Vote is { } vote ? vote with { Waited = recorded.Time - vote.Opened, WaitsSince = vote.WaitsSince is null ? null : recorded.Time } : null,
             },
@@ -144,7 +144,7 @@ public sealed partial class MeetingDecider
                 Speech = null,
                 Stage = Stage.Vote,
                 AsksRecusals = false,
-                Vote = new VoteNow(e.Vote, e.Motion, e.Method, e.Rule, ImmutableSortedDictionary.Create<string, Choice>(StringComparer.Ordinal),
+                Vote = new BallotBox(e.Vote, e.Motion, e.Method, e.Rule, ImmutableSortedDictionary.Create<string, Choice>(StringComparer.Ordinal),
                     ImmutableSortedDictionary.Create<string, Silence>(StringComparer.Ordinal), null, session.Top!.Wording, recorded.Time)
                 { TakenOnPaper = e.TakenOnPaper },
             },
@@ -161,7 +161,7 @@ public sealed partial class MeetingDecider
             MeetingEvent.SilenceTakenBack e => Open(session, vote => vote.Silent.ContainsKey(e.Seat.Value)
                 ? vote with { Silent = vote.Silent.Remove(e.Seat.Value) }
                 : vote with { Unanswered = vote.Unanswered.Remove(e.Seat) }),
-            MeetingEvent.HandsEntered e => Open(session, vote => vote with { Hands = new HandsNow(e.Yes, e.No, e.Abstain) }),
+            MeetingEvent.HandsEntered e => Open(session, vote => vote with { Hands = new CountedHands(e.Yes, e.No, e.Abstain) }),
             MeetingEvent.VoteClosed e => Closed(session, e),
             MeetingEvent.VoteVoided e => Voided(session, e),
 
@@ -173,19 +173,19 @@ public sealed partial class MeetingDecider
     private static Session Moved(Session session, MeetingEvent.Moved e) => After(session, Voting.Move.Make(e.Kind)) with
     {
         LastMotion = e.Motion,
-        Motions = session.Motions.Add(new MotionNow(e.Motion, e.Item, e.Seat, e.Kind, e.Words, 1, null, e.Covers)),
+        Motions = session.Motions.Add(new StatedMotion(e.Motion, e.Item, e.Seat, e.Kind, e.Words, 1, null, e.Covers)),
         Stage = session.Stage < Stage.Debate ? Stage.Debate : session.Stage,
     };
 
-    private static Session After(Session session, Move move) => session with { Floor = Course.After(Lawful.RulesOf(session), session.Floor, move) };
+    private static Session After(Session session, Move move) => session with { Floor = Course.After(Parliamentarian.RulesOf(session), session.Floor, move) };
 
     private static Session Gone(Session session) => session with { Motions = session.Motions.RemoveAt(session.Motions.Length - 1) };
 
-    private static Session Pending(Session session, int number, Func<MotionNow, MotionNow> change) =>
+    private static Session Pending(Session session, int number, Func<StatedMotion, StatedMotion> change) =>
         session with { Motions = [.. session.Motions.Select(motion => motion.Motion == number ? change(motion) : motion)] };
 
     /// <summary>What is entered for a member as they had cast it themselves is theirs.</summary>
-    private static VoteNow Voted(VoteNow vote, MeetingEvent.Voted e, bool themselves)
+    private static BallotBox Voted(BallotBox vote, MeetingEvent.Voted e, bool themselves)
     {
         var own = themselves ? vote.Own.SetItem(e.Seat.Value, e.Choice) : vote.Own;
         return vote with
@@ -198,5 +198,5 @@ public sealed partial class MeetingDecider
         };
     }
 
-    private static Session Open(Session session, Func<VoteNow, VoteNow> change) => session with { Vote = change(session.Vote!) };
+    private static Session Open(Session session, Func<BallotBox, BallotBox> change) => session with { Vote = change(session.Vote!) };
 }

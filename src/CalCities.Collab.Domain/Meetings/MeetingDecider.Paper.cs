@@ -20,7 +20,7 @@ public sealed partial class MeetingDecider
     /// <summary>Why this person may not enter what paper says, or the one who presides could not have done this now, if so.</summary>
     private static Refusal? EntersPaper(Meeting.Sitting m, Actor.Person by, Act? act = null) =>
         MeetingRights.EnterPaper.Against(ToChair(m, by)) is { } refusal ? refusal
-        : act is { } done && m.Session.Presiding is { } presiding ? Lawful.Against(m.Session, presiding, m.Session.Of(presiding), Voting.Move.Of(done))?.Refusal
+        : act is { } done && m.Session.Presiding is { } presiding ? Parliamentarian.Against(m.Session, presiding, m.Session.Of(presiding), Voting.Move.Of(done))?.Refusal
         : null;
 
     private static bool IsOnPaper(Session session, int number) =>

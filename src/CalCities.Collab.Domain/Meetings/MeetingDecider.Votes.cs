@@ -18,10 +18,10 @@ public sealed partial class MeetingDecider
 
     /// <summary>More may be asked of a motion of substance than the body's rule does, never less.</summary>
     private static bool MayNeed(Session session, MotionKind kind, Threshold? needs) =>
-        needs is null || (Lawful.Disposes(session, kind) && needs.IsReachable && Enum.IsDefined(needs.Base) && needs.AsksAtLeast(session.Rules.Main));
+        needs is null || (Parliamentarian.Disposes(session, kind) && needs.IsReachable && Enum.IsDefined(needs.Base) && needs.AsksAtLeast(session.Rules.Main));
 
     private static VotingRule RuleOf(Session session, MotionKind kind, Threshold? needs) =>
-        Lawful.RuleOf(session, kind) is var rule && needs is null ? rule : rule with { Threshold = needs, Cite = "as stated by the chair for this motion" };
+        Parliamentarian.RuleOf(session, kind) is var rule && needs is null ? rule : rule with { Threshold = needs, Cite = "as stated by the chair for this motion" };
 
     private static Decision<MeetingEvent> Cast(Meeting.Sitting m, MeetingCommand.Cast c, Actor.Person by) =>
         m.Session.Vote is not { } vote || vote.Vote != c.Vote ? NotOpen(m, c.Seat, by)
@@ -41,39 +41,39 @@ public sealed partial class MeetingDecider
         : vote.Own.TryGetValue(c.Seat.Value, out var own) ? new MeetingEvent.Voted(c.Vote, c.Seat, own) { HasBlindReceipt = true }
         : new MeetingEvent.BallotTakenOut(c.Vote, c.Seat);
 
-    private static Refusal? MayEnter(Meeting.Sitting m, VoteNow vote, Members.MemberId seat, Actor.Person by) =>
+    private static Refusal? MayEnter(Meeting.Sitting m, BallotBox vote, Members.MemberId seat, Actor.Person by) =>
         TakesPart(m, seat, by, vote.TakenOnPaper is null ? MeetingRights.TakePart : MeetingRights.EnterPaper, Voting.Move.Of(Act.Vote));
 
     /// <summary>The member votes as it was entered for them: from then on it is theirs, and nobody takes it out.</summary>
-    private static bool Confirms(Session session, VoteNow vote, Members.MemberId seat, Actor.Person by) =>
+    private static bool Confirms(Session session, BallotBox vote, Members.MemberId seat, Actor.Person by) =>
         vote.TakenOnPaper is null && vote.Entered.Contains(seat) && session.EntryOf(seat, by.NameInLog) == EnteredBy.Themselves;
 
     /// <summary>All others are accounted for and stand evenly: the one who breaks ties may change the ballot that did.</summary>
-    internal static bool IsTied(Session session, VoteNow vote) => Unaccounted(session, vote).IsEmpty && IsEven(session, vote);
+    internal static bool IsTied(Session session, BallotBox vote) => Unaccounted(session, vote).IsEmpty && IsEven(session, vote);
 
     /// <summary>As many Yes as No, without the one who breaks ties and without who takes no part.</summary>
-    private static bool IsEven(Session session, VoteNow vote)
+    private static bool IsEven(Session session, BallotBox vote)
     {
         var others = OfWhoTakesPart(session, vote).Where(ballot => session.FindEver(new(ballot.Key))!.Occupant != session.Presiding).Select(ballot => ballot.Value).ToArray();
         return others.Count(choice => choice == Choice.Yes) == others.Count(choice => choice == Choice.No);
     }
 
     /// <summary>By the body's rule the one who presides has a vote only in a tie; but a finding of all who are present is not one without them (Gov. Code 54954.2(b)(2)).</summary>
-    public static bool OnlyBreaksTies(Session session, VoteNow vote, SeatNow seat) => OnlyBreaksTies(session, seat) && MotionOf(session, vote)?.Kind != MotionKind.OffAgenda;
+    public static bool OnlyBreaksTies(Session session, BallotBox vote, MeetingSeat seat) => OnlyBreaksTies(session, seat) && MotionOf(session, vote)?.Kind != MotionKind.OffAgenda;
 
-    private static bool OnlyBreaksTies(Session session, SeatNow seat) => session.Rules.ChairBreaksTies && seat.Occupant == session.Presiding;
+    private static bool OnlyBreaksTies(Session session, MeetingSeat seat) => session.Rules.ChairBreaksTies && seat.Occupant == session.Presiding;
 
     /// <summary>There is no tie to break: a ballot of who only breaks ties doesn't count, though others may have changed theirs only after it.</summary>
-    public static bool HasNoTie(Session session, VoteNow vote, SeatNow seat) => OnlyBreaksTies(session, vote, seat) && !IsEven(session, vote);
+    public static bool HasNoTie(Session session, BallotBox vote, MeetingSeat seat) => OnlyBreaksTies(session, vote, seat) && !IsEven(session, vote);
 
     /// <summary>The ballots of a vote as they count now.</summary>
-    public static ImmutableSortedDictionary<string, Choice> Counting(Session session, VoteNow vote) =>
+    public static ImmutableSortedDictionary<string, Choice> Counting(Session session, BallotBox vote) =>
         // Each of an assembly's followers counts anew: nobody is looked up where the rule is another.
         !session.Rules.ChairBreaksTies ? OfWhoTakesPart(session, vote)
         : OfWhoTakesPart(session, vote).RemoveRange(vote.Ballots.Keys.Where(seat => HasNoTie(session, vote, session.FindEver(new(seat))!)));
 
     /// <summary>Without the ballots of those who have named an interest since.</summary>
-    private static ImmutableSortedDictionary<string, Choice> OfWhoTakesPart(Session session, VoteNow vote) =>
+    private static ImmutableSortedDictionary<string, Choice> OfWhoTakesPart(Session session, BallotBox vote) =>
         session.Recusals.IsEmpty ? vote.Ballots : vote.Ballots.RemoveRange(vote.Ballots.Keys.Where(seat => session.IsOut(vote.CastBy(session.FindEver(new(seat))!))));
 
     private static Decision<MeetingEvent> Object(Meeting.Sitting m, MeetingCommand.Object c, Actor.Person by) =>
@@ -83,7 +83,7 @@ public sealed partial class MeetingDecider
 
     /// <summary>Of a vote that is not open, who may not act for the seat learns no more than that.</summary>
     private static Refusal NotOpen(Meeting.Sitting m, Members.MemberId seat, Actor.Person by) =>
-        MeetingRights.TakePart.Against(MeetingRights.To(by, m.Book.Group, m.Session.Find(seat), m.Session)) ?? MeetingRefusals.NoSuchVote;
+        MeetingRights.TakePart.Against(MeetingRights.To(by, m.Plan.Group, m.Session.Find(seat), m.Session)) ?? MeetingRefusals.NoSuchVote;
 
     /// <summary>The first call that nobody answers. On paper nobody is called here: the sheet says who did not vote.</summary>
     private static Decision<MeetingEvent> CallAgain(Meeting.Sitting m, MeetingCommand.CallAgain c, Actor.Person by) =>
@@ -111,7 +111,7 @@ public sealed partial class MeetingDecider
         MeetingRights.KeepRoll.Against(ToChair(m, by)) is { } refusal ? refusal
         : m.Session.Vote is not { Method: VoteMethod.HandCount } vote || vote.Vote != c.Vote ? MeetingRefusals.NotByHands
         : c.Yes < 0 || c.No < 0 || c.Abstain < 0 || (long)c.Yes + c.No + c.Abstain > m.Session.Attending ? MeetingRefusals.HandsDontFit
-        : vote.Hands == new HandsNow(c.Yes, c.No, c.Abstain) ? Decision<MeetingEvent>.Accept()
+        : vote.Hands == new CountedHands(c.Yes, c.No, c.Abstain) ? Decision<MeetingEvent>.Accept()
         : new MeetingEvent.HandsEntered(c.Vote, c.Yes, c.No, c.Abstain);
 
     private static Decision<MeetingEvent> CloseVote(Meeting.Sitting m, MeetingCommand.CloseVote c, Actor.Person by, Circumstances given)
@@ -151,10 +151,10 @@ public sealed partial class MeetingDecider
         var closed = new MeetingEvent.VoteClosed(c.Vote, why)
         {
             Apart = why.Outcome == VoteOutcome.Adopted ? ApartOf(session, vote, motion) : null,
-            Pulled = why.Outcome == VoteOutcome.Adopted && motion.Kind == MotionKind.Reconsider ? PulledFrom(Lawful.LastDecision(session), m.Book) : null,
+            Pulled = why.Outcome == VoteOutcome.Adopted && motion.Kind == MotionKind.Reconsider ? PulledFrom(Parliamentarian.LastDecision(session), m.Plan) : null,
         };
         var after = Closed(session, closed);
-        return Decision<MeetingEvent>.Accept([closed, .. Resolved(m, after, c.Vote), .. MinutesSettled(m.Book, session, after), .. follows]);
+        return Decision<MeetingEvent>.Accept([closed, .. Resolved(m, after, c.Vote), .. MinutesSettled(m.Plan, session, after), .. follows]);
     }
 
     /// <summary>Someone is recused from this item of the calendar, or recorded on it otherwise than on the rest.</summary>
@@ -162,24 +162,24 @@ public sealed partial class MeetingDecider
         session.Recusals.Values.Any(items => items.ContainsKey(item)) || session.Exceptions.GetValueOrDefault(item) is { } apart && apart.Values.Any(choice => choice != Choice.Yes);
 
     /// <summary>A tie on one item fails: the next calendar would be another motion, and the item tied on it again without end.</summary>
-    private static ImmutableArray<ItemOutcome>? ApartOf(Session session, VoteNow vote, MotionNow motion) =>
+    private static ImmutableArray<ItemOutcome>? ApartOf(Session session, BallotBox vote, StatedMotion motion) =>
         vote.Method != VoteMethod.HandCount && motion.Covers.Where(item => StandsApart(session, item))
             .Select(item => new ItemOutcome(item, Derivation.Of(vote.Rule with { Tie = TieRule.Fails }, ByName(session, vote, item)))).ToImmutableArray()
             is { IsEmpty: false } apart ? apart : null;
 
     /// <summary>What has been pulled from a calendar after it was voted on.</summary>
-    private static ImmutableArray<int>? PulledFrom(VoteDone? calendar, AgendaBook book) =>
-        calendar?.Motion.Covers.Where(book.Pulled.Contains).ToImmutableArray() is { IsEmpty: false } pulled ? pulled : null;
+    private static ImmutableArray<int>? PulledFrom(VoteDone? calendar, MeetingPlan plan) =>
+        calendar?.Motion.Covers.Where(plan.Pulled.Contains).ToImmutableArray() is { IsEmpty: false } pulled ? pulled : null;
 
     /// <summary>Who is present and has neither ballot nor a word why; not the one who only breaks ties.</summary>
-    internal static ImmutableArray<SeatNow> Unaccounted(Session session, VoteNow vote) =>
+    internal static ImmutableArray<MeetingSeat> Unaccounted(Session session, BallotBox vote) =>
     [
         .. session.Taking.Where(seat => !vote.Ballots.ContainsKey(seat.Seat.Holder.Value) && !vote.Silent.ContainsKey(seat.Seat.Holder.Value)
             && !vote.Successors.ContainsKey(seat.Seat.Holder) && !OnlyBreaksTies(session, vote, seat)),
     ];
 
     /// <summary>The result of a vote as it stands, and why; a pure function of the roll, the ballots and the rule.</summary>
-    public static Derivation WhyOf(Session session, VoteNow vote)
+    public static Derivation WhyOf(Session session, BallotBox vote)
     {
         if (vote.Method == VoteMethod.HandCount)
         {
@@ -192,20 +192,20 @@ public sealed partial class MeetingDecider
     }
 
     /// <summary>How many must agree to a finding hangs on how many are there when it is decided, not when it was put.</summary>
-    private static VotingRule RuleNow(Session session, VoteNow vote, Count count) =>
+    private static VotingRule RuleNow(Session session, BallotBox vote, Count count) =>
         MotionOf(session, vote)?.Kind == MotionKind.OffAgenda ? vote.Rule with { Threshold = OffAgenda.Threshold(Tally.Of(vote.Rule, count).Present, session.Filled) } : vote.Rule;
 
-    private static MotionNow? MotionOf(Session session, VoteNow vote) =>
+    private static StatedMotion? MotionOf(Session session, BallotBox vote) =>
         session.Top is { } top && top.Motion == vote.Motion ? top : session.Results.FirstOrDefault(done => done.Vote.Vote == vote.Vote)?.Motion;
 
-    private static Count ByHand(HandsNow hands, Count roll) => Count.ByHand(
+    private static Count ByHand(CountedHands hands, Count roll) => Count.ByHand(
         hands.Yes, hands.No, hands.Abstain, roll.Voted + roll.NotVoting + roll.Unreachable, roll.Membership, roll.Seats, roll.Recused);
 
     /// <summary>
     /// Each seat of the body once, where it stands; who never checked in is not named. A ballot stands though its seat has left the room since, or another sits there; a recusal declared late by who cast it takes it out.
     /// Of one item of a consent calendar: as its seats are recorded on it. By consent, when nobody objected, each who is present agrees; but the one who only breaks ties has no say in it.
     /// </summary>
-    private static ImmutableArray<RollLine> ByName(Session session, VoteNow vote, int? item)
+    private static ImmutableArray<RollLine> ByName(Session session, BallotBox vote, int? item)
     {
         var counting = Counting(session, vote);
         return
@@ -228,38 +228,38 @@ public sealed partial class MeetingDecider
         : m.Session.Results.LastOrDefault(done => done.Vote.Vote == c.Vote) is { Voided: not null } ? Decision<MeetingEvent>.Accept()
         : (m.Session.Vote ?? m.Session.Results.LastOrDefault()?.Vote)?.Vote != c.Vote ? MeetingRefusals.NoSuchVote
         : Preside(m, by, Voting.Move.Of(Act.VoidVote)) is { } refusal ? refusal
-        : m.Session.Vote is null && BroughtBack(m.Session).Any(motion => motion.Covers.Any(m.Book.Pulled.Contains)) ? MeetingRefusals.PulledSince
-        : m.Session.Vote is null && PutOff(m.Session.Results[^1]) is { } item && m.Book.Find(item) is null ? MeetingRefusals.GoneSince
+        : m.Session.Vote is null && BroughtBack(m.Session).Any(motion => motion.Covers.Any(m.Plan.Pulled.Contains)) ? MeetingRefusals.PulledSince
+        : m.Session.Vote is null && PutOff(m.Session.Results[^1]) is { } item && m.Plan.Find(item) is null ? MeetingRefusals.GoneSince
         : Reason(c.Reason) is not { } reason ? MeetingRefusals.BadReason
         : Voided(m, new MeetingEvent.VoteVoided(c.Vote, reason, Line(m, by)));
 
     /// <summary>The motions that are pending or decided again, as they were, when the last vote is void.</summary>
-    private static IEnumerable<MotionNow> BroughtBack(Session session) => session.Results[^1] is var last && Reopened(session, last) is { } again ? last.Motions.Append(again.Motion) : last.Motions;
+    private static IEnumerable<StatedMotion> BroughtBack(Session session) => session.Results[^1] is var last && Reopened(session, last) is { } again ? last.Motions.Append(again.Motion) : last.Motions;
 
     private static Decision<MeetingEvent> Voided(Meeting.Sitting m, MeetingEvent.VoteVoided voided)
     {
         var after = Voided(m.Session, voided);
-        return Decision<MeetingEvent>.Accept([voided, .. Resolved(m, after, voided.Vote), .. MinutesSettled(m.Book, m.Session, after)]);
+        return Decision<MeetingEvent>.Accept([voided, .. Resolved(m, after, voided.Vote), .. MinutesSettled(m.Plan, m.Session, after)]);
     }
 
     /// <summary>What the body's decisions on measures stand at otherwise after a vote than before it. Only the main motion, as finally adopted, or a substitute that disposes of it, decides.</summary>
     private static IEnumerable<MeetingEvent> Resolved(Meeting.Sitting m, Session after, int vote)
     {
-        var before = Resolutions(m.Book, m.Session).ToDictionary(known => (known.Motion, known.On.Item), known => known.On.Standing);
-        return from now in Resolutions(m.Book, after)
+        var before = Resolutions(m.Plan, m.Session).ToDictionary(known => (known.Motion, known.On.Item), known => known.On.Standing);
+        return from now in Resolutions(m.Plan, after)
                where before.GetValueOrDefault((now.Motion, now.On.Item)) != now.On.Standing
                group now.On by now.Motion into motion
-               select new MeetingEvent.Resolved(vote, motion.Key, m.Book.Group, m.Book.GroupName, m.Session.Power, [.. motion]);
+               select new MeetingEvent.Resolved(vote, motion.Key, m.Plan.Group, m.Plan.GroupName, m.Session.Power, [.. motion]);
     }
 
-    private static IEnumerable<(int Motion, Resolution On)> Resolutions(AgendaBook book, Session session) =>
+    private static IEnumerable<(int Motion, Resolution On)> Resolutions(MeetingPlan plan, Session session) =>
         from done in session.Results
-        where Lawful.Disposes(session, done.Motion.Kind)
+        where Parliamentarian.Disposes(session, done.Motion.Kind)
         from item in done.Motion.Covers.IsEmpty ? done.Motion.Item is { } only ? [only] : [] : done.Motion.Covers
         group done by (done.Motion.Motion, Item: item) into votes
         let decided = votes.LastOrDefault(done => done is { Voided: null, Why.Outcome: VoteOutcome.Adopted or VoteOutcome.Rejected })
         let motion = (decided ?? votes.Last()).Motion
-        let text = book.Find(votes.Key.Item)
+        let text = plan.Find(votes.Key.Item)
         where text?.Text.Bill is not null
         let words = motion.Covers.IsEmpty ? motion.Words : text.Text.Recommends
         where words?.Position is not null
@@ -268,7 +268,7 @@ public sealed partial class MeetingDecider
     /// <summary>What is reconsidered is suspended until its item is decided otherwise: then it is gone.</summary>
     private static ResolutionStanding StandingOf(Session session, VoteDone? decided, int item) =>
         decided is null || decided.Apart.Any(apart => apart.Item == item && !apart.Why.IsDecided) ? ResolutionStanding.TakenBack
-        : decided.IsReconsidered ? session.Results.Any(later => later.Vote.Vote > decided.Vote.Vote && (later.Motion.Covers.IsEmpty ? later.Motion.Item == item : later.Motion.Covers.Contains(item)) && Lawful.Decides(session, later)) ? ResolutionStanding.TakenBack : ResolutionStanding.Suspended
+        : decided.IsReconsidered ? session.Results.Any(later => later.Vote.Vote > decided.Vote.Vote && (later.Motion.Covers.IsEmpty ? later.Motion.Item == item : later.Motion.Covers.Contains(item)) && Parliamentarian.Decides(session, later)) ? ResolutionStanding.TakenBack : ResolutionStanding.Suspended
         : (decided.Apart.FirstOrDefault(apart => apart.Item == item)?.Why ?? decided.Why!).Outcome switch
         {
             VoteOutcome.Adopted => ResolutionStanding.Adopted,
@@ -283,7 +283,7 @@ public sealed partial class MeetingDecider
         var next = session with
         {
             Vote = null,
-            Floor = Course.Closed(Lawful.RulesOf(session), session.Floor, e.Why.Outcome),
+            Floor = Course.Closed(Parliamentarian.RulesOf(session), session.Floor, e.Why.Outcome),
             Results = session.Results.Add(new VoteDone(vote, motion, e.Why, null, false, session.Motions) { Apart = e.Apart ?? [] }),
         };
         return (e.Why.Outcome, motion.Kind) switch
@@ -291,7 +291,7 @@ public sealed partial class MeetingDecider
             (VoteOutcome.NoQuorum or VoteOutcome.VoteAgain, _) => next,
             (VoteOutcome.Rejected, _) => next with { Motions = below },
             (_, MotionKind.Amend) => next with { Motions = Reworded(below, below.Length - 1, motion.Words) },
-            (_, MotionKind.Substitute) when !Lawful.RulesOf(session).SubstituteDisposes => next with { Motions = Reworded([below[0]], 0, motion.Words) },
+            (_, MotionKind.Substitute) when !Parliamentarian.RulesOf(session).SubstituteDisposes => next with { Motions = Reworded([below[0]], 0, motion.Words) },
             (_, MotionKind.Main or MotionKind.Substitute) => next with { Motions = [], Finished = session.Finished.Union(DoneWith(motion, e.Apart ?? [])) },
             (_, MotionKind.Table or MotionKind.ObjectToConsideration) when session is { Item: { } item, Floor.Item: { } left } => next with { Motions = [], Before = session.Before.SetItem(item, left) },
             (_, MotionKind.Table or MotionKind.ObjectToConsideration or MotionKind.Adjourn) => next with { Motions = [] },
@@ -301,9 +301,9 @@ public sealed partial class MeetingDecider
                 Ruling = ruling with { IsWellTaken = !ruling.IsWellTaken },
                 Floor = ruling.PutInOrder is { } lifted ? next.Floor with { RuledInOrder = next.Floor.RuledInOrder.Remove(lifted) } : next.Floor,
             },
-            (_, MotionKind.Reconsider) when Lawful.LastDecision(session) is { } again && again.Motion.Covers.RemoveRange(e.Pulled ?? []) is var left => next with
+            (_, MotionKind.Reconsider) when Parliamentarian.LastDecision(session) is { } again && again.Motion.Covers.RemoveRange(e.Pulled ?? []) is var left => next with
             {
-                Motions = Lawful.RulesOf(session).ReconsideredReturns ? [again.Motion with { Wording = again.Motion.Wording + 1, Covers = left }] : [],
+                Motions = Parliamentarian.RulesOf(session).ReconsideredReturns ? [again.Motion with { Wording = again.Motion.Wording + 1, Covers = left }] : [],
                 Results = [.. next.Results.Select(done => done.Vote.Vote == again.Vote.Vote ? done with { IsReconsidered = true } : done)],
                 Finished = session.Finished.Except(left),
             },
@@ -312,7 +312,7 @@ public sealed partial class MeetingDecider
     }
 
     /// <summary>What an adopted calendar leaves nothing to do on: not an item whose own result decides nothing.</summary>
-    private static IEnumerable<int> DoneWith(MotionNow calendar, ImmutableArray<ItemOutcome> apart) => calendar.Covers.Except(apart.Where(item => !item.Why.IsDecided).Select(item => item.Item));
+    private static IEnumerable<int> DoneWith(StatedMotion calendar, ImmutableArray<ItemOutcome> apart) => calendar.Covers.Except(apart.Where(item => !item.Why.IsDecided).Select(item => item.Item));
 
     /// <summary>An item by which an adopted calendar was called, and whose own result decides nothing; when it has been up before, the chair is done with it.</summary>
     private static bool IsLeftOpen(Session session, int item) =>
@@ -325,7 +325,7 @@ public sealed partial class MeetingDecider
     /// <summary>The item that this vote put off or kept from being taken up.</summary>
     private static int? PutOff(VoteDone done) => done is { Motion.Kind: MotionKind.Table or MotionKind.ObjectToConsideration, Why.Outcome: VoteOutcome.Adopted } ? done.Motion.Item : null;
 
-    private static ImmutableArray<MotionNow> Reworded(ImmutableArray<MotionNow> motions, int at, MotionWords words) =>
+    private static ImmutableArray<StatedMotion> Reworded(ImmutableArray<StatedMotion> motions, int at, MotionWords words) =>
         motions.SetItem(at, motions[at] with { Words = words, Wording = motions[at].Wording + 1 });
 
     private static Session Voided(Session session, MeetingEvent.VoteVoided e)
@@ -355,7 +355,7 @@ public sealed partial class MeetingDecider
             return refusal;
         if (m.Session.Vote is not { Method: VoteMethod.RollCall } vote || vote.Vote != c.Vote)
             return MeetingRefusals.NoSuchVote;
-        if (Lawful.Against(m.Session, Voting.Move.Of(Act.Vote)) is { } nobodyCouldVote)
+        if (Parliamentarian.Against(m.Session, Voting.Move.Of(Act.Vote)) is { } nobodyCouldVote)
             return nobodyCouldVote.Refusal;
         var silent = Unaccounted(m.Session, vote).Select(seat => seat.Seat.Holder).Intersect(c.Seats).ToImmutableArray();
         return silent.IsEmpty ? Decision<MeetingEvent>.Accept() : new MeetingEvent.AllMarkedSilent(c.Vote, silent);

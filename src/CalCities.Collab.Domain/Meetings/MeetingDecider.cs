@@ -45,7 +45,7 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
 
     private static readonly ImmutableSortedSet<int> NoItems = [];
 
-    private static readonly ImmutableSortedDictionary<int, RecusalNow> NoRecusals = ImmutableSortedDictionary<int, RecusalNow>.Empty;
+    private static readonly ImmutableSortedDictionary<int, Recusal> NoRecusals = ImmutableSortedDictionary<int, Recusal>.Empty;
 
     private static readonly ImmutableSortedDictionary<string, Choice> NoExceptions = ImmutableSortedDictionary.Create<string, Choice>(StringComparer.Ordinal);
 
@@ -80,19 +80,19 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
             (Meeting.Cancelled or Meeting.Adjourned, _) => MeetingRefusals.HasEnded,
 
             (_, MeetingCommand.Rearrange or MeetingCommand.Cancel or MeetingCommand.AddItem or MeetingCommand.ChangeItem or MeetingCommand.MoveItem or MeetingCommand.RemoveItem or MeetingCommand.TableItem or MeetingCommand.PostAgenda)
-                when MeetingRights.Keep.Against(by.Standing.To(BookOf(state).Group)) is { } refusal => refusal,
-            (_, MeetingCommand.Rearrange c) when !HasBegun(state) || (c.Starts == BookOf(state).Starts && PlainText.Line(c.Title) == BookOf(state).Title) => Rearrange(BookOf(state), c, by, given),
+                when MeetingRights.Keep.Against(by.Standing.To(PlanOf(state).Group)) is { } refusal => refusal,
+            (_, MeetingCommand.Rearrange c) when !HasBegun(state) || (c.Starts == PlanOf(state).Starts && PlainText.Line(c.Title) == PlanOf(state).Title) => Rearrange(PlanOf(state), c, by, given),
             (_, MeetingCommand.Rearrange) => MeetingRefusals.BegunAlready,
-            (_, MeetingCommand.Cancel c) when !HasBegun(state) => Reason(c.Reason) is { } reason ? new MeetingEvent.Cancelled(reason, Line(state, by)) { Group = BookOf(state).Group, Unfinished = Unfinished(BookOf(state), null) } : MeetingRefusals.BadReason,
+            (_, MeetingCommand.Cancel c) when !HasBegun(state) => Reason(c.Reason) is { } reason ? new MeetingEvent.Cancelled(reason, Line(state, by)) { Group = PlanOf(state).Group, Unfinished = Unfinished(PlanOf(state), null) } : MeetingRefusals.BadReason,
             (_, MeetingCommand.Cancel) => MeetingRefusals.BegunAlready,
             (_, MeetingCommand.AddItem c) => AddItem(state, new MeetingCommand.AddItem(c.Item with { Print = null }), Line(state, by), given),
             (_, MeetingCommand.ChangeItem c) => ChangeItem(state, c, by, given),
             (_, MeetingCommand.MoveItem c) => MoveItem(state, c),
             (_, MeetingCommand.RemoveItem c) => Untouched(state, c.Item) is { } refusal ? refusal : new MeetingEvent.ItemRemoved(c.Item),
             (_, MeetingCommand.TableItem c) => TableItem(state, c, by, given),
-            (_, MeetingCommand.PostAgenda) => PostAgenda(BookOf(state), by, given),
+            (_, MeetingCommand.PostAgenda) => PostAgenda(PlanOf(state), by, given),
 
-            (_, MeetingCommand.OpenRoll c) when !HasBegun(state) => OpenRoll(BookOf(state), c, by, given),
+            (_, MeetingCommand.OpenRoll c) when !HasBegun(state) => OpenRoll(PlanOf(state), c, by, given),
             (_, MeetingCommand.OpenRoll) => MeetingRefusals.BegunAlready,
             (Meeting.Planned, _) => MeetingRefusals.NotSitting,
             (Meeting.Sitting m, _) => Decide(m, command, by, given),
@@ -179,46 +179,46 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
         (state, recorded.Event) switch
         {
             (Meeting.Sitting or Meeting.Adjourned, MeetingEvent.LineCorrected or MeetingEvent.MinutesAdopted or MeetingEvent.AdoptionUndone or MeetingEvent.MinutesApproved or MeetingEvent.ApprovalUndone) => state,
-            (Meeting.Unscheduled, MeetingEvent.Scheduled e) => new Meeting.Planned(new AgendaBook(
+            (Meeting.Unscheduled, MeetingEvent.Scheduled e) => new Meeting.Planned(new MeetingPlan(
                 e.Group, e.GroupName, e.Title, e.IsSpecial, e.Starts, e.Place, e.NoticeHours, [], 0, NoItems, NoItems, 0, false, false)),
-            (_, MeetingEvent.Rearranged e) => WithBook(state, book => book with { Title = e.Title, Starts = e.Starts, Place = e.Place, IsChanged = true }),
-            (_, MeetingEvent.Cancelled) => new Meeting.Cancelled(BookOf(state)),
-            (_, MeetingEvent.ItemAdded e) => WithBook(state, book => book with { Items = book.Items.Add(e.Item), LastItem = e.Item.Item, IsChanged = true }),
-            (_, MeetingEvent.ItemChanged e) => WithBook(state, book => book with
+            (_, MeetingEvent.Rearranged e) => WithBook(state, plan => plan with { Title = e.Title, Starts = e.Starts, Place = e.Place, IsChanged = true }),
+            (_, MeetingEvent.Cancelled) => new Meeting.Cancelled(PlanOf(state)),
+            (_, MeetingEvent.ItemAdded e) => WithBook(state, plan => plan with { Items = plan.Items.Add(e.Item), LastItem = e.Item.Item, IsChanged = true }),
+            (_, MeetingEvent.ItemChanged e) => WithBook(state, plan => plan with
             {
-                Items = [.. book.Items.Select(item => item.Item == e.Item.Item ? e.Item : item)],
+                Items = [.. plan.Items.Select(item => item.Item == e.Item.Item ? e.Item : item)],
                 IsChanged = true,
             }),
-            (_, MeetingEvent.ItemMoved e) => WithBook(state, book => book with { Items = Moved(book.Items, e.Item, e.Place), IsChanged = true }),
-            (_, MeetingEvent.ItemRemoved e) => WithBook(state, book => book with { Items = book.Items.RemoveAll(item => item.Item == e.Item), IsChanged = true }),
-            (_, MeetingEvent.ItemTabled e) => WithBook(state, book => book with
+            (_, MeetingEvent.ItemMoved e) => WithBook(state, plan => plan with { Items = Moved(plan.Items, e.Item, e.Place), IsChanged = true }),
+            (_, MeetingEvent.ItemRemoved e) => WithBook(state, plan => plan with { Items = plan.Items.RemoveAll(item => item.Item == e.Item), IsChanged = true }),
+            (_, MeetingEvent.ItemTabled e) => WithBook(state, plan => plan with
             {
-                Items = book.Items.RemoveAll(item => item.Item == e.Item.Item),
-                Tabled = book.Tabled.Add(new TabledItem(e.Item, e.To, e.ToTitle, e.ToStarts)),
+                Items = plan.Items.RemoveAll(item => item.Item == e.Item.Item),
+                Tabled = plan.Tabled.Add(new TabledItem(e.Item, e.To, e.ToTitle, e.ToStarts)),
                 IsChanged = true,
             }),
-            (_, MeetingEvent.ItemTakenOver e) => WithBook(state, book => book with
+            (_, MeetingEvent.ItemTakenOver e) => WithBook(state, plan => plan with
             {
-                Items = book.Items.Add(e.Item),
+                Items = plan.Items.Add(e.Item),
                 LastItem = e.Item.Item,
-                TakenOver = book.TakenOver.Add(new TakenItem(e.From, e.FromItem)),
+                TakenOver = plan.TakenOver.Add(new TakenItem(e.From, e.FromItem)),
                 IsChanged = true,
             }),
-            (_, MeetingEvent.AgendaPosted e) => WithBook(state, book => book with
+            (_, MeetingEvent.AgendaPosted e) => WithBook(state, plan => plan with
             {
                 Revision = e.Revision,
                 Published = e.Items,
-                Postings = Kept(book.Postings.Add(new PostedAgenda(e.Revision, e.Items, recorded.Time, e.InTime, book.Title, book.Starts, book.Place))),
+                Postings = Kept(plan.Postings.Add(new PostedAgenda(e.Revision, e.Items, recorded.Time, e.InTime, plan.Title, plan.Starts, plan.Place))),
                 IsChanged = false,
             }),
             (Meeting.Sitting m, MeetingEvent.ItemPulled e) => Pulled(m, e.Item),
-            (_, MeetingEvent.RollOpened e) => new Meeting.Sitting(BookOf(state), SessionOf(e, (state as Meeting.Sitting)?.Session)),
-            (Meeting.Sitting m, MeetingEvent.RollClosed) => new Meeting.Planned(m.Book),
-            (Meeting.Sitting m, MeetingEvent.Adjourned) => new Meeting.Adjourned(m.Book, Spoke(m.Session, recorded.Time) with { Item = null, Speech = null, Speakers = [] }),
+            (_, MeetingEvent.RollOpened e) => new Meeting.Sitting(PlanOf(state), SessionOf(e, (state as Meeting.Sitting)?.Session)),
+            (Meeting.Sitting m, MeetingEvent.RollClosed) => new Meeting.Planned(m.Plan),
+            (Meeting.Sitting m, MeetingEvent.Adjourned) => new Meeting.Adjourned(m.Plan, Spoke(m.Session, recorded.Time) with { Item = null, Speech = null, Speakers = [] }),
             // The calendar was called by an item that somebody pulled, or that was left undecided apart from the rest: that one is still to be taken up.
-            (Meeting.Sitting { Session.Floor.Item.Kind: ItemKind.Consent } m, MeetingEvent.ItemFinished e) when m.Book.Pulled.Contains(e.Item) || IsLeftOpen(m.Session, e.Item) =>
+            (Meeting.Sitting { Session.Floor.Item.Kind: ItemKind.Consent } m, MeetingEvent.ItemFinished e) when m.Plan.Pulled.Contains(e.Item) || IsLeftOpen(m.Session, e.Item) =>
                 m with { Session = Fold(m.Session, recorded) with { Finished = m.Session.Finished } },
-            (Meeting.Sitting m, MeetingEvent.ItemCalled e) => m with { Session = Called(m.Book, Spoke(m.Session, recorded.Time), e.Item) },
+            (Meeting.Sitting m, MeetingEvent.ItemCalled e) => m with { Session = Called(m.Plan, Spoke(m.Session, recorded.Time), e.Item) },
             (Meeting.Sitting m, _) => m with { Session = Fold(m.Session, recorded) },
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
@@ -226,12 +226,12 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
     public static Fact? Tell(Meeting state) => state switch
     {
         Meeting.Unscheduled => null,
-        Meeting.Sitting { Session: var session, Book: var book } => Told(book, book.InTime && session.Phase == Phase.InSession, false, session.Item is { } item ? book.Find(item)?.Text.Bill?.Value : null),
-        _ => Told(BookOf(state), false, state is Meeting.Adjourned or Meeting.Cancelled, null) with { HasMinutes = state is Meeting.Adjourned, IsCancelled = state is Meeting.Cancelled },
+        Meeting.Sitting { Session: var session, Plan: var plan } => Told(plan, plan.InTime && session.Phase == Phase.InSession, false, session.Item is { } item ? plan.Find(item)?.Text.Bill?.Value : null),
+        _ => Told(PlanOf(state), false, state is Meeting.Adjourned or Meeting.Cancelled, null) with { HasMinutes = state is Meeting.Adjourned, IsCancelled = state is Meeting.Cancelled },
     };
 
-    private static MeetingFact Told(AgendaBook book, bool isNoticed, bool hasEnded, string? subject) =>
-        new(book.Group, book.Title, book.Starts, isNoticed, hasEnded, subject) { Published = book.Published, Revision = book.Revision, Place = book.Place, GroupName = book.GroupName, HasApprovedMinutes = book.Minutes.Approved is not null, Postings = book.Postings, NoticeHours = book.NoticeHours };
+    private static MeetingFact Told(MeetingPlan plan, bool isNoticed, bool hasEnded, string? subject) =>
+        new(plan.Group, plan.Title, plan.Starts, isNoticed, hasEnded, subject) { Published = plan.Published, Revision = plan.Revision, Place = plan.Place, GroupName = plan.GroupName, HasApprovedMinutes = plan.Minutes.Approved is not null, Postings = plan.Postings, NoticeHours = plan.NoticeHours };
 
     private static Decision<MeetingEvent> Schedule(MeetingCommand.Schedule c, Actor.Person by, Circumstances given)
     {
@@ -245,27 +245,27 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
                 Byline.Of(by.Standing, c.Group));
     }
 
-    private static Decision<MeetingEvent> Rearrange(AgendaBook book, MeetingCommand.Rearrange c, Actor.Person by, Circumstances given)
+    private static Decision<MeetingEvent> Rearrange(MeetingPlan plan, MeetingCommand.Rearrange c, Actor.Person by, Circumstances given)
     {
         var title = PlainText.Line(c.Title);
         return IsBlank(title, MaxTitleLength) ? MeetingRefusals.BadTitle
             : Cleaned(c.Place) is not { } place ? MeetingRefusals.BadPlace
-            : c.Starts != book.Starts && c.Starts <= given.Time ? MeetingRefusals.InThePast
-            : title == book.Title && c.Starts == book.Starts && place == book.Place ? Decision<MeetingEvent>.Accept()
-            : new MeetingEvent.Rearranged(title, c.Starts, place, Byline.Of(by.Standing, book.Group)) { Group = book.Group };
+            : c.Starts != plan.Starts && c.Starts <= given.Time ? MeetingRefusals.InThePast
+            : title == plan.Title && c.Starts == plan.Starts && place == plan.Place ? Decision<MeetingEvent>.Accept()
+            : new MeetingEvent.Rearranged(title, c.Starts, place, Byline.Of(by.Standing, plan.Group)) { Group = plan.Group };
     }
 
     private static Decision<MeetingEvent> AddItem(Meeting state, MeetingCommand.AddItem c, Byline by, Circumstances given) =>
-        BookOf(state).Items.Length >= MaxItems ? MeetingRefusals.TooManyItems
+        PlanOf(state).Items.Length >= MaxItems ? MeetingRefusals.TooManyItems
         : Unacceptable(c.Item, given) is { } refusal ? refusal
-        : NotToApprove(BookOf(state), c.Item.Recommends, given) is { } unapproved ? unapproved
-        : new MeetingEvent.ItemAdded(ItemOf(BookOf(state).LastItem + 1, c.Item, given) with { Source = c.Source }, by);
+        : NotToApprove(PlanOf(state), c.Item.Recommends, given) is { } unapproved ? unapproved
+        : new MeetingEvent.ItemAdded(ItemOf(PlanOf(state).LastItem + 1, c.Item, given) with { Source = c.Source }, by);
 
     private static Decision<MeetingEvent> ChangeItem(Meeting state, MeetingCommand.ChangeItem c, Actor.Person by, Circumstances given) =>
         Untouched(state, c.Item) is { } touched ? touched
         : Unacceptable(c.To, given) is { } refusal ? refusal
-        : NotToApprove(BookOf(state), c.To.Recommends, given) is { } unapproved ? unapproved
-        : new MeetingEvent.ItemChanged(Rewritten(BookOf(state).Find(c.Item)!, ItemOf(c.Item, c.To, given)), Line(state, by));
+        : NotToApprove(PlanOf(state), c.To.Recommends, given) is { } unapproved ? unapproved
+        : new MeetingEvent.ItemChanged(Rewritten(PlanOf(state).Find(c.Item)!, ItemOf(c.Item, c.To, given)), Line(state, by));
 
     /// <summary>What brought it here stays, and so does the version of the bill, for as long as the same is recommended.</summary>
     private static AgendaItem Rewritten(AgendaItem was, AgendaItem now) =>
@@ -273,7 +273,7 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
 
     private static Decision<MeetingEvent> MoveItem(Meeting state, MeetingCommand.MoveItem c)
     {
-        var items = BookOf(state).Items;
+        var items = PlanOf(state).Items;
         var place = Math.Clamp(c.Place, 1, Math.Max(1, items.Length));
         return Untouched(state, c.Item) is { } refusal ? refusal
             : items[place - 1].Item == c.Item ? Decision<MeetingEvent>.Accept()
@@ -281,14 +281,14 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
     }
 
     /// <summary>In time: the body's notice hours before the start, counted to the second.</summary>
-    private static Decision<MeetingEvent> PostAgenda(AgendaBook book, Actor.Person by, Circumstances given) =>
-        book.Items.IsEmpty ? MeetingRefusals.NothingToPost
-        : book is { Revision: > 0, IsChanged: false } ? Decision<MeetingEvent>.Accept()
-        : new MeetingEvent.AgendaPosted(book.Revision + 1, book.Items, given.Time <= book.Starts.AddHours(-book.NoticeHours), Byline.Of(by.Standing, book.Group)) { Group = book.Group };
+    private static Decision<MeetingEvent> PostAgenda(MeetingPlan plan, Actor.Person by, Circumstances given) =>
+        plan.Items.IsEmpty ? MeetingRefusals.NothingToPost
+        : plan is { Revision: > 0, IsChanged: false } ? Decision<MeetingEvent>.Accept()
+        : new MeetingEvent.AgendaPosted(plan.Revision + 1, plan.Items, given.Time <= plan.Starts.AddHours(-plan.NoticeHours), Byline.Of(by.Standing, plan.Group)) { Group = plan.Group };
 
     /// <summary>What stands against changing an item, if anything.</summary>
     private static Refusal? Untouched(Meeting state, int item) =>
-        BookOf(state).Find(item) is null ? MeetingRefusals.NoSuchItem
+        PlanOf(state).Find(item) is null ? MeetingRefusals.NoSuchItem
         : state is Meeting.Sitting { Session: var session } && (session.Item == item || session.Finished.Contains(item) || session.Motions.Any(motion => motion.Covers.Contains(item)))
             ? MeetingRefusals.ItemDone
         : null;
@@ -354,33 +354,33 @@ public sealed partial class MeetingDecider : IDecider<Meeting, MeetingCommand, M
     private static bool IsLink(string? address) =>
         address is { Length: > 0 and <= MaxPlaceLength } && Uri.TryCreate(address, UriKind.Absolute, out var uri) && uri.Scheme == Uri.UriSchemeHttps && uri.UserInfo.Length == 0;
 
-    private static Byline Line(Meeting state, Actor.Person by) => Byline.Of(by.Standing, BookOf(state).Group);
+    private static Byline Line(Meeting state, Actor.Person by) => Byline.Of(by.Standing, PlanOf(state).Group);
 
-    internal static AgendaBook BookOf(Meeting state) => state switch
+    internal static MeetingPlan PlanOf(Meeting state) => state switch
     {
-        Meeting.Planned m => m.Book,
-        Meeting.Sitting m => m.Book,
-        Meeting.Adjourned m => m.Book,
-        Meeting.Cancelled m => m.Book,
+        Meeting.Planned m => m.Plan,
+        Meeting.Sitting m => m.Plan,
+        Meeting.Adjourned m => m.Plan,
+        Meeting.Cancelled m => m.Plan,
         _ => throw new UnreachableException("A meeting that nobody scheduled keeps nothing."),
     };
 
     /// <summary>Called to order, or over: until then the roll may be opened anew, and the meeting moved or cancelled.</summary>
     private static bool HasBegun(Meeting state) => state is not (Meeting.Planned or Meeting.Sitting { Session.Phase: Phase.RollOpen });
 
-    private static Meeting WithBook(Meeting state, Func<AgendaBook, AgendaBook> change) => state switch
+    private static Meeting WithBook(Meeting state, Func<MeetingPlan, MeetingPlan> change) => state switch
     {
-        Meeting.Planned m => m with { Book = Noticed(change(m.Book)) },
-        Meeting.Sitting m => m with { Book = Noticed(change(m.Book)) },
+        Meeting.Planned m => m with { Plan = Noticed(change(m.Plan)) },
+        Meeting.Sitting m => m with { Plan = Noticed(change(m.Plan)) },
         _ => throw new UnreachableException($"The agenda can't change in {state.GetType().Name}."),
     };
 
     /// <summary>What is noticed hangs on how item and start read now, not on how they came to: a slip that is put right costs nothing.</summary>
-    private static AgendaBook Noticed(AgendaBook book)
+    private static MeetingPlan Noticed(MeetingPlan plan)
     {
-        var notices = PostedAgenda.Noticing(book.Postings, book.Starts).ToArray();
+        var notices = PostedAgenda.Noticing(plan.Postings, plan.Starts).ToArray();
         var told = notices.SelectMany(posted => posted.Items).ToLookup(item => item.Item, item => item.Text);
-        return book with { InTime = notices.Length > 0, Posted = [.. book.Items.Where(item => told[item.Item].FirstOrDefault()?.Announces(item.Text) == true).Select(item => item.Item)] };
+        return plan with { InTime = notices.Length > 0, Posted = [.. plan.Items.Where(item => told[item.Item].FirstOrDefault()?.Announces(item.Text) == true).Select(item => item.Item)] };
     }
 
     /// <summary>Of too many postings the first goes that came too late: on the others hangs what is noticed.</summary>

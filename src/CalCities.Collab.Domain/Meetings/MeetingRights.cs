@@ -98,7 +98,7 @@ public sealed class MeetingRights : IRights
         (standing.To(group) & ~(ActorKinds.AlternateSeated | ActorKinds.AlternateUnseated)) | (session is { ProTem: { } named } && named == member && session.Of(member) is not null ? ActorKinds.ViceChair : ActorKinds.Nobody);
 
     /// <summary>Who someone is to a seat of a meeting: who sits in it (its holder or a seated alternate), while they have a place in the group, its clerk or chair; recused where they take no part in the item at hand.</summary>
-    internal static ActorKinds To(Actor.Person person, GroupId group, SeatNow? seat, Session session) =>
+    internal static ActorKinds To(Actor.Person person, GroupId group, MeetingSeat? seat, Session session) =>
         ToChair(person.Member, person.Standing, group, session)
         | (seat is not { Occupant: { } sits } || sits != person.Member || person.Standing.RoleIn(group) is null ? ActorKinds.Nobody : seat.Seat.Holder == sits ? ActorKinds.Oneself : ActorKinds.AlternateSeated)
         | (session.Of(person.Member) is { } own && session.IsOut(own) ? ActorKinds.Recused : ActorKinds.Nobody);

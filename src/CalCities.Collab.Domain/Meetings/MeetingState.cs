@@ -68,29 +68,29 @@ public abstract record Meeting
     public sealed record Unscheduled : Meeting;
 
     [GenerateSerializer, Immutable, Alias("meetings.state.planned")]
-    public sealed record Planned(AgendaBook Book) : Meeting;
+    public sealed record Planned(MeetingPlan Plan) : Meeting;
 
     /// <summary>The roll is open, or it is in session.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.state.sitting")]
-    public sealed record Sitting(AgendaBook Book, Session Session) : Meeting
+    public sealed record Sitting(MeetingPlan Plan, Session Session) : Meeting
     {
         /// <summary>Until then its opening can be undone.</summary>
-        public bool HasDoneBusiness => !Book.Pulled.IsEmpty || Session is not
+        public bool HasDoneBusiness => !Plan.Pulled.IsEmpty || Session is not
         {
             Item: null, Before.IsEmpty: true, LastMotion: 0, Point: null, Ruling: null, Exceptions.IsEmpty: true, Speech: null, Spoken: [],
         };
     }
 
     [GenerateSerializer, Immutable, Alias("meetings.state.adjourned")]
-    public sealed record Adjourned(AgendaBook Book, Session Session) : Meeting;
+    public sealed record Adjourned(MeetingPlan Plan, Session Session) : Meeting;
 
     [GenerateSerializer, Immutable, Alias("meetings.state.cancelled")]
-    public sealed record Cancelled(AgendaBook Book) : Meeting;
+    public sealed record Cancelled(MeetingPlan Plan) : Meeting;
 }
 
 /// <summary>What a scheduled meeting keeps: its agenda in order, and which items have been published. Revision counts postings; IsChanged: since the last one.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.book")]
-public sealed record AgendaBook(
+public sealed record MeetingPlan(
     GroupId Group, string GroupName, string Title, bool IsSpecial, DateTimeOffset Starts, Place Place, int NoticeHours,
     ImmutableArray<AgendaItem> Items, int LastItem, ImmutableSortedSet<int> Posted, ImmutableSortedSet<int> Pulled, int Revision, bool InTime, bool IsChanged)
 {
@@ -107,7 +107,7 @@ public sealed record AgendaBook(
     public ImmutableHashSet<TakenItem> TakenOver { get; init; } = [];
 
     [Id(15)]
-    public MinutesNow Minutes { get; init; } = MinutesNow.Draft;
+    public MinutesState Minutes { get; init; } = MinutesState.Draft;
 
     /// <summary>The agenda at each posting, the last one last; of very many the last ones, and before all others those that were in time.</summary>
     [Id(16)]
@@ -171,11 +171,11 @@ public enum Attendance
 /// </summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.session")]
 public sealed record Session(
-    BodyRules Rules, GroupPower Power, ImmutableSortedDictionary<string, SeatNow> Seats, ImmutableArray<MemberId> Alternates, int Vacancies, Phase Phase, MemberId? Presiding,
-    int? Item, Stage Stage, Floor Floor, ImmutableSortedSet<int> Finished, ImmutableSortedDictionary<string, ImmutableSortedDictionary<int, RecusalNow>> Recusals,
-    ImmutableArray<SpeakerNow> Speakers, int LastSpeaker, bool IsListClosed, SpeechNow? Speech,
-    ImmutableArray<MotionNow> Motions, int LastMotion, PointNow? Point, RulingNow? Ruling,
-    VoteNow? Vote, int LastVote, ImmutableArray<VoteDone> Results)
+    BodyRules Rules, GroupPower Power, ImmutableSortedDictionary<string, MeetingSeat> Seats, ImmutableArray<MemberId> Alternates, int Vacancies, Phase Phase, MemberId? Presiding,
+    int? Item, Stage Stage, Situation Floor, ImmutableSortedSet<int> Finished, ImmutableSortedDictionary<string, ImmutableSortedDictionary<int, Recusal>> Recusals,
+    ImmutableArray<ListedSpeaker> Speakers, int LastSpeaker, bool IsListClosed, Speech? Speech,
+    ImmutableArray<StatedMotion> Motions, int LastMotion, RaisedPoint? Point, ChairsRuling? Ruling,
+    BallotBox? Vote, int LastVote, ImmutableArray<VoteDone> Results)
 {
     /// <summary>By item of the consent calendar: the seats that are recorded otherwise on it than on the rest.</summary>
     [Id(40)]
@@ -183,7 +183,7 @@ public sealed record Session(
 
     /// <summary>How long each has spoken in this meeting, in the order of their first speech.</summary>
     [Id(30)]
-    public ImmutableArray<SpokenNow> Spoken { get; init; } = [];
+    public ImmutableArray<SpeakingTime> Spoken { get; init; } = [];
 
     /// <summary>An item was called and the chair asks first who has an interest in it; until they go on, a recusal is not late.</summary>
     [Id(31)]
@@ -199,7 +199,7 @@ public sealed record Session(
 
     /// <summary>Items that were up, as they were left: called again, they go on from there.</summary>
     [Id(34)]
-    public ImmutableSortedDictionary<int, FloorItem> Before { get; init; } = ImmutableSortedDictionary<int, FloorItem>.Empty;
+    public ImmutableSortedDictionary<int, PendingItem> Before { get; init; } = ImmutableSortedDictionary<int, PendingItem>.Empty;
 
     /// <summary>Who is nominated while names are taken, in the order in which they were named.</summary>
     [Id(35)]
@@ -222,17 +222,17 @@ public sealed record Session(
 
     /// <summary>Seats that their body vacated during the meeting, as they were last.</summary>
     [Id(38)]
-    public ImmutableSortedDictionary<string, SeatNow> Vacated { get; init; } = ImmutableSortedDictionary.Create<string, SeatNow>(StringComparer.Ordinal);
+    public ImmutableSortedDictionary<string, MeetingSeat> Vacated { get; init; } = ImmutableSortedDictionary.Create<string, MeetingSeat>(StringComparer.Ordinal);
 
-    public SeatNow? FindEver(MemberId seat) => Find(seat) ?? Vacated.GetValueOrDefault(seat.Value);
+    public MeetingSeat? FindEver(MemberId seat) => Find(seat) ?? Vacated.GetValueOrDefault(seat.Value);
 
-    public IEnumerable<SeatNow> VacatedSince(VoteNow vote) => Vacated.Values.Where(seat => vote.Ballots.ContainsKey(seat.Seat.Holder.Value));
+    public IEnumerable<MeetingSeat> VacatedSince(BallotBox vote) => Vacated.Values.Where(seat => vote.Ballots.ContainsKey(seat.Seat.Holder.Value));
 
     /// <summary>Each filled seat once: one that was vacated after its ballot stands in the place of its successor.</summary>
-    public IEnumerable<SeatNow> SeatsIn(VoteNow vote) =>
+    public IEnumerable<MeetingSeat> SeatsIn(BallotBox vote) =>
         Seats.Values.Where(seat => !(vote.Successors.TryGetValue(seat.Seat.Holder, out var before) && Find(before) is null)).Concat(VacatedSince(vote));
 
-    public SeatNow? Find(MemberId seat) => seat.Value is { } key ? Seats.GetValueOrDefault(key) : null;
+    public MeetingSeat? Find(MemberId seat) => seat.Value is { } key ? Seats.GetValueOrDefault(key) : null;
 
     /// <summary>Whether who sits there entered what is recorded of a seat, or who keeps the roll did in their name.</summary>
     public EnteredBy EntryOf(MemberId seat, ActorName by) =>
@@ -242,42 +242,42 @@ public sealed record Session(
     public EnteredBy EntryFor(MemberId member, ActorName by) => by.Member == member ? EnteredBy.Themselves : by.Member == Presiding ? EnteredBy.Chair : EnteredBy.Clerk;
 
     /// <summary>The seat that someone occupies now, checked in or stepped out.</summary>
-    public SeatNow? Of(MemberId member) => Occupancy.Of(Seats).SeatOf(member);
+    public MeetingSeat? Of(MemberId member) => Occupancy.Of(Seats).SeatOf(member);
 
     /// <summary>Someone's recusal from an item, if they take no part in it: an interest is a person's, wherever they sit.</summary>
-    public RecusalNow? RecusalOf(MemberId member, int item) => member.Value is { } key ? Recusals.GetValueOrDefault(key)?.GetValueOrDefault(item) : null;
+    public Recusal? RecusalOf(MemberId member, int item) => member.Value is { } key ? Recusals.GetValueOrDefault(key)?.GetValueOrDefault(item) : null;
 
     /// <summary>The item has ended, or a vote decided something on it without them: that is not undone.</summary>
-    public bool Stands(RecusalNow recusal, int item) => Finished.Contains(item) || Results.Skip(recusal.Votes).Any(done => done is { Voided: null, Why.IsDecided: true } && done.Motion.IsOn(item));
+    public bool Stands(Recusal recusal, int item) => Finished.Contains(item) || Results.Skip(recusal.Votes).Any(done => done is { Voided: null, Why.IsDecided: true } && done.Motion.IsOn(item));
 
     /// <summary>Who sits there takes no part in an item.</summary>
     public bool IsRecused(MemberId seat, int? item) => Find(seat) is { } now && IsRecused(now, item);
 
     /// <inheritdoc cref="IsRecused(MemberId, int?)" />
-    public bool IsRecused(SeatNow seat, int? item) => !Recusals.IsEmpty && item is { } at && seat.Occupant is { } sits && RecusalOf(sits, at) is not null;
+    public bool IsRecused(MeetingSeat seat, int? item) => !Recusals.IsEmpty && item is { } at && seat.Occupant is { } sits && RecusalOf(sits, at) is not null;
 
     /// <summary>Takes no part in what is at hand. The consent calendar is many items: who is recused from one of them takes part in the others, and is counted so item by item.</summary>
     public bool IsOut(MemberId seat) => Find(seat) is { } now && IsOut(now);
 
     /// <inheritdoc cref="IsOut(MemberId)" />
-    public bool IsOut(SeatNow seat) => Floor.Item is not { Kind: ItemKind.Consent } && IsRecused(seat, Item);
+    public bool IsOut(MeetingSeat seat) => Floor.Item is not { Kind: ItemKind.Consent } && IsRecused(seat, Item);
 
     /// <summary>Someone is recused from the item at hand, and another sits in the seat for it.</summary>
-    public bool IsKeptOut(SeatNow seat, MemberId member) => seat.Attendance == Attendance.Present && seat.Occupant != member && IsOut(seat with { Occupant = member });
+    public bool IsKeptOut(MeetingSeat seat, MemberId member) => seat.Attendance == Attendance.Present && seat.Occupant != member && IsOut(seat with { Occupant = member });
 
     /// <summary>Is present, and takes part in the item at hand.</summary>
-    public bool TakesPart(SeatNow seat) => seat.Attendance == Attendance.Present && !IsOut(seat);
+    public bool TakesPart(MeetingSeat seat) => seat.Attendance == Attendance.Present && !IsOut(seat);
 
     /// <summary>Seats that are present, without those who take no part in the item at hand.</summary>
-    public IEnumerable<SeatNow> Taking => Seats.Values.Where(TakesPart);
+    public IEnumerable<MeetingSeat> Taking => Seats.Values.Where(TakesPart);
 
     /// <summary>Seats that count in a vote: who takes part, and whose ballot stands though they have left since.</summary>
-    public IEnumerable<SeatNow> Voting(VoteNow vote) => SeatsIn(vote).Where(seat => !IsOut(vote.CastBy(seat)) && (seat.Attendance == Attendance.Present || vote.Ballots.ContainsKey(seat.Seat.Holder.Value)));
+    public IEnumerable<MeetingSeat> Voting(BallotBox vote) => SeatsIn(vote).Where(seat => !IsOut(vote.CastBy(seat)) && (seat.Attendance == Attendance.Present || vote.Ballots.ContainsKey(seat.Seat.Holder.Value)));
 
     /// <summary>It is to be taken up another time: the body has tabled the item and done nothing on it since, or there was no quorum for it, by itself or when the rest of its calendar was decided.</summary>
     public bool IsPutOff(int item) => Finished.Contains(item)
         && (WithoutQuorum.Contains(item)
-            || Results.LastOrDefault(done => done.Stands && done.Motion.IsOn(item) && Lawful.Disposes(this, done.Motion.Kind))?.Apart.Any(apart => apart.Item == item && !apart.Why.IsDecided) == true
+            || Results.LastOrDefault(done => done.Stands && done.Motion.IsOn(item) && Parliamentarian.Disposes(this, done.Motion.Kind))?.Apart.Any(apart => apart.Item == item && !apart.Why.IsDecided) == true
             || Results.LastOrDefault(done => done.Motion.Item == item || done.Motion.Covers.Contains(item)) is { Motion.Kind: MotionKind.Table, Voided: null, Why.Outcome: VoteOutcome.Adopted });
 
     /// <summary>How many take part.</summary>
@@ -306,16 +306,16 @@ public sealed record Session(
     public bool LacksOnlyRecused => !HasQuorum && Occupancy.Of(Seats).Present >= QuorumNeeded;
 
     /// <summary>Seats that are present but take no part in the item at hand.</summary>
-    private IEnumerable<SeatNow> RecusedNow => Recusals.Keys.Select(member => Of(new MemberId(member))).OfType<SeatNow>()
+    private IEnumerable<MeetingSeat> RecusedNow => Recusals.Keys.Select(member => Of(new MemberId(member))).OfType<MeetingSeat>()
         .Where(seat => seat.Attendance == Attendance.Present && IsOut(seat));
 
     /// <summary>The motion that is taken next.</summary>
-    public MotionNow? Top => Motions is [.., var top] ? top : null;
+    public StatedMotion? Top => Motions is [.., var top] ? top : null;
 }
 
 /// <summary>A seat on the roll, who sits in it, and how they are named.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.seat")]
-public sealed record SeatNow(RollSeat Seat, Attendance Attendance, bool IsRemote, MemberId? Occupant, Byline? Name)
+public sealed record MeetingSeat(RollSeat Seat, Attendance Attendance, bool IsRemote, MemberId? Occupant, Byline? Name)
 {
     /// <summary>How the seat is called on the roll: who sits there, or (where cities vote) the city and then by whom; null before they checked in.</summary>
     public string? Called => Name is { City: { } city } of && Seat.By is { IsCity: true } ? $"{city} ({of.Name ?? of.Office})" : Name?.DisplayName;
@@ -332,7 +332,7 @@ public enum EnteredBy
 
 /// <summary>A person's recusal from an item: how they were called then, and how many votes had ended.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.recusal")]
-public sealed record RecusalNow(string Name, int Votes);
+public sealed record Recusal(string Name, int Votes);
 
 /// <summary>Someone who named an interest in an item when it was under way already.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.late-recusal")]
@@ -340,7 +340,7 @@ public sealed record LateRecusal(MemberId Member, string Name, int Item, string 
 
 /// <summary>Someone on the list. Seconds: a time of their own, where they have one.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.speaker")]
-public sealed record SpeakerNow(int Speaker, MemberId? Seat, string Name, string Affiliation, Side Side, int? Seconds)
+public sealed record ListedSpeaker(int Speaker, MemberId? Seat, string Name, string Affiliation, Side Side, int? Seconds)
 {
     [Id(6)]
     public EnteredBy Entered { get; init; }
@@ -348,15 +348,15 @@ public sealed record SpeakerNow(int Speaker, MemberId? Seat, string Name, string
 
 /// <summary>How often and how long someone has spoken, together.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.spoken")]
-public sealed record SpokenNow(MemberId? Seat, string Name, string Affiliation, int Speeches, int Seconds);
+public sealed record SpeakingTime(MemberId? Seat, string Name, string Affiliation, int Speeches, int Seconds);
 
 /// <summary>Who has the floor, since when, for how long.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.speech")]
-public sealed record SpeechNow(SpeakerNow Speaker, DateTimeOffset Since, int Seconds);
+public sealed record Speech(ListedSpeaker Speaker, DateTimeOffset Since, int Seconds);
 
 /// <summary>A motion that is pending. Wording counts its words' changes from 1.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.motion")]
-public sealed record MotionNow(int Motion, int? Item, MemberId Mover, MotionKind Kind, MotionWords Words, int Wording, MemberId? Second, ImmutableArray<int> Covers)
+public sealed record StatedMotion(int Motion, int? Item, MemberId Mover, MotionKind Kind, MotionWords Words, int Wording, MemberId? Second, ImmutableArray<int> Covers)
 {
     /// <summary>Who moved it, as the seat was called then, and by whom it was entered, if by another.</summary>
     [Id(8)]
@@ -371,7 +371,7 @@ public sealed record MotionNow(int Motion, int? Item, MemberId Mover, MotionKind
 }
 
 [GenerateSerializer, Immutable, Alias("meetings.state.point")]
-public sealed record PointNow(MemberId Seat, string Words)
+public sealed record RaisedPoint(MemberId Seat, string Words)
 {
     [Id(2)]
     public EnteredBy Entered { get; init; }
@@ -379,7 +379,7 @@ public sealed record PointNow(MemberId Seat, string Words)
 
 /// <summary>The chair's last ruling, which may be appealed until other business.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.ruling")]
-public sealed record RulingNow(string Words, bool IsWellTaken, string Reason)
+public sealed record ChairsRuling(string Words, bool IsWellTaken, string Reason)
 {
     /// <summary>What it put in order, if it did: reversed, it is not any more.</summary>
     [Id(3)]
@@ -388,9 +388,9 @@ public sealed record RulingNow(string Words, bool IsWellTaken, string Reason)
 
 /// <summary>The vote that stands open, on these words of the motion, with the ballots by seat.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.vote")]
-public sealed record VoteNow(
+public sealed record BallotBox(
     int Vote, int Motion, VoteMethod Method, VotingRule Rule, ImmutableSortedDictionary<string, Choice> Ballots,
-    ImmutableSortedDictionary<string, Silence> Silent, HandsNow? Hands, int Wording, DateTimeOffset Opened)
+    ImmutableSortedDictionary<string, Silence> Silent, CountedHands? Hands, int Wording, DateTimeOffset Opened)
 {
     /// <summary>How long the window for objections has waited in all, without the waiting under way.</summary>
     [Id(30)]
@@ -414,7 +414,7 @@ public sealed record VoteNow(
 
     /// <summary>Who cast the ballot of a seat in which another has sat down since: it stands, and the newcomer may change it.</summary>
     [Id(35)]
-    public ImmutableSortedDictionary<string, SeatNow> Former { get; init; } = ImmutableSortedDictionary.Create<string, SeatNow>(StringComparer.Ordinal);
+    public ImmutableSortedDictionary<string, MeetingSeat> Former { get; init; } = ImmutableSortedDictionary.Create<string, MeetingSeat>(StringComparer.Ordinal);
 
     /// <summary>Seats whose ballots were entered by another, or from paper: until the vote is closed they can be taken out again.</summary>
     [Id(36)]
@@ -432,7 +432,7 @@ public sealed record VoteNow(
     public bool HasAnswered(MemberId seat) => Ballots.ContainsKey(seat.Value) || Silent.ContainsKey(seat.Value);
 
     /// <summary>A seat as it was when its ballot was cast; as it is, where nobody else has sat down in it since.</summary>
-    public SeatNow CastBy(SeatNow seat) => Former.GetValueOrDefault(seat.Seat.Holder.Value, seat);
+    public MeetingSeat CastBy(MeetingSeat seat) => Former.GetValueOrDefault(seat.Seat.Holder.Value, seat);
 
     /// <summary>When it was taken on paper, if it was: its ballots are entered from the sheet.</summary>
     [Id(9)]
@@ -443,11 +443,11 @@ public sealed record VoteNow(
 }
 
 [GenerateSerializer, Immutable, Alias("meetings.state.hands")]
-public sealed record HandsNow(int Yes, int No, int Abstain);
+public sealed record CountedHands(int Yes, int No, int Abstain);
 
 /// <summary>A vote that was closed or voided (with a reason). Motions: what was pending when it was put, to which a voided vote goes back.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.vote-done")]
-public sealed record VoteDone(VoteNow Vote, MotionNow Motion, Derivation? Why, string? Voided, bool IsReconsidered, ImmutableArray<MotionNow> Motions)
+public sealed record VoteDone(BallotBox Vote, StatedMotion Motion, Derivation? Why, string? Voided, bool IsReconsidered, ImmutableArray<StatedMotion> Motions)
 {
     /// <summary>Items of a consent calendar that came out apart from the rest.</summary>
     [Id(6)]

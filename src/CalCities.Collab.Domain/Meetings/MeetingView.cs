@@ -17,7 +17,7 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     /// <summary>A view without its tally is made once for all who may see no more, not for each of a thousand viewers.</summary>
     private static readonly ConditionalWeakTable<MeetingView, MeetingView> Blind = [];
 
-    public AgendaBook? Book => State is Meeting.Unscheduled ? null : MeetingDecider.BookOf(State);
+    public MeetingPlan? Plan => State is Meeting.Unscheduled ? null : MeetingDecider.PlanOf(State);
 
     /// <summary>Null before the roll is opened.</summary>
     public Session? Session => State switch
@@ -42,9 +42,9 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
             Version = recorded.Version,
             Earlier = recorded.Event is MeetingEvent.RollClosed or MeetingEvent.CallToOrderUndone ? []
                 : recorded.Event is MeetingEvent.CheckedIn sits && before is { Phase: not Phase.RollOpen }
-                ? [.. view.Earlier.Where(sat => sat.Occupant != sits.Occupant), .. before.Find(sits.Seat) is { Occupant: { } left } handed && left != sits.Occupant ? [handed] : Array.Empty<SeatNow>()]
+                ? [.. view.Earlier.Where(sat => sat.Occupant != sits.Occupant), .. before.Find(sits.Seat) is { Occupant: { } left } handed && left != sits.Occupant ? [handed] : Array.Empty<MeetingSeat>()]
                 : view.Earlier,
-            Told = MeetingSight.IsOfTheTally(recorded.Event) ? view.Told : recorded.Version,
+            LastPublic = MeetingSight.IsOfTheTally(recorded.Event) ? view.LastPublic : recorded.Version,
             Opened = recorded.Event is MeetingEvent.VoteOpened && !MeetingSight.HiddenIn(view.State).Any() ? recorded.Version : view.Opened,
             Ballots = recorded.Event switch
             {
@@ -94,15 +94,15 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     }
 
     /// <summary>Who sat in the meeting before another took the seat.</summary>
-    public ImmutableArray<SeatNow> Earlier { get; private init; } = [];
+    public ImmutableArray<MeetingSeat> Earlier { get; private init; } = [];
 
     /// <summary>Every seat of the roll, and whoever else attended in one.</summary>
-    public IEnumerable<SeatNow> Attendance => Session is not { } session ? []
+    public IEnumerable<MeetingSeat> Attendance => Session is not { } session ? []
         : session.Seats.Values.Concat(Earlier).Concat(session.Vacated.Values.Where(gone =>
             gone.Occupant is { } sat && session.Seats.Values.All(seat => seat.Occupant != sat)));
 
     /// <summary>The version of the last event that told more than how an open vote stands.</summary>
-    public long Told { get; private init; }
+    public long LastPublic { get; private init; }
 
     /// <summary>The version at which the last vote was opened, or the first of those that are hidden together.</summary>
     public long Opened { get; private init; }
@@ -161,7 +161,7 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
         });
 
     /// <summary>With one vote changed, open or done.</summary>
-    private MeetingView With(int number, Func<VoteNow, VoteNow> change)
+    private MeetingView With(int number, Func<BallotBox, BallotBox> change)
     {
         var sitting = (Meeting.Sitting)State;
         var session = sitting.Session;
@@ -183,7 +183,7 @@ public sealed record Ballot(Choice Choice, string Receipt, bool IsEntered, Choic
     public long Version { get; init; }
 
     /// <summary>The seat as it was then: others may sit there later.</summary>
-    public required SeatNow CastBy { get; init; }
+    public required MeetingSeat CastBy { get; init; }
 
     public string Name => CastBy.Called!;
 

@@ -11,7 +11,7 @@ internal static class Minutes
 {
     public static IEnumerable<RecordLine> Of(MeetingView view, Session? before, Recorded<MeetingEvent> recorded)
     {
-        var (session, book) = (view.Session, view.Book!);
+        var (session, plan) = (view.Session, view.Plan!);
         return recorded.Event switch
         {
             MeetingEvent.Scheduled e => Line($"Scheduled by {e.By.DisplayName}"),
@@ -81,7 +81,7 @@ internal static class Minutes
             MeetingEvent.HandsEntered e => Line(string.Create(CultureInfo.InvariantCulture, $"Hands counted: {e.Yes} yes, {e.No} no, {e.Abstain} abstaining"), e.Vote, tally: true),
             MeetingEvent.VoteClosed e =>
             [
-                .. Line($"Vote {e.Vote} closed. {e.Why.Sentences[0]} {MotionText.Meaning(book, session!, session!.Results[^1])} {e.Why.Sentences[1]}", e.Vote),
+                .. Line($"Vote {e.Vote} closed. {e.Why.Sentences[0]} {MotionText.Meaning(plan, session!, session!.Results[^1])} {e.Why.Sentences[1]}", e.Vote),
                 .. (e.Apart ?? []).SelectMany(apart => Line($"Item {Place(apart.Item)}, {Item(apart.Item)}: {string.Join(" ", apart.Why.Sentences.Take(2))}", e.Vote)),
             ],
             MeetingEvent.VoteVoided e => Line($"Vote {e.Vote} voided by {e.By.DisplayName}: {e.Reason}", e.Vote),
@@ -99,12 +99,12 @@ internal static class Minutes
         // Who leaves before the call to order, or was never there, is named nowhere afterwards.
         Session? Seating(MemberId seat) => session?.Find(seat)?.Occupant is null ? before ?? session : session;
         string Name(MemberId seat) => Seating(seat)?.Find(seat)?.Called ?? seat.Value;
-        string Item(int item) => book.Find(item)?.Text.Title ?? "";
-        string Place(int item) => book.NumberOf(item).ToString(CultureInfo.InvariantCulture);
+        string Item(int item) => plan.Find(item)?.Text.Title ?? "";
+        string Place(int item) => plan.NumberOf(item).ToString(CultureInfo.InvariantCulture);
         // An open vote's ballots are nobody's business yet, nor those that a void vote hides still.
         string Marks(MemberId member, int item) => string.Join(", ", view.BallotsOf(member, item).Select(ballot => ballot.Vote)
             .Where(vote => vote != session!.Vote?.Vote && MeetingSight.HiddenIn(view.State).All(hidden => hidden.Vote != vote)).Distinct());
-        string Speaker(SpeakerNow speaker) => speaker.Name + MotionText.Of(speaker.Entered);
+        string Speaker(ListedSpeaker speaker) => speaker.Name + MotionText.Of(speaker.Entered);
         string For(MemberId seat) => Seating(seat) is { } now ? MotionText.Of(now.EntryOf(seat, recorded.Actor)) : "";
         string By(MemberId member) => MotionText.Of((session ?? before)!.EntryFor(member, recorded.Actor));
     }

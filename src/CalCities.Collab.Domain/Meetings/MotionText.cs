@@ -48,7 +48,7 @@ public static class MotionText
         : $"{first}. {more}";
 
     /// <summary>What a Yes does, and what a No does, for the people who vote on it. Subject: the bill or item at hand; below: the motion under the one that is voted on.</summary>
-    public static (string Yes, string No) Effects(MotionNow motion, MotionNow? below, string subject, GroupPower power, string body) => motion.Kind switch
+    public static (string Yes, string No) Effects(StatedMotion motion, StatedMotion? below, string subject, GroupPower power, string body) => motion.Kind switch
     {
         MotionKind.Main or MotionKind.Substitute when motion.Words.Position is not null =>
             (power == GroupPower.Decides ? $"{body} takes the position “{Said(motion.Words)}” on {subject}." : $"{body} recommends “{Said(motion.Words)}” on {subject}.",
@@ -73,15 +73,15 @@ public static class MotionText
     };
 
     /// <summary>What a result means, in a sentence: "The committee recommends “Oppose” on SB 54."</summary>
-    public static string Meaning(AgendaBook book, Session session, VoteDone done) =>
+    public static string Meaning(MeetingPlan plan, Session session, VoteDone done) =>
         done.Voided is not null ? "Its ballots count nowhere, and the vote is taken again."
         : done.IsReconsidered ? "It was taken up again: what is decided then holds in its place."
         : done.Why!.Outcome switch
         {
-            VoteOutcome.Adopted when done.Apart.Where(apart => apart.Why.Outcome != VoteOutcome.Adopted).Select(apart => $"“{book.Subject(apart.Item)?.Text.Title}”").ToArray() is { Length: > 0 } not =>
+            VoteOutcome.Adopted when done.Apart.Where(apart => apart.Why.Outcome != VoteOutcome.Adopted).Select(apart => $"“{plan.Subject(apart.Item)?.Text.Title}”").ToArray() is { Length: > 0 } not =>
                 WithoutSome(done.Motion.Covers.Length, not),
-            VoteOutcome.Adopted => Sentence(Effects(book, session, done.Motions).Yes),
-            VoteOutcome.Rejected => Sentence(Effects(book, session, done.Motions).No),
+            VoteOutcome.Adopted => Sentence(Effects(plan, session, done.Motions).Yes),
+            VoteOutcome.Rejected => Sentence(Effects(plan, session, done.Motions).No),
             VoteOutcome.NoQuorum => "Nothing is decided: the motion waits for a quorum.",
             VoteOutcome.VoteAgain => "Nothing is decided yet: the body votes again.",
             _ => throw new UnreachableException($"{done.Why.Outcome} means nothing."),
@@ -92,31 +92,31 @@ public static class MotionText
         : $"{items - not.Length} of {items} items of the consent calendar {(items - not.Length == 1 ? "is" : "are")} adopted. Not adopted: {string.Join(", ", not)}.";
 
     /// <summary>What a Yes and a No do to the motion that is voted on: the last of these.</summary>
-    public static (string Yes, string No) Effects(AgendaBook book, Session session, ImmutableArray<MotionNow> motions) => Effects(
+    public static (string Yes, string No) Effects(MeetingPlan plan, Session session, ImmutableArray<StatedMotion> motions) => Effects(
         // A substitute that settles nothing rewords the main motion, as an amendment does.
-        motions[^1] is { Kind: MotionKind.Substitute } rewords && !Lawful.Disposes(session, MotionKind.Substitute) ? rewords with { Kind = MotionKind.Amend } : motions[^1],
-        motions.Length > 1 ? motions[^2] : null, SubjectOf(book, motions[^1]), session.Power, BodyOf(book, session.Power));
+        motions[^1] is { Kind: MotionKind.Substitute } rewords && !Parliamentarian.Disposes(session, MotionKind.Substitute) ? rewords with { Kind = MotionKind.Amend } : motions[^1],
+        motions.Length > 1 ? motions[^2] : null, SubjectOf(plan, motions[^1]), session.Power, BodyOf(plan, session.Power));
 
     /// <summary>A ballot has the motion just above, and quotes it again only where two wordings compete.</summary>
-    public static (string Yes, string No) EffectsOnBallot(AgendaBook book, Session session)
+    public static (string Yes, string No) EffectsOnBallot(MeetingPlan plan, Session session)
     {
-        var (yes, no) = Effects(book, session, session.Motions);
+        var (yes, no) = Effects(plan, session, session.Motions);
         if (session.Top is not { Kind: MotionKind.Main, Covers.IsEmpty: true } motion)
             return (yes, no);
-        var body = BodyOf(book, session.Power);
+        var body = BodyOf(plan, session.Power);
         if (motion.Words.Position is null)
             return ($"{body} adopts this motion.", no);
-        return ($"{body} {(session.Power == GroupPower.Decides ? "takes" : "recommends")} this position on {SubjectOf(book, motion)}.", no);
+        return ($"{body} {(session.Power == GroupPower.Decides ? "takes" : "recommends")} this position on {SubjectOf(plan, motion)}.", no);
     }
 
-    private static string SubjectOf(AgendaBook book, MotionNow motion) =>
-        motion.Item is { } item && book.Subject(item) is { } about ? about.BillNumber ?? about.Text.Title : "this";
+    private static string SubjectOf(MeetingPlan plan, StatedMotion motion) =>
+        motion.Item is { } item && plan.Subject(item) is { } about ? about.BillNumber ?? about.Text.Title : "this";
 
     /// <summary>How a body is called where it acts.</summary>
-    private static string BodyOf(AgendaBook book, GroupPower power) => power switch
+    private static string BodyOf(MeetingPlan plan, GroupPower power) => power switch
     {
         GroupPower.Recommends => "The committee",
-        GroupPower.Decides => $"The {book.GroupName}",
+        GroupPower.Decides => $"The {plan.GroupName}",
         _ => "The group",
     };
 

@@ -10,11 +10,11 @@ namespace CalCities.Collab.Meetings;
 /// </summary>
 internal sealed class Occupancy
 {
-    private static readonly ConditionalWeakTable<ImmutableSortedDictionary<string, SeatNow>, Occupancy> Known = [];
+    private static readonly ConditionalWeakTable<ImmutableSortedDictionary<string, MeetingSeat>, Occupancy> Known = [];
 
-    private readonly Dictionary<MemberId, SeatNow> byOccupant = [];
+    private readonly Dictionary<MemberId, MeetingSeat> byOccupant = [];
 
-    private Occupancy(ImmutableSortedDictionary<string, SeatNow> seats)
+    private Occupancy(ImmutableSortedDictionary<string, MeetingSeat> seats)
     {
         foreach (var seat in seats.Values)
         {
@@ -38,8 +38,8 @@ internal sealed class Occupancy
     /// <summary>Of those, the remote ones.</summary>
     public int Remote { get; }
 
-    public static Occupancy Of(ImmutableSortedDictionary<string, SeatNow> seats) => Known.GetValue(seats, static seats => new Occupancy(seats));
+    public static Occupancy Of(ImmutableSortedDictionary<string, MeetingSeat> seats) => Known.GetValue(seats, static seats => new Occupancy(seats));
 
     /// <summary>The seat in which someone sits, checked in or stepped out.</summary>
-    public SeatNow? SeatOf(MemberId member) => byOccupant.GetValueOrDefault(member);
+    public MeetingSeat? SeatOf(MemberId member) => byOccupant.GetValueOrDefault(member);
 }

@@ -13,12 +13,12 @@ public static class ReadyWords
     private static readonly ImmutableArray<Position> Plain = [Position.Support, Position.Oppose, Position.Watch, Position.NoPosition];
 
     /// <summary>Those that are in order: not a position where the body has decided one.</summary>
-    public static IEnumerable<ReadyMotion> Of(AgendaBook book, Session session) =>
-        All(book, session).Where(ready => Lawful.AgainstPosition(session, Move.Make(MotionKind.Main), ready.Words) is null);
+    public static IEnumerable<ReadyMotion> Of(MeetingPlan plan, Session session) =>
+        All(plan, session).Where(ready => Parliamentarian.AgainstPosition(session, Move.Make(MotionKind.Main), ready.Words) is null);
 
-    private static IEnumerable<ReadyMotion> All(AgendaBook book, Session session) =>
-        session is not { Item: { } number, Floor.Item: { } up } || book.Find(number) is not { Text: var item, Source: var source } ? []
-        : up.Kind == ItemKind.Consent ? book.OnCalendar(session).Any() ? [Said("Adopt the consent calendar")] : []
+    private static IEnumerable<ReadyMotion> All(MeetingPlan plan, Session session) =>
+        session is not { Item: { } number, Floor.Item: { } up } || plan.Find(number) is not { Text: var item, Source: var source } ? []
+        : up.Kind == ItemKind.Consent ? plan.OnCalendar(session).Any() ? [Said("Adopt the consent calendar")] : []
         :
         [
             .. item.Recommends is { } words ? [new ReadyMotion($"Move the {(source is null ? "staff " : "")}recommendation: {MotionText.Of(words)}", words)] : Array.Empty<ReadyMotion>(),

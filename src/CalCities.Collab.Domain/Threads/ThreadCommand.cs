@@ -22,10 +22,10 @@ public abstract record ThreadCommand : ICommand
     };
 
     /// <summary>All threads on a bill are one conversation, whatever their groups; one without a bill is its own.</summary>
-    Talk? ICommand.Joins(StreamId to, Fact? told) => (this, told) switch
+    ConversationTopic? ICommand.Joins(StreamId to, Fact? told) => (this, told) switch
     {
-        (Open c, _) => new Talk(c.Group, c.Bill?.Value ?? to.Key),
-        (Post or Edit or Agree, ThreadFact thread) => new Talk(thread.Group, thread.Bill?.Value ?? to.Key),
+        (Open c, _) => new ConversationTopic(c.Group, c.Bill?.Value ?? to.Key),
+        (Post or Edit or Agree, ThreadFact thread) => new ConversationTopic(thread.Group, thread.Bill?.Value ?? to.Key),
         _ => null,
     };
 

@@ -286,7 +286,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     {
         foreach (var member in answered)
         {
-            if (given.IsFellow(member, out var warns))
+            if (given.IsColleague(member, out var warns))
             {
                 return warns ? ThreadRefusals.AnswersFellowWarning : ThreadRefusals.AnswersFellow;
             }

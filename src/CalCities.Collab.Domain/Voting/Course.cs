@@ -4,13 +4,13 @@ namespace CalCities.Collab.Voting;
 public static class Course
 {
     /// <summary>The floor after a move; what a ruling had put in order was so for this once. An item is called with <see cref="Called"/>, a vote is closed with <see cref="Closed"/>: they bring something with them.</summary>
-    public static Floor After(RuleSet rules, Floor floor, Move move) => Next(rules, floor with { RuledInOrder = floor.RuledInOrder.Remove(move) }, move);
+    public static Situation After(RuleSet rules, Situation floor, Move move) => Next(rules, floor with { RuledInOrder = floor.RuledInOrder.Remove(move) }, move);
 
-    private static Floor Next(RuleSet rules, Floor floor, Move move) => move.Act switch
+    private static Situation Next(RuleSet rules, Situation floor, Move move) => move.Act switch
     {
         Act.Motion => Made(rules, floor, move),
-        Act.CallToOrder or Act.Resume => floor with { Session = FloorPhase.InSession },
-        Act.Recess => Business(floor) with { Session = FloorPhase.InRecess },
+        Act.CallToOrder or Act.Resume => floor with { Session = SessionPhase.InSession },
+        Act.Recess => Business(floor) with { Session = SessionPhase.InRecess },
         Act.Adjourn => Adjourned(floor),
         Act.FinishItem => WithoutItem(floor),
         Act.Second or Act.GoOnWithoutSecond => Top(floor, motion => motion with { TakenUp = true }),
@@ -31,15 +31,15 @@ public static class Course
     };
 
     /// <summary>The chair has called an item.</summary>
-    public static Floor Called(Floor floor, FloorItem item) => Business(WithoutItem(floor)) with { Item = item };
+    public static Situation Called(Situation floor, PendingItem item) => Business(WithoutItem(floor)) with { Item = item };
 
     /// <summary>Someone has spoken in debate.</summary>
-    public static Floor Spoken(Floor floor) =>
+    public static Situation Spoken(Situation floor) =>
         Business(floor.Top is null ? floor : Top(floor, motion => motion with { Debated = true })) with { Item = floor.Item is null ? null : floor.Item with { Debated = true } };
 
     /// <summary>The chair has closed the open vote, on the motion that was made last.</summary>
     /// <exception cref="InvalidOperationException">No vote is open.</exception>
-    public static Floor Closed(RuleSet rules, Floor floor, VoteOutcome outcome)
+    public static Situation Closed(RuleSet rules, Situation floor, VoteOutcome outcome)
     {
         if (floor is not { Top: { } top, Vote: not null })
         {
@@ -51,12 +51,12 @@ public static class Course
         {
             VoteOutcome.NoQuorum or VoteOutcome.VoteAgain => put with { BeforeVote = put },
             VoteOutcome.Rejected => Gone(put) with { Ruled = put.Ruled && top.Kind is not MotionKind.Appeal, BeforeVote = put },
-            VoteOutcome.Adopted => Adopted(rules, Gone(put), top) is var after && after.Session is FloorPhase.Adjourned ? after : after with { BeforeVote = put },
+            VoteOutcome.Adopted => Adopted(rules, Gone(put), top) is var after && after.Session is SessionPhase.Adjourned ? after : after with { BeforeVote = put },
             _ => throw new System.Diagnostics.UnreachableException($"No floor after {outcome}."),
         };
     }
 
-    private static Floor Made(RuleSet rules, Floor floor, Move move)
+    private static Situation Made(RuleSet rules, Situation floor, Move move)
     {
         var under = Business(floor.Top is null ? floor : Top(floor, motion => motion with { Debated = true }));
         return under with
@@ -66,14 +66,14 @@ public static class Course
     }
 
     /// <summary>The floor with a motion adopted that is off it already.</summary>
-    private static Floor Adopted(RuleSet rules, Floor floor, PendingMotion motion) => motion.Kind switch
+    private static Situation Adopted(RuleSet rules, Situation floor, PendingMotion motion) => motion.Kind switch
     {
         MotionKind.Main or MotionKind.Amend => floor,
         MotionKind.Substitute => rules.SubstituteDisposes
             ? floor with { Motions = [] }
             : floor with { Motions = [floor.Motions[0]] },
         MotionKind.Adjourn => Adjourned(floor),
-        MotionKind.Recess => floor with { Session = FloorPhase.InRecess },
+        MotionKind.Recess => floor with { Session = SessionPhase.InRecess },
         MotionKind.Table or MotionKind.ObjectToConsideration => WithoutItem(floor),
         MotionKind.CallTheQuestion => Top(floor, under => under with { DebateClosed = true }),
         MotionKind.CloseNominations => floor with { Nominations = false },
@@ -89,13 +89,13 @@ public static class Course
     };
 
     /// <summary>Other business: no appeal from the last ruling any more, and the last vote stands.</summary>
-    private static Floor Business(Floor floor) => floor with { Ruled = false, BeforeVote = null };
+    private static Situation Business(Situation floor) => floor with { Ruled = false, BeforeVote = null };
 
-    private static Floor Adjourned(Floor floor) => WithoutItem(floor) with { Session = FloorPhase.Adjourned };
+    private static Situation Adjourned(Situation floor) => WithoutItem(floor) with { Session = SessionPhase.Adjourned };
 
-    private static Floor WithoutItem(Floor floor) => Business(floor) with { Item = null, Motions = [], Vote = null, PointOfOrder = false, Nominations = false, RulesSuspended = false, RuledInOrder = [] };
+    private static Situation WithoutItem(Situation floor) => Business(floor) with { Item = null, Motions = [], Vote = null, PointOfOrder = false, Nominations = false, RulesSuspended = false, RuledInOrder = [] };
 
-    private static Floor Gone(Floor floor) => floor with { Motions = floor.Motions[..^1] };
+    private static Situation Gone(Situation floor) => floor with { Motions = floor.Motions[..^1] };
 
-    private static Floor Top(Floor floor, Func<PendingMotion, PendingMotion> changed) => floor with { Motions = floor.Motions.SetItem(floor.Motions.Length - 1, changed(floor.Top!)) };
+    private static Situation Top(Situation floor, Func<PendingMotion, PendingMotion> changed) => floor with { Motions = floor.Motions.SetItem(floor.Motions.Length - 1, changed(floor.Top!)) };
 }

@@ -8,11 +8,11 @@ public static class Moves
     public const string CommentNotHeard = "Public comment on this item has not been heard yet.";
 
     /// <summary>Every move, in the order of <see cref="Move.All"/>.</summary>
-    public static ImmutableArray<MoveAnswer> Of(RuleSet rules, Floor floor, Mover who) =>
+    public static ImmutableArray<MoveAnswer> Of(RuleSet rules, Situation floor, Mover who) =>
         [.. Move.All.Select(move => new MoveAnswer(move, Against(rules, floor, who, move), Warning(floor, move)))];
 
     /// <summary>The first thing that stands against a move; null when it is in order.</summary>
-    public static Reason? Against(RuleSet rules, Floor floor, Mover who, Move move)
+    public static Reason? Against(RuleSet rules, Situation floor, Mover who, Move move)
     {
         var lifted = floor.RulesSuspended || floor.RuledInOrder.Contains(move);
         return All(new Judge(rules, floor, who, move)).FirstOrDefault(reason => !(lifted && reason.Yields));
@@ -22,26 +22,26 @@ public static class Moves
         new[] { judge.Meeting(), judge.Person(), judge.Quorum(), judge.PointOfOrder(), judge.OpenVote() }.OfType<Reason>().Concat(judge.Itself());
 
     /// <summary>What the chair should know before a move that is lawful; null when there is nothing.</summary>
-    public static string? Warning(Floor floor, Move move) =>
+    public static string? Warning(Situation floor, Move move) =>
         move.Act is Act.OpenRollCall or Act.OpenHandCount or Act.AskConsent
         && floor is { Item: { CommentHeard: false, Kind: ItemKind.Action or ItemKind.Consent }, Top.IsOfSubstance: true }
             ? CommentNotHeard
             : null;
 
     /// <summary>One move of one person on one floor.</summary>
-    private sealed class Judge(RuleSet rules, Floor floor, Mover who, Move move)
+    private sealed class Judge(RuleSet rules, Situation floor, Mover who, Move move)
     {
         private readonly MotionRule? top = floor.Top is { } pending ? rules[pending.Kind] : null;
 
         public Reason? Meeting() => (floor.Session, move.Act) switch
         {
-            (FloorPhase.Adjourned, _) => Never("Adjourned", "the meeting is adjourned."),
-            (FloorPhase.NotCalled, Act.CallToOrder or Act.Adjourn) => null,
-            (FloorPhase.NotCalled, _) => Never("NotCalled", "the meeting has not been called to order."),
-            (FloorPhase.InRecess, Act.Resume or Act.Adjourn) => null,
-            (FloorPhase.InRecess, _) => Never("InRecess", "the body is in recess. The chair resumes the meeting."),
-            (FloorPhase.InSession, Act.CallToOrder) => Never("Called", "the meeting is called to order already."),
-            (FloorPhase.InSession, Act.Resume) => Never("NotInRecess", "the body is not in recess."),
+            (SessionPhase.Adjourned, _) => Never("Adjourned", "the meeting is adjourned."),
+            (SessionPhase.NotCalled, Act.CallToOrder or Act.Adjourn) => null,
+            (SessionPhase.NotCalled, _) => Never("NotCalled", "the meeting has not been called to order."),
+            (SessionPhase.InRecess, Act.Resume or Act.Adjourn) => null,
+            (SessionPhase.InRecess, _) => Never("InRecess", "the body is in recess. The chair resumes the meeting."),
+            (SessionPhase.InSession, Act.CallToOrder) => Never("Called", "the meeting is called to order already."),
+            (SessionPhase.InSession, Act.Resume) => Never("NotInRecess", "the body is not in recess."),
             _ => null,
         };
 
@@ -65,7 +65,7 @@ public static class Moves
 
         public Reason? Quorum() => move.Act switch
         {
-            _ when floor.Session is not FloorPhase.InSession => null,
+            _ when floor.Session is not SessionPhase.InSession => null,
             Act.ObtainQuorum => floor.Quorum ? Never("QuorumHolds", "a quorum is present.") : null,
             Act.RuleOnPoint or Act.Recess or Act.Adjourn or Act.CloseVote or Act.VoidVote => null,
             // Or nothing else on the agenda could be taken up any more.
@@ -81,7 +81,7 @@ public static class Moves
         public Reason? PointOfOrder() => (floor.PointOfOrder, move.Act) switch
         {
             (true, Act.RuleOnPoint or Act.AskToSpeak) => null,
-            (true, _) when floor.Session is FloorPhase.InSession => Never("PointOfOrder", "a point of order halts everything until the chair rules on it."),
+            (true, _) when floor.Session is SessionPhase.InSession => Never("PointOfOrder", "a point of order halts everything until the chair rules on it."),
             (false, Act.RuleOnPoint) => Never("NoPoint", "no point of order is raised."),
             _ => null,
         };

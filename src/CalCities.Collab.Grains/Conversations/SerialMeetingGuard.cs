@@ -10,24 +10,24 @@ namespace CalCities.Collab.Conversations;
 /// Stands in the door before every act by which a council member would say something to others: the council's part in that conversation counts
 /// it first (Gov. Code 54952.2). People without a council, and councils whose size nobody has given, pass.
 /// </summary>
-internal sealed class SerialMeetingGuard : ITalkGuard
+internal sealed class SerialMeetingGuard : IConversationGuard
 {
-    public async Task<TalkEntry> Enter(IDoorway door, Actor.Person person, Talk talk, CommandId act)
+    public async Task<ConversationEntry> Enter(IDoorway door, Actor.Person person, ConversationTopic topic, CommandId act)
     {
         if (person.Standing.Body is not { } body
             || await door.Ask(new StreamId("city", body.City.Value)) is not { Fact: CityFact city } || !city.Bodies.TryGetValue(body.Name, out var size))
-            return TalkEntry.Free;
-        var mode = await door.Ask(talk.Group.Stream) is { Fact: GroupFact group } ? group.Guard : GuardMode.Hold;
-        var conversation = ConversationId.Of(body, talk.Subject);
-        var outcome = await Send(door, conversation, person, new ConversationCommand.Enter(person.Member, body, size, talk.Subject, mode, act));
+            return ConversationEntry.Free;
+        var mode = await door.Ask(topic.Group.Stream) is { Fact: GroupFact group } ? group.Guard : GuardMode.Hold;
+        var conversation = ConversationId.Of(body, topic.Subject);
+        var outcome = await Send(door, conversation, person, new ConversationCommand.Enter(person.Member, body, size, topic.Subject, mode, act));
         if (outcome is not Outcome.Recorded)
-            return new TalkEntry(outcome, null, null);
+            return new ConversationEntry(outcome, null, null);
 
         var known = (ConversationFact?)(await door.Ask(conversation.Stream)).Fact;
         var noted = mode == GuardMode.Off || (mode == GuardMode.Warn && known?.Warned.Contains(person.Member.Value) is true);
         var fellows = noted ? [] : known?.Parts.Keys.Select(key => new MemberId(key)).Where(member => member != person.Member).ToImmutableArray() ?? [];
-        return new TalkEntry(null,
-            fellows.IsEmpty ? null : new KnownFact(conversation.Stream, 0, new Fellows(fellows, mode == GuardMode.Warn)),
+        return new ConversationEntry(null,
+            fellows.IsEmpty ? null : new KnownFact(conversation.Stream, 0, new CouncilColleagues(fellows, mode == GuardMode.Warn)),
             known?.Parts.GetValueOrDefault(person.Member.Value) is { Stays: false } ? conversation.Stream : null);
     }
 

@@ -68,7 +68,7 @@ public sealed class HearingQueries
         List("h.id in (select hearing from hearing_bills where bill = @bill)", "b.bill = @bill", new { bill = bill.Value, limit = MaxRows }, cancel);
 
     /// <summary>The bills of which the league has said anything.</summary>
-    public async Task<ImmutableArray<BillId>> MindedByLeague(CancellationToken cancel = default) => [.. (await database.Read(connection =>
+    public async Task<ImmutableArray<BillId>> TrackedByLeague(CancellationToken cancel = default) => [.. (await database.Read(connection =>
         connection.QueryAsync<string>(new CommandDefinition("select bill from hearing_minded where by = @by order by bill", new { by = HearingIndex.League }, cancellationToken: cancel)), cancel)).Select(bill => new BillId(bill))];
 
     /// <summary>The same bills, each with a number that grows whenever the bill or its position changes.</summary>

@@ -40,86 +40,86 @@ internal sealed partial class InboxIndex : IIndex
 
     public void Project(Recorded<object> recorded, IndexBatch batch)
     {
-        var told = new Told(recorded, batch);
+        var writer = new NewsWriter(recorded, batch);
         switch (recorded.Event)
         {
             case FollowingEvent e:
-                Take(e, told);
+                Take(e, writer);
                 break;
             case GroupEvent e:
-                Take(e, told);
+                Take(e, writer);
                 break;
             case MeetingEvent e:
-                Take(e, told);
+                Take(e, writer);
                 break;
             case ThreadEvent e:
-                Take(e, told);
+                Take(e, writer);
                 break;
             case BillEvent e:
-                Take(e, told);
+                Take(e, writer);
                 break;
             case HearingEvent.Listed e:
-                Take(e, new HearingId(recorded.Stream.Key), California.Day(recorded.Time), told);
+                Take(e, new HearingId(recorded.Stream.Key), California.Day(recorded.Time), writer);
                 break;
             case HearingEvent.Rearranged e when new HearingId(recorded.Stream.Key) is { IsFloor: false } hearing && hearing.Day >= California.Day(recorded.Time):
                 var place = string.Join("; ", e.When.Select(sitting => string.Join(", ", new[] { sitting.Time, sitting.Room }.Where(part => part.Length > 0))));
                 foreach (var (item, bill) in e.Bills.Index())
-                    told.OfABill(item, bill, new("", BillNewsKind.HearingRearranged, $"{Day(hearing.Day)} hearing, now: {place}.", hearing.Committee));
+                    writer.OfABill(item, bill, new("", BillNewsKind.HearingRearranged, $"{Day(hearing.Day)} hearing, now: {place}.", hearing.Committee));
                 break;
             case LetterEvent e:
-                Take(e, told);
+                Take(e, writer);
                 break;
             case RoundEvent.Opened e:
-                told.About(e.Plan.Title, "", null);
+                writer.About(e.Plan.Title, "", null);
                 break;
             case RoundEvent e when e.News() is var (applicant, words):
-                told.ToEvenIfTheyActed(applicant.Value, InboxNews.Application);
-                told.Words("", words);
+                writer.ToEvenIfTheyActed(applicant.Value, InboxNews.Application);
+                writer.Words("", words);
                 if (e.ComesTo() is { } desk)
-                    told.ToOfficers(desk.By.Group.Value, $"It is with the {desk.Name}.");
+                    writer.ToOfficers(desk.By.Group.Value, $"It is with the {desk.Name}.");
                 break;
             case AlertEvent.Called e:
-                told.About(e.Number, "", null);
+                writer.About(e.Number, "", null);
                 foreach (var asked in e.Members)
-                    told.To(asked.Member.Value, InboxNews.Alert);
-                told.Alert(e.Alert, e.By.DisplayName, e.InWords, e.Due);
+                    writer.To(asked.Member.Value, InboxNews.Alert);
+                writer.Alert(e.Alert, e.By.DisplayName, e.InWords, e.Due);
                 break;
             case AlertEvent.Ended e:
-                told.Remove(told.PartOf(e.Alert), 1);
+                writer.Remove(writer.PartOf(e.Alert), 1);
                 break;
             case PositionEvent.TakenUnderPolicy e:
-                Take("policy", UnderPolicy, e.Words, "under existing policy", told);
+                Take("policy", UnderPolicy, e.Words, "under existing policy", writer);
                 break;
             case PositionEvent.Resolved { By: { Power: GroupPower.Decides } by } e:
                 Take(FormattableString.Invariant($"{by.Group}/{by.Meeting}/{by.Motion}/{by.Item}"), e.Standing is ResolutionStanding.Adopted or ResolutionStanding.Suspended ? e.At : Void,
-                    e.Standing == ResolutionStanding.Adopted ? e.Words : null, by.Name, told);
+                    e.Standing == ResolutionStanding.Adopted ? e.Words : null, by.Name, writer);
                 break;
             // Staff may enter what was decided long ago. Its day alone is known: a vote in the hub on the same day is later.
             case PositionEvent.DecisionEntered { By.Power: GroupPower.Decides } e:
-                Take(FormattableString.Invariant($"{recorded.Version}"), California.At(e.Day, TimeOnly.MinValue), e.Day >= BillNews.OldestOn(California.Day(recorded.Time)) ? e.Words : null, e.By.Name, told);
+                Take(FormattableString.Invariant($"{recorded.Version}"), California.At(e.Day, TimeOnly.MinValue), e.Day >= BillNews.OldestOn(California.Day(recorded.Time)) ? e.Words : null, e.By.Name, writer);
                 break;
             case PositionEvent.EntryTakenBack e:
-                Take(FormattableString.Invariant($"{e.Said}"), Void, null, "", told);
+                Take(FormattableString.Invariant($"{e.Said}"), Void, null, "", writer);
                 break;
             case PositionEvent.Concluded e:
-                told.Outcome(new BillId(told.Key), e.End.ToString(), $"{e.End}:{e.Asked?.Words.Position}", e.Words, e.Asked?.Body ?? "");
+                writer.Outcome(new BillId(writer.Key), e.End.ToString(), $"{e.End}:{e.Asked?.Words.Position}", e.Words, e.Asked?.Body ?? "");
                 break;
             case PositionEvent.Resumed:
-                told.NotEnded(new BillId(told.Key));
+                writer.NotEnded(new BillId(writer.Key));
                 break;
         }
     }
 
-    private static void Take(FollowingEvent happened, Told told)
+    private static void Take(FollowingEvent happened, NewsWriter writer)
     {
-        var member = told.Key;
+        var member = writer.Key;
         switch (happened)
         {
             case FollowingEvent.Followed e:
-                told.Run("insert into inbox_follows (subject, member) values (@subject, @member) on conflict (subject, member) do nothing", new { subject = e.Subject.Value, member });
+                writer.Run("insert into inbox_follows (subject, member) values (@subject, @member) on conflict (subject, member) do nothing", new { subject = e.Subject.Value, member });
                 break;
             case FollowingEvent.Unfollowed e:
-                told.Run("delete from inbox_follows where subject = @subject and member = @member", new { subject = e.Subject.Value, member });
+                writer.Run("delete from inbox_follows where subject = @subject and member = @member", new { subject = e.Subject.Value, member });
                 break;
             case FollowingEvent.Muted e:
                 Mute(e.Group, 1);
@@ -129,20 +129,20 @@ internal sealed partial class InboxIndex : IIndex
                 break;
         }
 
-        void Mute(GroupId group, int muted) => told.Run(
+        void Mute(GroupId group, int muted) => writer.Run(
             "insert into inbox_seats (group_slug, member, muted) values (@group, @member, @muted) on conflict (group_slug, member) do update set muted = excluded.muted",
             new { group = group.Value, member, muted });
     }
 
-    private static void Take(GroupEvent happened, Told told)
+    private static void Take(GroupEvent happened, NewsWriter writer)
     {
         switch (happened)
         {
             case GroupEvent.Founded e:
-                told.About(e.Name, e.Scope, told.Key);
+                writer.About(e.Name, e.Scope, writer.Key);
                 break;
             case GroupEvent.Renamed e:
-                told.About(e.Name, e.Scope, told.Key);
+                writer.About(e.Name, e.Scope, writer.Key);
                 break;
             case GroupEvent.SeatFilled e:
                 Seat(e.Member.Value, e.Role);
@@ -158,38 +158,38 @@ internal sealed partial class InboxIndex : IIndex
                 break;
         }
 
-        void Seat(string member, Role? role) => told.Run(
+        void Seat(string member, Role? role) => writer.Run(
             """
             insert into inbox_seats (group_slug, member, seated, presides) values (@group, @member, @seated, @presides)
             on conflict (group_slug, member) do update set seated = excluded.seated, presides = excluded.presides
-            """, new { group = told.Key, member, seated = role is null ? 0 : 1, presides = role == Role.Chair ? 1 : 0 });
+            """, new { group = writer.Key, member, seated = role is null ? 0 : 1, presides = role == Role.Chair ? 1 : 0 });
 
         void Tell(string member, InboxNews news, string words)
         {
-            told.To(member, news);
-            told.Words("", words);
+            writer.To(member, news);
+            writer.Words("", words);
         }
     }
 
-    private static void Take(MeetingEvent happened, Told told)
+    private static void Take(MeetingEvent happened, NewsWriter writer)
     {
         switch (happened)
         {
             case MeetingEvent.Scheduled e:
-                told.About(e.Title, e.GroupName, e.Group.Value, starts: e.Starts);
+                writer.About(e.Title, e.GroupName, e.Group.Value, starts: e.Starts);
                 break;
             case MeetingEvent.Rearranged e:
-                told.Run("update inbox_subjects set title = @title, starts = @starts where subject = @subject", new { title = e.Title, starts = e.Starts.ToUnixTimeMilliseconds(), subject = told.Subject });
-                told.ToTheBody(InboxNews.MeetingRearranged);
-                told.Words(e.By.DisplayName, "");
+                writer.Run("update inbox_subjects set title = @title, starts = @starts where subject = @subject", new { title = e.Title, starts = e.Starts.ToUnixTimeMilliseconds(), subject = writer.Subject });
+                writer.ToTheBody(InboxNews.MeetingRearranged);
+                writer.Words(e.By.DisplayName, "");
                 break;
             case MeetingEvent.Cancelled e:
-                told.ToTheBody(InboxNews.MeetingCancelled);
-                told.Words(e.By.DisplayName, e.Reason);
+                writer.ToTheBody(InboxNews.MeetingCancelled);
+                writer.Words(e.By.DisplayName, e.Reason);
                 break;
             case MeetingEvent.AgendaPosted e:
-                told.ToTheBody(e.Revision > 1 ? InboxNews.AgendaRevised : InboxNews.AgendaPosted);
-                told.Words(e.By.DisplayName, $"{e.Items.Length} {(e.Items.Length == 1 ? "item" : "items")}");
+                writer.ToTheBody(e.Revision > 1 ? InboxNews.AgendaRevised : InboxNews.AgendaPosted);
+                writer.Words(e.By.DisplayName, $"{e.Items.Length} {(e.Items.Length == 1 ? "item" : "items")}");
                 break;
 
             case MeetingEvent.ItemAdded e:
@@ -200,26 +200,26 @@ internal sealed partial class InboxIndex : IIndex
                 break;
             // Only a main motion and what would take its place decide anything outside the meeting.
             case MeetingEvent.Moved { Kind: MotionKind.Main or MotionKind.Substitute } e:
-                told.Run("insert into inbox_motions (meeting, motion, item, covers) values (@meeting, @motion, @item, @covers)", new { meeting = told.Key, motion = e.Motion, item = e.Item, covers = e.Covers.Length });
+                writer.Run("insert into inbox_motions (meeting, motion, item, covers) values (@meeting, @motion, @item, @covers)", new { meeting = writer.Key, motion = e.Motion, item = e.Item, covers = e.Covers.Length });
                 break;
             case MeetingEvent.VoteOpened e:
-                told.Run(
+                writer.Run(
                     "insert into inbox_votes (meeting, vote, motion) select meeting, @vote, motion from inbox_motions where meeting = @meeting and motion = @motion",
-                    new { meeting = told.Key, vote = e.Vote, motion = e.Motion });
+                    new { meeting = writer.Key, vote = e.Vote, motion = e.Motion });
                 // Of hands nobody notes whose they are. Asked for consent, whoever is there agrees, unless someone objects: then the roll is called.
                 if (e.Method is VoteMethod.HandCount or VoteMethod.UnanimousConsent)
-                    told.Run("update inbox_roll set vote = @vote where meeting = @meeting and here = 1", new { meeting = told.Key, vote = e.Vote });
+                    writer.Run("update inbox_roll set vote = @vote where meeting = @meeting and here = 1", new { meeting = writer.Key, vote = e.Vote });
                 break;
             case MeetingEvent.Objected e:
-                told.Run("update inbox_roll set vote = 0 where meeting = @meeting and vote = @vote", new { meeting = told.Key, vote = e.Vote });
+                writer.Run("update inbox_roll set vote = 0 where meeting = @meeting and vote = @vote", new { meeting = writer.Key, vote = e.Vote });
                 break;
             case MeetingEvent.CheckedIn e:
-                told.Run("insert into inbox_roll (meeting, seat, member, vote, here) values (@meeting, @seat, @member, 0, 1) on conflict (meeting, seat) do update set member = excluded.member, here = 1",
-                    new { meeting = told.Key, seat = e.Seat.Value, member = e.Occupant.Value });
+                writer.Run("insert into inbox_roll (meeting, seat, member, vote, here) values (@meeting, @seat, @member, 0, 1) on conflict (meeting, seat) do update set member = excluded.member, here = 1",
+                    new { meeting = writer.Key, seat = e.Seat.Value, member = e.Occupant.Value });
                 break;
             case MeetingEvent.RollClosed:
-                told.Run("delete from inbox_roll where meeting = @meeting", new { meeting = told.Key });
-                told.Run("delete from inbox_recused where meeting = @meeting", new { meeting = told.Key });
+                writer.Run("delete from inbox_roll where meeting = @meeting", new { meeting = writer.Key });
+                writer.Run("delete from inbox_recused where meeting = @meeting", new { meeting = writer.Key });
                 break;
             case MeetingEvent.RollRevised e:
                 foreach (var seat in e.Vacated.Concat(e.Emptied))
@@ -235,86 +235,86 @@ internal sealed partial class InboxIndex : IIndex
                 IsHere(e.Seat.Value, 0);
                 break;
             case MeetingEvent.Recused e:
-                told.Run("insert into inbox_recused (meeting, item, member) select meeting, @item, member from inbox_roll where meeting = @meeting and seat = @seat on conflict (meeting, item, member) do nothing",
-                    new { item = e.Item, meeting = told.Key, seat = e.Seat.Value });
+                writer.Run("insert into inbox_recused (meeting, item, member) select meeting, @item, member from inbox_roll where meeting = @meeting and seat = @seat on conflict (meeting, item, member) do nothing",
+                    new { item = e.Item, meeting = writer.Key, seat = e.Seat.Value });
                 break;
             case MeetingEvent.RecusalTakenBack e:
-                told.Run("delete from inbox_recused where meeting = @meeting and item = @item and member = @member", new { meeting = told.Key, item = e.Item, member = e.Member.Value });
+                writer.Run("delete from inbox_recused where meeting = @meeting and item = @item and member = @member", new { meeting = writer.Key, item = e.Item, member = e.Member.Value });
                 break;
             case MeetingEvent.Voted e:
-                told.Run("update inbox_roll set vote = @vote where meeting = @meeting and seat = @seat", new { meeting = told.Key, seat = e.Seat.Value, vote = e.Vote });
+                writer.Run("update inbox_roll set vote = @vote where meeting = @meeting and seat = @seat", new { meeting = writer.Key, seat = e.Seat.Value, vote = e.Vote });
                 break;
             case MeetingEvent.Resolved e:
                 foreach (var on in e.On)
-                    told.Run(
+                    writer.Run(
                         """
                         insert into inbox_parts (bill, member) select @bill, member from inbox_roll where meeting = @meeting and vote = @vote
                             and member not in (select member from inbox_recused where meeting = @meeting and item = @item)
                         on conflict (bill, member) do nothing
-                        """, new { bill = on.Bill.Value, meeting = told.Key, vote = e.Vote, item = on.Item });
+                        """, new { bill = on.Bill.Value, meeting = writer.Key, vote = e.Vote, item = on.Item });
                 break;
             case MeetingEvent.VoteClosed e:
-                told.ToTheBody(InboxNews.Result, "exists (select 1 from inbox_votes where meeting = @meeting and vote = @vote)", new { meeting = told.Key, vote = e.Vote });
-                told.Result(e.Vote, e.Why.Sentences[0]);
+                writer.ToTheBody(InboxNews.Result, "exists (select 1 from inbox_votes where meeting = @meeting and vote = @vote)", new { meeting = writer.Key, vote = e.Vote });
+                writer.Result(e.Vote, e.Why.Sentences[0]);
                 break;
             case MeetingEvent.VoteVoided e:
-                told.Remove(told.PartOf(e.Vote), 1);
+                writer.Remove(writer.PartOf(e.Vote), 1);
                 break;
         }
 
-        void IsHere(string seat, int here) => told.Run("update inbox_roll set here = @here where meeting = @meeting and seat = @seat", new { here, meeting = told.Key, seat });
+        void IsHere(string seat, int here) => writer.Run("update inbox_roll set here = @here where meeting = @meeting and seat = @seat", new { here, meeting = writer.Key, seat });
 
-        void Item(AgendaItem item) => told.Run(
+        void Item(AgendaItem item) => writer.Run(
             "insert into inbox_items (meeting, item, title) values (@meeting, @item, @title) on conflict (meeting, item) do update set title = excluded.title",
-            new { meeting = told.Key, item = item.Item, title = item.BillNumber is { } number ? $"{number}, {item.Text.Title}" : item.Text.Title });
+            new { meeting = writer.Key, item = item.Item, title = item.BillNumber is { } number ? $"{number}, {item.Text.Title}" : item.Text.Title });
     }
 
-    private static void Take(ThreadEvent happened, Told told)
+    private static void Take(ThreadEvent happened, NewsWriter writer)
     {
         switch (happened)
         {
             case ThreadEvent.Opened e:
-                told.About(e.Title, e.GroupName, e.Group.Value, e.Bill?.Value, (int)e.Readers);
-                told.ToFollowers(InboxNews.ThreadOpened, SubjectId.Of(e.Group.Stream), e.Bill is { } bill ? SubjectId.Of(bill.Stream) : default);
-                told.Words(e.By.DisplayName, "");
+                writer.About(e.Title, e.GroupName, e.Group.Value, e.Bill?.Value, (int)e.Readers);
+                writer.ToFollowers(InboxNews.ThreadOpened, SubjectId.Of(e.Group.Stream), e.Bill is { } bill ? SubjectId.Of(bill.Stream) : default);
+                writer.Words(e.By.DisplayName, "");
                 break;
 
             case ThreadEvent.Posted e:
                 foreach (var mention in e.Mentions)
-                    told.To(mention.Member.Value, InboxNews.Mentioned);
-                told.ToAuthors(e.InReplyTo?.Value, e.Quote?.Of.Value);
-                told.ToFollowers(InboxNews.Posted, new(told.Subject));
-                told.Words(e.By.DisplayName, Shortened(e.Words), e.Post.Value);
-                told.Run("insert into inbox_parts (bill, member) select bill, @by from inbox_subjects where subject = @subject and bill is not null and @by <> '' on conflict (bill, member) do nothing", new { by = told.By, subject = told.Subject });
-                told.Run("insert into inbox_posts (post, thread, author, by_name) values (@post, @thread, @author, @name)", new { post = e.Post.Value, thread = told.Key, author = told.By, name = e.By.DisplayName });
+                    writer.To(mention.Member.Value, InboxNews.Mentioned);
+                writer.ToAuthors(e.InReplyTo?.Value, e.Quote?.Of.Value);
+                writer.ToFollowers(InboxNews.Posted, new(writer.Subject));
+                writer.Words(e.By.DisplayName, Shortened(e.Words), e.Post.Value);
+                writer.Run("insert into inbox_parts (bill, member) select bill, @by from inbox_subjects where subject = @subject and bill is not null and @by <> '' on conflict (bill, member) do nothing", new { by = writer.By, subject = writer.Subject });
+                writer.Run("insert into inbox_posts (post, thread, author, by_name) values (@post, @thread, @author, @name)", new { post = e.Post.Value, thread = writer.Key, author = writer.By, name = e.By.DisplayName });
                 break;
 
             case ThreadEvent.Edited e:
-                told.Run("update inbox_events set words = @words where part = @part and subject = @subject", new { words = Shortened(e.Words), part = e.Post.Value, subject = told.Subject });
+                writer.Run("update inbox_events set words = @words where part = @part and subject = @subject", new { words = Shortened(e.Words), part = e.Post.Value, subject = writer.Subject });
                 foreach (var mention in e.Mentions)
-                    told.ToNewly(mention.Member.Value, e.Post.Value);
-                told.MentionsOnly(e.Mentions.Select(mention => mention.Member.Value), e.Post.Value);
-                told.Edit(e.Post.Value, Shortened(e.Words));
+                    writer.ToNewly(mention.Member.Value, e.Post.Value);
+                writer.MentionsOnly(e.Mentions.Select(mention => mention.Member.Value), e.Post.Value);
+                writer.Edit(e.Post.Value, Shortened(e.Words));
                 break;
 
             case ThreadEvent.Withdrawn e:
-                told.Remove(e.Post.Value, 1);
+                writer.Remove(e.Post.Value, 1);
                 break;
             case ThreadEvent.Hidden e:
-                told.Remove(e.Post.Value, 1);
+                writer.Remove(e.Post.Value, 1);
                 break;
             case ThreadEvent.Unhidden e:
-                told.Remove(e.Post.Value, 0);
+                writer.Remove(e.Post.Value, 0);
                 break;
         }
     }
 
     /// <summary>A word on the league's position on a bill, when it was decided and by whom; words: null where that is no position, or no news.</summary>
-    private static void Take(string said, DateTimeOffset at, MotionWords? words, string by, Told told) =>
-        told.OfThePosition(new BillId(told.Key), said, at, words?.Position is null ? null : new("", BillNewsKind.PositionTaken, Shortened($"{words.InWords()} ({by})"), null));
+    private static void Take(string said, DateTimeOffset at, MotionWords? words, string by, NewsWriter writer) =>
+        writer.OfThePosition(new BillId(writer.Key), said, at, words?.Position is null ? null : new("", BillNewsKind.PositionTaken, Shortened($"{words.InWords()} ({by})"), null));
 
     /// <summary>Whoever wrote for their city, or recorded its own position, took part, and hears also what it asked.</summary>
-    private static void Take(LetterEvent happened, Told told)
+    private static void Take(LetterEvent happened, NewsWriter writer)
     {
         switch (happened)
         {
@@ -323,7 +323,7 @@ internal sealed partial class InboxIndex : IIndex
                 TakesPart(CityPosition);
                 break;
             case LetterEvent.Rejoined:
-                told.Run("delete from inbox_letters where letters = @letters and letter = @letter", new { letters = told.Key, letter = CityPosition });
+                writer.Run("delete from inbox_letters where letters = @letters and letter = @letter", new { letters = writer.Key, letter = CityPosition });
                 break;
             case LetterEvent.Begun e:
                 Asks(e.Letter, e.Words);
@@ -336,39 +336,39 @@ internal sealed partial class InboxIndex : IIndex
                 break;
         }
 
-        void Asks(int letter, MotionWords words) => told.Run(
+        void Asks(int letter, MotionWords words) => writer.Run(
             "insert into inbox_letters (letters, letter, position) values (@letters, @letter, @position) on conflict (letters, letter) do update set position = excluded.position",
-            new { letters = told.Key, letter, position = words.Position.ToString() });
+            new { letters = writer.Key, letter, position = words.Position.ToString() });
 
-        void TakesPart(int letter) => told.Run(
+        void TakesPart(int letter) => writer.Run(
             """
             insert into inbox_parts (bill, member, letters, letter) select @bill, @by, @letters, @letter where @by <> ''
             on conflict (bill, member) do update set letters = excluded.letters, letter = excluded.letter
-            """, new { bill = new CityLettersId(told.Key).Bill.Value, by = told.By, letters = told.Key, letter });
+            """, new { bill = new CityLettersId(writer.Key).Bill.Value, by = writer.By, letters = writer.Key, letter });
     }
 
-    private static void Take(BillEvent happened, Told told)
+    private static void Take(BillEvent happened, NewsWriter writer)
     {
         switch (happened)
         {
             case BillEvent.Introduced e:
-                told.About(e.Number.ToString(), "", null);
+                writer.About(e.Number.ToString(), "", null);
                 break;
             case BillEvent.Titled e:
-                told.Run("update inbox_subjects set detail = @detail where subject = @subject", new { detail = e.Subject, subject = told.Subject });
+                writer.Run("update inbox_subjects set detail = @detail where subject = @subject", new { detail = e.Subject, subject = writer.Subject });
                 break;
             // What cities had asked, they asked of another bill. More may be told of the same version later.
             case BillEvent.Printed { IsReplacement: true } e:
-                told.Run("delete from inbox_letters where letters like '%.' || @bill and not exists (select 1 from inbox_told where bill = @bill and news = @key)", new { bill = told.Key, key = e.News[0].Key });
+                writer.Run("delete from inbox_letters where letters like '%.' || @bill and not exists (select 1 from inbox_told where bill = @bill and news = @key)", new { bill = writer.Key, key = e.News[0].Key });
                 break;
         }
 
         foreach (var (item, news) in happened.News.Index())
-            told.OfABill(item, new BillId(told.Key), news);
+            writer.OfABill(item, new BillId(writer.Key), news);
     }
 
     /// <summary>What the Legislature's lists and staff say of a hearing to come; the bill's history may have said it already.</summary>
-    private static void Take(HearingEvent.Listed happened, HearingId hearing, DateOnly today, Told told)
+    private static void Take(HearingEvent.Listed happened, HearingId hearing, DateOnly today, NewsWriter writer)
     {
         if (hearing.Day < today || hearing.IsFloor)
             return;
@@ -384,8 +384,8 @@ internal sealed partial class InboxIndex : IIndex
             };
             var news = new BillNews("", kind, words, hearing.Committee) { Hearing = hearing.Day };
             if (bill is { Now: HearingStanding.Moved, MovedTo: { } day })
-                told.Moved(bill.Bill, news, new("", BillNewsKind.HearingSet, words, hearing.Committee) { Hearing = day });
-            told.OfABill(item, bill.Bill, news);
+                writer.Moved(bill.Bill, news, new("", BillNewsKind.HearingSet, words, hearing.Committee) { Hearing = day });
+            writer.OfABill(item, bill.Bill, news);
         }
     }
 

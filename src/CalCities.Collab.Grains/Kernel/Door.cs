@@ -32,7 +32,7 @@ public interface IGuestDoor
 
 /// <inheritdoc cref="IDoor"/>
 internal sealed class Door(
-    IGrainFactory grains, GrainInterfaceTypeResolver names, TimeProvider clock, TokenBuckets buckets, ITalkGuard guard,
+    IGrainFactory grains, GrainInterfaceTypeResolver names, TimeProvider clock, TokenBuckets buckets, IConversationGuard guard,
     Kinds kinds, ILogger<Door> logger) : IDoor, IGuestDoor, IDoorway
 {
     /// <summary>A failover takes some ten seconds; a person waits no longer than this before they are told.</summary>
@@ -109,8 +109,8 @@ internal sealed class Door(
                 var asked = command.NeedsAt(to).Distinct()
                     .Select(need => actor is Actor.Policy ? Grain<ITellingGrain>(need).TellSettled() : Ask(need));
                 ImmutableArray<KnownFact> facts = [.. await Task.WhenAll(asked)];
-                var outcome = actor is Actor.Person { Standing.Body: not null } person && command.Joins(to, (await Ask(to)).Fact) is { } talk
-                    ? await Say(person, talk, to, id.Of(actor), command, facts)
+                var outcome = actor is Actor.Person { Standing.Body: not null } person && command.Joins(to, (await Ask(to)).Fact) is { } topic
+                    ? await Say(person, topic, to, id.Of(actor), command, facts)
                     : await Grain<ICommandedGrain<TCommand>>(to).Execute(id.Of(actor), command, actor, facts);
                 if (outcome is not Outcome.Unknown)
                     return outcome;
@@ -132,17 +132,17 @@ internal sealed class Door(
     }
 
     /// <summary>Lets a council member's words through if they may be said at all and the guard has counted them.</summary>
-    private async Task<Outcome> Say<TCommand>(Actor.Person person, Talk talk, StreamId to, CommandId act, TCommand command, ImmutableArray<KnownFact> facts)
+    private async Task<Outcome> Say<TCommand>(Actor.Person person, ConversationTopic topic, StreamId to, CommandId act, TCommand command, ImmutableArray<KnownFact> facts)
         where TCommand : class, ICommand
     {
         var grain = Grain<ICommandedGrain<TCommand>>(to);
         // What would be refused anyway is refused for its own reason, and counts for nothing: nobody learns of a conversation that they may not see.
         if (await grain.Against(act, command, person, facts) is { } against)
             return against;
-        var entry = await guard.Enter(this, person, talk, act);
+        var entry = await guard.Enter(this, person, topic, act);
         if (entry.Stopped is { } stopped)
             return stopped;
-        var outcome = await grain.Execute(act, command, person, entry.Fact is { } fellows ? facts.Add(fellows) : facts);
+        var outcome = await grain.Execute(act, command, person, entry.Fact is { } colleagues ? facts.Add(colleagues) : facts);
         if (entry.ToSettle is { } conversation)
             await guard.Settle(this, person, conversation, act, outcome);
         return outcome;

@@ -36,14 +36,14 @@ internal static class KeepingCommands
     });
 
     /// <summary>Runs until it is done or asked to end (Ctrl-C, SIGTERM); what is cut off leaves nothing behind.</summary>
-    private static async Task<int> Run(HostApplicationBuilder builder, string ifStopped, Func<HubKeeper, CancellationToken, Task<int>> work)
+    private static async Task<int> Run(HostApplicationBuilder builder, string ifStopped, Func<DatabaseMaintenance, CancellationToken, Task<int>> work)
     {
         using var stop = new CancellationTokenSource();
         using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var ended = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         try
         {
-            return await work(new HubKeeper(HubDatabaseSetting.From(builder.Configuration), TimeProvider.System), stop.Token);
+            return await work(new DatabaseMaintenance(HubDatabaseSetting.From(builder.Configuration), TimeProvider.System), stop.Token);
         }
         catch (OperationCanceledException)
         {

@@ -90,7 +90,7 @@ internal static class Tallies
         };
     }
 
-    private static TallyMessage Counted(TallyMessage message, bool isCut, Session session, VoteNow vote)
+    private static TallyMessage Counted(TallyMessage message, bool isCut, Session session, BallotBox vote)
     {
         if (isCut)
             return message;

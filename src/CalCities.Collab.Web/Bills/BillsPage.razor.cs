@@ -62,7 +62,7 @@ public sealed partial class BillsPage : LiveComponent
         choices = await WatchIndex(BillQueries.Topic, "choices", async cancel =>
             new Choices(await Queries.CommitteesWithBills(cancel), await Queries.Statuses(cancel)), (_, all) => all);
         minded = await WatchIndex(HearingQueries.TopicOfAll, "minded",
-            async cancel => (await Hearings.MindedByLeague(cancel)).ToImmutableHashSet(), (_, all) => all);
+            async cancel => (await Hearings.TrackedByLeague(cancel)).ToImmutableHashSet(), (_, all) => all);
         rows = await WatchIndex(BillQueries.Topic, search.ToString(), cancel => Queries.Find(search, cancel), (_, page) => page);
     }
 

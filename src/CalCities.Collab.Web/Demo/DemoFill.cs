@@ -50,7 +50,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, TimeProvider cl
             .. DemoBills.All.Select(Observe),
         ], cancellationToken);
         await CaughtUp(await AllOf([.. Personas.Seats.Select(FillSeat), .. Personas.Delegates.Select(persona => FillSeat(new PersonaSeat(persona, persona.Seats[0], Appointer.Of(CityId.OfName(persona.City!))))), .. Personas.All.Where(Personas.SitsOnCouncil).Select(Sit)], cancellationToken), cancellationToken);
-        await AllOf([.. DemoThreads.All.Select(Talk), .. DemoMeetings.All.Select(Prepare), Hear, .. DemoPositions.All.Select(Advise)], cancellationToken);
+        await AllOf([.. DemoThreads.All.Select(ThreadScript), .. DemoMeetings.All.Select(Prepare), Hear, .. DemoPositions.All.Select(Advise)], cancellationToken);
         await AllOf([Offer, Publish, Announce], cancellationToken);
         await AllOf([.. DemoLetters.All.Select(Write), Apply, Register, .. DemoPositions.Past.Select(Enter)], cancellationToken);
         await CaughtUp(await Join(follower)(cancellationToken), cancellationToken);
@@ -73,7 +73,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, TimeProvider cl
         Send(new MemberId(persona.Slug), $"sit-{persona.Slug}", new MemberCommand.Sit(new LocalBody(CityId.OfName(persona.City!), LocalBody.Council)), cancel);
 
     /// <summary>All of a thread, one act after the other, each by the persona that does it.</summary>
-    private Func<CancellationToken, Task<long>> Talk(DemoThread talk) => async cancel =>
+    private Func<CancellationToken, Task<long>> ThreadScript(DemoThread talk) => async cancel =>
     {
         var position = 0L;
         foreach (var (index, act) in talk.Acts.Index())

@@ -19,7 +19,7 @@ internal static class DemoThreads
 {
     public static ImmutableArray<DemoThread> All { get; } =
     [
-        new Talk("sb594-landfills", "eq", "eq-chair", "SB 594: what do we recommend to the Board?", Readers.GroupOnly, "SB594")
+        new ThreadScript("sb594-landfills", "eq", "eq-chair", "SB 594: what do we recommend to the Board?", Readers.GroupOnly, "SB594")
             .Posts("eq-chair", Stance.None, """
                 Welcome. SB 594 would hold back the permit for a new landfill until the local enforcement agency has held a public hearing and found that the site doesn't put an unfair burden on a community that carries too much already.
 
@@ -59,7 +59,7 @@ internal static class DemoThreads
             .Edits(11, "I can live with staff's points. Let us put them in this order: the measure, the deadline, the fee. With the first two I am at support if amended.")
             .Made(),
 
-        new Talk("sb79-clean-up", "hced", "hced-chair", "SB 79: what should a clean-up bill say?", Readers.AllMembers, "SB79")
+        new ThreadScript("sb79-clean-up", "hced", "hced-chair", "SB 79: what should a clean-up bill say?", Readers.AllMembers, "SB79")
             .Posts("hced-chair", Stance.None, """
                 SB 79 is law. The committee will not debate it again here. What we need for January is a short list of repairs that cities on both sides of the question can sign.
 
@@ -78,7 +78,7 @@ internal static class DemoThreads
             .Pins(1, "hced-chair")
             .Made(),
 
-        new Talk("ab650-after-the-veto", "hced", "hced-vice-chair", "AB 650: what to try after the veto", Readers.GroupOnly, null)
+        new ThreadScript("ab650-after-the-veto", "hced", "hced-vice-chair", "AB 650: what to try after the veto", Readers.GroupOnly, null)
             .Posts("hced-vice-chair", Stance.None, "The veto was not about the earlier start for housing elements. It was about the duty on the department to write the missing text for us. I suggest that we split the two and bring the calendar back alone.")
             .Posts("hced-member-07", Stance.For, "Agreed. Six more months before the draft is due would do more for us than any letter.")
             .Posts("hced-member-28", Stance.IfAmended, "Keep one half of the other part: the department should list everything that is missing in the *first* letter. It doesn't have to write the text.")
@@ -88,7 +88,7 @@ internal static class DemoThreads
             .Agrees(3, "hced-member-25", "hced-member-30")
             .Made(),
 
-        new Talk("sb707-getting-ready", "gtlr", "gtlr-chair", "SB 707: how are you running meetings now?", Readers.AllMembers, null)
+        new ThreadScript("sb707-getting-ready", "gtlr", "gtlr-chair", "SB 707: how are you running meetings now?", Readers.AllMembers, null)
             .Posts("gtlr-chair", Stance.None, """
                 Councils of cities with 30,000 people and more must now offer the public a telephone or video line, translate agendas where a language group is large enough, and have a policy for the day when the line fails.
 
@@ -112,7 +112,7 @@ internal static class DemoThreads
             .Pins(2, "gtlr-chair")
             .Made(),
 
-        new Talk("ab1018-automated-decisions", "gtlr", "gtlr-vice-chair", "AB 1018: what if the decision is made by a machine?", Readers.GroupOnly, "AB1018")
+        new ThreadScript("ab1018-automated-decisions", "gtlr", "gtlr-vice-chair", "AB 1018: what if the decision is made by a machine?", Readers.GroupOnly, "AB1018")
             .Posts("gtlr-vice-chair", Stance.None, "A person would have to be told when an automated system decides on a job, a home or a benefit, and could have it corrected. Cities buy such systems. What would we ask for?")
             .Posts("gtlr-member-37", Stance.IfAmended, "Hiring first. Most screening tools come with the job portal that a city rents. The maker knows how it works; we don't. The duty to test it should be the maker's.")
             .Posts("gtlr-member-05", Stance.Against, "Notices for every ranking of applications would drown what matters. I would oppose until small uses are left out.")
@@ -123,7 +123,7 @@ internal static class DemoThreads
             .Agrees(4, "gtlr-chair", "gtlr-member-11", "gtlr-member-22")
             .Made(),
 
-        new Talk("sb346-ordinance", "rt", "rt-chair", "SB 346: does your city want the ordinance?", Readers.AllMembers, "SB346")
+        new ThreadScript("sb346-ordinance", "rt", "rt-chair", "SB 346: does your city want the ordinance?", Readers.AllMembers, "SB346")
             .Posts("rt-chair", Stance.None, "A city may now require short-term rental platforms to report where the rentals are. It needs an ordinance of its own. Who has one in draft, and what would you leave out?")
             .Posts("rt-member-05", Stance.For, "The report is the point: parcel by parcel, so that the tax can be checked against the listing. We would start with that and leave the fines for later.")
             .Posts("rt-member-17", Stance.For, "From finance: ask for a file, not for paper, and say in the ordinance which columns. Otherwise each platform sends its own.")
@@ -136,7 +136,7 @@ internal static class DemoThreads
             .Agrees(7, "rt-chair", "rt-member-05")
             .Made(),
 
-        new Talk("ab2443-last-resort", "tcpw", "tcpw-chair", "AB 2443: who answers when the landline goes?", Readers.AllMembers, "AB2443")
+        new ThreadScript("ab2443-last-resort", "tcpw", "tcpw-chair", "AB 2443: who answers when the landline goes?", Readers.AllMembers, "AB2443")
             .Posts("tcpw-chair", Stance.None, "AB 470 was held in 2025, and AB 2443 takes up its subject. Before the next round the committee should know what it wants. Mountain, coast and valley, please speak up.")
             .Posts("tcpw-member-17", Stance.Against, "When the power is out for three days the copper line is what still rings. *Well served* on a map is not the same as a call that goes through behind a ridge.")
             .Posts("tcpw-member-10", Stance.IfAmended, "In a built-up area nobody misses the old line. I could support it where three networks really overlap, if the state draws the map and cities may contest it.")
@@ -151,7 +151,7 @@ internal static class DemoThreads
             .Pins(6, "tcpw-chair")
             .Made(),
 
-        new Talk("sb569-caltrans", "cs", "cs-chair", "SB 569: agreements with Caltrans on encampments", Readers.GroupOnly, "SB569")
+        new ThreadScript("sb569-caltrans", "cs", "cs-chair", "SB 569: agreements with Caltrans on encampments", Readers.GroupOnly, "SB569")
             .Posts("cs-chair", Stance.For, "A liaison, one agreement instead of a permit for each visit, and payment if the Legislature appropriates it. I would support this. What should an agreement hold?")
             .Posts("cs-member-05", Stance.For, "A day by which somebody answers. Outreach workers can plan around a week; they can't plan around *as soon as possible*.")
             .Posts("cs-member-14", Stance.IfAmended, "The payment is only a promise. I would ask that a city may leave the agreement when it isn't paid.")
@@ -161,7 +161,7 @@ internal static class DemoThreads
             .Agrees(3, "cs-member-30", "cs-member-36")
             .Made(),
 
-        new Talk("sea-level-rise-plans", "coastal-cities-group", "eq-member-04", "Sea level rise plans: share what you have", Readers.AllMembers, null)
+        new ThreadScript("sea-level-rise-plans", "coastal-cities-group", "eq-member-04", "Sea level rise plans: share what you have", Readers.AllMembers, null)
             .Posts("eq-member-04", Stance.None, """
                 Every city on the coast needs a sea level rise plan by 2034. We all ask the same questions of the same consultants. Let us share:
 
@@ -178,7 +178,7 @@ internal static class DemoThreads
             .Agrees(5, "eq-member-01", "eq-member-04")
             .Made(),
 
-        new Talk("shared-building-official", "rural-city-information-exchange", "eq-member-09", "Sharing a building official", Readers.AllMembers, null)
+        new ThreadScript("shared-building-official", "rural-city-information-exchange", "eq-member-09", "Sharing a building official", Readers.AllMembers, null)
             .Posts("eq-member-09", Stance.None, "Has anyone here shared a building official with a neighboring city or the county? I am looking for an agreement to read, and for what went wrong.")
             .Posts("ps-member-02", Stance.None, "Fix the days of the week in the agreement, not the hours. People ask for the day.")
             .Posts("tcpw-member-17", Stance.None, "Agree whose software is used before you agree on the money.")
@@ -188,7 +188,7 @@ internal static class DemoThreads
             .Agrees(5, "eq-member-09")
             .Made(),
 
-        new Talk("board-how-we-decide", "board", "board-president", "Before we take a position: what the Board wants to see", Readers.GroupOnly, null)
+        new ThreadScript("board-how-we-decide", "board", "board-president", "Before we take a position: what the Board wants to see", Readers.GroupOnly, null)
             .Posts("board-president", Stance.None, "When a recommendation comes from a committee I would like one page: the vote, the minority's reason, and what would change the committee's mind. Do directors want anything else?")
             .Posts("board-member-07", Stance.For, "The version of the bill that the committee had before it. A bill may have changed between the two meetings, and we should know it before we vote.")
             .Posts("board-member-21", Stance.For, "And which committees looked at it. When two disagree we should hear both on the same day.")
@@ -202,38 +202,38 @@ internal static class DemoThreads
 }
 
 /// <summary>Writes a thread down: posts are numbered from 1, and "@{eq-chair}" in a text mentions that persona.</summary>
-internal sealed partial class Talk
+internal sealed partial class ThreadScript
 {
     private readonly string thread;
     private readonly List<DemoAct> acts = [];
     private readonly List<(MemberId By, string Body)> posts = [];
 
-    public Talk(string thread, string group, string opener, string title, Readers readers, string? bill)
+    public ThreadScript(string thread, string group, string opener, string title, Readers readers, string? bill)
     {
         this.thread = thread;
         acts.Add(new(new(opener), new ThreadCommand.Open(new GroupId(group), bill is null ? null : new BillId("202520260" + bill), title, readers)));
     }
 
-    public Talk Posts(string by, Stance stance, string text) => Add(by, stance, text, inReplyTo: null, quote: null);
+    public ThreadScript Posts(string by, Stance stance, string text) => Add(by, stance, text, inReplyTo: null, quote: null);
 
     /// <summary>Answers a post, quoting some of its words if any are given.</summary>
-    public Talk Replies(int to, string by, Stance stance, string text, string? quoting = null) =>
+    public ThreadScript Replies(int to, string by, Stance stance, string text, string? quoting = null) =>
         Add(by, stance, text, PostOf(to), quoting is null ? null : new Quote(PostOf(to), 0, StartOf(quoting, posts[to - 1].Body), quoting.Length));
 
-    public Talk Agrees(int post, params ReadOnlySpan<string> members)
+    public ThreadScript Agrees(int post, params ReadOnlySpan<string> members)
     {
         foreach (var member in members)
             acts.Add(new(new(member), new ThreadCommand.Agree(PostOf(post))));
         return this;
     }
 
-    public Talk Pins(int post, string by)
+    public ThreadScript Pins(int post, string by)
     {
         acts.Add(new(new(by), new ThreadCommand.Pin(PostOf(post))));
         return this;
     }
 
-    public Talk Edits(int post, string text)
+    public ThreadScript Edits(int post, string text)
     {
         var (body, mentions) = Read(text);
         acts.Add(new(posts[post - 1].By, new ThreadCommand.Edit(PostOf(post), body, mentions)));
@@ -242,7 +242,7 @@ internal sealed partial class Talk
 
     public DemoThread Made() => new(new ThreadId(thread), [.. acts]);
 
-    private Talk Add(string by, Stance stance, string text, PostId? inReplyTo, Quote? quote)
+    private ThreadScript Add(string by, Stance stance, string text, PostId? inReplyTo, Quote? quote)
     {
         var (body, mentions) = Read(text);
         posts.Add((new(by), body));

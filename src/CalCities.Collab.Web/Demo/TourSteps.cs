@@ -68,7 +68,7 @@ internal static class TourSteps
         ];
     }
 
-    private static IEnumerable<(MemberId, MeetingCommand)> Arriving(IEnumerable<SeatNow> seats) =>
+    private static IEnumerable<(MemberId, MeetingCommand)> Arriving(IEnumerable<MeetingSeat> seats) =>
         from seat in seats
         where seat.Attendance != Attendance.Present
         select (seat.Seat.Holder, (MeetingCommand)new MeetingCommand.CheckIn(seat.Seat.Holder, seat.Seat.Holder, IsRemote: false));
@@ -85,7 +85,7 @@ internal static class TourSteps
         ];
     }
 
-    private static IEnumerable<(MemberId, MeetingCommand)> Ballots(List<MemberId> members, VoteNow? vote) =>
+    private static IEnumerable<(MemberId, MeetingCommand)> Ballots(List<MemberId> members, BallotBox? vote) =>
         from member in members.Index()
         where vote is { Method: VoteMethod.RollCall } && !vote.Ballots.ContainsKey(member.Item.Value)
         let choice = member.Index % 4 == 3 ? Choice.No : Choice.Yes

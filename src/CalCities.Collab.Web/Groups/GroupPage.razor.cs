@@ -111,7 +111,7 @@ public sealed partial class GroupPage : LiveComponent
     private async Task Count(ThreadList list)
     {
         counted = list;
-        var marks = await Grains.GetGrain<IDeskGrain>(Me.Value).ReadIn([.. list.Rows.Select(row => row.Thread)]);
+        var marks = await Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value).ReadIn([.. list.Rows.Select(row => row.Thread)]);
         unread = await Threads.Unread(Me, [.. list.Rows.Select(row => (row.Thread, marks[row.Thread]))], Gone);
         bills = await Bills.Named([.. list.Rows.Select(row => row.Bill).OfType<BillId>().Distinct()], Gone);
     }

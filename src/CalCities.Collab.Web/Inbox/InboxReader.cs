@@ -27,7 +27,7 @@ public sealed class InboxReader(IGrainFactory grains)
         var marks = grains.GetGrain<IInboxGrain>(member.Value).Marks();
         var read = threads.IsEmpty
             ? ImmutableDictionary<ThreadId, Versions>.Empty
-            : await grains.GetGrain<IDeskGrain>(member.Value).ReadIn(threads);
+            : await grains.GetGrain<IDraftsAndMarksGrain>(member.Value).ReadIn(threads);
         return InboxEntry.Of(list, await marks, read);
     }
 

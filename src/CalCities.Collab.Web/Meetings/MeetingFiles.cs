@@ -38,7 +38,7 @@ public static class MeetingFiles
     }
 
     internal static async Task<Paper> MinutesOf(MeetingView view, GroupQueries groups, LibraryQueries library) =>
-        await library.WithCited(MinutesText.Of(view, SeatNames.Of(await groups.Roster(view.Book!.Group)).ByMember));
+        await library.WithCited(MinutesText.Of(view, SeatNames.Of(await groups.Roster(view.Plan!.Group)).ByMember));
 
     /// <summary>A meeting as who asks may see it now; null when there is none that they may see.</summary>
     internal static async Task<MeetingView?> Look(LiveTopics topics, HttpContext http, string id)
@@ -46,7 +46,7 @@ public static class MeetingFiles
         if (!new MeetingId(id).IsAcceptable)
             return null;
         await using var watch = await topics.Watch<MeetingSight, MeetingView, MeetingEvent>(new MeetingId(id).Stream, http.User.Caller().Member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
-        return watch.View is { Book: not null } view ? view : null;
+        return watch.View is { Plan: not null } view ? view : null;
     }
 
     /// <summary>A row for each ballot of each closed or voided vote, and for each seat that stood elsewhere.</summary>
@@ -88,7 +88,7 @@ public static class MeetingFiles
                 foreach (var (apart, portion) in done.Apart.SelectMany(apart => apart.Why.Portions.Where(portion => portion.Vote is SeatVote.No or SeatVote.Abstain or SeatVote.Recused).Select(portion => (apart, portion))))
                 {
                     foreach (var name in portion.Names.Order(SearchText.Alphabetical))
-                        Line(done, "", name, $"{Standing(portion.Vote, done.Vote.Method)} on “{view.Book!.Subject(apart.Item)?.Text.Title}”", false, "");
+                        Line(done, "", name, $"{Standing(portion.Vote, done.Vote.Method)} on “{view.Plan!.Subject(apart.Item)?.Text.Title}”", false, "");
                 }
             }
 

@@ -17,7 +17,7 @@ internal sealed record SeatNames(FrozenDictionary<string, string> ByMember, Froz
 
     public static SeatNames Of(IReadOnlyCollection<RosterRow> rows) => Of(rows, [], []);
 
-    /// <summary>As <see cref="SeatNow.Called"/> on the roll: where cities vote, the city first.</summary>
+    /// <summary>As <see cref="MeetingSeat.Called"/> on the roll: where cities vote, the city first.</summary>
     private static string NameOf(RosterRow row) => row is { By.IsCity: true, City: { } city } ? $"{city} ({row.Name ?? row.Office})" : row.DisplayName;
 
     /// <summary>Divisions: those of the cities that the roster's people come from.</summary>
@@ -71,9 +71,9 @@ public sealed partial class MeetingPage : LiveComponent
 
         watch = await Watch<MeetingSight, MeetingView, MeetingEvent>(id.Stream, present: true);
         looked = true;
-        if (watch.View?.Book is { } book)
-            roster = await WatchIndex($"groups/{book.Group}", "roster", async cancel => SeatNames.Of(await Named(book.Group), await Cities.All(cancel), await Groups.All()), (_, found) => found);
-        if (watch is { View.Book.Group: var group, Viewer.Standing: var standing } && MeetingRights.MayKeep(standing, group))
+        if (watch.View?.Plan is { } plan)
+            roster = await WatchIndex($"groups/{plan.Group}", "roster", async cancel => SeatNames.Of(await Named(plan.Group), await Cities.All(cancel), await Groups.All()), (_, found) => found);
+        if (watch is { View.Plan.Group: var group, Viewer.Standing: var standing } && MeetingRights.MayKeep(standing, group))
             meetings = await WatchIndex(MeetingQueries.TopicOf(group), "later", cancel => Meetings.Of(group, cancel), (_, found) => found);
         Look();
     }
@@ -135,7 +135,7 @@ public sealed partial class MeetingPage : LiveComponent
     /// <summary>Takes one moment of what is watched: all parts of the page show that one.</summary>
     private void Look()
     {
-        if (watch is not { View: { Book: not null } view, Viewer: { } viewer })
+        if (watch is not { View: { Plan: not null } view, Viewer: { } viewer })
         {
             room = null;
             return;

@@ -11,11 +11,11 @@ namespace CalCities.Collab.Meetings;
 internal static class MinutesText
 {
     /// <summary>Names: how people of the group's roster are called who never checked in.</summary>
-    public static Paper Of(MeetingView view, IReadOnlyDictionary<string, string> names) => new(view.Book!.Title, [.. Parts(view, names)]);
+    public static Paper Of(MeetingView view, IReadOnlyDictionary<string, string> names) => new(view.Plan!.Title, [.. Parts(view, names)]);
 
     /// <summary>Whether a body has approved them: "Draft, not yet approved".</summary>
     public static string StateOf(MeetingView view) =>
-        view.Book!.Minutes.Approved is { } approved
+        view.Plan!.Minutes.Approved is { } approved
             ? $"Approved{(approved.Corrections > 0 ? " as corrected" : "")} on {Pacific.Date(approved.Adopted)} at “{approved.Title}”, by vote {approved.Vote.ToString(CultureInfo.InvariantCulture)}"
             : "Draft, not yet approved";
 
@@ -38,12 +38,12 @@ internal static class MinutesText
     }
 
     /// <summary>With the day, where it isn't the meeting's.</summary>
-    public static string TimeOf(RecordLine line, AgendaBook book) => Pacific.Day(line.At) == Pacific.Day(book.Starts) ? Pacific.Time(line.At) : Pacific.DateAndTime(line.At);
+    public static string TimeOf(RecordLine line, MeetingPlan plan) => Pacific.Day(line.At) == Pacific.Day(plan.Starts) ? Pacific.Time(line.At) : Pacific.DateAndTime(line.At);
 
     private static IEnumerable<PaperPart> Parts(MeetingView view, IReadOnlyDictionary<string, string> names)
     {
-        var book = view.Book!;
-        yield return PaperPart.Plain($"{book.GroupName}, {(book.IsSpecial ? "special" : "regular")} meeting, {Pacific.DateAndTime(book.Starts)}");
+        var plan = view.Plan!;
+        yield return PaperPart.Plain($"{plan.GroupName}, {(plan.IsSpecial ? "special" : "regular")} meeting, {Pacific.DateAndTime(plan.Starts)}");
         yield return new PaperPart.Paragraph([new($"Minutes. {StateOf(view)}.", PaperLook.Bold)]);
         if (view.Session is { } session)
         {
@@ -70,13 +70,13 @@ internal static class MinutesText
 
         yield return new PaperPart.Heading(1, "In order");
         foreach (var line in view.Record)
-            yield return new PaperPart.Paragraph([new($"{TimeOf(line, book)}  "), .. RunsOf(line)]);
+            yield return new PaperPart.Paragraph([new($"{TimeOf(line, plan)}  "), .. RunsOf(line)]);
     }
 
     private static IEnumerable<PaperPart> VoteOf(MeetingView view, Session session, VoteDone done)
     {
         yield return new PaperPart.Heading(1, $"Vote {done.Vote.Vote.ToString(CultureInfo.InvariantCulture)}: {ResultWords.Of(done)}");
-        foreach (var part in WhatOf(view.Book!, session, done))
+        foreach (var part in WhatOf(view.Plan!, session, done))
             yield return part;
         if (view.Hidden.Contains(done.Vote.Vote))
             yield return PaperPart.Plain(MeetingWords.HiddenYet);
@@ -91,7 +91,7 @@ internal static class MinutesText
         done.Vote.Ballots.OrderBy(ballot => view.BallotOf(done.Vote.Vote, new(ballot.Key))?.Name, SearchText.Alphabetical);
 
     /// <summary>What was voted on, by whom it was moved, and why it came out so.</summary>
-    internal static IEnumerable<PaperPart> WhatOf(AgendaBook book, Session session, VoteDone done)
+    internal static IEnumerable<PaperPart> WhatOf(MeetingPlan plan, Session session, VoteDone done)
     {
         yield return PaperPart.Plain($"{MeetingWords.Of(done.Motion.Kind, session.Rules)} by {done.Motion.MovedBy}{(done.Motion.SecondedBy.Length > 0 ? $", seconded by {done.Motion.SecondedBy}" : "")}: “{MotionText.Of(done.Motion.Words)}”");
         if (done.Vote.TakenOnPaper is { } taken)
@@ -99,11 +99,11 @@ internal static class MinutesText
         if (done.Voided is { } reason)
             yield return PaperPart.Plain($"Voided: {reason} Its ballots count nowhere.");
         if (done.Voided is null)
-            yield return PaperPart.Plain(MotionText.Meaning(book, session, done));
+            yield return PaperPart.Plain(MotionText.Meaning(plan, session, done));
         foreach (var sentence in ResultWords.WhyOf(done))
             yield return PaperPart.Plain(sentence);
         foreach (var apart in done.Apart)
-            yield return PaperPart.Plain($"“{(book.Subject(apart.Item) is { } item ? MeetingWords.TitleOf(item) : "")}” apart from the rest: {string.Join(" ", apart.Why.Sentences.Take(2))}");
+            yield return PaperPart.Plain($"“{(plan.Subject(apart.Item) is { } item ? MeetingWords.TitleOf(item) : "")}” apart from the rest: {string.Join(" ", apart.Why.Sentences.Take(2))}");
     }
 
     internal static string NameOf(Session session, MemberId seat) => session.FindEver(seat)?.Called ?? seat.Value;

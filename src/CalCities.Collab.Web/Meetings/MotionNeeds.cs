@@ -8,7 +8,7 @@ public sealed class MotionNeeds(Action? changed = null)
 {
     private readonly Dictionary<int, Threshold> said = [];
 
-    public static bool MayBeSaidOf(Session session, MotionNow motion) => Lawful.Disposes(session, motion.Kind);
+    public static bool MayBeSaidOf(Session session, StatedMotion motion) => Parliamentarian.Disposes(session, motion.Kind);
 
     /// <summary>
     /// What the motion that is voted on next needs; null: the body's rule. Where nobody said it here, as in its last vote, which was void or decided nothing; where

@@ -8,18 +8,18 @@ namespace CalCities.Collab.Meetings;
 /// <summary>The results of a meeting as cards to hand out: a page for each vote with its words, why it came out so, and the roll by name.</summary>
 internal static class ResultPaper
 {
-    public static Paper Of(MeetingView view) => new(view.Book!.Title, [.. (view.Session?.Results ?? []).SelectMany((done, place) => CardOf(view, view.Session!, done, place > 0))]);
+    public static Paper Of(MeetingView view) => new(view.Plan!.Title, [.. (view.Session?.Results ?? []).SelectMany((done, place) => CardOf(view, view.Session!, done, place > 0))]);
 
     private static IEnumerable<PaperPart> CardOf(MeetingView view, Session session, VoteDone done, bool turns)
     {
         if (turns)
             yield return new PaperPart.NewPage();
         var number = done.Vote.Vote.ToString(CultureInfo.InvariantCulture);
-        yield return PaperPart.Plain($"{view.Book!.GroupName}, {Pacific.DateAndTime(view.Book.Starts)}");
+        yield return PaperPart.Plain($"{view.Plan!.GroupName}, {Pacific.DateAndTime(view.Plan.Starts)}");
         yield return new PaperPart.Heading(1, $"Vote {number}: {ResultWords.Of(done)}");
-        if (done.Motion.Item is { } item && view.Book.Subject(item) is { } about)
+        if (done.Motion.Item is { } item && view.Plan.Subject(item) is { } about)
             yield return new PaperPart.Paragraph([new(MeetingWords.TitleOf(about), PaperLook.Bold)]);
-        foreach (var part in MinutesText.WhatOf(view.Book, session, done))
+        foreach (var part in MinutesText.WhatOf(view.Plan, session, done))
             yield return part;
         if (view.Hidden.Contains(done.Vote.Vote))
             yield return PaperPart.Plain(MeetingWords.HiddenYet);

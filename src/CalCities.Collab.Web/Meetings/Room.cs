@@ -21,7 +21,7 @@ public sealed record Room(
     /// <summary>What was said on this page that motions need, wherever a vote is opened on it.</summary>
     public MotionNeeds Needs { get; init; } = new();
 
-    public AgendaBook Book => View.Book!;
+    public MeetingPlan Plan => View.Plan!;
 
     /// <summary>Null before the roll is opened.</summary>
     public Session? Session => View.Session;
@@ -36,7 +36,7 @@ public sealed record Room(
     public MemberId? ActsFor { get; init; }
 
     /// <summary>The seat that this person sits in now, or enters for.</summary>
-    public SeatNow? Mine => ActsFor is not { } spoken ? Session?.Of(Me) : IsClerk && Session?.Find(spoken) is { Attendance: Attendance.Present or Attendance.SteppedOut } seat ? seat : null;
+    public MeetingSeat? Mine => ActsFor is not { } spoken ? Session?.Of(Me) : IsClerk && Session?.Find(spoken) is { Attendance: Attendance.Present or Attendance.SteppedOut } seat ? seat : null;
 
     /// <summary>"You are", or "Mayor, Davis is" while the clerk enters for them.</summary>
     public string YouAre => ActsFor is not null && Mine is { } seat ? $"{NameOf(seat)} is" : "You are";
@@ -50,21 +50,21 @@ public sealed record Room(
     public MemberId Acting => ActsFor is null ? Me : Mine?.Occupant ?? Me;
 
     /// <summary>The seat that this person holds or may take as its alternate, where they don't sit.</summary>
-    public SeatNow? Offered => Mine is not null || !IsSitting ? null
+    public MeetingSeat? Offered => Mine is not null || !IsSitting ? null
         : Session!.Find(Me) ?? Session.Seats.Values.FirstOrDefault(seat => seat.Seat.Alternates.Contains(Me) && !Session.TakesPart(seat));
 
     /// <summary>What the rules of order say against an act of the one who presides, for this person; null when it is in order.</summary>
-    public string? Against(Voting.Act act) => Lawful.Against(Session!, Me, Mine, Voting.Move.Of(act))?.Sentence;
+    public string? Against(Voting.Act act) => Parliamentarian.Against(Session!, Me, Mine, Voting.Move.Of(act))?.Sentence;
 
     public bool Presides => Session?.Presiding == Me && MayPreside;
-    public bool MayPreside => MeetingRights.MayPreside(Me, Standing, Book.Group, Session);
-    public bool KeepsRoll => MeetingRights.MayKeepRoll(Me, Standing, Book.Group, Session);
-    public bool Keeps => MeetingRights.MayKeep(Standing, Book.Group);
+    public bool MayPreside => MeetingRights.MayPreside(Me, Standing, Plan.Group, Session);
+    public bool KeepsRoll => MeetingRights.MayKeepRoll(Me, Standing, Plan.Group, Session);
+    public bool Keeps => MeetingRights.MayKeep(Standing, Plan.Group);
 
     /// <summary>Enters what others say: the clerk for every seat, the chair motions and seconds.</summary>
-    public bool IsClerk => Standing.To(Book.Group).HasFlag(ActorKinds.CommitteeClerk);
+    public bool IsClerk => Standing.To(Plan.Group).HasFlag(ActorKinds.CommitteeClerk);
 
-    public AgendaItem? Item => Session?.Item is { } item ? Book.Find(item) : null;
+    public AgendaItem? Item => Session?.Item is { } item ? Plan.Find(item) : null;
 
     /// <summary>An item is up, done with, or on the floor: its place on the agenda is fixed.</summary>
     public bool IsTaken(int item) => Session is { } session && (session.Item == item || session.Finished.Contains(item) || session.Motions.Any(motion => motion.Covers.Contains(item)));
@@ -87,7 +87,7 @@ public sealed record Room(
     /// <summary>The division of a seat, or where it comes from instead.</summary>
     public string DivisionOf(MemberId seat) => Divisions.GetValueOrDefault(seat.Value, "At large");
 
-    public string NameOf(SeatNow seat) => seat.Called ?? Names.GetValueOrDefault(seat.Seat.Holder.Value, seat.Seat.Holder.Value);
+    public string NameOf(MeetingSeat seat) => seat.Called ?? Names.GetValueOrDefault(seat.Seat.Holder.Value, seat.Seat.Holder.Value);
 
     public string NameOf(MemberId seat) => Session?.FindEver(seat) is { } now ? NameOf(now) : Names.GetValueOrDefault(seat.Value, seat.Value);
 
@@ -95,7 +95,7 @@ public sealed record Room(
     public string NameOfMember(MemberId member) => View.Attendance.FirstOrDefault(seat => seat.Occupant == member) is { } seat ? NameOf(seat) : Names.GetValueOrDefault(member.Value, member.Value);
 
     /// <summary>Whether the occupant's device is here; presence is what the roll says, this only tells the chair whom to call.</summary>
-    public bool IsConnected(SeatNow seat) => seat.Occupant is { } occupant && Connected.Contains(occupant.Value);
+    public bool IsConnected(MeetingSeat seat) => seat.Occupant is { } occupant && Connected.Contains(occupant.Value);
 
     /// <summary>
     /// Sends a command with what this room showed. A handler calls it on the room that it was drawn with, kept in a local variable: when

@@ -22,7 +22,7 @@ internal sealed record Spoken(int Vote, VoteMethod? Method, int Quarter, string 
         if (session is { AsksRecusals: true, Vote: null, Floor.Item.Kind: ItemKind.Action or ItemKind.Consent })
             return new(session.LastVote, null, 0, $"{room.Subject} is called. If you have an interest in it, say so now.", result);
         if (session.Vote is not { } vote)
-            return last is null || result == before.Result ? before : new(last.Vote.Vote, null, 0, $"Vote {last.Vote.Vote}: {ResultWords.Of(last)}. {MotionText.Meaning(room.Book, session, last)}", result);
+            return last is null || result == before.Result ? before : new(last.Vote.Vote, null, 0, $"Vote {last.Vote.Vote}: {ResultWords.Of(last)}. {MotionText.Meaning(room.Plan, session, last)}", result);
 
         var present = session.Voting(vote).Count();
         var (told, quarter) = (session.Voting(vote).Count(seat => vote.Ballots.ContainsKey(seat.Seat.Holder.Value) || vote.Silent.ContainsKey(seat.Seat.Holder.Value)), 0);

@@ -30,7 +30,7 @@ public sealed partial class Composer
         }
 
         if (text is null || revision != receiving || index != received || index >= MaxParts
-            || parts.Length + text.Length > IDeskGrain.MaxTextLength)
+            || parts.Length + text.Length > IDraftsAndMarksGrain.MaxTextLength)
         {
             receiving = -1;
             return;

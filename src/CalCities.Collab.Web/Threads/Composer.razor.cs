@@ -60,7 +60,7 @@ public sealed partial class Composer : ComponentBase, IAsyncDisposable
     /// <summary>The key of what is being written.</summary>
     internal string Key => key;
 
-    private IDeskGrain Desk => Grains.GetGrain<IDeskGrain>(Me.Value);
+    private IDraftsAndMarksGrain Desk => Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
     private string Place => Editing is null ? $"{Thread}" : $"{Thread}/{Editing.Id}";
     private string Label => Editing is null ? "Write to the committee" : "New text of your post";
     private PostView? Cited => of;
@@ -139,7 +139,7 @@ public sealed partial class Composer : ComponentBase, IAsyncDisposable
                 place = $"{Me}:{Place}",
                 key,
                 most = ThreadDecider.MaxBodyLength,
-                kept = IDeskGrain.MaxTextLength,
+                kept = IDraftsAndMarksGrain.MaxTextLength,
                 text = kept?.Text ?? Editing?.Text?.Body ?? "",
                 stance = (kept?.Stance ?? Stance.None).ToString(),
                 mentions = await Carried(kept),

@@ -60,7 +60,7 @@ public sealed partial class Discussion : LiveComponent
     private bool CanWrite => view?.Head is { } head && ThreadRights.MayWrite(Standing, head.Group);
     private bool CanChair => view?.Head is { } head && ThreadRights.MayChair(Standing, head.Group);
     private bool CanHide => view?.Head is { } head && ThreadRights.MayHide(Standing, head.Group);
-    private IDeskGrain Desk => Grains.GetGrain<IDeskGrain>(Me.Value);
+    private IDraftsAndMarksGrain Desk => Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
 
     protected override async Task Follow()
     {

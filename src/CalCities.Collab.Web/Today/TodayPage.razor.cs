@@ -142,7 +142,7 @@ public sealed partial class TodayPage : LiveComponent
         }
 
         asked = said;
-        var marks = await Grains.GetGrain<IDeskGrain>(Me.Value)
+        var marks = await Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value)
             .ReadIn([.. talk.Select(row => row.Thread), .. said.Select(row => row.Thread)]);
         unread = await Threads.Unread(Me, [.. talk.Select(row => (row.Thread, marks[row.Thread]))], Gone);
         needs = [.. said.Where(row => !marks[row.Thread].Contains(row.Version)).Take(MaxNeeds)];

@@ -28,8 +28,8 @@ public sealed class FromDocketTests
     {
         Planned.When(Places, TheRule).ThenNothing();
 
-        Assert.Equal(["a", "b", null], Planned.Book().Items.Select(item => item.Source));
-        Assert.Equal("a", Planned.Do(Clerk, new MeetingCommand.ChangeItem(1, Draft with { Attachments = [Packet] })).Book().Find(1)!.Source);
+        Assert.Equal(["a", "b", null], Planned.Plan().Items.Select(item => item.Source));
+        Assert.Equal("a", Planned.Do(Clerk, new MeetingCommand.ChangeItem(1, Draft with { Attachments = [Packet] })).Plan().Find(1)!.Source);
     }
 
     [Fact]
@@ -38,17 +38,17 @@ public sealed class FromDocketTests
         var papers = Planned.Do(Clerk, new MeetingCommand.ChangeItem(1, Draft with { Kind = ItemKind.Consent, Attachments = [Packet] }));
 
         var suspended = papers.Do(TheRule, new MeetingCommand.ReviseItem("a", Suspended));
-        Assert.Equal((Suspended.Title, null, ItemKind.Consent, Packet), (suspended.Book().Find(1)!.Text.Title, suspended.Book().Find(1)!.Text.Recommends, suspended.Book().Find(1)!.Text.Kind, suspended.Book().Find(1)!.Text.Attachments.Single()));
-        Assert.Equal(SupportIt, suspended.Do(TheRule, Places).Book().Find(1)!.Text.Recommends);
+        Assert.Equal((Suspended.Title, null, ItemKind.Consent, Packet), (suspended.Plan().Find(1)!.Text.Title, suspended.Plan().Find(1)!.Text.Recommends, suspended.Plan().Find(1)!.Text.Kind, suspended.Plan().Find(1)!.Text.Attachments.Single()));
+        Assert.Equal(SupportIt, suspended.Do(TheRule, Places).Plan().Find(1)!.Text.Recommends);
         suspended.When(new MeetingCommand.ReviseItem("a", Suspended), TheRule).ThenNothing();
         suspended.When(new MeetingCommand.ReviseItem("gone", Suspended), TheRule).ThenNothing();
         Nothing.When(new MeetingCommand.ReviseItem("a", Suspended), TheRule).ThenNothing();
 
         // It is known which version of the bill was recommended on, until its keepers write another recommendation.
         var bound = Planned.Do(TheRule, Places with { Item = Draft with { Print = "20250SB5498AMD" } });
-        Assert.Equal("20250SB5498AMD", bound.Do(Clerk, new MeetingCommand.ChangeItem(1, Draft with { Title = "Plastics" })).Book().Find(1)!.Text.Print);
-        Assert.Null(bound.Do(Clerk, new MeetingCommand.ChangeItem(1, Draft with { Recommends = SupportIt with { Text = "Ask for grants." } })).Book().Find(1)!.Text.Print);
-        Assert.Null(Planned.Do(Clerk, new MeetingCommand.AddItem(Draft with { Print = "20250SB5498AMD" })).Book().Items[^1].Text.Print);
+        Assert.Equal("20250SB5498AMD", bound.Do(Clerk, new MeetingCommand.ChangeItem(1, Draft with { Title = "Plastics" })).Plan().Find(1)!.Text.Print);
+        Assert.Null(bound.Do(Clerk, new MeetingCommand.ChangeItem(1, Draft with { Recommends = SupportIt with { Text = "Ask for grants." } })).Plan().Find(1)!.Text.Print);
+        Assert.Null(Planned.Do(Clerk, new MeetingCommand.AddItem(Draft with { Print = "20250SB5498AMD" })).Plan().Items[^1].Text.Print);
         Planned.When(new MeetingCommand.ReviseItem("a", Suspended), Clerk).ThenRefused(MeetingRefusals.OnlyByDocket);
     }
 
@@ -56,9 +56,9 @@ public sealed class FromDocketTests
     public void What_is_suspended_is_offered_to_no_vote_and_a_consent_calendar_decides_nothing_on_it()
     {
         var up = Sitting.Do(Chair, new MeetingCommand.CallItem(1));
-        Assert.Contains(ReadyWords.Of(up.Book(), up.Now()), ready => ready.Words == SupportIt && ready.Name == "Move the recommendation: Support");
+        Assert.Contains(ReadyWords.Of(up.Plan(), up.Now()), ready => ready.Words == SupportIt && ready.Name == "Move the recommendation: Support");
         var suspended = up.Do(TheRule, new MeetingCommand.ReviseItem("a", Suspended));
-        Assert.DoesNotContain(ReadyWords.Of(suspended.Book(), suspended.Now()), ready => ready.Name.StartsWith("Move the", StringComparison.Ordinal));
+        Assert.DoesNotContain(ReadyWords.Of(suspended.Plan(), suspended.Now()), ready => ready.Name.StartsWith("Move the", StringComparison.Ordinal));
 
         var adopted = Carried(Calendar.Do(Chair, new MeetingCommand.CallItem(1)).Do(Ana, Moves(Ana, MotionKind.Main)), TheRule, new MeetingCommand.ReviseItem("a", Suspended));
         Assert.Equal([2], adopted.Log.Select(recorded => recorded.Event).OfType<MeetingEvent.Resolved>().SelectMany(told => told.On).Select(on => on.Item));
@@ -157,7 +157,7 @@ public sealed class FromDocketTests
         Assert.Equal((Eq, "a"), (told.Group, told.Item.Source));
         var taken = new FakeMeeting(july.Stream).Knowing(Eq.Stream, EqGroup).Do(Chair, new MeetingCommand.Schedule(Eq, "July meeting", false, Starts.AddDays(30), Hall))
             .Do(TheRule, Assert.Single(TakeOverWhenTabled.When(tabled.Log[^1])).Command);
-        Assert.Equal("a", Assert.Single(taken.Book().Items).Source);
+        Assert.Equal("a", Assert.Single(taken.Plan().Items).Source);
     }
 
     [Fact]

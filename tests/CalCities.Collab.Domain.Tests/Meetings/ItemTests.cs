@@ -104,7 +104,7 @@ public sealed class ItemTests
     [Fact]
     public void What_was_pulled_comes_up_right_after_the_consent_calendar_and_then_the_agenda_goes_on()
     {
-        int? Next(FakeMeeting meeting) => meeting.Book().Next(meeting.Now())?.Item;
+        int? Next(FakeMeeting meeting) => meeting.Plan().Next(meeting.Now())?.Item;
         var pulled = InSession.Do(Ana, new MeetingCommand.PullItem(2, Ana.Member));
         Assert.Equal(1, Next(pulled));
         Assert.Equal(3, Next(pulled.Do(Chair, new MeetingCommand.CallItem(1)).Do(Chair, new MeetingCommand.FinishItem())));   // what is left of the calendar
@@ -145,7 +145,7 @@ public sealed class ItemTests
     {
         var adopted = Adopted(InSession.Do(Ana, new MeetingCommand.Recuse(Ana.Member, 2, "An interest")).Do(Chair, new MeetingCommand.CallItem(2)));
         adopted.When(Moves(Ana, MotionKind.Main), Ana).ThenRefused(MeetingRefusals.CalendarDecided);
-        Assert.Empty(ReadyWords.Of(adopted.Book(), adopted.Now()));
+        Assert.Empty(ReadyWords.Of(adopted.Plan(), adopted.Now()));
         adopted.Do(Chair, new MeetingCommand.CallItem(4)).Do(Ana, Moves(Ana, MotionKind.Main));
     }
 
@@ -269,7 +269,7 @@ public sealed class ItemTests
         var recused = new[] { Ana, Ben }.Aggregate(InSession, (meeting, person) => meeting.Do(person, new MeetingCommand.Recuse(person.Member, 3, "An interest")));
         var pulled = Adopted(recused.Do(Chair, new MeetingCommand.CallItem(2))).Do(Cal, new MeetingCommand.PullItem(3, Cal.Member));
         pulled.When(Moves(Ana, MotionKind.Main), Ana).ThenRefused(MeetingRefusals.CalendarDecided);
-        Assert.Equal(3, pulled.Book().Next(pulled.Do(Chair, new MeetingCommand.FinishItem()).Now())?.Item);
+        Assert.Equal(3, pulled.Plan().Next(pulled.Do(Chair, new MeetingCommand.FinishItem()).Now())?.Item);
     }
 
     [Fact]
@@ -286,7 +286,7 @@ public sealed class ItemTests
     {
         var called = InSession.Do(Chair, new MeetingCommand.CallItem(2));
         FakeMeeting Against(FakeMeeting meeting, int item) => new[] { Ana, Ben, Cal }.Aggregate(meeting, (now, person) => now.Do(person, new MeetingCommand.Except(item, person.Member, Choice.No)));
-        string Meaning(FakeMeeting decided) => MotionText.Meaning(decided.Book(), decided.Now(), decided.Now().Results[^1]);
+        string Meaning(FakeMeeting decided) => MotionText.Meaning(decided.Plan(), decided.Now(), decided.Now().Results[^1]);
 
         Assert.Equal("All 2 items of the consent calendar are adopted.", Meaning(Adopted(called.Do(Ana, new MeetingCommand.Except(3, Ana.Member, Choice.No)))));
         var one = Adopted(Against(called, 3));

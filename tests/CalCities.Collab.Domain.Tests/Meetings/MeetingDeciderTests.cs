@@ -67,7 +67,7 @@ public sealed class MeetingDeciderTests
         late.When(corrected, Clerk).ThenRecorded(new MeetingEvent.Rearranged("June meeting", Starts, corrected.Place, Byline.Of(Clerk.Standing, Eq)) { Group = Eq });
         late.When(corrected with { Starts = Starts.AddMinutes(1) }, Clerk).ThenRefused(MeetingRefusals.InThePast);
 
-        Assert.Equal("Second floor", InSession.At(Starts.AddMinutes(5)).Do(Clerk, corrected).Book().Place.Room);
+        Assert.Equal("Second floor", InSession.At(Starts.AddMinutes(5)).Do(Clerk, corrected).Plan().Place.Room);
         InSession.When(corrected with { Title = "July meeting" }, Clerk).ThenRefused(MeetingRefusals.BegunAlready);
         InSession.Do(Chair, new MeetingCommand.Adjourn()).When(corrected, Clerk).ThenRefused(MeetingRefusals.HasEnded);
     }
@@ -83,7 +83,7 @@ public sealed class MeetingDeciderTests
             .Do(Clerk, new MeetingCommand.RemoveItem(1)).Do(Clerk, new MeetingCommand.AddItem(Item(ItemKind.Action, "z"))).Do(Clerk, new MeetingCommand.AddItem(Item(ItemKind.Action, "w")))));
         Assert.Contains(Opened(fewer.Do(Clerk, new MeetingCommand.OpenRoll(Eq))).Do(Chair, new MeetingCommand.CallItem(4)).View().Record, line => line.Text == "Item 4 called: Solid waste");
 
-        static IEnumerable<int> Numbers(FakeMeeting meeting) => meeting.Book().Items.Select(item => meeting.Book().NumberOf(item.Item));
+        static IEnumerable<int> Numbers(FakeMeeting meeting) => meeting.Plan().Items.Select(item => meeting.Plan().NumberOf(item.Item));
     }
 
     [Fact]
@@ -95,11 +95,11 @@ public sealed class MeetingDeciderTests
         Scheduled.When(new MeetingCommand.AddItem(Item(ItemKind.Action, "x") with { Attachments = [new Attachment("Packet", "ftp://x")] }), Chair).ThenRefused(MeetingRefusals.BadAttachment);
         Scheduled.When(new MeetingCommand.AddItem(Item(ItemKind.Action, "x") with { Attachments = [.. Enumerable.Repeat(new Attachment("P", "https://x.org"), MeetingDecider.MaxAttachments + 1)] }), Chair)
             .ThenRefused(MeetingRefusals.BadAttachment);
-        Assert.Equal("SB 54", Posted.Book().Find(4)!.BillNumber);
+        Assert.Equal("SB 54", Posted.Plan().Find(4)!.BillNumber);
         Posted.When(new MeetingCommand.ChangeItem(9, Item(ItemKind.Action, "x")), Chair).ThenRefused(MeetingRefusals.NoSuchItem);
         Posted.When(new MeetingCommand.MoveItem(4, 1), Chair).ThenRecorded(new MeetingEvent.ItemMoved(4, 1));
         Posted.When(new MeetingCommand.MoveItem(1, -3), Chair).ThenNothing();
-        Assert.Equal([4, 1, 2, 3, 5], Posted.Do(Chair, new MeetingCommand.MoveItem(4, 1)).Book().Items.Select(item => item.Item));
+        Assert.Equal([4, 1, 2, 3, 5], Posted.Do(Chair, new MeetingCommand.MoveItem(4, 1)).Plan().Items.Select(item => item.Item));
         Posted.When(new MeetingCommand.RemoveItem(5), Staff).ThenRecorded(new MeetingEvent.ItemRemoved(5));
         OnSb54.When(new MeetingCommand.RemoveItem(4), Chair).ThenRefused(MeetingRefusals.ItemDone);
         OnSb54.Do(Chair, new MeetingCommand.FinishItem()).When(new MeetingCommand.ChangeItem(4, Item(ItemKind.Action, "x")), Chair).ThenRefused(MeetingRefusals.ItemDone);
@@ -124,9 +124,9 @@ public sealed class MeetingDeciderTests
     [Fact]
     public void A_meeting_that_is_brought_forward_is_noticed_anew()
     {
-        Assert.True(Posted.Book().InTime);
-        Assert.True(Posted.Do(Chair, new MeetingCommand.Rearrange("June", Starts.AddDays(1), Hall)).Book().InTime);
-        var sooner = Posted.Do(Chair, new MeetingCommand.Rearrange("June", Starts.AddHours(-1), Hall)).Book();
+        Assert.True(Posted.Plan().InTime);
+        Assert.True(Posted.Do(Chair, new MeetingCommand.Rearrange("June", Starts.AddDays(1), Hall)).Plan().InTime);
+        var sooner = Posted.Do(Chair, new MeetingCommand.Rearrange("June", Starts.AddHours(-1), Hall)).Plan();
         Assert.False(sooner.InTime);
         Assert.Empty(sooner.Posted);
     }
@@ -141,14 +141,14 @@ public sealed class MeetingDeciderTests
             Moved(Moved(Posted, TimeSpan.FromDays(-1)), TimeSpan.Zero),
             Posted.Do(Clerk, new MeetingCommand.ChangeItem(2, Item(ItemKind.Consent, "Minutes of April"))).Do(Clerk, new MeetingCommand.ChangeItem(2, Item(ItemKind.Consent, "Minutes of May"))),
         };
-        Assert.All(slips, meeting => Assert.Equal((true, "1 2 3 4"), (meeting.Book().InTime, string.Join(' ', meeting.Book().Posted))));
+        Assert.All(slips, meeting => Assert.Equal((true, "1 2 3 4"), (meeting.Plan().InTime, string.Join(' ', meeting.Plan().Posted))));
 
         // But people were told of the later day, and would come too late.
         var told = Moved(Moved(Posted, TimeSpan.FromDays(1)).Do(Clerk, new MeetingCommand.PostAgenda()), TimeSpan.Zero);
-        Assert.Equal((false, ""), (told.Book().InTime, string.Join(' ', told.Book().Posted)));
+        Assert.Equal((false, ""), (told.Plan().InTime, string.Join(' ', told.Plan().Posted)));
         // Nor does what an earlier posting called an item tell of it, once another in time has called it otherwise.
         var renamed = Posted.Do(Clerk, new MeetingCommand.ChangeItem(2, Item(ItemKind.Consent, "Minutes of April"))).Do(Clerk, new MeetingCommand.PostAgenda());
-        Assert.Equal([1, 3, 4, 5], renamed.Do(Clerk, new MeetingCommand.ChangeItem(2, Item(ItemKind.Consent, "Minutes of May"))).Book().Posted);
+        Assert.Equal([1, 3, 4, 5], renamed.Do(Clerk, new MeetingCommand.ChangeItem(2, Item(ItemKind.Consent, "Minutes of May"))).Plan().Posted);
     }
 
     [Fact]
@@ -157,8 +157,8 @@ public sealed class MeetingDeciderTests
         var revised = Enumerable.Range(0, MeetingDecider.MaxPostings + 1).Aggregate(Posted, (meeting, _) => meeting.At(Starts.AddHours(-1))
             .Do(Clerk, new MeetingCommand.AddItem(Item(ItemKind.Action, "Another late matter"))).Do(Clerk, new MeetingCommand.PostAgenda()));
 
-        Assert.Equal([1, 2, 3, 4], revised.Book().Posted);
-        Assert.Equal((1, MeetingDecider.MaxPostings), (revised.Book().Postings[0].Revision, revised.Book().Postings.Length));
+        Assert.Equal([1, 2, 3, 4], revised.Plan().Posted);
+        Assert.Equal((1, MeetingDecider.MaxPostings), (revised.Plan().Postings[0].Revision, revised.Plan().Postings.Length));
     }
 
     [Theory]
@@ -166,16 +166,16 @@ public sealed class MeetingDeciderTests
     [InlineData(ItemKind.Action, "Solid waste", false, false)]            // of no bill any more
     [InlineData(ItemKind.Informational, "Solid waste", true, true)]
     public void An_item_that_is_changed_after_the_posting_stays_noticed_while_it_is_about_the_same(ItemKind kind, string title, bool sameBill, bool noticed) =>
-        Assert.Equal(noticed, Posted.Do(Clerk, new MeetingCommand.ChangeItem(4, Item(kind, title, sameBill ? Sb54 : null))).Book().Posted.Contains(4));
+        Assert.Equal(noticed, Posted.Do(Clerk, new MeetingCommand.ChangeItem(4, Item(kind, title, sameBill ? Sb54 : null))).Plan().Posted.Contains(4));
 
     [Fact]
     public void An_item_without_a_bill_is_noticed_by_its_title_and_for_action_only_if_it_was_posted_so()
     {
-        Assert.Contains(2, Posted.Do(Clerk, new MeetingCommand.ChangeItem(2, Item(ItemKind.Action, "minutes of May"))).Book().Posted);
-        Assert.DoesNotContain(2, Posted.Do(Clerk, new MeetingCommand.ChangeItem(2, Item(ItemKind.Action, "Dues"))).Book().Posted);
+        Assert.Contains(2, Posted.Do(Clerk, new MeetingCommand.ChangeItem(2, Item(ItemKind.Action, "minutes of May"))).Plan().Posted);
+        Assert.DoesNotContain(2, Posted.Do(Clerk, new MeetingCommand.ChangeItem(2, Item(ItemKind.Action, "Dues"))).Plan().Posted);
         var smuggled = Posted.Do(Clerk, new MeetingCommand.ChangeItem(1, Item(ItemKind.Action, "Welcome")));
-        Assert.DoesNotContain(1, smuggled.Book().Posted);
-        Assert.Contains(1, smuggled.Do(Clerk, new MeetingCommand.PostAgenda()).Book().Posted);
+        Assert.DoesNotContain(1, smuggled.Plan().Posted);
+        Assert.Contains(1, smuggled.Do(Clerk, new MeetingCommand.PostAgenda()).Plan().Posted);
     }
 
     [Fact]
@@ -907,8 +907,8 @@ public sealed class MeetingDeciderTests
         ICommand speak = new MeetingCommand.AskToSpeak(Ana.Member, Side.For);
         Assert.Null(speak.Joins(OnSb54.Stream, MeetingDecider.Tell(OnSb54.State)));
         var unnoticed = Opened(Prepared(Nothing.Do(Chair, new MeetingCommand.Schedule(Eq, "Tomorrow", false, By.Start.AddDays(1), Hall))).Do(Clerk, new MeetingCommand.OpenRoll(Eq)));
-        Assert.Equal(new Talk(Eq, "june"), speak.Joins(unnoticed.Stream, MeetingDecider.Tell(unnoticed.State)));
-        Assert.Equal(new Talk(Eq, Sb54.Value), speak.Joins(unnoticed.Stream, MeetingDecider.Tell(unnoticed.Do(Chair, new MeetingCommand.CallItem(4)).State)));
+        Assert.Equal(new ConversationTopic(Eq, "june"), speak.Joins(unnoticed.Stream, MeetingDecider.Tell(unnoticed.State)));
+        Assert.Equal(new ConversationTopic(Eq, Sb54.Value), speak.Joins(unnoticed.Stream, MeetingDecider.Tell(unnoticed.Do(Chair, new MeetingCommand.CallItem(4)).State)));
         Assert.Null(((ICommand)Votes(Ana, Choice.Yes)).Joins(unnoticed.Stream, MeetingDecider.Tell(unnoticed.State)));
     }
 

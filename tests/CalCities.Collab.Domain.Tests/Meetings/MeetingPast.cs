@@ -117,7 +117,7 @@ internal static class MeetingPast
 
     public static MeetingView View(this FakeMeeting meeting) => meeting.Log.Aggregate(MeetingView.Blank(meeting.Stream), MeetingView.Fold);
 
-    public static AgendaBook Book(this FakeMeeting meeting) => meeting.View().Book!;
+    public static MeetingPlan Plan(this FakeMeeting meeting) => meeting.View().Plan!;
 
     public static Viewer Viewer(Actor.Person person) => new(person.Member, person.Standing);
 

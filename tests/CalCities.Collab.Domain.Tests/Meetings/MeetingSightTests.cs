@@ -194,7 +194,7 @@ public sealed class MeetingSightTests
     {
         FakeMeeting Closed(Choice choice) => Debated.Do(Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall)).Do(Ana, Votes(Ana, Choice.Abstain))
             .AllVote(1, 1, (Chair, choice), (ViceChair, choice), (Ben, choice), (Cal, choice)).Do(Clerk, Votes(Ana, choice)).Do(Chair, new MeetingCommand.CloseVote(1));
-        string Meaning(FakeMeeting meeting) => MotionText.Meaning(meeting.Book(), meeting.Now(), meeting.Now().Results[^1]);
+        string Meaning(FakeMeeting meeting) => MotionText.Meaning(meeting.Plan(), meeting.Now(), meeting.Now().Results[^1]);
 
         Assert.Equal("The committee recommends “Support” on SB 54.", Meaning(Closed(Choice.Yes)));
         Assert.Equal("The motion fails and nothing is recommended.", Meaning(Closed(Choice.No)));
@@ -241,7 +241,7 @@ public sealed class MeetingSightTests
     [Fact]
     public void What_a_body_asks_by_a_rule_of_its_own_is_cited_as_that_and_not_as_the_rules_of_order()
     {
-        string Cited(Threshold main, MotionKind kind) => Lawful.RuleOf(RollOf(EqGroup with { Rules = EqGroup.Rules with { Main = main } }).Now(), kind).Cite;
+        string Cited(Threshold main, MotionKind kind) => Parliamentarian.RuleOf(RollOf(EqGroup with { Rules = EqGroup.Rules with { Main = main } }).Now(), kind).Cite;
         Assert.Equal("Rosenberg's Rules, The Basic Motion", Cited(Threshold.Majority, MotionKind.Main));
         Assert.Equal("this body's own rule", Cited(Threshold.TwoThirds, MotionKind.Main));
         Assert.Equal("this body's own rule", Cited(Threshold.TwoThirds, MotionKind.Substitute));
@@ -309,7 +309,7 @@ public sealed class MeetingSightTests
     public void What_yes_and_no_do_is_said_for_every_kind_of_motion() =>
         Assert.All(Enum.GetValues<MotionKind>(), kind =>
         {
-            var motion = new MotionNow(2, 4, Ana.Member, kind, SupportIt, 1, null, []);
+            var motion = new StatedMotion(2, 4, Ana.Member, kind, SupportIt, 1, null, []);
             var (yes, no) = MotionText.Effects(motion, motion with { Motion = 1, Words = new MotionWords(Position.Oppose, "", "") }, "SB 54", GroupPower.Recommends, "The committee");
             Assert.EndsWith(".", yes, StringComparison.Ordinal);
             Assert.EndsWith(".", no, StringComparison.Ordinal);
@@ -319,7 +319,7 @@ public sealed class MeetingSightTests
     [Fact]
     public void A_recommendation_and_a_decision_are_said_as_what_they_are()
     {
-        var motion = new MotionNow(1, 4, Ana.Member, MotionKind.Main, new MotionWords(Position.Oppose, "", ""), 1, null, []);
+        var motion = new StatedMotion(1, 4, Ana.Member, MotionKind.Main, new MotionWords(Position.Oppose, "", ""), 1, null, []);
         Assert.Equal(("The committee recommends “Oppose” on SB 54.", "the motion fails and nothing is recommended."), MotionText.Effects(motion, null, "SB 54", GroupPower.Recommends, "The committee"));
         Assert.Equal(("The Board takes the position “Oppose” on SB 54.", "the motion fails and no new position is taken."), MotionText.Effects(motion, null, "SB 54", GroupPower.Decides, "The Board"));
     }

@@ -130,7 +130,7 @@ public sealed class MeetingTimeTests
     {
         var listed = OnSb54.Do(Clerk, new MeetingCommand.AddSpeaker("A resident", "the public")).Do(Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)).Do(Chair, new MeetingCommand.Recognise(1, 60));
         var ended = listed.At(listed.Now().Speech!.Since.AddSeconds(40)).Do(Chair, new MeetingCommand.EndSpeech());
-        Assert.Equal([new SpokenNow(null, "A resident", "the public", 1, 40)], ended.Now().Spoken);
+        Assert.Equal([new SpeakingTime(null, "A resident", "the public", 1, 40)], ended.Now().Spoken);
 
         var member = ended.Do(Chair, new MeetingCommand.Recognise(2, 60)).Do(Chair, new MeetingCommand.Recess());   // a second later
         Assert.Equal([1, 1], member.Now().Spoken.Select(spoken => spoken.Speeches));
@@ -153,7 +153,7 @@ public sealed class MeetingTimeTests
                  })
         {
             Assert.Null(after.Now().Speech);
-            Assert.Equal([new SpokenNow(Ana.Member, "Mayor, Arcata", "", 1, 1)], after.Now().Spoken);
+            Assert.Equal([new SpeakingTime(Ana.Member, "Mayor, Arcata", "", 1, 1)], after.Now().Spoken);
         }
 
         Assert.NotNull(speaks.Do(Ben, new MeetingCommand.Recuse(Ben.Member, 4, "Owns a landfill")).Now().Speech);

@@ -80,7 +80,7 @@ public sealed class MinutesTests
     public void The_lines_that_may_be_corrected_are_those_that_are_written() =>
         Assert.All([Over, OnMay, Debated, Posted], meeting =>
         {
-            Assert.Equal(meeting.View().Record.Where(line => line.IsCorrectable).Select(line => line.Version), meeting.Book().Minutes.Lines.AsEnumerable());
+            Assert.Equal(meeting.View().Record.Where(line => line.IsCorrectable).Select(line => line.Version), meeting.Plan().Minutes.Lines.AsEnumerable());
             Assert.DoesNotContain(meeting.View().Record, line => line.IsCorrectable && line.Vote is not null);
         });
 
@@ -102,7 +102,7 @@ public sealed class MinutesTests
         Approves(Over).ThenRecorded(new MeetingEvent.MinutesApproved(new("july"), 2, "July meeting", Later, 0));
         var corrected = Over.Do(Clerk, Corrects(LineOf(Over, "Adjourned"), "Adjourned at noon"));
         var approved = Approves(corrected).ThenRecorded(new MeetingEvent.MinutesApproved(new("july"), 2, "July meeting", Later, 1));
-        Assert.Equal(new ApprovalNow(new("july"), 2, "July meeting", Later, 1), approved.Book().Minutes.Approved);
+        Assert.Equal(new Approval(new("july"), 2, "July meeting", Later, 1), approved.Plan().Minutes.Approved);
         Assert.Equal("Minutes approved as corrected at “July meeting”", approved.View().Record[^1].Text);
         Approves(approved).ThenNothing();
         Assert.True(((MeetingFact)MeetingDecider.Tell(approved.State)!).HasApprovedMinutes);
@@ -122,7 +122,7 @@ public sealed class MinutesTests
         approved.When(new MeetingCommand.UndoApproval(new("july"), 1), By.Rule).ThenNothing();
         var draft = approved.When(new MeetingCommand.UndoApproval(new("july"), 2), By.Rule).ThenRecorded(new MeetingEvent.ApprovalUndone(new("july"), 2));
         Assert.Null(draft.RefusalOf(Clerk, Corrects(LineOf(Over, "Adjourned"), "Adjourned at noon")));
-        Assert.Null(draft.Book().Minutes.Approved);
+        Assert.Null(draft.Plan().Minutes.Approved);
     }
 
     [Fact]

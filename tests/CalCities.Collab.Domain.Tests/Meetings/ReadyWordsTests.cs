@@ -7,7 +7,7 @@ using FakeMeeting = FakeAggregate<MeetingDecider, Meeting, MeetingCommand, Meeti
 
 public sealed class ReadyWordsTests
 {
-    private static IEnumerable<string> Names(FakeMeeting meeting) => ReadyWords.Of(meeting.Book(), meeting.Now()).Select(ready => ready.Name);
+    private static IEnumerable<string> Names(FakeMeeting meeting) => ReadyWords.Of(meeting.Plan(), meeting.Now()).Select(ready => ready.Name);
 
     [Fact]
     public void On_a_bill_they_are_the_staff_recommendation_and_the_plain_positions() =>

@@ -101,7 +101,7 @@ public sealed class ResolutionTests
         Refusal stands = new("DecidedAlready", "Rosenberg's Rules: “Support” was adopted on this item, and that stands. Move to reconsider it.");
         foreach (var words in new[] { SupportIt, OpposeIt })
             adopted.When(Moves(Ben, MotionKind.Main, words), Ben).ThenRefused(stands);
-        Assert.Empty(ReadyWords.Of(adopted.Book(), adopted.Now()));
+        Assert.Empty(ReadyWords.Of(adopted.Plan(), adopted.Now()));
         adopted.Do(Chair, new MeetingCommand.CallItem(1)).Do(Chair, new MeetingCommand.CallItem(4)).When(Moves(Ben, MotionKind.Main, OpposeIt), Ben).ThenRefused(stands);
 
         // A direction to staff is in order, and nothing makes a position of it.
@@ -120,7 +120,7 @@ public sealed class ResolutionTests
     {
         var failed = Voted(VoteOpen, 1, yes: false);
         failed.When(Moves(Ben, MotionKind.Main, SupportIt), Ben).ThenRefused(new("DecidedAlready", "Rosenberg's Rules: “Support” was voted down on this item, and that stands. Move to reconsider it."));
-        Assert.Equal(["Oppose", "Watch", "No position"], ReadyWords.Of(failed.Book(), failed.Now()).Select(ready => ready.Name));
+        Assert.Equal(["Oppose", "Watch", "No position"], ReadyWords.Of(failed.Plan(), failed.Now()).Select(ready => ready.Name));
         failed.Do(Ben, Moves(Ben, MotionKind.Main, OpposeIt));
     }
 

@@ -23,11 +23,11 @@ public sealed class TablingTests
     [Fact]
     public void It_leaves_its_agenda_named_with_the_meeting_that_takes_it_over()
     {
-        var tabled = Knowing(Posted).When(ToJuly, Clerk).ThenRecorded(new MeetingEvent.ItemTabled(Posted.Book().Find(4)!, July, "July meeting", Starts.AddDays(30), Byline.Of(Clerk.Standing, Eq)));
+        var tabled = Knowing(Posted).When(ToJuly, Clerk).ThenRecorded(new MeetingEvent.ItemTabled(Posted.Plan().Find(4)!, July, "July meeting", Starts.AddDays(30), Byline.Of(Clerk.Standing, Eq)));
 
-        Assert.Null(tabled.Book().Find(4));
-        Assert.Equal([(4, July)], tabled.Book().Tabled.Select(item => (item.Item.Item, item.To)));
-        Assert.True(tabled.Book().IsChanged);
+        Assert.Null(tabled.Plan().Find(4));
+        Assert.Equal([(4, July)], tabled.Plan().Tabled.Select(item => (item.Item.Item, item.To)));
+        Assert.True(tabled.Plan().IsChanged);
         tabled.When(ToJuly, Clerk).ThenRefused(MeetingRefusals.NoSuchItem);
         Assert.Contains(tabled.View().Record, line => line.Text == $"“Solid waste” tabled to “July meeting” by {Byline.Of(Clerk.Standing, Eq).DisplayName}");
     }
@@ -63,8 +63,8 @@ public sealed class TablingTests
         var put = Carried(Knowing(Debated).Do(Cal, Moves(Cal, MotionKind.Table)), 2, 1);
 
         var tabled = put.Do(Clerk, ToJuly);
-        Assert.Equal([(4, July)], tabled.Book().Tabled.Select(item => (item.Item.Item, item.To)));
-        Assert.Equal("SB 54 is put off.", MotionText.Meaning(tabled.Book(), tabled.Now(), tabled.Now().Results[^1]));
+        Assert.Equal([(4, July)], tabled.Plan().Tabled.Select(item => (item.Item.Item, item.To)));
+        Assert.Equal("SB 54 is put off.", MotionText.Meaning(tabled.Plan(), tabled.Now(), tabled.Now().Results[^1]));
         tabled.When(ToJuly, Clerk).ThenRefused(MeetingRefusals.NoSuchItem);
         tabled.When(new MeetingCommand.VoidVote(1, "Miscounted"), Chair).ThenRefused(MeetingRefusals.GoneSince);
 
@@ -83,9 +83,9 @@ public sealed class TablingTests
         Assert.Equal(July.Stream, asked.To);
         Assert.Empty(TakeOverWhenTabled.When(Posted.Log[^1]));
 
-        var taken = InJuly.When(asked.Command, TheRule).ThenRecorded(new MeetingEvent.ItemTakenOver(Posted.Book().Find(4)! with { Item = 2 }, June, 4, Byline.Of(Clerk.Standing, Eq)));
-        Assert.Equal(["Welcome", "Solid waste"], taken.Book().Items.Select(item => item.Text.Title), StringComparer.Ordinal);
-        Assert.Equal("SB 54", taken.Book().Find(2)!.BillNumber);
+        var taken = InJuly.When(asked.Command, TheRule).ThenRecorded(new MeetingEvent.ItemTakenOver(Posted.Plan().Find(4)! with { Item = 2 }, June, 4, Byline.Of(Clerk.Standing, Eq)));
+        Assert.Equal(["Welcome", "Solid waste"], taken.Plan().Items.Select(item => item.Text.Title), StringComparer.Ordinal);
+        Assert.Equal("SB 54", taken.Plan().Find(2)!.BillNumber);
         taken.When(asked.Command, TheRule).ThenNothing();
         taken.Do(Chair, new MeetingCommand.RemoveItem(2)).When(asked.Command, TheRule).ThenNothing();
     }
@@ -93,7 +93,7 @@ public sealed class TablingTests
     [Fact]
     public void Nobody_but_the_hub_s_own_rule_says_that_an_item_was_tabled_here()
     {
-        var take = new MeetingCommand.TakeOver(June, Posted.Book().Find(4)!, Byline.Of(Chair.Standing, Eq));
+        var take = new MeetingCommand.TakeOver(June, Posted.Plan().Find(4)!, Byline.Of(Chair.Standing, Eq));
         InJuly.When(take, Chair).ThenRefused(MeetingRefusals.OnlyByTabling);
         InJuly.When(take, By.TheHub).ThenRefused(MeetingRefusals.OnlyPeople);
         new FakeMeeting(July.Stream).When(take, TheRule).ThenRefused(MeetingRefusals.NoSuchMeeting);

@@ -120,7 +120,7 @@ public sealed class ThreadDeciderTests
     [InlineData(true)]
     public void What_answers_a_member_of_ones_own_council_is_held_and_the_rest_is_not(bool warns)
     {
-        var fellows = Posted.Knowing(new("conversation", "davis.council.202520260SB54"), new Fellows([Author.Member], warns));
+        var fellows = Posted.Knowing(new("conversation", "davis.council.202520260SB54"), new CouncilColleagues([Author.Member], warns));
         var held = warns ? ThreadRefusals.AnswersFellowWarning : ThreadRefusals.AnswersFellow;
         var named = $"@{Author.Standing.DisplayName}";
 
@@ -141,13 +141,13 @@ public sealed class ThreadDeciderTests
     {
         var (here, there) = (new ThreadId("t1").Stream, new ThreadId("t2").Stream);
         var about = new ThreadFact(Eq, Sb54, "Who pays for the bins?", Readers.GroupOnly);
-        Talk? Of(ThreadCommand command, StreamId to, Fact? told) => ((ICommand)command).Joins(to, told);
+        ConversationTopic? Of(ThreadCommand command, StreamId to, Fact? told) => ((ICommand)command).Joins(to, told);
 
-        Assert.Equal(new Talk(Eq, Sb54.Value), Of(Say(First, "a"), here, about));
-        Assert.Equal(new Talk(new("cs"), Sb54.Value), Of(new ThreadCommand.Agree(First), there, about with { Group = new("cs") }));
-        Assert.Equal(new Talk(Eq, Sb54.Value), Of(new ThreadCommand.Open(Eq, Sb54, "t", Readers.AllMembers), here, null));
-        Assert.Equal(new Talk(Eq, "t1"), Of(new ThreadCommand.Open(Eq, null, "t", Readers.AllMembers), here, null));
-        Assert.Equal(new Talk(Eq, "t1"), Of(new ThreadCommand.Edit(First, "b", []), here, about with { Bill = null }));
+        Assert.Equal(new ConversationTopic(Eq, Sb54.Value), Of(Say(First, "a"), here, about));
+        Assert.Equal(new ConversationTopic(new("cs"), Sb54.Value), Of(new ThreadCommand.Agree(First), there, about with { Group = new("cs") }));
+        Assert.Equal(new ConversationTopic(Eq, Sb54.Value), Of(new ThreadCommand.Open(Eq, Sb54, "t", Readers.AllMembers), here, null));
+        Assert.Equal(new ConversationTopic(Eq, "t1"), Of(new ThreadCommand.Open(Eq, null, "t", Readers.AllMembers), here, null));
+        Assert.Equal(new ConversationTopic(Eq, "t1"), Of(new ThreadCommand.Edit(First, "b", []), here, about with { Bill = null }));
         Assert.All(EveryCommand.Where(c => c is not (ThreadCommand.Open or ThreadCommand.Post or ThreadCommand.Edit or ThreadCommand.Agree)), c => Assert.Null(Of(c, here, about)));
         Assert.Null(Of(Say(First, "a"), here, null));
     }

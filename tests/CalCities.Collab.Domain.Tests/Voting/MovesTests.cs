@@ -8,21 +8,21 @@ public sealed class MovesTests
     private static readonly Mover Chair = new(Chairs: true, Votes: true, Recused: false, Made: false, VotedSide.DidNotVote);
     private static readonly Mover Member = Chair with { Chairs = false };
     private static readonly Mover Maker = Member with { Made = true };
-    private static readonly FloorItem Action = new(ItemKind.Action, Posted: true, Found: false, Debated: false, CommentHeard: true);
+    private static readonly PendingItem Action = new(ItemKind.Action, Posted: true, Found: false, Debated: false, CommentHeard: true);
 
-    private static readonly Floor InSession = Floor.Before with { Session = FloorPhase.InSession, Quorum = true };
-    private static readonly Floor OnItem = InSession with { Item = Action };
-    private static readonly Floor OnMain = With(OnItem, MotionKind.Main);
-    private static readonly Floor OnAmendment = With(OnMain, MotionKind.Amend);
-    private static readonly Floor OnSubstitute = With(OnAmendment, MotionKind.Substitute);
-    private static readonly Floor OffTheAgenda = InSession with { Item = Action with { Posted = false } };
-    private static readonly Floor AfterADecision = OnItem with { Decided = true };
+    private static readonly Situation InSession = Situation.Before with { Session = SessionPhase.InSession, Quorum = true };
+    private static readonly Situation OnItem = InSession with { Item = Action };
+    private static readonly Situation OnMain = With(OnItem, MotionKind.Main);
+    private static readonly Situation OnAmendment = With(OnMain, MotionKind.Amend);
+    private static readonly Situation OnSubstitute = With(OnAmendment, MotionKind.Substitute);
+    private static readonly Situation OffTheAgenda = InSession with { Item = Action with { Posted = false } };
+    private static readonly Situation AfterADecision = OnItem with { Decided = true };
 
     private const string Rosenberg = "Rosenberg's Rules: ";
     private const string Robert = "Robert's Rules for small boards: ";
 
     /// <summary>A row's own case: the floor on which it is in order, one on which it isn't, and why not there.</summary>
-    private static readonly ImmutableArray<(RulesOfOrder Rules, MotionKind Kind, Floor InOrder, Mover By, Floor NotInOrder, string Reason)> Cases =
+    private static readonly ImmutableArray<(RulesOfOrder Rules, MotionKind Kind, Situation InOrder, Mover By, Situation NotInOrder, string Reason)> Cases =
     [
         (RulesOfOrder.Rosenberg, MotionKind.Main, OnItem, Member, OnMain, Rosenberg + "a basic motion is on the floor. Move to amend it, or move a substitute."),
         (RulesOfOrder.Rosenberg, MotionKind.Amend, OnMain, Member, OnItem, Rosenberg + "there is no motion here that could be changed."),
@@ -39,7 +39,7 @@ public sealed class MovesTests
         (RulesOfOrder.Rosenberg, MotionKind.Appeal, OnMain with { Ruled = true }, Member, OnMain, Rosenberg + "an appeal must directly follow a ruling of the chair, and there is none."),
         (RulesOfOrder.Rosenberg, MotionKind.Recess, OnSubstitute, Member, With(OnMain, MotionKind.Table), Rosenberg + "a motion to table is not debatable, and goes straight to a vote."),
         (RulesOfOrder.Rosenberg, MotionKind.Adjourn, OnSubstitute, Member, With(OnMain, MotionKind.Adjourn), Rosenberg + "a motion to adjourn is on the floor already."),
-        (RulesOfOrder.Rosenberg, MotionKind.FixTimeToAdjourn, OnSubstitute, Member, Floor.Before, Rosenberg + "the meeting has not been called to order."),
+        (RulesOfOrder.Rosenberg, MotionKind.FixTimeToAdjourn, OnSubstitute, Member, Situation.Before, Rosenberg + "the meeting has not been called to order."),
 
         (RulesOfOrder.RobertSmallBoard, MotionKind.Main, OnItem, Member, OnMain, Robert + "a main motion is on the floor. Move to amend it, or move a substitute."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.Amend, OnAmendment, Member, With(OnAmendment, MotionKind.Amend), Robert + "3 motions are on the floor, which is the limit. The last one is decided first."),
@@ -56,7 +56,7 @@ public sealed class MovesTests
         (RulesOfOrder.RobertSmallBoard, MotionKind.Appeal, OnMain with { Ruled = true }, Member, OnMain, Robert + "an appeal must directly follow a ruling of the chair, and there is none."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.Recess, With(OnMain, MotionKind.Table), Member, With(OnMain, MotionKind.Adjourn), Robert + "a motion to adjourn is decided before a motion to recess."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.Adjourn, With(OnMain, MotionKind.Recess), Member, With(OnMain, MotionKind.FixTimeToAdjourn), Robert + "a motion to fix the time to adjourn is decided before a motion to adjourn."),
-        (RulesOfOrder.RobertSmallBoard, MotionKind.FixTimeToAdjourn, With(OnMain, MotionKind.Adjourn), Member, OnMain with { Session = FloorPhase.InRecess }, Robert + "the body is in recess. The chair resumes the meeting."),
+        (RulesOfOrder.RobertSmallBoard, MotionKind.FixTimeToAdjourn, With(OnMain, MotionKind.Adjourn), Member, OnMain with { Session = SessionPhase.InRecess }, Robert + "the body is in recess. The chair resumes the meeting."),
     ];
 
     public static TheoryData<RulesOfOrder, MotionKind> Rows => [.. from rules in Enum.GetValues<RulesOfOrder>() from row in RuleSet.Of(rules).Motions select (rules, row.Kind)];
@@ -304,10 +304,10 @@ public sealed class MovesTests
     [Fact]
     public void What_is_adopted_takes_effect()
     {
-        Floor Adopt(Floor floor, MotionKind kind, RuleSet? rules = null) => Course.Closed(rules ?? RuleSet.Rosenberg, With(floor, kind) with { Vote = VoteMethod.RollCall }, VoteOutcome.Adopted);
+        Situation Adopt(Situation floor, MotionKind kind, RuleSet? rules = null) => Course.Closed(rules ?? RuleSet.Rosenberg, With(floor, kind) with { Vote = VoteMethod.RollCall }, VoteOutcome.Adopted);
 
-        Assert.Equal(FloorPhase.Adjourned, Adopt(OnSubstitute, MotionKind.Adjourn).Session);
-        Assert.Equal((FloorPhase.InRecess, 3), (Adopt(OnSubstitute, MotionKind.Recess).Session, Adopt(OnSubstitute, MotionKind.Recess).Motions.Length));
+        Assert.Equal(SessionPhase.Adjourned, Adopt(OnSubstitute, MotionKind.Adjourn).Session);
+        Assert.Equal((SessionPhase.InRecess, 3), (Adopt(OnSubstitute, MotionKind.Recess).Session, Adopt(OnSubstitute, MotionKind.Recess).Motions.Length));
         Assert.Equal(3, Adopt(OnSubstitute, MotionKind.FixTimeToAdjourn).Motions.Length);
         Assert.Null(Adopt(OnSubstitute, MotionKind.Table).Item);
         Assert.Equal((null, 0), (Adopt(OnMain, MotionKind.ObjectToConsideration).Item, Adopt(OnMain, MotionKind.ObjectToConsideration).Motions.Length));
@@ -325,7 +325,7 @@ public sealed class MovesTests
     [Fact]
     public void A_vote_before_public_comment_is_lawful_and_warned_of()
     {
-        string? Warning(Floor floor, Move move) => Moves.Of(RuleSet.Rosenberg, floor, Chair).Single(answer => answer.Move == move).Warning;
+        string? Warning(Situation floor, Move move) => Moves.Of(RuleSet.Rosenberg, floor, Chair).Single(answer => answer.Move == move).Warning;
         var unheard = OnMain with { Item = Action with { CommentHeard = false } };
 
         Assert.Null(Why(unheard, Chair, Move.Of(Act.OpenRollCall)));
@@ -340,9 +340,9 @@ public sealed class MovesTests
     {
         Assert.Equal(Rosenberg + "only the chair can do this.", Why(OnMain, Member, Move.Of(Act.OpenRollCall)));
         Assert.Equal(Rosenberg + "only a voting member who is present can do this.", Why(OnItem, Chair with { Votes = false }, Move.Make(MotionKind.Main)));
-        Assert.Null(Why(Floor.Before, Chair, Move.Of(Act.CallToOrder)));
+        Assert.Null(Why(Situation.Before, Chair, Move.Of(Act.CallToOrder)));
         Assert.Equal(Rosenberg + "the meeting is called to order already.", Why(InSession, Chair, Move.Of(Act.CallToOrder)));
-        Assert.Null(Why(InSession with { Session = FloorPhase.InRecess }, Chair, Move.Of(Act.Resume)));
+        Assert.Null(Why(InSession with { Session = SessionPhase.InRecess }, Chair, Move.Of(Act.Resume)));
         Assert.Equal(Rosenberg + "the body is not in recess.", Why(InSession, Chair, Move.Of(Act.Resume)));
         Assert.Equal(Rosenberg + "an item is open. Finish it first.", Why(OnItem, Chair, Move.Of(Act.CallItem)));
         Assert.Null(Why(InSession, Chair, Move.Of(Act.CallItem)));
@@ -360,14 +360,14 @@ public sealed class MovesTests
         Assert.Equal(("NotDebatable", "Rosenberg's Rules: a motion to adjourn is not debatable."), (refusal.Code, refusal.Sentence));
     }
 
-    private static string? Why(Floor floor, Mover who, Move move) => Moves.Against(RuleSet.Rosenberg, floor, who, move)?.Sentence;
+    private static string? Why(Situation floor, Mover who, Move move) => Moves.Against(RuleSet.Rosenberg, floor, who, move)?.Sentence;
 
     /// <summary>Without asking for the floor, which changes nothing on it.</summary>
-    private static IEnumerable<Move> InOrder(Floor floor, Mover who) => Moves.Of(RuleSet.Rosenberg, floor, who).Where(answer => answer is { Against: null, Move.Act: not Act.AskToSpeak }).Select(answer => answer.Move);
+    private static IEnumerable<Move> InOrder(Situation floor, Mover who) => Moves.Of(RuleSet.Rosenberg, floor, who).Where(answer => answer is { Against: null, Move.Act: not Act.AskToSpeak }).Select(answer => answer.Move);
 
-    private static IEnumerable<MotionKind> Kinds(Floor floor) => floor.Motions.Select(motion => motion.Kind);
+    private static IEnumerable<MotionKind> Kinds(Situation floor) => floor.Motions.Select(motion => motion.Kind);
 
-    private static Floor With(Floor floor, MotionKind kind) => floor with { Motions = floor.Motions.Add(new PendingMotion(kind, TakenUp: true, Debated: false, DebateClosed: false)) };
+    private static Situation With(Situation floor, MotionKind kind) => floor with { Motions = floor.Motions.Add(new PendingMotion(kind, TakenUp: true, Debated: false, DebateClosed: false)) };
 
-    private static Floor Top(Floor floor, Func<PendingMotion, PendingMotion> changed) => floor with { Motions = [.. floor.Motions[..^1], changed(floor.Top!)] };
+    private static Situation Top(Situation floor, Func<PendingMotion, PendingMotion> changed) => floor with { Motions = [.. floor.Motions[..^1], changed(floor.Top!)] };
 }

@@ -97,7 +97,7 @@ internal sealed partial class VectorCase
             told["result"] = Word(now.Outcome);
         }
 
-        var floor = Floor.Before with { Session = FloorPhase.InSession, Quorum = now.Present >= now.QuorumNeeded, Item = new FloorItem(ItemKind.Action, true, false, false, true) };
+        var floor = Situation.Before with { Session = SessionPhase.InSession, Quorum = now.Present >= now.QuorumNeeded, Item = new PendingItem(ItemKind.Action, true, false, false, true) };
         var chair = new Mover(Chairs: true, Votes: true, Recused: false, Made: false, VotedSide.DidNotVote);
         told["allowed"] = new JsonArray(
         [

@@ -153,7 +153,7 @@ public sealed class VotingPropertyTests
 
     private static List<Move> Walk(RuleSet rules, int[] choices)
     {
-        var (floor, made) = (Floor.Before with { Quorum = true }, new List<Move>());
+        var (floor, made) = (Situation.Before with { Quorum = true }, new List<Move>());
         foreach (var choice in choices)
         {
             var (kind, pick) = (choice % 16, choice / 16);
@@ -162,12 +162,12 @@ public sealed class VotingPropertyTests
                 0 => floor with { Quorum = !floor.Quorum },
                 1 => floor with { Nominations = !floor.Nominations, RollCallOnly = pick % 2 == 0, Decided = pick % 3 == 0 },
                 2 => floor with { RuledInOrder = [Move.All[pick % Move.All.Length]] },
-                3 when floor is { Session: FloorPhase.InSession, Vote: null } => Course.Spoken(floor),
+                3 when floor is { Session: SessionPhase.InSession, Vote: null } => Course.Spoken(floor),
                 _ => floor,
             };
 
             var lawful = (from who in Everyone(pick) from answer in Moves.Of(rules, floor, who) where answer.Against is null select answer.Move).Distinct().ToList();
-            if (floor.Session is FloorPhase.Adjourned)
+            if (floor.Session is SessionPhase.Adjourned)
             {
                 Assert.Empty(lawful);
                 break;
@@ -181,7 +181,7 @@ public sealed class VotingPropertyTests
             made.Add(move);
             floor = move.Act switch
             {
-                Act.CallItem => Course.Called(floor, new FloorItem((ItemKind)(pick / 3 % 5 % 4), Posted: pick / 15 % 3 != 0, Found: false, Debated: false, CommentHeard: pick % 2 == 0)),
+                Act.CallItem => Course.Called(floor, new PendingItem((ItemKind)(pick / 3 % 5 % 4), Posted: pick / 15 % 3 != 0, Found: false, Debated: false, CommentHeard: pick % 2 == 0)),
                 Act.CloseVote => Course.Closed(rules, floor, (VoteOutcome)(pick / 3 % 9 % 4)),
                 _ => Course.After(rules, floor, move),
             };
@@ -192,7 +192,7 @@ public sealed class VotingPropertyTests
             Assert.Distinct(floor.Motions.Where(motion => !motion.IsOfSubstance).Select(motion => motion.Kind));
             Assert.True(floor.Vote is null || floor.Top is not null);
             Assert.True(floor.Item is not null || !floor.Motions.Any(motion => motion.IsOfSubstance));
-            Assert.Equal(Kinds.Write(floor), Kinds.Write(JsonSerializer.Deserialize<Floor>(Kinds.Write(floor), Kinds.Json)!));
+            Assert.Equal(Kinds.Write(floor), Kinds.Write(JsonSerializer.Deserialize<Situation>(Kinds.Write(floor), Kinds.Json)!));
         }
 
         return made;

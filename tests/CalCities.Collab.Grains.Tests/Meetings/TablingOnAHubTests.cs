@@ -39,8 +39,8 @@ public sealed class TablingOnAHubTests : IAsyncLifetime
         await Do(June, new MeetingCommand.TableItem(2, July));
         await hub.CaughtUp();
 
-        Assert.Empty((await View(June)).Book!.Items);
-        Assert.Equal([(1, "Solid waste"), (2, "Water")], (await View(July)).Book!.Items.Select(item => (item.Item, item.Text.Title)));
+        Assert.Empty((await View(June)).Plan!.Items);
+        Assert.Equal([(1, "Solid waste"), (2, "Water")], (await View(July)).Plan!.Items.Select(item => (item.Item, item.Text.Title)));
         Assert.Equal([(June, 1), (June, 2)], (await Log(July)).Select(recorded => recorded.Event).OfType<MeetingEvent.ItemTakenOver>().Select(taken => (taken.From, taken.FromItem)));
     }
 

@@ -62,7 +62,7 @@ public abstract class PositionsFromVotesContract(string database) : IAsyncLifeti
         await Do(clerk, BoardJuly, new MeetingCommand.Schedule(Board, "July meeting", false, Soon.AddDays(20), Hall));
         await Restart();
         await hub!.CaughtUp();
-        var item = Assert.Single((await Meeting(BoardJuly)).Book!.Items);
+        var item = Assert.Single((await Meeting(BoardJuly)).Plan!.Items);
         Assert.Equal((Bill, Support), (item.Text.Bill, item.Text.Recommends));
         Assert.Empty((await Docket()).Waiting);
 
@@ -79,14 +79,14 @@ public abstract class PositionsFromVotesContract(string database) : IAsyncLifeti
         await Do(clerk, BoardJuly, new MeetingCommand.Schedule(Board, "July meeting", false, Soon.AddDays(20), Hall));
         await Decide(Eq, EqJune, Choice.Yes, [chair, member, third]);
         await hub!.CaughtUp();
-        Assert.Single((await Meeting(BoardJuly)).Book!.Items);
+        Assert.Single((await Meeting(BoardJuly)).Plan!.Items);
 
         await Do(clerk, BoardJuly, new MeetingCommand.Cancel("No quorum expected."));
         await Do(clerk, BoardAugust, new MeetingCommand.Schedule(Board, "August meeting", false, Soon.AddDays(50), Hall));
         await Restart();
         await hub.CaughtUp();
 
-        Assert.Single((await Meeting(BoardAugust)).Book!.Items);
+        Assert.Single((await Meeting(BoardAugust)).Plan!.Items);
     }
 
     [Fact]
@@ -110,7 +110,7 @@ public abstract class PositionsFromVotesContract(string database) : IAsyncLifeti
         await Restart();
         await hub.CaughtUp();
 
-        var item = Assert.Single((await Meeting(BoardSeptember)).Book!.Items);
+        var item = Assert.Single((await Meeting(BoardSeptember)).Plan!.Items);
         Assert.Equal((Bill, Support), (item.Text.Bill, item.Text.Recommends));
         Assert.Empty((await Docket()).Waiting);
         await Hold(Board, BoardSeptember, item.Item, Choice.Yes, [president, director, another]);
@@ -132,12 +132,12 @@ public abstract class PositionsFromVotesContract(string database) : IAsyncLifeti
         await Do(third, EqJune, new MeetingCommand.SecondMotion(2, third));
         await Vote(EqJune, 2, Choice.Yes, [chair, member, third]);
         await hub.CaughtUp();
-        var suspended = Assert.Single((await Meeting(BoardJuly)).Book!.Items).Text;
+        var suspended = Assert.Single((await Meeting(BoardJuly)).Plan!.Items).Text;
         Assert.Equal(("AB 9001: recommendation of Environmental Quality, suspended while it is reconsidered", null), (suspended.Title, suspended.Recommends));
 
         await Do(chair, EqJune, new MeetingCommand.VoidVote(2, "It was out of order."));
         await hub.CaughtUp();
-        Assert.Equal(Support, Assert.Single((await Meeting(BoardJuly)).Book!.Items).Text.Recommends);
+        Assert.Equal(Support, Assert.Single((await Meeting(BoardJuly)).Plan!.Items).Text.Recommends);
     }
 
     [Fact]

@@ -60,7 +60,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await Shows(page, "h1", "Inbox 4 new");
 
         // What was read in the thread is read here, once anything tells; and the bell hears of the page's marks at once.
-        await Hub.Grains.GetGrain<IDeskGrain>(arcata.Value).MarkRead(Rates, Versions.UpTo(3));
+        await Hub.Grains.GetGrain<IDraftsAndMarksGrain>(arcata.Value).MarkRead(Rates, Versions.UpTo(3));
         Services.GetRequiredService<InboxReader>().Tell(arcata);
         await Shows(bell, ".bell", "2");
         await page.InvokeAsync(() => page.Find("button[aria-label^='Mark as read: Mayor, Davis']").Click());

@@ -172,7 +172,7 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
         var refused = Assert.IsType<Outcome.Refused>(await host.Door.Execute(Caller.InProcess(clerk), June, new CommandId("late"), new MeetingCommand.CorrectLine(adjourned, "Adjourned at noon", "Adjourned late", "why"), Cancel));
         Assert.Equal(MeetingRefusals.MinutesApproved, refused.Refusal);
         var view = await View(June);
-        Assert.Equal((new MeetingId("july"), 1, "July", 1), (view.Book!.Minutes.Approved!.In, view.Book.Minutes.Approved.Vote, view.Book.Minutes.Approved.Title, view.Book.Minutes.Approved.Corrections));
+        Assert.Equal((new MeetingId("july"), 1, "July", 1), (view.Plan!.Minutes.Approved!.In, view.Plan.Minutes.Approved.Vote, view.Plan.Minutes.Approved.Title, view.Plan.Minutes.Approved.Corrections));
         Assert.Single(view.Record, line => line.Text == "Minutes approved as corrected at “July”");
     }
 

@@ -47,14 +47,14 @@ public sealed partial class RoomTests
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var recused = Do(Called, Ana, new MeetingCommand.Recuse(Ana.Member, 1, "Owns a landfill"));
-        await Button(Render<Agenda>(p => p.Add(c => c.Room, RoomOf(recused, Ana))), "Undo the recusal from item 1").ClickAsync(new());
-        await Button(Render<Roll>(p => p.Add(c => c.Room, RoomOf(recused, Clerk))), "Mayor, Arcata: take back the recusal from “Solid waste”").ClickAsync(new());
+        await Button(Render<AgendaCard>(p => p.Add(c => c.Room, RoomOf(recused, Ana))), "Undo the recusal from item 1").ClickAsync(new());
+        await Button(Render<RollCard>(p => p.Add(c => c.Room, RoomOf(recused, Clerk))), "Mayor, Arcata: take back the recusal from “Solid waste”").ClickAsync(new());
         Assert.Equal([new MeetingCommand.TakeBackRecusal(Ana.Member, 1), new MeetingCommand.TakeBackRecusal(Ana.Member, 1)], sent.Select(one => one.Command));
 
-        var ended = Render<Agenda>(p => p.Add(c => c.Room, RoomOf(Do(recused, Chair, new MeetingCommand.FinishItem()), Ana)));
+        var ended = Render<AgendaCard>(p => p.Add(c => c.Room, RoomOf(Do(recused, Chair, new MeetingCommand.FinishItem()), Ana)));
         Assert.Equal("You are recused", Words(ended.Find("li .chip")));
         Assert.DoesNotContain(ended.FindAll("button"), button => Words(button).StartsWith("Undo the recusal", StringComparison.Ordinal));
-        Assert.Empty(Render<Agenda>(p => p.Add(c => c.Room, RoomOf(recused, Ben))).FindAll("li .chip"));
+        Assert.Empty(Render<AgendaCard>(p => p.Add(c => c.Room, RoomOf(recused, Ben))).FindAll("li .chip"));
     }
 
     [Fact]
@@ -66,7 +66,7 @@ public sealed partial class RoomTests
         var recused = Do(Do(open, Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Ana, new MeetingCommand.Recuse(Ana.Member, 1, "Owns a landfill"));
         await Button(Render<MyPlace>(p => p.Add(c => c.Room, RoomOf(recused, Deputy))), "I am in the room").ClickAsync(new());
         Assert.Equal([new MeetingCommand.CheckIn(Ana.Member, Deputy.Member, false)], sent.Select(one => one.Command));
-        Assert.Contains(Render<Roll>(p => p.Add(c => c.Room, RoomOf(recused, Clerk))).FindAll("button"), button => Words(button) == "The alternate sits");
+        Assert.Contains(Render<RollCard>(p => p.Add(c => c.Room, RoomOf(recused, Clerk))).FindAll("button"), button => Words(button) == "The alternate sits");
 
         var sits = Do(recused, Deputy, new MeetingCommand.CheckIn(Ana.Member, Deputy.Member, false));
         Assert.Equal("Not recorded yet.", Words(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(sits, Deputy))).Find(".receipt")));
@@ -75,7 +75,7 @@ public sealed partial class RoomTests
         Assert.Empty(place.FindAll("button"));
 
         var voted = Do(sits, Deputy, new MeetingCommand.Cast(1, Ana.Member, Choice.Yes, 1));
-        Assert.Contains(Render<Roll>(p => p.Add(c => c.Room, RoomOf(voted, Ben))).FindAll("tr"), row => string.Join(' ', row.Children.Select(Words)) == "Deputy, Arcata (alternate) in the room, not connected Yes");
+        Assert.Contains(Render<RollCard>(p => p.Add(c => c.Room, RoomOf(voted, Ben))).FindAll("tr"), row => string.Join(' ', row.Children.Select(Words)) == "Deputy, Arcata (alternate) in the room, not connected Yes");
         var closed = Do(Do(Do(Do(voted, Chair, new MeetingCommand.Cast(1, Chair.Member, Choice.Yes, 1)), Ben, new MeetingCommand.Cast(1, Ben.Member, Choice.Yes, 1)), Chair, new MeetingCommand.CloseVote(1)), Chair, new MeetingCommand.FinishItem());
         var back = Do(closed, Ana, new MeetingCommand.CheckIn(Ana.Member, Ana.Member, false));
         Assert.Empty(Render<ResultCards>(p => p.Add(c => c.Room, RoomOf(back, Ana))).FindAll(".own"));
@@ -191,7 +191,7 @@ public sealed partial class RoomTests
     public async Task To_be_recorded_apart_on_one_item_of_the_calendar_is_no_ballot_and_says_so()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
-        var agenda = Render<Agenda>(p => p.Add(c => c.Room, RoomOf(Calendar(TallyPolicy.Live), Ana)));
+        var agenda = Render<AgendaCard>(p => p.Add(c => c.Room, RoomOf(Calendar(TallyPolicy.Live), Ana)));
         await Button(agenda, "Record me as voting No on this item (number 2, without pulling it)").ClickAsync(new());
         Assert.Equal([new MeetingCommand.Except(2, Ana.Member, Choice.No)], sent.Select(one => one.Command));
         Assert.DoesNotContain(agenda.FindAll("button"), button => button.FirstChild!.TextContent.Trim() is "No" or "Abstain");
@@ -225,7 +225,7 @@ public sealed partial class RoomTests
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var listed = Do(Do(Called, Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)), Ben, new MeetingCommand.AskToSpeak(Ben.Member, Side.For));
-        var (chair, list) = (Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(listed, Chair))), Render<Speakers>(p => p.Add(c => c.Room, RoomOf(listed, Chair))));
+        var (chair, list) = (Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(listed, Chair))), Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(listed, Chair))));
         await Button(chair, "Next speaker: Mayor, Arcata").ClickAsync(new());
         foreach (var place in Enumerable.Range(0, 3))
             await list.FindAll("li:first-child button")[place].ClickAsync(new());
@@ -237,9 +237,9 @@ public sealed partial class RoomTests
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var chair = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(Do(Called, Chair, new MeetingCommand.OpenNominations()), Chair)));
-        var agenda = Render<Agenda>(p => p.Add(c => c.Room, RoomOf(Calendar(TallyPolicy.Live), Ana)));
-        var (place, list) = (Render<MyPlace>(p => p.Add(c => c.Room, RoomOf(Called, Ana))), Render<Speakers>(p => p.Add(c => c.Room, RoomOf(Called, Chair))));
-        var floor = Render<Floor>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), Ana)));
+        var agenda = Render<AgendaCard>(p => p.Add(c => c.Room, RoomOf(Calendar(TallyPolicy.Live), Ana)));
+        var (place, list) = (Render<MyPlace>(p => p.Add(c => c.Room, RoomOf(Called, Ana))), Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(Called, Chair))));
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), Ana)));
         foreach (var (button, command) in new (Func<AngleSharp.Dom.IElement>, MeetingCommand)[]
                  {
                      (() => Button(chair, "Close nominations"), new MeetingCommand.CloseNominations()),
@@ -262,7 +262,7 @@ public sealed partial class RoomTests
     public void An_item_that_was_pulled_from_the_calendar_says_no_more_who_was_recorded_apart_on_it()
     {
         var recorded = Do(Calendar(TallyPolicy.Live), Ana, new MeetingCommand.Except(2, Ana.Member, Choice.No));
-        string Agenda(FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent> meeting) => Render<Agenda>(p => p.Add(c => c.Room, RoomOf(meeting, Ben))).Markup;
+        string Agenda(FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent> meeting) => Render<AgendaCard>(p => p.Add(c => c.Room, RoomOf(meeting, Ben))).Markup;
         Assert.Contains("Mayor, Arcata: recorded No on this item", Agenda(recorded), StringComparison.Ordinal);
         Assert.DoesNotContain("recorded No", Agenda(Do(recorded, Ben, new MeetingCommand.PullItem(2, Ben.Member))), StringComparison.Ordinal);
     }
@@ -270,8 +270,8 @@ public sealed partial class RoomTests
     [Fact]
     public void A_line_of_the_minutes_names_its_day_where_that_is_not_the_meeting_s()
     {
-        var (book, line) = (View(Called).Book!, View(Called).Record[0]);
-        Assert.Equal(("Mar 11, 2025, 10:00 a.m.", "10:00 a.m."), (MinutesText.TimeOf(line, book), MinutesText.TimeOf(line with { At = book.Starts }, book)));
+        var (plan, line) = (View(Called).Plan!, View(Called).Record[0]);
+        Assert.Equal(("Mar 11, 2025, 10:00 a.m.", "10:00 a.m."), (MinutesText.TimeOf(line, plan), MinutesText.TimeOf(line with { At = plan.Starts }, plan)));
     }
 
     [Fact]
@@ -280,7 +280,7 @@ public sealed partial class RoomTests
         answer.SetResult(new Outcome.Recorded(20, 20));
         // The deputy was thought to sit where Ana had stepped out.
         var taken = Do(Do(Session(TallyPolicy.Live, [Chair, Ana, Ben], alternateOfAna: Deputy), Ana, new MeetingCommand.StepOut(Ana.Member)), Clerk, new MeetingCommand.CheckIn(Ana.Member, Deputy.Member, false));
-        var roll = Render<Roll>(p => p.Add(c => c.Room, RoomOf(taken, Clerk)));
+        var roll = Render<RollCard>(p => p.Add(c => c.Room, RoomOf(taken, Clerk)));
         await roll.FindAll("tr").Single(row => Words(row).Contains("(alternate)", StringComparison.Ordinal)).QuerySelectorAll("button").Single(button => Words(button) == "Checked in by mistake").ClickAsync(new());
         Assert.Equal([new MeetingCommand.Leave(Ana.Member) { WasMistaken = true }], sent.Select(one => one.Command));
 
@@ -302,7 +302,7 @@ public sealed partial class RoomTests
     public void The_agenda_tells_what_was_posted_too_late_from_what_was_not_posted_and_the_posting_that_counts()
     {
         var late = Do(Called, Clerk, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Water", null, null, []))).At(By.Start.AddDays(7).AddHours(-1));
-        string Second(FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent> meeting) => Words(Render<Agenda>(p => p.Add(c => c.Room, RoomOf(meeting, Ben))).FindAll("li .muted.line")[1]);
+        string Second(FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent> meeting) => Words(Render<AgendaCard>(p => p.Add(c => c.Room, RoomOf(meeting, Ben))).FindAll("li .muted.line")[1]);
         Assert.Equal("Action, not on the posted agenda", Second(late));
 
         var revised = Do(late, Clerk, new MeetingCommand.PostAgenda());
@@ -333,7 +333,7 @@ public sealed partial class RoomTests
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var room = RoomOf(Called, Clerk) with { ActsFor = Ana.Member };
-        await Button(Render<Speakers>(p => p.Add(c => c.Room, room)), "Against").ClickAsync(new());
+        await Button(Render<SpeakersCard>(p => p.Add(c => c.Room, room)), "Against").ClickAsync(new());
         Assert.Equal([new MeetingCommand.AskToSpeak(Ana.Member, Side.Against)], sent.Select(one => one.Command));
         Assert.Single(Render<Interests>(p => p.Add(c => c.Room, room)).FindAll("section"));
         Assert.Null((RoomOf(Called, Ben) with { ActsFor = Ana.Member }).Mine);   // nobody else does
@@ -351,14 +351,14 @@ public sealed partial class RoomTests
                      (Do(Called, Chair, new MeetingCommand.Recess()), "Rosenberg's Rules: the body is in recess. The chair resumes the meeting."),
                  })
         {
-            var (floor, speakers) = (Render<Floor>(p => p.Add(c => c.Room, RoomOf(meeting, Ana))), Render<Speakers>(p => p.Add(c => c.Room, RoomOf(meeting, Ana))));
+            var (floor, speakers) = (Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(meeting, Ana))), Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(meeting, Ana))));
             Assert.Equal(("Basic motion", "true", why), Barred(floor, "[data-kind=Main]"));
             Assert.Equal(("Second", "true", why), Barred(floor, "[data-act=Second]"));
             Assert.Equal(("Withdraw", "true", why), Barred(floor, "[data-act=Withdraw]"));
             Assert.Equal(("For", "true", why), Barred(speakers, "[data-act=AskToSpeak]"));
         }
 
-        var closed = Render<Speakers>(p => p.Add(c => c.Room, RoomOf(Do(debated, Chair, new MeetingCommand.CloseList()), Ben)));
+        var closed = Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(Do(debated, Chair, new MeetingCommand.CloseList()), Ben)));
         await Button(closed, "Against").ClickAsync(new());
         Assert.Equal("Rosenberg's Rules: the list of speakers is closed. Points of order can still be raised.", closed.Find("[role=alert]").TextContent);
         await Button(closed, "Point of order").ClickAsync(new());
@@ -375,15 +375,15 @@ public sealed partial class RoomTests
     public void Whose_motion_or_speech_the_clerk_entered_is_marked_so_on_the_floor_and_on_the_list()
     {
         var entered = Do(Do(Called, Clerk, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, new(null, "", "to write")) { SecondedBy = Ben.Member }), Clerk, new MeetingCommand.AskToSpeak(Ana.Member, Side.For));
-        Assert.Equal("Mayor, Arcata (entered by the clerk) · seconded Mayor, Biggs (entered by the clerk)", Words(Render<Floor>(p => p.Add(c => c.Room, RoomOf(entered, Ben))).Find(".motion .small")));
-        Assert.Equal("Mayor, Arcata (entered by the clerk) For", Words(Render<Speakers>(p => p.Add(c => c.Room, RoomOf(entered, Ben))).Find("ol li > span")));
+        Assert.Equal("Mayor, Arcata (entered by the clerk) · seconded Mayor, Biggs (entered by the clerk)", Words(Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(entered, Ben))).Find(".motion .small")));
+        Assert.Equal("Mayor, Arcata (entered by the clerk) For", Words(Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(entered, Ben))).Find("ol li > span")));
     }
 
     [Fact]
     public async Task A_spoken_motion_is_entered_with_mover_seconder_and_one_press_on_ready_words()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
-        var floor = Render<Floor>(p => p.Add(c => c.Room, RoomOf(Called, Clerk)));
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Called, Clerk)));
         await floor.Find("#mover").ChangeAsync(new() { Value = "ana" });
         await floor.Find("#second").ChangeAsync(new() { Value = "ben" });
         await Button(floor, "Approve it as presented").ClickAsync(new());

@@ -31,7 +31,7 @@ public sealed partial class RoomTests
     public void Why_a_move_is_not_in_order_is_said_only_as_long_as_it_is_so()
     {
         var open = VoteOpen(TallyPolicy.Live);
-        var floor = Render<Floor>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
         floor.Find("button[data-kind=Amend]").Click();
         Assert.Single(floor.FindAll("[role=alert]"));
 
@@ -80,7 +80,7 @@ public sealed partial class RoomTests
         await Button(Render<Interests>(p => p.Add(c => c.Room, Room(Called))), "No, none").ClickAsync(new());
         Assert.Equal(["You are checked in.", "You are away now.", "You are taking part in this item."], said);
 
-        var list = Render<Speakers>(p => p.Add(c => c.Room, Room(Called)));
+        var list = Render<SpeakersCard>(p => p.Add(c => c.Room, Room(Called)));
         await Button(list, "For").ClickAsync(new());
         JSInterop.VerifyFocusAsyncInvoke();
         list.Render(p => p.Add(c => c.Room, Room(Do(Called, Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)))));
@@ -142,7 +142,7 @@ public sealed partial class RoomTests
         var up = Do(Do(Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]).Knowing(bill.Stream, new Bills.BillFact("SB 54", "Solid waste")),
             Clerk, new MeetingCommand.ChangeItem(1, new ItemText(ItemKind.Action, "Solid waste", bill, null, []))), Clerk, new MeetingCommand.PostAgenda()), Chair, new MeetingCommand.CallItem(1));
         int Clocks(FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent> meeting) =>
-            Render<Agenda>(p => p.Add(c => c.Room, RoomOf(meeting, Ana))).FindComponents<Bunit.TestDoubles.Stub<Hearings.VoteBy>>().Count;
+            Render<AgendaCard>(p => p.Add(c => c.Room, RoomOf(meeting, Ana))).FindComponents<Bunit.TestDoubles.Stub<Hearings.VoteBy>>().Count;
         Assert.Equal((1, 0), (Clocks(up), Clocks(Do(up, Chair, new MeetingCommand.FinishItem()))));
     }
 }

@@ -93,7 +93,7 @@ public sealed partial class RoomTests : BunitContext
         var room = RoomOf(voted, Ben);
 
         var vote = Render<VoteCard>(p => p.Add(c => c.Room, room));
-        var roll = Render<Roll>(p => p.Add(c => c.Room, room));
+        var roll = Render<RollCard>(p => p.Add(c => c.Room, room));
 
         Assert.Empty(vote.FindAll(".hemicycle"));
         Assert.Contains("The tally shows when the chair has closed the vote.", vote.Markup, StringComparison.Ordinal);
@@ -179,7 +179,7 @@ public sealed partial class RoomTests : BunitContext
         (Actor.Person By, Choice Choice)[] ballots = [(Ana, Choice.Yes), (Ben, Choice.No), (Chair, Choice.No), (Ben, Choice.Yes)];
         var voted = ballots.Aggregate(open, (now, ballot) => Do(now, ballot.By, new MeetingCommand.Cast(1, ballot.By.Member, ballot.Choice, 1)));
         Assert.Equal("3 seats: 2 yes, 0 no, 0 abstaining, 1 not yet voted", Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(voted, Ben))).Find(".hemicycle").GetAttribute("aria-label"));
-        Assert.Contains(Render<Roll>(p => p.Add(c => c.Room, RoomOf(voted, Ben))).FindAll("td"), cell => Words(cell) == "No, not counted: no tie");
+        Assert.Contains(Render<RollCard>(p => p.Add(c => c.Room, RoomOf(voted, Ben))).FindAll("td"), cell => Words(cell) == "No, not counted: no tie");
 
         var closed = Do(voted, Chair, new MeetingCommand.CloseVote(1));
         Assert.Contains(Render<ResultCards>(p => p.Add(c => c.Room, RoomOf(closed, Ben))).FindAll("td"), cell => Words(cell) == "No, not counted: no tie");
@@ -209,7 +209,7 @@ public sealed partial class RoomTests : BunitContext
     [Fact]
     public void A_move_that_is_not_in_order_can_be_reached_is_described_by_its_reason_and_says_it_when_pressed()
     {
-        var floor = Render<Floor>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ana)));
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Ana)));
         var move = floor.Find("button[data-kind=Amend]");
         var reason = floor.Find("#" + move.GetAttribute("aria-describedby")).TextContent;
         Assert.Equal("Rosenberg's Rules: a vote is open. This has to wait until the chair closes it.", reason);
@@ -291,7 +291,7 @@ public sealed partial class RoomTests : BunitContext
     {
         var left = Do(Do(Debated(TallyPolicy.Live), Ana, new MeetingCommand.Leave(Ana.Member)), Ben, new MeetingCommand.Leave(Ben.Member));
 
-        var floor = Render<Floor>(p => p.Add(c => c.Room, RoomOf(left, Chair)));
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(left, Chair)));
 
         Assert.Equal("There is no quorum. Until members return, the body may only adjourn, recess, set the time to meet again, or call the absent.", floor.Find(".refusal").TextContent);
         Assert.Equal(["Adjourn", "FixTimeToAdjourn", "Recess"],
@@ -388,7 +388,7 @@ public sealed partial class RoomTests : BunitContext
     public async Task A_friendly_amendment_is_made_where_the_rules_have_it_and_says_by_its_rule_why_not()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
-        var floor = Render<Floor>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), Clerk)));
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), Clerk)));
         await floor.Find("[data-act=OfferFriendlyAmendment]").ClickAsync(new());
         Assert.Equal("to write to the author", floor.Find("#friendly-words").GetAttribute("value"));
         await floor.Find("#friendly-words").ChangeAsync(new() { Value = "to write to the governor" });
@@ -396,9 +396,9 @@ public sealed partial class RoomTests : BunitContext
         Assert.Equal(new MeetingCommand.AmendFriendly(1, new(null, "", "to write to the governor")), sent[^1].Command);
         // Nor does its mover alone, where someone has seconded it.
         foreach (var person in new[] { Ana, Ben })
-            Assert.Equal("true", Render<Floor>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), person))).Find("[data-act=OfferFriendlyAmendment]").GetAttribute("aria-disabled"));
+            Assert.Equal("true", Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), person))).Find("[data-act=OfferFriendlyAmendment]").GetAttribute("aria-disabled"));
 
-        var robert = Render<Floor>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live, RulesOfOrder.RobertSmallBoard), Ana)));
+        var robert = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live, RulesOfOrder.RobertSmallBoard), Ana)));
         var refused = robert.Find("[data-act=OfferFriendlyAmendment]");
         var reason = robert.Find("#" + refused.GetAttribute("aria-describedby")).TextContent;
         await refused.ClickAsync(new());
@@ -411,7 +411,7 @@ public sealed partial class RoomTests : BunitContext
     public async Task A_motion_that_is_being_written_stays_while_a_point_of_order_waits_and_its_button_says_why()
     {
         var debated = Debated(TallyPolicy.Live);
-        var floor = Render<Floor>(p => p.Add(c => c.Room, RoomOf(debated, Ben)));
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(debated, Ben)));
         await floor.Find("[data-kind=Amend]").ClickAsync(new());
         await floor.Find("#words").ChangeAsync(new() { Value = "to write to the governor" });
 
@@ -430,12 +430,12 @@ public sealed partial class RoomTests : BunitContext
     {
         answer.SetResult(new Outcome.Refused(MeetingRefusals.BadWords));
         var debated = Debated(TallyPolicy.Live);
-        var floor = Render<Floor>(p => p.Add(c => c.Room, RoomOf(debated, Ben)));
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(debated, Ben)));
         await floor.Find("[data-kind=Amend]").ClickAsync(new());
         await floor.Find("#words").Closest("form")!.SubmitAsync();
         Assert.NotNull(floor.Find("[role=alert]").Closest("form")?.QuerySelector("#words"));
 
-        var agenda = Render<Agenda>(p => p.Add(c => c.Room, RoomOf(Do(debated, Ana, new MeetingCommand.Recuse(Ana.Member, 1, "Owns a landfill")), Ana)));
+        var agenda = Render<AgendaCard>(p => p.Add(c => c.Room, RoomOf(Do(debated, Ana, new MeetingCommand.Recuse(Ana.Member, 1, "Owns a landfill")), Ana)));
         await Button(agenda, "Undo the recusal from item 1").ClickAsync(new());
         Assert.NotNull(agenda.Find("[role=alert]").Closest("li"));
     }
@@ -450,7 +450,7 @@ public sealed partial class RoomTests : BunitContext
         var onBill = Do(Do(Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]).Knowing(bill.Stream, new Bills.BillFact("SB 54", "Solid waste")),
             Clerk, new MeetingCommand.ChangeItem(1, new ItemText(ItemKind.Action, "Solid waste", bill, null, []))), Clerk, new MeetingCommand.PostAgenda()), Chair, new MeetingCommand.CallItem(1));
         var moved = Do(Do(onBill, Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, support)), Ben, new MeetingCommand.SecondMotion(1, Ben.Member));
-        var floor = Render<Floor>(p => p.Add(c => c.Room, RoomOf(moved, Ben)));
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(moved, Ben)));
 
         await floor.Find("[data-kind=Amend]").ClickAsync(new());
         Assert.Equal("Support", floor.Find("#position").GetAttribute("value"));
@@ -462,7 +462,7 @@ public sealed partial class RoomTests : BunitContext
 
         // What the body has decided stands apart, with the way to take it up again.
         var decided = Do(new[] { Chair, Ana, Ben }.Aggregate(Do(moved, Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall)), (now, person) => Do(now, person, new MeetingCommand.Cast(1, person.Member, Choice.Yes, 1))), Chair, new MeetingCommand.CloseVote(1));
-        var after = Render<Floor>(p => p.Add(c => c.Room, RoomOf(decided, Ben)));
+        var after = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(decided, Ben)));
         Assert.EndsWith("Move to reconsider it.", after.Find("#" + Button(after, "Decide the position again").GetAttribute("aria-describedby")).TextContent, StringComparison.Ordinal);
     }
 
@@ -508,7 +508,7 @@ public sealed partial class RoomTests : BunitContext
     {
         FakeMeeting Voted(FakeMeeting meeting, int motion, int vote) => Do(new[] { Chair, Ana, Ben }.Aggregate(Do(meeting, Chair, new MeetingCommand.OpenVote(motion, VoteMethod.RollCall)),
             (now, person) => Do(now, person, new MeetingCommand.Cast(vote, person.Member, Choice.Yes, 1))), Chair, new MeetingCommand.CloseVote(vote));
-        string List(FakeMeeting meeting) => Render<Speakers>(p => p.Add(c => c.Room, RoomOf(meeting, Chair))).Markup;
+        string List(FakeMeeting meeting) => Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(meeting, Chair))).Markup;
         var moved = Do(Do(Debated(TallyPolicy.Live), Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.LimitDebate, new(null, "", "One minute each"))), Ben, new MeetingCommand.SecondMotion(2, Ben.Member));
         var limited = Voted(moved, 2, 1);
         Assert.Contains("The body limited debate on this motion: “One minute each”. Set the speaking time to match.", List(limited), StringComparison.Ordinal);
@@ -520,7 +520,7 @@ public sealed partial class RoomTests : BunitContext
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var debated = Do(Debated(TallyPolicy.Live), Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Table, new(null, "", "")));   // is waiting for a second
-        var floor = Render<Floor>(p => p.Add(c => c.Room, RoomOf(debated, Chair)));
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(debated, Chair)));
         var rule = floor.FindAll("button").First(button => Words(button) == "Rule it in order …");
         var kind = Enum.Parse<MotionKind>(rule.ParentElement!.QuerySelectorAll("[data-kind]")[1].GetAttribute("data-kind")!);
         await rule.ClickAsync(new());
@@ -529,16 +529,16 @@ public sealed partial class RoomTests : BunitContext
         await floor.Find("form[aria-label='Rule a move in order']").SubmitAsync();
         Assert.Equal(new MeetingCommand.RuleInOrder(Move.Make(kind), "The hour is late"), Assert.Single(sent).Command);
 
-        var list = Render<Speakers>(p => p.Add(c => c.Room, RoomOf(Do(debated, Chair, new MeetingCommand.CloseList()), Chair)));
+        var list = Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(Do(debated, Chair, new MeetingCommand.CloseList()), Chair)));
         await Button(list, "Rule it in order …").ClickAsync(new());
         await list.Find("#why-speak-reason").ChangeAsync(new() { Value = "One more" });
         await list.Find("form[aria-label='Rule a move in order']").SubmitAsync();
         Assert.Equal(new MeetingCommand.RuleInOrder(Move.Of(Act.AskToSpeak), "One more"), sent[^1].Command);
         Assert.Contains(Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(debated, Chair))).FindAll("button"), button => Words(button) == "Rule it in order …");
 
-        Assert.DoesNotContain(Render<Floor>(p => p.Add(c => c.Room, RoomOf(debated, Ana))).FindAll("button"), button => Words(button) == "Rule it in order …");
+        Assert.DoesNotContain(Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(debated, Ana))).FindAll("button"), button => Words(button) == "Rule it in order …");
         // With a vote open nothing is: the reason is no rule that the chair may set aside.
-        Assert.DoesNotContain(Render<Floor>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Chair))).FindAll("button"), button => Words(button) == "Rule it in order …");
+        Assert.DoesNotContain(Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Chair))).FindAll("button"), button => Words(button) == "Rule it in order …");
     }
 
     [Fact]
@@ -578,7 +578,7 @@ public sealed partial class RoomTests : BunitContext
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var speaking = Do(Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)), Chair, new MeetingCommand.Recognise(1, 120));
-        var card = Render<Speakers>(p => p.Add(c => c.Room, RoomOf(speaking, Chair)));
+        var card = Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(speaking, Chair)));
         var clock = card.Find("count-down");
         Assert.Equal((View(speaking).Session!.Speech!.Since.AddSeconds(120).ToString("O"), By.Start.ToString("O"), "Speaking time"), (clock.GetAttribute("until"), clock.GetAttribute("now"), clock.GetAttribute("what")));
         await Button(card, "30 more seconds").ClickAsync(new());
@@ -598,7 +598,7 @@ public sealed partial class RoomTests : BunitContext
         var session = Session(TallyPolicy.Live, [Chair, Ana, Ben]);
         var room = RoomOf(session, Chair) with { Connected = ImmutableHashSet.Create(StringComparer.Ordinal, "chair", "ana"), Divisions = new Dictionary<string, string>(StringComparer.Ordinal) { ["ana"] = "Redwood Empire" } };
 
-        var roll = Render<Roll>(p => p.Add(c => c.Room, room));
+        var roll = Render<RollCard>(p => p.Add(c => c.Room, room));
 
         Assert.Equal(["Mayor, Davis in the room", "Mayor, Arcata in the room", "Mayor, Biggs in the room, not connected"],
             roll.FindAll("table[aria-label=Roll] tbody tr").Select(row => $"{Words(row.Children[0])} {row.Children[1].FirstChild!.TextContent.Trim()}"), StringComparer.Ordinal);

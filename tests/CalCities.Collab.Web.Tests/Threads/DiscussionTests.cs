@@ -418,7 +418,7 @@ public sealed class DiscussionTests : BunitContext, IAsyncLifetime
 
     private static readonly TimeSpan Long = TimeSpan.FromSeconds(20);
 
-    private IDeskGrain Desk(MemberId of) => hub.Grains.GetGrain<IDeskGrain>(of.Value);
+    private IDraftsAndMarksGrain Desk(MemberId of) => hub.Grains.GetGrain<IDraftsAndMarksGrain>(of.Value);
 
     private static PostView Post(string body) =>
         new(new("p"), 1, 2, new("m"), new Byline("Mayor", "Davis", Role.Chair, Duty.None), DateTimeOffset.UnixEpoch, Stance.None, null, null, PostState.Standing, null,

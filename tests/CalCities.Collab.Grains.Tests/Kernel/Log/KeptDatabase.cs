@@ -19,7 +19,7 @@ internal sealed class KeptDatabase : IAsyncDisposable
 
     public HubDatabaseSetting Setting { get; }
 
-    public HubKeeper Keeper => new(Setting, TimeProvider.System);
+    public DatabaseMaintenance Keeper => new(Setting, TimeProvider.System);
 
     /// <summary>"SQLite" or "PostgreSQL", with the hub's tables.</summary>
     public static Task<KeptDatabase> New(string kind) => Make(kind, isBare: false);

@@ -4,7 +4,7 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>What is in order at this moment of a meeting, by its body's rules of order: the meeting's state told to <see cref="Moves"/>.</summary>
-public static class Lawful
+public static class Parliamentarian
 {
     public static RuleSet RulesOf(Session session) => RuleSet.Of(session.Rules.Order);
 
@@ -12,13 +12,13 @@ public static class Lawful
     public static bool SaysItself(MotionKind kind) => kind is not (MotionKind.Main or MotionKind.Amend or MotionKind.Substitute or MotionKind.SuspendRules or MotionKind.FixTimeToAdjourn or MotionKind.LimitDebate);
 
     /// <summary>What stands against a move of someone who sits in this seat (none: who presides or keeps the record), by the rules of order.</summary>
-    public static Reason? Against(Session session, MemberId member, SeatNow? seat, Move move) =>
+    public static Reason? Against(Session session, MemberId member, MeetingSeat? seat, Move move) =>
         Moves.Against(RulesOf(session), FloorNow(session, move), Who(session, member, seat), move)
         ?? (move.Act is Act.OfferFriendlyAmendment && session.Top is { Second: not null } && seat?.Occupant == member && session.Presiding != member
             ? Never(session, "SeconderAgrees", "the seconder has to agree too. The chair asks them, and enters the new words.") : null);
 
     /// <summary>What stands against giving this speaker the floor. A point of order is heard at any time; debate that is closed binds members, not who presents or comments for the public.</summary>
-    public static Reason? Against(Session session, MemberId member, SpeakerNow speaker) =>
+    public static Reason? Against(Session session, MemberId member, ListedSpeaker speaker) =>
         speaker.Side == Side.PointOfOrder ? null
         : Against(session, member, session.Of(member), Move.Of(Act.Recognise))
         ?? (speaker.Side != Side.Comment && session.Floor.Top is { DebateClosed: true } ? Never(session, "DebateClosed", "debate is closed. The vote follows.") : null);
@@ -58,7 +58,7 @@ public static class Lawful
     }
 
     /// <summary>The floor with what the roll says now, for a move.</summary>
-    private static Floor FloorNow(Session session, Move move) => session.Floor with
+    private static Situation FloorNow(Session session, Move move) => session.Floor with
     {
         Quorum = session.HasQuorum,
         LacksOnlyRecused = session.LacksOnlyRecused,
@@ -70,9 +70,9 @@ public static class Lawful
     };
 
     /// <summary>Ballots on this motion are hidden by the body's rule, though the vote may be void.</summary>
-    internal static bool HidesBallots(Session session, MotionNow motion) => MeetingSight.HiddenIn(session).Any(vote => vote.Motion == motion.Motion);
+    internal static bool HidesBallots(Session session, StatedMotion motion) => MeetingSight.HiddenIn(session).Any(vote => vote.Motion == motion.Motion);
 
-    private static Mover Who(Session session, MemberId member, SeatNow? seat) => new(
+    private static Mover Who(Session session, MemberId member, MeetingSeat? seat) => new(
         Chairs: session.Presiding == member,
         Votes: seat is { Attendance: Attendance.Present },
         Recused: seat is not null && session.IsOut(seat.Seat.Holder),

@@ -64,7 +64,7 @@ public abstract class StoppedHub(string kind) : IAsyncLifetime
         await Say(chair, "open", new ThreadCommand.Open(eq, SomeBills.Number.Id, "Who pays for the bins?", Readers.GroupOnly));
         await Say(member, "1", new ThreadCommand.Post(new("p1"), null, null, Stance.For, "Rates:\n\\N\tfollow \\\\ costs — “ä” 🗳️", []));
         await Say(chair, "2", new ThreadCommand.Post(new("p2"), new("p1"), null, Stance.None, "Noted, @Council Member, Arcata", [member]));
-        await hub.Grains.GetGrain<IDeskGrain>(member.Value).Keep(new Draft("thread/bins", 1, new("d"), new("p3"), "Not sent yet", Stance.None, null, null, []));
+        await hub.Grains.GetGrain<IDraftsAndMarksGrain>(member.Value).Keep(new Draft("thread/bins", 1, new("d"), new("p3"), "Not sent yet", Stance.None, null, null, []));
         await hub.CaughtUp();
 
         // What no slice writes yet.
@@ -96,7 +96,7 @@ public sealed class StoppedSqliteHub() : StoppedHub("SQLite");
 public sealed class StoppedPostgresHub() : StoppedHub("PostgreSQL");
 
 /// <summary>Checking, backing up and restoring, from a database of the subclass's kind.</summary>
-public abstract class HubKeeperContract(StoppedHub stopped)
+public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
 {
     private static CancellationToken Ending => TestContext.Current.CancellationToken;
 
@@ -131,7 +131,7 @@ public abstract class HubKeeperContract(StoppedHub stopped)
             Assert.Equal(new MemberId("eq-chair"), (await hub.Services.GetRequiredService<IAccountBook>().MembersOf(["mayor@davis.example"], Ending))["mayor@davis.example"]);
             await using var accounts = hub.Services.CreateAsyncScope();
             Assert.Equal("A “phone”", (await accounts.ServiceProvider.GetRequiredService<UserManager<Account>>().GetPasskeysAsync(new Account { Id = "eq-chair" })).Single().Name);
-            Assert.Equal("Not sent yet", (await hub.Grains.GetGrain<IDeskGrain>("eq-member-01").Draft("thread/bins"))?.Text);
+            Assert.Equal("Not sent yet", (await hub.Grains.GetGrain<IDraftsAndMarksGrain>("eq-member-01").Draft("thread/bins"))?.Text);
             Assert.Equal(
                 new Outcome.Recorded(4, restored.Events + 1),
                 await hub.Door.Execute(new MemberId("eq-chair"), new ThreadId("bins"), new CommandId("3"), new ThreadCommand.Close()));
@@ -229,11 +229,11 @@ public abstract class HubKeeperContract(StoppedHub stopped)
         await using var other = await KeptDatabase.Bare(stopped.Kind);
         var limits = new ArchiveLimits(maxBytes, maxLineBytes);
 
-        await Assert.ThrowsAsync<ArchiveException>(() => new HubKeeper(other.Setting, TimeProvider.System, limits).Restore(stopped.Archive, Ending));
+        await Assert.ThrowsAsync<ArchiveException>(() => new DatabaseMaintenance(other.Setting, TimeProvider.System, limits).Restore(stopped.Archive, Ending));
 
         Assert.True(await other.IsUntouched());
         var file = Path.Combine(Path.GetDirectoryName(stopped.Archive)!, $"{Guid.NewGuid():N}.zip");
-        await Assert.ThrowsAsync<ArchiveException>(() => new HubKeeper(stopped.Database.Setting, TimeProvider.System, limits).BackUp(file, Ending));
+        await Assert.ThrowsAsync<ArchiveException>(() => new DatabaseMaintenance(stopped.Database.Setting, TimeProvider.System, limits).BackUp(file, Ending));
         Assert.Empty(Directory.GetFiles(Path.GetDirectoryName(file)!, $"{Path.GetFileName(file)}*"));
     }
 
@@ -451,7 +451,7 @@ public abstract class HubKeeperContract(StoppedHub stopped)
     }
 }
 
-public sealed class HubKeeperOnSqliteTests(StoppedSqliteHub stopped) : HubKeeperContract(stopped), IClassFixture<StoppedSqliteHub>
+public sealed class DatabaseMaintenanceOnSqliteTests(StoppedSqliteHub stopped) : DatabaseMaintenanceContract(stopped), IClassFixture<StoppedSqliteHub>
 {
     private static CancellationToken Ending => TestContext.Current.CancellationToken;
 
@@ -499,7 +499,7 @@ public sealed class HubKeeperOnSqliteTests(StoppedSqliteHub stopped) : HubKeeper
     }
 }
 
-public sealed class HubKeeperOnPostgresTests(StoppedPostgresHub stopped) : HubKeeperContract(stopped), IClassFixture<StoppedPostgresHub>
+public sealed class DatabaseMaintenanceOnPostgresTests(StoppedPostgresHub stopped) : DatabaseMaintenanceContract(stopped), IClassFixture<StoppedPostgresHub>
 {
     private static CancellationToken Ending => TestContext.Current.CancellationToken;
 

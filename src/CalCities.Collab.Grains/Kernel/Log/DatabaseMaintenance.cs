@@ -16,17 +16,17 @@ public sealed record ArchiveCarried(long Events, long Rows, long Bytes, DateTime
 /// </summary>
 /// <exception cref="HubDatabaseException">Each of the three: the database can't be used; the message says why.</exception>
 /// <exception cref="ArchiveException">A backup or restore: the archive can't be written or isn't taken; nothing was changed.</exception>
-public sealed class HubKeeper
+public sealed class DatabaseMaintenance
 {
     private readonly HubDatabaseSetting database;
     private readonly TimeProvider clock;
     private readonly ArchiveLimits limits;
 
-    public HubKeeper(HubDatabaseSetting database, TimeProvider clock) : this(database, clock, ArchiveLimits.Default)
+    public DatabaseMaintenance(HubDatabaseSetting database, TimeProvider clock) : this(database, clock, ArchiveLimits.Default)
     {
     }
 
-    internal HubKeeper(HubDatabaseSetting database, TimeProvider clock, ArchiveLimits limits) => (this.database, this.clock, this.limits) = (database, clock, limits);
+    internal DatabaseMaintenance(HubDatabaseSetting database, TimeProvider clock, ArchiveLimits limits) => (this.database, this.clock, this.limits) = (database, clock, limits);
 
     /// <summary>Reads the whole log once and changes nothing; beside running hosts on PostgreSQL.</summary>
     public Task<LogFindings> Verify(CancellationToken cancel = default) => Kept(async since =>

@@ -5,9 +5,9 @@ using CalCities.Collab.Members;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>A group's seats as a roll has them. Alternates: those who are named for no single seat, but for their city's.</summary>
-internal sealed record Roster(ImmutableArray<RollSeat> Seats, ImmutableArray<MemberId> Alternates)
+internal sealed record GroupSeats(ImmutableArray<RollSeat> Seats, ImmutableArray<MemberId> Alternates)
 {
-    public static Roster Of(GroupFact body)
+    public static GroupSeats Of(GroupFact body)
     {
         var alternates = body.Seats.Where(seat => seat.Value.Role is Role.Alternate or Role.SeatedAlternate)
             .ToLookup(seat => seat.Value.AlternateFor, seat => new MemberId(seat.Key));

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace CalCities.Collab.SignIn;
 
 /// <summary>Signing in by a mail's link, by a code, by a passkey, and by an invitation: each form of the sign-in pages.</summary>
-internal static class WaysIn
+internal static class SignInForms
 {
     public static void MapWaysIn(this WebApplication app)
     {

@@ -9,7 +9,7 @@ namespace CalCities.Collab.Threads;
 /// matters, so it is Orleans grain storage and no log. What is kept is stored before the answer.
 /// </summary>
 [Alias("threads.IDeskGrain")]
-public interface IDeskGrain : IGrainWithStringKey
+public interface IDraftsAndMarksGrain : IGrainWithStringKey
 {
     /// <summary>The longest text of a draft, four posts' worth: what one pastes too long is kept until one has shortened it.</summary>
     public const int MaxTextLength = 4 * ThreadDecider.MaxBodyLength;
@@ -45,9 +45,9 @@ public sealed record Draft(
 
 /// <inheritdoc />
 [GrainType("desk")]
-internal sealed class DeskGrain(
+internal sealed class DraftsAndMarksGrain(
     [PersistentState("drafts", GrainLog.StorageName)] IPersistentState<DeskDrafts> drafts,
-    [PersistentState("marks", GrainLog.StorageName)] IPersistentState<DeskMarks> marks) : Grain, IDeskGrain
+    [PersistentState("marks", GrainLog.StorageName)] IPersistentState<DeskMarks> marks) : Grain, IDraftsAndMarksGrain
 {
     /// <summary>Someone who begins more forgets the first; the oldest goes.</summary>
     public const int MaxDrafts = 20;
@@ -61,7 +61,7 @@ internal sealed class DeskGrain(
 
     public async Task<bool> Keep(Draft draft)
     {
-        if (draft.Place is not { Length: > 0 and <= MaxPlaceLength } || draft.Text is not { Length: <= IDeskGrain.MaxTextLength } || draft.Mentions is { IsDefault: false, Length: > ThreadDecider.MaxMentions })
+        if (draft.Place is not { Length: > 0 and <= MaxPlaceLength } || draft.Text is not { Length: <= IDraftsAndMarksGrain.MaxTextLength } || draft.Mentions is { IsDefault: false, Length: > ThreadDecider.MaxMentions })
             return false;
         var before = await Draft(draft.Place);
         if (before is not null && (before.Revision >= draft.Revision))

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace CalCities.Collab.Voting;
 
 [GenerateSerializer, Alias("voting.session")]
-public enum FloorPhase
+public enum SessionPhase
 {
     NotCalled = 0,
     InSession = 1,
@@ -31,7 +31,7 @@ public enum VoteMethod
 
 /// <summary>The item before the body. Posted: on the agenda in time. Found: the body found that it must act all the same. Debated: someone spoke on it.</summary>
 [GenerateSerializer, Immutable, Alias("voting.floor-item")]
-public sealed record FloorItem(ItemKind Kind, bool Posted, bool Found, bool Debated, bool CommentHeard);
+public sealed record PendingItem(ItemKind Kind, bool Posted, bool Found, bool Debated, bool CommentHeard);
 
 /// <summary>A motion that is made and not decided. TakenUp: it was seconded, needs no second, or the chair goes on without one.</summary>
 [GenerateSerializer, Immutable, Alias("voting.pending-motion")]
@@ -47,12 +47,12 @@ public sealed record PendingMotion(MotionKind Kind, bool TakenUp, bool Debated, 
 /// begins. RollCallOnly: by the body's rule, someone being remote. RuledInOrder: moves that the chair's ruling lets pass against the rules of order.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("voting.floor")]
-public sealed record Floor(
-    FloorPhase Session, bool Quorum, FloorItem? Item, ImmutableArray<PendingMotion> Motions, VoteMethod? Vote,
-    bool PointOfOrder, bool Ruled, bool Decided, Floor? BeforeVote, bool Nominations, bool RulesSuspended, bool RollCallOnly, ImmutableArray<Move> RuledInOrder)
+public sealed record Situation(
+    SessionPhase Session, bool Quorum, PendingItem? Item, ImmutableArray<PendingMotion> Motions, VoteMethod? Vote,
+    bool PointOfOrder, bool Ruled, bool Decided, Situation? BeforeVote, bool Nominations, bool RulesSuspended, bool RollCallOnly, ImmutableArray<Move> RuledInOrder)
 {
     /// <summary>Before the call to order.</summary>
-    public static Floor Before { get; } = new(FloorPhase.NotCalled, Quorum: false, null, [], null, false, false, false, null, false, false, false, []);
+    public static Situation Before { get; } = new(SessionPhase.NotCalled, Quorum: false, null, [], null, false, false, false, null, false, false, false, []);
 
     /// <summary>The list of speakers takes nobody more.</summary>
     [Id(13)]

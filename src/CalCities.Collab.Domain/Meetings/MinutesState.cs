@@ -7,11 +7,11 @@ namespace CalCities.Collab.Meetings;
 /// that was; Approved: by which meeting, once one has.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.minutes")]
-public sealed record MinutesNow(ImmutableSortedSet<long> Lines, ImmutableSortedDictionary<long, string> Corrected, ImmutableArray<DateTimeOffset> Corrections, ApprovalNow? Approved)
+public sealed record MinutesState(ImmutableSortedSet<long> Lines, ImmutableSortedDictionary<long, string> Corrected, ImmutableArray<DateTimeOffset> Corrections, Approval? Approved)
 {
-    public static MinutesNow Draft { get; } = new([], ImmutableSortedDictionary<long, string>.Empty, [], null);
+    public static MinutesState Draft { get; } = new([], ImmutableSortedDictionary<long, string>.Empty, [], null);
 }
 
 /// <summary>The vote of a later meeting that adopted the minutes, and when; Corrections: how many had been made by then.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.approval")]
-public sealed record ApprovalNow(MeetingId In, int Vote, string Title, DateTimeOffset Adopted, int Corrections);
+public sealed record Approval(MeetingId In, int Vote, string Title, DateTimeOffset Adopted, int Corrections);

@@ -5,12 +5,12 @@ using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Threads;
 
-public sealed class DeskGrainTests : IAsyncLifetime
+public sealed class DraftsAndMarksGrainTests : IAsyncLifetime
 {
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("collab-desk-");
     private TestHub hub = null!;
 
-    private IDeskGrain Desk => hub.Grains.GetGrain<IDeskGrain>("eq-chair");
+    private IDraftsAndMarksGrain Desk => hub.Grains.GetGrain<IDraftsAndMarksGrain>("eq-chair");
 
     public async ValueTask InitializeAsync() => hub = await Start();
 
@@ -30,7 +30,7 @@ public sealed class DeskGrainTests : IAsyncLifetime
         hub = await Start();
         Assert.Equal(Text(draft), Text(await Desk.Draft("bins")));
         Assert.Equal(12, await ReadUpTo("bins"));
-        Assert.Null(await hub.Grains.GetGrain<IDeskGrain>("eq-member-01").Draft("bins"));
+        Assert.Null(await hub.Grains.GetGrain<IDraftsAndMarksGrain>("eq-member-01").Draft("bins"));
     }
 
     [Fact]
@@ -66,19 +66,19 @@ public sealed class DeskGrainTests : IAsyncLifetime
     [Fact]
     public async Task A_desk_holds_twenty_drafts_and_the_oldest_goes()
     {
-        for (var i = 1; i <= DeskGrain.MaxDrafts + 1; i++)
+        for (var i = 1; i <= DraftsAndMarksGrain.MaxDrafts + 1; i++)
             Assert.True(await Desk.Keep(Of($"t{i}", i, "text")));
         Assert.Null(await Desk.Draft("t1"));
         Assert.NotNull(await Desk.Draft("t2"));
-        Assert.NotNull(await Desk.Draft($"t{DeskGrain.MaxDrafts + 1}"));
+        Assert.NotNull(await Desk.Draft($"t{DraftsAndMarksGrain.MaxDrafts + 1}"));
     }
 
     [Fact]
     public async Task A_draft_may_be_as_long_as_four_posts_and_no_longer()
     {
-        Assert.True(await Desk.Keep(Of("bins", 1, new string('x', IDeskGrain.MaxTextLength))));
-        Assert.False(await Desk.Keep(Of("bins", 2, new string('x', IDeskGrain.MaxTextLength + 1))));
-        Assert.False(await Desk.Keep(Of(new string('p', DeskGrain.MaxPlaceLength + 1), 1, "x")));
+        Assert.True(await Desk.Keep(Of("bins", 1, new string('x', IDraftsAndMarksGrain.MaxTextLength))));
+        Assert.False(await Desk.Keep(Of("bins", 2, new string('x', IDraftsAndMarksGrain.MaxTextLength + 1))));
+        Assert.False(await Desk.Keep(Of(new string('p', DraftsAndMarksGrain.MaxPlaceLength + 1), 1, "x")));
         Assert.False(await Desk.Keep(Of("", 1, "x")));
         Assert.False(await Desk.Keep(Of("bins", 2, "x") with { Mentions = [.. Enumerable.Range(0, ThreadDecider.MaxMentions + 1).Select(i => new MemberId($"m{i}"))] }));
     }
@@ -97,7 +97,7 @@ public sealed class DeskGrainTests : IAsyncLifetime
     [Fact]
     public async Task A_desk_holds_five_hundred_marks_and_the_one_least_recently_read_goes()
     {
-        for (var i = 1; i <= DeskGrain.MaxMarks; i++)
+        for (var i = 1; i <= DraftsAndMarksGrain.MaxMarks; i++)
             await Desk.MarkRead(new($"t{i}"), Versions.UpTo(1));
         await Desk.MarkRead(new("t1"), Versions.UpTo(2));
         await Desk.MarkRead(new("one-more"), Versions.UpTo(1));
