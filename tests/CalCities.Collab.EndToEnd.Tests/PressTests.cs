@@ -2,7 +2,6 @@ using CalCities.Collab.Demo;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
-using CalCities.Collab.Testing;
 using Microsoft.Playwright;
 using static CalCities.Collab.OnPage;
 using static CalCities.Collab.SmallCommittee;
