@@ -8,8 +8,8 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>
-/// Everything that can be asked of a meeting. Items, speakers, motions and votes are numbered by the meeting from 1 in the order in which they came.
-/// A seat is named by its holder: who acts for themselves names their seat, the clerk names whose entry it is.
+/// Everything that can be asked of a meeting. Items, speakers, motions and votes are numbered by the meeting from 1 in the order in which
+/// they came. A seat is named by its holder: who acts for themselves names their seat, the clerk names whose entry it is.
 /// </summary>
 [GenerateSerializer, Alias("meetings.command")]
 public abstract record MeetingCommand : ICommand
@@ -33,11 +33,16 @@ public abstract record MeetingCommand : ICommand
         _ => [],
     };
 
-    private static IEnumerable<StreamId> NeedsOf(ItemText item) => new[] { item.Bill?.Stream, item.Recommends?.Approves is { IsAcceptable: true } minutes ? minutes.Stream : null }.OfType<StreamId>();
+    private static IEnumerable<StreamId> NeedsOf(ItemText item) =>
+        new[] { item.Bill?.Stream, item.Recommends?.Approves is { IsAcceptable: true } minutes ? minutes.Stream : null }.OfType<StreamId>();
 
-    /// <summary>What is said in a noticed meeting is said in public; in one that was not noticed it is one conversation with all that is said of its subject (Gov. Code 54952.2).</summary>
+    /// <summary>
+    /// What is said in a noticed meeting is said in public; in one that was not noticed it is one conversation with all that is said of
+    /// its subject (Gov. Code 54952.2).
+    /// </summary>
     ConversationTopic? ICommand.Joins(StreamId to, Fact? told) =>
-        this is AskToSpeak or MakeMotion or SecondMotion or RaisePoint && told is MeetingFact { IsNoticed: false } meeting ? new ConversationTopic(meeting.Group, meeting.Subject ?? to.Key) : null;
+        this is AskToSpeak or MakeMotion or SecondMotion or RaisePoint && told is MeetingFact { IsNoticed: false } meeting
+            ? new ConversationTopic(meeting.Group, meeting.Subject ?? to.Key) : null;
 
     // The meeting and its agenda
 
@@ -59,7 +64,10 @@ public abstract record MeetingCommand : ICommand
         public string? Source { get; init; }
     }
 
-    /// <summary>What the docket placed reads otherwise now: what it rested on stands no more. Nothing happens where it is gone from the agenda or done.</summary>
+    /// <summary>
+    /// What the docket placed reads otherwise now: what it rested on stands no more. Nothing happens where it is gone from the agenda or
+    /// done.
+    /// </summary>
     [GenerateSerializer, Immutable, Alias("meetings.revise-item")]
     public sealed record ReviseItem(string Source, ItemText To) : MeetingCommand;
 
@@ -123,7 +131,9 @@ public abstract record MeetingCommand : ICommand
     [GenerateSerializer, Immutable, Alias("meetings.take-the-chair")]
     public sealed record TakeTheChair : MeetingCommand;
 
-    /// <summary>Neither chair nor vice chair being able to preside, the body has named one of its members who are present to preside.</summary>
+    /// <summary>
+    /// Neither chair nor vice chair being able to preside, the body has named one of its members who are present to preside.
+    /// </summary>
     [GenerateSerializer, Immutable, Alias("meetings.name-pro-tem")]
     public sealed record NameProTem(MemberId Seat) : MeetingCommand;
 
@@ -233,7 +243,9 @@ public abstract record MeetingCommand : ICommand
     [GenerateSerializer, Immutable, Alias("meetings.settle-second")]
     public sealed record SettleSecond(int Motion, bool GoesOn) : MeetingCommand;
 
-    /// <summary>The chair rules that a move is in order now, against the rules of order; it is recorded as a ruling, and may be appealed.</summary>
+    /// <summary>
+    /// The chair rules that a move is in order now, against the rules of order; it is recorded as a ruling, and may be appealed.
+    /// </summary>
     [GenerateSerializer, Immutable, Alias("meetings.rule-in-order")]
     public sealed record RuleInOrder(Move Move, string Reason) : MeetingCommand;
 
@@ -270,7 +282,10 @@ public abstract record MeetingCommand : ICommand
         [Id(30)]
         public int? After { get; init; }
 
-        /// <summary>What this motion needs, where the bylaws ask more for it than for others (two thirds of the directors present for a position on a ballot measure); null: the body's rule.</summary>
+        /// <summary>
+        /// What this motion needs, where the bylaws ask more for it than for others (two thirds of the directors present for a position
+        /// on a ballot measure); null: the body's rule.
+        /// </summary>
         [Id(31), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Threshold? Needs { get; init; }
 
@@ -299,7 +314,10 @@ public abstract record MeetingCommand : ICommand
     [GenerateSerializer, Immutable, Alias("meetings.remind-in")]
     public sealed record RemindIn(int Vote, int Seconds) : MeetingCommand;
 
-    /// <summary>What was entered for a seat by mistake goes: what the member had cast before it counts again, or they are called again. Entered: the ballot as who takes it out knows it.</summary>
+    /// <summary>
+    /// What was entered for a seat by mistake goes: what the member had cast before it counts again, or they are called again. Entered:
+    /// the ballot as who takes it out knows it.
+    /// </summary>
     [GenerateSerializer, Immutable, Alias("meetings.take-out-ballot")]
     public sealed record TakeOutBallot(int Vote, MemberId Seat, Choice Entered) : MeetingCommand;
 
@@ -307,7 +325,10 @@ public abstract record MeetingCommand : ICommand
     [GenerateSerializer, Immutable, Alias("meetings.call-again")]
     public sealed record CallAgain(int Vote, MemberId Seat) : MeetingCommand;
 
-    /// <summary>Says of a seat that is present and has no ballot why; from paper, also in place of one. Not voting: they did not answer the second call either.</summary>
+    /// <summary>
+    /// Says of a seat that is present and has no ballot why; from paper, also in place of one. Not voting: they did not answer the second
+    /// call either.
+    /// </summary>
     [GenerateSerializer, Immutable, Alias("meetings.mark-silent")]
     public sealed record MarkSilent(int Vote, MemberId Seat, Silence Silence) : MeetingCommand;
 

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -19,7 +18,8 @@ public abstract record MeetingEvent
 
     /// <summary>NoticeHours: how long before the start the body's rule wants the agenda posted.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.scheduled.v1")]
-    public sealed record Scheduled(GroupId Group, string GroupName, string Title, bool IsSpecial, DateTimeOffset Starts, Place Place, int NoticeHours, Byline By) : MeetingEvent;
+    public sealed record Scheduled(GroupId Group, string GroupName, string Title, bool IsSpecial, DateTimeOffset Starts, Place Place,
+        int NoticeHours, Byline By) : MeetingEvent;
 
     [GenerateSerializer, Immutable, Alias("meetings.rearranged.v1")]
     public sealed record Rearranged(string Title, DateTimeOffset Starts, Place Place, Byline By) : MeetingEvent
@@ -66,7 +66,10 @@ public abstract record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.item-taken-over.v1")]
     public sealed record ItemTakenOver(AgendaItem Item, MeetingId From, int FromItem, Byline By) : MeetingEvent;
 
-    /// <summary>The agenda as it was published, for good. InTime: before the notice hours of the meeting's start, by this revision or an earlier one with no other start.</summary>
+    /// <summary>
+    /// The agenda as it was published, for good. InTime: before the notice hours of the meeting's start, by this revision or an earlier
+    /// one with no other start.
+    /// </summary>
     [GenerateSerializer, Immutable, Alias("meetings.agenda-posted.v1")]
     public sealed record AgendaPosted(int Revision, ImmutableArray<AgendaItem> Items, bool InTime, Byline By) : MeetingEvent
     {
@@ -78,9 +81,12 @@ public abstract record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.item-pulled.v1")]
     public sealed record ItemPulled(int Item, MemberId Seat) : MeetingEvent;
 
-    /// <summary>The roster that everything later rests on. Alternates: those who are named for no single seat, but for their city's.</summary>
+    /// <summary>
+    /// The roster that everything later rests on. Alternates: those who are named for no single seat, but for their city's.
+    /// </summary>
     [GenerateSerializer, Immutable, Alias("meetings.roll-opened.v1")]
-    public sealed record RollOpened(ImmutableArray<RollSeat> Seats, ImmutableArray<MemberId> Alternates, int Vacancies, BodyRules Rules, GroupPower Power, Byline By) : MeetingEvent
+    public sealed record RollOpened(ImmutableArray<RollSeat> Seats, ImmutableArray<MemberId> Alternates, int Vacancies, BodyRules Rules,
+        GroupPower Power, Byline By) : MeetingEvent
     {
         /// <summary>Whose meeting it is; null in logs from before rolls followed their groups.</summary>
         [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -128,7 +134,9 @@ public abstract record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.call-to-order-undone.v1")]
     public sealed record CallToOrderUndone(Byline By) : MeetingEvent;
 
-    /// <summary>The body named who sits there (Member) to preside, neither chair nor vice chair being able to. By: who entered it.</summary>
+    /// <summary>
+    /// The body named who sits there (Member) to preside, neither chair nor vice chair being able to. By: who entered it.
+    /// </summary>
     [GenerateSerializer, Immutable, Alias("meetings.pro-tem-named.v1")]
     public sealed record ProTemNamed(MemberId Seat, MemberId Member, Byline By) : MeetingEvent;
 
@@ -199,9 +207,13 @@ public abstract record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.list-opened.v1")]
     public sealed record ListOpened : MeetingEvent;
 
-    /// <summary>NeedsSecond: nothing further happens with it before someone seconds it. Covers: the items that a motion on the consent calendar adopts.</summary>
+    /// <summary>
+    /// NeedsSecond: nothing further happens with it before someone seconds it. Covers: the items that a motion on the consent calendar
+    /// adopts.
+    /// </summary>
     [GenerateSerializer, Immutable, Alias("meetings.moved.v1")]
-    public sealed record Moved(int Motion, int? Item, MemberId Seat, MotionKind Kind, MotionWords Words, bool NeedsSecond, ImmutableArray<int> Covers) : MeetingEvent;
+    public sealed record Moved(int Motion, int? Item, MemberId Seat, MotionKind Kind, MotionWords Words, bool NeedsSecond,
+        ImmutableArray<int> Covers) : MeetingEvent;
 
     [GenerateSerializer, Immutable, Alias("meetings.seconded.v1")]
     public sealed record Seconded(int Motion, MemberId Seat) : MeetingEvent;
@@ -298,8 +310,8 @@ public abstract record MeetingEvent
     public sealed record HandsEntered(int Vote, int Yes, int No, int Abstain) : MeetingEvent;
 
     /// <summary>
-    /// Closed and announced: the ballots are frozen, the result and why. Apart: items of a consent calendar on which some seats stood elsewhere than on the rest;
-    /// Pulled: those that are not taken up again with their calendar; null where there are none.
+    /// Closed and announced: the ballots are frozen, the result and why. Apart: items of a consent calendar on which some seats stood
+    /// elsewhere than on the rest; Pulled: those that are not taken up again with their calendar; null where there are none.
     /// </summary>
     [GenerateSerializer, Immutable, Alias("meetings.vote-closed.v1")]
     public sealed record VoteClosed(int Vote, Derivation Why) : MeetingEvent
@@ -315,9 +327,12 @@ public abstract record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.excepted.v1")]
     public sealed record Excepted(int Item, MemberId Seat, Choice Choice) : MeetingEvent;
 
-    /// <summary>What this motion means for the measures that it was about, as it stands from now on. Vote: the one that brought this about.</summary>
+    /// <summary>
+    /// What this motion means for the measures that it was about, as it stands from now on. Vote: the one that brought this about.
+    /// </summary>
     [GenerateSerializer, Immutable, Alias("meetings.resolved.v1")]
-    public sealed record Resolved(int Vote, int Motion, GroupId Group, string GroupName, GroupPower Power, ImmutableArray<Resolution> On) : MeetingEvent;
+    public sealed record Resolved(int Vote, int Motion, GroupId Group, string GroupName, GroupPower Power, ImmutableArray<Resolution> On)
+        : MeetingEvent;
 
     /// <summary>Its ballots stay in the record and count nowhere; the motion is pending again.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.vote-voided.v1")]
@@ -342,145 +357,4 @@ public abstract record MeetingEvent
     /// <summary>That approval stands no more: they are a draft again.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.approval-undone.v1")]
     public sealed record ApprovalUndone(MeetingId In, int Vote) : MeetingEvent;
-}
-
-/// <summary>Where a meeting is: address and room, video link, telephone number; any may be empty.</summary>
-[GenerateSerializer, Immutable, Alias("meetings.place")]
-public sealed record Place(string Address, string Room, string Video, string Telephone, bool HasCaptions);
-
-/// <summary>An item as written by whoever keeps the agenda, or drafted by the docket. Recommends: the staff's there, a committee's here; null where there is none.</summary>
-[GenerateSerializer, Immutable, Alias("meetings.item-text")]
-public sealed record ItemText(ItemKind Kind, string Title, BillId? Bill, MotionWords? Recommends, ImmutableArray<Attachment> Attachments)
-{
-    /// <summary>The version of the bill that a committee recommended this on; null for what someone wrote, and left away in the log.</summary>
-    [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? Print { get; init; }
-
-    /// <summary>How it reads once the same is recommended anew: an agenda that is posted doesn't get the later one any more, so the title says what is recommended now.</summary>
-    public ItemText ReplacedBy(ItemText later) => this with
-    {
-        Title = $"{Title}, replaced by a later one{(later.Recommends?.Position is { } position ? $" ({MotionText.Of(position)})" : "")}",
-        Recommends = null,
-        Print = null,
-    };
-
-    /// <summary>Whether who read this on a posted agenda was told of the other: it is on the same bill, or has the same title, and is for action only if this was (Gov. Code 54954.2).</summary>
-    public bool Announces(ItemText other) =>
-        Bill == other.Bill && (Bill is not null || string.Equals(Title, other.Title, StringComparison.OrdinalIgnoreCase))
-        && (Kind is ItemKind.Action or ItemKind.Consent || other.Kind is ItemKind.Informational or ItemKind.PublicComment);
-}
-
-/// <summary>A paper of an item: an address to open, and what it is called.</summary>
-[GenerateSerializer, Immutable, Alias("meetings.attachment")]
-public sealed record Attachment(string Name, string Address);
-
-/// <summary>An item of the agenda; BillNumber as it read when the item was written ("AB 831").</summary>
-[GenerateSerializer, Immutable, Alias("meetings.agenda-item")]
-public sealed record AgendaItem(int Item, ItemText Text, string? BillNumber)
-{
-    /// <summary>What brought it here by the body's docket; null for what someone wrote, and left away in the log.</summary>
-    [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? Source { get; init; }
-}
-
-/// <summary>The stages of an action item (DOMAIN §3).</summary>
-[GenerateSerializer, Alias("meetings.stage")]
-public enum Stage
-{
-    Report = 0,
-    Questions = 1,
-    PublicComment = 2,
-    Motion = 3,
-    Debate = 4,
-    Vote = 5,
-}
-
-/// <summary>A seat on the roll: its holder, the alternates named for them, the role, and who appointed it.</summary>
-[GenerateSerializer, Immutable, Alias("meetings.roll-seat")]
-public sealed record RollSeat(MemberId Holder, Role Role, Appointer? By, ImmutableArray<MemberId> Alternates)
-{
-    public bool ReadsAs(RollSeat? other) =>
-        other is not null && (Holder, Role, By) == (other.Holder, other.Role, other.By) && Alternates.SequenceEqual(other.Alternates);
-}
-
-/// <summary>Why someone asks for the floor.</summary>
-[GenerateSerializer, Alias("meetings.side")]
-public enum Side
-{
-    For = 0,
-    Against = 1,
-    Question = 2,
-    PointOfOrder = 3,
-    /// <summary>Presents, or comments from the public.</summary>
-    Comment = 4,
-}
-
-/// <summary>What is moved. On a bill: a position and its condition; Text is the exact wording of anything else.</summary>
-[GenerateSerializer, Immutable, Alias("meetings.motion-words")]
-public sealed record MotionWords(Position? Position, string Condition, string Text)
-{
-    /// <summary>The meeting whose minutes these words approve; null for everything else, and left away in the log.</summary>
-    [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public MeetingId? Approves { get; init; }
-
-    /// <summary>As lists of other slices have them: "Support if amended: to set a deadline of 60 days".</summary>
-    public string InWords() => MotionText.Of(this);
-
-    /// <summary>The words as a position that someone takes, cleaned; null where there is none, none that can be taken, or one without its condition. Most: the length of each text.</summary>
-    public MotionWords? AsPosition(int most, bool mayPend = false)
-    {
-        if (Position is not { } position || !Enum.IsDefined(position) || (position == Meetings.Position.PendingReview && !mayPend))
-            return null;
-        var clean = this with { Condition = PlainText.Line(Condition), Text = PlainText.Line(Text) };
-        return clean.Condition.Length > most || clean.Text.Length > most
-            || (position is Meetings.Position.SupportIfAmended or Meetings.Position.OpposeUnlessAmended && PlainText.IsBlank(clean.Condition)) ? null : clean;
-    }
-}
-
-/// <summary>How one item of a consent calendar came out, and why.</summary>
-[GenerateSerializer, Immutable, Alias("meetings.item-outcome")]
-public sealed record ItemOutcome(int Item, Derivation Why);
-
-/// <summary>A body's decision on a measure, in the words that were voted on.</summary>
-[GenerateSerializer, Immutable, Alias("meetings.resolution")]
-public sealed record Resolution(int Item, BillId Bill, string BillNumber, MotionWords Words, ResolutionStanding Standing)
-{
-    /// <summary>When the vote that decided it was taken, where it was on paper and entered later; null otherwise, and left away in the log.</summary>
-    [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public DateTimeOffset? TakenOnPaper { get; init; }
-}
-
-[GenerateSerializer, Alias("meetings.choice")]
-public enum Choice
-{
-    Yes = 0,
-    No = 1,
-    Abstain = 2,
-}
-
-/// <summary>Why a seat that is present has no ballot.</summary>
-[GenerateSerializer, Alias("meetings.silence")]
-public enum Silence
-{
-    /// <summary>Called twice and did not vote.</summary>
-    NotVoting = 0,
-    /// <summary>Remote, and not to be reached.</summary>
-    Unreachable = 1,
-}
-
-/// <summary>The league's words for a position on a measure (DOMAIN §2).</summary>
-[GenerateSerializer, Alias("meetings.position")]
-public enum Position
-{
-    Support = 0,
-    SupportIfAmended = 1,
-    Oppose = 2,
-    OpposeUnlessAmended = 3,
-    Neutral = 4,
-    Watch = 5,
-    Concerns = 6,
-    NoPosition = 7,
-    Sponsor = 8,
-    /// <summary>Not decided: staff or a committee looks into it. Nothing that a body can adopt.</summary>
-    PendingReview = 9,
 }

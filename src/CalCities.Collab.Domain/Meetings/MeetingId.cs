@@ -12,7 +12,8 @@ public readonly record struct MeetingId(string Value) : IAggregateId<MeetingComm
 
     /// <summary>False for what no page of ours would make; it stands in addresses.</summary>
     public bool IsAcceptable =>
-        Value is { Length: > 0 and <= MaxLength } && char.IsAsciiLetterLower(Value[0]) && Value.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
+        Value is { Length: > 0 and <= MaxLength } && char.IsAsciiLetterLower(Value[0])
+            && Value.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
 
     public override string ToString() => Value;
 }

@@ -6,94 +6,161 @@ public static class MeetingRefusals
 {
     public static readonly Refusal NoSuchMeeting = new("NoSuchMeeting", "There is no such meeting. Choose one from the list of meetings.");
     public static readonly Refusal OnlyPeople = new("OnlyPeople", "Sign in to take part in a meeting.");
-    public static readonly Refusal AlreadyScheduled = new("AlreadyScheduled", "This meeting is scheduled already. Change it, or schedule another.");
+    public static readonly Refusal AlreadyScheduled = new("AlreadyScheduled",
+        "This meeting is scheduled already. Change it, or schedule another.");
     public static readonly Refusal NoSuchGroup = new("NoSuchGroup", "There is no such group now. Choose one from the list.");
-    public static readonly Refusal NotYourMeeting = new("NotYourMeeting", "A meeting and its agenda are managed by the group's chair, vice chair and clerk, and league staff. Ask one of them.");
+    public static readonly Refusal NotYourMeeting = new("NotYourMeeting",
+        "A meeting and its agenda are managed by the group's chair, vice chair and clerk, and league staff. Ask one of them.");
     public static readonly Refusal OnlyTheChairPresides = new("OnlyTheChairPresides", "Only the chair or vice chair can do this.");
-    public static readonly Refusal ProTemByClerk = new("ProTemByClerk", "When neither chair nor vice chair is there, the body names who presides. The clerk or league staff enter it.");
-    public static readonly Refusal ChairIsHere = new("ChairIsHere", "The chair or vice chair is here and can preside. The body names someone else only when neither can.");
+    public static readonly Refusal ProTemByClerk = new("ProTemByClerk",
+        "When neither chair nor vice chair is there, the body names who presides. The clerk or league staff enter it.");
+    public static readonly Refusal ChairIsHere = new("ChairIsHere",
+        "The chair or vice chair is here and can preside. The body names someone else only when neither can.");
     public static readonly Refusal AnotherPresides = new("AnotherPresides", "Someone else is presiding. Take the chair first.");
     public static readonly Refusal OnlyChairOrClerk = new("OnlyChairOrClerk", "Only the chair, vice chair or clerk can do this.");
-    public static readonly Refusal NotYourSeat = new("NotYourSeat", "You can act for the seat in which you are checked in. The clerk can enter it for anyone in the room or on the telephone.");
-    public static readonly Refusal BadTitle = new("BadTitle", $"Enter a title of 1 to {MeetingDecider.MaxTitleLength} characters.");
-    public static readonly Refusal BadPlace = new("BadPlace", $"Say where the meeting is: an address, a video link (https://…) or a telephone number, each up to {MeetingDecider.MaxPlaceLength} characters.");
+    public static readonly Refusal NotYourSeat = new("NotYourSeat",
+        "You can act for the seat in which you are checked in. The clerk can enter it for anyone in the room or on the telephone.");
+    public static readonly Refusal BadTitle = new("BadTitle", $"Enter a title of 1 to {MeetingLimits.MaxTitleLength} characters.");
+    public static readonly Refusal BadPlace = new("BadPlace",
+        $"Say where the meeting is: an address, a video link (https://…) or a telephone number, each up to {MeetingLimits.MaxPlaceLength} "
+        + "characters.");
     public static readonly Refusal InThePast = new("InThePast", "That time has passed. Choose a later one.");
-    public static readonly Refusal BadReason = new("BadReason", $"Say why in 1 to {MeetingDecider.MaxReasonLength} characters: the reason goes into the record.");
+    public static readonly Refusal BadReason = new("BadReason",
+        $"Say why in 1 to {MeetingLimits.MaxReasonLength} characters: the reason goes into the record.");
     public static readonly Refusal NoSuchItem = new("NoSuchItem", "There is no such item on the agenda. It may have been removed.");
     public static readonly Refusal NoSuchBill = new("NoSuchBill", "Bill not found. Choose one from the list of bills.");
-    public static readonly Refusal TooManyItems = new("TooManyItems", $"An agenda has {MeetingDecider.MaxItems} items at most.");
-    public static readonly Refusal BadAttachment = new("BadAttachment", $"Give each attachment a name and an https:// link. An item can have up to {MeetingDecider.MaxAttachments}.");
+    public static readonly Refusal TooManyItems = new("TooManyItems", $"An agenda has {MeetingLimits.MaxItems} items at most.");
+    public static readonly Refusal BadAttachment = new("BadAttachment",
+        $"Give each attachment a name and an https:// link. An item can have up to {MeetingLimits.MaxAttachments}.");
     public static readonly Refusal ItemDone = new("ItemDone", "That item has been called already and can't be changed anymore.");
-    public static readonly Refusal NamesNeeded = new("NamesNeeded", "Someone is recused from or recorded separately on one item of the calendar, so the vote needs names: call the roll, or ask for unanimous consent.");
-    public static readonly Refusal NotExcepted = new("NotExcepted", "A separate vote can be recorded only on an item of the consent calendar that nobody has pulled, before the calendar is decided.");
+    public static readonly Refusal NamesNeeded = new("NamesNeeded",
+        "Someone is recused from or recorded separately on one item of the calendar, so the vote needs names: "
+        + "call the roll, or ask for unanimous consent.");
+    public static readonly Refusal NotExcepted = new("NotExcepted",
+        "A separate vote can be recorded only on an item of the consent calendar that nobody has pulled, before the calendar is decided.");
     public static readonly Refusal NothingToPost = new("NothingToPost", "The agenda has no items yet. Add one first.");
-    public static readonly Refusal CalendarDecided = new("CalendarDecided", "The consent calendar is decided. The chair finishes this item first; then a motion is made on the next one.");
-    public static readonly Refusal CalendarAsItIs = new("CalendarAsItIs", "The consent calendar is adopted as it is recommended, with no position of its own. Pull the item, and move the position on it by itself.");
-    public static readonly Refusal GoneSince = new("GoneSince", "That item has gone to a later meeting since, so the vote stands. It is taken up there.");
-    public static readonly Refusal HiddenVote = new("HiddenVote", "The tally is hidden until the chair closes it, so nobody can be recorded separately on one item meanwhile. Vote on the calendar as a whole, or ask the chair to void the vote.");
-    public static readonly Refusal PulledSince = new("PulledSince", "An item of the consent calendar was pulled since that vote, so the vote stands. Move what is left of the calendar again, or move to reconsider.");
-    public static readonly Refusal LastOfHiddenVote = new("LastOfHiddenVote", "A vote on the calendar was voided, and its ballots are hidden while it is pending. Without its last item it would be gone, so the chair can't pull that one: vote on it again, or let another member pull it.");
-    public static readonly Refusal NotConsent = new("NotConsent", "Only an item of the consent calendar can be pulled from it, before the calendar is voted on.");
-    public static readonly Refusal BegunAlready = new("BegunAlready", "The meeting has been called to order: it can't be moved or canceled, and its roll can't be reopened. Adjourn it instead.");
+    public static readonly Refusal CalendarDecided = new("CalendarDecided",
+        "The consent calendar is decided. The chair finishes this item first; then a motion is made on the next one.");
+    public static readonly Refusal CalendarAsItIs = new("CalendarAsItIs",
+        "The consent calendar is adopted as it is recommended, with no position of its own. "
+        + "Pull the item, and move the position on it by itself.");
+    public static readonly Refusal GoneSince = new("GoneSince",
+        "That item has gone to a later meeting since, so the vote stands. It is taken up there.");
+    public static readonly Refusal HiddenVote = new("HiddenVote",
+        "The tally is hidden until the chair closes it, so nobody can be recorded separately on one item meanwhile. "
+        + "Vote on the calendar as a whole, or ask the chair to void the vote.");
+    public static readonly Refusal PulledSince = new("PulledSince",
+        "An item of the consent calendar was pulled since that vote, so the vote stands. "
+        + "Move what is left of the calendar again, or move to reconsider.");
+    public static readonly Refusal LastOfHiddenVote = new("LastOfHiddenVote",
+        "A vote on the calendar was voided, and its ballots are hidden while it is pending. "
+        + "Without its last item it would be gone, so the chair can't pull that one: vote on it again, or let another member pull it.");
+    public static readonly Refusal NotConsent = new("NotConsent",
+        "Only an item of the consent calendar can be pulled from it, before the calendar is voted on.");
+    public static readonly Refusal BegunAlready = new("BegunAlready",
+        "The meeting has been called to order: it can't be moved or canceled, and its roll can't be reopened. Adjourn it instead.");
     public static readonly Refusal NotSitting = new("NotSitting", "The meeting has not begun. The chair or clerk opens the roll first.");
     public static readonly Refusal HasEnded = new("HasEnded", "This meeting has ended. Its record stays as it is.");
     public static readonly Refusal OfAnotherGroup = new("OfAnotherGroup", "Open the roll for the meeting's own group.");
-    public static readonly Refusal NotNow = new("NotNow", "This is not in order at this moment of the meeting: it must be in session, with an item up and nothing before the chair.");
+    public static readonly Refusal NotNow = new("NotNow",
+        "This is not in order at this moment of the meeting: it must be in session, with an item up and nothing before the chair.");
     public static readonly Refusal SeatRecused = new("SeatRecused", "That member is recused from this item, and takes no part in it.");
     public static readonly Refusal NoSuchSeat = new("NoSuchSeat", "That seat is not on this meeting's roll.");
-    public static readonly Refusal NotItsAlternate = new("NotItsAlternate", "A seat is taken by its holder or by an alternate named for it.");
-    public static readonly Refusal HolderSits = new("HolderSits", "The seat's holder is present. An alternate sits when the holder has stepped out, has left or is recused from the item.");
-    public static readonly Refusal AlternateSits = new("AlternateSits", "Another alternate sits there. Take the seat when they have stepped out or left, or ask the chair or the clerk to seat you.");
-    public static readonly Refusal RecusedMeanwhile = new("RecusedMeanwhile", "A member recused from the current item can't take the seat during it. Take the seat when the item has ended.");
-    public static readonly Refusal RecusalStands = new("RecusalStands", "The item has ended, or a vote on it was closed since, so the recusal stands. If that vote was the last one, the chair can void it; then the recusal can be taken back.");
-    public static readonly Refusal SeatedElsewhere = new("SeatedElsewhere", "You sit in another seat of this meeting. Leave that one first.");
+    public static readonly Refusal NotItsAlternate = new("NotItsAlternate",
+        "A seat is taken by its holder or by an alternate named for it.");
+    public static readonly Refusal HolderSits = new("HolderSits",
+        "The seat's holder is present. An alternate sits when the holder has stepped out, has left or is recused from the item.");
+    public static readonly Refusal AlternateSits = new("AlternateSits",
+        "Another alternate sits there. Take the seat when they have stepped out or left, or ask the chair or the clerk to seat you.");
+    public static readonly Refusal RecusedMeanwhile = new("RecusedMeanwhile",
+        "A member recused from the current item can't take the seat during it. Take the seat when the item has ended.");
+    public static readonly Refusal RecusalStands = new("RecusalStands",
+        "The item has ended, or a vote on it was closed since, so the recusal stands. "
+        + "If that vote was the last one, the chair can void it; then the recusal can be taken back.");
+    public static readonly Refusal SeatedElsewhere = new("SeatedElsewhere",
+        "You sit in another seat of this meeting. Leave that one first.");
     public static readonly Refusal NotPresent = new("NotPresent", "That seat is not present. Check in first.");
-    public static readonly Refusal VotedElsewhere = new("VotedElsewhere", "They have voted for another seat in the vote that is open. They can sit here once it is closed.");
-    public static readonly Refusal QuorumGone = new("QuorumGone", "Too few are present now, so those who are left could not vote. Wait until enough have returned, or void the vote with a reason: it is taken again when there is a quorum.");
-    public static readonly Refusal TookPart = new("TookPart", "That seat has voted, moved or seconded in this meeting, and the record names who sat there. Mark them as having left.");
-    public static readonly Refusal ListFull = new("ListFull", $"The list holds {MeetingDecider.MaxSpeakers} speakers at most.");
+    public static readonly Refusal VotedElsewhere = new("VotedElsewhere",
+        "They have voted for another seat in the vote that is open. They can sit here once it is closed.");
+    public static readonly Refusal QuorumGone = new("QuorumGone",
+        "Too few are present now, so those who are left could not vote. Wait until enough have returned, or void the vote with a reason: "
+        + "it is taken again when there is a quorum.");
+    public static readonly Refusal TookPart = new("TookPart",
+        "That seat has voted, moved or seconded in this meeting, and the record names who sat there. Mark them as having left.");
+    public static readonly Refusal ListFull = new("ListFull", $"The list holds {MeetingLimits.MaxSpeakers} speakers at most.");
     public static readonly Refusal OnTheListAlready = new("OnTheListAlready", "That seat is on the list already.");
     public static readonly Refusal NoSuchSpeaker = new("NoSuchSpeaker", "That speaker is no longer on the list.");
     public static readonly Refusal NobodySpeaks = new("NobodySpeaks", "Nobody has the floor now.");
-    public static readonly Refusal BadSeconds = new("BadSeconds", $"Speaking time can be {MeetingDecider.MinSpeechSeconds} seconds to {MeetingDecider.MaxSpeechSeconds / 60} minutes.");
-    public static readonly Refusal BadName = new("BadName", $"Enter the speaker's name and any affiliation, each up to {MeetingDecider.MaxNameLength} characters.");
-    public static readonly Refusal BadWords = new("BadWords", $"Say what is moved: a position, or words of 1 to {MeetingDecider.MaxWordsLength} characters. A conditional position names its condition.");
-    public static readonly Refusal TooManyNominees = new("TooManyNominees", $"Nominations take {MeetingDecider.MaxNominees} names at most.");
-    public static readonly Refusal VotesOnNothing = new("VotesOnNothing", "This group shares information and takes no votes. Bring it up in a policy committee.");
-    public static readonly Refusal TakesNoPositions = new("TakesNoPositions", "This group takes no positions on bills. Write out the motion instead.");
+    public static readonly Refusal BadSeconds = new("BadSeconds",
+        $"Speaking time can be {MeetingLimits.MinSpeechSeconds} seconds to {MeetingLimits.MaxSpeechSeconds / 60} minutes.");
+    public static readonly Refusal BadName = new("BadName",
+        $"Enter the speaker's name and any affiliation, each up to {MeetingLimits.MaxNameLength} characters.");
+    public static readonly Refusal BadWords = new("BadWords",
+        $"Say what is moved: a position, or words of 1 to {MeetingLimits.MaxWordsLength} characters. "
+        + "A conditional position names its condition.");
+    public static readonly Refusal TooManyNominees = new("TooManyNominees", $"Nominations take {MeetingLimits.MaxNominees} names at most.");
+    public static readonly Refusal VotesOnNothing = new("VotesOnNothing",
+        "This group shares information and takes no votes. Bring it up in a policy committee.");
+    public static readonly Refusal TakesNoPositions = new("TakesNoPositions",
+        "This group takes no positions on bills. Write out the motion instead.");
     public static readonly Refusal NoSuchMotion = new("NoSuchMotion", "That motion is no longer pending.");
     public static readonly Refusal NoSuchVote = new("NoSuchVote", "That vote is no longer open. Look at what is open now.");
-    public static readonly Refusal WordingChanged = new("WordingChanged", "The wording changed after this ballot was opened. Read the new words, then vote.");
+    public static readonly Refusal WordingChanged = new("WordingChanged",
+        "The wording changed after this ballot was opened. Read the new words, then vote.");
     public static readonly Refusal NotByHands = new("NotByHands", "Only a show of hands is entered as a count.");
     public static readonly Refusal HandsDontFit = new("HandsDontFit", "The count must be between zero and the number of members present.");
     public static readonly Refusal HandsMissing = new("HandsMissing", "Enter the hands that were counted first.");
-    public static readonly Refusal CalledOnce = new("CalledOnce", "A member is recorded as not voting only after two calls. First mark that they did not answer, and call them again after the others.");
-    public static readonly Refusal VotedAlready = new("VotedAlready", "That member has voted, so the ballot stands. They can change it until the vote is closed, or the clerk enters the vote that they call out.");
+    public static readonly Refusal CalledOnce = new("CalledOnce",
+        "A member is recorded as not voting only after two calls. "
+        + "First mark that they did not answer, and call them again after the others.");
+    public static readonly Refusal VotedAlready = new("VotedAlready",
+        "That member has voted, so the ballot stands. "
+        + "They can change it until the vote is closed, or the clerk enters the vote that they call out.");
 
     public static readonly Refusal NotLastMotion = new("NotLastMotion", "The last motion made is voted on first.");
-    public static readonly Refusal OnlyToBreakATie = new("OnlyToBreakATie", "By this body's rule the presiding officer votes only to break a tie.");
+    public static readonly Refusal OnlyToBreakATie = new("OnlyToBreakATie",
+        "By this body's rule the presiding officer votes only to break a tie.");
 
-    public static readonly Refusal NeedsLess = new("NeedsLess", "A motion may need more than the body's rule asks, never less. Choose the body's rule, or a larger share.");
-    public static readonly Refusal VotedSince = new("VotedSince", "Another vote was closed since this was shown. Look at its result, then put the motion to the vote.");
-    public static readonly Refusal NotConsidered = new("NotConsidered", "The body voted not to take up this item. To take it up after all, it first suspends the rules, while no item is up.");
+    public static readonly Refusal NeedsLess = new("NeedsLess",
+        "A motion may need more than the body's rule asks, never less. Choose the body's rule, or a larger share.");
+    public static readonly Refusal VotedSince = new("VotedSince",
+        "Another vote was closed since this was shown. Look at its result, then put the motion to the vote.");
+    public static readonly Refusal NotConsidered = new("NotConsidered",
+        "The body voted not to take up this item. To take it up after all, it first suspends the rules, while no item is up.");
     public static readonly Refusal AnotherItemIsUp = new("AnotherItemIsUp", "Another item is up now. Look at the agenda.");
     public static readonly Refusal WindowWaits = new("WindowWaits", "A member asked for more time. Resume the time for objections first.");
-    public static readonly Refusal AskedForTimeAlready = new("AskedForTimeAlready", "That seat has had more time in this vote. Object, and the roll is called.");
-    public static readonly Refusal BadReminder = new("BadReminder", $"A reminder comes in {MeetingDecider.MinSpeechSeconds} seconds to {MeetingDecider.MaxSpeechSeconds / 60} minutes from now.");
-    public static readonly Refusal NoSuchLaterMeeting = new("NoSuchLaterMeeting", "An item is tabled to a later meeting of the same group that has not begun. Schedule it first, or choose another.");
+    public static readonly Refusal AskedForTimeAlready = new("AskedForTimeAlready",
+        "That seat has had more time in this vote. Object, and the roll is called.");
+    public static readonly Refusal BadReminder = new("BadReminder",
+        $"A reminder comes in {MeetingLimits.MinSpeechSeconds} seconds to {MeetingLimits.MaxSpeechSeconds / 60} minutes from now.");
+    public static readonly Refusal NoSuchLaterMeeting = new("NoSuchLaterMeeting",
+        "An item is tabled to a later meeting of the same group that has not begun. Schedule it first, or choose another.");
     public static readonly Refusal OnlyByTabling = new("OnlyByTabling", "An item comes from another meeting when it is tabled there.");
-    public static readonly Refusal OnlyByDocket = new("OnlyByDocket", "This item follows the recommendation it came from. Change the item itself instead.");
-    public static readonly Refusal PaperByClerk = new("PaperByClerk", "A vote taken on paper is entered from the sheet by the clerk, the chair or the vice chair.");
-    public static readonly Refusal PaperIsARollCall = new("PaperIsARollCall", "On paper the roll is called by name. Enter it as a roll call.");
-    public static readonly Refusal BadPaperTime = new("BadPaperTime", $"Say when it was taken on paper: not in the future, and {MeetingDecider.MaxPaperDays} days ago at most.");
-    public static readonly Refusal OnlyTheClerkCorrects = new("OnlyTheClerkCorrects", "The clerk corrects the minutes. Tell the clerk what to change.");
-    public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "The hub records this automatically when a later meeting adopts the minutes.");
-    public static readonly Refusal NoMinutesYet = new("NoMinutesYet", "This meeting has no minutes: it has not begun, or was canceled. Minutes are approved after it has ended.");
-    public static readonly Refusal NoSuchLine = new("NoSuchLine", "That line can't be corrected. Ballots and results stand as they were cast: the chair voids a vote, or the body votes again.");
-    public static readonly Refusal LineChanged = new("LineChanged", "Someone just corrected that line. Read the new text, then correct it.");
-    public static readonly Refusal BadLine = new("BadLine", $"Say how the line should read in 1 to {MeetingDecider.MaxWordsLength} characters.");
-    public static readonly Refusal TooManyCorrections = new("TooManyCorrections", $"The minutes of a meeting take {MeetingDecider.MaxCorrections} corrections at most.");
-    public static readonly Refusal MinutesApproved = new("MinutesApproved", "These minutes are approved and stand as they are. To change them, put it on the agenda of a later meeting and move there to amend something adopted.");
+    public static readonly Refusal OnlyByDocket = new("OnlyByDocket",
+        "This item follows the recommendation it came from. Change the item itself instead.");
+    public static readonly Refusal PaperByClerk = new("PaperByClerk",
+        "A vote taken on paper is entered from the sheet by the clerk, the chair or the vice chair.");
+    public static readonly Refusal PaperIsARollCall = new("PaperIsARollCall",
+        "On paper the roll is called by name. Enter it as a roll call.");
+    public static readonly Refusal BadPaperTime = new("BadPaperTime",
+        $"Say when it was taken on paper: not in the future, and {MeetingLimits.MaxPaperDays} days ago at most.");
+    public static readonly Refusal OnlyTheClerkCorrects = new("OnlyTheClerkCorrects",
+        "The clerk corrects the minutes. Tell the clerk what to change.");
+    public static readonly Refusal OnlyTheHub = new("OnlyTheHub",
+        "The hub records this automatically when a later meeting adopts the minutes.");
+    public static readonly Refusal NoMinutesYet = new("NoMinutesYet",
+        "This meeting has no minutes: it has not begun, or was canceled. Minutes are approved after it has ended.");
+    public static readonly Refusal NoSuchLine = new("NoSuchLine",
+        "That line can't be corrected. Ballots and results stand as they were cast: the chair voids a vote, or the body votes again.");
+    public static readonly Refusal LineChanged = new("LineChanged",
+        "Someone just corrected that line. Read the new text, then correct it.");
+    public static readonly Refusal BadLine = new("BadLine",
+        $"Say how the line should read in 1 to {MeetingLimits.MaxWordsLength} characters.");
+    public static readonly Refusal TooManyCorrections = new("TooManyCorrections",
+        $"The minutes of a meeting take {MeetingLimits.MaxCorrections} corrections at most.");
+    public static readonly Refusal MinutesApproved = new("MinutesApproved",
+        "These minutes are approved and stand as they are. "
+        + "To change them, put it on the agenda of a later meeting and move there to amend something adopted.");
     public static readonly Refusal BusinessDone = new("BusinessDone",
         "The meeting has taken up business, so its opening can't be undone. Recess or adjourn it instead.");
     public static readonly Refusal QuorumIsBack = new("QuorumIsBack",
@@ -102,14 +169,18 @@ public static class MeetingRefusals
         "The roll follows the group's roster by itself. Change the seat on the group's page.");
     public static readonly Refusal SeatHasVoted = new("SeatHasVoted",
         "This seat's previous holder voted on this motion, and that ballot stands. The new member votes from the next vote on.");
-    public static readonly Refusal NoSuchMinutes = new("NoSuchMinutes", "There are no such minutes to approve. Choose a meeting of this group that has ended.");
-    public static readonly Refusal NotTheseMinutes = new("NotTheseMinutes", "A motion approves the minutes that its item is about. Call the item of those minutes first.");
+    public static readonly Refusal NoSuchMinutes = new("NoSuchMinutes",
+        "There are no such minutes to approve. Choose a meeting of this group that has ended.");
+    public static readonly Refusal NotTheseMinutes = new("NotTheseMinutes",
+        "A motion approves the minutes that its item is about. Call the item of those minutes first.");
 
     /// <summary>The window for objections is still open.</summary>
-    public static Refusal ConsentStillOpen(int seconds) => new("ConsentStillOpen", seconds == 1 ? "Objections can be made for one more second." : $"Objections can be made for {seconds} more seconds.");
+    public static Refusal ConsentStillOpen(int seconds) => new("ConsentStillOpen",
+        seconds == 1 ? "Objections can be made for one more second." : $"Objections can be made for {seconds} more seconds.");
 
     /// <summary>Who is present and has neither ballot nor a word why.</summary>
-    public static Refusal Unaccounted(string names) => new("Unaccounted", $"Not yet accounted for: {names}. Call them; then enter their vote, or say that they are not voting or can't be reached.");
+    public static Refusal Unaccounted(string names) => new("Unaccounted",
+        $"Not yet accounted for: {names}. Call them; then enter their vote, or say that they are not voting or can't be reached.");
 
     /// <summary>What a button was pressed on is not before the body any more.</summary>
     public static Refusal MovedOn(string how) => new("MovedOn", $"{how}, so that press did nothing. Check what is shown now.");

@@ -5,7 +5,10 @@ using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>Who may do what in a meeting of a group: the decider refuses by these rows, pages show controls by them. Staff never vote, open or close a vote, or change the roll.</summary>
+/// <summary>
+/// Who may do what in a meeting of a group: the decider refuses by these rows, pages show controls by them. Staff never vote, open or
+/// close a vote, or change the roll.
+/// </summary>
 public sealed class MeetingRights : IRights
 {
     private const ActorKinds Chairs = ActorKinds.Chair | ActorKinds.ViceChair;
@@ -18,26 +21,34 @@ public sealed class MeetingRights : IRights
 
     public static readonly Right See = new("any", Relations.Everyone | ActorKinds.ApiToken, MeetingRefusals.NoSuchMeeting, "see meeting");
 
-    public static readonly Right Keep = new("planned or under way", Chairs | ActorKinds.CommitteeClerk | ActorKinds.Staff, MeetingRefusals.NotYourMeeting,
-        "meetings.schedule", "meetings.rearrange", "meetings.cancel", "meetings.add-item", "meetings.change-item", "meetings.move-item", "meetings.remove-item", "meetings.table-item", "meetings.post-agenda")
+    public static readonly Right Keep = new("planned or under way", Chairs | ActorKinds.CommitteeClerk | ActorKinds.Staff,
+        MeetingRefusals.NotYourMeeting,
+        "meetings.schedule", "meetings.rearrange", "meetings.cancel", "meetings.add-item", "meetings.change-item", "meetings.move-item",
+        "meetings.remove-item", "meetings.table-item", "meetings.post-agenda")
     { Never = Apart };
 
     /// <summary>What waits on the body's docket is put on its next agenda by the hub.</summary>
-    public static readonly Right PlaceByRule = new("planned, from the docket", ActorKinds.Rule, MeetingRefusals.OnlyPeople, "meetings.add-item");
+    public static readonly Right PlaceByRule = new("planned, from the docket", ActorKinds.Rule, MeetingRefusals.OnlyPeople,
+        "meetings.add-item");
 
     /// <summary>Beside the right: it is the one who presides now.</summary>
     public static readonly Right Preside = new("in session", Chairs, MeetingRefusals.OnlyTheChairPresides,
-        "meetings.call-to-order", "meetings.undo-call-to-order", "meetings.recess", "meetings.resume", "meetings.adjourn", "meetings.take-the-chair", "meetings.call-item", "meetings.open-stage",
-        "meetings.finish-item", "meetings.recognise", "meetings.extend-time", "meetings.end-speech", "meetings.close-list", "meetings.open-list", "meetings.skip-speaker", "meetings.limit-speeches",
-        "meetings.rule-on-point", "meetings.rule-in-order", "meetings.settle-second", "meetings.open-vote", "meetings.close-vote", "meetings.void-vote", "meetings.abandon-vote",
-        "meetings.let-window-run", "meetings.remind-in", "meetings.open-nominations", "meetings.close-nominations")
+        "meetings.call-to-order", "meetings.undo-call-to-order", "meetings.recess", "meetings.resume", "meetings.adjourn",
+        "meetings.take-the-chair", "meetings.call-item", "meetings.open-stage", "meetings.finish-item", "meetings.recognise",
+        "meetings.extend-time", "meetings.end-speech", "meetings.close-list", "meetings.open-list", "meetings.skip-speaker",
+        "meetings.limit-speeches", "meetings.rule-on-point", "meetings.rule-in-order", "meetings.settle-second", "meetings.open-vote",
+        "meetings.close-vote", "meetings.void-vote", "meetings.abandon-vote", "meetings.let-window-run", "meetings.remind-in",
+        "meetings.open-nominations", "meetings.close-nominations")
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>They only enter whom the body named.</summary>
-    public static readonly Right NameProTem = new("neither chair nor vice chair can preside", ActorKinds.CommitteeClerk | ActorKinds.Staff, MeetingRefusals.ProTemByClerk, "meetings.name-pro-tem") { Never = Apart };
+    public static readonly Right NameProTem = new("neither chair nor vice chair can preside", ActorKinds.CommitteeClerk | ActorKinds.Staff,
+        MeetingRefusals.ProTemByClerk, "meetings.name-pro-tem") { Never = Apart };
 
-    public static readonly Right KeepRoll = new("planned or in session", Chairs | ActorKinds.CommitteeClerk, MeetingRefusals.OnlyChairOrClerk,
-        "meetings.open-roll", "meetings.close-roll", "meetings.add-speaker", "meetings.call-again", "meetings.mark-silent", "meetings.mark-all-silent", "meetings.take-back-silence", "meetings.enter-hands")
+    public static readonly Right KeepRoll = new("planned or in session", Chairs | ActorKinds.CommitteeClerk,
+        MeetingRefusals.OnlyChairOrClerk,
+        "meetings.open-roll", "meetings.close-roll", "meetings.add-speaker", "meetings.call-again", "meetings.mark-silent",
+        "meetings.mark-all-silent", "meetings.take-back-silence", "meetings.enter-hands")
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>For oneself; chair and clerk enter it for anyone, marked so.</summary>
@@ -46,60 +57,87 @@ public sealed class MeetingRights : IRights
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>For the seat that one sits in; the clerk enters it for anyone, marked so.</summary>
-    public static readonly Right TakePart = new("a seat that is present and not recused", Sits | ActorKinds.CommitteeClerk, MeetingRefusals.NotYourSeat,
-        "meetings.ask-to-speak", "meetings.cast", "meetings.take-out-ballot", "meetings.object", "meetings.ask-more-time", "meetings.pull-item", "meetings.except", "meetings.raise-point")
+    public static readonly Right TakePart = new("a seat that is present and not recused", Sits | ActorKinds.CommitteeClerk,
+        MeetingRefusals.NotYourSeat,
+        "meetings.ask-to-speak", "meetings.cast", "meetings.take-out-ballot", "meetings.object", "meetings.ask-more-time",
+        "meetings.pull-item", "meetings.except", "meetings.raise-point")
     { Never = Apart | ActorKinds.Staff | ActorKinds.Recused };
 
     /// <summary>What a member says aloud, chair and clerk may enter with the member's name.</summary>
-    public static readonly Right Move = new("a seat that is present and not recused", Sits | ActorKinds.CommitteeClerk | Chairs, MeetingRefusals.NotYourSeat,
+    public static readonly Right Move = new("a seat that is present and not recused", Sits | ActorKinds.CommitteeClerk | Chairs,
+        MeetingRefusals.NotYourSeat,
         "meetings.make-motion", "meetings.second-motion", "meetings.nominate")
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>Whose speech or motion it is, the chair and the clerk.</summary>
-    public static readonly Right TakeBack = new("one's own speech or motion", Sits | ActorKinds.CommitteeClerk | Chairs, MeetingRefusals.NotYourSeat,
+    public static readonly Right TakeBack = new("one's own speech or motion", Sits | ActorKinds.CommitteeClerk | Chairs,
+        MeetingRefusals.NotYourSeat,
         "meetings.take-off-list", "meetings.withdraw-motion", "meetings.amend-friendly")
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>What another meeting tabled to this one comes by the hub's own rule.</summary>
     public static readonly Right ComeOver = new("tabled to it", ActorKinds.Rule, MeetingRefusals.OnlyByTabling, "meetings.take-over");
 
-    public static readonly Right Correct = new("minutes not yet approved", ActorKinds.CommitteeClerk, MeetingRefusals.OnlyTheClerkCorrects, "meetings.correct-line") { Never = Apart | ActorKinds.Staff };
+    public static readonly Right Correct = new("minutes not yet approved", ActorKinds.CommitteeClerk, MeetingRefusals.OnlyTheClerkCorrects,
+        "meetings.correct-line") { Never = Apart | ActorKinds.Staff };
 
-    public static readonly Right Approve = new("any", ActorKinds.Rule, MeetingRefusals.OnlyTheHub, "meetings.approve-minutes", "meetings.undo-approval");
+    public static readonly Right Approve = new("any", ActorKinds.Rule, MeetingRefusals.OnlyTheHub, "meetings.approve-minutes",
+        "meetings.undo-approval");
 
     /// <summary>What was decided on paper while the hub was away: nobody changes it from their own device.</summary>
-    public static readonly Right EnterPaper = new("a vote taken on paper", Chairs | ActorKinds.CommitteeClerk, MeetingRefusals.PaperByClerk, "meetings.open-vote", "meetings.cast", "meetings.take-out-ballot", "meetings.close-vote")
+    public static readonly Right EnterPaper = new("a vote taken on paper", Chairs | ActorKinds.CommitteeClerk, MeetingRefusals.PaperByClerk,
+        "meetings.open-vote", "meetings.cast", "meetings.take-out-ballot", "meetings.close-vote")
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>What the docket placed follows what it rests on.</summary>
-    public static readonly Right Revise = new("placed from the docket", ActorKinds.Rule, MeetingRefusals.OnlyByDocket, "meetings.revise-item");
+    public static readonly Right Revise = new("placed from the docket", ActorKinds.Rule, MeetingRefusals.OnlyByDocket,
+        "meetings.revise-item");
 
     public static readonly Right FollowRoster = new("under way", ActorKinds.Rule, MeetingRefusals.OnlyByRoster, "meetings.revise-roll");
 
-    public static ImmutableArray<Right> Rows { get; } = [See, Keep, PlaceByRule, Revise, FollowRoster, ComeOver, Preside, NameProTem, KeepRoll, EnterPaper, Attend, TakePart, Move, TakeBack, Correct, Approve];
+    public static ImmutableArray<Right> Rows { get; } = [See, Keep, PlaceByRule, Revise, FollowRoster, ComeOver, Preside, NameProTem,
+        KeepRoll, EnterPaper, Attend, TakePart, Move, TakeBack, Correct, Approve];
 
     public static bool MayKeep(Standing standing, GroupId group) => Keep.Allows(standing.To(group));
 
     /// <summary>Whether there is any group whose meetings someone of this standing schedules.</summary>
-    public static bool MayKeepSomewhere(Standing standing) => Keep.Allows(Relations.Of(standing)) || standing.Seats.Any(seat => MayKeep(standing, seat.Group));
+    public static bool MayKeepSomewhere(Standing standing) =>
+        Keep.Allows(Relations.Of(standing)) || standing.Seats.Any(seat => MayKeep(standing, seat.Group));
 
     /// <summary>Session: null before the roll is opened.</summary>
-    public static bool MayPreside(MemberId member, Standing standing, GroupId group, Session? session) => Preside.Allows(ToChair(member, standing, group, session));
+    public static bool MayPreside(MemberId member, Standing standing, GroupId group, Session? session) =>
+        Preside.Allows(ToChair(member, standing, group, session));
 
     public static bool MayNameProTem(Standing standing, GroupId group) => NameProTem.Allows(standing.To(group));
 
     /// <inheritdoc cref="MayPreside" />
-    public static bool MayKeepRoll(MemberId member, Standing standing, GroupId group, Session? session) => KeepRoll.Allows(ToChair(member, standing, group, session));
+    public static bool MayKeepRoll(MemberId member, Standing standing, GroupId group, Session? session) =>
+        KeepRoll.Allows(ToChair(member, standing, group, session));
 
     public static bool MayCorrect(Standing standing, GroupId group) => Correct.Allows(standing.To(group));
 
-    /// <summary>Who someone is to the chair: whom the body named to preside is a vice chair for as long as they sit here. Whether an alternate is seated, the roll says and not the roster.</summary>
-    internal static ActorKinds ToChair(MemberId member, Standing standing, GroupId group, Session? session) =>
-        (standing.To(group) & ~(ActorKinds.AlternateSeated | ActorKinds.AlternateUnseated)) | (session is { ProTem: { } named } && named == member && session.Of(member) is not null ? ActorKinds.ViceChair : ActorKinds.Nobody);
+    /// <summary>
+    /// Who someone is to the chair: whom the body named to preside is a vice chair for as long as they sit here. Whether an alternate is
+    /// seated, the roll says and not the roster.
+    /// </summary>
+    internal static ActorKinds ToChair(MemberId member, Standing standing, GroupId group, Session? session)
+    {
+        var kinds = standing.To(group) & ~(ActorKinds.AlternateSeated | ActorKinds.AlternateUnseated);
+        var isNamed = session?.Roll is { } roll && roll.ProTem == member && roll.SeatOf(member) is not null;
+        return isNamed ? kinds | ActorKinds.ViceChair : kinds;
+    }
 
-    /// <summary>Who someone is to a seat of a meeting: who sits in it (its holder or a seated alternate), while they have a place in the group, its clerk or chair; recused where they take no part in the item at hand.</summary>
-    internal static ActorKinds To(Actor.Person person, GroupId group, MeetingSeat? seat, Session session) =>
-        ToChair(person.Member, person.Standing, group, session)
-        | (seat is not { Occupant: { } sits } || sits != person.Member || person.Standing.RoleIn(group) is null ? ActorKinds.Nobody : seat.Seat.Holder == sits ? ActorKinds.Oneself : ActorKinds.AlternateSeated)
-        | (session.Of(person.Member) is { } own && session.IsOut(own) ? ActorKinds.Recused : ActorKinds.Nobody);
+    /// <summary>
+    /// Who someone is to a seat of a meeting: who sits in it (its holder or a seated alternate), while they have a place in the group,
+    /// its clerk or chair; recused where they take no part in the item at hand.
+    /// </summary>
+    internal static ActorKinds To(Actor.Person person, GroupId group, MeetingSeat? seat, Session session)
+    {
+        var kinds = ToChair(person.Member, person.Standing, group, session);
+        if (session.Roll.SeatOf(person.Member) is { } own && session.IsOut(own))
+            kinds |= ActorKinds.Recused;
+        if (seat?.Occupant != person.Member || person.Standing.RoleIn(group) is null)
+            return kinds;
+        return kinds | (seat.Holder == person.Member ? ActorKinds.Oneself : ActorKinds.AlternateSeated);
+    }
 }

@@ -33,14 +33,14 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
         var matters = MattersTo(command) & ~Shown.Called;
         if (session is null || matters == Shown.Nothing)
             return null;
-        return new Scene(session.Item, session.Stage, session.Top?.Motion, session.LastVote, null, session.Speech?.Speaker.Speaker)
-            .Only(matters);
+        var speaker = session.Speakers.Speech?.Speaker.Speaker;
+        return new Scene(session.Item, session.Business.Stage, session.Top?.Motion, session.Votes.LastVote, null, speaker).Only(matters);
     }
 
     /// <summary>What has moved on since the command was pressed. Whether a seat has answered, only who keeps the roll may learn.</summary>
-    public static Refusal? Against(MeetingCommand command, Session session, bool keepsRoll)
+    internal static Refusal? Against(Turn turn, MeetingCommand command)
     {
-        if (command.On?.Only(MattersTo(command)) is not { } seen)
+        if (turn.Meeting is not Meeting.Sitting { Session: var session } || command.On?.Only(MattersTo(command)) is not { } seen)
             return null;
         var now = For(command, session) ?? Blank;
         if (seen.Item != now.Item)
@@ -53,8 +53,8 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
             return MeetingRefusals.MovedOn("The item has moved to another stage");
         if (seen.Speaker != now.Speaker)
             return MeetingRefusals.MovedOn("The speaker has changed");
-        if (keepsRoll && seen.Called is { } called && session.Find(called) is { } seat && session.Vote?.HasAnswered(called) == true)
-            return MeetingRefusals.MovedOn($"{seat.Called} is already accounted for");
+        if (seen.Called is { } called && turn.KeepsRoll && session.Vote?.HasAnswered(called) == true)
+            return MeetingRefusals.MovedOn($"{session.Roll.FindEver(called)!.Called} is already accounted for");
         return null;
     }
 

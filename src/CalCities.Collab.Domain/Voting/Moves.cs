@@ -19,7 +19,8 @@ public static class Moves
     }
 
     private static IEnumerable<Reason> All(Judge judge) =>
-        new[] { judge.Meeting(), judge.Person(), judge.Quorum(), judge.PointOfOrder(), judge.OpenVote() }.OfType<Reason>().Concat(judge.Itself());
+        new[] { judge.Meeting(), judge.Person(), judge.Quorum(), judge.PointOfOrder(), judge.OpenVote() }.OfType<Reason>()
+            .Concat(judge.Itself());
 
     /// <summary>What the chair should know before a move that is lawful; null when there is nothing.</summary>
     public static string? Warning(Situation floor, Move move) =>
@@ -49,16 +50,21 @@ public static class Moves
         {
             // What can't be decided any more is taken back for whoever moved it, recused or gone.
             Act.Withdraw when floor.LacksOnlyRecused => null,
-            // To bring to an end what is under way is no part of it: a chair without a vice chair at hand must be able to, or nobody could go on.
+            // To bring to an end what is under way is no part of it: a chair without a vice chair at hand must be able to, or nobody
+            // could go on.
             _ when who.Recused && floor.Item is not null && !(move.Act is Act.VoidVote && floor.Vote is not null)
-                && move.Act is not (Act.CallItem or Act.FinishItem or Act.Recess or Act.Resume or Act.Adjourn or Act.RuleOnPoint or Act.CloseVote) => new("Recused", "2 CCR 18707", who.Chairs
+                && move.Act is not (Act.CallItem or Act.FinishItem or Act.Recess or Act.Resume or Act.Adjourn or Act.RuleOnPoint
+                    or Act.CloseVote) => new("Recused", "2 CCR 18707", who.Chairs
                 ? "you are recused from this item. Ask the vice chair to take the chair for it."
                 : "you are recused from this item, and take no part in it.", Yields: false),
-            Act.CallToOrder or Act.CallItem or Act.FinishItem or Act.GoOnWithoutSecond or Act.DeclareNoSecond or Act.OpenRollCall or Act.OpenHandCount
-                or Act.AskConsent or Act.CloseVote or Act.VoidVote or Act.RuleOnPoint or Act.ObtainQuorum or Act.Recess or Act.Resume or Act.Adjourn
+            Act.CallToOrder or Act.CallItem or Act.FinishItem or Act.GoOnWithoutSecond or Act.DeclareNoSecond or Act.OpenRollCall
+                or Act.OpenHandCount
+                or Act.AskConsent or Act.CloseVote or Act.VoidVote or Act.RuleOnPoint or Act.ObtainQuorum or Act.Recess or Act.Resume
+                    or Act.Adjourn
                 or Act.Recognise or Act.OpenStage or Act.OpenNominations or Act.CloseNominations =>
                 who.Chairs ? null : Never("ChairOnly", "only the chair can do this."),
-            Act.Motion or Act.Second or Act.Withdraw or Act.OfferFriendlyAmendment or Act.ObjectToConsent or Act.Vote or Act.RaisePointOfOrder or Act.Nominate or Act.AskToSpeak =>
+            Act.Motion or Act.Second or Act.Withdraw or Act.OfferFriendlyAmendment or Act.ObjectToConsent or Act.Vote
+                or Act.RaisePointOfOrder or Act.Nominate or Act.AskToSpeak =>
                 who.Votes ? null : Never("MembersOnly", "only a voting member who is present can do this."),
             _ => throw new System.Diagnostics.UnreachableException($"Nobody is named for {move.Act}."),
         };
@@ -72,16 +78,20 @@ public static class Moves
             Act.FinishItem or Act.Withdraw when floor.LacksOnlyRecused => null,
             Act.Motion when rules[move.Motion!.Value].WithoutQuorum => null,
             // What such a motion needs to be seconded, put and voted.
-            Act.Second or Act.GoOnWithoutSecond or Act.DeclareNoSecond or Act.Withdraw or Act.OpenRollCall or Act.OpenHandCount or Act.AskConsent or Act.ObjectToConsent or Act.Vote
+            Act.Second or Act.GoOnWithoutSecond or Act.DeclareNoSecond or Act.Withdraw or Act.OpenRollCall or Act.OpenHandCount
+                or Act.AskConsent or Act.ObjectToConsent or Act.Vote
                 when top?.WithoutQuorum == true => null,
-            _ when floor.LacksOnlyRecused => Never("NoQuorum", "without those who are recused there is no quorum for this item. The chair finishes it, and it is put off."),
-            _ => floor.Quorum ? null : Never("NoQuorum", "without a quorum the body may only adjourn, recess, fix the time to meet again, or call the absent."),
+            _ when floor.LacksOnlyRecused => Never("NoQuorum",
+                "without those who are recused there is no quorum for this item. The chair finishes it, and it is put off."),
+            _ => floor.Quorum ? null
+                : Never("NoQuorum", "without a quorum the body may only adjourn, recess, fix the time to meet again, or call the absent."),
         };
 
         public Reason? PointOfOrder() => (floor.PointOfOrder, move.Act) switch
         {
             (true, Act.RuleOnPoint or Act.AskToSpeak) => null,
-            (true, _) when floor.Session is SessionPhase.InSession => Never("PointOfOrder", "a point of order halts everything until the chair rules on it."),
+            (true, _) when floor.Session is SessionPhase.InSession =>
+                Never("PointOfOrder", "a point of order halts everything until the chair rules on it."),
             (false, Act.RuleOnPoint) => Never("NoPoint", "no point of order is raised."),
             _ => null,
         };
@@ -89,15 +99,18 @@ public static class Moves
         public Reason? OpenVote() => (floor.Vote, move.Act) switch
         {
             (null, Act.Vote or Act.CloseVote or Act.ObjectToConsent) => Never("NoVoteOpen", "no vote is open."),
-            (null, Act.VoidVote) when floor.BeforeVote is null => Never("NothingToVoid", "only an open vote, or the last one before other business, can be voided."),
+            (null, Act.VoidVote) when !floor.MayVoid =>
+                Never("NothingToVoid", "only an open vote, or the last one before other business, can be voided."),
             (null, _) => null,
             (not VoteMethod.RollCall, Act.CloseVote) when floor.RollCallOnly =>
-                new("RollCallOnly", "Gov. Code 54953", "someone has since joined remotely, so this vote is a roll call. Void it, and open the roll call.", Yields: false),
+                new("RollCallOnly", "Gov. Code 54953",
+                    "someone has since joined remotely, so this vote is a roll call. Void it, and open the roll call.", Yields: false),
             (_, Act.CloseVote or Act.VoidVote or Act.RaisePointOfOrder or Act.RuleOnPoint or Act.ObtainQuorum or Act.AskToSpeak) => null,
             (VoteMethod.RollCall, Act.Vote) => null,
             (VoteMethod.HandCount, Act.Vote) => Never("HandsCounted", "hands are counted in the room. The clerk enters the numbers."),
             (VoteMethod.UnanimousConsent, Act.ObjectToConsent) => null,
-            (VoteMethod.UnanimousConsent, Act.Vote) => Never("ConsentAsked", "the chair asks for unanimous consent. Object, and the roll is called."),
+            (VoteMethod.UnanimousConsent, Act.Vote) =>
+                Never("ConsentAsked", "the chair asks for unanimous consent. Object, and the roll is called."),
             (_, Act.ObjectToConsent) => Never("NoConsentAsked", "the chair has not asked for unanimous consent."),
             _ => Never("VoteOpen", "a vote is open. This has to wait until the chair closes it."),
         };
@@ -109,56 +122,67 @@ public static class Moves
                 floor.Item is not null ? Never("ItemOpen", "an item is open. Finish it first.") : null,
                 OnTheFloor()),
             Act.FinishItem => Some(
-                floor.Item is null ? Never("NoItem", "no item is open.") : null,
+                NoItem(),
                 // What can't be decided any more lapses.
-                !floor.LacksOnlyRecused ? OnTheFloor()
-                : floor.HidesBallots ? new("HiddenBallots", "This body's rule", "a vote was voided, and its ballots are hidden while its motion is pending. What is on the floor is withdrawn by its movers, or the clerk enters that; then finish the item.", Yields: false)
-                : null),
-            Act.OpenStage => Some(floor.Item is null ? Never("NoItem", "no item is open.") : null),
+                !floor.LacksOnlyRecused ? OnTheFloor() : HiddenBallots(
+                    "a vote was voided, and its ballots are hidden while its motion is pending. "
+                    + "What is on the floor is withdrawn by its movers, or the clerk enters that; then finish the item.")),
+            Act.OpenStage => Some(NoItem()),
             Act.OpenNominations => Some(
-                floor.Item is null ? Never("NoItem", "no item is open.") : null,
+                NoItem(),
                 floor.Nominations ? Never("NominationsOpen", "nominations are open already.") : null,
                 OnTheFloor()),
             Act.Nominate or Act.CloseNominations => Some(NamesTaken()),
             // A recused chair can't put to the vote what is on the floor, and must not be held by it.
-            Act.Recess or Act.Adjourn => Some(floor.Quorum && !who.Recused && OnTheFloor() is { } reason ? reason with { Yields = true } : null),
+            Act.Recess or Act.Adjourn =>
+                Some(floor.Quorum && !who.Recused && OnTheFloor() is { } reason ? reason with { Yields = true } : null),
             Act.Second => Some(
-                Waits() ? null : Never("NothingToSecond", top is { NeedsSecond: false } ? $"{top.Name} needs no second." : "no motion is waiting for a second."),
+                top is { NeedsSecond: false } ? Never("NothingToSecond", $"{top.Name} needs no second.") : NothingToSecond(),
                 who.Made ? Never("OwnMotion", "the mover can't second their own motion.") : null),
             Act.GoOnWithoutSecond => Some(
-                Waits() ? null : Never("NothingToSecond", "no motion is waiting for a second."),
+                NothingToSecond(),
                 rules.ChairMayWaiveSecond ? null : Order("SecondNeeded", "a motion needs a second before it is taken up.")),
             Act.DeclareNoSecond => Some(
-                Waits() ? null : Never("NothingToSecond", "no motion is waiting for a second."),
-                floor.HidesBallots ? new("HiddenBallots", "This body's rule", "a vote on this motion was voided, and its ballots are hidden while the motion is pending. Vote on it again.", Yields: false) : null),
+                NothingToSecond(),
+                HiddenBallots(
+                    "a vote on this motion was voided, and its ballots are hidden while the motion is pending. Vote on it again.")),
             Act.Withdraw => Some(
                 NothingMoved(),
                 who.Made ? null : Never("NotYours", "only the mover of the pending motion can withdraw it."),
-                who.Chairs && floor.HidesBallots ? new("HiddenBallots", "This body's rule", "a vote on this motion was voided, and its ballots are hidden while the motion is pending. So the chair can't withdraw it: vote on it again, or the clerk enters that its mover withdraws it.", Yields: false) : null,
-                !rules.WithdrawnAtAnyTime && floor is { Top.Debated: true, LacksOnlyRecused: false } ? Order("BelongsToTheBody", "once it is debated a motion belongs to the body. The chair asks whether anyone objects.") : null),
+                !who.Chairs ? null : HiddenBallots(
+                    "a vote on this motion was voided, and its ballots are hidden while the motion is pending. "
+                    + "So the chair can't withdraw it: vote on it again, or the clerk enters that its mover withdraws it."),
+                !rules.WithdrawnAtAnyTime && floor is { Top.Debated: true, LacksOnlyRecused: false } ? Order("BelongsToTheBody",
+                    "once it is debated a motion belongs to the body. The chair asks whether anyone objects.") : null),
             Act.OfferFriendlyAmendment => Some(
                 NothingMoved(),
                 who.Made ? null : Never("NotYours", "only the mover can accept a friendly amendment. Ask them, or move to amend."),
                 floor is { Item.Kind: ItemKind.Consent, Top.Kind: MotionKind.Main } ? OnCalendar() : null,
-                rules.FriendlyAmendments ? null : Order("NotFriendly", "a friendly amendment is an amendment like any other. Move to amend."),
+                rules.FriendlyAmendments ? null
+                    : Order("NotFriendly", "a friendly amendment is an amendment like any other. Move to amend."),
                 top is { Amendable: false } ? Order("NotAmendable", $"{top.Name} can't be amended.") : null,
                 WaitsFor(),
                 DebateClosed()),
             Act.OpenRollCall => Some(NothingMoved(), WaitsFor()),
             Act.OpenHandCount or Act.AskConsent => Some(
                 NothingMoved(),
-                floor.RollCallOnly ? new("RollCallOnly", "Gov. Code 54953", "someone is attending remotely, so every vote is a roll call.", Yields: false) : null,
+                floor.RollCallOnly ? new("RollCallOnly", "Gov. Code 54953", "someone is attending remotely, so every vote is a roll call.",
+                    Yields: false) : null,
                 WaitsFor()),
-            Act.AskToSpeak => Some(floor.IsListClosed ? Order("ListIsClosed", "the list of speakers is closed. Points of order can still be raised.") : null),
-            Act.CallToOrder or Act.Resume or Act.ObjectToConsent or Act.Vote or Act.CloseVote or Act.VoidVote or Act.RaisePointOfOrder or Act.RuleOnPoint or Act.ObtainQuorum or Act.Recognise => [],
+            Act.AskToSpeak => Some(floor.IsListClosed
+                ? Order("ListIsClosed", "the list of speakers is closed. Points of order can still be raised.") : null),
+            Act.CallToOrder or Act.Resume or Act.ObjectToConsent or Act.Vote or Act.CloseVote or Act.VoidVote or Act.RaisePointOfOrder
+                or Act.RuleOnPoint or Act.ObtainQuorum or Act.Recognise => [],
             _ => throw new System.Diagnostics.UnreachableException($"No rule for {move.Act}."),
         };
 
         private IEnumerable<Reason> Motion(MotionRule row) =>
             Some(Time(row)).Concat(Some(
                 // Amendments stand on one another, as many as there may be motions; of the others one each.
-                floor.Item is { Kind: ItemKind.Consent } && row.Kind is MotionKind.Amend or MotionKind.Substitute or MotionKind.Table or MotionKind.ObjectToConsideration ? OnCalendar() : null,
-                row.When is not MotionTime.OnAMotion && floor.Motions.Any(motion => motion.Kind == row.Kind) ? Never("OnTheFloor", $"{row.Name} is on the floor already.") : null,
+                floor.Item is { Kind: ItemKind.Consent } && row.Kind is MotionKind.Amend or MotionKind.Substitute or MotionKind.Table
+                    or MotionKind.ObjectToConsideration ? OnCalendar() : null,
+                row.When is not MotionTime.OnAMotion && floor.Motions.Any(motion => motion.Kind == row.Kind)
+                    ? Never("OnTheFloor", $"{row.Name} is on the floor already.") : null,
                 // A ruling is appealed from at once, whatever else waits.
                 row.When is MotionTime.AfterARuling ? null : DecidedFirst(row),
                 By(row)));
@@ -166,42 +190,63 @@ public static class Moves
         private Reason? DecidedFirst(MotionRule row) =>
             WaitsFor()
             ?? DebateIsShut(row)
-            ?? (rules.VoteAtOnce && top is { Debatable: false } ? Order("VotedAtOnce", $"{top.Name} is not debatable, and goes straight to a vote.") : null)
-            ?? (row.When is not MotionTime.OnAMotion && top is not null && row.Rank <= top.Rank ? Order("Outranked", $"{top.Name} is decided before {row.Name}.") : null);
+            ?? (rules.VoteAtOnce && top is { Debatable: false }
+                ? Order("VotedAtOnce", $"{top.Name} is not debatable, and goes straight to a vote.") : null)
+            ?? (row.When is not MotionTime.OnAMotion && top is not null && row.Rank <= top.Rank
+                ? Order("Outranked", $"{top.Name} is decided before {row.Name}.") : null);
 
         private Reason? Time(MotionRule row) => row.When switch
         {
-            MotionTime.NothingPending =>
-                floor.Item is null ? Never("NoItem", "a motion is made on an item. The chair calls one first.")
-                : floor.Item is { Posted: false, Found: false } ? new("NotPosted", "Gov. Code 54954.2", "this item is not on the posted agenda. Move a finding first.", Yields: false)
-                : floor.Motions.Count(motion => motion.IsOfSubstance) is var floorNow && floorNow >= rules.MostMotions ? Full()
-                : floorNow > 0 ? Never("OnTheFloor", $"{rules[MotionKind.Main].Name} is on the floor. Move to amend it, or move a substitute.")
-                : OnTheFloor() is { } pending ? pending
-                : floor.Nominations ? Order("NominationsOpen", "nominations are open. Close them first.")
-                : floor.Item.Kind is ItemKind.Informational or ItemKind.PublicComment ? Order("NotForAction", "this item is not for action.")
-                : null,
-            MotionTime.OnAMotion =>
-                floor.Motions.Count(motion => motion.IsOfSubstance) >= rules.MostMotions ? Full()
-                : floor.Top is not { IsOfSubstance: true } ? Never("NothingToChange", "there is no motion here that could be changed.")
-                : null,
-            MotionTime.InDebate =>
-                floor.Top is null ? Never("NothingMoved", "no motion is on the floor.")
-                : !top!.Debatable ? Never("NotDebatable", $"{top.Name} is not debatable.")
-                : null,
-            MotionTime.ItemOpen => floor.Item is null ? Never("NoItem", "no item is open.") : null,
-            MotionTime.BeforeDebate =>
-                floor.Item is null ? Never("NoItem", "no item is open.")
-                : floor.Item.Debated || floor.Motions.Any(motion => motion.Debated || motion.Kind is not MotionKind.Main) ? Order("Debated", $"{row.Name} comes before any debate.")
-                : null,
-            MotionTime.AnyTime => row.Kind is MotionKind.SuspendRules && floor.RulesSuspended ? Never("Suspended", "the rules are suspended already.") : null,
+            MotionTime.NothingPending => MainMotion(),
+            MotionTime.OnAMotion when OfSubstance >= rules.MostMotions => Full(),
+            MotionTime.OnAMotion when floor.Top is not { IsOfSubstance: true } =>
+                Never("NothingToChange", "there is no motion here that could be changed."),
+            MotionTime.InDebate when top is { Debatable: false } => Never("NotDebatable", $"{top.Name} is not debatable."),
+            MotionTime.InDebate => NothingMoved(),
+            MotionTime.ItemOpen => NoItem(),
+            MotionTime.BeforeDebate => NoItem() ?? Debated(row),
+            MotionTime.AnyTime when row.Kind is MotionKind.SuspendRules && floor.RulesSuspended =>
+                Never("Suspended", "the rules are suspended already."),
             MotionTime.NominationsOpen => NamesTaken(),
-            MotionTime.AfterADecision => floor is not { Decided: true, Item: not null } ? Never("NothingDecided", "nothing was decided on this item that could be taken up again. To take up another, the chair calls its item first.") : OnTheFloor(),
-            MotionTime.AfterARuling => floor.Ruled ? null : Never("NoRuling", "an appeal must directly follow a ruling of the chair, and there is none."),
-            MotionTime.OffTheAgenda =>
-                floor.Item is not { Posted: false, Found: false } ? Never("NoFindingNeeded", "the body may act on what is before it without a finding.")
-                : OnTheFloor(),
+            MotionTime.AfterADecision when floor is not { Decided: true, Item: not null } => Never("NothingDecided",
+                "nothing was decided on this item that could be taken up again. To take up another, the chair calls its item first."),
+            MotionTime.AfterARuling when !floor.Ruled =>
+                Never("NoRuling", "an appeal must directly follow a ruling of the chair, and there is none."),
+            MotionTime.OffTheAgenda when floor.Item is not { Posted: false, Found: false } =>
+                Never("NoFindingNeeded", "the body may act on what is before it without a finding."),
+            MotionTime.AfterADecision or MotionTime.OffTheAgenda => OnTheFloor(),
+            MotionTime.OnAMotion or MotionTime.AnyTime or MotionTime.AfterARuling => null,
             _ => throw new System.Diagnostics.UnreachableException($"No time for {row.When}."),
-        };
+            };
+
+        private int OfSubstance => floor.Motions.Count(motion => motion.IsOfSubstance);
+
+        private Reason? MainMotion()
+        {
+            if (floor.Item is null)
+                return Never("NoItem", "a motion is made on an item. The chair calls one first.");
+            if (floor.Item is { Posted: false, Found: false })
+                return new("NotPosted", "Gov. Code 54954.2", "this item is not on the posted agenda. Move a finding first.", Yields: false);
+            if (OfSubstance >= rules.MostMotions)
+                return Full();
+            if (OfSubstance > 0)
+                return Never("OnTheFloor", $"{rules[MotionKind.Main].Name} is on the floor. Move to amend it, or move a substitute.");
+            if (OnTheFloor() is { } pending)
+                return pending;
+            if (floor.Nominations)
+                return Order("NominationsOpen", "nominations are open. Close them first.");
+            return floor.Item.Kind is ItemKind.Action or ItemKind.Consent ? null : Order("NotForAction", "this item is not for action.");
+        }
+
+        private Reason? Debated(MotionRule row) =>
+            floor.Item!.Debated || floor.Motions.Any(motion => motion.Debated || motion.Kind is not MotionKind.Main)
+                ? Order("Debated", $"{row.Name} comes before any debate.")
+                : null;
+
+        private Reason? NoItem() => floor.Item is null ? Never("NoItem", "no item is open.") : null;
+
+        private Reason? HiddenBallots(string text) =>
+            floor.HidesBallots ? new("HiddenBallots", "This body's rule", text, Yields: false) : null;
 
         private Reason? By(MotionRule row) => (row.Mover, who.LastVote) switch
         {
@@ -211,19 +256,24 @@ public static class Moves
             _ => throw new System.Diagnostics.UnreachableException($"Nobody may make {row.Kind}."),
         };
 
-        private Reason OnCalendar() => Never("OnCalendar", "the consent calendar is adopted as it is. Pull the item, and move it by itself.");
+        private Reason OnCalendar() =>
+            Never("OnCalendar", "the consent calendar is adopted as it is. Pull the item, and move it by itself.");
 
-        private Reason Full() => Never("ThreeMotions", $"{rules.MostMotions} motions are on the floor, which is the limit. The last one is decided first.");
+        private Reason Full() =>
+            Never("ThreeMotions", $"{rules.MostMotions} motions are on the floor, which is the limit. The last one is decided first.");
 
         private Reason? DebateIsShut(MotionRule row) => row.When is MotionTime.OnAMotion or MotionTime.InDebate ? DebateClosed() : null;
 
-        private Reason? DebateClosed() => floor.Top?.DebateClosed == true ? Order("DebateClosed", $"debate on {top!.Name} is closed. The vote follows.") : null;
+        private Reason? DebateClosed() =>
+            floor.Top?.DebateClosed == true ? Order("DebateClosed", $"debate on {top!.Name} is closed. The vote follows.") : null;
 
         private Reason? NamesTaken() => floor.Nominations ? null : Never("NoNominations", "no nominations are open.");
 
         private Reason? NothingMoved() => floor.Top is null ? Never("NothingMoved", "no motion is on the floor.") : null;
 
         private Reason? OnTheFloor() => top is null ? null : Never("OnTheFloor", $"{top.Name} is on the floor. It is decided first.");
+
+        private Reason? NothingToSecond() => Waits() ? null : Never("NothingToSecond", "no motion is waiting for a second.");
 
         private bool Waits() => floor.Top is { TakenUp: false };
 

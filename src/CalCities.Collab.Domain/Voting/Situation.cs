@@ -29,7 +29,10 @@ public enum VoteMethod
     UnanimousConsent = 2,
 }
 
-/// <summary>The item before the body. Posted: on the agenda in time. Found: the body found that it must act all the same. Debated: someone spoke on it.</summary>
+/// <summary>
+/// The item before the body. Posted: on the agenda in time. Found: the body found that it must act all the same. Debated: someone spoke
+/// on it.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("voting.floor-item")]
 public sealed record PendingItem(ItemKind Kind, bool Posted, bool Found, bool Debated, bool CommentHeard);
 
@@ -42,23 +45,29 @@ public sealed record PendingMotion(MotionKind Kind, bool TakenUp, bool Debated, 
 }
 
 /// <summary>
-/// What lawful moves depend on. Motions: the last made is last, and is taken first. Ruled: the chair has just ruled, and nobody has done other business
-/// since. Decided: something was decided on the item that may be taken up again. BeforeVote: the floor as it was when the last vote was put, until other business
-/// begins. RollCallOnly: by the body's rule, someone being remote. RuledInOrder: moves that the chair's ruling lets pass against the rules of order.
+/// What lawful moves depend on. Motions: the last made is last, and is taken first. Ruled: the chair has just ruled, and nobody has done
+/// other business since. Decided: something was decided on the item that may be taken up again. MayVoid: the last vote can be voided,
+/// until other business begins. RollCallOnly: by the body's rule, someone being remote. RuledInOrder: moves that the chair's ruling lets
+/// pass against the rules of order.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("voting.floor")]
 public sealed record Situation(
     SessionPhase Session, bool Quorum, PendingItem? Item, ImmutableArray<PendingMotion> Motions, VoteMethod? Vote,
-    bool PointOfOrder, bool Ruled, bool Decided, Situation? BeforeVote, bool Nominations, bool RulesSuspended, bool RollCallOnly, ImmutableArray<Move> RuledInOrder)
+    bool PointOfOrder, bool Ruled, bool Decided, bool MayVoid, bool Nominations, bool RulesSuspended, bool RollCallOnly,
+        ImmutableArray<Move> RuledInOrder)
 {
     /// <summary>Before the call to order.</summary>
-    public static Situation Before { get; } = new(SessionPhase.NotCalled, Quorum: false, null, [], null, false, false, false, null, false, false, false, []);
+    public static Situation Before { get; } = new(SessionPhase.NotCalled, Quorum: false, null, [], null, false, false, false, false, false,
+        false, false, []);
 
     /// <summary>The list of speakers takes nobody more.</summary>
     [Id(13)]
     public bool IsListClosed { get; init; }
 
-    /// <summary>A vote was made void on a motion that the move would take off the floor, and its ballots are hidden until another one is closed or the motion is gone.</summary>
+    /// <summary>
+    /// A vote was made void on a motion that the move would take off the floor, and its ballots are hidden until another one is closed or
+    /// the motion is gone.
+    /// </summary>
     [Id(14)]
     public bool HidesBallots { get; init; }
 

@@ -97,7 +97,7 @@ internal static class Tallies
         if (vote.Method == VoteMethod.HandCount)
             return message with { Yes = vote.Hands?.Yes, No = vote.Hands?.No, Abstain = vote.Hands?.Abstain };
         var (yes, no, abstain) = (0, 0, 0);
-        foreach (var choice in MeetingDecider.Counting(session, vote).Values)
+        foreach (var choice in Teller.Counting(session, vote).Values)
             _ = choice switch { Choice.Yes => ++yes, Choice.No => ++no, _ => ++abstain };
         return message with { Yes = yes, No = no, Abstain = abstain };
     }

@@ -43,8 +43,8 @@ internal static class TourSteps
 
     public static TourStep[] OfChair(MemberId me, Session? session)
     {
-        var (room, seats) = (Tour.Chair.Start, session?.Seats.Values ?? []);
-        var others = (session?.Taking ?? []).Select(seat => seat.Seat.Holder).Where(member => member != me).ToList();
+        var (room, seats) = (Tour.Chair.Start, session?.Roll.Seats.Values ?? []);
+        var others = (session?.Taking ?? []).Select(seat => seat.Holder).Where(member => member != me).ToList();
         var last = new TourStep(false, $"{room}/record", "You chaired a vote. The minutes have written themselves.");
         if (session is { Results.IsEmpty: false })
             return [last];
@@ -56,7 +56,7 @@ internal static class TourSteps
             new(session?.Item == Item, room, "Skip ahead: find SB 594 under Agenda, and call that item."),
             new(session?.Top is not null, room, "Nothing is decided without a motion.")
             {
-                Others = ("Let a member move it", Moving(others, (session?.LastMotion ?? 0) + 1)),
+                Others = ("Let a member move it", Moving(others, (session?.Business.LastMotion ?? 0) + 1)),
             },
             new(session?.Vote is not null, room, "Press “Open the roll call”. The hub reminds you of public comment first."),
             new(!Ballots(others, session?.Vote).Any(), room, "The ballot is now on every phone.")
@@ -71,7 +71,7 @@ internal static class TourSteps
     private static IEnumerable<(MemberId, MeetingCommand)> Arriving(IEnumerable<MeetingSeat> seats) =>
         from seat in seats
         where seat.Attendance != Attendance.Present
-        select (seat.Seat.Holder, (MeetingCommand)new MeetingCommand.CheckIn(seat.Seat.Holder, seat.Seat.Holder, IsRemote: false));
+        select (seat.Holder, (MeetingCommand)new MeetingCommand.CheckIn(seat.Holder, seat.Holder, IsRemote: false));
 
     private static (MemberId, MeetingCommand)[] Moving(List<MemberId> members, int motion)
     {

@@ -91,7 +91,7 @@ public sealed partial class MeetingPage : LiveComponent
     {
         var before = room;
         Look();
-        if (before?.Session is not { Vote: { } then, Seats.Count: > Hall } || room?.Session?.Vote is not { } now || now.Vote != then.Vote || now.Method != then.Method || IsMine(before, room, now.Vote))
+        if (before?.Session is not { Vote: { } then, Roll.Seats.Count: > Hall } || room?.Session?.Vote is not { } now || now.Vote != then.Vote || now.Method != then.Method || IsMine(before, room, now.Vote))
             return Looked();
         var left = HallLooksEvery - Clock.GetElapsedTime(looks);
         if (left <= TimeSpan.Zero)
@@ -142,7 +142,7 @@ public sealed partial class MeetingPage : LiveComponent
         }
 
         // Whom the clerk entered something for last is not whom the next vote is for.
-        if (view.Session is { LastVote: var vote } && vote != lastVote)
+        if (view.Session is { Votes.LastVote: var vote } && vote != lastVote)
             (lastVote, actsFor) = (vote, "");
         // Each meeting counts its motions from 1.
         if (room?.View.Meeting != view.Meeting)

@@ -114,5 +114,5 @@ internal static class MeetingWords
 
     /// <summary>The one sentence in which every page tells the quorum.</summary>
     public static string Quorum(Session session) =>
-        $"{(session.HasQuorum ? "Quorum" : "No quorum")}: {session.Attending} of {session.AllSeats} present, {session.QuorumNeeded} needed";
+        $"{(session.HasQuorum ? "Quorum" : "No quorum")}: {session.Attending} of {session.Roll.AllSeats} present, {session.QuorumNeeded} needed";
 }

@@ -53,16 +53,16 @@ internal static class MinutesText
                      {
                          ("In the room", seated.Where(seat => seat is { Name: not null, IsRemote: false })),
                          ("Remote", seated.Where(seat => seat is { Name: not null, IsRemote: true })),
-                         ("Absent", seated.Where(seat => seat.Name is null && view.Earlier.All(sat => sat.Seat.Holder != seat.Seat.Holder))),
+                         ("Absent", seated.Where(seat => seat.Name is null && view.Earlier.All(sat => sat.Holder != seat.Holder))),
                      })
             {
-                var listed = seats.Select(seat => seat.Called ?? names.GetValueOrDefault(seat.Seat.Holder.Value, seat.Seat.Holder.Value))
+                var listed = seats.Select(seat => seat.Called ?? names.GetValueOrDefault(seat.Holder.Value, seat.Holder.Value))
                     .Order(SearchText.Alphabetical).ToList();
                 if (listed.Count > 0)
                     yield return PaperPart.Plain($"{title} ({listed.Count.ToString(CultureInfo.InvariantCulture)}): {string.Join("; ", listed)}");
             }
 
-            yield return PaperPart.Plain($"{(session.IsByCity ? "Member cities without a delegate" : "Vacant seats")}: {session.Vacancies.ToString(CultureInfo.InvariantCulture)}. Quorum: {session.QuorumNeeded.ToString(CultureInfo.InvariantCulture)}.");
+            yield return PaperPart.Plain($"{(session.Roll.IsByCity ? "Member cities without a delegate" : "Vacant seats")}: {session.Roll.Vacancies.ToString(CultureInfo.InvariantCulture)}. Quorum: {session.QuorumNeeded.ToString(CultureInfo.InvariantCulture)}.");
             foreach (var done in session.Results)
                 foreach (var part in VoteOf(view, session, done))
                     yield return part;
@@ -106,5 +106,5 @@ internal static class MinutesText
             yield return PaperPart.Plain($"“{(plan.Subject(apart.Item) is { } item ? MeetingWords.TitleOf(item) : "")}” apart from the rest: {string.Join(" ", apart.Why.Sentences.Take(2))}");
     }
 
-    internal static string NameOf(Session session, MemberId seat) => session.FindEver(seat)?.Called ?? seat.Value;
+    internal static string NameOf(Session session, MemberId seat) => session.Roll.FindEver(seat)?.Called ?? seat.Value;
 }

@@ -16,7 +16,7 @@ public sealed class MotionNeeds(Action? changed = null)
     /// </summary>
     public Threshold? Of(Session session) =>
         session.Top is { } top && MayBeSaidOf(session, top)
-        && session.Motions.Reverse().Where(motion => MayBeSaidOf(session, motion)).Select(motion => SaidOf(session, motion.Motion)).FirstOrDefault(known => known is not null) is { } needed && needed != session.Rules.Main ? needed : null;
+        && session.Business.Motions.Reverse().Where(motion => MayBeSaidOf(session, motion)).Select(motion => SaidOf(session, motion.Motion)).FirstOrDefault(known => known is not null) is { } needed && needed != session.Rules.Main ? needed : null;
 
     public void Say(int motion, Threshold needed)
     {

@@ -31,7 +31,7 @@ internal static class ResultPaper
                 .Select(ballot => $"{MeetingWords.Of(ballot.Value)}: {Entry(new MemberId(ballot.Key))}")]);
 
         // Hundreds of cities on one page: their names, and all else in the minutes.
-        string Entry(MemberId seat) => session.IsByCity && session.FindEver(seat)?.Name?.City is { } city ? city
+        string Entry(MemberId seat) => session.Roll.IsByCity && session.Roll.FindEver(seat)?.Name?.City is { } city ? city
             : Cast(seat).Name + MeetingWords.EntryOf(Cast(seat));
 
         Ballot Cast(MemberId seat) => view.BallotOf(done.Vote.Vote, seat)!;

@@ -36,27 +36,27 @@ public sealed record Room(
     public MemberId? ActsFor { get; init; }
 
     /// <summary>The seat that this person sits in now, or enters for.</summary>
-    public MeetingSeat? Mine => ActsFor is not { } spoken ? Session?.Of(Me) : IsClerk && Session?.Find(spoken) is { Attendance: Attendance.Present or Attendance.SteppedOut } seat ? seat : null;
+    public MeetingSeat? Mine => ActsFor is not { } spoken ? Session?.Roll.SeatOf(Me) : IsClerk && Session?.Roll.Find(spoken) is { Attendance: Attendance.Present or Attendance.SteppedOut } seat ? seat : null;
 
     /// <summary>"You are", or "Mayor, Davis is" while the clerk enters for them.</summary>
     public string YouAre => ActsFor is not null && Mine is { } seat ? $"{NameOf(seat)} is" : "You are";
 
     /// <summary>The open roll call waits for this person's own ballot.</summary>
     public bool OwesBallot => ActsFor is null && !IsRecused && Session is { Vote: { Method: Voting.VoteMethod.RollCall, TakenOnPaper: null } vote } && Mine is { Attendance: Attendance.Present } seat
-        && !vote.Successors.ContainsKey(seat.Seat.Holder)
-        && View.BallotOf(vote.Vote, seat.Seat.Holder) is null && !MeetingDecider.OnlyBreaksTies(Session, vote, seat);
+        && !vote.Successors.ContainsKey(seat.Holder)
+        && View.BallotOf(vote.Vote, seat.Holder) is null && !Teller.OnlyBreaksTies(Session, vote, seat);
 
     /// <summary>Who acts on this page: this person, or the member for whom the clerk enters.</summary>
     public MemberId Acting => ActsFor is null ? Me : Mine?.Occupant ?? Me;
 
     /// <summary>The seat that this person holds or may take as its alternate, where they don't sit.</summary>
     public MeetingSeat? Offered => Mine is not null || !IsSitting ? null
-        : Session!.Find(Me) ?? Session.Seats.Values.FirstOrDefault(seat => seat.Seat.Alternates.Contains(Me) && !Session.TakesPart(seat));
+        : Session!.Roll.Find(Me) ?? Session.Roll.Seats.Values.FirstOrDefault(seat => seat.Seat.Alternates.Contains(Me) && !Session.TakesPart(seat));
 
     /// <summary>What the rules of order say against an act of the one who presides, for this person; null when it is in order.</summary>
     public string? Against(Voting.Act act) => Parliamentarian.Against(Session!, Me, Mine, Voting.Move.Of(act))?.Sentence;
 
-    public bool Presides => Session?.Presiding == Me && MayPreside;
+    public bool Presides => Session?.Roll.Presiding == Me && MayPreside;
     public bool MayPreside => MeetingRights.MayPreside(Me, Standing, Plan.Group, Session);
     public bool KeepsRoll => MeetingRights.MayKeepRoll(Me, Standing, Plan.Group, Session);
     public bool Keeps => MeetingRights.MayKeep(Standing, Plan.Group);
@@ -67,7 +67,7 @@ public sealed record Room(
     public AgendaItem? Item => Session?.Item is { } item ? Plan.Find(item) : null;
 
     /// <summary>An item is up, done with, or on the floor: its place on the agenda is fixed.</summary>
-    public bool IsTaken(int item) => Session is { } session && (session.Item == item || session.Finished.Contains(item) || session.Motions.Any(motion => motion.Covers.Contains(item)));
+    public bool IsTaken(int item) => Session?.Business.HasTakenUp(item) == true;
 
     /// <summary>The bill's number, or the item's title, as people call what is up.</summary>
     public string Subject => Item is { } item ? item.BillNumber ?? item.Text.Title : "this";
@@ -87,9 +87,9 @@ public sealed record Room(
     /// <summary>The division of a seat, or where it comes from instead.</summary>
     public string DivisionOf(MemberId seat) => Divisions.GetValueOrDefault(seat.Value, "At large");
 
-    public string NameOf(MeetingSeat seat) => seat.Called ?? Names.GetValueOrDefault(seat.Seat.Holder.Value, seat.Seat.Holder.Value);
+    public string NameOf(MeetingSeat seat) => seat.Called ?? Names.GetValueOrDefault(seat.Holder.Value, seat.Holder.Value);
 
-    public string NameOf(MemberId seat) => Session?.FindEver(seat) is { } now ? NameOf(now) : Names.GetValueOrDefault(seat.Value, seat.Value);
+    public string NameOf(MemberId seat) => Session?.Roll.FindEver(seat) is { } now ? NameOf(now) : Names.GetValueOrDefault(seat.Value, seat.Value);
 
     /// <summary>Someone who sits here, by who they are.</summary>
     public string NameOfMember(MemberId member) => View.Attendance.FirstOrDefault(seat => seat.Occupant == member) is { } seat ? NameOf(seat) : Names.GetValueOrDefault(member.Value, member.Value);

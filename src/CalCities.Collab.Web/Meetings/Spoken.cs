@@ -19,19 +19,19 @@ internal sealed record Spoken(int Vote, VoteMethod? Method, int Quarter, string 
         var result = (last?.Vote.Vote ?? 0, last?.Voided is not null);
         // What was decided before the page was opened is no news.
         before ??= Nothing with { Result = result };
-        if (session is { AsksRecusals: true, Vote: null, Floor.Item.Kind: ItemKind.Action or ItemKind.Consent })
-            return new(session.LastVote, null, 0, $"{room.Subject} is called. If you have an interest in it, say so now.", result);
+        if (session is { Business.AsksRecusals: true, Vote: null, Business.IsForAction: true })
+            return new(session.Votes.LastVote, null, 0, $"{room.Subject} is called. If you have an interest in it, say so now.", result);
         if (session.Vote is not { } vote)
             return last is null || result == before.Result ? before : new(last.Vote.Vote, null, 0, $"Vote {last.Vote.Vote}: {ResultWords.Of(last)}. {MotionText.Meaning(room.Plan, session, last)}", result);
 
-        var present = session.Voting(vote).Count();
-        var (told, quarter) = (session.Voting(vote).Count(seat => vote.Ballots.ContainsKey(seat.Seat.Holder.Value) || vote.Silent.ContainsKey(seat.Seat.Holder.Value)), 0);
+        var present = Teller.Voters(session, vote).Count();
+        var (told, quarter) = (Teller.Voters(session, vote).Count(seat => vote.Ballots.ContainsKey(seat.Holder.Value) || vote.Silent.ContainsKey(seat.Holder.Value)), 0);
         if (!room.View.IsCut && present > 0)
             quarter = 4 * told / present;
         return before.Method is not null && (before.Vote, before.Method, before.Quarter) == (vote.Vote, vote.Method, quarter) ? before
             : new(vote.Vote, vote.Method, quarter, quarter == 0
                 ? string.Create(CultureInfo.InvariantCulture, $"Vote {vote.Vote} is open. {MeetingWords.Of(vote.Method)}.")
-                : string.Create(CultureInfo.InvariantCulture, $"{told} of {present} in; {MeetingDecider.WhyOf(session, vote).NeededWith(room.View.Awaited.Length)} needed; {(session.HasQuorum ? "quorum holds" : "there is no quorum")}."), result);
+                : string.Create(CultureInfo.InvariantCulture, $"{told} of {present} in; {Teller.WhyOf(session, vote).NeededWith(room.View.Awaited.Length)} needed; {(session.HasQuorum ? "quorum holds" : "there is no quorum")}."), result);
     }
 }
 

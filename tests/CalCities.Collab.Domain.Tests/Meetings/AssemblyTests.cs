@@ -27,7 +27,7 @@ public sealed class AssemblyTests
     public void The_denominator_is_the_member_cities_whether_they_have_a_delegate_or_not()
     {
         var session = InSession.Now();
-        Assert.Equal((5, 5, 3, 3), (session.AllSeats, session.Filled, session.QuorumNeeded, session.Attending));
+        Assert.Equal((5, 5, 3, 3), (session.Roll.AllSeats, session.Roll.Filled, session.QuorumNeeded, session.Attending));
         var voted = Put(InSession).Do(Davis, Votes(Davis, Choice.Yes)).Do(Ojai, Votes(Ojai, Choice.Yes)).Do(Arcata, Votes(Arcata, Choice.Abstain)).Do(President, new MeetingCommand.CloseVote(1));
 
         var why = voted.Now().Results[^1].Why!;
@@ -39,7 +39,7 @@ public sealed class AssemblyTests
 
     [Fact]
     public void Who_was_seated_before_cities_had_votes_is_not_on_the_roll_beside_them() =>
-        Assert.Equal((null, 3), (InSession.Now().Find(SeatedBefore), InSession.Now().Seats.Count));
+        Assert.Equal((null, 3), (InSession.Now().Roll.Find(SeatedBefore), InSession.Now().Roll.Seats.Count));
 
     [Fact]
     public void A_city_has_one_ballot_whoever_sits_for_it_and_a_newcomer_may_only_change_it()
@@ -59,7 +59,7 @@ public sealed class AssemblyTests
     public void Who_leads_the_Board_presides_without_a_vote_and_a_delegate_does_not()
     {
         var open = Put(InSession);
-        Assert.Equal(President.Member, open.Now().Presiding);
+        Assert.Equal(President.Member, open.Now().Roll.Presiding);
         Assert.Equal(MeetingRefusals.NotYourSeat, open.RefusalOf(President, Votes(Davis, Choice.No)));
         Assert.Equal(MeetingRefusals.NoSuchSeat.Code, open.RefusalOf(Clerk, new MeetingCommand.Cast(1, President.Member, Choice.No, 1))!.Code);
         Assert.Equal(MeetingRefusals.OnlyTheChairPresides, open.RefusalOf(Davis, new MeetingCommand.CloseVote(1)));

@@ -17,7 +17,7 @@ public sealed class ItemTests
     public void Calling_an_item_asks_for_recusals_first_and_they_are_late_once_the_chair_has_gone_on()
     {
         MeetingCommand.Recuse recuse = new(Ana.Member, 4, "Owns a landfill");
-        Assert.True(OnSb54.Now().AsksRecusals);
+        Assert.True(OnSb54.Now().Business.AsksRecusals);
         bool IsLate(FakeMeeting meeting) => Assert.IsType<MeetingEvent.Recused>(Assert.Single(meeting.When(recuse, Ana).Decision.Events)).IsLate;
 
         Assert.False(IsLate(InSession));
@@ -41,13 +41,13 @@ public sealed class ItemTests
         var recused = amended.Do(Ana, new MeetingCommand.Recuse(Ana.Member, 4, "Owns a landfill"));
         var view = recused.View();
 
-        Assert.Equal([new LateRecusal(Ana.Member, "Mayor, Arcata", 4, "Owns a landfill")], recused.Now().Late);
+        Assert.Equal([new LateRecusal(Ana.Member, "Mayor, Arcata", 4, "Owns a landfill")], recused.Now().Roll.Late);
         Assert.Equal([(1, Ana.Member), (2, Ana.Member)], view.BallotsOf(Ana.Member, 4));
         Assert.True(view.BallotOf(1, Ana.Member)!.IsRecusedSince);
         Assert.True(view.BallotOf(2, Ana.Member)!.IsRecusedSince);
         Assert.False(view.BallotOf(1, Ben.Member)!.IsRecusedSince);
         Assert.EndsWith("declared late: Owns a landfill (voted on it before, in vote 1: marked there)", view.Record[^1].Text, StringComparison.Ordinal);
-        Assert.Empty(OnSb54.Do(Chair, new MeetingCommand.OpenStage(Stage.Report)).Do(Ana, new MeetingCommand.Recuse(Ana.Member, 4, "x")).Do(Chair, new MeetingCommand.FinishItem()).Now().Late);
+        Assert.Empty(OnSb54.Do(Chair, new MeetingCommand.OpenStage(Stage.Report)).Do(Ana, new MeetingCommand.Recuse(Ana.Member, 4, "x")).Do(Chair, new MeetingCommand.FinishItem()).Now().Roll.Late);
     }
 
     [Fact]
@@ -86,8 +86,8 @@ public sealed class ItemTests
         var asked = InSession.Do(Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)).Do(Ben, new MeetingCommand.AskToSpeak(Ben.Member, Side.Question)).Do(Clerk, new MeetingCommand.AddSpeaker("A resident", ""));
         var called = asked.Do(Ben, new MeetingCommand.Recuse(Ben.Member, 4, "Owns a landfill")).Do(Chair, CallSb54);
 
-        Assert.Equal(["Mayor, Arcata", "A resident"], called.Now().Speakers.Select(speaker => speaker.Name));
-        Assert.Empty(called.Do(Chair, new MeetingCommand.CallItem(1)).Now().Speakers);
+        Assert.Equal(["Mayor, Arcata", "A resident"], called.Now().Speakers.Waiting.Select(speaker => speaker.Name));
+        Assert.Empty(called.Do(Chair, new MeetingCommand.CallItem(1)).Now().Speakers.Waiting);
     }
 
     [Fact]
@@ -97,7 +97,7 @@ public sealed class ItemTests
             .Do(Ana, Moves(Ana, MotionKind.OffAgenda)).Do(Ben, new MeetingCommand.SecondMotion(1, Ben.Member)).Do(Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall))
             .AllVote(1, 1, [.. Seated.Select(person => (person, Choice.Yes))]).Do(Chair, new MeetingCommand.CloseVote(1));
         var again = heard.Do(Chair, new MeetingCommand.CallItem(1)).Do(Chair, new MeetingCommand.CallItem(5));
-        Assert.Equal((true, true), (again.Now().Floor.Item!.Found, again.Now().Floor.Item!.CommentHeard));
+        Assert.Equal((true, true), (again.Now().Business.Up!.IsFound, again.Now().Business.Up!.IsCommentHeard));
         again.Do(Ana, Moves(Ana, MotionKind.Main));
     }
 
@@ -126,10 +126,10 @@ public sealed class ItemTests
         voting.When(new MeetingCommand.PullItem(3, Cal.Member), Cal).ThenRefused(MeetingRefusals.NotConsent);
         // The calendar was called by an item that is pulled: this one is not done with it.
         var adopted = voting.AllVote(1, 1, [.. Seated.Select(person => (person, Choice.Yes))]).Do(Chair, new MeetingCommand.CloseVote(1)).Do(Chair, new MeetingCommand.FinishItem());
-        Assert.Equal([3], adopted.Now().Finished);
+        Assert.Equal([3], adopted.Now().Business.Finished);
         // With nothing left on it, the item that was called is up by itself: who is recused from it is out.
         var alone = moved.Do(Ana, new MeetingCommand.Recuse(Ana.Member, 2, "An interest")).Do(Ben, new MeetingCommand.PullItem(2, Ben.Member)).Do(Ben, new MeetingCommand.PullItem(3, Ben.Member));
-        Assert.Equal((ItemKind.Action, true), (alone.Now().Floor.Item!.Kind, alone.Now().IsOut(Ana.Member)));
+        Assert.Equal((ItemKind.Action, true), (alone.Now().Business.Up!.Kind, alone.Now().IsOut(Ana.Member)));
     }
 
     [Fact]
@@ -155,7 +155,7 @@ public sealed class ItemTests
         var again = Adopted(InSession.Do(Chair, new MeetingCommand.CallItem(2))).Do(Ben, Moves(Ben, MotionKind.Reconsider)).Do(Cal, new MeetingCommand.SecondMotion(2, Cal.Member))
             .Do(Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall)).AllVote(2, 1, [.. Seated.Select(person => (person, Choice.Yes))]).Do(Chair, new MeetingCommand.CloseVote(2));
         Assert.Equal([2, 3], again.Do(Ana, Moves(Ana, MotionKind.Main)).Now().Top!.Covers);
-        Assert.Equal([2, 3], again.Do(Chair, new MeetingCommand.VoidVote(2, "Miscounted")).Now().Finished);
+        Assert.Equal([2, 3], again.Do(Chair, new MeetingCommand.VoidVote(2, "Miscounted")).Now().Business.Finished);
     }
 
     [Fact]
@@ -225,7 +225,7 @@ public sealed class ItemTests
             Assert.Equal([2], again.Now().Top!.Covers);
             // An old log doesn't say what had been pulled, and is read as before.
             Assert.Equal([2, 3], moved.Do(Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall)).GivenBy(Chair, new MeetingEvent.VoteClosed(2, again.Now().Results[^1].Why!)).Now().Top!.Covers);
-            Assert.Equal([2], again.Do(Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall)).AllVote(3, 2, [.. Seated.Select(person => (person, Choice.Yes))]).Do(Chair, new MeetingCommand.CloseVote(3)).Now().Finished);
+            Assert.Equal([2], again.Do(Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall)).AllVote(3, 2, [.. Seated.Select(person => (person, Choice.Yes))]).Do(Chair, new MeetingCommand.CloseVote(3)).Now().Business.Finished);
         }
 
         Assert.Equal("NothingDecided", down.Do(Ana, new MeetingCommand.PullItem(3, Ana.Member)).Do(Ana, new MeetingCommand.PullItem(2, Ana.Member)).RefusalOf(Ana, reconsider)?.Code);
@@ -249,7 +249,7 @@ public sealed class ItemTests
         var recess = InSession.Do(Ana, new MeetingCommand.Recuse(Ana.Member, 2, "An interest")).Do(Ben, new MeetingCommand.PullItem(3, Ben.Member)).Do(Chair, new MeetingCommand.CallItem(2))
             .Do(Ben, Moves(Ben, MotionKind.Recess)).Do(Cal, new MeetingCommand.SecondMotion(1, Cal.Member));
         var voided = Taken(recess, 1, 1, Choice.No).Do(Cal, new MeetingCommand.PullItem(2, Cal.Member)).Do(Chair, new MeetingCommand.VoidVote(1, "Miscounted"));
-        Assert.Equal((ItemKind.Action, true), (voided.Now().Floor.Item!.Kind, voided.Now().IsOut(Ana.Member)));
+        Assert.Equal((ItemKind.Action, true), (voided.Now().Business.Up!.Kind, voided.Now().IsOut(Ana.Member)));
     }
 
     [Fact]
@@ -258,9 +258,9 @@ public sealed class ItemTests
         // Without Ana and Ben there are three for item 2, and four are a quorum.
         var recused = new[] { Ana, Ben }.Aggregate(InSession, (meeting, person) => meeting.Do(person, new MeetingCommand.Recuse(person.Member, 2, "An interest")));
         var finished = Adopted(recused.Do(Chair, new MeetingCommand.CallItem(2))).Do(Chair, new MeetingCommand.FinishItem());
-        Assert.Equal([3], finished.Now().Finished);
+        Assert.Equal([3], finished.Now().Business.Finished);
         // Taken up by itself, the chair is done with it whatever came of it.
-        Assert.Equal([2, 3], finished.Do(Chair, new MeetingCommand.CallItem(2)).Do(Chair, new MeetingCommand.FinishItem()).Now().Finished);
+        Assert.Equal([2, 3], finished.Do(Chair, new MeetingCommand.CallItem(2)).Do(Chair, new MeetingCommand.FinishItem()).Now().Business.Finished);
     }
 
     [Fact]
@@ -278,7 +278,7 @@ public sealed class ItemTests
         var called = Opened(RollOf(EqGroup with { Rules = EqGroup.Rules with { Tie = TieRule.VoteAgainWithin48Hours } })).Do(Chair, new MeetingCommand.CallItem(2));
         var tied = Adopted(called.Do(Ana, new MeetingCommand.Except(3, Ana.Member, Choice.No)).Do(Ben, new MeetingCommand.Except(3, Ben.Member, Choice.No)).Do(Cal, new MeetingCommand.Except(3, Cal.Member, Choice.Abstain)));
         Assert.Equal(VoteOutcome.Rejected, Assert.Single(tied.Now().Results[0].Apart).Why.Outcome);
-        Assert.Equal([2, 3], tied.Now().Finished);
+        Assert.Equal([2, 3], tied.Now().Business.Finished);
     }
 
     [Fact]
@@ -326,7 +326,7 @@ public sealed class ItemTests
     public void Who_doesnt_answer_is_skipped_and_waits_behind_the_others()
     {
         var asked = OnSb54.Do(Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)).Do(Ben, new MeetingCommand.AskToSpeak(Ben.Member, Side.Against)).Do(Cal, new MeetingCommand.AskToSpeak(Cal.Member, Side.PointOfOrder));
-        int[] Order(FakeMeeting meeting) => [.. meeting.Now().Speakers.Select(speaker => speaker.Speaker)];
+        int[] Order(FakeMeeting meeting) => [.. meeting.Now().Speakers.Waiting.Select(speaker => speaker.Speaker)];
         Assert.Equal([3, 1, 2], Order(asked));
         var skipped = asked.Do(Chair, new MeetingCommand.SkipSpeaker(1));
         Assert.Equal([3, 2, 1], Order(skipped));
@@ -342,12 +342,12 @@ public sealed class ItemTests
     {
         OnSb54.When(new MeetingCommand.LimitSpeeches(120), Chair).ThenRecorded(new MeetingEvent.SpeechesLimited(120));
         OnSb54.When(new MeetingCommand.LimitSpeeches(180), Chair).ThenNothing();
-        OnSb54.When(new MeetingCommand.LimitSpeeches(MeetingDecider.MinSpeechSeconds - 1), Chair).ThenRefused(MeetingRefusals.BadSeconds);
+        OnSb54.When(new MeetingCommand.LimitSpeeches(MeetingLimits.MinSpeechSeconds - 1), Chair).ThenRefused(MeetingRefusals.BadSeconds);
         OnSb54.When(new MeetingCommand.LimitSpeeches(120), Clerk).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
-        Assert.Equal(120, OnSb54.Do(Chair, new MeetingCommand.LimitSpeeches(120)).Do(Chair, new MeetingCommand.CallItem(1)).Now().SpeechSeconds);
+        Assert.Equal(120, OnSb54.Do(Chair, new MeetingCommand.LimitSpeeches(120)).Do(Chair, new MeetingCommand.CallItem(1)).Now().Speakers.SpeechSeconds);
         var added = OnSb54.Do(Clerk, new MeetingCommand.AddSpeaker("A presenter", "Water Board") { Seconds = 600 });
-        Assert.Equal(600, Assert.Single(added.Now().Speakers).Seconds);
-        OnSb54.When(new MeetingCommand.AddSpeaker("A presenter", "") { Seconds = MeetingDecider.MaxSpeechSeconds + 1 }, Clerk).ThenRefused(MeetingRefusals.BadSeconds);
+        Assert.Equal(600, Assert.Single(added.Now().Speakers.Waiting).Seconds);
+        OnSb54.When(new MeetingCommand.AddSpeaker("A presenter", "") { Seconds = MeetingLimits.MaxSpeechSeconds + 1 }, Clerk).ThenRefused(MeetingRefusals.BadSeconds);
     }
 
     [Fact]
@@ -403,7 +403,7 @@ public sealed class ItemTests
         Assert.Equal("NotForAction", Appealed(Choice.Yes).RefusalOf(Ana, Moves(Ana, MotionKind.Main))?.Code);
         Assert.Null(Appealed(Choice.No).RefusalOf(Ana, Moves(Ana, MotionKind.Main)));
         var voided = Appealed(Choice.Yes).Do(Chair, new MeetingCommand.VoidVote(1, "Miscounted"));
-        Assert.Equal((true, "OnTheFloor"), (voided.Now().Ruling!.IsWellTaken, voided.RefusalOf(Ana, Moves(Ana, MotionKind.Main))?.Code));
+        Assert.Equal((true, "OnTheFloor"), (voided.Now().Business.Ruling!.IsWellTaken, voided.RefusalOf(Ana, Moves(Ana, MotionKind.Main))?.Code));
     }
 
     [Fact]
@@ -417,7 +417,7 @@ public sealed class ItemTests
                      appealed.Do(Cal, new MeetingCommand.SecondMotion(1, Cal.Member)).Do(Ana, new MeetingCommand.RaisePoint(Ana.Member, "Nobody can hear")).Do(Chair, new MeetingCommand.RuleOnPoint(true, "So it is")),
                  })
         {
-            Assert.Equal(appealed.Now().Ruling, ruled.Now().Ruling);
+            Assert.Equal(appealed.Now().Business.Ruling, ruled.Now().Business.Ruling);
             Assert.Equal("NotForAction", Taken(ruled, 1, 1).RefusalOf(Ana, Moves(Ana, MotionKind.Main))?.Code);
         }
     }
@@ -449,11 +449,11 @@ public sealed class ItemTests
         var named = open.Do(Ana, mayor);
         named.When(mayor with { Name = "the mayor of ojai" }, Ana).ThenNothing();
         Assert.Equal("NominationsOpen", named.RefusalOf(Ana, Moves(Ana, MotionKind.Main))?.Code);
-        Assert.Equal(["The Mayor of Ojai"], named.Do(Chair, new MeetingCommand.CloseNominations()).Do(Ana, Moves(Ana, MotionKind.Main)).Now().Nominees);
+        Assert.Equal(["The Mayor of Ojai"], named.Do(Chair, new MeetingCommand.CloseNominations()).Do(Ana, Moves(Ana, MotionKind.Main)).Now().Business.Nominees);
         var closed = named.Do(Ben, Moves(Ben, MotionKind.CloseNominations)).Do(Cal, new MeetingCommand.SecondMotion(1, Cal.Member)).Do(Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall))
             .AllVote(1, 1, [.. Seated.Select(person => (person, Choice.Yes))]).Do(Chair, new MeetingCommand.CloseVote(1));
         Assert.Equal("NoNominations", closed.RefusalOf(Ben, mayor with { Seat = Ben.Member, Name = "One more" })?.Code);
-        var full = Enumerable.Range(0, MeetingDecider.MaxNominees).Aggregate(open, (meeting, number) => meeting.Do(Ana, mayor with { Name = $"Nominee {number}" }));
+        var full = Enumerable.Range(0, MeetingLimits.MaxNominees).Aggregate(open, (meeting, number) => meeting.Do(Ana, mayor with { Name = $"Nominee {number}" }));
         full.When(mayor, Ana).ThenRefused(MeetingRefusals.TooManyNominees);
     }
 }

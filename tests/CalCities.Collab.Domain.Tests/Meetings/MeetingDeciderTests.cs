@@ -33,10 +33,10 @@ public sealed class MeetingDeciderTests
         MeetingCommand.Schedule good = new(Eq, "June", false, Starts, Hall);
         Nothing.When(good with { Group = new GroupId("air") }, Staff).ThenRefused(MeetingRefusals.NoSuchGroup);
         Nothing.When(good with { Title = " " }, Chair).ThenRefused(MeetingRefusals.BadTitle);
-        Nothing.When(good with { Title = new string('t', MeetingDecider.MaxTitleLength + 1) }, Chair).ThenRefused(MeetingRefusals.BadTitle);
-        Nothing.Do(Chair, good with { Title = new string('t', MeetingDecider.MaxTitleLength) });
+        Nothing.When(good with { Title = new string('t', MeetingLimits.MaxTitleLength + 1) }, Chair).ThenRefused(MeetingRefusals.BadTitle);
+        Nothing.Do(Chair, good with { Title = new string('t', MeetingLimits.MaxTitleLength) });
         Nothing.When(good with { Starts = By.Start.AddSeconds(-1) }, Chair).ThenRefused(MeetingRefusals.InThePast);
-        foreach (var place in new[] { new Place("", "", "", "", true), Hall with { Video = "http://example.org" }, Hall with { Video = "javascript:alert(1)" }, Hall with { Address = new string('a', MeetingDecider.MaxPlaceLength + 1) } })
+        foreach (var place in new[] { new Place("", "", "", "", true), Hall with { Video = "http://example.org" }, Hall with { Video = "javascript:alert(1)" }, Hall with { Address = new string('a', MeetingLimits.MaxPlaceLength + 1) } })
             Nothing.When(good with { Place = place }, Chair).ThenRefused(MeetingRefusals.BadPlace);
         Nothing.Do(Chair, good with { Place = new Place("", "", "https://example.org/meet", "", true) });
         Nothing.Do(Chair, good with { Place = new Place("", "", "", "916 555 0100", true) });
@@ -93,7 +93,7 @@ public sealed class MeetingDeciderTests
         Scheduled.When(new MeetingCommand.AddItem(Item(ItemKind.Action, "?", new BillId("202520260AB9999"))), Chair).ThenRefused(MeetingRefusals.NoSuchBill);
         Scheduled.When(new MeetingCommand.AddItem(Item(ItemKind.Action, "x") with { Recommends = new MotionWords(Position.SupportIfAmended, "", "") }), Chair).ThenRefused(MeetingRefusals.BadWords);
         Scheduled.When(new MeetingCommand.AddItem(Item(ItemKind.Action, "x") with { Attachments = [new Attachment("Packet", "ftp://x")] }), Chair).ThenRefused(MeetingRefusals.BadAttachment);
-        Scheduled.When(new MeetingCommand.AddItem(Item(ItemKind.Action, "x") with { Attachments = [.. Enumerable.Repeat(new Attachment("P", "https://x.org"), MeetingDecider.MaxAttachments + 1)] }), Chair)
+        Scheduled.When(new MeetingCommand.AddItem(Item(ItemKind.Action, "x") with { Attachments = [.. Enumerable.Repeat(new Attachment("P", "https://x.org"), MeetingLimits.MaxAttachments + 1)] }), Chair)
             .ThenRefused(MeetingRefusals.BadAttachment);
         Assert.Equal("SB 54", Posted.Plan().Find(4)!.BillNumber);
         Posted.When(new MeetingCommand.ChangeItem(9, Item(ItemKind.Action, "x")), Chair).ThenRefused(MeetingRefusals.NoSuchItem);
@@ -103,7 +103,7 @@ public sealed class MeetingDeciderTests
         Posted.When(new MeetingCommand.RemoveItem(5), Staff).ThenRecorded(new MeetingEvent.ItemRemoved(5));
         OnSb54.When(new MeetingCommand.RemoveItem(4), Chair).ThenRefused(MeetingRefusals.ItemDone);
         OnSb54.Do(Chair, new MeetingCommand.FinishItem()).When(new MeetingCommand.ChangeItem(4, Item(ItemKind.Action, "x")), Chair).ThenRefused(MeetingRefusals.ItemDone);
-        var full = Enumerable.Range(0, MeetingDecider.MaxItems).Aggregate(Scheduled, (meeting, _) => meeting.Do(Chair, new MeetingCommand.AddItem(Item(ItemKind.Action, "x"))));
+        var full = Enumerable.Range(0, MeetingLimits.MaxItems).Aggregate(Scheduled, (meeting, _) => meeting.Do(Chair, new MeetingCommand.AddItem(Item(ItemKind.Action, "x"))));
         full.When(new MeetingCommand.AddItem(Item(ItemKind.Action, "x")), Chair).ThenRefused(MeetingRefusals.TooManyItems);
     }
 
@@ -154,11 +154,11 @@ public sealed class MeetingDeciderTests
     [Fact]
     public void What_was_posted_in_time_stays_noticed_however_often_the_agenda_is_revised_afterwards()
     {
-        var revised = Enumerable.Range(0, MeetingDecider.MaxPostings + 1).Aggregate(Posted, (meeting, _) => meeting.At(Starts.AddHours(-1))
+        var revised = Enumerable.Range(0, MeetingLimits.MaxPostings + 1).Aggregate(Posted, (meeting, _) => meeting.At(Starts.AddHours(-1))
             .Do(Clerk, new MeetingCommand.AddItem(Item(ItemKind.Action, "Another late matter"))).Do(Clerk, new MeetingCommand.PostAgenda()));
 
         Assert.Equal([1, 2, 3, 4], revised.Plan().Posted);
-        Assert.Equal((1, MeetingDecider.MaxPostings), (revised.Plan().Postings[0].Revision, revised.Plan().Postings.Length));
+        Assert.Equal((1, MeetingLimits.MaxPostings), (revised.Plan().Postings[0].Revision, revised.Plan().Postings.Length));
     }
 
     [Theory]
@@ -203,7 +203,7 @@ public sealed class MeetingDeciderTests
         Posted.When(new MeetingCommand.CheckIn(Ana.Member, Ana.Member, false), Ana).ThenRefused(MeetingRefusals.NotSitting);
         InSession.When(new MeetingCommand.OpenRoll(Eq), Chair).ThenRefused(MeetingRefusals.BegunAlready);
         var again = RollOpen.Do(Ana, new MeetingCommand.CheckIn(Ana.Member, Ana.Member, true)).Do(Clerk, new MeetingCommand.OpenRoll(Eq));
-        Assert.Equal((Attendance.Present, Ana.Member), (again.Now().Find(Ana.Member)!.Attendance, again.Now().Find(Ana.Member)!.Occupant));
+        Assert.Equal((Attendance.Present, Ana.Member), (again.Now().Roll.Find(Ana.Member)!.Attendance, again.Now().Roll.Find(Ana.Member)!.Occupant));
     }
 
     [Fact]
@@ -244,9 +244,9 @@ public sealed class MeetingDeciderTests
     public void Who_was_checked_in_by_mistake_before_the_call_to_order_has_not_attended()
     {
         var mistaken = RollOpen.Do(Clerk, new MeetingCommand.CheckIn(Ana.Member, Ana.Member, true)).Do(Clerk, new MeetingCommand.Leave(Ana.Member));
-        Assert.Equal(RollOpen.Now().Find(Ana.Member), mistaken.Now().Find(Ana.Member));
+        Assert.Equal(RollOpen.Now().Roll.Find(Ana.Member), mistaken.Now().Roll.Find(Ana.Member));
         Assert.Equal("Mayor, Arcata left (entered by the clerk)", mistaken.View().Record[^1].Text);
-        Assert.Equal("Mayor, Arcata", InSession.Do(Clerk, new MeetingCommand.Leave(Ana.Member)).Now().Find(Ana.Member)!.Called);
+        Assert.Equal("Mayor, Arcata", InSession.Do(Clerk, new MeetingCommand.Leave(Ana.Member)).Now().Roll.Find(Ana.Member)!.Called);
     }
 
     [Fact]
@@ -254,8 +254,8 @@ public sealed class MeetingDeciderTests
     {
         MeetingCommand.Leave neverWas = new(Ana.Member) { WasMistaken = true };
         var mistaken = InSession.Do(Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)).Do(Clerk, neverWas);
-        Assert.Equal(RollOpen.Now().Find(Ana.Member), mistaken.Now().Find(Ana.Member));
-        Assert.Empty(mistaken.Now().Speakers);
+        Assert.Equal(RollOpen.Now().Roll.Find(Ana.Member), mistaken.Now().Roll.Find(Ana.Member));
+        Assert.Empty(mistaken.Now().Speakers.Waiting);
         Assert.Equal("Mayor, Arcata had been checked in by mistake (entered by the clerk)", mistaken.View().Record[^1].Text);
 
         var consent = Debated.Do(Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent)).At(By.Start.AddHours(1)).Do(Chair, new MeetingCommand.CloseVote(1));
@@ -271,7 +271,7 @@ public sealed class MeetingDeciderTests
         var open = RollOf(assembly, new Actor.Person(Ben.Member, Ben.Standing with { City = "Arcata" }));
         open.When(new MeetingCommand.CheckIn(Cal.Member, Alternate.Member, false), Alternate).ThenRefused(MeetingRefusals.NotItsAlternate);   // of another city
         var sits = open.Do(Alternate, new MeetingCommand.CheckIn(Ana.Member, Alternate.Member, false));
-        Assert.Equal(Alternate.Member, sits.Now().Find(Ana.Member)!.Occupant);
+        Assert.Equal(Alternate.Member, sits.Now().Roll.Find(Ana.Member)!.Occupant);
         sits.When(new MeetingCommand.CheckIn(Ben.Member, Alternate.Member, false), Alternate).ThenRefused(MeetingRefusals.SeatedElsewhere);
         sits.Do(Alternate, new MeetingCommand.Leave(Ana.Member)).Do(Alternate, new MeetingCommand.CheckIn(Ben.Member, Alternate.Member, false));
     }
@@ -367,7 +367,7 @@ public sealed class MeetingDeciderTests
         var led = Few(Ana, Ben, Cal).Do(Clerk, new MeetingCommand.NameProTem(Ana.Member)).Do(Ana, new MeetingCommand.CallToOrder()).Do(Ana, new MeetingCommand.CallItem(4));
         led.Do(Ana, new MeetingCommand.AddSpeaker("A resident", "")).Do(Ana, new MeetingCommand.TakeOffList(1)).Do(Ana, new MeetingCommand.StepOut(Cal.Member)).Do(Ana, new MeetingCommand.CheckIn(Cal.Member, Cal.Member, true));
         var moved = led.Do(Ana, Moves(Ben, MotionKind.Main, SupportIt)).Do(Ana, new MeetingCommand.SecondMotion(1, Cal.Member));
-        Assert.Empty(moved.Do(Ana, new MeetingCommand.WithdrawMotion(1)).Now().Motions);
+        Assert.Empty(moved.Do(Ana, new MeetingCommand.WithdrawMotion(1)).Now().Business.Motions);
 
         var voting = moved.Do(Ana, new MeetingCommand.OpenVote(1, VoteMethod.RollCall)).AllVote(1, 1, (Ana, Choice.Yes), (Ben, Choice.Yes));
         voting.Do(Ana, new MeetingCommand.MarkSilent(1, Cal.Member, Silence.Unreachable)).Do(Ana, new MeetingCommand.CloseVote(1));
@@ -426,7 +426,7 @@ public sealed class MeetingDeciderTests
         OnSb54.Do(Chair, new MeetingCommand.OpenStage(Stage.Report)).When(new MeetingCommand.OpenStage(Stage.Report), Chair).ThenNothing();
         Assert.Equal("NoItem", InSession.RefusalOf(Chair, new MeetingCommand.OpenStage(Stage.Debate))?.Code);
         OnSb54.When(new MeetingCommand.OpenStage((Stage)9), Chair).ThenRefused(MeetingRefusals.NotNow);
-        Assert.True(OnSb54.Do(Chair, new MeetingCommand.OpenStage(Stage.PublicComment)).Now().Floor.Item!.CommentHeard);
+        Assert.True(OnSb54.Do(Chair, new MeetingCommand.OpenStage(Stage.PublicComment)).Now().Business.Up!.IsCommentHeard);
     }
 
     // Speakers
@@ -440,11 +440,11 @@ public sealed class MeetingDeciderTests
         closed.When(new MeetingCommand.CloseList(), Chair).ThenNothing();
         Assert.Equal("ListIsClosed", closed.RefusalOf(Cal, new MeetingCommand.AskToSpeak(Cal.Member, Side.For))?.Code);
         var point = closed.Do(Cal, new MeetingCommand.AskToSpeak(Cal.Member, Side.PointOfOrder));
-        Assert.Equal(["m3", "m1", "m2"], point.Now().Speakers.Select(speaker => speaker.Seat!.Value.Value));
+        Assert.Equal(["m3", "m1", "m2"], point.Now().Speakers.Waiting.Select(speaker => speaker.Seat!.Value.Value));
         closed.Do(Chair, new MeetingCommand.OpenList()).Do(Cal, new MeetingCommand.AskToSpeak(Cal.Member, Side.For)).When(new MeetingCommand.OpenList(), Chair).ThenNothing();
         OnSb54.When(new MeetingCommand.AskToSpeak(Ana.Member, Side.For), Ben).ThenRefused(MeetingRefusals.NotYourSeat);
         OnSb54.Do(Ana, new MeetingCommand.StepOut(Ana.Member)).When(new MeetingCommand.AskToSpeak(Ana.Member, Side.For), Ana).ThenRefused(MeetingRefusals.NotPresent);
-        Assert.Empty(asked.Do(Ana, new MeetingCommand.Leave(Ana.Member)).Do(Ben, new MeetingCommand.Recuse(Ben.Member, 4, "x")).Now().Speakers);
+        Assert.Empty(asked.Do(Ana, new MeetingCommand.Leave(Ana.Member)).Do(Ben, new MeetingCommand.Recuse(Ben.Member, 4, "x")).Now().Speakers.Waiting);
     }
 
     [Fact]
@@ -454,17 +454,17 @@ public sealed class MeetingDeciderTests
         OnSb54.When(new MeetingCommand.AddSpeaker("A resident", ""), Staff).ThenRefused(MeetingRefusals.OnlyChairOrClerk);
         OnSb54.When(new MeetingCommand.AddSpeaker(" ", ""), Clerk).ThenRefused(MeetingRefusals.BadName);
         asked.When(new MeetingCommand.Recognise(9, 60), Chair).ThenRefused(MeetingRefusals.NoSuchSpeaker);
-        asked.When(new MeetingCommand.Recognise(1, MeetingDecider.MinSpeechSeconds - 1), Chair).ThenRefused(MeetingRefusals.BadSeconds);
+        asked.When(new MeetingCommand.Recognise(1, MeetingLimits.MinSpeechSeconds - 1), Chair).ThenRefused(MeetingRefusals.BadSeconds);
         asked.When(new MeetingCommand.EndSpeech(), Chair).ThenRefused(MeetingRefusals.NobodySpeaks);
         asked.When(new MeetingCommand.ExtendTime(60), Chair).ThenRefused(MeetingRefusals.NobodySpeaks);
         var speaks = asked.Do(Chair, new MeetingCommand.Recognise(1, 60));
-        speaks.When(new MeetingCommand.ExtendTime(MeetingDecider.MaxSpeechSeconds), Chair).ThenRefused(MeetingRefusals.BadSeconds);
+        speaks.When(new MeetingCommand.ExtendTime(MeetingLimits.MaxSpeechSeconds), Chair).ThenRefused(MeetingRefusals.BadSeconds);
         speaks.At(By.Start.AddSeconds(speaks.Log.Length - 1 + 45)).When(new MeetingCommand.Recognise(2, 60), Chair).ThenRecorded(new MeetingEvent.SpeechEnded(1, 45), new MeetingEvent.Recognised(2, 60));
-        Assert.Equal(120, speaks.Do(Chair, new MeetingCommand.ExtendTime(60)).Now().Speech!.Seconds);
+        Assert.Equal(120, speaks.Do(Chair, new MeetingCommand.ExtendTime(60)).Now().Speakers.Speech!.Seconds);
         asked.When(new MeetingCommand.TakeOffList(2), Ana).ThenRefused(MeetingRefusals.NotYourSeat);
         asked.When(new MeetingCommand.TakeOffList(9), Clerk).ThenRefused(MeetingRefusals.NoSuchSpeaker);
-        Assert.Equal(2, Assert.Single(asked.Do(Ana, new MeetingCommand.TakeOffList(1)).Now().Speakers).Speaker);
-        var full = Enumerable.Range(0, MeetingDecider.MaxSpeakers).Aggregate(OnSb54, (meeting, _) => meeting.Do(Clerk, new MeetingCommand.AddSpeaker("A resident", "")));
+        Assert.Equal(2, Assert.Single(asked.Do(Ana, new MeetingCommand.TakeOffList(1)).Now().Speakers.Waiting).Speaker);
+        var full = Enumerable.Range(0, MeetingLimits.MaxSpeakers).Aggregate(OnSb54, (meeting, _) => meeting.Do(Clerk, new MeetingCommand.AddSpeaker("A resident", "")));
         full.When(new MeetingCommand.AddSpeaker("One more", ""), Clerk).ThenRefused(MeetingRefusals.ListFull);
         full.When(new MeetingCommand.AskToSpeak(Ana.Member, Side.For), Ana).ThenRefused(MeetingRefusals.ListFull);
     }
@@ -482,10 +482,10 @@ public sealed class MeetingDeciderTests
         Debated.When(new MeetingCommand.SecondMotion(1, Ben.Member), Ben).ThenNothing();
         Debated.When(new MeetingCommand.OpenVote(7, VoteMethod.RollCall), Chair).ThenRefused(MeetingRefusals.NotLastMotion);
         moved.Do(Chair, new MeetingCommand.SettleSecond(1, GoesOn: true)).Do(Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
-        Assert.Empty(moved.Do(Chair, new MeetingCommand.SettleSecond(1, GoesOn: false)).Now().Motions);
+        Assert.Empty(moved.Do(Chair, new MeetingCommand.SettleSecond(1, GoesOn: false)).Now().Business.Motions);
         moved.When(new MeetingCommand.SettleSecond(3, GoesOn: true), Chair).ThenRefused(MeetingRefusals.NotLastMotion);
         OnSb54.When(Moves(Ana, MotionKind.Main, new MotionWords(Position.OpposeUnlessAmended, " ", "")), Ana).ThenRefused(MeetingRefusals.BadWords);
-        OnSb54.When(Moves(Ana, MotionKind.Main, new MotionWords(null, "", new string('w', MeetingDecider.MaxWordsLength + 1))), Ana).ThenRefused(MeetingRefusals.BadWords);
+        OnSb54.When(Moves(Ana, MotionKind.Main, new MotionWords(null, "", new string('w', MeetingLimits.MaxWordsLength + 1))), Ana).ThenRefused(MeetingRefusals.BadWords);
         OnSb54.When(Moves(Ana, MotionKind.Main, SupportIt), Ben).ThenRefused(MeetingRefusals.NotYourSeat);
         OnSb54.Do(Clerk, Moves(Ana, MotionKind.Main, SupportIt)).Do(Chair, new MeetingCommand.SecondMotion(1, Ben.Member));
         OnSb54.When(Moves(Ana, MotionKind.Main, SupportIt), Staff).ThenRefused(MeetingRefusals.NotYourSeat);
@@ -497,21 +497,21 @@ public sealed class MeetingDeciderTests
         var better = new MotionWords(Position.SupportIfAmended, "with a deadline", "");
         var amended = Debated.Do(Ben, Moves(Ben, MotionKind.Amend, better)).Do(Cal, new MeetingCommand.SecondMotion(2, Cal.Member)).Do(Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall))
             .AllVote(1, 1, (Chair, Choice.Yes), (ViceChair, Choice.Yes), (Ana, Choice.No), (Ben, Choice.Yes), (Cal, Choice.Abstain)).Do(Chair, new MeetingCommand.CloseVote(1));
-        Assert.Equal((better, 2), (Assert.Single(amended.Now().Motions).Words, amended.Now().Top!.Wording));
+        Assert.Equal((better, 2), (Assert.Single(amended.Now().Business.Motions).Words, amended.Now().Top!.Wording));
         var third = Debated.Do(Ben, Moves(Ben, MotionKind.Amend, better)).Do(Cal, new MeetingCommand.SecondMotion(2, Cal.Member))
             .Do(Cal, Moves(Cal, MotionKind.Substitute, new MotionWords(Position.Oppose, "", ""))).Do(Ana, new MeetingCommand.SecondMotion(3, Ana.Member));
         Assert.Equal("ThreeMotions", third.RefusalOf(Ana, Moves(Ana, MotionKind.Amend, SupportIt))?.Code);
         third.When(new MeetingCommand.OpenVote(1, VoteMethod.RollCall), Chair).ThenRefused(MeetingRefusals.NotLastMotion);
         var adopted = third.Do(Chair, new MeetingCommand.OpenVote(3, VoteMethod.RollCall))
             .AllVote(1, 1, (Chair, Choice.Yes), (ViceChair, Choice.Yes), (Ana, Choice.Yes), (Ben, Choice.No), (Cal, Choice.Yes)).Do(Chair, new MeetingCommand.CloseVote(1));
-        Assert.Empty(adopted.Now().Motions);   // Rosenberg: the substitute disposes of the others
+        Assert.Empty(adopted.Now().Business.Motions);   // Rosenberg: the substitute disposes of the others
         Assert.Equal(VoteOutcome.Adopted, Assert.Single(adopted.Now().Results).Why!.Outcome);
     }
 
     [Fact]
     public void A_motion_is_withdrawn_or_reworded_by_its_mover_and_not_while_it_is_voted_on()
     {
-        Assert.Empty(Debated.Do(Ana, new MeetingCommand.WithdrawMotion(1)).Now().Motions);
+        Assert.Empty(Debated.Do(Ana, new MeetingCommand.WithdrawMotion(1)).Now().Business.Motions);
         Debated.When(new MeetingCommand.WithdrawMotion(1), Ben).ThenRefused(MeetingRefusals.NotYourSeat);
         Debated.When(new MeetingCommand.WithdrawMotion(5), Clerk).ThenRefused(MeetingRefusals.NoSuchMotion);
         Debated.Do(Ben, Moves(Ben, MotionKind.Amend, SupportIt)).When(new MeetingCommand.WithdrawMotion(1), Ana).ThenRefused(MeetingRefusals.NotLastMotion);
@@ -542,10 +542,10 @@ public sealed class MeetingDeciderTests
         raised.When(new MeetingCommand.RuleOnPoint(true, " "), Chair).ThenRefused(MeetingRefusals.BadReason);
         raised.When(new MeetingCommand.RuleOnPoint(true, "So it is"), Ben).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
         var ruled = Debated.Do(Ben, new MeetingCommand.RaisePoint(Ben.Member, "Out of order")).Do(Chair, new MeetingCommand.RuleOnPoint(false, "It is in order"));
-        Assert.False(ruled.Now().Ruling!.IsWellTaken);
+        Assert.False(ruled.Now().Business.Ruling!.IsWellTaken);
         var appealed = ruled.Do(Ben, Moves(Ben, MotionKind.Appeal)).Do(Cal, new MeetingCommand.SecondMotion(2, Cal.Member)).Do(Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall))
             .AllVote(1, 1, (Chair, Choice.No), (ViceChair, Choice.Yes), (Ana, Choice.Yes), (Ben, Choice.Yes), (Cal, Choice.No)).Do(Chair, new MeetingCommand.CloseVote(1));
-        Assert.True(appealed.Now().Ruling!.IsWellTaken);
+        Assert.True(appealed.Now().Business.Ruling!.IsWellTaken);
     }
 
     [Fact]
@@ -595,7 +595,7 @@ public sealed class MeetingDeciderTests
         Assert.Equal($"The chair ruled {named} in order: The body wants it so", ruled.View().Record[^1].Text);
         Assert.Null(ruled.RefusalOf(Ben, Moves(Ben, MotionKind.Appeal)));
         var done = ruled.Do(by, command);
-        Assert.True(done.State is Meeting.Adjourned || done.Now().Floor.RuledInOrder.IsEmpty);
+        Assert.True(done.State is Meeting.Adjourned || done.Now().Business.Leeway.RuledInOrder.IsEmpty);
     }
 
     [Fact]
@@ -758,11 +758,11 @@ public sealed class MeetingDeciderTests
         var closed = VoteOpen.AllVote(1, 1, (Chair, Choice.Yes), (ViceChair, Choice.Yes), (Ana, Choice.No), (Ben, Choice.Abstain), (Cal, Choice.Yes)).Do(Chair, new MeetingCommand.CloseVote(1));
         var done = Assert.Single(closed.Now().Results);
         Assert.Equal((VoteOutcome.Adopted, 3, 1, 1), (done.Why!.Outcome, done.Why.Count.Yes, done.Why.Count.No, done.Why.Count.Abstain));
-        Assert.Equal(Kinds.Write(done.Why), Kinds.Write(MeetingDecider.WhyOf(closed.Now() with { Item = 4 }, done.Vote)));
+        Assert.Equal(Kinds.Write(done.Why), Kinds.Write(Teller.WhyOf(closed.Now(), done.Vote)));
         closed.When(new MeetingCommand.CloseVote(1), Chair).ThenNothing();
         closed.When(new MeetingCommand.CloseVote(2), Chair).ThenRefused(MeetingRefusals.NoSuchVote);
         closed.When(Votes(Ana, Choice.Yes), Ana).ThenRefused(MeetingRefusals.NoSuchVote);
-        Assert.Empty(closed.Now().Motions);
+        Assert.Empty(closed.Now().Business.Motions);
     }
 
     [Theory]
@@ -785,10 +785,10 @@ public sealed class MeetingDeciderTests
         var debated = Opened(RollOf(EqGroup with { Rules = EqGroup.Rules with { Tie = TieRule.VoteAgainWithin48Hours } })).Do(Chair, new MeetingCommand.CallItem(4)).Do(Ana, Moves(Ana, MotionKind.Main, SupportIt)).Do(Ben, new MeetingCommand.SecondMotion(1, Ben.Member));
 
         var once = Tied(debated, 1, 1);
-        Assert.Equal((VoteOutcome.VoteAgain, 1), (once.Now().Results[^1].Why!.Outcome, once.Now().Motions.Length));
+        Assert.Equal((VoteOutcome.VoteAgain, 1), (once.Now().Results[^1].Why!.Outcome, once.Now().Business.Motions.Length));
         Assert.Equal(VoteOutcome.VoteAgain, Tied(once.Do(Chair, new MeetingCommand.VoidVote(1, "Miscounted")), 1, 2).Now().Results[^1].Why!.Outcome);
         var twice = Tied(once, 1, 2);
-        Assert.Equal((VoteOutcome.Rejected, 0), (twice.Now().Results[^1].Why!.Outcome, twice.Now().Motions.Length));
+        Assert.Equal((VoteOutcome.Rejected, 0), (twice.Now().Results[^1].Why!.Outcome, twice.Now().Business.Motions.Length));
         Assert.Equal(VoteOutcome.Rejected, Tied(debated.Do(Cal, Moves(Cal, MotionKind.Adjourn)).Do(Ben, new MeetingCommand.SecondMotion(2, Ben.Member)), 2, 1).Now().Results[^1].Why!.Outcome);
     }
 
@@ -886,7 +886,7 @@ public sealed class MeetingDeciderTests
         Assert.Equal([2, 3], InSession.Do(Chair, new MeetingCommand.CallItem(2)).Do(Ana, Moves(Ana, MotionKind.Main)).Now().Top!.Covers);
         var adopted = moved.Do(Ben, new MeetingCommand.SecondMotion(1, Ben.Member)).Do(Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall))
             .AllVote(1, 1, [.. Seated.Select(person => (person, Choice.Yes))]).Do(Chair, new MeetingCommand.CloseVote(1));
-        Assert.Equal([2], adopted.Now().Finished);
+        Assert.Equal([2], adopted.Now().Business.Finished);
         Assert.Empty(pulled.Do(Chair, new MeetingCommand.CallItem(3)).Do(Ana, Moves(Ana, MotionKind.Main)).Now().Top!.Covers);
     }
 
@@ -897,7 +897,7 @@ public sealed class MeetingDeciderTests
             .AllVote(1, 1, [.. Seated.Select(person => (person, Choice.Yes))]).Do(Chair, new MeetingCommand.CloseVote(1));
         Assert.IsType<Meeting.Adjourned>(Carried(MotionKind.Adjourn).State);
         Assert.Equal(Phase.InRecess, Carried(MotionKind.Recess).Now().Phase);
-        Assert.Equal([4], Carried(MotionKind.Table).Now().Finished);
+        Assert.Equal([4], Carried(MotionKind.Table).Now().Business.Finished);
         Assert.Equal("DebateClosed", Carried(MotionKind.CallTheQuestion).RefusalOf(Ana, Moves(Ana, MotionKind.Amend, SupportIt))?.Code);
     }
 

@@ -78,41 +78,41 @@ public sealed class MeetingPropertyTests
             (Chair, _ => new MeetingCommand.Resume()), (Chair, _ => new MeetingCommand.RuleOnPoint(true, "so it is")),
             (Clerk, _ => new MeetingCommand.Return(Ben.Member)), (Clerk, _ => new MeetingCommand.Return(Cal.Member)), (Clerk, _ => new MeetingCommand.Return(ViceChair.Member)),
             (Chair, session => new MeetingCommand.CallItem(session.Item ?? like.Vote)),
-            (Ben, session => new MeetingCommand.SecondMotion(session.LastMotion, Ben.Member)),
+            (Ben, session => new MeetingCommand.SecondMotion(session.Business.LastMotion, Ben.Member)),
             (Clerk, _ => Moved(MotionKind.Main, SupportIt)), (Clerk, _ => Moved(like.Wording == 2 ? MotionKind.Amend : MotionKind.Main, new(Position.Oppose, "", ""))),
             (Chair, session => new MeetingCommand.OpenVote(session.Top?.Motion ?? 0, VoteMethod.RollCall)),
-            (Clerk, session => new MeetingCommand.CallAgain(session.LastVote, Ben.Member)), (Clerk, session => Cast(session, Ana, Choice.Abstain)), (Clerk, session => new MeetingCommand.TakeOutBallot(session.LastVote, Ana.Member, Choice.Abstain)),
+            (Clerk, session => new MeetingCommand.CallAgain(session.Votes.LastVote, Ben.Member)), (Clerk, session => Cast(session, Ana, Choice.Abstain)), (Clerk, session => new MeetingCommand.TakeOutBallot(session.Votes.LastVote, Ana.Member, Choice.Abstain)),
             (Chair, session => Cast(session, Chair, like.Choice)), (ViceChair, session => Cast(session, ViceChair, like.Choice)), (Ana, session => Cast(session, Ana, like.Choice)),
             (Ben, session => Cast(session, Ben, like.Choice)), (Cal, session => Cast(session, Cal, Choice.No)),
-            (Chair, session => new MeetingCommand.CloseVote(session.LastVote)),
+            (Chair, session => new MeetingCommand.CloseVote(session.Votes.LastVote)),
         }
         .Aggregate(meeting, (now, act) => now.When(act.Command(now.Now()), act.Person).After);
 
         MeetingCommand Moved(MotionKind kind, MotionWords words) => new MeetingCommand.MakeMotion(like.Seat, kind, words) { SecondedBy = like.Seat == Ben.Member ? Cal.Member : Ben.Member };
     }
 
-    private static MeetingCommand.Cast Cast(Session session, Actor.Person person, Choice choice) => new(session.LastVote, person.Member, choice, session.Top?.Wording ?? 1);
+    private static MeetingCommand.Cast Cast(Session session, Actor.Person person, Choice choice) => new(session.Votes.LastVote, person.Member, choice, session.Top?.Wording ?? 1);
 
     private static MeetingCommand AtHand(Session session, MeetingCommand command) => command switch
     {
-        MeetingCommand.SecondMotion c => c with { Motion = session.LastMotion },
-        MeetingCommand.SettleSecond c => c with { Motion = session.Top?.Motion ?? session.LastMotion },
-        MeetingCommand.OpenVote c => c with { Motion = session.Top?.Motion ?? session.LastMotion },
-        MeetingCommand.WithdrawMotion c => c with { Motion = session.Top?.Motion ?? session.LastMotion },
-        MeetingCommand.AmendFriendly c => c with { Motion = session.Top?.Motion ?? session.LastMotion },
-        MeetingCommand.Cast c => c with { Vote = session.LastVote, Wording = session.Top?.Wording ?? 1 },
-        MeetingCommand.Object c => c with { Vote = session.LastVote },
-        MeetingCommand.AskMoreTime c => c with { Vote = session.LastVote },
-        MeetingCommand.LetWindowRun c => c with { Vote = session.LastVote },
-        MeetingCommand.RemindIn c => c with { Vote = session.LastVote },
+        MeetingCommand.SecondMotion c => c with { Motion = session.Business.LastMotion },
+        MeetingCommand.SettleSecond c => c with { Motion = session.Top?.Motion ?? session.Business.LastMotion },
+        MeetingCommand.OpenVote c => c with { Motion = session.Top?.Motion ?? session.Business.LastMotion },
+        MeetingCommand.WithdrawMotion c => c with { Motion = session.Top?.Motion ?? session.Business.LastMotion },
+        MeetingCommand.AmendFriendly c => c with { Motion = session.Top?.Motion ?? session.Business.LastMotion },
+        MeetingCommand.Cast c => c with { Vote = session.Votes.LastVote, Wording = session.Top?.Wording ?? 1 },
+        MeetingCommand.Object c => c with { Vote = session.Votes.LastVote },
+        MeetingCommand.AskMoreTime c => c with { Vote = session.Votes.LastVote },
+        MeetingCommand.LetWindowRun c => c with { Vote = session.Votes.LastVote },
+        MeetingCommand.RemindIn c => c with { Vote = session.Votes.LastVote },
         MeetingCommand.Recuse c => c with { Item = session.Item ?? c.Item },
         MeetingCommand.TakeBackRecusal c => c with { Item = session.Item ?? c.Item },
-        MeetingCommand.CallAgain c => c with { Vote = session.LastVote },
-        MeetingCommand.TakeOutBallot c => c with { Vote = session.LastVote },
-        MeetingCommand.MarkSilent c => c with { Vote = session.LastVote },
-        MeetingCommand.EnterHands c => c with { Vote = session.LastVote },
-        MeetingCommand.CloseVote c => c with { Vote = session.LastVote },
-        MeetingCommand.VoidVote c => c with { Vote = session.LastVote },
+        MeetingCommand.CallAgain c => c with { Vote = session.Votes.LastVote },
+        MeetingCommand.TakeOutBallot c => c with { Vote = session.Votes.LastVote },
+        MeetingCommand.MarkSilent c => c with { Vote = session.Votes.LastVote },
+        MeetingCommand.EnterHands c => c with { Vote = session.Votes.LastVote },
+        MeetingCommand.CloseVote c => c with { Vote = session.Votes.LastVote },
+        MeetingCommand.VoidVote c => c with { Vote = session.Votes.LastVote },
         _ => command,
     };
 
@@ -122,10 +122,6 @@ public sealed class MeetingPropertyTests
         {
             Assert.Equal(meeting.Log.Length, meeting.View().Version);
             Assert.Equal(meeting.State.GetType(), meeting.View().State.GetType());
-            var session = meeting.Now();
-            Assert.Equal(session.Floor.Motions.Select(motion => motion.Kind), session.Motions.Select(motion => motion.Kind));
-            Assert.Equal(session.Floor.Vote, session.Vote?.Method);
-            Assert.Equal(session.Floor.PointOfOrder, session.Point is not null);
         });
 
     /// <summary>At every version of the log, of the open vote and of all before it.</summary>
@@ -145,15 +141,15 @@ public sealed class MeetingPropertyTests
                 if (recorded.Event is MeetingEvent.BallotTakenOut mistaken)
                     cast[mistaken.Vote].Remove(mistaken.Seat.Value);
                 // With an interest in the item, or in one of the calendar, one's ballot goes when another sits down in the seat.
-                if (recorded.Event is MeetingEvent.CheckedIn sits && before is Meeting.Sitting { Session: { Vote: { } at } was } && was.Find(sits.Seat) is var seat && seat!.Occupant != sits.Occupant
-                    && (was.IsOut(at.CastBy(seat)) || was.Top!.Covers.Any(item => was.IsRecused(at.CastBy(seat), item))))
+                if (recorded.Event is MeetingEvent.CheckedIn sits && before is Meeting.Sitting { Session: { Vote: { } at } was } && was.Roll.Find(sits.Seat) is var seat && seat!.Occupant != sits.Occupant
+                    && (was.IsOut(at.CastBy(seat)) || was.Top!.Covers.Any(item => was.Roll.IsRecused(at.CastBy(seat), item))))
                     cast[at.Vote].Remove(sits.Seat.Value);
                 if (state is not Meeting.Sitting { Session: var session })
                     continue;
                 foreach (var vote in session.Results.Select(done => done.Vote).Concat(session.Vote is { } open ? [open] : []))
                     Assert.Equal(cast[vote.Vote], vote.Ballots);
                 if (session.Vote is { Method: not VoteMethod.HandCount } now)
-                    Assert.Equal(6, MeetingDecider.WhyOf(session, now).Count.Seats);   // five filled and one vacant, each in one place
+                    Assert.Equal(6, Teller.WhyOf(session, now).Count.Seats);   // five filled and one vacant, each in one place
                 Assert.All(session.Results, done => Assert.Equal(6, done.Why?.Count.Seats ?? 6));
             }
         });
@@ -166,14 +162,14 @@ public sealed class MeetingPropertyTests
             foreach (var recorded in meeting.Log)
             {
                 if (recorded.Event is MeetingEvent.VoteClosed closed && state is Meeting.Sitting { Session: { Vote: { } vote } session })
-                    Assert.Equal(Kinds.Write(closed.Why), Kinds.Write(MeetingDecider.WhyOf(session, vote)));
+                    Assert.Equal(Kinds.Write(closed.Why), Kinds.Write(Teller.WhyOf(session, vote)));
                 state = MeetingDecider.Fold(state, recorded);
             }
         });
 
     [Fact]
     public void Four_motions_of_substance_are_never_on_the_floor() =>
-        AnyPast.Sample(meeting => Assert.True(meeting.Now().Floor.Motions.Count(motion => motion.IsOfSubstance) <= 3));
+        AnyPast.Sample(meeting => Assert.True(meeting.Now().Business.Motions.Count(motion => motion.Kind <= MotionKind.Substitute) <= 3));
 
     [Fact]
     public void There_is_always_a_lawful_way_on_for_the_chair_or_the_vice_chair() =>
@@ -183,8 +179,8 @@ public sealed class MeetingPropertyTests
             MeetingCommand[] ways =
             [
                 new MeetingCommand.Adjourn(), new MeetingCommand.Resume(), new MeetingCommand.RuleOnPoint(true, "so it is"), new MeetingCommand.TakeTheChair(),
-                new MeetingCommand.CloseVote(session.LastVote), new MeetingCommand.VoidVote(session.LastVote, "again"), new MeetingCommand.OpenVote(session.LastMotion, VoteMethod.RollCall),
-                .. session.Motions.Select(motion => new MeetingCommand.OpenVote(motion.Motion, VoteMethod.RollCall)), .. session.Motions.Select(motion => new MeetingCommand.SettleSecond(motion.Motion, false)),
+                new MeetingCommand.CloseVote(session.Votes.LastVote), new MeetingCommand.VoidVote(session.Votes.LastVote, "again"), new MeetingCommand.OpenVote(session.Business.LastMotion, VoteMethod.RollCall),
+                .. session.Business.Motions.Select(motion => new MeetingCommand.OpenVote(motion.Motion, VoteMethod.RollCall)), .. session.Business.Motions.Select(motion => new MeetingCommand.SettleSecond(motion.Motion, false)),
                 .. Seated.Select(person => new MeetingCommand.CheckIn(person.Member, person.Member, false)),
             ];
             Assert.Contains(ways, way => new Actor.Person[] { Chair, ViceChair, Clerk }.Any(person => meeting.When(way, person).Decision is { Refusal: null, Events.IsEmpty: false }));

@@ -271,10 +271,10 @@ public sealed class MeetingSightTests
     public void Who_speaks_by_the_clerks_entry_is_marked_so_and_who_asked_themselves_is_not()
     {
         var asked = Debated.Do(Clerk, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)).Do(Ben, new MeetingCommand.AskToSpeak(Ben.Member, Side.For)).Do(Clerk, new MeetingCommand.AddSpeaker("A resident", ""));
-        Assert.Equal([EnteredBy.Clerk, EnteredBy.Themselves, EnteredBy.Themselves], asked.Now().Speakers.Select(speaker => speaker.Entered));
+        Assert.Equal([EnteredBy.Clerk, EnteredBy.Themselves, EnteredBy.Themselves], asked.Now().Speakers.Waiting.Select(speaker => speaker.Entered));
         var spoke = asked.Do(Chair, new MeetingCommand.Recognise(1, 60)).Do(Chair, new MeetingCommand.Recognise(2, 60));
         Assert.Equal(["Mayor, Arcata (entered by the clerk) spoke", "Council Member, Biggs spoke"], spoke.View().Record.TakeLast(2).Select(line => line.Text));
-        Assert.Equal(EnteredBy.Clerk, asked.Do(Clerk, new MeetingCommand.RaisePoint(Ana.Member, "Nobody can hear")).Now().Point!.Entered);
+        Assert.Equal(EnteredBy.Clerk, asked.Do(Clerk, new MeetingCommand.RaisePoint(Ana.Member, "Nobody can hear")).Now().Business.Point!.Entered);
         // Whoever sits there later, the motion stays theirs.
         var handed = Debated.Do(Ana, new MeetingCommand.Leave(Ana.Member)).Do(Alternate, new MeetingCommand.CheckIn(Ana.Member, Alternate.Member, false));
         Assert.Equal(("Mayor, Arcata", "Council Member, Biggs"), (handed.Now().Top!.MovedBy, handed.Now().Top!.SecondedBy));

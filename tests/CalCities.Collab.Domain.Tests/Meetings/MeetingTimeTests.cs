@@ -84,9 +84,9 @@ public sealed class MeetingTimeTests
         set.At(now.AddHours(2)).Do(Ana, Votes(Ana, Choice.Yes));
         Assert.StartsWith("Not yet accounted for", set.At(now.AddHours(2)).RefusalOf(Chair, new MeetingCommand.CloseVote(1))!.Sentence, StringComparison.Ordinal);
         VoteOpen.When(new MeetingCommand.RemindIn(1, 9), Chair).ThenRefused(MeetingRefusals.BadReminder);
-        VoteOpen.When(new MeetingCommand.RemindIn(1, MeetingDecider.MaxSpeechSeconds + 1), Chair).ThenRefused(MeetingRefusals.BadReminder);
-        VoteOpen.Do(Chair, new MeetingCommand.RemindIn(1, MeetingDecider.MaxSpeechSeconds));
-        set.At(now).When(new MeetingCommand.RemindIn(1, MeetingDecider.MaxSpeechSeconds), Chair).ThenRefused(MeetingRefusals.BadReminder);
+        VoteOpen.When(new MeetingCommand.RemindIn(1, MeetingLimits.MaxSpeechSeconds + 1), Chair).ThenRefused(MeetingRefusals.BadReminder);
+        VoteOpen.Do(Chair, new MeetingCommand.RemindIn(1, MeetingLimits.MaxSpeechSeconds));
+        set.At(now).When(new MeetingCommand.RemindIn(1, MeetingLimits.MaxSpeechSeconds), Chair).ThenRefused(MeetingRefusals.BadReminder);
         VoteOpen.When(new MeetingCommand.RemindIn(2, 60), Chair).ThenRefused(MeetingRefusals.NoSuchVote);
         Asked.When(new MeetingCommand.RemindIn(1, 60), Chair).ThenRefused(MeetingRefusals.NoSuchVote);
         VoteOpen.When(new MeetingCommand.RemindIn(1, 60), Clerk).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
@@ -129,16 +129,16 @@ public sealed class MeetingTimeTests
     public void Each_speaker_s_time_is_added_up_however_the_speech_ended()
     {
         var listed = OnSb54.Do(Clerk, new MeetingCommand.AddSpeaker("A resident", "the public")).Do(Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)).Do(Chair, new MeetingCommand.Recognise(1, 60));
-        var ended = listed.At(listed.Now().Speech!.Since.AddSeconds(40)).Do(Chair, new MeetingCommand.EndSpeech());
-        Assert.Equal([new SpeakingTime(null, "A resident", "the public", 1, 40)], ended.Now().Spoken);
+        var ended = listed.At(listed.Now().Speakers.Speech!.Since.AddSeconds(40)).Do(Chair, new MeetingCommand.EndSpeech());
+        Assert.Equal([new SpeakingTime(null, "A resident", "the public", 1, 40)], ended.Now().Speakers.Spoken);
 
         var member = ended.Do(Chair, new MeetingCommand.Recognise(2, 60)).Do(Chair, new MeetingCommand.Recess());   // a second later
-        Assert.Equal([1, 1], member.Now().Spoken.Select(spoken => spoken.Speeches));
-        Assert.Equal((Ana.Member, 1), (member.Now().Spoken[1].Seat!.Value, member.Now().Spoken[1].Seconds));
+        Assert.Equal([1, 1], member.Now().Speakers.Spoken.Select(spoken => spoken.Speeches));
+        Assert.Equal((Ana.Member, 1), (member.Now().Speakers.Spoken[1].Seat!.Value, member.Now().Speakers.Spoken[1].Seconds));
 
         var again = member.Do(Chair, new MeetingCommand.Resume()).Do(Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)).Do(Chair, new MeetingCommand.Recognise(3, 60)).Do(Chair, new MeetingCommand.FinishItem());
-        Assert.Equal((2, 2), (again.Now().Spoken[1].Speeches, again.Now().Spoken[1].Seconds));
-        Assert.Null(again.Now().Speech);
+        Assert.Equal((2, 2), (again.Now().Speakers.Spoken[1].Speeches, again.Now().Speakers.Spoken[1].Seconds));
+        Assert.Null(again.Now().Speakers.Speech);
     }
 
     [Fact]
@@ -152,19 +152,19 @@ public sealed class MeetingTimeTests
                      speaks.Do(Ana, new MeetingCommand.Recuse(Ana.Member, 4, "Owns a landfill")),
                  })
         {
-            Assert.Null(after.Now().Speech);
-            Assert.Equal([new SpeakingTime(Ana.Member, "Mayor, Arcata", "", 1, 1)], after.Now().Spoken);
+            Assert.Null(after.Now().Speakers.Speech);
+            Assert.Equal([new SpeakingTime(Ana.Member, "Mayor, Arcata", "", 1, 1)], after.Now().Speakers.Spoken);
         }
 
-        Assert.NotNull(speaks.Do(Ben, new MeetingCommand.Recuse(Ben.Member, 4, "Owns a landfill")).Now().Speech);
-        Assert.NotNull(speaks.Do(Ana, new MeetingCommand.Recuse(Ana.Member, 3, "Drives the bus")).Now().Speech);
+        Assert.NotNull(speaks.Do(Ben, new MeetingCommand.Recuse(Ben.Member, 4, "Owns a landfill")).Now().Speakers.Speech);
+        Assert.NotNull(speaks.Do(Ana, new MeetingCommand.Recuse(Ana.Member, 3, "Drives the bus")).Now().Speakers.Speech);
     }
 
     [Fact]
     public void More_time_for_who_has_spoken_too_long_already_counts_from_now()
     {
         var speaks = OnSb54.Do(Clerk, new MeetingCommand.AddSpeaker("A resident", "")).Do(Chair, new MeetingCommand.Recognise(1, 60));
-        FakeMeeting After(int seconds) => speaks.At(speaks.Now().Speech!.Since.AddSeconds(seconds));
+        FakeMeeting After(int seconds) => speaks.At(speaks.Now().Speakers.Speech!.Since.AddSeconds(seconds));
 
         After(20).When(new MeetingCommand.ExtendTime(30), Chair).ThenRecorded(new MeetingEvent.TimeExtended(1, 30));
         After(105).When(new MeetingCommand.ExtendTime(30), Chair).ThenRecorded(new MeetingEvent.TimeExtended(1, 75));

@@ -45,8 +45,8 @@ public sealed class MinutesTests
     public void A_line_is_corrected_while_the_meeting_goes_on_too_and_nothing_of_the_floor_changes()
     {
         var after = Debated.Do(Clerk, Corrects(LineOf(Debated, "Item 4 called"), "Item 4 called: SB 54"));
-        Assert.Equal(Kinds.Write(Debated.Now().Motions), Kinds.Write(after.Now().Motions));
-        Assert.Equal(Kinds.Write(Debated.Now().Floor), Kinds.Write(after.Now().Floor));
+        Assert.Equal(Kinds.Write(Debated.Now().Business.Motions), Kinds.Write(after.Now().Business.Motions));
+        Assert.Equal(Kinds.Write(Debated.Now().Business), Kinds.Write(after.Now().Business));
         Assert.Equal("Item 4 called: SB 54", after.View().Record.Single(line => line.Text.StartsWith("Item 4 called", StringComparison.Ordinal)).Reads);
     }
 
@@ -61,8 +61,8 @@ public sealed class MinutesTests
         Posted.When(Corrects(line, "Other words"), Clerk).ThenRefused(MeetingRefusals.NoMinutesYet);
         Posted.Do(Chair, new MeetingCommand.Cancel("No quorum")).When(Corrects(line, "Other words"), Clerk).ThenRefused(MeetingRefusals.NoMinutesYet);
         Over.When(Corrects(line, " "), Clerk).ThenRefused(MeetingRefusals.BadLine);
-        Over.When(Corrects(line, new string('w', MeetingDecider.MaxWordsLength + 1)), Clerk).ThenRefused(MeetingRefusals.BadLine);
-        Assert.Null(Over.RefusalOf(Clerk, Corrects(line, new string('w', MeetingDecider.MaxWordsLength))));
+        Over.When(Corrects(line, new string('w', MeetingLimits.MaxWordsLength + 1)), Clerk).ThenRefused(MeetingRefusals.BadLine);
+        Assert.Null(Over.RefusalOf(Clerk, Corrects(line, new string('w', MeetingLimits.MaxWordsLength))));
         Over.When(Corrects(line with { Text = "" }, "Other words"), Clerk).ThenRefused(MeetingRefusals.BadLine);
         Over.When(Corrects(line, "Other words") with { Reason = "" }, Clerk).ThenRefused(MeetingRefusals.BadReason);
         Over.When(Corrects(line, "Other words") with { Line = 0 }, Clerk).ThenRefused(MeetingRefusals.NoSuchLine);
@@ -90,8 +90,8 @@ public sealed class MinutesTests
         var line = LineOf(Over, "Adjourned");
         var by = Byline.Of(Clerk.Standing, Eq);
         FakeMeeting Corrected(int times) => Over.GivenBy(Clerk, Enumerable.Range(1, times).Select(number => new MeetingEvent.LineCorrected(line.Version, "was", $"Adjourned {number}", "time", by)));
-        Assert.Null(Corrected(MeetingDecider.MaxCorrections - 1).RefusalOf(Clerk, new MeetingCommand.CorrectLine(line.Version, $"Adjourned {MeetingDecider.MaxCorrections - 1}", "Adjourned at noon", "time")));
-        Corrected(MeetingDecider.MaxCorrections).When(new MeetingCommand.CorrectLine(line.Version, $"Adjourned {MeetingDecider.MaxCorrections}", "Adjourned at noon", "time"), Clerk).ThenRefused(MeetingRefusals.TooManyCorrections);
+        Assert.Null(Corrected(MeetingLimits.MaxCorrections - 1).RefusalOf(Clerk, new MeetingCommand.CorrectLine(line.Version, $"Adjourned {MeetingLimits.MaxCorrections - 1}", "Adjourned at noon", "time")));
+        Corrected(MeetingLimits.MaxCorrections).When(new MeetingCommand.CorrectLine(line.Version, $"Adjourned {MeetingLimits.MaxCorrections}", "Adjourned at noon", "time"), Clerk).ThenRefused(MeetingRefusals.TooManyCorrections);
     }
 
     // Approval in the meeting whose minutes they are
@@ -238,10 +238,10 @@ public sealed class MinutesTests
     public void The_last_postings_of_the_agenda_are_kept_to_lay_side_by_side()
     {
         var meeting = Posted;
-        for (var revision = 2; revision <= MeetingDecider.MaxPostings + 1; revision++)
+        for (var revision = 2; revision <= MeetingLimits.MaxPostings + 1; revision++)
             meeting = meeting.Do(Clerk, new MeetingCommand.AddItem(Item(ItemKind.Action, "Another"))).Do(Clerk, new MeetingCommand.PostAgenda());
         var told = ((MeetingFact)MeetingDecider.Tell(meeting.State)!).Postings;
-        Assert.Equal(Enumerable.Range(2, MeetingDecider.MaxPostings), told.Select(posting => posting.Revision));
+        Assert.Equal(Enumerable.Range(2, MeetingLimits.MaxPostings), told.Select(posting => posting.Revision));
         Assert.Equal(told[^1].Items.Length, told[^2].Items.Length + 1);
         Assert.Equal(meeting.Log[^1].Time, told[^1].At);
     }

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.IO.Compression;
 using System.Text.Json;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -60,7 +59,7 @@ public sealed class OracleTests
             foreach (var command in stream.GroupBy(recorded => recorded.Command))
             {
                 if (command.First().Event is MeetingEvent.VoteClosed closed)
-                    Assert.Equal(Kinds.Write(closed.Why), Kinds.Write(MeetingDecider.WhyOf(now.Session!, now.Session!.Vote!)));
+                    Assert.Equal(Kinds.Write(closed.Why), Kinds.Write(Teller.WhyOf(now.Session!, now.Session!.Vote!)));
                 (old, now) = (command.Aggregate(old, Oracle.MeetingView.Fold), command.Aggregate(now, MeetingView.Fold));
                 Compare(old, now, new(command.First().Actor.Member ?? new("clerk"), MeetingPast.Clerk.Standing), command.Key.ToString());
             }
@@ -91,16 +90,16 @@ public sealed class OracleTests
             new object?[]
             {
                 seen.Hidden, seen.Awaited, seen.IsTied, seen.Record.Count, seen.Ballots.LastOrDefault().Value, seen.Attendance, b.Phase, b.Item,
-                b.Stage, b.AsksRecusals, b.Speakers, b.Speech, b.Spoken, b.Late, b.Finished, b.Nominees, b.Point, b.Ruling, b.Vote?.Ballots,
-                b.Vote?.Silent, b.Vote?.Unanswered, b.Vote?.Hands, b.Top?.MovedBy, b.Top?.SecondedBy, seen.Plan!.Next(b), b.Floor.BeforeVote is not null,
+                b.Business.Stage, b.Business.AsksRecusals, b.Speakers.Waiting, b.Speakers.Speech, b.Speakers.Spoken, b.Roll.Late, b.Business.Finished, b.Business.Nominees, b.Business.Point, b.Business.Ruling, b.Vote?.Ballots,
+                b.Vote?.Silent, b.Vote?.Unanswered, b.Vote?.Hands, b.Top?.MovedBy, b.Top?.SecondedBy, seen.Plan!.Next(b), b.Business.BeforeVote is not null,
                 Enumerable.Range(1, 8).Select(b.IsPutOff), b.Results.Select(done => done.Vote.Ballots.Count), ReadyWords.Of(seen.Plan, b),
             }, at);
         if (!now.IsSitting)
             return;
-        Same(a.Floor.Item, b.Floor.Item, at);
+        Same(a.Floor.Item, Parliamentarian.SituationOf(b, Move.All[0]).Item, at);
         foreach (var move in Move.All)
         {
-            var (before, after) = (Oracle.Parliamentarian.Against(a, who.Member, a.Of(who.Member), move), Parliamentarian.Against(b, who.Member, b.Of(who.Member), move));
+            var (before, after) = (Oracle.Parliamentarian.Against(a, who.Member, a.Of(who.Member), move), Parliamentarian.Against(b, who.Member, b.Roll.SeatOf(who.Member), move));
             if (before != after)
                 Assert.Fail($"{at}: {move} {before} {after}");
         }

@@ -46,7 +46,7 @@ public sealed class PaperVoteTests
         Assert.Equal(Kinds.Write(called.Now().Results[^1].Why!), Kinds.Write(sheet.Now().Results[^1].Why!));
         Assert.Equal(Taken, sheet.Now().Results[^1].Vote.TakenOnPaper);
         Assert.Null(called.Now().Results[^1].Vote.TakenOnPaper);
-        Assert.Equal(called.Now().Motions, sheet.Now().Motions);
+        Assert.Equal(called.Now().Business.Motions, sheet.Now().Business.Motions);
         sheet.When(new MeetingCommand.CloseVote(1), Clerk).ThenNothing();
     }
 
@@ -81,8 +81,8 @@ public sealed class PaperVoteTests
         Debated.When(Sheet with { Motion = 2 }, Clerk).ThenRefused(MeetingRefusals.NotLastMotion);
         var now = By.Start.AddDays(30);
         Debated.At(now).When(Sheet with { TakenOnPaper = now.AddSeconds(1) }, Clerk).ThenRefused(MeetingRefusals.BadPaperTime);
-        Debated.At(now).When(Sheet with { TakenOnPaper = now.AddDays(-MeetingDecider.MaxPaperDays).AddSeconds(-1) }, Clerk).ThenRefused(MeetingRefusals.BadPaperTime);
-        Assert.Null(Debated.At(now).When(Sheet with { TakenOnPaper = now.AddDays(-MeetingDecider.MaxPaperDays) }, Clerk).Decision.Refusal);
+        Debated.At(now).When(Sheet with { TakenOnPaper = now.AddDays(-MeetingLimits.MaxPaperDays).AddSeconds(-1) }, Clerk).ThenRefused(MeetingRefusals.BadPaperTime);
+        Assert.Null(Debated.At(now).When(Sheet with { TakenOnPaper = now.AddDays(-MeetingLimits.MaxPaperDays) }, Clerk).Decision.Refusal);
     }
 
     [Fact]

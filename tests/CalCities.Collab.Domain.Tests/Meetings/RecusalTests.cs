@@ -24,7 +24,7 @@ public sealed class RecusalTests
         Assert.Equal("Rosenberg's Rules: without those who are recused there is no quorum for this item. The chair finishes it, and it is put off.", few.RefusalOf(Cal, Moves(Cal, MotionKind.Table))?.Sentence);
 
         var next = few.When(new MeetingCommand.CallItem(1), Chair).ThenRecorded(new MeetingEvent.ItemFinished(4), new MeetingEvent.ItemCalled(1));
-        Assert.Equal((true, true, true), (next.Now().HasQuorum, next.Now().Motions.IsEmpty, next.Now().IsPutOff(4)));
+        Assert.Equal((true, true, true), (next.Now().HasQuorum, next.Now().Business.Motions.IsEmpty, next.Now().IsPutOff(4)));
         Assert.Contains(next.View().Record, line => line.Text == "Item 4 put off: without those recused from it there was no quorum");
         next.Do(Cal, Moves(Cal, MotionKind.Recess));
         // Called again with enough members it is finished like any other.
@@ -98,10 +98,10 @@ public sealed class RecusalTests
     public void A_ballot_that_a_late_recusal_has_marked_counts_as_it_was_cast_once_the_recusal_is_taken_back()
     {
         var late = VoteOpen.AllVote(1, 1, [.. TheOthers, (Ana, Choice.Yes)]).Do(Ana, AnaRecuses);
-        Assert.Equal(4, MeetingDecider.Counting(late.Now(), late.Now().Vote!).Count);
+        Assert.Equal(4, Teller.Counting(late.Now(), late.Now().Vote!).Count);
         var back = late.Do(Ana, TakesItBack);
-        Assert.Empty(back.Now().Late);
-        Assert.Equal((false, 5), (back.View().BallotOf(1, Ana.Member)!.IsRecusedSince, MeetingDecider.Counting(back.Now(), back.Now().Vote!).Count));
+        Assert.Empty(back.Now().Roll.Late);
+        Assert.Equal((false, 5), (back.View().BallotOf(1, Ana.Member)!.IsRecusedSince, Teller.Counting(back.Now(), back.Now().Vote!).Count));
         var why = back.Do(Chair, new MeetingCommand.CloseVote(1)).Now().Results[^1].Why!;
         Assert.Equal((VoteOutcome.Adopted, 3, 2, 0), (why.Outcome, why.Count.Yes, why.Count.No, why.Count.Recused));
     }
@@ -224,7 +224,7 @@ public sealed class RecusalTests
 
     [Fact]
     public void A_roll_that_is_opened_anew_keeps_who_has_named_an_interest() =>
-        Assert.True(RollOpen.Do(Ana, AnaSits).Do(Ana, AnaRecuses).Do(Clerk, new MeetingCommand.OpenRoll(Eq)).Now().IsRecused(Ana.Member, 4));
+        Assert.True(RollOpen.Do(Ana, AnaSits).Do(Ana, AnaRecuses).Do(Clerk, new MeetingCommand.OpenRoll(Eq)).Now().Roll.IsRecused(Ana.Member, 4));
 
     // Rights
 

@@ -197,7 +197,7 @@ public sealed class ResolutionTests
         var item = Assert.Single(done.Apart);
         Assert.Equal((4, 1, 3, 1, VoteOutcome.Rejected), (item.Item, item.Why.Count.Yes, item.Why.Count.No, item.Why.Count.Abstain, item.Why.Outcome));
         Assert.Equal([(2, ResolutionStanding.Adopted), (4, ResolutionStanding.Rejected)], Told(closed).SelectMany(told => told.On).Select(on => (on.Item, on.Standing)));
-        Assert.Equal([2, 3, 4], closed.Now().Finished.Where(done => done != 1));
+        Assert.Equal([2, 3, 4], closed.Now().Business.Finished.Where(done => done != 1));
     }
 
     [Fact]

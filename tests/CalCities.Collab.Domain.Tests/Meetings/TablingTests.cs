@@ -99,14 +99,14 @@ public sealed class TablingTests
         new FakeMeeting(July.Stream).When(take, TheRule).ThenRefused(MeetingRefusals.NoSuchMeeting);
         InJuly.Do(Chair, new MeetingCommand.Cancel("No room")).When(take, TheRule).ThenRefused(MeetingRefusals.HasEnded);
         InJuly.When(new MeetingCommand.PostAgenda(), TheRule).ThenRefused(MeetingRefusals.OnlyPeople);
-        var full = Enumerable.Range(1, MeetingDecider.MaxItems - 1).Aggregate(InJuly, (meeting, _) => meeting.Do(Chair, new MeetingCommand.AddItem(Item(ItemKind.Action, "x"))));
+        var full = Enumerable.Range(1, MeetingLimits.MaxItems - 1).Aggregate(InJuly, (meeting, _) => meeting.Do(Chair, new MeetingCommand.AddItem(Item(ItemKind.Action, "x"))));
         full.When(take, TheRule).ThenRefused(MeetingRefusals.TooManyItems);
     }
 
     [Fact]
     public void An_agenda_tables_as_many_items_as_it_may_hold()
     {
-        var most = Enumerable.Range(6, MeetingDecider.MaxItems).Aggregate(Knowing(Posted), (meeting, item) => meeting.Do(Chair, new MeetingCommand.AddItem(Item(ItemKind.Action, "x"))).Do(Chair, new MeetingCommand.TableItem(item, July)));
+        var most = Enumerable.Range(6, MeetingLimits.MaxItems).Aggregate(Knowing(Posted), (meeting, item) => meeting.Do(Chair, new MeetingCommand.AddItem(Item(ItemKind.Action, "x"))).Do(Chair, new MeetingCommand.TableItem(item, July)));
         most.When(ToJuly, Chair).ThenRefused(MeetingRefusals.TooManyItems);
     }
 

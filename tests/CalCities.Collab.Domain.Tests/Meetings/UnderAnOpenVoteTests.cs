@@ -37,7 +37,7 @@ public sealed class UnderAnOpenVoteTests
     {
         var rules = EqGroup.Rules with { Order = RulesOfOrder.RobertSmallBoard, Main = Threshold.TwoThirds };
         var substitute = Opened(RollOf(EqGroup with { Rules = rules })).Do(Chair, new MeetingCommand.CallItem(4)).Do(Ana, Moves(Ana, MotionKind.Main, SupportIt)).Do(Ben, Moves(Ben, MotionKind.Substitute, OpposeIt));
-        Assert.Equal(("the motion will read “Oppose”.", "the motion stays “Support”."), MotionText.Effects(substitute.Plan(), substitute.Now(), substitute.Now().Motions));
+        Assert.Equal(("the motion will read “Oppose”.", "the motion stays “Support”."), MotionText.Effects(substitute.Plan(), substitute.Now(), substitute.Now().Business.Motions));
         Assert.Equal(Threshold.Majority, Parliamentarian.RuleOf(substitute.Now(), MotionKind.Substitute).Threshold);
         substitute.When(new MeetingCommand.OpenVote(2, VoteMethod.RollCall) { Needs = Threshold.TwoThirds with { Base = VoteBase.Membership } }, Chair).ThenRefused(MeetingRefusals.NeedsLess);
     }
@@ -51,7 +51,7 @@ public sealed class UnderAnOpenVoteTests
         Assert.Equal((1, 2), Counted(even.Do(Chair, new MeetingCommand.CloseVote(1))));
         Assert.Equal((2, 1), Counted(even.Do(Ben, Votes(Ben, Choice.Yes)).Do(Chair, new MeetingCommand.CloseVote(1))));
         var changed = even.Do(Ben, Votes(Ben, Choice.Yes));
-        Assert.Equal((true, false), (MeetingDecider.Counting(even.Now(), even.Now().Vote!).ContainsKey("chair"), MeetingDecider.Counting(changed.Now(), changed.Now().Vote!).ContainsKey("chair")));
+        Assert.Equal((true, false), (Teller.Counting(even.Now(), even.Now().Vote!).ContainsKey("chair"), Teller.Counting(changed.Now(), changed.Now().Vote!).ContainsKey("chair")));
         Assert.Equal((false, true), (even.Do(Chair, new MeetingCommand.CloseVote(1)).View().BallotOf(1, Chair.Member)!.HadNoTie, changed.Do(Chair, new MeetingCommand.CloseVote(1)).View().BallotOf(1, Chair.Member)!.HadNoTie));
         // Cal votes No: even again, and the chair's No decides.
         Assert.Equal((2, 3), Counted(even.Do(Ben, Votes(Ben, Choice.Yes)).Do(Cal, Votes(Cal, Choice.No)).Do(Chair, new MeetingCommand.CloseVote(1))));
@@ -140,7 +140,7 @@ public sealed class UnderAnOpenVoteTests
     public void A_motion_that_was_reworded_or_withdrawn_since_a_vote_is_not_brought_back_by_voiding_it()
     {
         var failed = Put(Debated.Do(Ben, Moves(Ben, MotionKind.Substitute, OpposeIt)).Do(Cal, new MeetingCommand.SecondMotion(2, Cal.Member)), 2, 1, Choice.No);
-        Assert.Equal(2, failed.Do(Chair, new MeetingCommand.VoidVote(1, "Miscounted")).Now().Motions.Length);
+        Assert.Equal(2, failed.Do(Chair, new MeetingCommand.VoidVote(1, "Miscounted")).Now().Business.Motions.Length);
         foreach (MeetingCommand since in new MeetingCommand[] { new MeetingCommand.AmendFriendly(1, OpposeIt), new MeetingCommand.WithdrawMotion(1) })
             Assert.Equal("NothingToVoid", failed.Do(Clerk, since).RefusalOf(Chair, new MeetingCommand.VoidVote(1, "Miscounted"))?.Code);
     }
@@ -153,9 +153,9 @@ public sealed class UnderAnOpenVoteTests
         foreach (MeetingCommand since in new MeetingCommand[] { new MeetingCommand.AmendFriendly(1, OpposeIt), new MeetingCommand.WithdrawMotion(1) })
         {
             var old = failed.Do(Clerk, since).GivenBy(Chair, new MeetingEvent.VoteVoided(1, "Miscounted", Byline.Of(Chair.Standing, Eq)));
-            Assert.Equal([MotionKind.Main, MotionKind.Substitute], old.Now().Floor.Motions.Select(motion => motion.Kind));
+            Assert.Equal([MotionKind.Main, MotionKind.Substitute], old.Now().Business.Motions.Select(motion => motion.Kind));
             var decided = old.GivenBy(Chair, new MeetingEvent.VoteOpened(2, 2, VoteMethod.RollCall, rule), new MeetingEvent.VoteClosed(2, why), new MeetingEvent.VoteOpened(3, 1, VoteMethod.RollCall, rule), new MeetingEvent.VoteClosed(3, why));
-            Assert.Empty(decided.Now().Motions);
+            Assert.Empty(decided.Now().Business.Motions);
             Assert.Equal(decided.Log.Length, decided.View().Version);
         }
     }
@@ -165,8 +165,8 @@ public sealed class UnderAnOpenVoteTests
     {
         var tabled = Put(Debated.Do(Chair, new MeetingCommand.OpenStage(Stage.PublicComment)).Do(Ben, Moves(Ben, MotionKind.Table)).Do(Cal, new MeetingCommand.SecondMotion(2, Cal.Member)), 2, 1, Choice.Yes);
         var back = tabled.Do(Chair, new MeetingCommand.VoidVote(1, "Miscounted")).Now();
-        Assert.Equal((4, 2, false, true), (back.Item, back.Motions.Length, back.Finished.Contains(4), back.Floor.Item!.CommentHeard));
-        Assert.True(tabled.Do(Chair, new MeetingCommand.CallItem(4)).Now().Floor.Item!.CommentHeard);
+        Assert.Equal((4, 2, false, true), (back.Item, back.Business.Motions.Length, back.Business.Finished.Contains(4), back.Business.Up!.IsCommentHeard));
+        Assert.True(tabled.Do(Chair, new MeetingCommand.CallItem(4)).Now().Business.Up!.IsCommentHeard);
         Assert.Equal("NothingToVoid", tabled.Do(Chair, new MeetingCommand.CallItem(1)).RefusalOf(Chair, new MeetingCommand.VoidVote(1, "Miscounted"))?.Code);
     }
 

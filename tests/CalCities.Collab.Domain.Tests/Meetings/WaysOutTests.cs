@@ -95,6 +95,12 @@ public sealed class WaysOutTests
         Assert.Equal("NoQuorum", QuorumLost.RefusalOf(Chair, NoAnswer)?.Code);
 
     [Fact]
+    public void An_entry_that_went_with_its_recused_member_leaves_nothing_to_undo() =>
+        VoteOpen.Do(Clerk, Votes(Ana, Choice.Yes)).Do(Ana, new MeetingCommand.Recuse(Ana.Member, 4, "Land"))
+            .Do(Alternate, new MeetingCommand.CheckIn(Ana.Member, Alternate.Member, false))
+            .When(new MeetingCommand.TakeOutBallot(1, Ana.Member, Choice.Yes), Clerk).ThenNothing();
+
+    [Fact]
     public void What_was_noted_of_a_silent_member_is_taken_back_step_by_step()
     {
         var back = new MeetingCommand.TakeBackSilence(1, Ana.Member);

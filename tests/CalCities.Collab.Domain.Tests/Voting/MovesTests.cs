@@ -277,13 +277,12 @@ public sealed class MovesTests
     }
 
     [Fact]
-    public void A_closed_vote_is_made_void_before_other_business_and_then_the_motion_is_on_the_floor_again()
+    public void A_closed_vote_is_made_void_before_other_business()
     {
         var open = Course.After(RuleSet.Rosenberg, OnAmendment, Move.Of(Act.OpenRollCall));
         var closed = Course.Closed(RuleSet.Rosenberg, open, VoteOutcome.Adopted);
 
         Assert.Null(Why(closed, Chair, Move.Of(Act.VoidVote)));
-        Assert.Equal(OnAmendment.Motions, Course.After(RuleSet.Rosenberg, closed, Move.Of(Act.VoidVote)).Motions);
         Assert.Equal(
             Rosenberg + "only an open vote, or the last one before other business, can be voided.",
             Why(Course.After(RuleSet.Rosenberg, closed, Move.Make(MotionKind.Substitute)), Chair, Move.Of(Act.VoidVote)));

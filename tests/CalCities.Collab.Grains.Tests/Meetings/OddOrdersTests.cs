@@ -43,12 +43,12 @@ public sealed class OddOrdersTests
         // Whatever came of it, the chair can end it: first what is open on the floor, then the meeting.
         for (var tries = 0; await Look(hub, room) is { State: Meeting.Sitting { Session: var session } }; tries++)
         {
-            Assert.True(tries < 20, $"Nobody can end the meeting: {session.Floor}");
+            Assert.True(tries < 20, $"Nobody can end the meeting: {session.Business}");
             MeetingCommand[] ways =
             [
                 new MeetingCommand.CheckIn(room.Chair, room.Chair, false), new MeetingCommand.TakeTheChair(), new MeetingCommand.Resume(), new MeetingCommand.RuleOnPoint(true, "so it is"),
-                new MeetingCommand.VoidVote(session.LastVote, "the meeting ends"),
-                .. room.Electors.Select(seat => new MeetingCommand.MarkSilent(session.LastVote, seat, Silence.Unreachable)), new MeetingCommand.EnterHands(session.LastVote, 0, 0, 0), new MeetingCommand.LetWindowRun(session.LastVote), new MeetingCommand.CloseVote(session.LastVote), .. session.Motions.Reverse().Select(motion => new MeetingCommand.WithdrawMotion(motion.Motion)),
+                new MeetingCommand.VoidVote(session.Votes.LastVote, "the meeting ends"),
+                .. room.Electors.Select(seat => new MeetingCommand.MarkSilent(session.Votes.LastVote, seat, Silence.Unreachable)), new MeetingCommand.EnterHands(session.Votes.LastVote, 0, 0, 0), new MeetingCommand.LetWindowRun(session.Votes.LastVote), new MeetingCommand.CloseVote(session.Votes.LastVote), .. session.Business.Motions.Reverse().Select(motion => new MeetingCommand.WithdrawMotion(motion.Motion)),
                 new MeetingCommand.RuleInOrder(Move.Of(Act.Adjourn), "its mover has left"), new MeetingCommand.Adjourn(),
             ];
             foreach (var (number, way) in ways.Index())

@@ -3,7 +3,6 @@ using AngleSharp.Dom;
 using Bunit;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
@@ -580,7 +579,7 @@ public sealed partial class RoomTests : BunitContext
         var speaking = Do(Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)), Chair, new MeetingCommand.Recognise(1, 120));
         var card = Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(speaking, Chair)));
         var clock = card.Find("count-down");
-        Assert.Equal((View(speaking).Session!.Speech!.Since.AddSeconds(120).ToString("O"), By.Start.ToString("O"), "Speaking time"), (clock.GetAttribute("until"), clock.GetAttribute("now"), clock.GetAttribute("what")));
+        Assert.Equal((View(speaking).Session!.Speakers.Speech!.Since.AddSeconds(120).ToString("O"), By.Start.ToString("O"), "Speaking time"), (clock.GetAttribute("until"), clock.GetAttribute("now"), clock.GetAttribute("what")));
         await Button(card, "30 more seconds").ClickAsync(new());
         Assert.Equal(new MeetingCommand.ExtendTime(30), sent[^1].Command);
 

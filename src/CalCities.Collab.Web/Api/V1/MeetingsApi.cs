@@ -25,9 +25,9 @@ internal static class MeetingsApi
         Versioned.Answer<MeetingSight, MeetingView, MeetingEvent>(http, topics, new MeetingId(id).Stream, null, (view, version) => view.Plan is not { } book ? Versioned.NotFound : TypedResults.Ok(new MeetingAnswer(
             view.Meeting.Value, version, book.Title, book.Group.Value, book.GroupName, book.IsSpecial, book.Starts, StageOf(view).ToString(), book.Revision, book.InTime,
             [.. book.Items.Select(item => new AgendaItemAnswer(item.Item, item.Text.Kind.ToString(), item.Text.Title, item.Text.Bill?.Value, item.BillNumber,
-                item is { Source: null, Text.Recommends: { } staff } ? MotionText.Of(staff) : null, item is { Source: not null, Text.Recommends: { } words } ? MotionText.Of(words) : null, book.Posted.Contains(item.Item), view.Session?.Item == item.Item, view.Session?.Finished.Contains(item.Item) == true))],
-            view.Session is { } session ? new RollAnswer(session.Seats.Count, session.Vacancies, session.Attending, session.QuorumNeeded, session.HasQuorum) : null,
-            [.. (view.Session?.Motions ?? []).Select(Of)],
+                item is { Source: null, Text.Recommends: { } staff } ? MotionText.Of(staff) : null, item is { Source: not null, Text.Recommends: { } words } ? MotionText.Of(words) : null, book.Posted.Contains(item.Item), view.Session?.Item == item.Item, view.Session?.Business.Finished.Contains(item.Item) == true))],
+            view.Session is { } session ? new RollAnswer(session.Roll.Seats.Count, session.Roll.Vacancies, session.Attending, session.QuorumNeeded, session.HasQuorum) : null,
+            [.. (view.Session?.Business.Motions ?? []).Select(Of)],
             MinutesText.StateOf(view))), static view => view.IsCut);
 
     private static Task<IResult> Votes(HttpContext http, LiveTopics topics, string id) =>

@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Where a meeting is: address and room, video link, telephone number; any may be empty.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.place")]
+public sealed record Place(string Address, string Room, string Video, string Telephone, bool HasCaptions);
+
+/// <summary>
+/// An item as written by whoever keeps the agenda, or drafted by the docket. Recommends: the staff's there, a committee's here; null
+/// where there is none.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("meetings.item-text")]
+public sealed record ItemText(ItemKind Kind, string Title, BillId? Bill, MotionWords? Recommends, ImmutableArray<Attachment> Attachments)
+{
+    /// <summary>
+    /// The version of the bill that a committee recommended this on; null for what someone wrote, and left away in the log.
+    /// </summary>
+    [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Print { get; init; }
+
+    /// <summary>
+    /// How it reads once the same is recommended anew: an agenda that is posted doesn't get the later one any more, so the title says
+    /// what is recommended now.
+    /// </summary>
+    public ItemText ReplacedBy(ItemText later) => this with
+    {
+        Title = $"{Title}, replaced by a later one{(later.Recommends?.Position is { } position ? $" ({MotionText.Of(position)})" : "")}",
+        Recommends = null,
+        Print = null,
+    };
+
+    /// <summary>
+    /// Whether who read this on a posted agenda was told of the other: it is on the same bill, or has the same title, and is for action
+    /// only if this was (Gov. Code 54954.2).
+    /// </summary>
+    public bool Announces(ItemText other) =>
+        Bill == other.Bill && (Bill is not null || string.Equals(Title, other.Title, StringComparison.OrdinalIgnoreCase))
+        && (Kind is ItemKind.Action or ItemKind.Consent || other.Kind is ItemKind.Informational or ItemKind.PublicComment);
+}
+
+/// <summary>A paper of an item: an address to open, and what it is called.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.attachment")]
+public sealed record Attachment(string Name, string Address);
+
+/// <summary>An item of the agenda; BillNumber as it read when the item was written ("AB 831").</summary>
+[GenerateSerializer, Immutable, Alias("meetings.agenda-item")]
+public sealed record AgendaItem(int Item, ItemText Text, string? BillNumber)
+{
+    /// <summary>What brought it here by the body's docket; null for what someone wrote, and left away in the log.</summary>
+    [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Source { get; init; }
+}

@@ -1,0 +1,110 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>The agenda is written and posted; during the meeting, those items change that have not been taken up.</summary>
+internal static class AgendaRules
+{
+    public static Decision<MeetingEvent> AddItem(Turn turn, MeetingCommand.AddItem c)
+    {
+        if (turn.LacksInGroup(MeetingRights.Keep) is { } refusal)
+            return refusal;
+        return Add(turn.Plan, c.Item with { Print = null }, source: null, turn.Byline, turn.Given);
+    }
+
+    public static Decision<MeetingEvent> ChangeItem(Turn turn, MeetingCommand.ChangeItem c)
+    {
+        if (turn.LacksInGroup(MeetingRights.Keep) is { } refusal)
+            return refusal;
+        if (AgainstChanging(turn, c.Item) is { } taken)
+            return taken;
+        if (AgainstText(turn.Plan, c.To, turn.Given) is { } unacceptable)
+            return unacceptable;
+        var (was, now) = (turn.Plan.Find(c.Item)!, ItemOf(c.Item, c.To, turn.Given));
+        var recommendsTheSame = now.Text.Recommends == was.Text.Recommends;
+        var text = now.Text with { Print = recommendsTheSame ? was.Text.Print : null };
+        return new MeetingEvent.ItemChanged(now with { Source = was.Source, Text = text }, turn.Byline);
+    }
+
+    public static Decision<MeetingEvent> MoveItem(Turn turn, MeetingCommand.MoveItem c)
+    {
+        if (turn.LacksInGroup(MeetingRights.Keep) is { } refusal)
+            return refusal;
+        if (AgainstChanging(turn, c.Item) is { } taken)
+            return taken;
+        var place = Math.Clamp(c.Place, 1, turn.Plan.Items.Length);
+        if (turn.Plan.Items[place - 1].Item == c.Item)
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.ItemMoved(c.Item, place);
+    }
+
+    public static Decision<MeetingEvent> RemoveItem(Turn turn, MeetingCommand.RemoveItem c)
+    {
+        if (turn.LacksInGroup(MeetingRights.Keep) is { } refusal)
+            return refusal;
+        if (AgainstChanging(turn, c.Item) is { } taken)
+            return taken;
+        return new MeetingEvent.ItemRemoved(c.Item);
+    }
+
+    public static Decision<MeetingEvent> PostAgenda(Turn turn)
+    {
+        var plan = turn.Plan;
+        if (turn.LacksInGroup(MeetingRights.Keep) is { } refusal)
+            return refusal;
+        if (plan.Items.IsEmpty)
+            return MeetingRefusals.NothingToPost;
+        if (plan is { Revision: > 0, IsChanged: false })
+            return Decision<MeetingEvent>.Accept();
+        var isInTime = turn.Time <= plan.Starts.AddHours(-plan.NoticeHours);
+        return new MeetingEvent.AgendaPosted(plan.Revision + 1, plan.Items, isInTime, turn.Byline) { Group = plan.Group };
+    }
+
+    /// <summary>One more item, from a person or from the docket.</summary>
+    public static Decision<MeetingEvent> Add(MeetingPlan plan, ItemText text, string? source, Byline by, Circumstances given)
+    {
+        if (plan.Items.Length >= MeetingLimits.MaxItems)
+            return MeetingRefusals.TooManyItems;
+        if (AgainstText(plan, text, given) is { } unacceptable)
+            return unacceptable;
+        return new MeetingEvent.ItemAdded(ItemOf(plan.LastItem + 1, text, given) with { Source = source }, by);
+    }
+
+    private static Refusal? AgainstChanging(Turn turn, int item)
+    {
+        if (turn.Plan.Find(item) is null)
+            return MeetingRefusals.NoSuchItem;
+        return turn.Meeting is Meeting.Sitting && turn.Business.HasTakenUp(item) ? MeetingRefusals.ItemDone : null;
+    }
+
+    private static Refusal? AgainstText(MeetingPlan plan, ItemText item, Circumstances given)
+    {
+        var papers = PapersOf(item);
+        if (Cleaned.Title(item.Title) is null)
+            return MeetingRefusals.BadTitle;
+        if (item.Bill is { } bill && given.Fact<BillFact>(bill.Stream) is null)
+            return MeetingRefusals.NoSuchBill;
+        if (item.Recommends is { } words && Cleaned.Words(words) is null)
+            return MeetingRefusals.BadWords;
+        if (papers.Length > MeetingLimits.MaxAttachments)
+            return MeetingRefusals.BadAttachment;
+        if (papers.Any(paper => Cleaned.Name(paper.Name) is null || !Cleaned.IsLink(paper.Address)))
+            return MeetingRefusals.BadAttachment;
+        return item.Recommends?.Approves is { } minutes ? MinutesRules.AgainstApproving(plan, minutes, given) : null;
+    }
+
+    private static AgendaItem ItemOf(int number, ItemText text, Circumstances given)
+    {
+        var clean = text with
+        {
+            Title = PlainText.Line(text.Title),
+            Recommends = Cleaned.Words(text.Recommends),
+            Attachments = [.. PapersOf(text).Select(paper => paper with { Name = PlainText.Line(paper.Name) })],
+        };
+        return new(number, clean, text.Bill is { } bill ? given.Fact<BillFact>(bill.Stream)!.Number : null);
+    }
+
+    private static ImmutableArray<Attachment> PapersOf(ItemText text) => text.Attachments.IsDefault ? [] : text.Attachments;
+}

@@ -1,0 +1,77 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// What the body's docket placed on the agenda: it comes once, reads as what it rests on does, and goes back when the meeting ends
+/// without dealing with it.
+/// </summary>
+internal static class DocketItemRules
+{
+    private static readonly Byline ByTheHub = new("The hub", null, null, Duty.None);
+
+    public static Decision<MeetingEvent> PlaceItem(Meeting meeting, MeetingCommand.AddItem c, Circumstances given)
+    {
+        if (meeting is Meeting.Unscheduled)
+            return MeetingRefusals.NoSuchMeeting;
+        if (meeting.HasEnded)
+            return MeetingRefusals.HasEnded;
+        if (Placed(meeting, c.Source) is { } there)
+            return Revise(meeting, there, c.Item);
+        return AgendaRules.Add(meeting.ItsPlan, c.Item, c.Source, ByTheHub, given);
+    }
+
+    public static Decision<MeetingEvent> ReviseItem(Meeting meeting, MeetingCommand.ReviseItem c)
+    {
+        if (meeting is Meeting.Unscheduled || meeting.HasEnded || Placed(meeting, c.Source) is not { } there)
+            return Decision<MeetingEvent>.Accept();
+        return Revise(meeting, there, c.To);
+    }
+
+    /// <summary>What came from the docket and was not dealt with, or null. Session: null for a meeting that is not held.</summary>
+    public static ImmutableArray<AgendaItem>? Unfinished(MeetingPlan plan, Session? session)
+    {
+        var left = plan.Items.RemoveAll(item => item.Source is null || (session is not null && IsSettled(plan, session, item)));
+        return left.IsEmpty ? null : left;
+    }
+
+    /// <summary>
+    /// Its title and what is recommended; papers and kind stay as the agenda's keepers have them. A calendar that is moved can lose a
+    /// recommendation, and gets no other words: nobody has agreed to them.
+    /// </summary>
+    private static Decision<MeetingEvent> Revise(Meeting meeting, AgendaItem there, ItemText to)
+    {
+        var session = (meeting as Meeting.Sitting)?.Session;
+        if (session is not null && IsDealtWith(session, there.Item))
+            return Decision<MeetingEvent>.Accept();
+        var text = there.Text with { Title = to.Title, Recommends = to.Recommends, Print = to.Print };
+        if (to.Recommends != there.Text.Recommends && session?.Business.MotionCovering(there.Item) is not null)
+            text = text with { Recommends = null, Print = null };
+        if (text == there.Text)
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.ItemChanged(there with { Text = text }, ByTheHub);
+    }
+
+    private static AgendaItem? Placed(Meeting meeting, string? source) =>
+        source is null ? null : meeting.ItsPlan.Items.FirstOrDefault(item => item.Source == source);
+
+    private static bool IsSettled(MeetingPlan plan, Session session, AgendaItem item) =>
+        (IsDealtWith(session, item.Item) && !IsPassedOver(session, item)) || HasDecidedOn(plan, session, item.Text.Bill);
+
+    /// <summary>The body took a position on the bill, under whichever item: what else was drafted on it is settled with that.</summary>
+    private static bool HasDecidedOn(MeetingPlan plan, Session session, BillId? bill) => session.Power == GroupPower.Decides
+        && Resolutions.Of(plan, session).Any(known => known.On.Bill == bill && known.On.Standing == ResolutionStanding.Adopted);
+
+    /// <summary>Its calendar was adopted when nothing was recommended on its bill: so nothing was decided on that.</summary>
+    private static bool IsPassedOver(Session session, AgendaItem item) =>
+        item.Text is { Bill: not null, Recommends: null } && !Decisions.IsDecided(session, item.Item)
+        && session.Results.Any(done => done is { Stands: true, IsAdopted: true } && done.Motion.Covers.Contains(item.Item));
+
+    private static bool IsDealtWith(Session session, int item) =>
+        (session.Business.IsFinished(item) && !session.IsPutOff(item)) || Decisions.IsDecided(session, item);
+}

@@ -1,0 +1,90 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// What a scheduled meeting keeps: its agenda in order, and which items have been published. Revision counts postings; IsChanged: since
+/// the last one.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.book")]
+public sealed record MeetingPlan(
+    GroupId Group, string GroupName, string Title, bool IsSpecial, DateTimeOffset Starts, Place Place, int NoticeHours,
+    ImmutableArray<AgendaItem> Items, int LastItem, ImmutableSortedSet<int> Posted, ImmutableSortedSet<int> Pulled, int Revision,
+    bool InTime, bool IsChanged)
+{
+    /// <summary>The agenda as it was last published; empty before.</summary>
+    [Id(14)]
+    public ImmutableArray<AgendaItem> Published { get; init; } = [];
+
+    /// <summary>What left this agenda for a later one.</summary>
+    [Id(30)]
+    public ImmutableArray<TabledItem> Tabled { get; init; } = [];
+
+    /// <summary>What came from earlier agendas, so that each comes once.</summary>
+    [Id(31)]
+    public ImmutableHashSet<TakenItem> TakenOver { get; init; } = [];
+
+    [Id(15)]
+    public MinutesState Minutes { get; init; } = MinutesState.Draft;
+
+    /// <summary>
+    /// The agenda at each posting, the last one last; of very many the last ones, and before all others those that were in time.
+    /// </summary>
+    [Id(16)]
+    public ImmutableArray<PostedAgenda> Postings { get; init; } = [];
+
+    /// <summary>
+    /// What comes up next, as the agenda has it: the first item that is not done; but right after the consent calendar what was pulled
+    /// from it.
+    /// </summary>
+    public AgendaItem? Next(Session session)
+    {
+        var open = Items.Where(item => !session.Business.IsFinished(item.Item)).ToArray();
+        var isCalendarDone =
+            Items.Any(item => item.Text.Kind == ItemKind.Consent && session.Business.IsFinished(item.Item)) && !OnCalendar(session).Any();
+        return open.FirstOrDefault(item => isCalendarDone && item.Text.Kind == ItemKind.Consent)
+            ?? open.FirstOrDefault(item => !Pulled.Contains(item.Item) || !OnCalendar(session).Any());
+    }
+
+    /// <summary>The consent calendar as it stands: noticed items that nobody pulled and that are not done.</summary>
+    public IEnumerable<AgendaItem> OnCalendar(Session session) =>
+        Items.Where(item => item.Text.Kind == ItemKind.Consent && !Pulled.Contains(item.Item) && !session.Business.IsFinished(item.Item)
+            && (Posted.Contains(item.Item) || (session.Item == item.Item && session.Business.Up!.IsFound)));
+
+    /// <summary>
+    /// The number by which people know an item: that of the last posting, which they have in print, and what came since goes on from
+    /// there.
+    /// </summary>
+    public int NumberOf(int item) => Published.Concat(Items).Select(known => known.Item).Distinct().ToList().IndexOf(item) + 1;
+
+    public AgendaItem? Find(int item) => Items.FirstOrDefault(known => known.Item == item);
+
+    /// <summary>What a result is about: the item may have gone to a later meeting since.</summary>
+    public AgendaItem? Subject(int item) => Find(item) ?? Tabled.FirstOrDefault(gone => gone.Item.Item == item)?.Item;
+}
+
+/// <summary>An agenda as it was published then, with the title, start and place that it named.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.posted-agenda")]
+public sealed record PostedAgenda(int Revision, ImmutableArray<AgendaItem> Items, DateTimeOffset At, bool InTime, string Title,
+    DateTimeOffset Starts, Place Place)
+{
+    /// <summary>Whole hours from the posting to the start; none for one that came after it.</summary>
+    public int HoursBefore => (int)Math.Max(0, (Starts - At).Ticks / TimeSpan.TicksPerHour);
+
+    /// <summary>
+    /// The postings by which a meeting is noticed for this start, the last one first: in time, and neither they nor a later one named a
+    /// later start.
+    /// </summary>
+    public static IEnumerable<PostedAgenda> Noticing(ImmutableArray<PostedAgenda> postings, DateTimeOffset starts) =>
+        postings.Reverse().TakeWhile(posted => posted.Starts <= starts).Where(posted => posted.InTime);
+}
+
+/// <summary>An item that was put off to a later meeting, as that one was named then.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.tabled-item")]
+public sealed record TabledItem(AgendaItem Item, MeetingId To, string ToTitle, DateTimeOffset ToStarts);
+
+/// <summary>Where an item that was taken over came from.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.taken-item")]
+public sealed record TakenItem(MeetingId From, int Item);

@@ -1,0 +1,84 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Who presides, and how they begin, pause and end the meeting.</summary>
+internal static class ChairRules
+{
+    public static Decision<MeetingEvent> TakeTheChair(Turn turn)
+    {
+        if (turn.Lacks(MeetingRights.Preside) is { } refusal)
+            return refusal;
+        if (turn.IsAway)
+            return MeetingRefusals.NotPresent;
+        if (turn.Roll.Presiding == turn.By.Member)
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.ChairTaken(turn.Byline);
+    }
+
+    /// <summary>So that a committee whose chair and vice chair are both away, or recused, can go on (RONR 12th ed., 47:11).</summary>
+    public static Decision<MeetingEvent> NameProTem(Turn turn, MeetingCommand.NameProTem c)
+    {
+        if (turn.LacksInGroup(MeetingRights.NameProTem) is { } refusal)
+            return refusal;
+        if (turn.Session.IsLed)
+            return MeetingRefusals.ChairIsHere;
+        if (turn.Roll.Find(c.Seat) is not { } seat)
+            return MeetingRefusals.NoSuchSeat;
+        if (seat is not { IsPresent: true, Occupant: { } named })
+            return MeetingRefusals.NotPresent;
+        if (turn.Session.IsOut(seat))
+            return MeetingRefusals.SeatRecused;
+        if (turn.Roll.ProTem == named)
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.ProTemNamed(c.Seat, named, turn.Byline);
+    }
+
+    /// <summary>Whoever of chair and vice chair does it first presides.</summary>
+    public static Decision<MeetingEvent> CallToOrder(Turn turn)
+    {
+        if (turn.Lacks(MeetingRights.Preside) is { } refusal)
+            return refusal;
+        if (turn.IsAway)
+            return MeetingRefusals.NotPresent;
+        if (Parliamentarian.Against(turn.Session, Move.Of(Act.CallToOrder)) is { } reason)
+            return reason.Refusal;
+        return new MeetingEvent.CalledToOrder(turn.Byline);
+    }
+
+    public static Decision<MeetingEvent> UndoCallToOrder(Turn turn)
+    {
+        if (turn.NotPresiding() is { } refusal)
+            return refusal;
+        if (turn.Meeting is Meeting.Sitting { HasDoneBusiness: true })
+            return MeetingRefusals.BusinessDone;
+        if (turn.Session.Phase == Phase.RollOpen)
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.CallToOrderUndone(turn.Byline);
+    }
+
+    public static Decision<MeetingEvent> Recess(Turn turn)
+    {
+        if (turn.ChairMayNot(Act.Recess) is { } refusal)
+            return refusal;
+        return new MeetingEvent.Recessed(turn.Byline);
+    }
+
+    public static Decision<MeetingEvent> Resume(Turn turn)
+    {
+        if (turn.ChairMayNot(Act.Resume) is { } refusal)
+            return refusal;
+        return new MeetingEvent.Resumed(turn.Byline);
+    }
+
+    public static Decision<MeetingEvent> Adjourn(Turn turn)
+    {
+        if (turn.ChairMayNot(Act.Adjourn) is { } refusal)
+            return refusal;
+        return Adjourned(turn);
+    }
+
+    public static MeetingEvent.Adjourned Adjourned(Turn turn) =>
+        new(turn.Byline) { Group = turn.Plan.Group, Unfinished = DocketItemRules.Unfinished(turn.Plan, turn.Session) };
+}

@@ -1,0 +1,157 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Motions in plain words: what is pending, and what a Yes and a No would do.</summary>
+public static class MotionText
+{
+    /// <summary>The positions that a body can adopt.</summary>
+    public static IEnumerable<Position> Adoptable => Enum.GetValues<Position>().Where(position => position != Position.PendingReview);
+
+    public static string Of(Position position) => position switch
+    {
+        Position.Support => "Support",
+        Position.SupportIfAmended => "Support if amended",
+        Position.Oppose => "Oppose",
+        Position.OpposeUnlessAmended => "Oppose unless amended",
+        Position.Neutral => "Neutral",
+        Position.Watch => "Watch",
+        Position.Concerns => "Concerns",
+        Position.NoPosition => "No position",
+        Position.Sponsor => "Sponsor",
+        Position.PendingReview => "Pending review",
+        _ => throw new UnreachableException($"No words for {position}."),
+    };
+
+    /// <summary>"Support if amended: to set a deadline of 60 days".</summary>
+    public static string Of(MotionWords words) => words switch
+    {
+        { Position: { } position, Condition: "" } => Joined(Of(position), words.Text),
+        { Position: { } position } => Joined($"{Of(position)}: {words.Condition}", words.Text),
+        _ => words.Text,
+    };
+
+    /// <summary>What stands behind the name of who did not enter it themselves.</summary>
+    public static string Of(EnteredBy by) => by switch
+    {
+        EnteredBy.Themselves => "",
+        EnteredBy.Clerk => " (entered by the clerk)",
+        EnteredBy.Chair => " (entered by the chair)",
+        _ => throw new UnreachableException($"No words for {by}."),
+    };
+
+    /// <summary>Words that go on ("and asks …") go on with the sentence, others begin one of their own.</summary>
+    private static string Joined(string first, string more)
+    {
+        if (more.Length == 0)
+            return first;
+        if (char.IsLower(more[0]))
+            return $"{first.TrimEnd('.', ';', ',', ' ')}, {more}";
+        return first[^1] is '.' or '!' or '?' ? $"{first} {more}" : $"{first}. {more}";
+    }
+
+    /// <summary>
+    /// What a Yes does, and what a No does, for the people who vote on it. Subject: the bill or item at hand; below: the motion under the
+    /// one that is voted on.
+    /// </summary>
+    public static (string Yes, string No) Effects(
+        StatedMotion motion, StatedMotion? below, string subject, GroupPower power, string body) => motion.Kind switch
+    {
+        MotionKind.Main or MotionKind.Substitute when motion.Words.Position is not null => OfPosition(motion, below, subject, power, body),
+        MotionKind.Main when motion.Covers.Length == 1 =>
+            ("the one item of the consent calendar is adopted.", "nothing on the calendar is adopted."),
+        MotionKind.Main when !motion.Covers.IsEmpty =>
+            ($"all {motion.Covers.Length} items of the consent calendar are adopted.", "nothing on the calendar is adopted."),
+        MotionKind.Main or MotionKind.Substitute =>
+            ($"{body} adopts “{Said(motion.Words)}”.", below is null ? "the motion fails." : IsNext(below)),
+        MotionKind.Amend => ($"the motion will read “{Said(motion.Words)}”.",
+            below is null ? "the motion stays as moved." : $"the motion stays “{Said(below.Words)}”."),
+        MotionKind.Adjourn => ("the meeting ends now.", "the meeting goes on."),
+        MotionKind.Recess => ("the meeting pauses.", "the meeting goes on."),
+        MotionKind.FixTimeToAdjourn => ($"the meeting ends as moved: {Said(motion.Words)}.", "no time is set."),
+        MotionKind.Table => ($"{subject} is put off.", $"the debate on {subject} goes on."),
+        MotionKind.LimitDebate => ($"debate is limited: {Said(motion.Words)}.", "debate goes on without that limit."),
+        MotionKind.CallTheQuestion => ("debate ends, and the motion is voted on next.", "debate goes on."),
+        MotionKind.ObjectToConsideration => ($"{subject} is not taken up.", $"{subject} is taken up."),
+        MotionKind.CloseNominations => ("no more names are taken.", "names are still taken."),
+        MotionKind.SuspendRules => ($"the rules step aside for this: {Said(motion.Words)}.", "the rules hold."),
+        MotionKind.Reconsider => ("the motion decided before is open again, as if not voted on.", "the earlier result stands."),
+        MotionKind.Appeal => ("the chair’s ruling is reversed.", "the chair’s ruling stands."),
+        MotionKind.OffAgenda or MotionKind.Emergency =>
+            ($"{subject} is acted on now though it was not on the posted agenda.", $"{subject} waits for a posted agenda."),
+        _ => throw new UnreachableException($"No words for {motion.Kind}."),
+    };
+
+    /// <summary>What a result means, in a sentence: "The committee recommends “Oppose” on SB 54."</summary>
+    public static string Meaning(MeetingPlan plan, Session session, VoteDone done) => done.Why?.Outcome switch
+    {
+        _ when done.Voided is not null => "Its ballots count nowhere, and the vote is taken again.",
+        _ when done.IsReconsidered => "It was taken up again: what is decided then holds in its place.",
+        VoteOutcome.Adopted when done.Apart.Any(apart => apart.Why.Outcome != VoteOutcome.Adopted) => WithoutSome(plan, done),
+        VoteOutcome.Adopted => Sentence(Effects(plan, session, done.Motions).Yes),
+        VoteOutcome.Rejected => Sentence(Effects(plan, session, done.Motions).No),
+        VoteOutcome.NoQuorum => "Nothing is decided: the motion waits for a quorum.",
+        VoteOutcome.VoteAgain => "Nothing is decided yet: the body votes again.",
+        var other => throw new UnreachableException($"{other} means nothing."),
+    };
+
+    private static (string Yes, string No) OfPosition(StatedMotion motion, StatedMotion? below, string subject, GroupPower power,
+        string body)
+    {
+        var (does, fails) = power == GroupPower.Decides
+            ? ("takes the position", "the motion fails and no new position is taken.")
+            : ("recommends", "the motion fails and nothing is recommended.");
+        var no = motion.Kind == MotionKind.Substitute && below is not null ? IsNext(below) : fails;
+        return ($"{body} {does} “{Said(motion.Words)}” on {subject}.", no);
+    }
+
+    private static string IsNext(StatedMotion below) => $"the motion before it, “{Said(below.Words)}”, is taken up next.";
+
+    private static string WithoutSome(MeetingPlan plan, VoteDone done)
+    {
+        var failed = done.Apart.RemoveAll(apart => apart.Why.Outcome == VoteOutcome.Adopted);
+        var (items, adopted) = (done.Motion.Covers.Length, done.Motion.Covers.Length - failed.Length);
+        if (adopted == 0)
+            return "Nothing on the consent calendar is adopted.";
+        var titles = string.Join(", ", failed.Select(apart => $"“{plan.Subject(apart.Item)?.Text.Title}”"));
+        return $"{adopted} of {items} items of the consent calendar {(adopted == 1 ? "is" : "are")} adopted. Not adopted: {titles}.";
+    }
+
+    /// <summary>What a Yes and a No do to the motion that is voted on: the last of these.</summary>
+    public static (string Yes, string No) Effects(MeetingPlan plan, Session session, ImmutableArray<StatedMotion> motions) => Effects(
+        // A substitute that settles nothing rewords the main motion, as an amendment does.
+        motions[^1] is { Kind: MotionKind.Substitute } rewords && !Parliamentarian.Disposes(session, MotionKind.Substitute)
+            ? rewords with { Kind = MotionKind.Amend } : motions[^1],
+        motions.Length > 1 ? motions[^2] : null, SubjectOf(plan, motions[^1]), session.Power, BodyOf(plan, session.Power));
+
+    /// <summary>A ballot has the motion just above, and quotes it again only where two wordings compete.</summary>
+    public static (string Yes, string No) EffectsOnBallot(MeetingPlan plan, Session session)
+    {
+        var (yes, no) = Effects(plan, session, session.Business.Motions);
+        if (session.Top is not { Kind: MotionKind.Main, Covers.IsEmpty: true } motion)
+            return (yes, no);
+        var body = BodyOf(plan, session.Power);
+        if (motion.Words.Position is null)
+            return ($"{body} adopts this motion.", no);
+        return ($"{body} {(session.Power == GroupPower.Decides ? "takes" : "recommends")} this position on {SubjectOf(plan, motion)}.", no);
+    }
+
+    private static string SubjectOf(MeetingPlan plan, StatedMotion motion) =>
+        motion.Item is { } item && plan.Subject(item) is { } about ? about.BillNumber ?? about.Text.Title : "this";
+
+    /// <summary>How a body is called where it acts.</summary>
+    private static string BodyOf(MeetingPlan plan, GroupPower power) => power switch
+    {
+        GroupPower.Recommends => "The committee",
+        GroupPower.Decides => $"The {plan.GroupName}",
+        _ => "The group",
+    };
+
+    internal static string Sentence(string effect) => char.ToUpperInvariant(effect[0]) + effect[1..];
+
+    /// <summary>Within a sentence: without a full stop of its own.</summary>
+    private static string Said(MotionWords words) => Of(words).TrimEnd('.');
+}

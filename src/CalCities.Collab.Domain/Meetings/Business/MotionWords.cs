@@ -1,0 +1,48 @@
+using System.Text.Json.Serialization;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>What is moved. On a bill: a position and its condition; Text is the exact wording of anything else.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.motion-words")]
+public sealed record MotionWords(Position? Position, string Condition, string Text)
+{
+    /// <summary>The meeting whose minutes these words approve; null for everything else, and left away in the log.</summary>
+    [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public MeetingId? Approves { get; init; }
+
+    /// <summary>As lists of other slices have them: "Support if amended: to set a deadline of 60 days".</summary>
+    public string InWords() => MotionText.Of(this);
+
+    /// <summary>
+    /// The words as a position that someone takes, cleaned; null where there is none, none that can be taken, or one without its
+    /// condition. Most: the length of each text.
+    /// </summary>
+    public MotionWords? AsPosition(int most, bool mayPend = false)
+    {
+        if (Position is not { } position || !Enum.IsDefined(position) || (position == Meetings.Position.PendingReview && !mayPend))
+            return null;
+        var clean = this with { Condition = PlainText.Line(Condition), Text = PlainText.Line(Text) };
+        var isConditional = position is Meetings.Position.SupportIfAmended or Meetings.Position.OpposeUnlessAmended;
+        if (isConditional && PlainText.IsBlank(clean.Condition))
+            return null;
+        return clean.Condition.Length > most || clean.Text.Length > most ? null : clean;
+    }
+}
+
+/// <summary>The league's words for a position on a measure.</summary>
+[GenerateSerializer, Alias("meetings.position")]
+public enum Position
+{
+    Support = 0,
+    SupportIfAmended = 1,
+    Oppose = 2,
+    OpposeUnlessAmended = 3,
+    Neutral = 4,
+    Watch = 5,
+    Concerns = 6,
+    NoPosition = 7,
+    Sponsor = 8,
+    /// <summary>Not decided: staff or a committee looks into it. Nothing that a body can adopt.</summary>
+    PendingReview = 9,
+}

@@ -1,0 +1,77 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>What the result of a vote does to the business, and how voiding it takes that back.</summary>
+internal static class ResultFold
+{
+    public static Business Closed(Session before, MeetingEvent.VoteClosed e)
+    {
+        var business = before.Business with { BeforeVote = new(before.Business.Up, before.Business.Leeway) };
+        if (!e.Why.IsDecided)
+            return business;
+        if (before.Top!.Kind == MotionKind.Appeal)
+            business = business with { Leeway = business.Leeway with { MayAppeal = false } };
+        return e.Why.Outcome == VoteOutcome.Adopted ? Adopted(business.WithoutTop(), before, e) : business.WithoutTop();
+    }
+
+    /// <summary>The last vote that was closed is void.</summary>
+    public static Business Voided(Session before)
+    {
+        var done = before.Results[^1];
+        var business = AsWhenPut(before.Business, done);
+        if (done.PutsOff is { } back)
+            business = business with { Finished = business.Finished.Remove(back) };
+        if (done is { Motion.Kind: MotionKind.Appeal, IsAdopted: true })
+            business = Reversed(business);
+        if (Decisions.ReopenedBy(before, done) is { IsAdopted: true } standsAgain)
+            return business with { Finished = business.Finished.Union(standsAgain.Settles) };
+        return business with { Finished = business.Finished.Except(done.Motion.Covers) };
+    }
+
+    /// <summary>Rest: the business without the motion that was adopted.</summary>
+    private static Business Adopted(Business rest, Session before, MeetingEvent.VoteClosed e)
+    {
+        var motion = before.Top!;
+        return motion.Kind switch
+        {
+            _ when Parliamentarian.Disposes(before, motion.Kind) =>
+                rest with { Motions = [], Finished = rest.Finished.Union(VoteDone.Of(before, e).Settles) },
+            MotionKind.Substitute => rest with { Motions = [rest.Motions[0].Reworded(motion.Words)] },
+            MotionKind.Amend => rest.WithTop(below => below.Reworded(motion.Words)),
+            MotionKind.CallTheQuestion => rest.WithTop(below => below with { IsDebateClosed = true }),
+            MotionKind.Table or MotionKind.ObjectToConsideration => rest.Cleared() with { BeforeVote = rest.BeforeVote },
+            MotionKind.Adjourn => rest.Cleared(),
+            MotionKind.CloseNominations => rest with { Leeway = rest.Leeway with { TakesNominations = false } },
+            MotionKind.SuspendRules => rest with { Leeway = rest.Leeway with { AreRulesSuspended = true } },
+            MotionKind.OffAgenda or MotionKind.Emergency => rest.WithItem(item => item with { IsFound = true }),
+            MotionKind.Appeal => Reversed(rest.Ruling?.PutInOrder is { } allowed ? rest.Spent(allowed) : rest),
+            MotionKind.Reconsider => Reconsidered(rest, before, e.Pulled ?? []),
+            MotionKind.Recess or MotionKind.FixTimeToAdjourn or MotionKind.LimitDebate => rest,
+            _ => throw new UnreachableException($"Nothing follows from {motion.Kind}."),
+        };
+    }
+
+    private static Business Reconsidered(Business rest, Session before, ImmutableArray<int> pulled)
+    {
+        if (Decisions.Last(before)?.Motion is not { } decided)
+            return rest;
+        var again = decided.Reworded(decided.Words).Reopened() with { Covers = decided.Covers.RemoveRange(pulled) };
+        var returns = Parliamentarian.RulesOf(before).ReconsideredReturns;
+        return rest with { Motions = returns ? [again] : [], Finished = rest.Finished.Except(again.Covers) };
+    }
+
+    private static Business Reversed(Business business) =>
+        business.Ruling is { } ruling ? business with { Ruling = ruling with { IsWellTaken = !ruling.IsWellTaken } } : business;
+
+    private static Business AsWhenPut(Business business, VoteDone done)
+    {
+        if (business.BeforeVote is { } put)
+            return business with { Up = put.Up, Leeway = put.Leeway, Motions = done.Motions, BeforeVote = null };
+        // In older logs a motion could be withdrawn or reworded between a vote and its voiding.
+        var up = done.PutsOff is { } item ? business.Earlier[item] : business.Up;
+        return business with { Up = up, Motions = [.. done.Motions.Select(motion => motion.Reopened())] };
+    }
+}

@@ -1,0 +1,40 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>A motion that is pending. Wording counts its words' changes from 1.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.motion")]
+public sealed record StatedMotion(int Motion, int? Item, MemberId Mover, MotionKind Kind, MotionWords Words, int Wording, MemberId? Second,
+    ImmutableArray<int> Covers)
+{
+    /// <summary>Who moved it, as the seat was called then, and by whom it was entered, if by another.</summary>
+    [Id(8)]
+    public string MovedBy { get; init; } = "";
+
+    /// <summary>Likewise; empty without a second.</summary>
+    [Id(9)]
+    public string SecondedBy { get; init; } = "";
+
+    /// <summary>It was seconded, needs no second, or the chair goes on without one.</summary>
+    [Id(10)]
+    public bool IsTakenUp { get; init; }
+
+    [Id(11)]
+    public bool IsDebated { get; init; }
+
+    [Id(12)]
+    public bool IsDebateClosed { get; init; }
+
+    /// <summary>The items that it decides: those of its consent calendar, or its own.</summary>
+    internal ImmutableArray<int> Items => Covers.IsEmpty && Item is { } alone ? [alone] : Covers;
+
+    internal StatedMotion Reworded(MotionWords words) => this with { Words = words, Wording = Wording + 1 };
+
+    /// <summary>Back before the body after it was voted on.</summary>
+    internal StatedMotion Reopened() => this with { IsTakenUp = true, IsDebated = true, IsDebateClosed = false };
+
+    /// <summary>Made on this item, or on a consent calendar with it.</summary>
+    public bool IsOn(int item) => Item == item || Covers.Contains(item);
+}

@@ -1,0 +1,141 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>A meeting, as deciding needs it.</summary>
+[GenerateSerializer, Alias("meetings.state")]
+public abstract record Meeting
+{
+    private Meeting() { }
+
+    internal MeetingPlan ItsPlan => this switch
+    {
+        Planned meeting => meeting.Plan,
+        Sitting meeting => meeting.Plan,
+        Adjourned meeting => meeting.Plan,
+        Cancelled meeting => meeting.Plan,
+        _ => throw new UnreachableException("A meeting that nobody scheduled has no plan."),
+    };
+
+    /// <summary>Called to order, or over: until then the roll may be opened anew, and the meeting moved or canceled.</summary>
+    internal bool HasBegun => this is not (Planned or Sitting { Session.Phase: Phase.RollOpen });
+
+    internal bool HasEnded => this is Adjourned or Cancelled;
+
+    [GenerateSerializer, Immutable, Alias("meetings.state.unscheduled")]
+    public sealed record Unscheduled : Meeting;
+
+    [GenerateSerializer, Immutable, Alias("meetings.state.planned")]
+    public sealed record Planned(MeetingPlan Plan) : Meeting;
+
+    /// <summary>The roll is open, or it is in session.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.state.sitting")]
+    public sealed record Sitting(MeetingPlan Plan, Session Session) : Meeting
+    {
+        /// <summary>Until then its opening can be undone.</summary>
+        public bool HasDoneBusiness => !Plan.Pulled.IsEmpty || Session is not
+        {
+            Business: { Up: null, Earlier.IsEmpty: true, LastMotion: 0, Point: null, Ruling: null, Exceptions.IsEmpty: true },
+            Speakers: { Speech: null, Spoken: [] },
+        };
+    }
+
+    [GenerateSerializer, Immutable, Alias("meetings.state.adjourned")]
+    public sealed record Adjourned(MeetingPlan Plan, Session Session) : Meeting;
+
+    [GenerateSerializer, Immutable, Alias("meetings.state.cancelled")]
+    public sealed record Cancelled(MeetingPlan Plan) : Meeting;
+}
+
+/// <summary>A meeting from its roll to its end: four parts, each fact in one of them, and what takes several of them to say.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.session")]
+public sealed record Session(BodyRules Rules, GroupPower Power)
+{
+    // Lower ids stand in older snapshots, which must still be readable to be found outdated.
+    [Id(50)]
+    public Roll Roll { get; init; } = new();
+
+    [Id(51)]
+    public Business Business { get; init; } = new();
+
+    [Id(52)]
+    public Speakers Speakers { get; init; } = new();
+
+    [Id(53)]
+    public Votes Votes { get; init; } = new();
+
+    public Phase Phase => Business.Phase;
+
+    /// <summary>The item that is up.</summary>
+    public int? Item => Business.Up?.Item;
+
+    /// <summary>The motion that is taken next.</summary>
+    public StatedMotion? Top => Business.Top;
+
+    /// <summary>The vote that is open.</summary>
+    public BallotBox? Vote => Votes.Open;
+
+    public ImmutableArray<VoteDone> Results => Votes.Results;
+
+    /// <summary>Seats that are present, without those who take no part in the item at hand.</summary>
+    public IEnumerable<MeetingSeat> Taking => Roll.Seats.Values.Where(TakesPart);
+
+    /// <summary>How many take part.</summary>
+    public int Attending => Roll.Occupancy.Present - PresentButOut.Count();
+
+    /// <summary>Whether one of those who take part is remote.</summary>
+    public bool HasRemote => Roll.Occupancy.Remote > PresentButOut.Count(seat => seat.IsRemote);
+
+    public int QuorumNeeded => Rules.Quorum.Needed(Roll.AllSeats, Roll.Filled);
+
+    public bool HasQuorum => Attending >= QuorumNeeded;
+
+    /// <summary>There would be a quorum for another item: only who is recused from this one is missing.</summary>
+    public bool LacksOnlyRecused => !HasQuorum && Roll.Occupancy.Present >= QuorumNeeded;
+
+    /// <summary>A vote is open that can't go on with so few. One to recess or adjourn can.</summary>
+    public bool HasLostQuorumInVote => Vote is { } vote && vote.Rule.Quorum != QuorumRule.NotAsked && !HasQuorum;
+
+    /// <summary>
+    /// One of those who take part holds an office that presides. Of who leads the body without a seat in it, nobody can say that they are
+    /// still there.
+    /// </summary>
+    public bool IsLed => Taking.Any(Roll.HoldsOffice);
+
+    private IEnumerable<MeetingSeat> PresentButOut => Roll.Recusals.Keys.Select(member => Roll.SeatOf(new(member)))
+        .OfType<MeetingSeat>().Where(seat => seat.IsPresent && IsOut(seat));
+
+    /// <summary>
+    /// Takes no part in what is at hand. The consent calendar is many items: who is recused from one of them takes part in the others,
+    /// and is counted so item by item.
+    /// </summary>
+    public bool IsOut(MeetingSeat seat) => !Business.IsOnCalendar && Roll.IsRecused(seat, Item);
+
+    /// <inheritdoc cref="IsOut(MeetingSeat)" />
+    public bool IsOut(MemberId seat) => Roll.Find(seat) is { } found && IsOut(found);
+
+    /// <summary>Someone is recused from the item at hand, and another sits in the seat for it.</summary>
+    public bool IsKeptOut(MeetingSeat seat, MemberId member) =>
+        seat.IsPresent && seat.Occupant != member && IsOut(seat with { Occupant = member });
+
+    public bool TakesPart(MeetingSeat seat) => seat.IsPresent && !IsOut(seat);
+
+    /// <summary>The item has ended, or a vote decided something on it without them: that is not undone.</summary>
+    public bool Stands(Recusal recusal, int item) => Business.IsFinished(item)
+        || Results.Skip(recusal.Votes).Any(done => done is { Voided: null, Why.IsDecided: true } && done.Motion.IsOn(item));
+
+    /// <summary>It is to be taken up another time.</summary>
+    public bool IsPutOff(int item)
+    {
+        if (!Business.IsFinished(item))
+            return false;
+        var votes = Results.Where(done => done.Motion.IsOn(item)).ToList();
+        var isTabled = votes is [.., { Motion.Kind: MotionKind.Table, Voided: null, IsAdopted: true }];
+        var calendar = votes.FindLast(done => done.Stands && Parliamentarian.Disposes(this, done.Motion.Kind));
+        return isTabled || Business.WithoutQuorum.Contains(item) || calendar?.LeavesUndecided(item) == true;
+    }
+}

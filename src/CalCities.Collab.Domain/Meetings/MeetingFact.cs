@@ -1,0 +1,67 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// What other slices may know of a meeting. IsNoticed: in session under an agenda that was posted in time. Subject: the bill that is up.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("meetings.fact")]
+public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Starts, bool IsNoticed, bool HasEnded, string? Subject) : Fact
+{
+    /// <summary>Whether someone of this standing may see a group's meetings.</summary>
+    public static bool MayBeSeenBy(Standing standing, GroupId group) => MeetingRights.See.Allows(standing.To(group));
+
+    /// <summary>The agenda as it was last published, which revision that is and where the meeting is; empty before.</summary>
+    [Id(7)]
+    public ImmutableArray<AgendaItem> Published { get; init; } = [];
+
+    [Id(8)]
+    public int Revision { get; init; }
+
+    [Id(9)]
+    public Place? Place { get; init; }
+
+    [Id(10)]
+    public string GroupName { get; init; } = "";
+
+    /// <summary>It was held and has ended, so that its minutes can be approved; and whether they are.</summary>
+    [Id(11)]
+    public bool HasMinutes { get; init; }
+
+    [Id(12)]
+    public bool HasApprovedMinutes { get; init; }
+
+    /// <summary>The agenda at each posting, the last one last.</summary>
+    [Id(13)]
+    public ImmutableArray<PostedAgenda> Postings { get; init; } = [];
+
+    /// <summary>How long before the start the body's rule wants the agenda posted.</summary>
+    [Id(14)]
+    public int NoticeHours { get; init; }
+
+    /// <summary>It is not held.</summary>
+    [Id(15)]
+    public bool IsCancelled { get; init; }
+
+    internal static MeetingFact Of(Meeting meeting)
+    {
+        var (plan, session) = (meeting.ItsPlan, (meeting as Meeting.Sitting)?.Session);
+        var isNoticed = plan.InTime && session?.Phase == Phase.InSession;
+        var subject = session?.Item is { } item ? plan.Find(item)?.Text.Bill?.Value : null;
+        return new(plan.Group, plan.Title, plan.Starts, isNoticed, meeting.HasEnded, subject)
+        {
+            Published = plan.Published,
+            Revision = plan.Revision,
+            Place = plan.Place,
+            GroupName = plan.GroupName,
+            HasMinutes = meeting is Meeting.Adjourned,
+            HasApprovedMinutes = plan.Minutes.Approved is not null,
+            Postings = plan.Postings,
+            NoticeHours = plan.NoticeHours,
+            IsCancelled = meeting is Meeting.Cancelled,
+        };
+    }
+}

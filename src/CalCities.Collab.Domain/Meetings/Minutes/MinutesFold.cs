@@ -1,0 +1,28 @@
+using CalCities.Collab.Kernel;
+using static CalCities.Collab.Meetings.MeetingEvent;
+
+namespace CalCities.Collab.Meetings;
+
+internal static class MinutesFold
+{
+    public static MinutesState After(MinutesState minutes, Recorded<MeetingEvent> recorded) => recorded.Event switch
+    {
+        LineCorrected e => minutes with
+        {
+            Corrected = minutes.Corrected.SetItem(e.Line, e.Words),
+            Corrections = minutes.Corrections.Add(recorded.Time),
+        },
+        MinutesApproved e => minutes with { Approved = new(e.In, e.Vote, e.Title, e.Adopted, e.Corrections) },
+        ApprovalUndone => minutes with { Approved = null },
+        _ when IsCorrectable(recorded.Event) => minutes with { Lines = minutes.Lines.Add(recorded.Version) },
+        _ => throw MeetingFold.CannotFollow(recorded),
+    };
+
+    /// <summary>Written as a line that the clerk may correct: what was said and done, but no ballot and no result.</summary>
+    public static bool IsCorrectable(MeetingEvent happened) => happened is
+        Scheduled or Rearranged or AgendaPosted or ItemTabled or ItemTakenOver or ItemPulled or RollOpened or CalledToOrder or Recessed
+        or Resumed or Adjourned or ChairTaken or ProTemNamed or ItemCalled or ItemFinished or CheckedIn or SteppedOut or Returned
+        or Left or Recused or RecusalTakenBack or Recognised or ListClosed or ListOpened or Moved or Seconded or TakenUpWithoutSecond
+        or DiedForWantOfSecond or RuledInOrder or ActRuledInOrder or MotionWithdrawn or AmendedByConsent or PointRaised or PointRuledOn
+        or SpeechesLimited or NominationsOpened or Nominated or NominationsClosed;
+}

@@ -1,0 +1,99 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// The clerk corrects the minutes, and a later meeting of the same body approves them. Ballots and results are corrected by nobody: the
+/// body votes again.
+/// </summary>
+internal static class MinutesRules
+{
+    /// <summary>The longest line that the log can say: a motion's words and names around them.</summary>
+    private const int MaxWasLength = 3_000;
+
+    public static Decision<MeetingEvent> CorrectLine(Turn turn, MeetingCommand.CorrectLine c)
+    {
+        var (minutes, was) = (turn.Plan.Minutes, PlainText.Line(c.Was));
+        if (turn.LacksInGroup(MeetingRights.Correct) is { } refusal)
+            return refusal;
+        if (turn.Meeting is not (Meeting.Sitting or Meeting.Adjourned))
+            return MeetingRefusals.NoMinutesYet;
+        if (minutes.Approved is not null)
+            return MeetingRefusals.MinutesApproved;
+        if (!minutes.Lines.Contains(c.Line))
+            return MeetingRefusals.NoSuchLine;
+        if (minutes.Corrected.TryGetValue(c.Line, out var reads) && reads != c.Was)
+            return MeetingRefusals.LineChanged;
+        if (Cleaned.Line(c.Words, MeetingLimits.MaxWordsLength) is not { } words || was.Length is 0 or > MaxWasLength)
+            return MeetingRefusals.BadLine;
+        if (words == was)
+            return Decision<MeetingEvent>.Accept();
+        if (Cleaned.Reason(c.Reason) is not { } reason)
+            return MeetingRefusals.BadReason;
+        if (minutes.Corrections.Length >= MeetingLimits.MaxCorrections)
+            return MeetingRefusals.TooManyCorrections;
+        return new MeetingEvent.LineCorrected(c.Line, was, words, reason, turn.Byline);
+    }
+
+    public static Decision<MeetingEvent> ApproveMinutes(Meeting meeting, MeetingCommand.ApproveMinutes c, Circumstances given)
+    {
+        if (NotToSettle(meeting, given) is { } refusal)
+            return refusal;
+        var minutes = meeting.ItsPlan.Minutes;
+        if (c.Group != meeting.ItsPlan.Group)
+            return MeetingRefusals.OfAnotherGroup;
+        if (IsApprovedBy(meeting, c.In, c.Vote))
+            return Decision<MeetingEvent>.Accept();
+        if (minutes.Approved is not null)
+            return MeetingRefusals.MinutesApproved;
+        return new MeetingEvent.MinutesApproved(c.In, c.Vote, c.Title, c.Adopted, minutes.Corrections.Count(made => made <= c.Adopted));
+    }
+
+    public static Decision<MeetingEvent> UndoApproval(Meeting meeting, MeetingCommand.UndoApproval c, Circumstances given)
+    {
+        if (NotToSettle(meeting, given) is { } refusal)
+            return refusal;
+        if (!IsApprovedBy(meeting, c.In, c.Vote))
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.ApprovalUndone(c.In, c.Vote);
+    }
+
+    /// <summary>What stands against putting another meeting's minutes on this agenda.</summary>
+    public static Refusal? AgainstApproving(MeetingPlan plan, MeetingId of, Circumstances given)
+    {
+        if (!of.IsAcceptable || given.Fact<MeetingFact>(of.Stream) is not { HasMinutes: true } held || held.Group != plan.Group)
+            return MeetingRefusals.NoSuchMinutes;
+        return held.HasApprovedMinutes ? MeetingRefusals.MinutesApproved : null;
+    }
+
+    /// <summary>The meeting whose minutes an item is about, if any.</summary>
+    public static MeetingId? MinutesOf(MeetingPlan plan, int? item) => item is { } at ? plan.Find(at)?.Text.Recommends?.Approves : null;
+
+    /// <summary>What becomes of other meetings' minutes where a vote is closed or voided: adopted, or not any more.</summary>
+    public static IEnumerable<MeetingEvent> Changed(MeetingPlan plan, Session before, Session after)
+    {
+        var (stood, stand) = (Adopted(plan, before).ToArray(), Adopted(plan, after).ToArray());
+        return [.. stood.Except(stand).Select(was => new MeetingEvent.AdoptionUndone(was.Of, was.Item, was.Vote)), .. stand.Except(stood)];
+    }
+
+    private static IEnumerable<MeetingEvent.MinutesAdopted> Adopted(MeetingPlan plan, Session session) =>
+        from done in session.Results
+        where done is { Stands: true, IsAdopted: true } && Parliamentarian.Disposes(session, done.Motion.Kind)
+        from item in done.Motion.Items
+        let minutes = done.Motion.Covers.IsEmpty ? done.Motion.Words.Approves : MinutesOf(plan, item)
+        where minutes is not null && done.OutcomeOn(item) == VoteOutcome.Adopted
+        select new MeetingEvent.MinutesAdopted(minutes.Value, item, done.Vote.Vote, plan.Group, plan.Title);
+
+    private static Refusal? NotToSettle(Meeting meeting, Circumstances given)
+    {
+        if (MeetingRights.Approve.Against(Relations.Of(given.Actor)) is { } refusal)
+            return refusal;
+        if (meeting is Meeting.Unscheduled)
+            return MeetingRefusals.NoSuchMeeting;
+        return meeting is Meeting.Adjourned ? null : MeetingRefusals.NoMinutesYet;
+    }
+
+    private static bool IsApprovedBy(Meeting meeting, MeetingId later, int vote) =>
+        meeting.ItsPlan.Minutes.Approved is { } approved && (approved.In, approved.Vote) == (later, vote);
+}

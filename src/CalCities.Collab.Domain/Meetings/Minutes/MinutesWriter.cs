@@ -1,0 +1,177 @@
+using System.Diagnostics;
+using System.Globalization;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+using static CalCities.Collab.Meetings.MeetingEvent;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Writes one event into the record, in words. View: with the event; before: the session without it.</summary>
+internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<MeetingEvent> recorded)
+{
+    private Session Session => view.Session!;
+
+    private MeetingPlan Plan => view.Plan!;
+
+    private bool IsOnPaper => Session.Vote?.TakenOnPaper is not null;
+
+    private string Wording => MotionText.Of(Session.Top!.Words);
+
+    public IEnumerable<RecordLine> Lines() => recorded.Event switch
+    {
+        ItemAdded or ItemChanged or ItemMoved or ItemRemoved or Resolved or StageOpened or WindowRanOn or ReminderSet => [],
+        AskedToSpeak or TakenOffList or SpeakerSkipped or TimeExtended or SpeechEnded => [],
+
+        Scheduled e => Line($"Scheduled by {e.By.DisplayName}"),
+        Rearranged e => Line($"Time, place or title changed by {e.By.DisplayName}"),
+        Cancelled e => Line($"Canceled by {e.By.DisplayName}: {e.Reason}"),
+        AgendaPosted e => Line(
+            $"Agenda{If(e.Revision != 1, $", revision {e.Revision},")} posted by {e.By.DisplayName}"
+            + If(!e.InTime, ", later than the notice hours")),
+        ItemTabled e => Line($"“{e.Item.Text.Title}” tabled to “{e.ToTitle}” by {e.By.DisplayName}"),
+        ItemTakenOver e => Line($"“{e.Item.Text.Title}” came from an earlier meeting, which tabled it"),
+
+        RollOpened e when Session.Roll.IsByCity =>
+            Line($"Roll opened by {e.By.DisplayName}: {Session.Roll.Filled} member cities, {e.Vacancies} of them without a delegate"),
+        RollOpened e => Line($"Roll opened by {e.By.DisplayName}: {e.Seats.Length} seats filled, {e.Vacancies} vacant"),
+        RollRevised e => Line(Revision(e)),
+        RollClosed e => Line($"Roll closed again by {e.By.DisplayName}: it was opened by mistake, and no business was done"),
+        CheckedIn e => Line($"{e.Name.DisplayName} checked in, {(e.IsRemote ? "remote" : "in the room")}{Entry(e.Seat)}"),
+        SteppedOut e => Line($"{Name(e.Seat)} stepped out{Entry(e.Seat)}"),
+        Returned e => Line($"{Name(e.Seat)} returned{Entry(e.Seat)}"),
+        Left e => Line($"{Name(e.Seat)} {(e.WasMistaken ? "had been checked in by mistake" : "left")}{Entry(e.Seat)}"),
+        Recused e => Line(Recusal(e)),
+        RecusalTakenBack e => Line(NoRecusal(e)),
+
+        CalledToOrder e => Line($"Called to order by {e.By.DisplayName}; present {Session.Attending}, quorum {Session.QuorumNeeded}"),
+        CallToOrderUndone e => Line($"Call to order undone by {e.By.DisplayName}: no business was done"),
+        Recessed => Line("Recess"),
+        Resumed => Line("Resumed"),
+        Adjourned => Line("Adjourned"),
+        ChairTaken e => Line($"{e.By.DisplayName} took the chair"),
+        ProTemNamed e => Line($"Neither chair nor vice chair being able to preside, the body named {Name(e.Seat)} to do so"),
+
+        ItemCalled e => Line($"Item {Number(e.Item)} called: {Title(e.Item)}"),
+        ItemFinished e when Session.Business.WithoutQuorum.Contains(e.Item) =>
+            Line($"Item {Number(e.Item)} put off: without those recused from it there was no quorum"),
+        ItemFinished e => Line($"Item {Number(e.Item)} finished"),
+        ItemPulled e => Line($"“{Title(e.Item)}” pulled from the consent calendar by {Who(e.Seat)}"),
+        Excepted e => Line($"{Name(e.Seat)} is recorded {e.Choice} on item {Number(e.Item)} of the consent calendar{Entry(e.Seat)}"),
+
+        Recognised e => Line(Spoke(before!.Speakers.Find(e.Speaker)!)),
+        SpeechesLimited e =>
+            Line(string.Create(CultureInfo.InvariantCulture, $"Each speaks for {e.Seconds / 60}:{e.Seconds % 60:00} at most")),
+        ListClosed => Line("The list of speakers was closed"),
+        ListOpened => Line("The list of speakers was opened"),
+
+        Moved e => Line($"Moved by {Who(e.Seat)}, {RuleSet.Rosenberg[e.Kind].Name}: “{Wording}”"),
+        Seconded e => Line($"Seconded by {Who(e.Seat)}"),
+        TakenUpWithoutSecond => Line("The chair took the motion up without a second"),
+        DiedForWantOfSecond => Line("The motion had no second"),
+        MotionWithdrawn => Line("The motion was withdrawn"),
+        AmendedByConsent when Session.Top!.Second is null => Line($"By consent of its mover the motion reads “{Wording}”"),
+        AmendedByConsent => Line($"By consent of mover and seconder the motion reads “{Wording}”"),
+        NominationsOpened => Line("Nominations were opened"),
+        Nominated e => Line($"{Who(e.Seat)} nominated {e.Name}"),
+        NominationsClosed => Line("There were no more names, and nominations were closed"),
+        PointRaised e => Line($"Point of order by {Who(e.Seat)}: {e.Words}"),
+        PointRuledOn e => Line($"The chair ruled the point {If(!e.IsWellTaken, "not ")}well taken: {e.Reason}"),
+        RuledInOrder e => Line($"The chair ruled {RuleSet.Rosenberg[e.Kind].Name} in order: {e.Reason}"),
+        ActRuledInOrder e => Line($"The chair ruled {RuleSet.Rosenberg.NameOf(Move.Of(e.Act))} in order: {e.Reason}"),
+
+        VoteOpened e when IsOnPaper => Line($"Vote {e.Vote}, taken on paper, is entered: “{Wording}”", e.Vote),
+        VoteOpened e => Line($"Vote {e.Vote} opened, {Method(e.Method)}: “{Wording}”", e.Vote),
+        Voted e => Line(Ballot(e), e.Vote),
+        BallotTakenOut e => Line($"{Name(e.Seat)}: {before!.Vote!.Ballots[e.Seat.Value]}, entered by mistake, is taken out", e.Vote),
+        Objected e => Line($"{Who(e.Seat)} objected: the roll is called", e.Vote),
+        MoreTimeAsked e => Line($"{Who(e.Seat)} asked for more time before unanimous consent", e.Vote),
+        DidNotAnswer e => Line($"{Name(e.Seat)}: called, did not answer", e.Vote),
+        MarkedSilent { Silence: Silence.Unreachable } e => Line($"{Name(e.Seat)}: could not be reached", e.Vote),
+        MarkedSilent e when IsOnPaper => Line($"{Name(e.Seat)}: present, not voting (taken on paper)", e.Vote),
+        MarkedSilent e => Line($"{Name(e.Seat)}: present, called twice, did not vote", e.Vote),
+        AllMarkedSilent e => Line($"Present, no answer, marked as not voting: {Names(e.Seats)}", e.Vote),
+        SilenceTakenBack e => Line($"{Name(e.Seat)}: the last entry was a mistake, and is taken out", e.Vote),
+        HandsEntered e => Line($"Hands counted: {e.Yes} yes, {e.No} no, {e.Abstain} abstaining", e.Vote),
+        VoteClosed e => Result(e).SelectMany(text => Line(text, e.Vote)),
+        VoteVoided e => Line($"Vote {e.Vote} voided by {e.By.DisplayName}: {e.Reason}", e.Vote),
+
+        MinutesAdopted e => Line($"The minutes of “{Title(e.Item)}” are approved", e.Vote),
+        AdoptionUndone e => Line($"The minutes of “{Title(e.Item)}” are not approved any more", e.Vote),
+        MinutesApproved e => Line($"Minutes approved{If(e.Corrections > 0, " as corrected")} at “{e.Title}”"),
+        ApprovalUndone => Line("The vote that approved the minutes stands no more: they are a draft again"),
+        _ => throw new UnreachableException($"{recorded.Event.GetType().Name} is written nowhere."),
+    };
+
+    private RecordLine[] Line(string text, int? vote = null)
+    {
+        var (item, isTally) = (view.Session?.Item ?? before?.Item, MeetingSight.IsOfTheTally(recorded.Event));
+        var isCorrectable = MinutesFold.IsCorrectable(recorded.Event);
+        return [new(recorded.Version, recorded.Time, item, vote, isTally, text) { IsCorrectable = isCorrectable }];
+    }
+
+    private string Revision(RollRevised e)
+    {
+        var gone = e.Vacated.Concat(e.Emptied).Select(seat => before!.Roll.Find(seat)!.Called).OfType<string>();
+        return $"The roster changed: {string.Concat(gone.Select(name => $"{name} no longer sits; "))}"
+            + $"{Session.Roll.Seats.Count} seats filled, {e.Vacancies} vacant, quorum {Session.QuorumNeeded}";
+    }
+
+    private string Recusal(Recused e)
+    {
+        var votes = MarkedVotes(before!.Roll.Find(e.Seat)!.Occupant!.Value, e.Item);
+        return $"{Name(e.Seat)} recused from item {Number(e.Item)}{If(e.IsLate, ", declared late")}{Entry(e.Seat)}: {e.Interest}"
+            + If(votes.Length > 0, $" (voted on it before, in vote {votes}: marked there)");
+    }
+
+    private string NoRecusal(RecusalTakenBack e)
+    {
+        var (name, votes) = (before!.Roll.RecusalOf(e.Member, e.Item)!.Name, MarkedVotes(e.Member, e.Item));
+        return $"{name} is not recused from item {Number(e.Item)} any more: the recusal was taken back"
+            + MotionText.Of(Session.Roll.EntryFor(e.Member, recorded.Actor)) + If(votes.Length > 0, $" (no longer marked in vote {votes})");
+    }
+
+    /// <summary>An open vote's ballots are nobody's business yet, nor those that a void vote hides still.</summary>
+    private string MarkedVotes(MemberId member, int item) => string.Join(", ", view.BallotsOf(member, item).Select(ballot => ballot.Vote)
+        .Where(vote => vote != Session.Vote?.Vote).Except(MeetingSight.HiddenIn(view.State).Select(hidden => hidden.Vote)));
+
+    private string Ballot(Voted e)
+    {
+        var changed = view.BallotOf(e.Vote, e.Seat)?.Before is { } cast ? $" in place of {cast}" : "";
+        return $"{Name(e.Seat)}: {e.Choice}{changed}{(IsOnPaper ? " (taken on paper)" : Entry(e.Seat))}";
+    }
+
+    private IEnumerable<string> Result(VoteClosed e)
+    {
+        var done = Session.Results[^1];
+        yield return $"Vote {e.Vote} closed. {e.Why.Sentences[0]} {MotionText.Meaning(Plan, Session, done)} {e.Why.Sentences[1]}";
+        foreach (var apart in done.Apart)
+            yield return $"Item {Number(apart.Item)}, {Title(apart.Item)}: {string.Join(" ", apart.Why.Sentences.Take(2))}";
+    }
+
+    /// <summary>Who leaves before the call to order, or was never there, is named on no roll afterwards.</summary>
+    private Roll RollWith(MemberId seat) => Session.Roll.Find(seat)?.Occupant is null ? before!.Roll : Session.Roll;
+
+    private string Name(MemberId seat) => RollWith(seat).Find(seat)?.Called ?? seat.Value;
+
+    private string Names(IEnumerable<MemberId> seats) => string.Join("; ", seats.Select(Name).Order(SearchText.Alphabetical));
+
+    private string Entry(MemberId seat) => MotionText.Of(RollWith(seat).EntryOf(seat, recorded.Actor));
+
+    private string Who(MemberId seat) => Name(seat) + Entry(seat);
+
+    private string Title(int item) => Plan.Find(item)?.Text.Title ?? "";
+
+    private int Number(int item) => Plan.NumberOf(item);
+
+    private static string Spoke(ListedSpeaker speaker) => $"{speaker.Name}{MotionText.Of(speaker.Entered)} spoke";
+
+    private static string If(bool isSo, string words) => isSo ? words : "";
+
+    private static string Method(VoteMethod method) => method switch
+    {
+        VoteMethod.RollCall => "roll call",
+        VoteMethod.UnanimousConsent => "unanimous consent",
+        _ => "show of hands",
+    };
+}

@@ -1,0 +1,94 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Members come and go: by their own word, or as chair and clerk see it.</summary>
+internal static class AttendanceRules
+{
+    public static Decision<MeetingEvent> CheckIn(Turn turn, MeetingCommand.CheckIn c)
+    {
+        if (turn.LacksForPerson(MeetingRights.Attend, c.Occupant) is { } refusal)
+            return refusal;
+        if (turn.Roll.Find(c.Seat) is not { } seat)
+            return MeetingRefusals.NoSuchSeat;
+        if (turn.Given.Fact<MemberFact>(c.Occupant.Stream) is not { } occupant || !MaySit(turn, seat, c.Occupant))
+            return MeetingRefusals.NotItsAlternate;
+        if (turn.Roll.SeatOf(c.Occupant) is { } other && other != seat)
+            return MeetingRefusals.SeatedElsewhere;
+        if (CouldVoteTwice(turn.Session, c))
+            return MeetingRefusals.VotedElsewhere;
+        var alternateDisplaces = c.Occupant != c.Seat && seat.Occupant != c.Occupant && turn.Session.TakesPart(seat);
+        if (alternateDisplaces && seat.Occupant == seat.Holder)
+            return MeetingRefusals.HolderSits;
+        if (alternateDisplaces && !turn.KeepsRoll)
+            return MeetingRefusals.AlternateSits;
+        if (turn.Session.IsKeptOut(seat, c.Occupant))
+            return MeetingRefusals.RecusedMeanwhile;
+        if (seat.IsPresent && seat.Occupant == c.Occupant && seat.IsRemote == c.IsRemote)
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.CheckedIn(c.Seat, c.Occupant, Byline.Of(occupant.Standing, turn.Plan.Group), c.IsRemote);
+    }
+
+    public static Decision<MeetingEvent> StepOut(Turn turn, MeetingCommand.StepOut c)
+    {
+        if (NotSeated(turn, c.Seat) is { } refusal)
+            return refusal;
+        if (!turn.Roll.Find(c.Seat)!.IsPresent)
+            return MeetingRefusals.NotPresent;
+        return new MeetingEvent.SteppedOut(c.Seat);
+    }
+
+    public static Decision<MeetingEvent> Return(Turn turn, MeetingCommand.Return c)
+    {
+        if (NotSeated(turn, c.Seat) is { } refusal)
+            return refusal;
+        if (turn.Roll.Find(c.Seat)!.Attendance != Attendance.SteppedOut)
+            return MeetingRefusals.NotPresent;
+        return new MeetingEvent.Returned(c.Seat);
+    }
+
+    public static Decision<MeetingEvent> Leave(Turn turn, MeetingCommand.Leave c)
+    {
+        if (NotSeated(turn, c.Seat) is { } refusal)
+            return refusal;
+        if (c.WasMistaken && HasTakenPart(turn.Session, turn.Roll.Find(c.Seat)!))
+            return MeetingRefusals.TookPart;
+        return new MeetingEvent.Left(c.Seat) { WasMistaken = c.WasMistaken };
+    }
+
+    /// <summary>The seat must be theirs (or they keep the roll), and somebody checked in to it.</summary>
+    public static Refusal? NotSeated(Turn turn, MemberId at)
+    {
+        var seat = turn.Roll.Find(at);
+        if (turn.LacksForSeat(MeetingRights.Attend, seat) is { } refusal)
+            return refusal;
+        if (seat is null)
+            return MeetingRefusals.NoSuchSeat;
+        return seat.IsOccupied ? null : MeetingRefusals.NotPresent;
+    }
+
+    private static bool MaySit(Turn turn, MeetingSeat seat, MemberId occupant)
+    {
+        if (occupant == seat.Holder || seat.Seat.Alternates.Contains(occupant))
+            return true;
+        var isOfTheSameCity = turn.Given.Fact<MemberFact>(occupant.Stream)?.Standing.Home is { } city
+            && turn.Given.Fact<MemberFact>(seat.Holder.Stream)?.Standing.Home == city;
+        return isOfTheSameCity && turn.Roll.Alternates.Contains(occupant);
+    }
+
+    private static bool CouldVoteTwice(Session session, MeetingCommand.CheckIn c) =>
+        session.Vote is { } vote && !vote.Successors.ContainsKey(c.Seat) && Teller.SeatsIn(session, vote)
+            .Any(seat => seat.Holder != c.Seat && vote.HasBallot(seat.Holder) && vote.CastBy(seat).Occupant == c.Occupant);
+
+    private static bool HasTakenPart(Session session, MeetingSeat seat)
+    {
+        var hasVoted = session.Results.Select(done => done.Vote).Append(session.Vote).Any(vote => vote?.HasBallot(seat.Holder) == true);
+        var hasMoved = session.Results.SelectMany(done => done.Motions).Concat(session.Business.Motions)
+            .Any(motion => motion.Mover == seat.Holder || motion.Second == seat.Holder);
+        var hasConsented = session.Results.SelectMany(done => done.Why?.Portions ?? [])
+            .Any(portion => portion.Vote == SeatVote.Yes && portion.Names.Contains(seat.Called!, StringComparer.Ordinal));
+        return hasVoted || hasMoved || hasConsented;
+    }
+}

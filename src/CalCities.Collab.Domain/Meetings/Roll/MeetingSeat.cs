@@ -1,0 +1,61 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>A seat on the roll: its holder, the alternates named for them, the role, and who appointed it.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.roll-seat")]
+public sealed record RollSeat(MemberId Holder, Role Role, Appointer? By, ImmutableArray<MemberId> Alternates)
+{
+    public bool ReadsAs(RollSeat? other) =>
+        other is not null && (Holder, Role, By) == (other.Holder, other.Role, other.By) && Alternates.SequenceEqual(other.Alternates);
+}
+
+/// <summary>A seat on the roll, who sits in it, and how they are named.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.seat")]
+public sealed record MeetingSeat(RollSeat Seat, Attendance Attendance, bool IsRemote, MemberId? Occupant, Byline? Name)
+{
+    /// <summary>
+    /// How the seat is called on the roll: who sits there, or (where cities vote) the city and then by whom; null before they checked in.
+    /// </summary>
+    public string? Called =>
+        Name is { City: { } city } of && Seat.By is { IsCity: true } ? $"{city} ({of.Name ?? of.Office})" : Name?.DisplayName;
+
+    public MemberId Holder => Seat.Holder;
+
+    public bool IsPresent => Attendance == Attendance.Present;
+
+    /// <summary>Present, or only stepped out.</summary>
+    public bool IsOccupied => Attendance is Attendance.Present or Attendance.SteppedOut;
+
+    internal static MeetingSeat Empty(RollSeat seat) => new(seat, Attendance.Absent, false, null, null);
+}
+
+[GenerateSerializer, Alias("meetings.state.attendance")]
+public enum Attendance
+{
+    Absent = 0,
+    Present = 1,
+    SteppedOut = 2,
+    /// <summary>Gone for good, unless they check in anew.</summary>
+    Left = 3,
+}
+
+/// <summary>Who entered what a member said: they did, or another in their name.</summary>
+[GenerateSerializer, Alias("meetings.state.entered-by")]
+public enum EnteredBy
+{
+    Themselves = 0,
+    Clerk = 1,
+    Chair = 2,
+}
+
+/// <summary>A person's recusal from an item: how they were called then, and how many votes had ended.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.recusal")]
+public sealed record Recusal(string Name, int Votes);
+
+/// <summary>Someone who named an interest in an item when it was under way already.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.late-recusal")]
+public sealed record LateRecusal(MemberId Member, string Name, int Item, string Interest);

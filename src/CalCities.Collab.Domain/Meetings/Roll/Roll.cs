@@ -1,0 +1,93 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// Who has a seat, who is there, who presides and who is recused. Presence is what the roll says, never what a connection says.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.roll")]
+public sealed record Roll
+{
+    /// <summary>By their holders.</summary>
+    [Id(0)]
+    public ImmutableSortedDictionary<string, MeetingSeat> Seats { get; init; } = ByMember<MeetingSeat>.None;
+
+    /// <summary>Seats that their body vacated during the meeting, as they were last.</summary>
+    [Id(1)]
+    public ImmutableSortedDictionary<string, MeetingSeat> Vacated { get; init; } = ByMember<MeetingSeat>.None;
+
+    /// <summary>Those who are named for no single seat, but for their city's.</summary>
+    [Id(2)]
+    public ImmutableArray<MemberId> Alternates { get; init; } = [];
+
+    [Id(3)]
+    public int Vacancies { get; init; }
+
+    [Id(4)]
+    public MemberId? Presiding { get; init; }
+
+    /// <summary>Whom the body named to preside, neither chair nor vice chair being able to; until one of them takes the chair.</summary>
+    [Id(5)]
+    public MemberId? ProTem { get; init; }
+
+    /// <summary>By person and item: an interest is a person's, wherever they sit.</summary>
+    [Id(6)]
+    public ImmutableSortedDictionary<string, ImmutableSortedDictionary<int, Recusal>> Recusals { get; init; } =
+        ByMember<ImmutableSortedDictionary<int, Recusal>>.None;
+
+    /// <summary>Who recused themselves late from the item that is up.</summary>
+    [Id(7)]
+    public ImmutableArray<LateRecusal> Late { get; init; } = [];
+
+    /// <summary>Cities vote here, one vote each: one whose council has named no delegate is absent, and a member all the same.</summary>
+    public bool IsByCity => Occupancy.IsByCity;
+
+    /// <summary>The members of the body: filled seats, or the member cities.</summary>
+    public int Filled => IsByCity ? AllSeats : Seats.Count;
+
+    /// <summary>With the vacant ones.</summary>
+    public int AllSeats => Seats.Count + Vacancies;
+
+    internal Occupancy Occupancy => Occupancy.Of(Seats);
+
+    public MeetingSeat? Find(MemberId seat) => seat.Value is { } key ? Seats.GetValueOrDefault(key) : null;
+
+    /// <summary>Also one that was vacated since.</summary>
+    public MeetingSeat? FindEver(MemberId seat) => Find(seat) ?? Vacated.GetValueOrDefault(seat.Value);
+
+    /// <summary>The seat that someone occupies now, checked in or stepped out.</summary>
+    public MeetingSeat? SeatOf(MemberId member) => Occupancy.SeatOf(member);
+
+    /// <summary>Whether who sits there entered what is recorded of a seat, or who keeps the roll did in their name.</summary>
+    public EnteredBy EntryOf(MemberId seat, ActorName by) => Find(seat)?.Occupant is { } sits ? EntryFor(sits, by) : EnteredBy.Themselves;
+
+    /// <inheritdoc cref="EntryOf" />
+    public EnteredBy EntryFor(MemberId member, ActorName by)
+    {
+        if (by.Member == member)
+            return EnteredBy.Themselves;
+        return by.Member == Presiding ? EnteredBy.Chair : EnteredBy.Clerk;
+    }
+
+    public Recusal? RecusalOf(MemberId member, int item) =>
+        member.Value is { } key ? Recusals.GetValueOrDefault(key)?.GetValueOrDefault(item) : null;
+
+    /// <summary>Who sits there takes no part in an item.</summary>
+    public bool IsRecused(MeetingSeat seat, int? item) => item is { } at && seat.Occupant is { } sits && RecusalOf(sits, at) is not null;
+
+    /// <inheritdoc cref="IsRecused(MeetingSeat, int?)" />
+    public bool IsRecused(MemberId seat, int? item) => Find(seat) is { } found && IsRecused(found, item);
+
+    /// <summary>Chair or vice chair, or presiding by an office elsewhere (the league's president, as her city's delegate).</summary>
+    internal bool HoldsOffice(MeetingSeat seat) =>
+        (seat.Occupant == seat.Holder && seat.Seat.Role is Role.Chair or Role.ViceChair)
+        || (seat.Occupant == Presiding && Presiding != ProTem);
+}
+
+/// <summary>Tables by members' ids, in the same order on every machine.</summary>
+internal static class ByMember<T>
+{
+    public static readonly ImmutableSortedDictionary<string, T> None = ImmutableSortedDictionary.Create<string, T>(StringComparer.Ordinal);
+}

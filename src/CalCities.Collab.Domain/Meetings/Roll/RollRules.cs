@@ -1,0 +1,47 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>The roll is opened with the group's seats, and follows them while the meeting sits.</summary>
+internal static class RollRules
+{
+    public static Decision<MeetingEvent> OpenRoll(Turn turn, MeetingCommand.OpenRoll c)
+    {
+        if (turn.Meeting.HasBegun)
+            return MeetingRefusals.BegunAlready;
+        if (turn.LacksInGroup(MeetingRights.KeepRoll) is { } refusal)
+            return refusal;
+        if (c.Group != turn.Plan.Group)
+            return MeetingRefusals.OfAnotherGroup;
+        if (turn.Given.Fact<GroupFact>(c.Group.Stream) is not { HasEnded: false } group)
+            return MeetingRefusals.NoSuchGroup;
+        var (seats, alternates) = GroupSeats.Of(group);
+        return new MeetingEvent.RollOpened(seats, alternates, group.Vacancies, group.Rules, group.Power, turn.Byline) { Group = c.Group };
+    }
+
+    public static Decision<MeetingEvent> CloseRoll(Turn turn)
+    {
+        if (turn.Lacks(MeetingRights.KeepRoll) is { } refusal)
+            return refusal;
+        if (turn.Meeting is Meeting.Sitting { HasDoneBusiness: true })
+            return MeetingRefusals.BusinessDone;
+        return new MeetingEvent.RollClosed(turn.Plan.Group, turn.Byline);
+    }
+
+    public static Decision<MeetingEvent> ReviseRoll(Meeting meeting, Circumstances given)
+    {
+        if (meeting is not Meeting.Sitting(var plan, { Roll: var roll }) || given.Fact<GroupFact>(plan.Group.Stream) is not { } body)
+            return Decision<MeetingEvent>.Accept();
+        var now = GroupSeats.Of(body);
+        var vacated = roll.Seats.Values.Select(seat => seat.Holder).Except(now.Seats.Select(seat => seat.Holder)).ToImmutableArray();
+        var changed = now.Seats.RemoveAll(seat => seat.ReadsAs(roll.Find(seat.Holder)?.Seat));
+        if (vacated.IsEmpty && changed.IsEmpty && body.Vacancies == roll.Vacancies && now.Alternates.SequenceEqual(roll.Alternates))
+            return Decision<MeetingEvent>.Accept();
+        var emptied = from seat in now.Seats
+                      where roll.Find(seat.Holder) is { IsOccupied: true, Occupant: { } sits } && !now.Names(sits, seat)
+                      select seat.Holder;
+        return new MeetingEvent.RollRevised(vacated, changed, [.. emptied], now.Alternates, body.Vacancies);
+    }
+}

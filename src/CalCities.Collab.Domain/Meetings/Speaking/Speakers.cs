@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Who has the floor, who waits for it, and who has had it.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.speakers")]
+public sealed record Speakers
+{
+    [Id(0)]
+    public ImmutableArray<ListedSpeaker> Waiting { get; init; } = [];
+
+    [Id(1)]
+    public int LastSpeaker { get; init; }
+
+    [Id(2)]
+    public bool IsListClosed { get; init; }
+
+    [Id(3)]
+    public Speech? Speech { get; init; }
+
+    /// <summary>How long each speaks, unless the clerk gave them a time of their own.</summary>
+    [Id(4)]
+    public int SpeechSeconds { get; init; } = 180;
+
+    /// <summary>How long each has spoken in this meeting, in the order of their first speech.</summary>
+    [Id(5)]
+    public ImmutableArray<SpeakingTime> Spoken { get; init; } = [];
+
+    internal ListedSpeaker? Find(int number) => Waiting.FirstOrDefault(speaker => speaker.Speaker == number);
+
+    /// <summary>With this one at the end of the list; a point of order goes before all that is none.</summary>
+    internal Speakers WithLast(ListedSpeaker last)
+    {
+        var others = Waiting.Remove(last);
+        var place = last.Side == Side.PointOfOrder ? others.Count(speaker => speaker.Side == Side.PointOfOrder) : others.Length;
+        return this with { Waiting = others.Insert(place, last) };
+    }
+}
+
+/// <summary>Someone on the list. Seconds: a time of their own, where they have one.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.speaker")]
+public sealed record ListedSpeaker(int Speaker, MemberId? Seat, string Name, string Affiliation, Side Side, int? Seconds)
+{
+    [Id(6)]
+    public EnteredBy Entered { get; init; }
+}
+
+/// <summary>How often and how long someone has spoken, together.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.spoken")]
+public sealed record SpeakingTime(MemberId? Seat, string Name, string Affiliation, int Speeches, int Seconds);
+
+/// <summary>Who has the floor, since when, for how long.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.speech")]
+public sealed record Speech(ListedSpeaker Speaker, DateTimeOffset Since, int Seconds)
+{
+    internal int SecondsUntil(DateTimeOffset end) =>
+        (int)Math.Clamp((end - Since).Ticks / TimeSpan.TicksPerSecond, 0, MeetingLimits.MaxSpeechSeconds);
+}
+
+/// <summary>Why someone asks for the floor.</summary>
+[GenerateSerializer, Alias("meetings.side")]
+public enum Side
+{
+    For = 0,
+    Against = 1,
+    Question = 2,
+    PointOfOrder = 3,
+    /// <summary>Presents, or comments from the public.</summary>
+    Comment = 4,
+}

@@ -1,0 +1,123 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>The list of speakers, and their time.</summary>
+internal static class SpeakingRules
+{
+    public static Decision<MeetingEvent> AskToSpeak(Turn turn, MeetingCommand.AskToSpeak c)
+    {
+        var (seat, isHeardAnyTime) = (turn.Roll.Find(c.Seat), c.Side == Side.PointOfOrder);
+        if (turn.NotTakingPart(c.Seat, MeetingRights.TakePart) is { } refusal)
+            return refusal;
+        if (!isHeardAnyTime && turn.OutOfOrder(seat, Move.Of(Act.AskToSpeak)) is { } outOfOrder)
+            return outOfOrder;
+        if (turn.Speakers.Waiting.Any(speaker => speaker.Seat == c.Seat))
+            return MeetingRefusals.OnTheListAlready;
+        if (turn.Speakers.Waiting.Length >= MeetingLimits.MaxSpeakers)
+            return MeetingRefusals.ListFull;
+        return new MeetingEvent.AskedToSpeak(turn.Speakers.LastSpeaker + 1, c.Seat, seat!.Called!, "", c.Side);
+    }
+
+    public static Decision<MeetingEvent> AddSpeaker(Turn turn, MeetingCommand.AddSpeaker c)
+    {
+        var affiliation = PlainText.Line(c.Affiliation);
+        if (turn.Lacks(MeetingRights.KeepRoll) is { } refusal)
+            return refusal;
+        if (Cleaned.Name(c.Name) is not { } name || affiliation.Length > MeetingLimits.MaxNameLength)
+            return MeetingRefusals.BadName;
+        if (IsOutOfRange(c.Seconds))
+            return MeetingRefusals.BadSeconds;
+        if (turn.Speakers.Waiting.Length >= MeetingLimits.MaxSpeakers)
+            return MeetingRefusals.ListFull;
+        return new MeetingEvent.AskedToSpeak(turn.Speakers.LastSpeaker + 1, null, name, affiliation, Side.Comment) { Seconds = c.Seconds };
+    }
+
+    public static Decision<MeetingEvent> TakeOffList(Turn turn, MeetingCommand.TakeOffList c)
+    {
+        var speaker = turn.Speakers.Find(c.Speaker);
+        var seat = speaker?.Seat is { } at ? turn.Roll.Find(at) : null;
+        if (turn.LacksForSeat(MeetingRights.TakeBack, seat) is { } refusal)
+            return refusal;
+        if (speaker is null)
+            return MeetingRefusals.NoSuchSpeaker;
+        return new MeetingEvent.TakenOffList(c.Speaker);
+    }
+
+    public static Decision<MeetingEvent> Recognise(Turn turn, MeetingCommand.Recognise c)
+    {
+        if (turn.NotPresiding() is { } refusal)
+            return refusal;
+        if (turn.Speakers.Find(c.Speaker) is not { } speaker)
+            return MeetingRefusals.NoSuchSpeaker;
+        if (Parliamentarian.Against(turn.Session, turn.By.Member, speaker) is { } reason)
+            return reason.Refusal;
+        if (IsOutOfRange(c.Seconds))
+            return MeetingRefusals.BadSeconds;
+        var recognized = new MeetingEvent.Recognised(c.Speaker, c.Seconds);
+        return turn.Speakers.Speech is { } before ? Decision<MeetingEvent>.Accept(Ended(before, turn.Time), recognized) : recognized;
+    }
+
+    public static Decision<MeetingEvent> SkipSpeaker(Turn turn, MeetingCommand.SkipSpeaker c)
+    {
+        if (turn.NotPresiding() is { } refusal)
+            return refusal;
+        if (turn.Speakers.Find(c.Speaker) is not { } speaker)
+            return MeetingRefusals.NoSuchSpeaker;
+        if (turn.Speakers.WithLast(speaker).Waiting.SequenceEqual(turn.Speakers.Waiting))
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.SpeakerSkipped(c.Speaker);
+    }
+
+    public static Decision<MeetingEvent> LimitSpeeches(Turn turn, MeetingCommand.LimitSpeeches c)
+    {
+        if (turn.NotPresiding() is { } refusal)
+            return refusal;
+        if (IsOutOfRange(c.Seconds))
+            return MeetingRefusals.BadSeconds;
+        if (c.Seconds == turn.Speakers.SpeechSeconds)
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.SpeechesLimited(c.Seconds);
+    }
+
+    /// <summary>Added to what is left, or from now.</summary>
+    public static Decision<MeetingEvent> ExtendTime(Turn turn, MeetingCommand.ExtendTime c)
+    {
+        if (turn.NotPresiding() is { } refusal)
+            return refusal;
+        if (turn.Speakers.Speech is not { } speech)
+            return MeetingRefusals.NobodySpeaks;
+        var overrun = Math.Max(0, speech.SecondsUntil(turn.Time) - speech.Seconds);
+        if (IsOutOfRange(c.Seconds) || IsOutOfRange(speech.Seconds + overrun + c.Seconds))
+            return MeetingRefusals.BadSeconds;
+        return new MeetingEvent.TimeExtended(speech.Speaker.Speaker, overrun + c.Seconds);
+    }
+
+    public static Decision<MeetingEvent> EndSpeech(Turn turn)
+    {
+        if (turn.NotPresiding() is { } refusal)
+            return refusal;
+        if (turn.Speakers.Speech is not { } speech)
+            return MeetingRefusals.NobodySpeaks;
+        return Ended(speech, turn.Time);
+    }
+
+    public static Decision<MeetingEvent> CloseList(Turn turn)
+    {
+        if (turn.NotPresiding() is { } refusal)
+            return refusal;
+        return turn.Speakers.IsListClosed ? Decision<MeetingEvent>.Accept() : new MeetingEvent.ListClosed();
+    }
+
+    public static Decision<MeetingEvent> OpenList(Turn turn)
+    {
+        if (turn.NotPresiding() is { } refusal)
+            return refusal;
+        return turn.Speakers.IsListClosed ? new MeetingEvent.ListOpened() : Decision<MeetingEvent>.Accept();
+    }
+
+    private static bool IsOutOfRange(int? seconds) => seconds is < MeetingLimits.MinSpeechSeconds or > MeetingLimits.MaxSpeechSeconds;
+
+    private static MeetingEvent.SpeechEnded Ended(Speech speech, DateTimeOffset at) => new(speech.Speaker.Speaker, speech.SecondsUntil(at));
+}

@@ -1,0 +1,84 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// Who acts, when, and on which meeting: what each rule is given, with the guards that many begin with. A guard answers with what stands
+/// against the act, or null.
+/// </summary>
+internal sealed record Turn(Meeting Meeting, Actor.Person By, Circumstances Given)
+{
+    public MeetingPlan Plan => Meeting.ItsPlan;
+
+    /// <summary>Only of a meeting that sits.</summary>
+    public Session Session => ((Meeting.Sitting)Meeting).Session;
+
+    public Roll Roll => Session.Roll;
+
+    public Business Business => Session.Business;
+
+    public Speakers Speakers => Session.Speakers;
+
+    public DateTimeOffset Time => Given.Time;
+
+    public Byline Byline => Byline.Of(By.Standing, Plan.Group);
+
+    public bool KeepsRoll => Lacks(MeetingRights.KeepRoll) is null;
+
+    /// <summary>Holds a seat here and is not in one. Who leads a body without a seat in it presides without a vote.</summary>
+    public bool IsAway => Roll.SeatOf(By.Member) is { } seat ? !seat.IsPresent : Roll.Find(By.Member) is not null;
+
+    private ActorKinds InTheRoom => MeetingRights.ToChair(By.Member, By.Standing, Plan.Group, Session);
+
+    /// <summary>The same turn after a first step of it, for a command that does two things.</summary>
+    public Turn After(Business business) => this with { Meeting = new Meeting.Sitting(Plan, Session with { Business = business }) };
+
+    /// <summary>By their place in the group alone.</summary>
+    public Refusal? LacksInGroup(Right right) => right.Against(By.Standing.To(Plan.Group));
+
+    /// <summary>By their place in this meeting, where the body may have named them to preside.</summary>
+    public Refusal? Lacks(Right right) => right.Against(InTheRoom);
+
+    public Refusal? LacksForPerson(Right right, MemberId member) =>
+        right.Against(InTheRoom | (member == By.Member ? ActorKinds.Oneself : ActorKinds.Nobody));
+
+    public Refusal? LacksForSeat(Right right, MeetingSeat? seat) => right.Against(MeetingRights.To(By, Plan.Group, seat, Session));
+
+    public Refusal? NotPresiding()
+    {
+        if (Lacks(MeetingRights.Preside) is { } refusal)
+            return refusal;
+        if (Roll.Presiding is null)
+            return null;
+        if (Roll.Presiding != By.Member)
+            return MeetingRefusals.AnotherPresides;
+        return IsAway ? MeetingRefusals.NotPresent : null;
+    }
+
+    /// <summary>They don't preside, or the act is not in order.</summary>
+    public Refusal? ChairMayNot(Act act) => NotPresiding() ?? OutOfOrder(Roll.SeatOf(By.Member), Move.Of(act));
+
+    /// <summary>The seat must be theirs (or they enter for it), present and not recused.</summary>
+    public Refusal? NotTakingPart(MemberId at, Right right)
+    {
+        var seat = Roll.Find(at);
+        var kinds = MeetingRights.To(By, Plan.Group, seat, Session);
+        var sitsThereRecused = kinds.HasFlag(ActorKinds.Recused) && (kinds & MeetingRights.Sits) != ActorKinds.Nobody;
+        if (sitsThereRecused && !right.Allows(kinds))
+            return MeetingRefusals.SeatRecused;
+        if (right.Against(kinds) is { } refusal)
+            return refusal;
+        if (seat is null)
+            return MeetingRefusals.NoSuchSeat;
+        if (Session.IsOut(seat))
+            return MeetingRefusals.SeatRecused;
+        return seat.IsPresent ? null : MeetingRefusals.NotPresent;
+    }
+
+    /// <summary>The seat takes no part, or the move is not in order.</summary>
+    public Refusal? SeatMayNot(MemberId at, Right right, Move move) => NotTakingPart(at, right) ?? OutOfOrder(Roll.Find(at), move);
+
+    public Refusal? OutOfOrder(MeetingSeat? seat, Move move) => Parliamentarian.Against(Session, By.Member, seat, move)?.Refusal;
+}

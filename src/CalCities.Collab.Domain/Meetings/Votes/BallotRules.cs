@@ -1,0 +1,78 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>One ballot a seat, changed until the chair closes; or the hands, as the clerk counted them.</summary>
+internal static class BallotRules
+{
+    public static Decision<MeetingEvent> Cast(Turn turn, MeetingCommand.Cast c)
+    {
+        var session = turn.Session;
+        if (session.Votes.OpenAs(c.Vote) is not { } vote)
+            return NotOpen(turn, c.Seat);
+        if (MayNotVote(turn, vote, c.Seat) is { } refusal)
+            return refusal;
+        if (vote.Successors.ContainsKey(c.Seat))
+            return MeetingRefusals.SeatHasVoted;
+        if (session.Top!.Wording != c.Wording)
+            return MeetingRefusals.WordingChanged;
+        if (vote.Ballots.TryGetValue(c.Seat.Value, out var cast) && cast == c.Choice && !MakesItTheirOwn(turn, vote, c.Seat))
+            return Decision<MeetingEvent>.Accept();
+        if (Teller.OnlyBreaksTies(session, vote, turn.Roll.Find(c.Seat)!) && !Teller.IsTied(session, vote))
+            return MeetingRefusals.OnlyToBreakATie;
+        return new MeetingEvent.Voted(c.Vote, c.Seat, c.Choice) { HasBlindReceipt = true };
+    }
+
+    /// <summary>A ballot that was entered anew meanwhile stands; so does the member's own, and the answer tells nothing of it.</summary>
+    public static Decision<MeetingEvent> TakeOutBallot(Turn turn, MeetingCommand.TakeOutBallot c)
+    {
+        if (turn.Session.Votes.OpenAs(c.Vote) is not { } vote)
+            return NotOpen(turn, c.Seat);
+        if (MayNotVote(turn, vote, c.Seat) is { } refusal)
+            return refusal;
+        if (!vote.Entered.Contains(c.Seat))
+            return Decision<MeetingEvent>.Accept();
+        if (vote.Ballots[c.Seat.Value] != c.Entered)
+            return MeetingRefusals.VotedAlready;
+        if (vote.Own.TryGetValue(c.Seat.Value, out var own))
+            return new MeetingEvent.Voted(c.Vote, c.Seat, own) { HasBlindReceipt = true };
+        return new MeetingEvent.BallotTakenOut(c.Vote, c.Seat);
+    }
+
+    public static Decision<MeetingEvent> EnterHands(Turn turn, MeetingCommand.EnterHands c)
+    {
+        var hands = new CountedHands(c.Yes, c.No, c.Abstain);
+        if (turn.Lacks(MeetingRights.KeepRoll) is { } refusal)
+            return refusal;
+        if (turn.Session.Votes.OpenAs(c.Vote) is not { Method: VoteMethod.HandCount } vote)
+            return MeetingRefusals.NotByHands;
+        if (c.Yes < 0 || c.No < 0 || c.Abstain < 0 || hands.Total > turn.Session.Attending)
+            return MeetingRefusals.HandsDontFit;
+        if (vote.Hands == hands)
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.HandsEntered(c.Vote, c.Yes, c.No, c.Abstain);
+    }
+
+    /// <summary>Why a show of hands can't be closed. If someone left since the count, nobody knows whose hands are still here.</summary>
+    public static Refusal? HandsIncomplete(Session session, BallotBox vote)
+    {
+        if (Teller.ItemsApart(session).Any())
+            return MeetingRefusals.NamesNeeded;
+        if (vote.Hands is null)
+            return MeetingRefusals.HandsMissing;
+        return vote.Hands.Total > session.Attending ? MeetingRefusals.HandsDontFit : null;
+    }
+
+    /// <summary>Of a vote that is not open, who may not act for the seat learns no more than that.</summary>
+    public static Refusal NotOpen(Turn turn, MemberId seat) =>
+        turn.LacksForSeat(MeetingRights.TakePart, turn.Roll.Find(seat)) ?? MeetingRefusals.NoSuchVote;
+
+    private static Refusal? MayNotVote(Turn turn, BallotBox vote, MemberId seat) =>
+        turn.SeatMayNot(seat, vote.TakenOnPaper is null ? MeetingRights.TakePart : MeetingRights.EnterPaper, Move.Of(Act.Vote));
+
+    /// <summary>The member votes as it was entered for them: from then on nobody takes it out.</summary>
+    private static bool MakesItTheirOwn(Turn turn, BallotBox vote, MemberId seat) =>
+        vote.TakenOnPaper is null && vote.Entered.Contains(seat) && turn.Roll.EntryOf(seat, turn.By.NameInLog) == EnteredBy.Themselves;
+}

@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+using BallotsByVote = ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, Ballot>>;
+
+/// <summary>
+/// A ballot: its receipt is found again under the published roll. IsEntered: by the clerk, in the member's name. Before: the choice whose
+/// place it took, if it changed one.
+/// </summary>
+public sealed record Ballot(Choice Choice, string Receipt, bool IsEntered, Choice? Before)
+{
+    /// <summary>Of the event that recorded it.</summary>
+    public long Version { get; init; }
+
+    /// <summary>The seat as it was then: others may sit there later.</summary>
+    public required MeetingSeat CastBy { get; init; }
+
+    public string Name => CastBy.Called!;
+
+    /// <summary>It was cast on paper and entered from the sheet.</summary>
+    public bool IsOnPaper { get; init; }
+
+    /// <summary>Who cast it named an interest in the item afterwards.</summary>
+    public bool IsRecusedSince { get; init; }
+
+    /// <summary>It was cast to break a tie, and there was none when the vote was closed: it did not count.</summary>
+    public bool HadNoTie { get; init; }
+}
+
+/// <summary>The ballots as pages show them: with receipts, and with what became of each.</summary>
+internal static class BallotsFold
+{
+    /// <summary>Open: the open vote with this event, if there is one.</summary>
+    public static BallotsByVote After(MeetingView before, BallotBox? open, Recorded<MeetingEvent> recorded) => recorded.Event switch
+    {
+        MeetingEvent.Voted e => With(before.Ballots, e.Vote, e.Seat, Cast(before, open!, e, recorded)),
+        MeetingEvent.BallotTakenOut e => Without(before.Ballots, e.Vote, e.Seat),
+        MeetingEvent.CheckedIn e when open?.HasBallot(e.Seat) == false => Without(before.Ballots, open.Vote, e.Seat),
+        MeetingEvent.Recused e => Marked(before, before.Session!.Roll.Find(e.Seat)!.Occupant!.Value, e.Item, isRecused: true),
+        MeetingEvent.RecusalTakenBack e => Marked(before, e.Member, e.Item, isRecused: false),
+        MeetingEvent.VoteClosed e => Closed(before, e),
+        _ => before.Ballots,   // it concerns no ballot
+    };
+
+    public static BallotsByVote With(BallotsByVote ballots, int vote, MemberId seat, Ballot ballot) =>
+        ballots.SetItem(vote, ballots.GetValueOrDefault(vote, ByMember<Ballot>.None).SetItem(seat.Value, ballot));
+
+    private static BallotsByVote Without(BallotsByVote ballots, int vote, MemberId seat) =>
+        ballots.TryGetValue(vote, out var cast) ? ballots.SetItem(vote, cast.Remove(seat.Value)) : ballots;
+
+    private static Ballot Cast(MeetingView before, BallotBox open, MeetingEvent.Voted e, Recorded<MeetingEvent> recorded)
+    {
+        var roll = before.Session!.Roll;
+        var isEntered = open.Entered.Contains(e.Seat) && roll.EntryOf(e.Seat, recorded.Actor) != EnteredBy.Themselves;
+        return new(e.Choice, Receipts.Of(recorded), isEntered, before.BallotOf(e.Vote, e.Seat)?.Choice)
+        {
+            CastBy = roll.Find(e.Seat)!,
+            IsOnPaper = open.TakenOnPaper is not null,
+            Version = recorded.Version,
+        };
+    }
+
+    private static BallotsByVote Marked(MeetingView before, MemberId member, int item, bool isRecused)
+    {
+        var ballots = before.Ballots;
+        foreach (var (vote, seat) in before.BallotsOf(member, item))
+            ballots = With(ballots, vote, seat, before.BallotOf(vote, seat)! with { IsRecusedSince = isRecused });
+        return ballots;
+    }
+
+    /// <summary>Who presides had broken a tie, and the result counts no ballot of theirs: there was none any more.</summary>
+    private static BallotsByVote Closed(MeetingView before, MeetingEvent.VoteClosed e)
+    {
+        var session = before.Session!;
+        var chair = session.Roll.Seats.Values.FirstOrDefault(seat => Teller.HasNoTie(session, session.Vote!, seat));
+        if (chair is null || before.BallotOf(e.Vote, chair.Holder) is not { } ballot)
+            return before.Ballots;
+        var isUncounted = e.Why.Portions.Any(portion =>
+            portion.Vote is SeatVote.NotVoting or SeatVote.Absent && portion.Names.Contains(ballot.Name, StringComparer.Ordinal));
+        return With(before.Ballots, e.Vote, chair.Holder, ballot with { HadNoTie = isUncounted });
+    }
+}

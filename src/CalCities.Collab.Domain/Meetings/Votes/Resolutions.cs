@@ -1,0 +1,73 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>A body's decision on a measure, in the words that were voted on.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.resolution")]
+public sealed record Resolution(int Item, BillId Bill, string BillNumber, MotionWords Words, ResolutionStanding Standing)
+{
+    /// <summary>
+    /// When the vote that decided it was taken, where it was on paper and entered later; null otherwise, and left away in the log.
+    /// </summary>
+    [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? TakenOnPaper { get; init; }
+}
+
+/// <summary>
+/// What the votes of a meeting mean for bills. Only the main motion as finally worded decides, or a substitute that disposes of it.
+/// </summary>
+internal static class Resolutions
+{
+    public static IEnumerable<(int Motion, Resolution On)> Of(MeetingPlan plan, Session session) =>
+        from done in session.Results
+        where Parliamentarian.Disposes(session, done.Motion.Kind)
+        from item in done.Motion.Items
+        group done by (done.Motion.Motion, Item: item) into votes
+        let resolution = On(plan.Find(votes.Key.Item), session, [.. votes])
+        where resolution is not null
+        select (votes.Key.Motion, resolution);
+
+    /// <summary>What stands otherwise after a vote than before it.</summary>
+    public static IEnumerable<MeetingEvent> Changed(MeetingPlan plan, Session before, Session after, int vote)
+    {
+        var stood = Of(plan, before).ToDictionary(known => (known.Motion, known.On.Item), known => known.On.Standing);
+        return from now in Of(plan, after)
+               where stood.GetValueOrDefault((now.Motion, now.On.Item)) != now.On.Standing
+               group now.On by now.Motion into motion
+               select new MeetingEvent.Resolved(vote, motion.Key, plan.Group, plan.GroupName, before.Power, [.. motion]);
+    }
+
+    /// <summary>By all votes on one motion; null where it is no position on a bill.</summary>
+    private static Resolution? On(AgendaItem? item, Session session, List<VoteDone> votes)
+    {
+        if (item is not { Text.Bill: { } bill })
+            return null;
+        var decided = votes.FindLast(done => done is { Voided: null, Why.IsDecided: true });
+        var motion = (decided ?? votes[^1]).Motion;
+        var words = motion.Covers.IsEmpty ? motion.Words : item.Text.Recommends;
+        if (words?.Position is null)
+            return null;
+        var standing = StandingOf(session, decided, item.Item);
+        return new(item.Item, bill, item.BillNumber!, words, standing) { TakenOnPaper = decided?.Vote.TakenOnPaper };
+    }
+
+    /// <summary>What is reconsidered is suspended until its item is decided anew: then it is gone.</summary>
+    private static ResolutionStanding StandingOf(Session session, VoteDone? decided, int item)
+    {
+        if (decided is null || decided.LeavesUndecided(item))
+            return ResolutionStanding.TakenBack;
+        return decided.OutcomeOn(item) switch
+        {
+            _ when decided.IsReconsidered && Decisions.Since(session, decided).Any(DecidesAnew) => ResolutionStanding.TakenBack,
+            _ when decided.IsReconsidered => ResolutionStanding.Suspended,
+            VoteOutcome.Adopted => ResolutionStanding.Adopted,
+            VoteOutcome.Rejected when decided.Motion.Kind == MotionKind.Main => ResolutionStanding.Rejected,
+            _ => ResolutionStanding.TakenBack,
+        };
+
+        bool DecidesAnew(VoteDone later) => later.Motion.Items.Contains(item) && Decisions.Decides(session, later);
+    }
+}

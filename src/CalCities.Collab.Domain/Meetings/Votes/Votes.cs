@@ -1,0 +1,63 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>The vote that is open, and those that have ended.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.votes")]
+public sealed record Votes
+{
+    [Id(0)]
+    public BallotBox? Open { get; init; }
+
+    /// <summary>Closed or voided, the last one last.</summary>
+    [Id(1)]
+    public ImmutableArray<VoteDone> Results { get; init; } = [];
+
+    /// <summary>The number of the last vote that was put; 0 before the first.</summary>
+    public int LastVote => (Open ?? Results.LastOrDefault()?.Vote)?.Vote ?? 0;
+
+    /// <summary>The open vote, if it is this one.</summary>
+    internal BallotBox? OpenAs(int number) => Open?.Vote == number ? Open : null;
+
+    internal VoteDone? ResultOf(int number) => Results.LastOrDefault(done => done.Vote.Vote == number);
+
+    internal Votes WithResult(VoteDone changed) =>
+        this with { Results = [.. Results.Select(done => done.Vote.Vote == changed.Vote.Vote ? changed : done)] };
+}
+
+/// <summary>
+/// A vote that was closed or voided (with a reason). Motions: what was pending when it was put, to which a voided vote goes back.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.vote-done")]
+public sealed record VoteDone(BallotBox Vote, StatedMotion Motion, Derivation? Why, string? Voided, bool IsReconsidered,
+    ImmutableArray<StatedMotion> Motions)
+{
+    /// <summary>Items of a consent calendar that came out apart from the rest.</summary>
+    [Id(6)]
+    public ImmutableArray<ItemOutcome> Apart { get; init; } = [];
+
+    /// <summary>Stands: neither voided nor taken up again.</summary>
+    public bool Stands => Voided is null && !IsReconsidered;
+
+    /// <summary>When it was closed, whether or not that stands.</summary>
+    public bool IsAdopted => Why?.Outcome == VoteOutcome.Adopted;
+
+    /// <summary>The item that it tabled, or kept from being taken up.</summary>
+    internal int? PutsOff => IsAdopted && Motion.Kind is MotionKind.Table or MotionKind.ObjectToConsideration ? Motion.Item : null;
+
+    /// <summary>The items of its calendar on which, adopted, it leaves nothing to do.</summary>
+    internal IEnumerable<int> Settles => Motion.Covers.Where(item => !LeavesUndecided(item));
+
+    internal static VoteDone Of(Session before, MeetingEvent.VoteClosed e) =>
+        new(before.Vote!, before.Top!, e.Why, Voided: null, IsReconsidered: false, before.Business.Motions) { Apart = e.Apart ?? [] };
+
+    /// <summary>That item of its calendar had a result of its own, which decides nothing.</summary>
+    internal bool LeavesUndecided(int item) => Apart.Any(apart => apart.Item == item && !apart.Why.IsDecided);
+
+    internal VoteOutcome? OutcomeOn(int item) => (Apart.FirstOrDefault(apart => apart.Item == item)?.Why ?? Why)?.Outcome;
+}
+
+/// <summary>How one item of a consent calendar came out, and why.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.item-outcome")]
+public sealed record ItemOutcome(int Item, Derivation Why);

@@ -1,0 +1,133 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+internal static class VotesFold
+{
+    public static Votes After(Session before, Recorded<MeetingEvent> recorded) => recorded.Event switch
+    {
+        MeetingEvent.VoteOpened e => before.Votes with { Open = Opened(e, before.Top!.Wording, recorded.Time) },
+        MeetingEvent.VoteClosed e => Closed(before, e),
+        MeetingEvent.VoteVoided e => Voided(before, e.Reason),
+        _ when before.Vote is { } open => before.Votes with { Open = WhileOpen(open, before, recorded) },
+        MeetingEvent.CheckedIn or MeetingEvent.RollRevised or MeetingEvent.Recused or MeetingEvent.RecusalTakenBack
+            or MeetingEvent.PointRuledOn => before.Votes,
+        _ => throw MeetingFold.CannotFollow(recorded),
+    };
+
+    public static Votes Closed(Session before, MeetingEvent.VoteClosed e)
+    {
+        var done = VoteDone.Of(before, e);
+        var votes = new Votes { Results = before.Results.Add(done) };
+        if (done is { Motion.Kind: MotionKind.Reconsider, IsAdopted: true } && Decisions.Last(before) is { } again)
+            return votes.WithResult(again with { IsReconsidered = true });
+        return votes;
+    }
+
+    /// <summary>The open vote, or else the last one; a decision that it had taken up again stands as before.</summary>
+    public static Votes Voided(Session before, string reason)
+    {
+        if (before.Vote is { } open)
+            return new() { Results = before.Results.Add(new(open, before.Top!, null, reason, false, before.Business.Motions)) };
+        var done = before.Results[^1];
+        var votes = before.Votes.WithResult(done with { Voided = reason });
+        return Decisions.ReopenedBy(before, done) is { } again ? votes.WithResult(again with { IsReconsidered = false }) : votes;
+    }
+
+    private static BallotBox Opened(MeetingEvent.VoteOpened e, int wording, DateTimeOffset at) =>
+        new(e.Vote, e.Motion, e.Method, e.Rule, ByMember<Choice>.None, ByMember<Silence>.None, Hands: null, wording, at)
+        {
+            TakenOnPaper = e.TakenOnPaper,
+        };
+
+    private static BallotBox WhileOpen(BallotBox vote, Session before, Recorded<MeetingEvent> recorded) => recorded.Event switch
+    {
+        MeetingEvent.Voted e => Voted(vote, e, before.Roll.EntryOf(e.Seat, recorded.Actor)),
+        MeetingEvent.BallotTakenOut e => WithoutBallot(vote, e.Seat),
+        MeetingEvent.HandsEntered e => vote with { Hands = new(e.Yes, e.No, e.Abstain) },
+        MeetingEvent.ReminderSet e => vote with { RemindAt = e.At },
+        MeetingEvent.DidNotAnswer e => vote with { Unanswered = vote.Unanswered.Add(e.Seat) },
+        MeetingEvent.MarkedSilent e => Silent(vote, [e.Seat], e.Silence),
+        MeetingEvent.AllMarkedSilent e => Silent(vote, e.Seats, Silence.NotVoting),
+        MeetingEvent.SilenceTakenBack e when vote.Silent.ContainsKey(e.Seat.Value) =>
+            vote with { Silent = vote.Silent.Remove(e.Seat.Value) },
+        MeetingEvent.SilenceTakenBack e => vote with { Unanswered = vote.Unanswered.Remove(e.Seat) },
+
+        MeetingEvent.Objected => vote with { Method = VoteMethod.RollCall, WaitsSince = null },
+        MeetingEvent.MoreTimeAsked e =>
+            vote with { WaitsSince = vote.WaitsSince ?? recorded.Time, AskedForTime = vote.AskedForTime.Add(e.Seat) },
+        MeetingEvent.WindowRanOn => vote with { Waited = vote.Waited + (recorded.Time - vote.WaitsSince!.Value), WaitsSince = null },
+        MeetingEvent.PointRuledOn => WindowAnew(vote, recorded.Time),
+
+        MeetingEvent.CheckedIn e => HandedOver(vote, before, e),
+        MeetingEvent.RollRevised e => WithSuccessors(vote, before.Roll, e),
+        MeetingEvent.Recused e => HandsAnew(vote, before, e.Item),
+        MeetingEvent.RecusalTakenBack e => HandsAnew(vote, before, e.Item),
+        _ => throw MeetingFold.CannotFollow(recorded),
+    };
+
+    /// <summary>What is entered for a member as they had cast it themselves is theirs.</summary>
+    private static BallotBox Voted(BallotBox vote, MeetingEvent.Voted e, EnteredBy by)
+    {
+        var own = by == EnteredBy.Themselves && vote.TakenOnPaper is null ? vote.Own.SetItem(e.Seat.Value, e.Choice) : vote.Own;
+        var isTheirs = own.TryGetValue(e.Seat.Value, out var cast) && cast == e.Choice;
+        return vote with
+        {
+            Ballots = vote.Ballots.SetItem(e.Seat.Value, e.Choice),
+            Former = vote.Former.Remove(e.Seat.Value),
+            Silent = vote.Silent.Remove(e.Seat.Value),
+            Entered = isTheirs ? vote.Entered.Remove(e.Seat) : vote.Entered.Add(e.Seat),
+            Own = own,
+        };
+    }
+
+    private static BallotBox WithoutBallot(BallotBox vote, MemberId seat) => vote with
+    {
+        Ballots = vote.Ballots.Remove(seat.Value),
+        Former = vote.Former.Remove(seat.Value),
+        Entered = vote.Entered.Remove(seat),
+    };
+
+    private static BallotBox Silent(BallotBox vote, ImmutableArray<MemberId> seats, Silence why) =>
+        vote with { Silent = vote.Silent.SetItems(seats.Select(seat => KeyValuePair.Create(seat.Value, why))) };
+
+    /// <summary>Nobody could object during a point of order.</summary>
+    private static BallotBox WindowAnew(BallotBox vote, DateTimeOffset at) =>
+        vote with { Waited = at - vote.Opened, WaitsSince = vote.WaitsSince is null ? null : at };
+
+    /// <summary>Nobody knows whose hands were counted: with one more or less taking part, they are counted anew.</summary>
+    private static BallotBox HandsAnew(BallotBox vote, Session before, int item) =>
+        before.Top!.IsOn(item) ? vote with { Hands = null } : vote;
+
+    /// <summary>
+    /// Another sits down in a seat. They have not been called yet; the seat's ballot stands, unless who cast it has an interest.
+    /// </summary>
+    private static BallotBox HandedOver(BallotBox vote, Session before, MeetingEvent.CheckedIn e)
+    {
+        if (before.Roll.Find(e.Seat) is not { Occupant: { } sat } seat || sat == e.Occupant)
+            return vote;
+        var (key, cast) = (e.Seat.Value, vote.CastBy(seat));
+        var uncalled =
+            vote with { Own = vote.Own.Remove(key), Silent = vote.Silent.Remove(key), Unanswered = vote.Unanswered.Remove(e.Seat) };
+        var hasAnInterest = before.IsOut(cast) || before.Top!.Covers.Any(item => before.Roll.IsRecused(cast, item));
+        if (hasAnInterest || !vote.HasBallot(e.Seat))
+            return WithoutBallot(uncalled, e.Seat);
+        return uncalled with { Former = vote.Former.SetItem(key, cast) };
+    }
+
+    /// <summary>Who is seated by the appointer of a seat that was vacated after its ballot succeeds to that seat.</summary>
+    private static BallotBox WithSuccessors(BallotBox open, Roll before, MeetingEvent.RollRevised e)
+    {
+        var (roll, vote) = (RollFold.Revised(before, e), open with { Successors = open.Successors.RemoveRange(e.Vacated) });
+        foreach (var seat in e.Seats.Where(seat => before.Find(seat.Holder) is null && !open.HasBallot(seat.Holder)))
+        {
+            if (Teller.WithoutSuccessor(roll, vote).FirstOrDefault(gone => gone.Seat.By == seat.By) is { } vacated)
+                vote = vote with { Successors = vote.Successors.Add(seat.Holder, vacated.Holder) };
+        }
+
+        return vote;
+    }
+}

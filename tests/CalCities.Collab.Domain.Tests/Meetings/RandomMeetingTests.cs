@@ -1,0 +1,38 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>What holds in any meeting, whatever its rules and however its seats change.</summary>
+public sealed class RandomMeetingTests
+{
+    [Fact]
+    public void Each_result_counts_every_seat_and_nobody_twice_and_takes_effect_as_the_rules_of_order_say()
+    {
+        var closed = 0;
+        for (var seed = 0; closed < Effort.Of(gate: 300, full: 15_000); seed++)
+        {
+            var meeting = new RandomMeeting(seed);
+            for (var act = 0; act < 600 && !meeting.HasEnded; act++)
+            {
+                var ((command, given), before) = (meeting.Next(), meeting.View.Session);
+                var events = MeetingDecider.Decide(meeting.View.State, command, given).Events;
+                foreach (var happened in events)
+                    meeting.Record(happened, given);
+                if (events is not [MeetingEvent.VoteClosed { Why: var why }, ..] || meeting.HasEnded)
+                    continue;
+                closed++;
+                var voters = why.Portions.Where(portion => portion.Vote is SeatVote.Yes or SeatVote.No or SeatVote.Abstain);
+                Assert.Distinct(voters.SelectMany(portion => portion.Names), StringComparer.Ordinal);
+                Assert.Equal((seed, before!.Roll.AllSeats), (seed, why.Count.Seats));
+                var expected = Course.Closed(Parliamentarian.RulesOf(before), SituationOf(before), why.Outcome);
+                Assert.Equal((seed, Pending(expected)), (seed, Pending(SituationOf(meeting.View.Session!))));
+            }
+        }
+    }
+
+    private static Situation SituationOf(Session session) => Parliamentarian.SituationOf(session, Move.Of(Act.Vote));
+
+    private static string Pending(Situation now) =>
+        Kinds.Write(new { now.Session, now.Item, now.Motions, now.Vote, now.Nominations, now.RulesSuspended });
+}
