@@ -4,7 +4,7 @@
 # Builds the solution and runs every test project, or those whose name has PROJECT in it (./test.sh Domain);
 # arguments after it go to the test runner as they are (./test.sh Grains -class '*Door*').
 #   --quick   only what needs neither a host nor a browser, for every save
-#   --long    random and kill tests with their full rounds, and pictures of all pages in artifacts/pages
+#   --long    random and kill tests with their full rounds, real outages, and pictures of all pages in artifacts/pages
 # Needs the .NET SDK. Chromium, PostgreSQL, LibreOffice, pdftotext and the font of PDF files come from Debian's packages: installed when run as root, else asked for.
 # PostgreSQL tests get a cluster of their own in a temporary folder, gone at the end.
 # The last line is "N passed, N failed" (", N skipped" may follow); reports and logs lie in artifacts/tests/.
@@ -122,6 +122,7 @@ start() {
   local name=CalCities.Collab.$1.Tests only=()
   [[ $name == *"$word"* ]] || return 0
   if $quick && [ "$1" != Domain ]; then only=(-trait run=quick); fi
+  [ -n "${COLLAB_TEST_LONG:-}" ] || only+=(-trait- run=long)
   env "${short_lived[@]}" TMPDIR="$scratch/tmp" nice -n "${2:-0}" timeout --kill-after=30 "$project_limit" \
     dotnet "tests/$name/bin/$configuration/net10.0/$name.dll" -noLogo -noColor -maxThreads 3 -result-xml "$reports/$name.xml" \
     -longRunning 300 "${only[@]}" "${arguments[@]}" </dev/null >"$reports/$name.log" 2>&1 &

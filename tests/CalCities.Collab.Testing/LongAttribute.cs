@@ -1,0 +1,10 @@
+using Xunit.v3;
+
+namespace CalCities.Collab;
+
+/// <summary>On a test or class that must wait out a real outage or build a package: only ./test.sh --long runs it.</summary>
+[AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
+public sealed class LongAttribute : Attribute, ITraitAttribute
+{
+    public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() => [new("run", "long")];
+}
