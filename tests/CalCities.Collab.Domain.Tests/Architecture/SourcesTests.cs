@@ -90,7 +90,7 @@ public sealed partial class SourcesTests
                      where method.Name.EndsWith("Async", StringComparison.Ordinal)
                      select $"{type}.{method.Name}");
 
-    private static IEnumerable<(string Path, string Text)> Files(string folder, params string[] endings) =>
+    internal static IEnumerable<(string Path, string Text)> Files(string folder, params string[] endings) =>
         from path in Directory.EnumerateFiles(Path.Combine(Repository.Root, folder), "*", SearchOption.AllDirectories)
         let relative = Path.GetRelativePath(Repository.Root, path)
         where endings.Contains(Path.GetExtension(path), StringComparer.Ordinal)
