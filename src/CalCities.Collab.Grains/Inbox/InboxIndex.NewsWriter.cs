@@ -212,7 +212,7 @@ internal sealed partial class InboxIndex
                 """
                 delete from inbox where news = @told and member in (select member from inbox_parts where bill = @bill)
                     and (position, item) in (select position, item from inbox_events where part = @end and subject = @subject)
-                """, new { writer = (int)InboxNews.Bill, bill = bill.Value, end, subject = bill.Stream.ToString() });
+                """, new { told = (int)InboxNews.Bill, bill = bill.Value, end, subject = bill.Stream.ToString() });
             var given = new { position = recorded.Position, news = (int)InboxNews.Outcome, bill = bill.Value, subject = bill.Stream.ToString(), part, words, by, at = recorded.Time.ToUnixTimeMilliseconds() };
             Run($"{Rows} select member, @position, 0, @news from inbox_parts where bill = @bill on conflict (position, item, member) do nothing", given);
             Keep("0", "@part", "@words", "@by", given);
