@@ -10,6 +10,8 @@ public sealed class LengthTests
 {
     private const int MaxLines = 400, MaxColumns = 140;
 
+    private static readonly Excess None = new(0, 0);
+
     private static readonly string List =
         Path.Combine(Repository.Root, "tests", "CalCities.Collab.Domain.Tests", "Architecture", "too-long.tsv");
 
@@ -18,7 +20,7 @@ public sealed class LengthTests
     {
         var listed = Listed();
         Assert.Empty(from file in Measured()
-                     let allowed = listed.GetValueOrDefault(file.Key)
+                     let allowed = listed.GetValueOrDefault(file.Key, None)
                      where file.Value.LinesOver > allowed.LinesOver || file.Value.WideLines > allowed.WideLines
                      select $"{file.Key} has {file.Value}, and may have {allowed}. Split it, or wrap its lines.");
     }
@@ -44,14 +46,14 @@ public sealed class LengthTests
         from file in SourcesTests.Files(folder, ".cs", ".razor", ".js", ".css")
         let lines = file.Text.TrimEnd('\n').Split('\n')
         let excess = new Excess(Math.Max(0, lines.Length - MaxLines), lines.Count(line => line.Length > MaxColumns))
-        where excess != default
+        where excess != None
         select (file.Path.Replace('\\', '/'), excess)).ToDictionary();
 
     private static Dictionary<string, Excess> Listed() => File.ReadLines(List).Select(line => line.Split('\t')).ToDictionary(
         row => row[0], row => new Excess(int.Parse(row[1], CultureInfo.InvariantCulture), int.Parse(row[2], CultureInfo.InvariantCulture)));
 
-    private record struct Excess(int LinesOver, int WideLines)
+    private sealed record Excess(int LinesOver, int WideLines)
     {
-        public override readonly string ToString() => $"{LinesOver} lines beyond {MaxLines} and {WideLines} lines wider than {MaxColumns}";
+        public override string ToString() => $"{LinesOver} lines beyond {MaxLines} and {WideLines} lines wider than {MaxColumns}";
     }
 }
