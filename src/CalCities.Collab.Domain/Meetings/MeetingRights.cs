@@ -43,7 +43,8 @@ public sealed class MeetingRights : IRights
 
     /// <summary>They only enter whom the body named.</summary>
     public static readonly Right NameProTem = new("neither chair nor vice chair can preside", ActorKinds.CommitteeClerk | ActorKinds.Staff,
-        MeetingRefusals.ProTemByClerk, "meetings.name-pro-tem") { Never = Apart };
+        MeetingRefusals.ProTemByClerk, "meetings.name-pro-tem")
+    { Never = Apart };
 
     public static readonly Right KeepRoll = new("planned or in session", Chairs | ActorKinds.CommitteeClerk,
         MeetingRefusals.OnlyChairOrClerk,
@@ -79,7 +80,8 @@ public sealed class MeetingRights : IRights
     public static readonly Right ComeOver = new("tabled to it", ActorKinds.Rule, MeetingRefusals.OnlyByTabling, "meetings.take-over");
 
     public static readonly Right Correct = new("minutes not yet approved", ActorKinds.CommitteeClerk, MeetingRefusals.OnlyTheClerkCorrects,
-        "meetings.correct-line") { Never = Apart | ActorKinds.Staff };
+        "meetings.correct-line")
+    { Never = Apart | ActorKinds.Staff };
 
     public static readonly Right Approve = new("any", ActorKinds.Rule, MeetingRefusals.OnlyTheHub, "meetings.approve-minutes",
         "meetings.undo-approval");

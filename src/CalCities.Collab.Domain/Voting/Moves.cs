@@ -217,7 +217,7 @@ public static class Moves
             MotionTime.AfterADecision or MotionTime.OffTheAgenda => OnTheFloor(),
             MotionTime.OnAMotion or MotionTime.AnyTime or MotionTime.AfterARuling => null,
             _ => throw new System.Diagnostics.UnreachableException($"No time for {row.When}."),
-            };
+        };
 
         private int OfSubstance => floor.Motions.Count(motion => motion.IsOfSubstance);
 

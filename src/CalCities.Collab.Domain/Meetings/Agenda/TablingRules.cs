@@ -20,8 +20,10 @@ internal static class TablingRules
             return MeetingRefusals.NoSuchLaterMeeting;
         if (to.Group != plan.Group || to.Starts <= plan.Starts || to.Starts <= turn.Time)
             return MeetingRefusals.NoSuchLaterMeeting;
-        return new MeetingEvent.ItemTabled(item, c.To, to.Title, to.Starts,
-            turn.Byline) { Group = item.Source is null ? null : plan.Group };
+        return new MeetingEvent.ItemTabled(item, c.To, to.Title, to.Starts, turn.Byline)
+        {
+            Group = item.Source is null ? null : plan.Group,
+        };
     }
 
     public static Decision<MeetingEvent> TakeOver(Meeting meeting, MeetingCommand.TakeOver c)

@@ -59,31 +59,32 @@ public static class MotionText
     /// </summary>
     public static (string Yes, string No) Effects(
         StatedMotion motion, StatedMotion? below, string subject, GroupPower power, string body) => motion.Kind switch
-    {
-        MotionKind.Main or MotionKind.Substitute when motion.Words.Position is not null => OfPosition(motion, below, subject, power, body),
-        MotionKind.Main when motion.Covers.Length == 1 =>
-            ("the one item of the consent calendar is adopted.", "nothing on the calendar is adopted."),
-        MotionKind.Main when !motion.Covers.IsEmpty =>
-            ($"all {motion.Covers.Length} items of the consent calendar are adopted.", "nothing on the calendar is adopted."),
-        MotionKind.Main or MotionKind.Substitute =>
-            ($"{body} adopts “{Said(motion.Words)}”.", below is null ? "the motion fails." : IsNext(below)),
-        MotionKind.Amend => ($"the motion will read “{Said(motion.Words)}”.",
-            below is null ? "the motion stays as moved." : $"the motion stays “{Said(below.Words)}”."),
-        MotionKind.Adjourn => ("the meeting ends now.", "the meeting goes on."),
-        MotionKind.Recess => ("the meeting pauses.", "the meeting goes on."),
-        MotionKind.FixTimeToAdjourn => ($"the meeting ends as moved: {Said(motion.Words)}.", "no time is set."),
-        MotionKind.Table => ($"{subject} is put off.", $"the debate on {subject} goes on."),
-        MotionKind.LimitDebate => ($"debate is limited: {Said(motion.Words)}.", "debate goes on without that limit."),
-        MotionKind.CallTheQuestion => ("debate ends, and the motion is voted on next.", "debate goes on."),
-        MotionKind.ObjectToConsideration => ($"{subject} is not taken up.", $"{subject} is taken up."),
-        MotionKind.CloseNominations => ("no more names are taken.", "names are still taken."),
-        MotionKind.SuspendRules => ($"the rules step aside for this: {Said(motion.Words)}.", "the rules hold."),
-        MotionKind.Reconsider => ("the motion decided before is open again, as if not voted on.", "the earlier result stands."),
-        MotionKind.Appeal => ("the chair’s ruling is reversed.", "the chair’s ruling stands."),
-        MotionKind.OffAgenda or MotionKind.Emergency =>
-            ($"{subject} is acted on now though it was not on the posted agenda.", $"{subject} waits for a posted agenda."),
-        _ => throw new UnreachableException($"No words for {motion.Kind}."),
-    };
+        {
+            MotionKind.Main or MotionKind.Substitute when motion.Words.Position is not null =>
+                OfPosition(motion, below, subject, power, body),
+            MotionKind.Main when motion.Covers.Length == 1 =>
+                ("the one item of the consent calendar is adopted.", "nothing on the calendar is adopted."),
+            MotionKind.Main when !motion.Covers.IsEmpty =>
+                ($"all {motion.Covers.Length} items of the consent calendar are adopted.", "nothing on the calendar is adopted."),
+            MotionKind.Main or MotionKind.Substitute =>
+                ($"{body} adopts “{Said(motion.Words)}”.", below is null ? "the motion fails." : IsNext(below)),
+            MotionKind.Amend => ($"the motion will read “{Said(motion.Words)}”.",
+                below is null ? "the motion stays as moved." : $"the motion stays “{Said(below.Words)}”."),
+            MotionKind.Adjourn => ("the meeting ends now.", "the meeting goes on."),
+            MotionKind.Recess => ("the meeting pauses.", "the meeting goes on."),
+            MotionKind.FixTimeToAdjourn => ($"the meeting ends as moved: {Said(motion.Words)}.", "no time is set."),
+            MotionKind.Table => ($"{subject} is put off.", $"the debate on {subject} goes on."),
+            MotionKind.LimitDebate => ($"debate is limited: {Said(motion.Words)}.", "debate goes on without that limit."),
+            MotionKind.CallTheQuestion => ("debate ends, and the motion is voted on next.", "debate goes on."),
+            MotionKind.ObjectToConsideration => ($"{subject} is not taken up.", $"{subject} is taken up."),
+            MotionKind.CloseNominations => ("no more names are taken.", "names are still taken."),
+            MotionKind.SuspendRules => ($"the rules step aside for this: {Said(motion.Words)}.", "the rules hold."),
+            MotionKind.Reconsider => ("the motion decided before is open again, as if not voted on.", "the earlier result stands."),
+            MotionKind.Appeal => ("the chair’s ruling is reversed.", "the chair’s ruling stands."),
+            MotionKind.OffAgenda or MotionKind.Emergency =>
+                ($"{subject} is acted on now though it was not on the posted agenda.", $"{subject} waits for a posted agenda."),
+            _ => throw new UnreachableException($"No words for {motion.Kind}."),
+        };
 
     /// <summary>What a result means, in a sentence: "The committee recommends “Oppose” on SB 54."</summary>
     public static string Meaning(MeetingPlan plan, Session session, VoteDone done) => done.Why?.Outcome switch

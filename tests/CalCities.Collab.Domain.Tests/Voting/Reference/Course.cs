@@ -43,7 +43,8 @@ public static class Course
     /// <summary>Someone has spoken in debate.</summary>
     public static Situation Spoken(Situation floor) =>
         Business(floor.Top is null ? floor : Top(floor, motion =>
-            motion with { Debated = true })) with { Item = floor.Item is null ? null : floor.Item with { Debated = true } };
+            motion with { Debated = true })) with
+        { Item = floor.Item is null ? null : floor.Item with { Debated = true } };
 
     /// <summary>The chair has closed the open vote, on the motion that was made last.</summary>
     /// <exception cref="InvalidOperationException">No vote is open.</exception>
@@ -105,9 +106,8 @@ public static class Course
 
     private static Situation Adjourned(Situation floor) => WithoutItem(floor) with { Session = SessionPhase.Adjourned };
 
-    private static Situation WithoutItem(Situation floor) =>
-        Business(
-            floor) with { Item = null, Motions = [], Vote = null, PointOfOrder = false, Nominations = false, RulesSuspended = false, RuledInOrder = [] };
+    private static Situation WithoutItem(Situation floor) => Business(floor) with
+    { Item = null, Motions = [], Vote = null, PointOfOrder = false, Nominations = false, RulesSuspended = false, RuledInOrder = [] };
 
     private static Situation Gone(Situation floor) => floor with { Motions = floor.Motions[..^1] };
 
