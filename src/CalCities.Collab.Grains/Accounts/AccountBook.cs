@@ -7,17 +7,19 @@ using Dapper;
 namespace CalCities.Collab.Accounts;
 
 /// <inheritdoc cref="IAccountBook"/>
-internal sealed class AccountBook(StateSource state) : IAccountBook
+internal sealed class AccountBook(IHubDatabase database) : IAccountBook
 {
     /// <summary>Fewer than either database takes parameters.</summary>
     private const int AtOnce = 1_000;
 
+    /// <summary>Posts and ballots wait while accounts are written, and SQLite binds a statement's parameters in quadratic time.</summary>
+    private const int WrittenAtOnce = 20;
+
     public async Task<ImmutableDictionary<string, MemberId>> MembersOf(IReadOnlyCollection<string> emails, CancellationToken cancel = default)
     {
         var found = ImmutableDictionary.CreateBuilder<string, MemberId>(StringComparer.OrdinalIgnoreCase);
-        await using var connection = await state.Connections.OpenConnectionAsync(cancel);
         foreach (var some in emails.Select(Normalized).Distinct(StringComparer.Ordinal).Chunk(AtOnce))
-            foreach (var (id, email) in await connection.QueryAsync<(string, string)>($"select id, email from accounts where {Dialect.Among(state.IsPostgres, "normalized_email", "@some")}", new { some }))
+            foreach (var (id, email) in await With("normalized_email", some, cancel))
                 found[email] = new MemberId(id);
         return found.ToImmutable();
     }
@@ -39,32 +41,39 @@ internal sealed class AccountBook(StateSource state) : IAccountBook
     public async Task<ImmutableDictionary<MemberId, string>> EmailsOf(IReadOnlyCollection<MemberId> members, CancellationToken cancel = default)
     {
         var found = ImmutableDictionary.CreateBuilder<MemberId, string>();
-        await using var connection = await state.Connections.OpenConnectionAsync(cancel);
         foreach (var some in members.Select(member => member.Value).Distinct(StringComparer.Ordinal).Chunk(AtOnce))
-            foreach (var (id, email) in await connection.QueryAsync<(string, string)>($"select id, email from accounts where {Dialect.Among(state.IsPostgres, "id", "@some")} and email is not null", new { some }))
+            foreach (var (id, email) in await With("id", some, cancel))
                 found[new MemberId(id)] = email;
         return found.ToImmutable();
     }
 
     public async Task Keep(IReadOnlyCollection<(MemberId Member, string Email)> accounts, CancellationToken cancel = default)
     {
-        await using var connection = await state.Connections.OpenConnectionAsync(cancel);
-        await using var transaction = await connection.BeginTransactionAsync(cancel);
-        // First nobody has an address, so that two who change theirs for each other's don't meet.
-        foreach (var ids in accounts.Select(account => account.Member.Value).Chunk(AtOnce))
-            await connection.ExecuteAsync($"update accounts set normalized_email = null where {Dialect.Among(state.IsPostgres, "id", "@ids")}", new { ids }, transaction);
         try
         {
-            foreach (var some in accounts.Chunk(AtOnce / 5))
-                await Insert(connection, transaction, some);
+            await database.Write((connection, transaction) => Keep(connection, transaction, accounts), cancel);
         }
         catch (DbException taken) when (taken.SqlState is "23505" || taken.Message.Contains("UNIQUE", StringComparison.Ordinal))
         {
             throw new AddressTakenException("Two accounts would have the same address.", taken);
         }
-
-        await transaction.CommitAsync(CancellationToken.None);
     }
+
+    private async Task Keep(DbConnection connection, DbTransaction transaction, IReadOnlyCollection<(MemberId Member, string Email)> all)
+    {
+        // First nobody has an address, so that two who change theirs for each other's don't meet.
+        var forget = $"update accounts set normalized_email = null where {Dialect.Among(database.IsPostgres, "id", "@ids")}";
+        foreach (var ids in all.Select(account => account.Member.Value).Chunk(WrittenAtOnce))
+            await connection.ExecuteAsync(forget, new { ids }, transaction);
+        foreach (var some in all.Chunk(WrittenAtOnce))
+            await Insert(connection, transaction, some);
+    }
+
+    /// <summary>The accounts that have an address, and one of these values in a column.</summary>
+    private Task<IEnumerable<(string Id, string Email)>> With(string column, string[] some, CancellationToken cancel) => database.Read(
+        connection => connection.QueryAsync<(string, string)>(
+            $"select id, email from accounts where {Dialect.Among(database.IsPostgres, column, "@some")} and email is not null", new { some }),
+        cancel);
 
     private static Task<int> Insert(DbConnection connection, DbTransaction transaction, (MemberId Member, string Email)[] accounts)
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using Dapper;
@@ -8,27 +9,42 @@ namespace CalCities.Collab.Accounts;
 /// <summary>A person as the keepers of accounts see them; Email is null for who has no account.</summary>
 public sealed record AccountRow(MemberId Member, string DisplayName, Duty Duty, string? Email, DateTimeOffset? Invited, DateTimeOffset? SignedIn);
 
-/// <summary>Lists of people with their accounts, for those who run accounts alone. Names are in the log's database and addresses in the state's, so no statement joins them.</summary>
+/// <summary>Lists of people with their accounts, for those who run accounts alone.</summary>
 public sealed class AccountDirectory
 {
     /// <summary>What a page shows; whoever looks for one among more types more of their name.</summary>
     public const int MaxFound = 50;
 
     private readonly IHubDatabase database;
-    private readonly StateSource state;
+    private readonly IEventStore store;
+    private readonly IGrainFactory grains;
 
-    internal AccountDirectory(IHubDatabase database, StateSource state) => (this.database, this.state) = (database, state);
+    internal AccountDirectory(IHubDatabase database, IEventStore store, IGrainFactory grains) =>
+        (this.database, this.store, this.grains) = (database, store, grains);
 
-    /// <summary>Whether anybody runs the hub.</summary>
+    /// <summary>Whether an admin has an account to sign in to, as far as the lists have read the log.</summary>
     public Task<bool> HasAdmin(CancellationToken cancel = default) => database.Read(
-        async connection => await connection.ExecuteScalarAsync<long>("select count(*) from members_list where duty = @admin and suspended = 0", new { admin = (int)Duty.Admin }) > 0, cancel);
+        async connection => await connection.ExecuteScalarAsync<long>(
+            "select count(*) from members_list m join accounts a on a.id = m.member where m.duty = @admin and m.suspended = 0",
+            new { admin = (int)Duty.Admin }) > 0,
+        cancel);
+
+    /// <summary>Whether no admin has an account. Waits, however long, while lists are made anew: until then they know of no admin.</summary>
+    public async Task<bool> NeedsFirstAdmin(CancellationToken cancel)
+    {
+        var feed = grains.GetGrain<IFeedRunner>(IFeedRunner.Key);
+        var head = await store.Head(cancel);
+        for (var reached = await feed.Reached(); reached.Indexes < head;)
+            reached = await feed.WaitFor(head).WaitAsync(cancel);
+        return !await HasAdmin(cancel);
+    }
 
     /// <summary>People whose name, office, city or address holds these words, by city and office; the first of them.</summary>
     public async Task<ImmutableArray<AccountRow>> Find(string words, CancellationToken cancel = default)
     {
         var like = LikePattern.Holding(words);
-        await using var connection = await state.Connections.OpenConnectionAsync(cancel);
-        var byAddress = await connection.QueryAsync<string>("select id from accounts where lower(email) like @like escape '!' order by id limit @MaxFound", new { like, MaxFound });
+        var byAddress = await database.Read(connection => connection.QueryAsync<string>(
+            "select id from accounts where lower(email) like @like escape '!' order by id limit @MaxFound", new { like, MaxFound }), cancel);
         var parameters = new DynamicParameters(new { MaxFound });
         var fits = LikePattern.EveryWord("words", words, parameters);
         var byName = await database.Read(names => names.QueryAsync<string>(
@@ -39,8 +55,10 @@ public sealed class AccountDirectory
     /// <summary>People with an address whom nobody has invited yet and who never signed in, as a roster brings them; the first of them.</summary>
     public async Task<ImmutableArray<MemberId>> NotInvited(int most, CancellationToken cancel = default)
     {
-        await using var connection = await state.Connections.OpenConnectionAsync(cancel);
-        return [.. (await connection.QueryAsync<string>("select id from accounts where signed_in is null and invited is null and email is not null order by id limit @most", new { most })).Select(id => new MemberId(id))];
+        var ids = await database.Read(connection => connection.QueryAsync<string>(
+            "select id from accounts where signed_in is null and invited is null and email is not null order by id limit @most",
+            new { most }), cancel);
+        return [.. ids.Select(id => new MemberId(id))];
     }
 
     /// <summary>Those of these people whom the hub knows; at most some hundred at a time.</summary>
@@ -56,19 +74,16 @@ public sealed class AccountDirectory
     /// <summary>Notes that someone came in.</summary>
     public Task NoteSignedIn(MemberId member, DateTimeOffset at) => Note("update accounts set signed_in = @at where id = @id", member, at);
 
-    private async Task Note(string sql, MemberId member, DateTimeOffset at)
-    {
-        await using var connection = await state.Connections.OpenConnectionAsync();
-        await connection.ExecuteAsync(sql, new { id = member.Value, at = at.ToUnixTimeMilliseconds() });
-    }
+    private Task Note(string sql, MemberId member, DateTimeOffset at) => database.Write((connection, transaction) =>
+        connection.ExecuteAsync(sql, new { id = member.Value, at = at.ToUnixTimeMilliseconds() }, transaction));
 
     private async Task<ImmutableArray<AccountRow>> Rows(string[] ids, CancellationToken cancel)
     {
-        await using var connection = await state.Connections.OpenConnectionAsync(cancel);
-        var accounts = (await connection.QueryAsync<(string Id, string? Email, long? Invited, long? SignedIn)>($"select id, email, invited, signed_in from accounts where {Dialect.Among(state.IsPostgres, "id", "@ids")}", new { ids }))
+        var accounts = (await database.Read(connection => connection.QueryAsync<(string Id, string? Email, long? Invited, long? SignedIn)>(
+            $"select id, email, invited, signed_in from accounts where {Dialect.Among(database.IsPostgres, "id", "@ids")}", new { ids }), cancel))
             .ToDictionary(account => account.Id, StringComparer.Ordinal);
         var people = (await database.Read(names => names.QueryAsync<(string Member, string? Name, string Office, string? City, long Duty)>(
-            $"select member, name, office, city, cast(duty as bigint) from members_list where {Dialect.Among(state.IsPostgres, "member", "@ids")}", new { ids }), cancel)).ToDictionary(person => person.Member, StringComparer.Ordinal);
+            $"select member, name, office, city, cast(duty as bigint) from members_list where {Dialect.Among(database.IsPostgres, "member", "@ids")}", new { ids }), cancel)).ToDictionary(person => person.Member, StringComparer.Ordinal);
         return
         [
             .. from id in ids

@@ -1,7 +1,10 @@
+using System.Data.Common;
 using System.Text;
 using System.Text.Json;
+using CalCities.Collab.Kernel.Log;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Identity.EntityFrameworkCore;
+using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.ChangeTracking;
 using Microsoft.EntityFrameworkCore.Metadata;
@@ -9,10 +12,39 @@ using Microsoft.EntityFrameworkCore.Metadata;
 namespace CalCities.Collab.Accounts;
 
 /// <summary>The accounts as ASP.NET Core Identity's store keeps them, on tables that our own migrations make; of Identity's schema only what a hub without passwords needs.</summary>
-internal sealed class AccountsContext(DbContextOptions<AccountsContext> options) : IdentityUserContext<Account>(options)
+internal sealed class AccountsContext(DbContextOptions<AccountsContext> options, IHubDatabase database)
+    : IdentityUserContext<Account>(options)
 {
     /// <summary>The first with passkeys.</summary>
     protected override Version SchemaVersion => IdentitySchemaVersions.Version3;
+
+    /// <summary>On SQLite the context's own connection only reads: it saves in a turn of the log's one writer.</summary>
+    public override async Task<int> SaveChangesAsync(bool acceptAllChangesOnSuccess, CancellationToken cancellationToken = default)
+    {
+        if (database.IsPostgres)
+            return await base.SaveChangesAsync(acceptAllChangesOnSuccess, cancellationToken);
+        var saved = 0;
+        await database.Write(
+            async (writer, transaction) => saved = await SaveBy(writer, transaction, cancellationToken), cancellationToken);
+        if (acceptAllChangesOnSuccess)
+            ChangeTracker.AcceptAllChanges();
+        return saved;
+    }
+
+    private async Task<int> SaveBy(DbConnection writer, DbTransaction transaction, CancellationToken cancel)
+    {
+        var reading = Database.GetConnectionString();
+        Database.SetDbConnection(writer, contextOwnsConnection: false);
+        try
+        {
+            await using var borrowed = await Database.UseTransactionAsync(transaction, cancel);
+            return await base.SaveChangesAsync(acceptAllChangesOnSuccess: false, cancel);
+        }
+        finally
+        {
+            Database.SetDbConnection(new SqliteConnection(reading), contextOwnsConnection: true);
+        }
+    }
 
     protected override void OnModelCreating(ModelBuilder builder)
     {

@@ -6,8 +6,10 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 
 namespace CalCities.Collab.SignIn;
 
-/// <summary>Prints the one-time link by which a hub that nobody runs yet gets its first admin, once it listens.</summary>
-internal sealed class FirstAdmin(Demonstration demonstration, AccountDirectory accounts, IGrainFactory grains, IServer server, IHostApplicationLifetime host, ILogger<FirstAdmin> logger) : BackgroundService
+/// <summary>Prints the one-time link by which a hub where no admin has an account gets one, once it listens.</summary>
+internal sealed class FirstAdmin(
+    Demonstration demonstration, AccountDirectory accounts, IGrainFactory grains, IServer server, IConfiguration settings,
+    IHostApplicationLifetime host, ILogger<FirstAdmin> logger) : BackgroundService
 {
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -19,11 +21,10 @@ internal sealed class FirstAdmin(Demonstration demonstration, AccountDirectory a
         try
         {
             await started.Task;
-            if (await accounts.HasAdmin(stoppingToken))
+            if (!await accounts.NeedsFirstAdmin(stoppingToken))
                 return;
             var secret = await grains.GetGrain<IFirstAdminGrain>(IFirstAdminGrain.Key).Issue();
-            var address = server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() ?? Addresses.Default;
-            Console.WriteLine($"This hub has no admin yet. Whoever opens this link becomes its first, once: {Addresses.Openable(address)}/first/{secret}");
+            Console.WriteLine($"This hub has no admin yet. Whoever opens this link becomes its first, once: {Address()}/first/{secret}");
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {
@@ -34,4 +35,8 @@ internal sealed class FirstAdmin(Demonstration demonstration, AccountDirectory a
             logger.LogError(failure, "The link for the first admin could not be made; start again.");
         }
     }
+
+    private string Address() => settings["Hub:Address"]?.Trim() is { Length: > 0 } given
+        ? given.TrimEnd('/')
+        : Addresses.Openable(server.Features.Get<IServerAddressesFeature>()?.Addresses.FirstOrDefault() ?? Addresses.Default);
 }

@@ -2,6 +2,7 @@ using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Testing;
 using Dapper;
 using Microsoft.AspNetCore.Identity;
+using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Metadata;
@@ -11,8 +12,6 @@ namespace CalCities.Collab.Accounts;
 
 public sealed class AccountsContextTests
 {
-    private static CancellationToken Ending => TestContext.Current.CancellationToken;
-
     [Theory]
     [InlineData("SQLite")]
     [InlineData("PostgreSQL")]
@@ -23,7 +22,7 @@ public sealed class AccountsContextTests
         await using var scope = hub.Services.CreateAsyncScope();
         var model = scope.ServiceProvider.GetRequiredService<AccountsContext>().GetService<IDesignTimeModel>().Model.GetRelationalModel();
 
-        await using var connection = await hub.Services.GetRequiredService<StateSource>().Connections.OpenConnectionAsync(Ending);
+        await using var connection = await database.Connect();
         foreach (var table in model.Tables)
         {
             var there = await connection.QueryAsync<(string Name, string Type, bool MayBeNull, bool IsKey)>(kind == "SQLite"
@@ -71,6 +70,40 @@ public sealed class AccountsContextTests
             Assert.True((await manager.DeleteAsync(account)).Succeeded);
             Assert.Null(await manager.FindByLoginAsync("issuer", "42"));
         });
+    }
+
+    [Fact]
+    public async Task On_SQLite_the_context_writes_by_the_logs_writer_and_by_nothing_else()
+    {
+        await using var hub = await TestHub.Start();
+        await using var scope = hub.Services.CreateAsyncScope();
+        var manager = scope.ServiceProvider.GetRequiredService<UserManager<Account>>();
+        var log = hub.Services.GetRequiredService<IHubDatabase>();
+        // A temporary trigger is one connection's own.
+        await log.Write((writer, transaction) => writer.ExecuteAsync(
+            "create temp trigger marks after insert on accounts begin update accounts set invited = 1 where id = new.id; end",
+            transaction: transaction));
+
+        Assert.True((await manager.CreateAsync(new Account { Id = "m1" })).Succeeded);
+        await hub.Services.GetRequiredService<IAccountBook>().Keep([(new("m2"), "clerk@davis.example")]);
+
+        Assert.Equal(["m1", "m2"], await log.Read(reader => reader.QueryAsync<string>("select id from accounts where invited = 1")));
+        var context = scope.ServiceProvider.GetRequiredService<AccountsContext>();
+        await Assert.ThrowsAsync<SqliteException>(() => context.Users.ExecuteDeleteAsync());
+    }
+
+    [Fact]
+    public async Task A_save_that_fails_leaves_the_context_and_the_log_their_connections()
+    {
+        await using var hub = await TestHub.Start();
+        await In(hub, async manager =>
+        {
+            Assert.True((await manager.CreateAsync(new Account { Id = "m1", Email = "clerk@davis.example" })).Succeeded);
+            var same = new Account { Id = "m2", Email = "clerk@davis.example" };
+            await Assert.ThrowsAsync<DbUpdateException>(() => manager.CreateAsync(same));
+            Assert.Equal("m1", (await manager.FindByEmailAsync("clerk@davis.example"))?.Id);
+        });
+        await hub.Found("eq", "Environmental Quality");
     }
 
     private static async Task In(TestHub hub, Func<UserManager<Account>, Task> work)

@@ -64,7 +64,8 @@ public sealed class FirstAdminTests
         await using var host = await WholeHost.Start();
         var link = $"/first/{await host.Grains.GetGrain<IFirstAdminGrain>(IFirstAdminGrain.Key).Issue()}";
         using var browser = await host.Browser(null);
-        await host.Join("admin", "Hub administrator", null, Duty.Admin);
+        var admin = await host.Join("admin", "Hub administrator", null, Duty.Admin);
+        await host.Services.GetRequiredService<IAccountBook>().Keep([(admin, "admin@league.example")]);
         await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head(TestContext.Current.CancellationToken));
 
         Assert.Equal(link, await Press(browser, link, "second@league.example"));

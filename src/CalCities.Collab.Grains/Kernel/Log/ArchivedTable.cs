@@ -2,11 +2,23 @@ using System.Collections.Immutable;
 
 namespace CalCities.Collab.Kernel.Log;
 
+/// <summary>Which of SQLite's two files has a table.</summary>
+internal enum TableHome
+{
+    Log = 0,
+    State = 1,
+
+    /// <summary>The log's; the state's in a database that has not been upgraded yet.</summary>
+    Accounts = 2,
+}
+
 /// <summary>
 /// A table as an archive holds it, in the same form from either database: PostgreSQL's text format of COPY, a line a row.
-/// Rows is the condition that they meet, InState says that SQLite keeps the table in its state file.
+/// Rows is the condition that they meet.
 /// </summary>
-internal sealed record ArchivedTable(string Name, ImmutableArray<string> Columns, ImmutableArray<string> Blobs, string Order, string Rows = "true", bool InState = false)
+internal sealed record ArchivedTable(
+    string Name, ImmutableArray<string> Columns, ImmutableArray<string> Blobs, string Order, string Rows = "true",
+    TableHome Home = TableHome.Log)
 {
     /// <summary>
     /// All that can't be made again. Left out are the indexes and their checkpoints (the hub rebuilds them from the log), the head (the
@@ -21,11 +33,14 @@ internal sealed record ArchivedTable(string Name, ImmutableArray<string> Columns
         new("checkpoints", ["name", "version", "position"], [], "name", Rows: "name like 'policy:%'"),
         new("refused_policy_commands", ["command", "policy", "stream", "code", "sentence", "at"], [], "command"),
         new("data_protection_keys", ["name", "xml"], [], "name"),
-        new("grain_states", ["hash", "n0", "n1", "type_hash", "type", "extension", "service", "payload", "version"], ["payload"], "hash, type_hash, n0, n1", InState: true),
-        new("accounts", ["id", "email", "normalized_email", "concurrency_stamp", "invited", "signed_in"], [], "id", InState: true),
-        new("account_logins", ["login_provider", "provider_key", "provider_display_name", "user_id"], [], "login_provider, provider_key", InState: true),
-        new("account_passkeys", ["credential_id", "user_id", "data"], ["credential_id"], "credential_id", InState: true),
-        new("outbox", ["id", "member", "kind", "recipient", "subject", "body", "made", "until", "due", "tries", "sent", "why", "unsubscribe"], [], "id", InState: true),
+        new("grain_states", ["hash", "n0", "n1", "type_hash", "type", "extension", "service", "payload", "version"], ["payload"],
+            "hash, type_hash, n0, n1", Home: TableHome.State),
+        new("accounts", ["id", "email", "normalized_email", "concurrency_stamp", "invited", "signed_in"], [], "id",
+            Home: TableHome.Accounts),
+        new("account_logins", ["login_provider", "provider_key", "provider_display_name", "user_id"], [], "login_provider, provider_key",
+            Home: TableHome.Accounts),
+        new("account_passkeys", ["credential_id", "user_id", "data"], ["credential_id"], "credential_id", Home: TableHome.Accounts),
+        new("outbox", ["id", "member", "kind", "recipient", "subject", "body", "made", "until", "due", "tries", "sent", "why", "unsubscribe"], [], "id", Home: TableHome.State),
     ];
 
     public static ArchivedTable Events => new(

@@ -5,10 +5,18 @@ using System.Net.Sockets;
 namespace CalCities.Collab.Kernel.Log;
 
 /// <summary>What a check of a log found: its events and streams, the head, how many lists were made anew and compared; the faults in number, and the first in a sentence.</summary>
-public sealed record LogFindings(long Events, int Streams, long Head, int Lists, long Faults, string? FirstFault, double Seconds);
+public sealed record LogFindings(long Events, int Streams, long Head, int Lists, long Faults, string? FirstFault, double Seconds)
+{
+    /// <summary>That the state file was lost and a start has replaced it, in a sentence; null when it wasn't.</summary>
+    public string? EarlierLoss { get; init; }
+}
 
 /// <summary>What a backup or a restore carried: the log's events, the rows of all tables, the archive's size on the disk in bytes, and when it was made.</summary>
-public sealed record ArchiveCarried(long Events, long Rows, long Bytes, DateTimeOffset Made, double Seconds);
+public sealed record ArchiveCarried(long Events, long Rows, long Bytes, DateTimeOffset Made, double Seconds)
+{
+    /// <summary>As the audit tells it.</summary>
+    internal string InWords => string.Create(CultureInfo.InvariantCulture, $"{Events} events, {Bytes} bytes.");
+}
 
 /// <summary>
 /// A hub's database as a whole, for whoever keeps it: checks it, writes it to an archive, fills an empty one from an archive. Each works on
@@ -34,24 +42,34 @@ public sealed class DatabaseMaintenance
         await using var whole = await WholeDatabase.Read(database, cancel);
         var check = new LogCheck(whole);
         await check.Run(cancel);
-        return new LogFindings(check.Events, check.Streams, check.Head, check.Lists, check.Faults.Count, check.Faults.First, Seconds(since));
+        return new LogFindings(check.Events, check.Streams, check.Head, check.Lists, check.Faults.Count, check.Faults.First, Seconds(since))
+        {
+            EarlierLoss = whole.EarlierLoss(),
+        };
     });
 
     /// <summary>Writes one moment of the database to a new file, and then into the audit that it did; beside running hosts on PostgreSQL.</summary>
     public Task<ArchiveCarried> BackUp(string file, CancellationToken cancel = default) => Kept(async since =>
     {
-        Manifest written;
-        await using (var whole = await WholeDatabase.Read(database, cancel))
-        {
-            var (head, isWhole) = await whole.Positions();
-            if (!isWhole)
-                throw new HubDatabaseException("The log has a fault, so nothing was written: the command verify tells which.");
-            written = await Archive.Write(whole, file, head, clock.GetUtcNow(), limits, cancel);
-        }
-
-        var made = Carried(written, file, since);
-        await WholeDatabase.Note(database, new(0, clock.GetUtcNow(), "backup", AuditActions.BackedUp, string.Create(CultureInfo.InvariantCulture, $"{made.Events} events, {made.Bytes} bytes.")));
+        var made = Carried(await Write(await WholeDatabase.Read(database, cancel), file, cancel), file, since);
+        await WholeDatabase.Note(database, new(0, clock.GetUtcNow(), "backup", AuditActions.BackedUp, made.InWords));
         return made;
+    });
+
+    /// <summary>Writes one moment of the database that this host runs on, and reads the file back: it stays only if it is whole.</summary>
+    internal Task<ArchiveCarried> BackUpRunning(IHubDatabase running, string file, CancellationToken cancel) => Kept(async since =>
+    {
+        var written = await Write(await WholeDatabase.ReadRunning(database, running, cancel), file, cancel);
+        try
+        {
+            using var readBack = await Archive.Open(file, limits, cancel);
+            return Carried(written, file, since);
+        }
+        catch
+        {
+            File.Delete(file);
+            throw;
+        }
     });
 
     /// <summary>Fills a database whose log is empty with an archive, all or nothing. The hub makes its lists anew at its next start.</summary>
@@ -69,6 +87,18 @@ public sealed class DatabaseMaintenance
         await whole.Commit();
         return Carried(archive.Manifest, file, since);
     });
+
+    /// <summary>Gives the database back when it is written.</summary>
+    private async Task<Manifest> Write(WholeDatabase whole, string file, CancellationToken cancel)
+    {
+        await using (whole)
+        {
+            var (head, isWhole) = await whole.Positions();
+            if (!isWhole)
+                throw new HubDatabaseException("The log has a fault, so nothing was written: the command verify tells which.");
+            return await Archive.Write(whole, file, head, clock.GetUtcNow(), limits, cancel);
+        }
+    }
 
     /// <summary>Whatever a database or disk says against it is told in a sentence; what wasn't committed was never there.</summary>
     private async Task<T> Kept<T>(Func<long, Task<T>> work)

@@ -16,10 +16,12 @@ public static class EventLog
     {
         var setting = HubDatabaseSetting.From(builder.Configuration);
         builder.Services.AddSingleton(setting);
-        if (setting.File is { } file)
-            Add(new SqliteEventStore(file, setting.StateFile!), store => store.State);
+        var sqlite = setting.File is { } file ? new SqliteEventStore(file, setting.StateFile!) : null;
+        if (sqlite is not null)
+            Add(sqlite, store => store.State);
         else
             Add(new PostgresEventStore(setting.ConnectionString), store => store.Connections);
+        builder.Services.AddSingleton(new StateLoss(sqlite?.StateReplaced));
 
         // Hosts in different folders are still one hub: its name, not the folder (which the framework sets after us), is what keys are for.
         builder.Services.PostConfigure<DataProtectionOptions>(options => options.ApplicationDiscriminator = "CalCities.Collab");

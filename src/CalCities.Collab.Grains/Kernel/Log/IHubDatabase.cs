@@ -3,7 +3,7 @@ using System.Data.Common;
 namespace CalCities.Collab.Kernel.Log;
 
 /// <summary>
-/// The database beside the log itself: indexes, checkpoints, audit. On SQLite every write goes through the log's one writer;
+/// The database beside the log itself: indexes, checkpoints, audit, accounts. On SQLite every write goes through the log's one writer;
 /// SQL here is what both dialects understand (on conflict, returning), with Dapper.
 /// </summary>
 internal interface IHubDatabase

@@ -21,7 +21,7 @@ internal static class Migrations
     /// </summary>
     private const string Journal = "migrations", FirstJournal = "schemaversions";
 
-    /// <summary>From this one on, migrations have changed lists alone: a database without them can be checked and backed up.</summary>
+    /// <summary>From this one on, no migration changes an archived column: a database without them can be checked and backed up.</summary>
     private const string FirstOfListsAlone = "0027";
 
     /// <summary>Gives what it applied to a database that was there before; nothing for a new one.</summary>

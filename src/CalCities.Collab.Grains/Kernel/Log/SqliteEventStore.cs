@@ -38,9 +38,9 @@ internal sealed class SqliteEventStore : IEventStore, IHubDatabase, IDisposable
         held = new SqliteLock(file);
         try
         {
-            SqliteFile.Prepare(file);
-            SqliteFile.Prepare(stateFile);
-            Migrated = [.. Migrations.OfSqlite(file), .. Migrations.OfSqliteState(stateFile)];
+            Migrated = SqliteFiles.Upgrade(file, stateFile);
+            using (var upgraded = SqliteFile.Open(stateFile, ReaderPragmas))
+                StateReplaced = SqliteFiles.Replaced(upgraded);
             state = new SqliteStateSource(stateFile);
         }
         catch (Exception failure)
@@ -53,6 +53,9 @@ internal sealed class SqliteEventStore : IEventStore, IHubDatabase, IDisposable
     public IReadOnlyList<string> Migrated { get; }
 
     public bool IsPostgres => false;
+
+    /// <summary>When the state file was made in place of a lost one; null when it wasn't.</summary>
+    public DateTimeOffset? StateReplaced { get; }
 
     /// <summary>Connections to the state file beside the log's.</summary>
     public DbDataSource State => state;

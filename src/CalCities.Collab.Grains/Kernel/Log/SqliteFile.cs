@@ -10,8 +10,8 @@ internal static class SqliteFile
     /// <summary>Longer than any of our own transactions; only a foreign program that locks the file can use it up.</summary>
     private const int BusySeconds = 10;
 
-    public static string ConnectionString(string file) =>
-        new SqliteConnectionStringBuilder { DataSource = file, Mode = SqliteOpenMode.ReadWrite, Pooling = false, DefaultTimeout = BusySeconds }.ConnectionString;
+    public static string ConnectionString(string file, SqliteOpenMode mode = SqliteOpenMode.ReadWrite) =>
+        new SqliteConnectionStringBuilder { DataSource = file, Mode = mode, Pooling = false, DefaultTimeout = BusySeconds }.ConnectionString;
 
     /// <summary>Makes the file and its folder if they aren't there (modes 0600 and 0700) and gives it a write-ahead log.</summary>
     public static void Prepare(string file)
@@ -32,7 +32,8 @@ internal static class SqliteFile
         return new FileStream(file, options);
     }
 
-    private static void MakeFolder(string folder)
+    /// <summary>Makes a folder for its owner alone if it isn't there.</summary>
+    public static void MakeFolder(string folder)
     {
         if (OperatingSystem.IsWindows())
             Directory.CreateDirectory(folder);

@@ -32,7 +32,7 @@ internal static class StateStorage
         : throw new InvalidOperationException("Hosts can't find each other in a SQLite file: it belongs to one process.");
 }
 
-/// <summary>Where Orleans and the accounts get their connections.</summary>
+/// <summary>Where Orleans and the outbox get their connections.</summary>
 internal sealed record StateSource(DbDataSource Connections)
 {
     public bool IsPostgres => Connections is NpgsqlDataSource;

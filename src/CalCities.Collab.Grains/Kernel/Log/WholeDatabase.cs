@@ -20,6 +20,10 @@ internal abstract class WholeDatabase : IAsyncDisposable
     public static async Task<WholeDatabase> Read(HubDatabaseSetting setting, CancellationToken cancel) =>
         setting.IsPostgres ? await WholePostgres.OpenToRead(setting, cancel) : WholeSqlite.OpenToRead(setting);
 
+    /// <summary>The same from within a host that runs on it, and goes on writing.</summary>
+    public static async Task<WholeDatabase> ReadRunning(HubDatabaseSetting setting, IHubDatabase running, CancellationToken cancel) =>
+        setting.IsPostgres ? await WholePostgres.OpenToRead(setting, cancel) : await WholeSqlite.OpenRunning(setting, running, cancel);
+
     /// <summary>Makes the database's tables if they aren't there, and holds every other writer off until this is disposed.</summary>
     /// <exception cref="HubDatabaseException">It can't be reached, or (on SQLite) another process has it.</exception>
     public static async Task<WholeDatabase> Fill(HubDatabaseSetting setting, CancellationToken cancel) =>
@@ -44,9 +48,6 @@ internal abstract class WholeDatabase : IAsyncDisposable
 
     public abstract bool IsPostgres { get; }
 
-    /// <summary>Where Orleans' grain storage is.</summary>
-    protected abstract DbConnection State { get; }
-
     /// <summary>Writes a table's rows.</summary>
     public abstract Task CopyOut(ArchivedTable table, Stream to, CancellationToken cancel);
 
@@ -56,6 +57,9 @@ internal abstract class WholeDatabase : IAsyncDisposable
 
     /// <summary>What is wrong with the log beyond its events: what only this database keeps, and keeps twice.</summary>
     public abstract Task<IReadOnlyList<string>> OwnFaults(CancellationToken cancel);
+
+    /// <summary>What was lost earlier and is no fault any more, in a sentence; null when nothing was.</summary>
+    public virtual string? EarlierLoss() => null;
 
     /// <summary>Empties the archived tables but the log itself, which nobody can empty, and forgets how far the indexes are.</summary>
     public async Task Clear()
@@ -81,7 +85,8 @@ internal abstract class WholeDatabase : IAsyncDisposable
 
     public abstract ValueTask DisposeAsync();
 
-    protected DbConnection Of(ArchivedTable table) => table.InState ? State : Log;
+    /// <summary>Where a table is.</summary>
+    protected virtual DbConnection Of(ArchivedTable table) => Log;
 
     protected static HubDatabaseException OtherVersion(HubDatabaseSetting setting) =>
         new($"The database ({setting}) has not the tables of this version of the program: start a hub of this version on it once, or use the version that it is of.");

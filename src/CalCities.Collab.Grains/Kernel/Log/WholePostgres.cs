@@ -18,8 +18,6 @@ internal sealed class WholePostgres : WholeDatabase
 
     public override bool IsPostgres => true;
 
-    protected override DbConnection State => connection;
-
     public static async Task<WholePostgres> OpenToRead(HubDatabaseSetting setting, CancellationToken cancel)
     {
         var patient = Patient(setting);

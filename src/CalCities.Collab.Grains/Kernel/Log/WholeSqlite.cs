@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Globalization;
 using Dapper;
 using Microsoft.Data.Sqlite;
 
@@ -7,40 +8,73 @@ namespace CalCities.Collab.Kernel.Log;
 /// <summary>Both files of a SQLite database. The process owns them meanwhile, so that nobody writes between the one and the other.</summary>
 internal sealed class WholeSqlite : WholeDatabase
 {
-    private const string ReadPragmas = "pragma query_only = on; begin;";
+    /// <summary>A transaction sees the file as it was at its first reading.</summary>
+    private const string ReadPragmas = "pragma query_only = on; begin; select count(*) from sqlite_schema;";
+
     private const string FillPragmas = "pragma synchronous = full; pragma journal_size_limit = 67108864; begin immediate;";
 
-    private readonly SqliteLock held;
-    private readonly Lazy<SqliteConnection> state;
+    private readonly HubDatabaseSetting setting;
+    private readonly SqliteLock? held;
+    private SqliteConnection? log;
 
-    private WholeSqlite(SqliteLock held, SqliteConnection log, Lazy<SqliteConnection> state) => (this.held, Log, this.state) = (held, log, state);
+    /// <summary>Null when the state file is lost.</summary>
+    private SqliteConnection? state;
 
-    public override DbConnection Log { get; }
+    private WholeSqlite(HubDatabaseSetting setting, SqliteLock? held) => (this.setting, this.held) = (setting, held);
+
+    public override DbConnection Log => log!;
 
     public override bool IsPostgres => false;
 
-    protected override DbConnection State => state.Value;
+    private SqliteConnection State => state ?? throw new HubDatabaseException(StateMissing);
+
+    private string StateMissing => SqliteFiles.AreAccountsMoved(Log)
+        ? $"The file {setting.StateFile} is missing or empty. Gone with it: {StateLoss.Gone}. {StateLoss.Remedy}"
+        : $"The file {setting.StateFile} is missing or empty. Gone with it: accounts, passkeys, {StateLoss.Gone}. {StateLoss.Remedy}";
 
     public static WholeSqlite OpenToRead(HubDatabaseSetting setting)
     {
         var (file, stateFile) = (setting.File!, setting.StateFile!);
         if (!File.Exists(file))
             throw new HubDatabaseException($"There is no database {file}: give the hub's own with ConnectionStrings:Hub, or call the program from the folder that the hub is called from.");
-        return Held(file, held => new(held, Open(file, Migrations.IsOfSqlite), new(() => Open(stateFile, Migrations.IsOfSqliteState))));
+        return Opened(setting, new SqliteLock(file), whole =>
+        {
+            whole.log = Open(file, Migrations.IsOfSqlite);
+            whole.state = new FileInfo(stateFile) is { Exists: true, Length: > 0 } ? Open(stateFile, Migrations.IsOfSqliteState) : null;
+        });
 
         SqliteConnection Open(string which, Func<string, bool> isCurrent) =>
-            !File.Exists(which) ? throw new HubDatabaseException($"The file {which} is missing beside the database. A hub that starts makes a new one; drafts and read marks are then lost.")
-            : isCurrent(which) ? SqliteFile.Open(which, ReadPragmas)
-            : throw OtherVersion(setting);
+            isCurrent(which) ? SqliteFile.Open(which, ReadPragmas) : throw OtherVersion(setting);
     }
 
-    public static WholeSqlite OpenToFill(HubDatabaseSetting setting) => Held(setting.File!, held =>
+    /// <summary>Both readings begin in one turn of the writer: the log stands still between them, so they show one moment.</summary>
+    public static async Task<WholeSqlite> OpenRunning(HubDatabaseSetting setting, IHubDatabase running, CancellationToken cancel)
     {
-        SqliteFile.Prepare(setting.File!);
-        Migrations.OfSqlite(setting.File!);
-        SqliteFile.Prepare(setting.StateFile!);
-        Migrations.OfSqliteState(setting.StateFile!);
-        return new(held, SqliteFile.Open(setting.File!, FillPragmas), new(() => SqliteFile.Open(setting.StateFile!, FillPragmas)));
+        var whole = new WholeSqlite(setting, held: null);
+        try
+        {
+            await running.Write(
+                (_, _) =>
+                {
+                    whole.log = SqliteFile.Open(setting.File!, ReadPragmas);
+                    whole.state = File.Exists(setting.StateFile) ? SqliteFile.Open(setting.StateFile, ReadPragmas) : null;
+                    return Task.CompletedTask;
+                },
+                cancel);
+            return whole;
+        }
+        catch
+        {
+            whole.Close();
+            throw;
+        }
+    }
+
+    public static WholeSqlite OpenToFill(HubDatabaseSetting setting) => Opened(setting, new SqliteLock(setting.File!), whole =>
+    {
+        SqliteFiles.Upgrade(setting.File!, setting.StateFile!);
+        whole.log = SqliteFile.Open(setting.File!, FillPragmas);
+        whole.state = SqliteFile.Open(setting.StateFile!, FillPragmas);
     });
 
     public override async Task CopyOut(ArchivedTable table, Stream to, CancellationToken cancel)
@@ -68,7 +102,7 @@ internal sealed class WholeSqlite : WholeDatabase
         }
     }
 
-    /// <summary>Damage to the file itself; and commands, which stand in a tree of their own, that aren't those of the events.</summary>
+    /// <summary>Damage to the file itself; commands, in their own tree, that aren't those of the events; a lost state file.</summary>
     public override async Task<IReadOnlyList<string>> OwnFaults(CancellationToken cancel)
     {
         var faults = (await Log.QueryAsync<string>("pragma integrity_check")).Where(said => said != "ok").Select(said => $"The file is damaged: {said}.").ToList();
@@ -81,23 +115,32 @@ internal sealed class WholeSqlite : WholeDatabase
             faults.Add($"The command {command} of {stream} (position {position}) is not known as its event says.");
         if (await Log.QuerySingleAsync<long>("select (select count(*) from commands) - (select count(*) from events)") is > 0 and var more)
             faults.Add($"{more} parts of commands are known of which the log has no event.");
+        if (state is null)
+            faults.Add(StateMissing);
         return faults;
     }
 
-    public override async ValueTask DisposeAsync()
+    public override string? EarlierLoss() => state is not null && SqliteFiles.Replaced(state) is { } found
+        ? string.Create(CultureInfo.InvariantCulture,
+            $"The file {setting.StateFile} was missing at a start on {California.Day(found):yyyy-MM-dd}. Gone with it: {StateLoss.Gone}.")
+        : null;
+
+    public override ValueTask DisposeAsync()
     {
-        await Log.DisposeAsync();
-        if (state.IsValueCreated)
-            await state.Value.DisposeAsync();
-        held.Dispose();
+        Close();
+        return ValueTask.CompletedTask;
     }
 
     /// <summary>The log last: it alone says whether there is anything. What the state would hold of a past that isn't there is ignored, and cleared by the next attempt.</summary>
     public override async Task Commit()
     {
+        SqliteFiles.ForgetReplacement(State);
         await State.ExecuteAsync("commit");
         await Log.ExecuteAsync("commit");
     }
+
+    protected override DbConnection Of(ArchivedTable table) =>
+        table.Home is TableHome.State || (table.Home is TableHome.Accounts && SqliteFiles.AreAccountsInState(Log, State)) ? State : Log;
 
     private static void WriteRow(DbDataReader row, StreamWriter lines)
     {
@@ -126,17 +169,25 @@ internal sealed class WholeSqlite : WholeDatabase
             throw new FormatException($"A row of {table.Name} has fewer than {row.Count} fields.");
     }
 
-    private static WholeSqlite Held(string file, Func<SqliteLock, WholeSqlite> open)
+    private static WholeSqlite Opened(HubDatabaseSetting setting, SqliteLock held, Action<WholeSqlite> open)
     {
-        var held = new SqliteLock(file);
+        var whole = new WholeSqlite(setting, held);
         try
         {
-            return open(held);
+            open(whole);
+            return whole;
         }
         catch
         {
-            held.Dispose();
+            whole.Close();
             throw;
         }
+    }
+
+    private void Close()
+    {
+        log?.Dispose();
+        state?.Dispose();
+        held?.Dispose();
     }
 }

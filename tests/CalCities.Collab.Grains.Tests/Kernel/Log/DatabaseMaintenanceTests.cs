@@ -310,7 +310,7 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
         string[] madeAgain =
         [
             "head", "commands",   // by the events
-            "migrations", "orleansquery",   // by the migrations
+            "migrations", "orleansquery", "accounts_moved",   // by the migrations
             "cluster_versions", "cluster_members",   // by the hosts that run
             "extract_marks",   // by the next import
             "due",   // by the feed, like the indexes without rules of their own:

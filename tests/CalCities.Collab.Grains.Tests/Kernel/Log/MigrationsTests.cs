@@ -96,7 +96,8 @@ public sealed class MigrationsTests
             orderby name
             select name;
 
-        Assert.Equal(Files("Sqlite"), Files("Postgres"));
+        // PostgreSQL has had the accounts beside the log from the start.
+        Assert.Equal(Files("Sqlite").Except(["0035-accounts.sql"]), Files("Postgres"));
         Assert.Equal("0001-kernel.sql", Files("Sqlite").First());
     }
 
