@@ -13,6 +13,8 @@ public static class KernelRefusals
         "Your account isn't active. Ask your city clerk or league staff.");
     public static readonly Refusal TooFast = new("TooFast",
         "Too many requests in one minute. Your text is safe. Wait a moment and send it again.");
+    public static readonly Refusal DiskFull = new("DiskFull",
+        "The hub's disk is full, so this was not saved. Tell league staff, and send it again when they have made room.");
     public static readonly Refusal SignedOut = new("SignedOut",
         "You were signed out on this device. Sign in again: your text is kept here.");
     public static readonly Refusal TokenReadsOnly = new("TokenReadsOnly",

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
 
 namespace CalCities.Collab.Accounts;
 
@@ -11,9 +12,9 @@ namespace CalCities.Collab.Accounts;
 internal sealed partial class AccessGrain(
     [PersistentState("access", GrainLog.StorageName)] IPersistentState<Access> access,
     [PersistentState("tokens", GrainLog.StorageName)] IPersistentState<AccessTokens> tokens,
-    TimeProvider clock, IAttendance attendance) : Grain, IAccessGrain
+    TimeProvider clock, IAttendance attendance, DiskRoom disk) : Grain, IAccessGrain
 {
-    /// <summary>Use is noted to this precision: not every click writes.</summary>
+    /// <summary>Use is noted to this precision: not every click writes, and none while the disk is full.</summary>
     private static readonly TimeSpan NotedEvery = TimeSpan.FromHours(1);
 
     private const int MaxWords = 100;
@@ -32,7 +33,7 @@ internal sealed partial class AccessGrain(
         // Other calls went between: it may have ended by now, or its use been noted.
         if (Find(pass) is not { } still)
             return PassState.Ended;
-        if (now - still.Used >= NotedEvery)
+        if (now - still.Used >= NotedEvery && !disk.IsFull)
             await Keep(access.State.Sessions.Replace(still, still with { Used = now }));
         return PassState.Session;
     }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Data.Common;
 using System.Net.Sockets;
+using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using Microsoft.Extensions.Logging;
 using Orleans.Metadata;
@@ -33,7 +34,7 @@ public interface IGuestDoor
 /// <inheritdoc cref="IDoor"/>
 internal sealed class Door(
     IGrainFactory grains, GrainInterfaceTypeResolver names, TimeProvider clock, TokenBuckets buckets, IConversationGuard guard,
-    Kinds kinds, ILogger<Door> logger) : IDoor, IGuestDoor, IDoorway
+    Kinds kinds, DiskRoom disk, IHubDatabase database, ILogger<Door> logger) : IDoor, IGuestDoor, IDoorway
 {
     /// <summary>A failover takes some ten seconds; a person waits no longer than this before they are told.</summary>
     private static readonly TimeSpan RetryFor = TimeSpan.FromSeconds(30);
@@ -98,6 +99,7 @@ internal sealed class Door(
             return new Outcome.Refused(KernelRefusals.UnknownCommand);
 
         var since = clock.GetTimestamp();
+        var mayHaveArrived = false;
         for (var pause = FirstPause; ; pause = pause * 2 < LongestPause ? pause * 2 : LongestPause)
         {
             try
@@ -105,15 +107,17 @@ internal sealed class Door(
                 var who = await whoActs();
                 if (who.Actor is not { } actor)
                     return new Outcome.Refused(who.Refusal!);
-                // A policy's facts must include the event that it follows.
-                var asked = command.NeedsAt(to).Distinct()
-                    .Select(need => actor is Actor.Policy ? Grain<ITellingGrain>(need).TellSettled() : Ask(need));
-                ImmutableArray<KnownFact> facts = [.. await Task.WhenAll(asked)];
-                var outcome = actor is Actor.Person { Standing.Body: not null } person && command.Joins(to, (await Ask(to)).Fact) is { } topic
-                    ? await Say(person, topic, to, id.Of(actor), command, facts)
-                    : await Grain<ICommandedGrain<TCommand>>(to).Execute(id.Of(actor), command, actor, facts);
-                if (outcome is not Outcome.Unknown)
-                    return outcome;
+                if (!disk.IsFull || await IsRecorded(to, id.Of(actor)))
+                {
+                    mayHaveArrived = true;
+                    if (await Deliver(actor, to, id.Of(actor), command) is not Outcome.Unknown and var outcome)
+                        return outcome;
+                }
+                else if (actor is Actor.Person or Actor.Guest)
+                {
+                    // Programs and policies take a refusal as final, so they wait for room instead.
+                    return mayHaveArrived ? new Outcome.Unknown() : new Outcome.Refused(KernelRefusals.DiskFull);
+                }
             }
             catch (Exception failure) when (IsPassing(failure))
             {
@@ -125,10 +129,29 @@ internal sealed class Door(
                 return new Outcome.Unknown();
             }
 
+            disk.Doubt();
             if (clock.GetElapsedTime(since) > RetryFor)
                 return new Outcome.Unknown();
             await Task.Delay(pause, clock, cancel);
         }
+    }
+
+    private async Task<Outcome> Deliver<TCommand>(Actor actor, StreamId to, CommandId id, TCommand command) where TCommand : class, ICommand
+    {
+        // A policy's facts must include the event that it follows.
+        var asked = command.NeedsAt(to).Distinct()
+            .Select(need => actor is Actor.Policy ? Grain<ITellingGrain>(need).TellSettled() : Ask(need));
+        ImmutableArray<KnownFact> facts = [.. await Task.WhenAll(asked)];
+        return actor is Actor.Person { Standing.Body: not null } person && command.Joins(to, (await Ask(to)).Fact) is { } topic
+            ? await Say(person, topic, to, id, command, facts)
+            : await Grain<ICommandedGrain<TCommand>>(to).Execute(id, command, actor, facts);
+    }
+
+    /// <summary>Whether an earlier sending of a command is in the log, once the appends that are under way have ended.</summary>
+    private async Task<bool> IsRecorded(StreamId to, CommandId id)
+    {
+        await Grain<ITellingGrain>(to).TellSettled();
+        return await database.Read(connection => StoredCommands.Has(connection, to, id));
     }
 
     /// <summary>Lets a council member's words through if they may be said at all and the guard has counted them.</summary>

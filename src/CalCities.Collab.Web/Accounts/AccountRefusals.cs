@@ -17,7 +17,7 @@ internal static class AccountRefusals
     public static readonly Refusal NotTheirClerk = new("NotTheirClerk", "A group’s clerk can give codes only to its members. Staff, clerks and admins sign in by email or passkey.");
     public static readonly Refusal NoCodes = new("NoCodes", "Only clerks can give out codes. Ask the clerk of the meeting.");
 
-    private static readonly RefusalCodes All = new(typeof(AccountRefusals), typeof(MemberRefusals));
+    private static readonly RefusalCodes All = new(typeof(AccountRefusals), typeof(MemberRefusals), typeof(KernelRefusals));
 
     /// <summary>The sentence for what stands in a page's address; null for anything else.</summary>
     public static string? Sentence(string? code) => All.Sentence(code);

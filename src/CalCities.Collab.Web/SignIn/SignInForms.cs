@@ -9,12 +9,15 @@ internal static class SignInForms
 {
     public static void MapWaysIn(this WebApplication app)
     {
-        app.MapPost("/signin/mail", (HttpContext http, SignInLimits limits, LinkRequests links, [FromForm] string? email, [FromForm] string? returnUrl) =>
+        app.MapPost("/signin/mail", (HttpContext http, SignInLimits limits, LinkRequests links, DiskRoom disk,
+            [FromForm] string? email, [FromForm] string? returnUrl) =>
         {
             if (EmailAddress.Read(email) is not { } address)
                 return Back(SignInRefusals.NoAddress, returnUrl);
             if (!limits.TryTake(address, http.Connection.RemoteIpAddress))
                 return Back(SignInRefusals.TooMany, returnUrl);
+            if (disk.IsFull)
+                return Back(SignInRefusals.DiskFull, returnUrl);
             links.Ask(address, PasskeysHosting.Origin(http.Request), SignInEndpoints.Local(returnUrl));
             return Results.LocalRedirect("/signin/sent");
         });

@@ -8,6 +8,8 @@ internal static class SignInRefusals
 {
     public static readonly Refusal NoAddress = new("NoAddress", "That isn’t an email address. Write it as name@city.gov.");
     public static readonly Refusal TooMany = new("TooMany", "Too many attempts. Wait a minute and try again.");
+    public static readonly Refusal DiskFull = new(
+        "DiskFull", "The hub’s disk is full, so no link was sent. Tell league staff, and ask again when they have made room.");
     public static readonly Refusal WrongCode = new("WrongCode", "The address and code don’t match, or the code has expired. Check both. A code works once and locks after five wrong tries; you can ask for a new email.");
     public static readonly Refusal LinkUsed = new("LinkUsed", "This link has been used. Each link signs in once: ask for a new one here.");
     public static readonly Refusal LinkExpired = new("LinkExpired", "This link has expired. Ask for a new one here.");

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace CalCities.Collab.Kernel.Log;
@@ -22,6 +23,11 @@ public static class EventLog
         else
             Add(new PostgresEventStore(setting.ConnectionString), store => store.Connections);
         builder.Services.AddSingleton(new StateLoss(sqlite?.StateReplaced));
+
+        builder.Services.AddSingleton(services =>
+            new DiskRoom(setting, services.GetRequiredService<IHubDatabase>(), services.GetRequiredService<ILogger<DiskRoom>>()));
+        builder.Services.AddHostedService(services => services.GetRequiredService<DiskRoom>());
+        builder.Services.AddHealthChecks().AddCheck<DiskRoom>(DiskRoom.Check);
 
         // Hosts in different folders are still one hub: its name, not the folder (which the framework sets after us), is what keys are for.
         builder.Services.PostConfigure<DataProtectionOptions>(options => options.ApplicationDiscriminator = "CalCities.Collab");

@@ -9,6 +9,12 @@ internal static class StoredCommands
 {
     public const string Sql = "select command, part, version, position, fingerprint from commands where stream = @stream order by command, part";
 
+    /// <summary>Whether a stream has recorded a command.</summary>
+    public static async Task<bool> Has(DbConnection connection, StreamId stream, CommandId command) =>
+        await connection.ExecuteScalarAsync<long>(
+            "select count(*) from commands where stream = @stream and command = @command",
+            new { stream = stream.ToString(), command = command.Value }) > 0;
+
     public static async Task<ImmutableArray<StoredCommand>> Of(DbConnection connection, StreamId stream)
     {
         var commands = ImmutableArray.CreateBuilder<StoredCommand>();
