@@ -1,4 +1,5 @@
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -8,10 +9,15 @@ namespace CalCities.Collab.Admin;
 /// <summary>What whoever runs the hub is told of it.</summary>
 public static class AdminHosting
 {
-    /// <summary>Notes denials: by the door that pages, hub and programs send through, and at addresses. After AddCluster and AddSignIn.</summary>
+    /// <summary>
+    /// Notes denials: by the door that pages, hub and programs send through, and at addresses. Backs up by schedule, and tells of a
+    /// full disk. After AddCluster and AddSignIn.
+    /// </summary>
     public static void AddAdmin(this WebApplicationBuilder builder)
     {
         var services = builder.Services;
+        builder.AddKeeping();
+        services.AddExceptionHandler<FullDiskAnswer>();
         services.AddSingleton<DenialNotes>();
         var door = services.Last(service => service.ServiceType == typeof(IDoor));
         services.Replace(ServiceDescriptor.Singleton<IDoor>(provider => new NotingDoor((IDoor)door.ImplementationFactory!(provider), provider.GetRequiredService<DenialNotes>())));

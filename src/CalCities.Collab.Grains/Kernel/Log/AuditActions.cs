@@ -6,6 +6,9 @@ public static class AuditActions
     /// <summary>A backup was written whole.</summary>
     public const string BackedUp = "backup";
 
+    /// <summary>The daily backup could not be made, or older ones not deleted.</summary>
+    public const string BackupFailed = "backup-failed";
+
     /// <summary>An extract of the Legislature was brought in.</summary>
     public const string Imported = "import";
 

@@ -1,0 +1,27 @@
+using System.Globalization;
+
+namespace CalCities.Collab.Kernel.Log;
+
+/// <summary>The daily backup (settings under "Backups"). Without a folder none is made.</summary>
+public sealed class BackupSettings
+{
+    public string Folder { get; set; } = "";
+
+    /// <summary>The time of day in California.</summary>
+    public string At { get; set; } = "02:30";
+
+    /// <summary>Of how many days the backups stay.</summary>
+    public int Keep { get; set; } = 14;
+
+    public bool IsSet => !string.IsNullOrWhiteSpace(Folder);
+
+    /// <summary>Null when <see cref="At"/> is no time of day.</summary>
+    public TimeOnly? Time => TimeOnly.TryParseExact(At, "H:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var at) ? at : null;
+
+    /// <summary>The latest moment up to now at which a backup was to be made.</summary>
+    internal DateTimeOffset LastDue(DateTimeOffset now)
+    {
+        var today = California.At(California.Day(now), Time!.Value);
+        return today <= now ? today : California.At(California.Day(now).AddDays(-1), Time!.Value);
+    }
+}

@@ -1,0 +1,136 @@
+using System.Globalization;
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Kernel.Notebooks;
+using CalCities.Collab.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Time.Testing;
+
+namespace CalCities.Collab.Kernel.Log;
+
+public sealed class BackupScheduleTests : IDisposable
+{
+    private readonly string folder = Directory.CreateTempSubdirectory("collab-daily-").FullName;
+
+    /// <summary>Noon in California.</summary>
+    private readonly FakeTimeProvider clock = new(Instant("2027-01-10T12:00-08:00"));
+
+    private static CancellationToken Ending => TestContext.Current.CancellationToken;
+
+    private string Backups => Path.Combine(folder, "backups");
+
+    private string[] Files => [.. Directory.GetFiles(Backups).Select(file => Path.GetFileName(file)).Order(StringComparer.Ordinal)];
+
+    public void Dispose() => Directory.Delete(folder, recursive: true);
+
+    [Theory]
+    [InlineData("02:30", "2027-01-10T02:29-08:00", "2027-01-09T02:30-08:00")]
+    [InlineData("02:30", "2027-01-10T02:30-08:00", "2027-01-10T02:30-08:00")]
+    [InlineData("2:30", "2027-01-10T23:59-08:00", "2027-01-10T02:30-08:00")]
+    [InlineData("02:30", "2027-03-14T03:29-07:00", "2027-03-13T02:30-08:00")]
+    [InlineData("02:30", "2027-03-14T03:30-07:00", "2027-03-14T03:30-07:00")]
+    [InlineData("01:30", "2027-11-07T01:45-07:00", "2027-11-06T01:30-07:00")]
+    [InlineData("01:30", "2027-11-07T01:45-08:00", "2027-11-07T01:30-08:00")]
+    public void A_backup_is_due_once_a_day_by_Californias_clocks_also_when_they_change(string at, string now, string due) =>
+        Assert.Equal(Instant(due), new BackupSettings { At = at }.LastDue(Instant(now)));
+
+    [Theory]
+    [InlineData("SQLite")]
+    [InlineData("PostgreSQL")]
+    public async Task A_backup_made_while_the_hub_writes_is_restored_whole_with_all_that_was_acknowledged_before_it(string kind)
+    {
+        await using var database = await KeptDatabase.New(kind);
+        long acknowledged;
+        await using (var hub = await TestHub.Start(database.ConnectionString))
+        {
+            var clerk = await hub.Join("clerk", "City Clerk", "Davis");
+            await hub.Services.GetRequiredService<IAccountBook>().Keep([(clerk, "clerk@davis.example")]);
+            acknowledged = await hub.Services.GetRequiredService<IEventStore>().Head();
+            // On PostgreSQL each of a cluster's hosts has a schedule.
+            var hosts = Enumerable.Range(0, kind == "SQLite" ? 1 : 3);
+            var backup = Task.WhenAll(hosts.Select(_ => Task.Run(() => Schedule(hub).Look(Ending))));
+            for (var i = 0; !backup.IsCompleted; i++)
+                await hub.Found($"group-{i}", $"Group {i}");
+            await backup;
+            Assert.Equal([AuditActions.BackedUp], await Noted(hub));
+        }
+
+        await using var other = await KeptDatabase.New("SQLite");
+        Assert.Equal(["collab-daily-2027-01-10-120000.backup"], Files);
+        Assert.InRange((await other.Keeper.Restore(Path.Combine(Backups, Files[0]))).Events, acknowledged, long.MaxValue);
+        Assert.Null((await other.Keeper.Verify()).FirstFault);
+        Assert.StartsWith("clerk\tclerk@davis.example\t", (await other.Rows())["accounts"], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Both_files_of_SQLite_are_read_as_they_were_when_the_backup_began()
+    {
+        await using var hub = await TestHub.Start();
+        var setting = hub.Services.GetRequiredService<HubDatabaseSetting>();
+        await using var whole = await WholeDatabase.ReadRunning(setting, hub.Services.GetRequiredService<IHubDatabase>(), Ending);
+
+        await hub.Door.Execute(new Actor.Program("test"), new NotebookId("n1"), new("later"), new NotebookCommand.Write("a line"));
+        await hub.Grains.GetGrain<IAccessGrain>("clerk").Begin("A browser on a device", "link");
+
+        using var rows = new MemoryStream();
+        foreach (var table in ArchivedTable.All.Where(table => table.Name is "events" or "grain_states"))
+            await whole.CopyOut(table, rows, Ending);
+        Assert.Equal(0, rows.Length);
+    }
+
+    [Fact]
+    public async Task One_is_made_each_day_a_missed_one_at_once_and_of_its_own_files_alone_the_oldest_go()
+    {
+        await using var hub = await TestHub.Start();
+        string[] others =
+            ["before-upgrade.backup", "collab-daily-2020-01-01-023000.backup.copy", "my-collab-daily-2020-01-01-023000.backup"];
+        Directory.CreateDirectory(Backups);
+        foreach (var file in others.Append($"collab-daily-2027-01-09-023000.backup.{Guid.NewGuid():N}.part"))
+            await File.WriteAllTextAsync(Path.Combine(Backups, file), "");
+
+        foreach (var now in new[] { "10T12:00", "10T12:01", "11T02:29", "11T02:30", "11T23:00", "15T09:00", "15T09:01" })
+        {
+            clock.SetUtcNow(Instant($"2027-01-{now}-08:00"));
+            await Schedule(hub).Look(Ending);
+        }
+
+        Assert.Equal(Enumerable.Repeat(AuditActions.BackedUp, 3), await Noted(hub));
+        Assert.Equal(
+            [others[0], others[1], "collab-daily-2027-01-11-023000.backup", "collab-daily-2027-01-15-090000.backup", others[2]], Files);
+    }
+
+    [Fact]
+    public async Task One_that_fails_is_noted_deletes_nothing_and_is_tried_again_after_an_hour()
+    {
+        await using var hub = await TestHub.Start();
+        string[] old =
+            ["collab-daily-2027-01-07-023000.backup", "collab-daily-2027-01-08-023000.backup", "collab-daily-2027-01-09-023000.backup"];
+        Directory.CreateDirectory(Path.Combine(Backups, "collab-daily-2027-01-10-120000.backup"));
+        foreach (var file in old)
+            await File.WriteAllTextAsync(Path.Combine(Backups, file), "");
+        using var schedule = Schedule(hub);
+
+        await schedule.Look(Ending);
+        clock.Advance(BackupSchedule.Pause - TimeSpan.FromMinutes(1));
+        await schedule.Look(Ending);
+        Assert.Equal([AuditActions.BackupFailed], await Noted(hub));
+        Assert.Equal(old, Files);
+
+        clock.Advance(TimeSpan.FromMinutes(1));
+        await schedule.Look(Ending);
+        Assert.Equal([old[2], "collab-daily-2027-01-10-130000.backup"], Files);
+    }
+
+    private BackupSchedule Schedule(TestHub hub)
+    {
+        var database = hub.Services.GetRequiredService<IHubDatabase>();
+        return new(hub.Services.GetRequiredService<HubDatabaseSetting>(), database, new Audit(database, clock), new AuditQueries(database),
+            Options.Create(new BackupSettings { Folder = Backups, Keep = 2 }), clock, NullLogger<BackupSchedule>.Instance);
+    }
+
+    private static async Task<string[]> Noted(TestHub hub) =>
+        [.. (await hub.Services.GetRequiredService<AuditQueries>().Before(null, BackupSchedule.Actor)).Select(entry => entry.Action)];
+
+    private static DateTimeOffset Instant(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture).ToUniversalTime();
+}
