@@ -32,6 +32,9 @@ internal sealed class OpenCircuits
 
     public int Of(string member) => open.GetValueOrDefault(member);
 
+    /// <summary>Of all members together.</summary>
+    public int Count => open.Values.Sum();
+
     public bool IsEmpty => open.IsEmpty;
 }
 

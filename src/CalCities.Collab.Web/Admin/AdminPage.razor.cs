@@ -1,0 +1,166 @@
+using System.Globalization;
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Design;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Records;
+using CalCities.Collab.Security;
+using CalCities.Collab.Shell;
+using CalCities.Collab.SignIn;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Authorization;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Options;
+
+namespace CalCities.Collab.Admin;
+
+/// <summary>How the hub runs, a row for each thing that can need someone.</summary>
+public sealed partial class AdminPage
+{
+    /// <summary>What one works through in a morning; the rest follows when these are settled.</summary>
+    private const int MailsShown = 20;
+
+    /// <summary>The log grows by some megabytes a day; a copy of it must still fit.</summary>
+    private const long TightBytes = 2L * 1024 * 1024 * 1024;
+
+    /// <summary>A week of a committee's work is what one may lose; of a schedule, more than one day is a day left out.</summary>
+    private static readonly TimeSpan OldBackup = TimeSpan.FromDays(7), OldDailyBackup = TimeSpan.FromHours(26);
+
+    /// <summary>Lists follow within a second; a minute is a large import, or a standstill.</summary>
+    private static readonly TimeSpan LongLag = TimeSpan.FromMinutes(1);
+
+    /// <summary>By then people have made anew what they missed.</summary>
+    private static readonly TimeSpan LossShownFor = TimeSpan.FromDays(14);
+
+    private bool all;
+    private IReadOnlyList<Check> checks = [];
+
+    [CascadingParameter] private Task<AuthenticationState> Authentication { get; set; } = default!;
+    [Inject] private IGrainFactory Grains { get; set; } = default!;
+    [Inject] private AuditQueries Audit { get; set; } = default!;
+    [Inject] private RecordQueries Records { get; set; } = default!;
+    [Inject] private LagQueries Lags { get; set; } = default!;
+    [Inject] private RefusedCommandQueries RefusedCommands { get; set; } = default!;
+    [Inject] private HealthCheckService Health { get; set; } = default!;
+    [Inject] private HubDatabaseSetting Database { get; set; } = default!;
+    [Inject] private DiskRoom Disk { get; set; } = default!;
+    [Inject] private StateLoss Loss { get; set; } = default!;
+    [Inject] private OpenCircuits Circuits { get; set; } = default!;
+    [Inject] private IOutbox Outbox { get; set; } = default!;
+    [Inject] private IOptions<MailSettings> Mailing { get; set; } = default!;
+    [Inject] private IOptions<BackupSettings> Backups { get; set; } = default!;
+    [Inject] private MailLinks Links { get; set; } = default!;
+    [Inject] private TimeProvider Clock { get; set; } = default!;
+
+    protected override async Task OnInitializedAsync()
+    {
+        var standing = await Presence.StandingOf(Grains, (await Authentication).User.Caller().Member);
+        all = standing is not null && AdminRights.SeesEverything(standing);
+        checks = await Checks().ToListAsync();
+    }
+
+    private async IAsyncEnumerable<Check> Checks()
+    {
+        if ((await Health.CheckHealthAsync(check => check.Name != DiskRoom.Check)).Status is not HealthStatus.Healthy)
+        {
+            yield return new("Hub", Tone.Red, "The database or cluster isn’t responding. Check the program’s output, then reload.");
+            yield break;
+        }
+
+        if (Database.StateFile is { } file && !File.Exists(file))
+        {
+            yield return new("State file", Tone.Red, $"{Path.GetFileName(file)} is missing.", $"Gone with it: {StateLoss.Gone}.",
+                $"{StateLoss.Remedy} Otherwise restart the hub: it makes a new one.");
+            yield break;
+        }
+
+        // Members who can't write are told to turn to staff.
+        if (Disk.IsFull)
+            yield return new("Hub", Tone.Red, "The disk is full: nothing can be saved.", "The hub goes on by itself when there is room.");
+        else if (all)
+            yield return await Running();
+        if (all)
+        {
+            if (Loss.Found is { } found && Clock.GetUtcNow() - found < LossShownFor)
+                yield return Replaced(found);
+            yield return await Backup();
+            yield return await Email();
+            yield return Space();
+            yield return new("Load", Tone.Green, $"Open pages on this host: {Number(Circuits.Count)}.");
+            yield return await Lists();
+        }
+
+        var import = await Last(AuditActions.Imported);
+        yield return new("Last import of bills", Due(import is null), Told(import));
+        var refused = await RefusedCommands.Latest();
+        yield return new("Automatic steps", Due(!refused.IsEmpty), [.. refused.Select(Told).DefaultIfEmpty("None failed.")]);
+    }
+
+    private async Task<Check> Running()
+    {
+        var sends = Mailing.Value.IsSet;
+        return new("Hub", sends && Links.Origin is null ? Tone.Red : Tone.Green,
+            $"Running, with {Number(await Records.Head())} events.", sends ? Links.Sentence : null);
+    }
+
+    private Check Replaced(DateTimeOffset found) => new("State file", Tone.Red,
+        $"{Path.GetFileName(Database.StateFile)} was missing on {Pacific.DateAndTime(found)}, so the hub made a new one.",
+        $"Gone with it: {StateLoss.Gone}.", StateLoss.Remedy);
+
+    private async Task<Check> Backup()
+    {
+        const string Name = "Last good backup";
+        var (good, failed, daily) = (await Last(AuditActions.BackedUp), await Last(AuditActions.BackupFailed), Backups.Value);
+        if (daily.IsSet && failed is not null && failed.Id > (good?.Id ?? 0))
+            return new(Name, Tone.Red, Told(good), $"The daily backup failed on {Pacific.DateAndTime(failed.At)}: {failed.Detail}");
+        var isOld = good is null || Clock.GetUtcNow() - good.At > (daily.IsSet ? OldDailyBackup : OldBackup);
+        return new(Name, Due(isOld), Told(good), daily.IsSet
+            ? $"Daily at {daily.At} Pacific time. Days kept: {Number(daily.Keep)}."
+            : "Set Backups:Folder to have one made each night.");
+    }
+
+    private async Task<Check> Email()
+    {
+        var (sends, failed, waiting) = (Mailing.Value.IsSet, await Outbox.Failed(MailsShown), await Outbox.Waiting());
+        return new("Email", Due(!sends || !failed.IsEmpty),
+            [sends ? null : "No mail server is set (Mail:Host).", $"{Number(waiting)} waiting to be sent.", .. failed.Select(Told)]);
+    }
+
+    private Check Space()
+    {
+        var room = Disk.Measure();
+        var isTight = Disk.IsFull || room?.Free < TightBytes;
+        return new("Disk space", isTight ? Tone.Red : Tone.Green,
+            room is var (free, size) ? $"{Size(free)} free of {Size(size)}." : "Not measured here. Check it on the database server.",
+            isTight ? "The hub can’t record anything on a full disk. Free up space or move the database." : null);
+    }
+
+    private async Task<Check> Lists()
+    {
+        var lag = await Lags.After((await Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).Reached()).Indexes);
+        if (lag.Since is not { } since)
+            return new("Lists", Tone.Green, "Up to date.");
+        var isLong = Clock.GetUtcNow() - since > LongLag;
+        return new("Lists", Due(isLong), $"Events not listed yet: {Number(lag.Events)}, the oldest from {Pacific.DateAndTime(since)}.",
+            isLong ? "Reload in a minute. If the number doesn’t fall, check the program’s output." : null);
+    }
+
+    private async Task<AuditEntry?> Last(string action) => (await Audit.Before(null, action: action, count: 1)).FirstOrDefault();
+
+    private static Tone Due(bool isDue) => isDue ? Tone.Gold : Tone.Green;
+
+    private static string Number(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
+
+    private static string Size(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1024.0 * 1024 * 1024):N1} GB");
+
+    private static string Told(AuditEntry? entry) => entry is null ? "None yet." : $"{Pacific.DateAndTime(entry.At)} · {entry.Detail}";
+
+    private static string Told(MailRow mail) =>
+        $"Not delivered to {mail.To} ({Mails.Words(mail.Kind)}, {Pacific.DateAndTime(mail.Made)}): {mail.Why}";
+
+    private static string Told(RefusedCommand step) =>
+        $"{step.Policy} on {step.Stream}, {Pacific.DateAndTime(step.At)}: {step.Refusal.Sentence}";
+
+    private sealed record Check(string Name, Tone Tone, params string?[] Lines);
+}

@@ -1,0 +1,44 @@
+using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Members;
+using CalCities.Collab.Security;
+using CalCities.Collab.Shell;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace CalCities.Collab.Admin;
+
+public sealed class KeepingOnAdminTests
+{
+    [Fact]
+    public async Task An_admin_sees_load_lists_why_the_daily_backup_failed_until_one_is_good_and_that_the_state_file_is_gone()
+    {
+        // No folder can be made below a file.
+        await using var host = await WholeHost.Start($"--Backups:Folder={Path.Combine(typeof(Program).Assembly.Location, "backups")}");
+        using var admin = await host.Browser(await host.Join("admin", "Hub administrator", null, Duty.Admin));
+        host.Services.GetRequiredService<OpenCircuits>().TryOpen("admin");
+        host.Services.GetRequiredService<OpenCircuits>().TryOpen("clerk");
+
+        await Shows("The daily backup failed on ");
+        await Shows("Open pages on this host: 2.");
+        await Shows("Up to date.");
+
+        await host.Services.GetRequiredService<IAudit>().Note("backup", AuditActions.BackedUp, "1 events, 2 bytes.");
+        Assert.DoesNotContain("backup failed", await Shows("Daily at 02:30 Pacific time. Days kept: 14."), StringComparison.Ordinal);
+
+        var state = host.Services.GetRequiredService<HubDatabaseSetting>().StateFile!;
+        File.Move(state, $"{state}.away");
+        await Shows("collab.db-state is missing.");
+
+        async Task<string> Shows(string words)
+        {
+            using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+            using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
+            while (true)
+            {
+                using var page = await admin.Open("/admin");
+                if (await page.Text() is var text && text.Contains(words, StringComparison.Ordinal))
+                    return text;
+                await poll.WaitForNextTickAsync(patience.Token);
+            }
+        }
+    }
+}
