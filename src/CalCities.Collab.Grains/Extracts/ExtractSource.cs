@@ -245,8 +245,8 @@ internal sealed class ExtractSource : IDisposable
             room -= entry.Length;
             if (entry.FullName.Split('/', '\\').Contains("..") || entry.FullName is ['/' or '\\', ..] || entry.FullName is [_, ':', ..])
                 throw new NotAnExtractException("The zip names files outside itself. This is not the Legislature's extract.");
-            if (IsOfExtract(entry.Name))
-                Add(entry.Name, new Packed(() => Open(entry), entry.Length, entry.Crc32));
+            if (IsOfExtract(NameOf(entry)))
+                Add(NameOf(entry), new Packed(() => Open(entry), entry.Length, entry.Crc32));
         }
     }
 
@@ -265,9 +265,12 @@ internal sealed class ExtractSource : IDisposable
         }
         catch (InvalidDataException)
         {
-            throw new NotAnExtractException($"{entry.Name} can't be unpacked (damaged, or locked with a password). Download the zip again.");
+            throw new NotAnExtractException($"{NameOf(entry)} can't be unpacked (damaged, or locked with a password). Download the zip again.");
         }
     }
+
+    /// <summary>Without its folders, which some programs on Windows part by backslashes while the zip says that it is from Unix.</summary>
+    private static string NameOf(ZipArchiveEntry entry) => entry.FullName.Split('/', '\\')[^1];
 
     private static bool IsOfExtract(string name) => name.EndsWith("_TBL.dat", StringComparison.OrdinalIgnoreCase) || IsText(name);
 

@@ -68,6 +68,14 @@ public sealed class ExtractReaderTests : IDisposable
     }
 
     [Fact]
+    public void A_zip_whose_folders_are_parted_by_backslashes_is_an_extract_like_any_other() => Assert.Equal(
+        Read(folder.Path).Bills.Select(b => b.Fingerprint()), Read(folder.Zip(@"daily\Mon\")).Bills.Select(b => b.Fingerprint()));
+
+    [Fact]
+    public void The_real_extract_is_read_from_a_zip_made_on_Windows() =>
+        Assert.Equal(2_546, Read(Shared("z4-backslashes.zip")).Bills.Length);
+
+    [Fact]
     public void Line_ends_of_Windows_a_byte_order_mark_and_a_missing_last_line_feed_tell_the_same()
     {
         var expected = Read(folder.Path).Bills.Select(b => b.Fingerprint());
