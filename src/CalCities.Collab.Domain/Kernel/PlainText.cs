@@ -7,7 +7,7 @@ namespace CalCities.Collab.Kernel;
 /// Text as it goes into the log. A character is a UTF-16 unit, as the writing box of every browser counts. What can't be seen but changes
 /// how the rest is read or stored goes: control characters, direction overrides, invisible separators, halves of characters.
 /// </summary>
-internal static class PlainText
+public static class PlainText
 {
     /// <summary>Several lines (a post): line ends are "\n", tabs stay, blank lines before and white space after the text go.</summary>
     public static string Lines(string? text)
@@ -25,8 +25,11 @@ internal static class PlainText
         return kept[start..];
     }
 
-    /// <summary>One line (a title, a reason): every run of white space is one space.</summary>
-    public static string Line(string? text) =>
+    /// <summary>One line (a title, a reason): every run of white space is one space, and each accent is joined with its letter.</summary>
+    public static string Line(string? text) => Accents.Composed(Spaced(text));
+
+    /// <summary>One line with its accents as they are: for a key that is read from a stored text, and must stay what it was.</summary>
+    internal static string Spaced(string? text) =>
         string.Join(' ', Kept(text).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
     /// <summary>True where there is nothing to see: white space, joiners and blanks that are letters by name only.</summary>

@@ -48,7 +48,8 @@ public static class SearchText
     }
 
     /// <summary>The words to look for, of letters and digits alone.</summary>
-    public static string[] Words(string? typed) => [.. Of(typed).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(MaxWords)];
+    public static string[] Words(string? typed) =>
+        [.. Of(Accents.Composed(typed ?? "")).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(MaxWords)];
 
     /// <summary>Whether a text holds each of the <see cref="Words"/> of a search.</summary>
     public static bool Holds(string text, string[] words)

@@ -71,7 +71,7 @@ public static partial class LetterText
     internal static bool IsSample(string text) =>
         !PlainText.IsBlank(text) && text.Length <= MaxLength && FieldsOf(text) is { Length: <= MaxFields } fields && fields.All(field => field.Name.Length <= MaxFieldLength);
 
-    private static string NameIn(Match match) => PlainText.Line(match.Groups[1].Value);
+    private static string NameIn(Match match) => PlainText.Spaced(match.Groups[1].Value);
 
     [GeneratedRegex(@"\{([^{}\n]*[^{}\s][^{}\n]*)\}", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Field();

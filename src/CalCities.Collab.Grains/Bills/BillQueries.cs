@@ -178,7 +178,7 @@ public sealed partial class BillQueries
         return (conditions.Count == 0 ? "" : $"where {string.Join(" and ", conditions)}", parameters);
     }
 
-    private static Match Spelt(string typed) => SpeltNumber().Match(DotAfterLetter().Replace(typed, ""));
+    private static Match Spelt(string typed) => SpeltNumber().Match(DotAfterLetter().Replace(PlainText.Line(typed), ""));
 
     [GeneratedRegex(@"(?<=[A-Za-z])\.\s*", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
     private static partial Regex DotAfterLetter();
@@ -186,9 +186,10 @@ public sealed partial class BillQueries
     private static string MeasureOf(string spelt) =>
         spelt.EndsWith("Bill", StringComparison.OrdinalIgnoreCase) ? $"{char.ToUpperInvariant(spelt[0])}B" : spelt.ToUpperInvariant();
 
-    /// <summary>"ab831", "AB 831", "A.B. 831", "Assembly Bill 831", "ABX1 2", "ABX1-2", or a number alone.</summary>
+    /// <summary>"ab831", "AB 831", "A.B. 831", "Assembly Bill 831", "ABX1 2", "ABX1-2", "AB–831 (Valencia)", or a number alone.</summary>
     [GeneratedRegex(@"\A\s*(?:(?<measure>AB|SB|Assembly\s+Bill|Senate\s+Bill|ACA|SCA|ACR|SCR|AJR|SJR|HR|SR|GRP)\s*"
-        + @"(?:X\s*(?<session>[1-9])[\s-]+|X(?<session>[1-9]))?\s*(?:No)?\s*-?\s*)?0*(?<number>[0-9]{1,6})\s*\z",
+        + @"(?:X\s*(?<session>[1-9])[\s\p{Pd}]+|X(?<session>[1-9]))?\s*(?:No)?\s*\p{Pd}?\s*)?"
+        + @"0*(?<number>[0-9]{1,6})\s*(?:\([^()0-9]*\))?\z",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
     private static partial Regex SpeltNumber();
 

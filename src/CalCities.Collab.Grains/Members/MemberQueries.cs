@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using Dapper;
 
@@ -33,7 +34,7 @@ public sealed class MemberQueries
     public Task<ImmutableArray<MemberRow>> Find(string text, bool withSuspended = false, CancellationToken cancel = default) => database.Read(async connection =>
     {
         var parameters = new DynamicParameters(new { limit = MaxRows, suspended = withSuspended ? 1 : 0 });
-        var fits = LikePattern.EveryWord("words", text, parameters);
+        var fits = LikePattern.EveryWord("words", TypedName.Sought(text), parameters);
         return Rows(await connection.QueryAsync<Row>(new CommandDefinition(
             $"{Select} where (suspended = 0 or @suspended = 1) and {fits} order by city, office, name, member limit @limit",
             parameters, cancellationToken: cancel)));

@@ -102,7 +102,7 @@ public static class Personas
     /// <summary>Those whose office, city, part or slug hold every word of the search; all but the delegates for an empty one.</summary>
     public static IEnumerable<Persona> Matching(string? search)
     {
-        var words = SearchText.Words(search);
+        var words = SearchText.Words(TypedName.Sought(search));
         return All.Concat(words.Length == 0 ? [] : Delegates)
             .Where(one => SearchText.Holds($"{one.DisplayName} {one.Part} {one.Section.Name} {one.Presides} {one.Slug}", words));
     }

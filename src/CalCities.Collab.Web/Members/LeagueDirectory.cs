@@ -16,7 +16,7 @@ internal sealed class LeagueDirectory(
     /// <summary>Cities that match, with all their people, and other cities with the people who match; one's own city first.</summary>
     public DirectoryRow[] Find(string text, CityId? own)
     {
-        var words = SearchText.Words(text);
+        var words = SearchText.Words(TypedName.Sought(text));
         var known = cities.Select(city => (CityId?)city.City).ToHashSet();
         var people = everyone.Where(person => !person.IsSuspended).ToLookup(person => known.Contains(person.Home) ? person.Home : null);
         return [.. cities.Append(null).OrderBy(city => city?.City != own).Select(RowOf).OfType<DirectoryRow>()];

@@ -171,6 +171,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
     [InlineData("AB9001")]
     [InlineData("A.B. 9001")]
     [InlineData("a. b. no. 9001")]
+    [InlineData("\u200BAB–9001\u00A0(Author)")]
     public async Task An_agenda_takes_a_bill_in_any_spelling_and_asks_which_session_when_two_have_its_number(string typed)
     {
         await Do(SomeBills.Number.Id, new BillCommand.Observe(SomeBills.Observed));

@@ -24,7 +24,10 @@ internal static class AgendaRules
             return unacceptable;
         var (was, now) = (turn.Plan.Find(c.Item)!, ItemOf(c.Item, c.To, turn.Given));
         var recommendsTheSame = now.Text.Recommends == was.Text.Recommends;
-        var text = now.Text with { Print = recommendsTheSame ? was.Text.Print : null };
+        // Typed again on another keyboard it is still the title that was posted, so the item keeps its notice.
+        var posted = turn.Plan.Published.Where(item => item.Item == c.Item).Select(item => item.Text.Title);
+        var title = posted.FirstOrDefault(known => TypedName.AreSame(known, now.Text.Title)) ?? now.Text.Title;
+        var text = now.Text with { Title = title, Print = recommendsTheSame ? was.Text.Print : null };
         return new MeetingEvent.ItemChanged(now with { Source = was.Source, Text = text }, turn.Byline);
     }
 
