@@ -20,9 +20,9 @@ internal sealed record PartnerList(List<(string Email, Particulars Particulars)>
         var kinds = Array.ConvertAll(headings, KindOf);
         foreach (var (line, cells) in rows.Skip(1).Where(row => !AreHeadings(row.Cells)))
         {
-            var name = NameIn(Cell("name"), Cell("first"), Cell("last"));
+            var name = TypedName.OfPerson(TypedName.Joined(Cell("name"), Cell("first"), Cell("last")));
             var organization = new[] { Cell("organization"), Cell("city"), partner }.FirstOrDefault(known => known != "", "Not given");
-            if (EmailAddress.Read(Cell("email").Split(':', '<')[^1].Trim('>', ';', ',')) is not { } email)
+            if (EmailAddress.Pasted(Cell("email"))?.Address is not { } email)
                 list.Problems.Add($"Line {line}: “{Cell("email")}” isn’t one whole email address.");
             else if (name.Length is 0 or > Planning.MaxLine || organization.Length > Planning.MaxLine)
                 list.Problems.Add($"Line {line}: the name is missing, or it or the organization is too long.");
@@ -46,13 +46,5 @@ internal sealed record PartnerList(List<(string Email, Particulars Particulars)>
         "organization" or "organizationname" or "agency" or "company" or "employer" or "jurisdiction" or "affiliation" => "organization",
         "city" or "county" or "district" => "city",
         _ => "",
-    };
-
-    /// <summary>"Last, First" is turned around; "First Last, Jr." and "First Last, AICP" are not.</summary>
-    private static string NameIn(string whole, string first, string last) => whole.Split(',', StringSplitOptions.TrimEntries) switch
-    {
-        _ when first != "" => $"{first} {(last == "" ? whole : last)}".Trim(),
-        [var family, var given] when !family.Contains(' ', StringComparison.Ordinal) => $"{given} {family}",
-        _ => $"{whole} {last}".Trim(),
     };
 }

@@ -1,79 +1,104 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using System.Text.Unicode;
-using DocumentFormat.OpenXml.Packaging;
-using DocumentFormat.OpenXml.Spreadsheet;
+using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Shell;
 
-/// <summary>The cells of a table, however a spreadsheet saved it or a person pasted it.</summary>
-internal static class Sheets
-{
-    /// <summary>Unpacked; a list of thousands has a hundredth of it.</summary>
-    private const int MaxPart = 20_000_000;
+/// <summary>A sheet of a workbook with tabs between its cells, or a text file, which has no name.</summary>
+internal sealed record SheetText(string Name, string Text);
 
-    /// <summary>A text file as it is, a workbook's first sheet with tabs between its cells; null for anything else.</summary>
-    public static string? TextOf(byte[] file)
+/// <summary>A row's cells, each as <see cref="PlainText.Line"/> cleans it, and the line on which it ends.</summary>
+internal sealed record SheetRow(int Line, string[] Cells)
+{
+    /// <summary>A cell begins with a quote that nothing closes, so the row may be cut at the wrong places.</summary>
+    public bool HasOpenQuote { get; init; }
+}
+
+/// <summary>The cells of a table, however a spreadsheet saved it or a person pasted it.</summary>
+internal static partial class Sheets
+{
+    /// <summary>Cells beyond these are not read; exports of membership systems have some fifty.</summary>
+    public const int MaxColumns = 256;
+
+    /// <summary>Enough of a text's start to tell what parts its cells.</summary>
+    private const int Sample = 20_000;
+
+    private const int Windows = 1252, MacRoman = 10_000;
+
+    /// <summary>Month first, as in America; day first only where that can't be.</summary>
+    private static readonly string[] DayForms =
+    [
+        "yyyy-M-d", "M/d/yyyy", "M/d/yy", "M-d-yyyy", "yyyy/M/d", "MMM d, yyyy", "MMMM d, yyyy", "d MMM yyyy", "d MMMM yyyy",
+        "d-MMM-yy", "d-MMM-yyyy", "d.M.yyyy", "d/M/yyyy",
+    ];
+
+    /// <summary>A workbook's sheets that show something, or a text file as one sheet; none for anything else.</summary>
+    public static ImmutableArray<SheetText> Of(byte[] file)
     {
         if (file is [(byte)'P', (byte)'K', 3, 4, ..])
-            return OfWorkbook(file);
-        var unmarked = Utf8.IsValid(file) ? Encoding.UTF8 : CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
-        using var reader = new StreamReader(new MemoryStream(file), unmarked, detectEncodingFromByteOrderMarks: true);
+            return Workbooks.SheetsOf(file);
+        using var reader = new StreamReader(new MemoryStream(file), UnmarkedEncodingOf(file), detectEncodingFromByteOrderMarks: true);
         var text = reader.ReadToEnd();
-        return text.Contains('\0', StringComparison.Ordinal) ? null : text;
+        var isBinary = text.Count(sign => char.IsControl(sign) && !char.IsWhiteSpace(sign)) > text.Length / 20;
+        return isBinary || text.StartsWith("%PDF", StringComparison.Ordinal) ? [] : [new("", text)];
     }
 
-    /// <summary>
-    /// Each row with the line on which it ends. Cells are parted by tabs, or else by what there is more of: semicolons or commas.
-    /// </summary>
-    public static IEnumerable<(int Line, string[] Cells)> Rows(string text)
+    /// <summary>The first of them; null where there is none.</summary>
+    public static string? TextOf(byte[] file) => Of(file).FirstOrDefault()?.Text;
+
+    /// <summary>Cells are parted by what a first line such as "sep=;" names, or else by the sign that most lines have.</summary>
+    public static IEnumerable<SheetRow> Rows(string text)
     {
-        text = text.ReplaceLineEndings("\n") + "\n";
-        var sign = text.AsSpan().Count(';') > text.AsSpan().Count(',') ? ';' : ',';
-        var between = text.Contains('\t', StringComparison.Ordinal) ? '\t' : sign;
-        var cell = new Regex($"\\G(?: *\"((?:[^\"]|\"\")*)\" *|([^{between}\n]*))([{between}\n])", default, TimeSpan.FromSeconds(5));
-        var (line, cells) = (0, new List<string>());
-        foreach (Match found in cell.Matches(text))
+        text = text.TrimStart('\uFEFF').ReplaceLineEndings("\n") + "\n";
+        var hint = Hint().Match(text);
+        var between = hint.Success ? hint.Groups[1].Value[0] : SeparatorOf(text);
+        var cell = new Regex($"\\G(?: *\"((?>[^\"]+|\"\")*)\" *|([^{between}\n]*))([{between}\n])", default, TimeSpan.FromSeconds(5));
+        var (line, cells, hasOpenQuote) = (hint.Success ? 1 : 0, new List<string>(), false);
+        for (var found = cell.Match(text, hint.Length); found.Success; found = found.NextMatch())
         {
-            cells.Add((found.Groups[1].Value.Replace("\"\"", "\"", StringComparison.Ordinal) + found.Groups[2].Value).Trim());
+            var bare = found.Groups[2].Value.TrimStart();
+            hasOpenQuote |= bare.StartsWith('"') && bare.AsSpan().Count('"') % 2 == 1;
+            if (cells.Count < MaxColumns)
+                cells.Add(PlainText.Line(found.Groups[1].Value.Replace("\"\"", "\"", StringComparison.Ordinal) + bare));
             line += found.ValueSpan.Count('\n');
             if (found.Groups[3].Value != "\n")
                 continue;
-            yield return (line, [.. cells]);
-            cells.Clear();
+            yield return new(line, [.. cells]) { HasOpenQuote = hasOpenQuote };
+            (cells, hasOpenQuote) = ([], false);
         }
     }
 
-    private static string? OfWorkbook(byte[] file)
+    /// <summary>The day that a cell names, also by the number that Excel keeps for it (those of 1982 to 2119); null for others.</summary>
+    public static DateOnly? DayOf(string cell)
     {
-        try
-        {
-            using var document = SpreadsheetDocument.Open(new MemoryStream(file), false, new() { MaxCharactersInPart = MaxPart });
-            if (document.WorkbookPart is not { } book || book.Workbook?.Descendants<Sheet>().FirstOrDefault()?.Id?.Value is not { } first)
-                return null;
-            var shared = book.SharedStringTablePart?.SharedStringTable?.Select(item => item.InnerText).ToList() ?? [];
-            return string.Join('\n', book.GetPartById(first).RootElement!.Descendants<Row>().Select(row => LineOf(row, shared)));
-        }
-        catch (Exception) // Whatever a damaged or other kind of zip file makes the reader throw, it is no workbook.
-        {
-            return null;
-        }
+        if (int.TryParse(cell, CultureInfo.InvariantCulture, out var serial))
+            return serial is > 30_000 and < 80_000 ? DateOnly.FromDateTime(DateTime.FromOADate(serial)) : null;
+        return DateOnly.TryParseExact(cell, DayForms, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
     }
 
-    /// <summary>A workbook leaves empty cells out: each says its own column.</summary>
-    private static string LineOf(Row row, List<string> shared)
+    /// <summary>Excel saves "CSV" in Windows' own characters, and "CSV (Macintosh)" in the old Mac's, without line feeds.</summary>
+    private static Encoding UnmarkedEncodingOf(byte[] file) => file switch
     {
-        List<string> cells = [];
-        foreach (var cell in row.Elements<Cell>())
-        {
-            var letters = (cell.CellReference?.Value ?? "").TakeWhile(char.IsAsciiLetterUpper).Take(2);
-            var column = letters.Aggregate(0, (sum, letter) => (sum * 26) + letter - 'A' + 1);
-            cells.AddRange(Enumerable.Repeat("", Math.Max(0, column - 1 - cells.Count)));
-            var value = cell.CellValue?.Text ?? cell.InnerText;
-            var text = cell.DataType?.Value == CellValues.SharedString ? shared[int.Parse(value, CultureInfo.InvariantCulture)] : value;
-            cells.Add(text.ReplaceLineEndings(" ").Replace('\t', ' '));
-        }
-        return string.Join('\t', cells);
+        [not 0, 0, not 0, 0, ..] => Encoding.Unicode,
+        [0, not 0, 0, not 0, ..] => Encoding.BigEndianUnicode,
+        _ when Utf8.IsValid(file) => Encoding.UTF8,
+        _ => CodePagesEncodingProvider.Instance.GetEncoding(file.AsSpan().Contains((byte)'\n') ? Windows : MacRoman)!,
+    };
+
+    private static char SeparatorOf(string text)
+    {
+        var unquoted = Quoted().Replace(text[..Math.Min(text.Length, Sample)], "");
+        var lines = unquoted.Split('\n');
+        return "\t,;|".MaxBy(sign =>
+            (lines.Count(line => line.Contains(sign, StringComparison.Ordinal)), sign == '\t' ? Sample : unquoted.AsSpan().Count(sign)));
     }
+
+    [GeneratedRegex("\\A\"?sep=([,;|\t])\"?[,;]*\n", RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex Hint();
+
+    [GeneratedRegex("\"[^\"]*\"", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex Quoted();
 }
