@@ -80,7 +80,7 @@ public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
         await Type(staff, "#office", "Harbor Master\n");
 
         await Expect(staff.Page.Locator("[aria-label=Changes] li"))
-            .ToHaveTextAsync(["1 people with a changed name, office, city, duty or council"]);
+            .ToHaveTextAsync(["1 person with a changed name, office, city, duty or council"]);
         await staff.Leave();
     }
 

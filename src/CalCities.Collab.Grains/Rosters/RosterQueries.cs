@@ -36,16 +36,22 @@ public sealed class RosterQueries
     public Task<ImmutableArray<RosterRow>> Unfinished(CancellationToken cancel = default) => Rows("stage in (0, 3)", int.MaxValue, cancel);
 
     /// <summary>Keeps a text under the hash of its content, once, and gives the hash.</summary>
-    public async Task<string> Keep(string text, CancellationToken cancel = default)
+    public Task<string> Keep(string text, CancellationToken cancel = default) => Keep(Encoding.UTF8.GetBytes(text), cancel);
+
+    /// <summary>The same for a file as it was uploaded.</summary>
+    public async Task<string> Keep(byte[] file, CancellationToken cancel = default)
     {
-        var kept = KeptText.Of(Encoding.UTF8.GetBytes(text));
+        var kept = KeptText.Of(file);
         await database.Write((connection, transaction) => KeptText.Keep(connection, transaction, [kept]), cancel);
         return kept.Hash;
     }
 
     /// <summary>The text of a hash; null where there is none.</summary>
     public async Task<string?> Text(string hash, CancellationToken cancel = default) =>
-        await KeptText.Find(database, hash, cancel) is { } content ? Encoding.UTF8.GetString(content) : null;
+        await File(hash, cancel) is { } content ? Encoding.UTF8.GetString(content) : null;
+
+    /// <summary>The file of a hash; null where there is none.</summary>
+    public Task<byte[]?> File(string hash, CancellationToken cancel = default) => KeptText.Find(database, hash, cancel);
 
     private Task<ImmutableArray<RosterRow>> Rows(string where, int most, CancellationToken cancel) => database.Read(async connection =>
     {

@@ -18,6 +18,7 @@ public static class AccountsEndpoints
         builder.AddSignOn();
         builder.Services.AddSingleton<SignInLimits>();
         builder.Services.AddSingleton<Invitations>();
+        builder.Services.AddSingleton<Invitees>();
         builder.Services.AddSingleton<LinkRequests>();
         builder.Services.AddHostedService(services => services.GetRequiredService<LinkRequests>());
         builder.Services.AddHostedService<FirstAdmin>();
@@ -35,11 +36,11 @@ public static class AccountsEndpoints
         {
             var first = grains.GetGrain<IFirstAdminGrain>(IFirstAdminGrain.Key);
             var back = $"/first/{Uri.EscapeDataString(secret ?? "")}";
-            if (EmailAddress.Read(email) is not { } address)
+            if (Invitees.Cleaned(email, name, office, null, Duty.Admin) is not { } admin)
                 return Results.LocalRedirect($"{back}?problem={AccountRefusals.NoAddress.Code}");
             if (await accounts.HasAdmin() || !await first.Take(secret ?? ""))
                 return Results.LocalRedirect(back);
-            var (member, refusal) = await invitations.Join(new Actor.Program("first-admin"), address, Given(name), (office ?? "").Trim(), null, Duty.Admin);
+            var (member, refusal) = await invitations.Join(new Actor.Program("first-admin"), admin);
             if (refusal is null && await entrance.Admit(http, member, "first start"))
                 return Results.LocalRedirect("/me?done=welcome");
             await first.GiveBack();
@@ -107,15 +108,19 @@ public static class AccountsEndpoints
 
     private static void MapAdmin(WebApplication app)
     {
-        app.MapPost("/admin/accounts/invite", async (HttpContext http, IGrainFactory grains, Invitations invitations, IAudit audit,
-            [FromForm] string? email, [FromForm] string? name, [FromForm] string? office, [FromForm] string? city, [FromForm] Duty? duty) =>
+        app.MapPost("/admin/accounts/invite", async (HttpContext http, IGrainFactory grains, Invitations invitations, Invitees invitees,
+            IAudit audit, [FromForm] string? email, [FromForm] string? name, [FromForm] string? office, [FromForm] string? city,
+            [FromForm] Duty? duty, [FromForm] string? another) =>
         {
             var by = http.User.Caller().Member;
-            if (EmailAddress.Read(email) is not { } address)
+            if (Invitees.Cleaned(email, name, office, city, duty ?? Duty.None) is not { } typed)
                 return Back(AccountRefusals.NoAddress);
             if (duty is Duty.Admin && await Presence.StandingOf(grains, by) is not { Duty: Duty.Admin })
                 return Back(AccountRefusals.AdminsByAdmins);
-            var (member, refusal) = await invitations.Join(new Actor.Program("invitation"), address, Given(name), (office ?? "").Trim(), Given(city), duty ?? Duty.None);
+            var reading = await invitees.Read(typed);
+            if (reading.CityQuestion is not null || (!reading.Namesakes.IsEmpty && another is not "true"))
+                return Results.LocalRedirect($"/admin/accounts/question?typed={invitees.Seal(typed)}");
+            var (member, refusal) = await invitations.Join(new Actor.Program("invitation"), reading.Invitee);
             if (refusal is null)
                 await audit.Note(by.Value, "account made", member.Value);
             refusal ??= await invitations.Send(by, member, PasskeysHosting.Origin(http.Request));
@@ -175,8 +180,6 @@ public static class AccountsEndpoints
             return Done("reinstated", member!);
         });
     }
-
-    private static string? Given(string? words) => words?.Trim() is { Length: > 0 } given ? given : null;
 
     /// <summary>What the door said: a slice's own refusal goes to the page by its code.</summary>
     private static IResult Back(Outcome outcome, string member) =>

@@ -8,7 +8,10 @@ internal static class RosterFileRefusals
 {
     public static readonly Refusal NoFile = new("NoFile", "Choose a file first.");
     public static readonly Refusal TooLarge = new("TooLarge", $"A file has {RosterFile.MaxBytes / 1024 / 1024} MB at most. Split it by group.");
-    public static readonly Refusal NotUtf8 = new("NotUtf8", "The file is not in UTF-8. In a spreadsheet, save it as “CSV UTF-8”.");
+    public static readonly Refusal Unreadable = new("Unreadable",
+        "This file can’t be read: it is empty, locked with a password, or of another kind. Save it as an Excel workbook (.xlsx) or CSV.");
+    public static readonly Refusal ChangedSince = new("ChangedSince",
+        "Nothing was imported: people or seats have changed since your preview. Check the new one below, then apply it.");
     public static readonly Refusal Gone = new("Gone", "That file is no longer here. Upload it again.");
     public static readonly Refusal NotKnown = new("NotKnown", "That may not have been saved. If it doesn’t appear under Imports in a minute, upload the file again.");
     public static readonly Refusal NoSuchImport = new("NoSuchImport", "There is no such import among the last ones.");

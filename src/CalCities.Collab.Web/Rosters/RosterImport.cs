@@ -1,38 +1,28 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using CalCities.Collab.Accounts;
-using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
-using CalCities.Collab.Records;
 
 namespace CalCities.Collab.Rosters;
-
-/// <summary>What bringing in a file would change, or what stands against it.</summary>
-internal sealed record RosterPreview(RosterPlan Plan, ImmutableArray<RosterProblem> Problems);
 
 /// <summary>
 /// Brings rosters in and takes them back, by the commands that everybody else uses. Each command's id derives from the import and its row, so an
 /// import that was cut off goes on where it stopped, and nothing is there twice. One that is refused anything is taken back whole.
 /// </summary>
 internal sealed class RosterImport(
-    IDoor door, IGrainFactory grains, IAccountBook accounts, RosterQueries imports, MemberQueries members, CityQueries cities, RecordQueries records, GroupQueries groups, ILogger<RosterImport> logger)
+    IDoor door, IGrainFactory grains, IAccountBook accounts, RosterQueries imports, MemberQueries members, GroupQueries groups,
+    ILogger<RosterImport> logger)
 {
     /// <summary>Commands under way together: the log takes them in as one append.</summary>
     private const int AtOnce = 128;
 
     private static readonly Actor.Program Roster = new("roster");
 
-    /// <summary>What a file would change now; whole: each group that it names has the seats that it lists and no others.</summary>
-    public async Task<RosterPreview> Preview(string text, bool whole, Viewer by, CancellationToken cancel)
-    {
-        var (lines, problems) = RosterFile.Read(text);
-        if (problems.Length > 0)
-            return new(new([], []), [.. problems.Take(RosterCheck.MaxProblems)]);
-        var (plan, against) = RosterCheck.Of(lines, await Known(lines, by, cancel), whole);
-        return new(plan, against);
-    }
+    /// <summary>Whether an import of this id was begun, as its log has it.</summary>
+    public async Task<bool> HasBegun(RosterId id) =>
+        (await grains.GetGrain<IStreamGrain<RosterEvent>>(GrainId.Create(id.Stream.Type, id.Stream.Key)).ReadAfter(0)).Committed > 0;
 
     /// <summary>Begins an import for whoever asks, runs it to its end, and answers what became of the beginning; the same id begins it once.</summary>
     public async Task<Outcome> Begin(RosterId id, string file, RosterPlan plan, Caller caller, CancellationToken cancel)
@@ -88,7 +78,7 @@ internal sealed class RosterImport(
         List<(MemberId Member, GroupRow Group, Held Held, string Term)> seats = [];
         foreach (var group in (await groups.All()).Where(group => only is null || group.Group == only))
         {
-            var view = await View(group.Group);
+            var view = await grains.GroupNow(group.Group);
             seats.AddRange(view.Seats.Select(seat => (new MemberId(seat.Key), group, seat.Value, "")));
             if (view.Next is { } next)
                 seats.AddRange(next.Seats.Select(seat => (new MemberId(seat.Key), group, seat.Value, next.Name)));
@@ -101,23 +91,33 @@ internal sealed class RosterImport(
         [
             .. from person in people.Values.OrderBy(one => one.City, StringComparer.Ordinal).ThenBy(one => one.Office, StringComparer.Ordinal).ThenBy(one => one.Member.Value, StringComparer.Ordinal)
                from seat in bySeat[person.Member].DefaultIfEmpty()
-               select new Dictionary<string, string>(StringComparer.Ordinal)
-               {
-                   ["email"] = emails.GetValueOrDefault(person.Member, ""),
-                   ["name"] = person.Name ?? "",
-                   ["office"] = person.Office,
-                   ["city"] = person.City ?? "",
-                   ["duty"] = RosterCheck.WordOf(person.Duty),
-                   ["body"] = person.Body ?? "",
-                   ["group"] = seat.Group?.Group.Value ?? "",
-                   ["role"] = seat.Group is null ? "" : RosterCheck.WordOf(seat.Held.Role),
-                   ["appointer"] = seat.Held?.By?.Value ?? "",
-                   ["term"] = seat.Term ?? "",
-                   ["alternate_for"] = seat.Held?.AlternateFor is { } holder ? emails.GetValueOrDefault(holder, holder.Value) : "",
-                   ["member"] = person.Member.Value,
-               },
+               select RowOf(person, emails, seat.Group?.Group, seat.Held, seat.Term),
         ];
     }
+
+    /// <summary>One person's row without a seat; null where there is no such person.</summary>
+    public async Task<IReadOnlyDictionary<string, string>?> Row(MemberId member, CancellationToken cancel) =>
+        (await members.Named([member], cancel)).GetValueOrDefault(member) is { } person
+            ? RowOf(person, await accounts.EmailsOf([member], cancel), null, null, null)
+            : null;
+
+    private static Dictionary<string, string> RowOf(
+        MemberRow person, ImmutableDictionary<MemberId, string> emails, GroupId? group, Held? held, string? term) =>
+        new(StringComparer.Ordinal)
+        {
+            ["email"] = emails.GetValueOrDefault(person.Member, ""),
+            ["name"] = person.Name ?? "",
+            ["office"] = person.Office,
+            ["city"] = person.City ?? "",
+            ["duty"] = RosterWords.Of(person.Duty),
+            ["body"] = person.Body ?? "",
+            ["group"] = group?.Value ?? "",
+            ["role"] = held is null ? "" : RosterWords.Of(held.Role),
+            ["appointer"] = held?.By?.Value ?? "",
+            ["term"] = term ?? "",
+            ["alternate_for"] = held?.AlternateFor is { } holder ? emails.GetValueOrDefault(holder, holder.Value) : "",
+            ["member"] = person.Member.Value,
+        };
 
     private async Task Run(RosterId id, RosterPlan plan)
     {
@@ -232,48 +232,16 @@ internal sealed class RosterImport(
                 return $"{now.GetValueOrDefault(change.Member)?.DisplayName ?? change.After.Office} has been changed since. Undo takes back only what is still as the import left it; change the rest by hand.";
         foreach (var some in plan.Seats.GroupBy(seat => seat.Group))
         {
-            var view = await View(some.Key);
+            var view = await grains.GroupNow(some.Key);
             foreach (var seat in some)
             {
                 var held = (seat.Term is null ? view.Seats : view.Next?.Name == seat.Term ? view.Next.Seats : null)?.GetValueOrDefault(seat.Member.Value);
-                if ((held is null ? null : new SeatState(held.Role, held.By?.Value, held.AlternateFor?.Value)) != seat.After)
+                if ((held is null ? null : SeatState.Of(held)) != seat.After)
                     return $"A seat in {view.Name} has been changed since. Undo takes back only what is still as the import left it; change the rest by hand.";
             }
         }
 
         return null;
-    }
-
-    private async Task<RosterKnown> Known(ImmutableArray<RosterLine> lines, Viewer by, CancellationToken cancel)
-    {
-        string[] emails = [.. lines.SelectMany(line => new[] { line["email"], line["alternate_for"] }).Where(email => email.Contains('@', StringComparison.Ordinal)).Distinct(StringComparer.OrdinalIgnoreCase)];
-        var held = await accounts.MembersOf(emails, cancel);
-        var book = held.AddRange(await accounts.NewMembersOf([.. emails.Where(email => !held.ContainsKey(email))], cancel));
-        var ids = lines.Select(line => RosterCheck.MemberOf(line, book)).OfType<MemberId>().ToHashSet();
-        var known = new RosterKnown(by, book, await accounts.EmailsOf(ids, cancel), await members.Named(ids, cancel), await cities.All(cancel), await records.Names(cancel), ImmutableDictionary<CityId, CityFact>.Empty, await groups.All(), ImmutableDictionary<GroupId, GroupView>.Empty);
-        var said = lines.Select(line => known.Group(line["group"])?.Group).OfType<GroupId>().Distinct();
-        var views = await Task.WhenAll(said.Select(async group => KeyValuePair.Create(group, await View(group))));
-        var seated = lines.Where(line => line["body"].Length > 0).Select(line => known.City(line["city"])?.City).OfType<CityId>()
-            .Concat(known.People.Values.Select(row => row.Home).OfType<CityId>()).Distinct();
-        var facts = await Task.WhenAll(seated.Select(async city => KeyValuePair.Create(city, await Fact(city))));
-        return known with { Groups = views.ToImmutableDictionary(), Facts = facts.Where(fact => fact.Value is not null).ToImmutableDictionary(fact => fact.Key, fact => fact.Value!) };
-    }
-
-    private async Task<CityFact?> Fact(CityId city) => (await grains.GetGrain<ITellingGrain>(GrainId.Create(city.Stream.Type, city.Stream.Key)).Tell()).Fact as CityFact;
-
-    /// <summary>A group as its log has it now.</summary>
-    private async Task<GroupView> View(GroupId group)
-    {
-        var stream = grains.GetGrain<IStreamGrain<GroupEvent>>(GrainId.Create(group.Stream.Type, group.Stream.Key));
-        var view = GroupView.Blank(group.Stream);
-        for (var at = 0L; ;)
-        {
-            var page = await stream.ReadAfter(at);
-            foreach (var recorded in page.Events)
-                (view, at) = (GroupView.Fold(view, recorded), recorded.Version);
-            if (page.Events.IsEmpty || at >= page.Committed)
-                return view;
-        }
     }
 }
 

@@ -3,31 +3,23 @@ using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
-using CalCities.Collab.Records;
 
 namespace CalCities.Collab.Rosters;
 
-/// <summary>What the hub knows when a roster is held against it: whose each address is or will be, people, cities with their bodies, groups with their seats; and who brings it in.</summary>
+/// <summary>What the hub knows when a roster is held against it, and who imports it.</summary>
+/// <param name="Accounts">Whose each address of the file is, or will be.</param>
 internal sealed record RosterKnown(
-    Viewer By, ImmutableDictionary<string, MemberId> Accounts, ImmutableDictionary<MemberId, string> Emails, ImmutableDictionary<MemberId, MemberRow> People,
-    ImmutableArray<CityRow> Cities, CityNames Names, ImmutableDictionary<CityId, CityFact> Facts, ImmutableArray<GroupRow> AllGroups, ImmutableDictionary<GroupId, GroupView> Groups)
+    Viewer By, ImmutableDictionary<string, MemberId> Accounts, ImmutableDictionary<MemberId, string> Emails,
+    ImmutableDictionary<MemberId, MemberRow> People, CityMatcher Cities, GroupMatcher Groups)
 {
-    private readonly Dictionary<CityId, CityRow> cities = Cities.ToDictionary(city => city.City);
-    private readonly Dictionary<string, GroupRow> groups = ByNames(AllGroups, group => group.Name, group => group.Group.Value);
+    /// <summary>The seats of the groups that the file names.</summary>
+    public ImmutableDictionary<GroupId, GroupView> Views { get; init; } = ImmutableDictionary<GroupId, GroupView>.Empty;
 
-    /// <summary>The city of a name that it has or had, or of an address.</summary>
-    public CityRow? City(string said) => City(Names.Of(said));
+    /// <summary>The councils and commissions of the cities in which the file seats someone.</summary>
+    public ImmutableDictionary<CityId, CityFact> Facts { get; init; } = ImmutableDictionary<CityId, CityFact>.Empty;
 
-    public CityRow? City(CityId city) => cities.GetValueOrDefault(city);
-
-    /// <summary>The group of a name or address that has not ended.</summary>
-    public GroupRow? Group(string said) => groups.GetValueOrDefault(said);
-
-    private static Dictionary<string, T> ByNames<T>(ImmutableArray<T> all, Func<T, string> name, Func<T, string> slug)
-    {
-        var found = new Dictionary<string, T>(StringComparer.OrdinalIgnoreCase);
-        foreach (var one in all)
-            (found[name(one)], found[slug(one)]) = (one, one);
-        return found;
-    }
+    /// <summary>An appointer as pages call it; a city by its name.</summary>
+    public string NameOf(string appointer) => new Appointer(appointer) is { IsCity: true }
+        ? Cities.Of(new CityId(appointer.Split('.')[^1]))?.Name ?? appointer
+        : GroupWords.Of(new Appointer(appointer), Groups.BySlug);
 }

@@ -104,7 +104,7 @@ public sealed class RenamedCityTests : PagesOnAHub
         await Do(Later, new CityCommand.SizeBody(LocalBody.Council, 5));
         await Hub.CaughtUp();
         var taken = RosterFile.Write(await Roster.Rows(null, Cancel));
-        Assert.True((await Roster.Preview(taken, true, Admin, Cancel)).Plan.IsEmpty);
+        Assert.True((await Hub.Services.Preview(taken, true, Admin)).Plan.IsEmpty);
 
         await BringIn(Header + "new@alder.example,,Council Member,Alder Springs,,council,,\n");
         var (invited, refusal) = await ActivatorUtilities.CreateInstance<Invitations>(Hub.Services)
@@ -131,12 +131,12 @@ public sealed class RenamedCityTests : PagesOnAHub
 
     private async Task BringIn(string text)
     {
-        var preview = await Roster.Preview(text, false, Admin, Cancel);
+        var preview = await Hub.Services.Preview(text, false, Admin);
         Assert.Equal([], preview.Problems.Select(problem => problem.ToString()));
         var file = await Hub.Services.GetRequiredService<RosterQueries>().Keep(text, Cancel);
         Assert.IsType<Outcome.Recorded>(await Roster.Begin(new RosterId(Guid.NewGuid().ToString("N")), file, preview.Plan, Caller.InProcess(Admin.Member), Cancel));
         await Hub.CaughtUp();
-        Assert.True((await Roster.Preview(text, false, Admin, Cancel)).Plan.IsEmpty);
+        Assert.True((await Hub.Services.Preview(text, false, Admin)).Plan.IsEmpty);
     }
 
     private async Task<Standing> StandingOf(MemberId member) =>

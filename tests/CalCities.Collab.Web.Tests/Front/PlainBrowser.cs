@@ -25,14 +25,16 @@ internal static class PlainBrowser
         var pressed = part.QuerySelectorAll("button").OfType<IHtmlButtonElement>().Single(one => one.TextContent.Trim() == button);
         var held = pressed.Form!.Elements.Select(field => (Name: field.GetAttribute("name"), Value: (object?)ValueOf(field, pressed)));
         using var form = new MultipartFormDataContent();
-        foreach (var (name, value) in typed.Concat(held.Where(field => field is (not null, not null))!).DistinctBy(field => field.Item1))
+        var untouched = held.Where(field => field is (not null, not null) && !typed.Any(one => one.Item1 == field.Name));
+        foreach (var (name, value) in typed.Concat(untouched!))
         {
             if (value is byte[] file)
                 form.Add(new ByteArrayContent(file), name, "file");
             else
                 form.Add(new StringContent($"{value}"), name);
         }
-        return await browser.PageOf(await browser.PostAsync(new Uri(pressed.Owner!.Url), form));
+        var action = new Uri(new Uri(pressed.Owner!.Url), pressed.Form.GetAttribute("action") ?? "");
+        return await browser.PageOf(await browser.PostAsync(action, form));
     }
 
     public static string[] Says(this IParentNode part, string selector) =>

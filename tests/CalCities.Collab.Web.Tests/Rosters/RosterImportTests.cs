@@ -47,7 +47,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
 
     private static async Task<RosterRow> BringIn(TestHub hub, string text, bool whole = false)
     {
-        var preview = await Import(hub).Preview(text, whole, Admin, Cancel);
+        var preview = await hub.Services.Preview(text, whole, Admin);
         Assert.Equal([], preview.Problems.Select(problem => problem.ToString()));
         var rosters = hub.Services.GetRequiredService<RosterQueries>();
         var id = new RosterId(Guid.NewGuid().ToString("N"));
@@ -71,7 +71,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         var mayor = Assert.IsType<MemberFact>((await hub.Grains.GetGrain<ITellingGrain>(GrainId.Create("member", MemberId.OfEmail("mayor@davis.example").Value)).Tell()).Fact).Standing;
         Assert.Equal(new LocalBody(new("davis"), LocalBody.Council), mayor.Body);
         Assert.Equal([new Seat(Eq, Role.Chair), new Seat(Valley, Role.Member)], mayor.Seats.OrderBy(seat => seat.Group.Value, StringComparer.Ordinal));
-        Assert.True((await Import(hub).Preview(Two, true, Admin, Cancel)).Plan.IsEmpty);
+        Assert.True((await hub.Services.Preview(Two, true, Admin)).Plan.IsEmpty);
     }
 
     [Fact]
@@ -82,10 +82,10 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
 
         var taken = RosterFile.Write(await Import(hub).Rows(null, Cancel));
 
-        var preview = await Import(hub).Preview(taken, true, Admin, Cancel);
+        var preview = await hub.Services.Preview(taken, true, Admin);
         Assert.Equal([], preview.Problems);
         Assert.True(preview.Plan.IsEmpty);
-        Assert.Equal(3, RosterFile.Read(RosterFile.Write(await Import(hub).Rows(Eq, Cancel))).Lines.Length + 1);
+        Assert.Equal(2, (await Import(hub).Rows(Eq, Cancel)).Count);
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         await BringIn(hub, Two);
         var other = Header + "other@davis.example,,Council Member,Davis,,council,eq,member,sacramento-valley,,\n";
 
-        Assert.Equal([null], (await Import(hub).Preview(other, false, Admin, Cancel)).Plan.Seats.Select(seat => seat.Before));
+        Assert.Equal([null], (await hub.Services.Preview(other, false, Admin)).Plan.Seats.Select(seat => seat.Before));
         await BringIn(hub, other, whole: true);
 
         Assert.Equal(["Council Member, Davis, Member, sacramento-valley, False"], await Roster(hub));
@@ -150,8 +150,8 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         const string Moved = "member,email\nadmin,me@elsewhere.example\n";
 
         foreach (var text in new[] { Moved, "email,name\nadmin@league.example,Somebody\n", "email,duty\nadmin@league.example,staff\n" })
-            Assert.Equal([$"Line 2: {MemberRefusals.OnlyAnAdmin.Sentence}"], (await Import(hub).Preview(text, false, Staff, Cancel)).Problems.Select(problem => problem.ToString()));
-        Assert.Empty((await Import(hub).Preview(RosterFile.Write(await Import(hub).Rows(null, Cancel)), true, Staff, Cancel)).Problems);
+            Assert.Equal([$"Line 2: {MemberRefusals.OnlyAnAdmin.Sentence}"], (await hub.Services.Preview(text, false, Staff)).Problems.Select(problem => problem.ToString()));
+        Assert.Empty((await hub.Services.Preview(RosterFile.Write(await Import(hub).Rows(null, Cancel)), true, Staff)).Problems);
         Assert.Equal(MemberRefusals.OnlyAnAdmin.Sentence, await Import(hub).Undo(await BringIn(hub, Moved), Staff, Caller.InProcess(Staff.Member), Cancel));
     }
 
@@ -162,7 +162,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         await BringIn(hub, Two);
         await BringIn(hub, $"member,email\n{MemberId.OfEmail("mayor@davis.example")},former@davis.example\n");
 
-        var change = Assert.Single((await Import(hub).Preview(Header + "mayor@davis.example,,Mayor,Davis,,,,,,,\n", false, Admin, Cancel)).Plan.People);
+        var change = Assert.Single((await hub.Services.Preview(Header + "mayor@davis.example,,Mayor,Davis,,,,,,,\n", false, Admin)).Plan.People);
 
         Assert.Null(change.Before);
     }
@@ -171,7 +171,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
     public async Task An_import_that_a_stopped_host_left_under_way_goes_on_and_nothing_is_there_twice()
     {
         await using var hub = await Hub();
-        var preview = await Import(hub).Preview(Two, false, Admin, Cancel);
+        var preview = await hub.Services.Preview(Two, false, Admin);
         var rosters = hub.Services.GetRequiredService<RosterQueries>();
         var (file, plan) = (await rosters.Keep(Two, Cancel), await rosters.Keep(System.Text.Json.JsonSerializer.Serialize(preview.Plan, Kinds.Json), Cancel));
         // As a host leaves it that was killed: begun, one person in.
@@ -193,7 +193,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
     public async Task An_import_that_is_refused_something_on_its_way_is_taken_back_whole_and_says_why()
     {
         await using var hub = await Hub();
-        var preview = await Import(hub).Preview(Two, false, Admin, Cancel);
+        var preview = await hub.Services.Preview(Two, false, Admin);
         // Between the look and the import someone takes the division's seats away.
         await Do(hub, Eq, new GroupCommand.Allot(new Appointer("sacramento-valley"), 0));
         var rosters = hub.Services.GetRequiredService<RosterQueries>();
@@ -229,7 +229,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         { "nobody,,Mayor,Davis,,,,,,,", "Line 2, column email: “nobody” isn't an email address. Write it like mayor@city.example." },
         { ",,Mayor,Davis,,,,,,,", "Line 2, column email: This row names no one. Enter the person's email address." },
         { "a@b.example,,,Davis,,,,,,,", "Line 2, column office: An office has 1 to 80 characters, such as Mayor." },
-        { "a@b.example,,Mayor,Daviss,,,,,,,", "Line 2, column city: There is no city “Daviss”. Did you mean Davis?" },
+        { "a@b.example,,Mayor,Reno,,,,,,,", "Line 2, column city: There is no city “Reno”. Write it as the directory does." },
         {
             "a@b.example,,Mayor,Davis,stff,,,,,,",
             "Line 2, column duty: There is no duty “stff”. Did you mean staff? Write none for an official of a city."
@@ -241,10 +241,10 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
             "a@b.example,,Mayor,,,council,,,,,",
             "Line 2, column body: A council or commission needs a city. Name the city, or write none here."
         },
-        { "a@b.example,,Mayor,Davis,,,qe,,,,", "Line 2, column group: There is no group “qe”." },
+        { "a@b.example,,Mayor,Davis,,,qe,,,,", "Line 2, column group: There is no group “qe”. Write it as the page of groups does." },
         { "a@b.example,,Mayor,Davis,,,,chair,,,", "Line 2, column group: A role needs a group. Name the group, or leave role and appointer empty." },
         { "a@b.example,,Mayor,Davis,,,eq,char,,,", "Line 2, column role: There is no role “char”. Did you mean chair? Roles are alternate, chair, clerk, delegate, guest, member, partner, seated alternate, vice chair." },
-        { "a@b.example,,Mayor,Davis,,,eq,,sacramento-valey,,", "Line 2, column appointer: “sacramento-valey” appoints nobody to Environmental Quality. Did you mean sacramento-valley?" },
+        { "a@b.example,,Mayor,Davis,,,eq,,sacramento-valey,,", "Line 2, column appointer: “sacramento-valey” appoints nobody to Environmental Quality. Did you mean Sacramento Valley?" },
         { "a@b.example,,Mayor,Davis,,,eq,,sacramento-valley,2026–27,", "Line 2, column term: This group has no next term planned. Leave it empty, or plan the term first." },
         { "a@b.example,,Mayor,Davis,,,eq,alternate,sacramento-valley,,", "Line 2, column alternate_for: An alternate is named for a holder of the same appointer. Give the holder's email address." },
         { "a@b.example,,Mayor,Davis,,,eq,alternate,sacramento-valley,,c@d.example", "Line 2, column alternate_for: That person holds no seat of the same appointer here. An alternate is named for one who does." },
@@ -252,7 +252,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         { "a@b.example,,Mayor,Davis,,,eq,,,,\na@b.example,,Mayor,Davis,,,eq,chair,,,", "Line 3, column group: This person's seat in Environmental Quality is on line 2 already. Keep one." },
         {
             "a@b.example,,Mayor,Davis,,,eq,,sacramento-valley,,\nb@b.example,,Mayor,Davis,,,eq,,sacramento-valley,,\nc@b.example,,Mayor,Davis,,,eq,,sacramento-valley,,",
-            "Line 4, column appointer: sacramento-valley fills 2 seats of Environmental Quality, and with this line 3. Vacate one, or take this one out."
+            "Line 4, column appointer: Sacramento Valley fills 2 seats of Environmental Quality, and with this line 3. Vacate one, or take this one out."
         },
     };
 
@@ -263,7 +263,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
 
         foreach (var (rows, problem) in Wrong.Select(row => (row.Data.Item1, row.Data.Item2)))
         {
-            var preview = await Import(hub).Preview(Header + rows + "\n", false, Staff, Cancel);
+            var preview = await hub.Services.Preview(Header + rows + "\n", false, Staff);
             Assert.Equal([problem], preview.Problems.Select(one => one.ToString()));
             Assert.True(preview.Plan.IsEmpty);
         }
@@ -275,14 +275,14 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         await using var hub = await Hub();
         await BringIn(hub, Two + "it@league.example,,Administrator,,admin,,,,,,\n" + "desk@league.example,,Analyst,,staff,,,,,,\n");
 
-        var empty = await Import(hub).Preview(
+        var empty = await hub.Services.Preview(
             Header + "it@league.example,,Administrator,,,,,,,,\n" + "desk@league.example,,Analyst,,,,,,,,\n"
-            + "mayor@davis.example,,,,,,eq,,,,\n" + "vice@davis.example,,,,,,eq,,sacramento-valley,,\n", false, Admin, Cancel);
+            + "mayor@davis.example,,,,,,eq,,,,\n" + "vice@davis.example,,,,,,eq,,sacramento-valley,,\n", false, Admin);
         Assert.Empty(empty.Problems);
         Assert.True(empty.Plan.IsEmpty);
 
-        var none = await Import(hub).Preview(
-            "email,duty,body\ndesk@league.example,,\ndesk@league.example,None,\nmayor@davis.example,,none\n", false, Admin, Cancel);
+        var none = await hub.Services.Preview(
+            "email,duty,body\ndesk@league.example,,\ndesk@league.example,None,\nmayor@davis.example,,none\n", false, Admin);
         Assert.Equal(
             [new PersonState(null, "Analyst", null, Duty.None, null), new PersonState(null, "Mayor", "Davis", Duty.None, null)],
             none.Plan.People.Select(change => change.After));
@@ -302,7 +302,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
 
         // How long it takes is told; other tests run beside it, so nothing hangs on that.
         var watch = Stopwatch.StartNew();
-        var preview = await Import(hub).Preview(text.ToString(), false, Admin, Cancel);
+        var preview = await hub.Services.Preview(text.ToString(), false, Admin);
         var looked = watch.Elapsed;
         Assert.Equal((people, seats, 0), (preview.Plan.People.Length, preview.Plan.Seats.Length, preview.Problems.Length));
         var rosters = hub.Services.GetRequiredService<RosterQueries>();
