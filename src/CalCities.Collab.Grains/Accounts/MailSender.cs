@@ -1,5 +1,4 @@
 using MailKit.Net.Smtp;
-using MailKit.Security;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -7,34 +6,6 @@ using MimeKit;
 using Orleans.Concurrency;
 
 namespace CalCities.Collab.Accounts;
-
-/// <summary>The server that sends the hub's mails (settings under "Mail"). Without a host they wait.</summary>
-public sealed class MailSettings
-{
-    public string Host { get; set; } = "";
-
-    public int Port { get; set; } = 587;
-
-    /// <summary>The sender: "hub@example.org" or "CalCities Collab &lt;hub@example.org&gt;".</summary>
-    public string From { get; set; } = "";
-
-    public string UserName { get; set; } = "";
-
-    public string Password { get; set; } = "";
-
-    /// <summary>Encrypted or not at all: port 465 from the first byte, others after STARTTLS. Off only for a server on the same machine.</summary>
-    public bool UseTls { get; set; } = true;
-
-    /// <summary>A folder that another program sends from: without a host, each mail is a file in it, named by its Message-ID.</summary>
-    public string PickupFolder { get; set; } = "";
-
-    /// <summary>How long the mail about a mention waits, so that a wrong name can be edited out.</summary>
-    public int MentionWaitSeconds { get; set; } = 60;
-
-    public bool IsSet => Host.Length > 0 || PickupFolder.Length > 0;
-
-    internal bool IsPossible => !IsSet || (Port is > 0 and < 65_536 && MailboxAddress.TryParse(From, out _));
-}
 
 /// <summary>The one sender of the cluster; its key is <see cref="Key"/>. Calling it starts it.</summary>
 [Alias("accounts.IMailSenderGrain")]
@@ -104,7 +75,9 @@ internal sealed class MailSender(
     /// <summary>What is taken from the outbox at once.</summary>
     private const int AtOnce = 20;
 
-    private const int MaxWhy = 300;
+    private const int MaxWhy = 400;
+
+    private readonly MailTokens tokens = new(clock);
 
     /// <summary>Sends all that is due; without a mail server, only what is too late is given up.</summary>
     public async Task SendDue()
@@ -131,7 +104,6 @@ internal sealed class MailSender(
         return null;
     }
 
-    /// <summary>Writes each as a file for another program to send; written again it is the same file, and never there in part.</summary>
     private async Task PutDown(MailSettings mail, IReadOnlyCollection<DueMail> due)
     {
         foreach (var one in due)
@@ -140,17 +112,12 @@ internal sealed class MailSender(
             {
                 if (await Written(one) is not { } written)
                     continue;
-                var folder = Directory.CreateDirectory(mail.PickupFolder).FullName;
-                var (part, file) = (Path.Combine(folder, $"{one.Id}.part"), Path.Combine(folder, $"{one.Id}.eml"));
-                using (var message = Message(mail, written))
-                    await message.WriteToAsync(part);
-                File.Move(part, file, overwrite: true);
+                await MailMessages.PutDown(mail, written, CancellationToken.None);
                 await outbox.Sent(one);
             }
             catch (Exception failure) // Whatever is wrong with one, the others go.
             {
-                logger.LogWarning("A mail ({Id}) could not be written: {Why}", one.Id, failure.Message);
-                await outbox.Missed(one, failure.Message.Length <= MaxWhy ? failure.Message : failure.Message[..MaxWhy], failure is ParseException ? null : PauseAfter(one.Tries));
+                await Missed([one], failure);
             }
         }
     }
@@ -160,25 +127,29 @@ internal sealed class MailSender(
     private async Task Send(MailSettings mail, IReadOnlyCollection<DueMail> due)
     {
         using var server = new PatientSmtpClient(clock);
-        foreach (var one in due)
+        foreach (var (place, one) in due.Index())
         {
             try
             {
                 if (await Written(one) is not { } written)
                     continue;
                 if (!server.IsConnected)
-                    await Connect(server, mail);
-                await server.HandOver(Message(mail, written));
+                    await server.Open(mail, tokens, CancellationToken.None);
+                using var message = MailMessages.Of(mail, written);
+                await server.HandOver(message);
                 await outbox.Sent(one);
+            }
+            catch (MailSetupException failure)
+            {
+                // The others would meet the same, and a wrong password that is tried for each of them locks the mailbox.
+                await Missed([.. due.Skip(place)], failure);
+                break;
             }
             catch (Exception failure) // Whatever is wrong with one, the others go.
             {
-                // A 5xx about the mail itself stays one; all else may be better later.
-                var refused = failure is ParseException or SmtpCommandException { ErrorCode: SmtpErrorCode.RecipientNotAccepted or SmtpErrorCode.MessageNotAccepted, StatusCode: >= (SmtpStatusCode)500 };
-                logger.LogWarning("A mail ({Id}) was not taken: {Why}", one.Id, failure.Message);
-                await outbox.Missed(one, failure.Message.Length <= MaxWhy ? failure.Message : failure.Message[..MaxWhy], refused ? null : PauseAfter(one.Tries));
+                await Missed([one], failure);
                 if (server.IsConnected)
-                    await server.DisconnectAsync(quit: refused);
+                    await server.DisconnectAsync(quit: IsForGood(failure));
             }
         }
 
@@ -186,34 +157,18 @@ internal sealed class MailSender(
             await server.DisconnectAsync(quit: true);
     }
 
-    private static async Task Connect(SmtpClient server, MailSettings mail)
+    private async Task Missed(DueMail[] mails, Exception failure)
     {
-        await server.ConnectAsync(mail.Host, mail.Port, !mail.UseTls ? SecureSocketOptions.None : mail.Port == 465 ? SecureSocketOptions.SslOnConnect : SecureSocketOptions.StartTls);
-        if (mail.UserName.Length > 0)
-            await server.AuthenticateAsync(mail.UserName, mail.Password);
+        var why = failure.Message.Length <= MaxWhy ? failure.Message : failure.Message[..MaxWhy];
+        logger.LogWarning("Mail did not go ({Count}, the first is {Id}): {Why}", mails.Length, mails[0].Id, why);
+        foreach (var one in mails)
+            await outbox.Missed(one, why, IsForGood(failure) ? null : PauseAfter(one.Tries));
     }
 
-    private static MimeMessage Message(MailSettings mail, DueMail due)
+    /// <summary>A 5xx about the mail itself stays one; all else may be better later.</summary>
+    private static bool IsForGood(Exception failure) => failure is ParseException or SmtpCommandException
     {
-        var from = MailboxAddress.Parse(mail.From);
-        var message = new MimeMessage { Subject = due.Subject, MessageId = $"{due.Id}@{from.Domain}", Body = new TextPart("plain") { Text = due.Body } };
-        if (due.Calendar is { } entry)
-        {
-            var calendar = new TextPart("calendar") { Text = entry.Text, FileName = "invite.ics" };
-            calendar.ContentTransferEncoding = ContentEncoding.Base64;
-            calendar.ContentType.Parameters["method"] = entry.Method;
-            message.Body = new Multipart("mixed") { message.Body, calendar };
-        }
-        message.From.Add(from);
-        message.To.Add(MailboxAddress.Parse(due.Recipient));
-        // A holiday's answer to a sign-in link helps nobody.
-        message.Headers.Add("Auto-Submitted", "auto-generated");
-        if (due.Unsubscribe is { } link)
-        {
-            message.Headers.Add(HeaderId.ListUnsubscribe, $"<{link}>");
-            message.Headers.Add(HeaderId.ListUnsubscribePost, "List-Unsubscribe=One-Click");
-        }
-
-        return message;
-    }
+        ErrorCode: SmtpErrorCode.RecipientNotAccepted or SmtpErrorCode.MessageNotAccepted,
+        StatusCode: >= (SmtpStatusCode)500,
+    };
 }

@@ -27,6 +27,9 @@ public sealed record Mail(MemberId Member, string Kind, string To, string Subjec
 /// <summary>A mail that went, waits or failed, without its subject and text, which may tell of what only its member reads: when it was asked for, how often it was tried, and what the last try met.</summary>
 public sealed record MailRow(string Id, MemberId Member, string Kind, string To, DateTimeOffset Made, int Tries, string? Why, MailState State);
 
+/// <summary>How many mails wait for one reason: what their last try met, or null for those that were not tried yet.</summary>
+public sealed record WaitingMails(string? Why, int Count);
+
 /// <summary>A calendar entry in a mail (RFC 6047). Method: "REQUEST" or "CANCEL", as in its text.</summary>
 public sealed record MailedEntry(string Method, string Text);
 
@@ -57,6 +60,9 @@ public interface IOutbox
 
     /// <summary>How many wait to be sent.</summary>
     Task<int> Waiting(CancellationToken cancel = default);
+
+    /// <summary>Why they wait: the ten most common reasons, the most common first.</summary>
+    Task<ImmutableArray<WaitingMails>> WhyWaiting(CancellationToken cancel = default);
 
     /// <summary>The newest mail of a kind to each of these members; those who got none are missing.</summary>
     Task<ImmutableDictionary<MemberId, MailRow>> Newest(string kind, IReadOnlyCollection<MemberId> members, CancellationToken cancel = default);
@@ -112,6 +118,14 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
     {
         await using var connection = await state.Connections.OpenConnectionAsync(cancel);
         return (int)await connection.ExecuteScalarAsync<long>("select count(*) from outbox where due is not null");
+    }
+
+    public async Task<ImmutableArray<WaitingMails>> WhyWaiting(CancellationToken cancel = default)
+    {
+        await using var connection = await state.Connections.OpenConnectionAsync(cancel);
+        var reasons = await connection.QueryAsync<(string? Why, long Count)>(
+            "select why, count(*) from outbox where due is not null group by why order by count(*) desc, min(made) limit 10");
+        return [.. reasons.Select(reason => new WaitingMails(reason.Why, (int)reason.Count))];
     }
 
     public async Task<ImmutableDictionary<MemberId, MailRow>> Newest(string kind, IReadOnlyCollection<MemberId> members, CancellationToken cancel = default)

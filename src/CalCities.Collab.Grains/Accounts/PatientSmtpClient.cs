@@ -1,4 +1,7 @@
+using System.Net.Sockets;
+using MailKit;
 using MailKit.Net.Smtp;
+using MailKit.Security;
 using MimeKit;
 
 namespace CalCities.Collab.Accounts;
@@ -14,17 +17,31 @@ internal sealed class PatientSmtpClient : SmtpClient
 
     private const int BeforeTheDataMilliseconds = 20_000;
 
+    private const int EncryptedPort = 465;
+
     private readonly TimeProvider clock;
 
     public PatientSmtpClient(TimeProvider clock) => (this.clock, Timeout) = (clock, BeforeTheDataMilliseconds);
 
+    public static TimeSpan BeforeTheData => TimeSpan.FromMilliseconds(BeforeTheDataMilliseconds);
+
+    /// <summary>Connects and signs in, as the settings say.</summary>
+    /// <exception cref="MailSetupException">It can't.</exception>
+    public async Task Open(MailSettings mail, MailTokens tokens, CancellationToken cancel)
+    {
+        await Reach(mail, cancel);
+        if (mail.OAuth.IsSet || mail.UserName.Length > 0)
+            await SignIn(mail, tokens, cancel);
+    }
+
     /// <exception cref="TimeoutException">The server did not answer in time.</exception>
-    public async Task HandOver(MimeMessage message)
+    public async Task HandOver(MimeMessage message, CancellationToken cancel = default)
     {
         using var patience = new CancellationTokenSource(AfterTheData, clock);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancel);
         try
         {
-            await SendAsync(message, patience.Token);
+            await SendAsync(message, either.Token);
         }
         catch (OperationCanceledException late) when (patience.IsCancellationRequested)
         {
@@ -38,4 +55,58 @@ internal sealed class PatientSmtpClient : SmtpClient
 
     protected override void OnRecipientAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) =>
         Timeout = System.Threading.Timeout.Infinite;
+
+    private async Task Reach(MailSettings mail, CancellationToken cancel)
+    {
+        var where = FormattableString.Invariant($"{mail.Host}:{mail.Port}");
+        var encryption = mail.Port == EncryptedPort ? SecureSocketOptions.SslOnConnect : SecureSocketOptions.StartTls;
+        try
+        {
+            await ConnectAsync(mail.Host, mail.Port, mail.UseTls ? encryption : SecureSocketOptions.None, cancel);
+        }
+        catch (SslHandshakeException failure)
+        {
+            throw new MailSetupException(
+                $"The mail server {where} has no certificate that this machine trusts for that name. Check Mail:Host and Mail:Port.",
+                failure.InnerException?.Message ?? "");
+        }
+        catch (NotSupportedException)
+        {
+            throw new MailSetupException(
+                $"The mail server {where} offers no encryption. Check Mail:Port; for a server on this machine, set Mail:UseTls to false.");
+        }
+        catch (Exception failure) when (IsOfTheLine(failure) || failure is ArgumentException or FormatException)
+        {
+            throw new MailSetupException(
+                $"No mail server answers at {where}. Check Mail:Host, Mail:Port and the firewall.", failure.Message);
+        }
+    }
+
+    private async Task SignIn(MailSettings mail, MailTokens tokens, CancellationToken cancel)
+    {
+        var user = mail.UserName.Length > 0 ? mail.UserName : mail.Sender ?? "";
+        try
+        {
+            if (mail.OAuth.IsSet)
+                await AuthenticateAsync(new SaslMechanismOAuth2(user, await tokens.Get(mail.OAuth, cancel)), cancel);
+            else
+                await AuthenticateAsync(user, mail.Password, cancel);
+        }
+        catch (NotSupportedException)
+        {
+            throw new MailSetupException(
+                "The mail server offers no such sign-in. For a relay that needs none, leave out Mail:UserName and Mail:OAuth.");
+        }
+        catch (Exception failure) when (failure is AuthenticationException || IsOfTheLine(failure))
+        {
+            tokens.Forget();
+            var check = mail.OAuth.IsSet
+                ? "Mail:UserName, Mail:OAuth:Scope, and that the application may use this mailbox"
+                : "Mail:UserName and Mail:Password";
+            throw new MailSetupException($"The mail server did not let {user} sign in. Check {check}.", failure.Message);
+        }
+    }
+
+    private static bool IsOfTheLine(Exception failure) =>
+        failure is SocketException or IOException or TimeoutException or ProtocolException or CommandException;
 }

@@ -1,0 +1,62 @@
+using MimeKit;
+
+namespace CalCities.Collab.Accounts;
+
+/// <summary>A mail as it travels: in seven bits, which every server on its way takes.</summary>
+internal static class MailMessages
+{
+    /// <exception cref="ParseException">An address is none.</exception>
+    public static MimeMessage Of(MailSettings mail, DueMail due)
+    {
+        var from = MailboxAddress.Parse(mail.From);
+        var text = new TextPart("plain") { Text = due.Body };
+        var message = new MimeMessage { Subject = due.Subject, MessageId = $"{due.Id}@{from.Domain}", Body = text };
+        if (due.Calendar is { } entry)
+        {
+            var calendar = new TextPart("calendar") { Text = entry.Text, FileName = "invite.ics" };
+            calendar.ContentTransferEncoding = ContentEncoding.Base64;
+            calendar.ContentType.Parameters["method"] = entry.Method;
+            message.Body = new Multipart("mixed") { text, calendar };
+        }
+        message.From.Add(from);
+        message.To.Add(MailboxAddress.Parse(due.Recipient));
+        // A holiday's answer to a sign-in link helps nobody.
+        message.Headers.Add("Auto-Submitted", "auto-generated");
+        if (due.Unsubscribe is { } link)
+        {
+            message.Headers.Add(HeaderId.ListUnsubscribe, $"<{link}>");
+            message.Headers.Add(HeaderId.ListUnsubscribePost, "List-Unsubscribe=One-Click");
+        }
+
+        message.Prepare(EncodingConstraint.SevenBit);
+        return message;
+    }
+
+    /// <summary>Writes it as a file for another program to send; written again it is the same file, and never there in part.</summary>
+    /// <exception cref="MailSetupException">The folder takes no file.</exception>
+    public static async Task PutDown(MailSettings mail, DueMail due, CancellationToken cancel)
+    {
+        using var message = Of(mail, due);
+        var asOnTheWire = FormatOptions.Default.Clone();
+        asOnTheWire.NewLineFormat = NewLineFormat.Dos;
+        await InFolder(mail, due.Id, async part =>
+        {
+            await message.WriteToAsync(asOnTheWire, part, cancel);
+            File.Move(part, Path.ChangeExtension(part, "eml"), overwrite: true);
+        });
+    }
+
+    /// <summary>Gives the path of a file in the pickup folder that no other program sends yet.</summary>
+    /// <exception cref="MailSetupException">The folder takes no file.</exception>
+    public static async Task InFolder(MailSettings mail, string name, Func<string, Task> write)
+    {
+        try
+        {
+            await write(Path.Combine(Directory.CreateDirectory(mail.PickupFolder).FullName, $"{name}.part"));
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new MailSetupException("The hub can’t write into its folder for mail. Check Mail:PickupFolder.", failure.Message);
+        }
+    }
+}

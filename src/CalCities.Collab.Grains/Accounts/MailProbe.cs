@@ -1,0 +1,65 @@
+using MailKit.Net.Smtp;
+using MimeKit;
+
+namespace CalCities.Collab.Accounts;
+
+/// <summary>Tries the mail settings at once, without a host or its outbox. Null: all is well; else the cause and the setting.</summary>
+public static class MailProbe
+{
+    private const string TestText = "This is a test from CalCities Collab. It has arrived, so the hub can send email.\n";
+
+    /// <summary>Connects and signs in, or writes into the pickup folder; nothing is sent.</summary>
+    public static Task<string?> Reach(MailSettings mail, CancellationToken cancel) => Try(mail, () =>
+        mail.Host.Length > 0 ? Connected(mail, _ => Task.CompletedTask, cancel) : MailMessages.InFolder(mail, NewId(), async path =>
+        {
+            await File.WriteAllTextAsync(path, TestText, cancel);
+            File.Delete(path);
+        }));
+
+    /// <summary>Sends one short mail the way that all others go. A server that takes it may still return it to the sender later.</summary>
+    public static Task<string?> SendTest(MailSettings mail, string to, CancellationToken cancel) => Try(mail, async () =>
+    {
+        if (!MailboxAddress.TryParse(to, out var address) || address.Domain.Length == 0)
+            throw new MailSetupException("That isn’t an email address. Write it as name@city.gov.");
+        var test = new DueMail(NewId(), "", "test", to, "A test from CalCities Collab", TestText, 0, 0, null);
+        using var message = MailMessages.Of(mail, test);
+        await (mail.Host.Length > 0
+            ? Connected(mail, server => server.HandOver(message, cancel), cancel)
+            : MailMessages.PutDown(mail, test, cancel));
+    });
+
+    private static async Task<string?> Try(MailSettings mail, Func<Task> step)
+    {
+        if (!mail.IsSet)
+            return "No mail server is set. Set Mail:Host and Mail:From.";
+        if (!mail.IsPossible)
+            return "Set Mail:From to the sender’s address, such as hub@example.org, and Mail:Port to a port, such as 587.";
+        try
+        {
+            await step();
+            return null;
+        }
+        catch (MailSetupException failure)
+        {
+            return failure.Message;
+        }
+        catch (SmtpCommandException refusal) when (refusal.ErrorCode == SmtpErrorCode.RecipientNotAccepted)
+        {
+            return $"The mail server takes no email for this address. Check it, and that Mail:Host relays for the hub. ({refusal.Message})";
+        }
+        catch (Exception failure) when (failure is not OperationCanceledException)
+        {
+            return $"The mail server did not take the email. Check that the hub may send as Mail:From. ({failure.Message})";
+        }
+    }
+
+    private static async Task Connected(MailSettings mail, Func<PatientSmtpClient, Task> use, CancellationToken cancel)
+    {
+        using var server = new PatientSmtpClient(TimeProvider.System);
+        await server.Open(mail, new MailTokens(TimeProvider.System), cancel);
+        await use(server);
+        await server.DisconnectAsync(quit: true, cancel);
+    }
+
+    private static string NewId() => Guid.NewGuid().ToString("N");
+}

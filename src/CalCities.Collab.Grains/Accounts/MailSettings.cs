@@ -1,0 +1,52 @@
+using MimeKit;
+
+namespace CalCities.Collab.Accounts;
+
+/// <summary>The server that sends the hub's mails (settings under "Mail"). Without a host they wait.</summary>
+public sealed class MailSettings
+{
+    public string Host { get; set; } = "";
+
+    public int Port { get; set; } = 587;
+
+    /// <summary>The sender: "hub@example.org" or "CalCities Collab &lt;hub@example.org&gt;".</summary>
+    public string From { get; set; } = "";
+
+    public string UserName { get; set; } = "";
+
+    public string Password { get; set; } = "";
+
+    /// <summary>In the password's place.</summary>
+    public MailOAuth OAuth { get; set; } = new();
+
+    /// <summary>Encrypted or not at all: port 465 from the first byte, others after STARTTLS. Off only on the same machine.</summary>
+    public bool UseTls { get; set; } = true;
+
+    /// <summary>A folder that another program sends from: without a host, each mail is a file in it, named by its Message-ID.</summary>
+    public string PickupFolder { get; set; } = "";
+
+    /// <summary>How long the mail about a mention waits, so that a wrong name can be edited out.</summary>
+    public int MentionWaitSeconds { get; set; } = 60;
+
+    public bool IsSet => Host.Length > 0 || PickupFolder.Length > 0;
+
+    /// <summary>The sender's bare address, to which servers further on return what they can't deliver; null while there is none.</summary>
+    public string? Sender => MailboxAddress.TryParse(From, out var from) ? from.Address : null;
+
+    internal bool IsPossible => !IsSet || (Port is > 0 and < 65_536 && Sender is not null);
+}
+
+/// <summary>The hub as an application that gets tokens for the mail server by its own credentials (RFC 6749, 4.4).</summary>
+public sealed class MailOAuth
+{
+    public string TokenAddress { get; set; } = "";
+
+    public string ClientId { get; set; } = "";
+
+    public string ClientSecret { get; set; } = "";
+
+    public string Scope { get; set; } = "";
+
+    /// <summary>Any part of it counts: one that is set by halves is named as such, not passed over for the password.</summary>
+    public bool IsSet => $"{TokenAddress}{ClientId}{ClientSecret}{Scope}".Length > 0;
+}
