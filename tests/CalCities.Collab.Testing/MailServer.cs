@@ -28,6 +28,9 @@ public sealed class MailServer : IAsyncDisposable
     /// <summary>Its filter: a mail that has come in is answered only when this is done.</summary>
     public Task Filter { get; set; } = Task.CompletedTask;
 
+    /// <summary>Whether it lets in who signs in with these words (PLAIN or XOAUTH2, decoded); null: it offers no sign-in.</summary>
+    public Func<string, bool>? LetsIn { get; set; }
+
     /// <summary>The addresses that were offered, refused ones too.</summary>
     public ConcurrentQueue<string> Offered { get; } = new();
 
@@ -81,7 +84,8 @@ public sealed class MailServer : IAsyncDisposable
             {
                 var answer = line.ToUpperInvariant() switch
                 {
-                    ['E' or 'H', ..] => "250 mail.example",
+                    ['E' or 'H', ..] => LetsIn is null ? "250 mail.example" : "250-mail.example\r\n250 AUTH PLAIN XOAUTH2",
+                    ['A', 'U', ..] => SignIn(line),
                     ['M', 'A', ..] => "250 ok",
                     ['R', 'C', ..] => Offer(line, to),
                     "DATA" => "354 go on",
@@ -96,6 +100,11 @@ public sealed class MailServer : IAsyncDisposable
                 var text = new StringBuilder();
                 while (await reader.ReadLineAsync(end.Token) is { } part and not ".")
                     text.Append(part.StartsWith('.') ? part[1..] : part).Append('\n');
+                if (!Ascii.IsValid(text.ToString()))
+                {
+                    await writer.WriteLineAsync("554 Eight bits, and 8BITMIME was not offered");
+                    continue;
+                }
                 received.Writer.TryWrite(ReceivedMail.Of(to[0], text.ToString()));
                 to.Clear();
                 await Filter.WaitAsync(end.Token);
@@ -107,6 +116,9 @@ public sealed class MailServer : IAsyncDisposable
             // The client went, or the test is over.
         }
     }
+
+    private string SignIn(string line) =>
+        LetsIn!(Encoding.UTF8.GetString(Convert.FromBase64String(line.Split(' ')[2]))) ? "235 in" : "535 5.7.3 Authentication unsuccessful";
 
     private string Offer(string line, List<string> to)
     {

@@ -148,6 +148,22 @@ public abstract class MailContract(string kind) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_wrong_password_is_tried_once_for_all_that_wait_and_they_say_why()
+    {
+        var (settings, tried) = (Settings(server.Port), 0);
+        (settings.UserName, settings.Password, server.LetsIn) = ("hub", "wrong", _ => ++tried < 0);
+        await Outbox.Send(Mail("clerk@davis.example"));
+        await Outbox.Send(Mail("mayor@davis.example", member: "m-2"));
+        await Sender(settings).SendDue();
+        await Outbox.Send(Mail("manager@davis.example", member: "m-3"));
+
+        const string Why = "The mail server did not let hub sign in. Check Mail:UserName and Mail:Password. "
+            + "(535: 5.7.3 Authentication unsuccessful)";
+        Assert.Equal([new(Why, 2), new(null, 1)], (await Outbox.WhyWaiting(Ending)).ToArray());
+        Assert.Equal(1, tried);
+    }
+
+    [Fact]
     public async Task Without_a_server_mails_wait_and_are_given_up_when_nobody_needs_them_any_more()
     {
         await Outbox.Send(Mail("clerk@davis.example", until: clock.GetUtcNow().AddMinutes(30)));
