@@ -25,7 +25,7 @@ if (await ProgramCommands.Run(args) is { } code)
 
 try
 {
-    await Build(args).RunAsync();
+    await HostLife.Run(exchange => Build(args, exchange));
     return 0;
 }
 catch (Exception refusal) when (refusal is StartRefusedException or HubDatabaseException)

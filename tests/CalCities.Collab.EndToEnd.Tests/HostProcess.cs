@@ -45,12 +45,19 @@ public sealed class HostProcess : IAsyncDisposable
         Address = new Uri($"http://127.0.0.1:{FreePort()}");
         arguments =
         [
-            "--urls", Address.ToString(), $"--Cluster:SiloPort={FreePort()}", .. settings,
+            "--urls", Address.ToString(), $"--Cluster:SiloPort={SiloPort}", .. settings,
             .. database is null ? Array.Empty<string>() : [$"--ConnectionStrings:Hub={database.ConnectionString}"],
         ];
     }
 
     public Uri Address { get; }
+
+    public int SiloPort { get; } = FreePort();
+
+    /// <summary>Variables that the program gets at its next start.</summary>
+    public IDictionary<string, string> Variables { get; } = new Dictionary<string, string>();
+
+    public bool HasEnded => process!.HasExited;
 
     /// <summary>The folder that the host is called from; data/collab.db lies in it when the host has no connection string.</summary>
     public string Folder { get; }
@@ -83,6 +90,8 @@ public sealed class HostProcess : IAsyncDisposable
     {
         process?.Dispose();
         process = Program(Folder, arguments);
+        foreach (var (name, value) in Variables)
+            process.StartInfo.Environment[name] = value;
         process.OutputDataReceived += (_, line) => Keep(line.Data);
         process.ErrorDataReceived += (_, line) => Keep(line.Data);
         process.Start();
@@ -103,11 +112,31 @@ public sealed class HostProcess : IAsyncDisposable
     /// <summary>Asks the program to end (SIGTERM) and waits for it; its exit code.</summary>
     public async Task<int> Stop()
     {
-        using var ask = Process.Start("kill", ["-TERM", process!.Id.ToString(CultureInfo.InvariantCulture)]);
-        await ask.WaitForExitAsync();
-        await process.WaitForExitAsync().WaitAsync(StartLimit);
+        await Signal("TERM");
+        await process!.WaitForExitAsync().WaitAsync(StartLimit);
         Running.TryRemove(this, out _);
         return process.ExitCode;
+    }
+
+    /// <summary>Sends the program a signal by its name: "STOP" freezes it, "CONT" wakes it.</summary>
+    public async Task Signal(string name)
+    {
+        using var ask = Process.Start("kill", [$"-{name}", process!.Id.ToString(CultureInfo.InvariantCulture)]);
+        await ask.WaitForExitAsync();
+    }
+
+    /// <summary>What /health/ready says now; null where it doesn't answer.</summary>
+    public async Task<HttpStatusCode?> Readiness()
+    {
+        try
+        {
+            using var answer = await Http.GetAsync(new Uri(Address, "/health/ready"));
+            return answer.StatusCode;
+        }
+        catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
+        {
+            return null;
+        }
     }
 
     /// <summary>Runs the program to its end, for its commands and for starts that are refused; its exit code and all it printed.</summary>
@@ -165,17 +194,9 @@ public sealed class HostProcess : IAsyncDisposable
                 throw new TimeoutException($"The host was not ready within {StartLimit}:\n{Output}");
             }
 
-            try
+            if (await Readiness() is HttpStatusCode.OK)
             {
-                using var answer = await Http.GetAsync(new Uri(Address, "/health/ready"));
-                if (answer.StatusCode == HttpStatusCode.OK)
-                {
-                    return;
-                }
-            }
-            catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
-            {
-                // It does not listen yet, or is too busy to answer: asked again until the limit.
+                return;
             }
         }
     }

@@ -38,6 +38,7 @@ public sealed class TestHub : IAsyncDisposable
         builder.Configuration.AddInMemoryCollection(new Dictionary<string, string?>(StringComparer.Ordinal)
         {
             ["ConnectionStrings:Hub"] = WithFewConnections(connectionString) ?? $"Data Source={Path.Combine(folder!, "collab.db")}",
+            ["Cluster:SiloPort"] = $"{Ports.Reserve()}",
             ["Limits:WritingPerMinute"] = "1000000",
             ["Limits:OrdinaryPerMinute"] = "1000000",
         });

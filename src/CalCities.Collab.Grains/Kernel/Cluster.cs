@@ -1,25 +1,22 @@
-using System.Net;
 using System.Reflection;
 using CalCities.Collab.Extracts;
 using CalCities.Collab.Kernel.Log;
-using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
 
 namespace CalCities.Collab.Kernel;
 
 public static class Cluster
 {
-    /// <summary>Where hosts of one machine look for each other on PostgreSQL unless told otherwise by Cluster:SiloPort.</summary>
-    private const int DefaultSiloPort = 11_111;
-
     /// <summary>
     /// Makes this process a host: a silo on loopback without a gateway, alone on SQLite, one of several on PostgreSQL (Cluster:SiloPort, Cluster:Address),
     /// with the append channel, the door, the feed runner, and every index and policy that the assemblies hold.
     /// Needs AddEventLog before it.
     /// </summary>
+    /// <exception cref="HubDatabaseException">Cluster:Address or Cluster:SiloPort can't be used, or a live host has them.</exception>
     public static IHostApplicationBuilder AddCluster(this IHostApplicationBuilder builder)
     {
         var services = builder.Services;
@@ -52,6 +49,11 @@ public static class Cluster
             services.AddSingleton(deadline);
 
         var database = HubDatabaseSetting.From(builder.Configuration);
+        services.AddSingleton<Outage>();
+        services.AddKeyedSingleton<TimeProvider, SteadyClock>(TimeProviderNames.ActivationManagement);
+        var seat = database.IsPostgres ? SiloSeat.Take(builder.Configuration, database) : null;
+        if (seat is not null)
+            AddWatch(services, seat);
         builder.UseOrleans(silo =>
         {
             silo.Configure<ClusterOptions>(options => (options.ClusterId, options.ServiceId) = ("collab", "collab"));
@@ -64,13 +66,11 @@ public static class Cluster
                 options.NumMissedProbesLimit = 3;
                 options.NumVotesForDeathDeclaration = 1;
             });
-            if (database.IsPostgres)
+            if (seat is not null)
             {
                 silo.AddPostgresClustering(database);
                 // Hosts ask each other for no password: beyond one machine, on a network that nothing else is on.
-                silo.ConfigureEndpoints(
-                    builder.Configuration["Cluster:Address"] is { Length: > 0 } address ? IPAddress.Parse(address) : IPAddress.Loopback,
-                    builder.Configuration.GetValue("Cluster:SiloPort", DefaultSiloPort), gatewayPort: 0);
+                silo.ConfigureEndpoints(seat.Address.Address, seat.Address.Port, gatewayPort: 0);
             }
             else
             {
@@ -82,5 +82,15 @@ public static class Cluster
         services.AddHostedService<FeedHints>();
         services.AddHealthChecks().AddCheck<HubReadiness>("hub");
         return builder;
+    }
+
+    private static void AddWatch(IServiceCollection services, SiloSeat seat)
+    {
+        // By a factory, so that the host gives the seat up when it ends.
+        services.AddSingleton(_ => seat);
+        services.AddSingleton<LoggerFactory>();
+        services.AddSingleton<OutageLogs>();
+        services.Replace(ServiceDescriptor.Singleton<ILoggerFactory>(provider => provider.GetRequiredService<OutageLogs>()));
+        services.AddHostedService<DatabaseWatch>();
     }
 }

@@ -1,0 +1,88 @@
+using System.Runtime.InteropServices;
+using CalCities.Collab.Kernel.Log;
+
+namespace CalCities.Collab.Shell;
+
+/// <summary>Runs the host until it is asked to end. One that the cluster has voted out is built anew and joins again.</summary>
+internal static class HostLife
+{
+    /// <summary>It has nothing to hand over, and the others no longer answer it.</summary>
+    private static readonly TimeSpan StopWithin = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan TryEvery = TimeSpan.FromSeconds(2);
+
+    /// <param name="build">Builds the whole host, with these services in place of its own. What the first start throws is thrown.</param>
+    public static async Task Run(Func<Action<IServiceCollection>, WebApplication> build)
+    {
+        // A host hears these itself, but would forget one that came while it stopped to come back.
+        using var end = new CancellationTokenSource();
+        using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => end.Cancel());
+        using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, _ => end.Cancel());
+        using var pause = new PeriodicTimer(TryEvery);
+
+        var comesBack = await Live(build);
+        string? told = null;
+        while (comesBack && await pause.WaitForNextTickAsync(CancellationToken.None) && !end.IsCancellationRequested)
+        {
+            try
+            {
+                comesBack = await Live(build);
+                told = null;
+            }
+            catch (Exception failure) when (failure is HubDatabaseException or OrleansException || Kernel.Outage.IsSignOfOne(failure))
+            {
+                if (told != failure.Message)
+                    await Console.Error.WriteLineAsync($"This host can't come back yet, and goes on trying: {failure.Message}");
+                told = failure.Message;
+            }
+        }
+    }
+
+    /// <summary>One host from its start to its end; true when it was voted out.</summary>
+    private static async Task<bool> Live(Func<Action<IServiceCollection>, WebApplication> build)
+    {
+        await using var app = build(services => services.AddSingleton<IFatalErrorHandler, VotedOut>());
+        var verdict = (VotedOut)app.Services.GetRequiredService<IFatalErrorHandler>();
+        try
+        {
+            await app.StartAsync(CancellationToken.None);
+        }
+        catch // A silo that has half started holds its port and its timers until it is stopped.
+        {
+            await Abandon(app);
+            if (verdict.IsGiven)
+                return true;
+            throw;
+        }
+
+        await Task.Delay(Timeout.Infinite, app.Lifetime.ApplicationStopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var isVotedOut = verdict.IsGiven;
+        await (isVotedOut ? Abandon(app) : app.StopAsync(CancellationToken.None));
+        return isVotedOut;
+    }
+
+    private static async Task Abandon(WebApplication app)
+    {
+        using var patience = new CancellationTokenSource(StopWithin);
+        await app.StopAsync(patience.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>In place of Orleans' own, which ends the process.</summary>
+    private sealed class VotedOut(IHostApplicationLifetime host, ILogger<VotedOut> logger) : IFatalErrorHandler
+    {
+        private int given;
+
+        public bool IsGiven => Volatile.Read(ref given) == 1;
+
+        public bool IsUnexpected(Exception exception) => true;
+
+        public void OnFatalException(object? sender = null, string? context = null, Exception? exception = null)
+        {
+            if (host.ApplicationStopping.IsCancellationRequested || Interlocked.Exchange(ref given, 1) == 1)
+                return;
+            logger.LogWarning(exception, "This host is out of the cluster, and starts anew by itself. {Reason}", context);
+            // Not on this thread: Orleans may hold a lock that stopping needs.
+            _ = Task.Run(host.StopApplication, CancellationToken.None);
+        }
+    }
+}
