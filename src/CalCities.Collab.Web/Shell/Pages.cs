@@ -40,6 +40,7 @@ public static class Pages
         builder.Services.AddPageCompression();
         builder.Services.AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(WebRights).Assembly));
         builder.Services.AddSingleton<RightsGate>();
+        builder.Services.AddSingleton<WaitingPage>();
         builder.Services.AddSingleton<OpenCircuits>();
         builder.Services.AddSingleton<PublicRecord>();
         builder.Services.AddScoped<CircuitHandler, CircuitCap>();
@@ -52,6 +53,7 @@ public static class Pages
         app.UseExceptionHandler("/error", createScopeForErrors: true);
         app.UseStatusCodePagesWithReExecute("/not-found", createScopeForStatusCodePages: true);
         app.Use(AnswerPlainly);
+        app.Use(app.Services.GetRequiredService<WaitingPage>().Pass);
         // Here, not at the start where the host would put it: an error page is found by routing again.
         app.UseRouting();
         app.UsePageCompression();
