@@ -5,7 +5,7 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Bills;
 
-/// <summary>A bill by its official id, for example "202520260AB831" (LEGINFO §1.2).</summary>
+/// <summary>A bill by its official id, for example "202520260AB831" (docs/domain/extract.md).</summary>
 [GenerateSerializer, Immutable, Alias("bills.id")]
 public readonly record struct BillId(string Value) : IAggregateId<BillCommand, BillEvent>
 {

@@ -134,7 +134,7 @@ public sealed record RollCallVote(string Name, Ballot Ballot);
 
 /// <summary>
 /// A roll call, known by location (a committee's code, "AFLOOR", "SFLOOR"), day, sequence and motion id. The tallies are the official ones;
-/// the names may count differently by one or two (LEGINFO §1.2). Motion, file and votes are null where not told.
+/// the names may count differently by one or two (docs/domain/extract.md). Motion, file and votes are null where not told.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("bills.roll-call")]
 public sealed record RollCall(

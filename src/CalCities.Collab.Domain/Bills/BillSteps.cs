@@ -19,7 +19,7 @@ public enum StepState
 public sealed record BillStep(string Name, StepState State, DateOnly? Date, string? Vote, string? Note);
 
 /// <summary>
-/// The way of a bill through both houses, from its history alone (LEGINFO §1.3): introduced, policy committee, fiscal committee and floor of the
+/// The way of a bill through both houses, from its history alone (docs/domain/legislature.md): introduced, policy committee, fiscal committee and floor of the
 /// house it began in, the same in the other house, concurrence where that house had amended it, Governor. Resolutions have no Governor,
 /// and a house's own resolution never leaves it.
 /// </summary>

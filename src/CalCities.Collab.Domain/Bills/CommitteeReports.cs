@@ -13,7 +13,7 @@ internal sealed record CommitteeReport(BillAction Action, DateOnly Date, string?
 }
 
 /// <summary>
-/// What the history reports of committees afterwards (LEGINFO §1.2): "In committee: Set, first hearing. Failed passage.", "From committee: Do pass. (Ayes 12.
+/// What the history reports of committees afterwards (docs/domain/legislature.md): "In committee: Set, first hearing. Failed passage.", "From committee: Do pass. (Ayes 12.
 /// Noes 0.) (March 4)." The Assembly tells nothing of its hearings before.
 /// </summary>
 internal static partial class CommitteeReports

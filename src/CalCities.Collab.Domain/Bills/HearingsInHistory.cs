@@ -22,8 +22,9 @@ public enum HearingNews
 public sealed record HistoricHearing(DateOnly Date, string? Committee, HearingNews News);
 
 /// <summary>
-/// Hearings as the history's words tell them ("Set for hearing April 15.", LEGINFO §1.2). The Senate announces its hearings there;
-/// the Assembly only reports afterwards (<see cref="CommitteeReports"/>). The words lack the year: it is the one nearest to the action.
+/// Hearings as the history's words tell them ("Set for hearing April 15.", docs/domain/legislature.md). The Senate announces its hearings
+/// there; the Assembly only reports afterwards (<see cref="CommitteeReports"/>). The words lack the year: it is the one nearest to the
+/// action.
 /// </summary>
 public static partial class HearingsInHistory
 {

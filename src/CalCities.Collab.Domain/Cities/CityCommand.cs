@@ -39,7 +39,7 @@ public abstract record CityCommand : ICommand
     [GenerateSerializer, Immutable, Alias("cities.size-body")]
     public sealed record SizeBody(string Body, int Size) : CityCommand;
 
-    /// <summary>Its voting delegate and alternates in the General Assembly, by action of its council on a day (bylaws; DOMAIN §3).</summary>
+    /// <summary>Its voting delegate and alternates in the General Assembly, by action of its council on a day (bylaws; docs/domain/league.md).</summary>
     [GenerateSerializer, Immutable, Alias("cities.designate")]
     public sealed record Designate(MemberId Delegate, ImmutableArray<MemberId> Alternates, DateOnly CouncilActedOn) : CityCommand
     {

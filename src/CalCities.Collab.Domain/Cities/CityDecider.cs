@@ -32,7 +32,7 @@ public sealed class CityDecider : IDecider<City, CityCommand, CityEvent>
     /// <summary>"Rancho Santa Margarita" is 22 characters.</summary>
     public const int MaxNameLength = 60;
 
-    /// <summary>Two alternates (DOMAIN §3).</summary>
+    /// <summary>A council names up to two alternates (docs/domain/league.md).</summary>
     public const int MaxAlternates = 2;
 
     public const int MinSize = 3;

@@ -14,7 +14,7 @@ public enum TallyPolicy
 }
 
 /// <summary>
-/// How a body meets and votes, as data (DOMAIN §3). Main: what a main motion needs; other motions need what the rules of order say. ChairBreaksTies: the one who
+/// How a body meets and votes, as data (docs/domain/rules-of-order.md). Main: what a main motion needs; other motions need what the rules of order say. ChairBreaksTies: the one who
 /// presides votes only then. RemoteMakesRollCall: with a remote member present every action is a roll call (Gov. Code 54953(b)). ObjectionSeconds: how long
 /// unanimous consent waits. Notice hours are counted back from the start.
 /// </summary>

@@ -102,7 +102,7 @@ public abstract record GroupCommand : ICommand
     public sealed record NoteMeeting(MeetingId Meeting, bool IsSitting) : GroupCommand;
 }
 
-/// <summary>What a body does with positions (DOMAIN §1, §2).</summary>
+/// <summary>What a body does with positions (docs/domain/league.md).</summary>
 [GenerateSerializer, Alias("groups.power")]
 public enum GroupPower
 {

@@ -7,7 +7,7 @@ using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Groups;
 
-/// <summary>What sort of body a group is (DOMAIN §1).</summary>
+/// <summary>What sort of body a group is (docs/domain/league.md).</summary>
 [GenerateSerializer, Alias("groups.kind")]
 public enum GroupKind
 {
@@ -93,7 +93,7 @@ public abstract record Body
     public sealed record Ended(GroupFact Known) : Body;
 }
 
-/// <summary>The rules of a group: founded once, its seats filled by their appointers (DOMAIN §1), its terms taking over by themselves, until it is merged or retired.</summary>
+/// <summary>The rules of a group: founded once, its seats filled by their appointers (docs/domain/league.md), its terms taking over by themselves, until it is merged or retired.</summary>
 public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
 {
     /// <summary>The longest name; "Governance, Transparency, and Labor Relations" is 46 characters.</summary>

@@ -81,7 +81,7 @@ public sealed record BillHeard(
 
     /// <summary>
     /// Staff know best, until the Legislature calls off anew what they said is set. A hearing that the history calls off is often still in the table
-    /// (LEGINFO §2); otherwise the table is right, where the bill ever stood in it, and then what was said last.
+    /// (docs/domain/legislature.md); otherwise the table is right, where the bill ever stood in it, and then what was said last.
     /// </summary>
     public HearingStanding Standing =>
         ByStaff ?? (ByHistory is HearingStanding.Postponed or HearingStanding.Cancelled ? ByHistory.Value : ByExtract ?? ByHistory ?? HearingStanding.Set);

@@ -8,7 +8,7 @@ using CalCities.Collab.Positions;
 namespace CalCities.Collab.Letters;
 
 /// <summary>
-/// The rules of a city's letters (DOMAIN §5): each speaks for a position that holds on the text as it stands, by the city's own authority, and is a draft until
+/// The rules of a city's letters (docs/domain/letters.md): each speaks for a position that holds on the text as it stands, by the city's own authority, and is a draft until
 /// nothing is missing. Drafts are never thrown away.
 /// </summary>
 public sealed class LetterDecider : IDecider<CityLetters, LetterCommand, LetterEvent>

@@ -19,7 +19,7 @@ public abstract record PositionCommand : ICommand
     [GenerateSerializer, Immutable, Alias("positions.recommend")]
     public sealed record Recommend(MotionWords Words, string Analysis) : PositionCommand;
 
-    /// <summary>Staff take a position that the league's existing policy settles already (DOMAIN §2); it is cited.</summary>
+    /// <summary>Staff take a position that the league's existing policy settles already (docs/domain/league.md); it is cited.</summary>
     [GenerateSerializer, Immutable, Alias("positions.take-under-policy")]
     public sealed record TakeUnderPolicy(MotionWords Words, string Policy) : PositionCommand;
 

@@ -9,7 +9,7 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Positions;
 
 /// <summary>
-/// The rules of a position (DOMAIN §2): staff advise, committees recommend, the Board decides; all is dated, bound to the print that people could know of, and
+/// The rules of a position (docs/domain/league.md): staff advise, committees recommend, the Board decides; all is dated, bound to the print that people could know of, and
 /// nothing is overwritten.
 /// </summary>
 public sealed class PositionDecider : IDecider<PositionView, PositionCommand, PositionEvent>

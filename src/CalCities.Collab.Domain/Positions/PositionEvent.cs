@@ -114,7 +114,7 @@ public sealed record Earlier(long Said, BodyMotion By, MotionWords Words, string
 [GenerateSerializer, Immutable, Alias("positions.entered-for")]
 public sealed record EnteredFor(GroupId Group, string Name, GroupPower Power);
 
-/// <summary>How much a measure matters to the league (DOMAIN §2).</summary>
+/// <summary>How much a measure matters to the league (docs/domain/league.md).</summary>
 [GenerateSerializer, Alias("positions.tier")]
 public enum Tier
 {

@@ -76,7 +76,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     /// <summary>Every revision stays readable on the page.</summary>
     public const int MaxEdits = 50;
 
-    /// <summary>The largest division has some 450 officials; a policy committee about 60 (DOMAIN §1).</summary>
+    /// <summary>The largest division has 86 cities, so some 450 officials; a policy committee has about 60.</summary>
     public const int MaxAgreements = 1_000;
 
     /// <summary>What is pinned stands above everything else on every screen.</summary>
@@ -281,7 +281,9 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         _ => null,
     };
 
-    /// <summary>What stands against answering these people, if one of them sits on the actor's own council (DOMAIN §4).</summary>
+    /// <summary>
+    /// What stands against answering these people, if one of them sits on the actor's own council (docs/domain/open-meetings.md).
+    /// </summary>
     private static Refusal? AnswersFellow(Circumstances given, ImmutableArray<MemberId> answered)
     {
         foreach (var member in answered)

@@ -18,7 +18,8 @@ internal sealed record TextFile(string Name, string File);
 
 /// <summary>
 /// Reads the Legislature's bulk extract into observations of bills. A malformed row stops its own bill only: half of a bill's history
-/// would look like a change. Rows of bills that the extract doesn't hold (orphan history, LEGINFO §1.2) are left out without a word.
+/// would look like a change. Rows of bills that the extract doesn't hold (orphan history, docs/domain/extract.md) are left out without a
+/// word.
 /// </summary>
 internal sealed partial class ExtractReader
 {
@@ -286,7 +287,9 @@ internal sealed partial class ExtractReader
         }
     }
 
-    /// <summary>By sequence and id; old sessions have no sequence and number their actions from the newest (LEGINFO §1.2).</summary>
+    /// <summary>
+    /// By sequence and id; old sessions have no sequence and number their actions from the newest (docs/domain/extract.md).
+    /// </summary>
     private static ImmutableArray<BillAction> InOrder(Dictionary<long, BillAction> actions) =>
     [
         .. actions.Values.All(a => a.Sequence is not null)

@@ -6,7 +6,7 @@ using CalCities.Collab.Extracts;
 namespace CalCities.Collab.Bills;
 
 /// <summary>
-/// Reads the words of a print from the Legislature's XML (CAML, LEGINFO §1.2) into plain structure, and a message of the Governor's, which may be plain text.
+/// Reads the words of a print from the Legislature's XML (CAML, docs/domain/extract.md) into plain structure, and a message of the Governor's, which may be plain text.
 /// Marks of what was struck since the last print are left out: the hub compares the prints themselves.
 /// </summary>
 internal sealed class PrintReader

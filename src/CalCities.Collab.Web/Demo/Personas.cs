@@ -45,7 +45,7 @@ public static class Personas
     /// <summary>Seats of a committee beside chair and vice chair; with them it is the size of the smaller real ones (about 50 to 60).</summary>
     public const int MembersPerCommittee = 40;
 
-    /// <summary>Directors beside the president: 57 seats in all (DOMAIN §1, Board of Directors).</summary>
+    /// <summary>Directors beside the president: 57 seats in all (docs/domain/league.md).</summary>
     public const int Directors = 56;
 
     public static readonly GroupId Board = new("board");

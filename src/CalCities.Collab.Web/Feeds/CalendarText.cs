@@ -16,7 +16,7 @@ namespace CalCities.Collab.Feeds;
 /// </summary>
 internal sealed record CalendarEntry(string Id, int Changes, DateTimeOffset Changed, bool IsCancelled, string Title, DateTimeOffset Starts, TimeSpan? Length, string Place, string Words, string Path)
 {
-    /// <summary>No agenda tells when a meeting ends; policy committees sit about three hours (DOMAIN §1).</summary>
+    /// <summary>No agenda tells when a meeting ends; policy committees sit about three hours (docs/domain/league.md).</summary>
     private static readonly TimeSpan Usual = TimeSpan.FromHours(3);
 
     /// <summary>It takes this whole day, for nobody knows its hour.</summary>

@@ -99,7 +99,7 @@ internal static class CityList
     ];
 
     /// <summary>
-    /// Not in the league: those of Los Angeles County by its division's page (DOMAIN §1; Santa Clarita in one of two copies), those of Orange County by their
+    /// Not in the league: those of Los Angeles County by its division's page (docs/domain/league.md; Santa Clarita in one of two copies), those of Orange County by their
     /// councils' votes of March and April 2024 (Los Angeles Times, 2024-03-28; Politico, 2024-04-19). Whether one has come back since isn't known.
     /// </summary>
     private static readonly ImmutableArray<string> NoMembers = Names("Redondo Beach, Santa Clarita, Torrance, Huntington Beach, Newport Beach, Orange, Yorba Linda");

@@ -43,7 +43,7 @@ public sealed partial class GroupPage : LiveComponent
 
     private int Vacancies => view!.Vacancies;
 
-    /// <summary>How many of a policy committee's voting seats elected officials hold (DOMAIN §1: they must be the majority); nothing for other bodies.</summary>
+    /// <summary>How many of a policy committee's voting seats elected officials hold (docs/domain/league.md: they must be the majority); nothing for other bodies.</summary>
     private (int Elected, int Voting) Elected => view is { Kind: GroupKind.PolicyCommittee } && roster?.Result?.Rows is { } rows
         ? (rows.Count(row => RosterPart.Counts(row) && row.IsElected), rows.Count(RosterPart.Counts))
         : default;

@@ -5,7 +5,7 @@ namespace CalCities.Collab.Groups;
 /// <summary>A body of the league as a new hub founds it.</summary>
 internal sealed record LeagueGroup(GroupId Group, string Name, GroupKind Kind, string Scope);
 
-/// <summary>The league's real structure (DOMAIN §1): facts, told in our own words.</summary>
+/// <summary>The league's real structure (docs/domain/league.md): facts, told in our own words.</summary>
 internal static class League
 {
     public static ImmutableArray<LeagueGroup> Groups { get; } =
@@ -20,7 +20,8 @@ internal static class League
         .. Named(GroupKind.Division, "Cities of one region: they meet, speak to their legislators and appoint two members to each policy committee.",
             "Central Valley", "Channel Counties", "Desert-Mountain", "East Bay", "Imperial County", "Inland Empire", "Los Angeles County", "Monterey Bay",
             "North Bay", "Orange County", "Peninsula", "Redwood Empire", "Riverside County", "Sacramento Valley", "San Diego County", "South San Joaquin Valley"),
-        // Nine departments stand in the league's own pages; the tenth is not found in a source and is to be verified (DOMAIN §1).
+        // Nine departments stand in the league's own pages; the tenth is not found in a source and is to be verified
+        // (docs/domain/league.md).
         .. Named(GroupKind.Department, "Officials of one profession in every city: they share practice and appoint a member to each policy committee.",
             "City Attorneys", "City Clerks", "City Managers", "Community Services Directors", "Fire Chiefs", "Fiscal Officers", "Mayors and Council Members",
             "Personnel and Employee Relations", "Planning and Community Development", "Public Works"),
@@ -35,7 +36,7 @@ internal static class League
         new(new("board"), "Board", GroupKind.Board, "Decides the league's positions, on the policy committees' recommendations."),
     ];
 
-    /// <summary>How many seats of each body who appoints (DOMAIN §1: committees of 63 at most, a Board of 57, a General Resolutions Committee of 48 at most).</summary>
+    /// <summary>How many seats of each body who appoints (docs/domain/league.md: committees of 63 at most, a Board of 57, a General Resolutions Committee of 48 at most).</summary>
     public static ImmutableArray<(GroupId Group, Appointer By, int Seats)> Allotments { get; } =
     [
         .. from committee in Of(GroupKind.PolicyCommittee)

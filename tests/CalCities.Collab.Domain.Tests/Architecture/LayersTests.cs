@@ -6,7 +6,7 @@ using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Architecture;
 
-/// <summary>Web → Grains → Domain, nothing back, and no slice inside another (DESIGN §2).</summary>
+/// <summary>Web → Grains → Domain, nothing back, and no slice inside another.</summary>
 public sealed class LayersTests
 {
     private static readonly Assembly Domain = typeof(Kinds).Assembly;

@@ -111,7 +111,7 @@ public sealed class BillDeciderTests
             .ThenRecorded(new BillEvent.Titled("Street trees: grants."), new BillEvent.Observed(back.AsOf, back.Fingerprint()));
     }
 
-    /// <summary>"In committee: Set, first hearing. Hearing canceled at the request of author." (LEGINFO §1.2)</summary>
+    /// <summary>"In committee: Set, first hearing. Hearing canceled at the request of author." (docs/domain/legislature.md)</summary>
     [Fact]
     public void A_hearing_that_the_Assembly_calls_off_without_its_day_is_that_committees_next_and_only_the_first_time()
     {

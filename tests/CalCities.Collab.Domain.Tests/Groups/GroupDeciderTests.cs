@@ -146,7 +146,7 @@ public sealed class GroupDeciderTests
 
     private static GroupFact Told(FakeAggregate<GroupDecider, Body, GroupCommand, GroupEvent> group) => Assert.IsType<GroupFact>(GroupDecider.Tell(group.State));
 
-    // Appointers (DOMAIN §1)
+    // Appointers (docs/domain/league.md)
 
     private static readonly Appointer Valley = new("sacramento-valley");
     private static readonly MemberId Second = new("m2"), Third = new("m3"), Fourth = new("m4");

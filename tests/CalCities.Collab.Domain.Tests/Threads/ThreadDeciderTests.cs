@@ -113,7 +113,7 @@ public sealed class ThreadDeciderTests
         }
     }
 
-    // Members of one council (DOMAIN §4)
+    // Members of one council (docs/domain/open-meetings.md)
 
     [Theory]
     [InlineData(false)]

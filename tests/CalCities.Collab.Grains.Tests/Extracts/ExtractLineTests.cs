@@ -2,7 +2,7 @@ using CsCheck;
 
 namespace CalCities.Collab.Extracts;
 
-/// <summary>The row syntax, one quirk a case (LEGINFO §1.1); null is SQL's NULL.</summary>
+/// <summary>The row syntax, one quirk a case (docs/domain/extract.md); null is SQL's NULL.</summary>
 [Quick]
 public sealed class ExtractLineTests
 {
