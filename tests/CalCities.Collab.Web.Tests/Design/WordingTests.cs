@@ -43,7 +43,8 @@ public sealed class WordingTests
     [Fact]
     public void No_text_uses_what_the_glossary_rules_out()
     {
-        var rows = File.ReadLines(Path.Combine(Repository.Root, "docs", "glossary.md")).Where(line => line.StartsWith('|')).Skip(2);
+        var rows = File.ReadLines(Path.Combine(Repository.Root, "docs", "develop", "glossary.md"))
+            .Where(line => line.StartsWith('|')).Skip(2);
         var ruledOut = rows.SelectMany(row => row.Split('|')[3].Split(',', StringSplitOptions.TrimEntries));
 
         None(With(string.Join('|', ruledOut.Select(Regex.Escape))));
