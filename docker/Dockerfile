@@ -3,6 +3,9 @@ FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
 COPY .editorconfig Directory.Build.props Directory.Packages.props global.json ./
 COPY src src
+# The program serves these at /help.
+COPY docs/use docs/use
+COPY docs/pictures docs/pictures
 RUN dotnet publish src/CalCities.Collab.Web -c Release -o /app
 
 FROM mcr.microsoft.com/dotnet/aspnet:10.0

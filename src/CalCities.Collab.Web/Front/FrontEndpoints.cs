@@ -3,6 +3,7 @@ using System.Xml.Linq;
 using CalCities.Collab.Articles;
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Help;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Library;
 using CalCities.Collab.SignIn;
@@ -20,6 +21,7 @@ internal static class FrontEndpoints
     public static void MapFront(this WebApplication app)
     {
         app.MapGet("/pictures/{hash}.webp", Picture);
+        app.MapHelp();
         app.MapGet("/news.atom", Feed);
         app.MapGet("/sitemap.xml", Sitemap);
         app.MapGet("/robots.txt", (HttpRequest request) => $"User-agent: *\nDisallow: /signin\nSitemap: {At(request, "/sitemap.xml")}\n");
