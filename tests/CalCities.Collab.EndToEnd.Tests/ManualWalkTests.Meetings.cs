@@ -1,0 +1,164 @@
+using CalCities.Collab.Api;
+using CalCities.Collab.Demo;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Testing;
+using Microsoft.Playwright;
+
+namespace CalCities.Collab;
+
+public sealed partial class ManualWalkTests
+{
+    private static readonly MeetingId Meeting = new("eq-next");
+
+    /// <summary>With the chair and one member at their browsers, two more than the quorum of 32.</summary>
+    private static readonly MemberId[] Others = [.. Enumerable.Range(2, 32).Select(number => new MemberId($"eq-member-{number:00}"))];
+
+    [Fact]
+    public async Task Chair_clerk_and_member_hold_a_meeting_and_mend_what_goes_wrong()
+    {
+        await using var chair = await Reader("eq-chair");
+        await using var clerk = await Reader("clerk", $"/meetings/{Meeting}");
+        await using var member = await Reader("eq-member-01", $"/meetings/{Meeting}", new(1400, 900));
+        await Open(chair, clerk, member);
+        await TakeUpAnItem(chair, member);
+        await TakeAVote(chair, clerk, member);
+        await VoteAgainOnPaper(chair, clerk);
+
+        await chair.Press("Finish the item", "Recess", "Resume", "Adjourn …", "Yes, adjourn");
+        await clerk.Finds("Ended");
+        await clerk.Press("Correct the minutes");
+        await clerk.Finds("Done with corrections");
+        await clerk.PressBeside("Called to order", "Correct");
+        await clerk.Fill("It should read", "Called to order by the chair.");
+        await clerk.Page.GetByLabel("Reason (shown to members)").FillAsync("Shorter.");
+        await clerk.Press("Correct the line");
+        await clerk.Finds("Called to order by the chair.");
+        await clerk.Press("Printable record");
+        await clerk.Sees("Every vote as CSV");
+    }
+
+    [Fact]
+    public async Task A_clerk_schedules_a_meeting_and_downloads_records()
+    {
+        await using var clerk = await Reader("clerk");
+        await clerk.Press("Meetings", "Schedule a meeting");
+        await clerk.Choose("Group", "Public Safety");
+        await clerk.Fill("Title", "June meeting");
+        await clerk.Fill("Date", Day(40));
+        await clerk.Fill("Time (Pacific)", "10:00");
+        await clerk.Page.GetByLabel("Address").FillAsync("1400 K Street, Sacramento");
+        await clerk.Press("Schedule the meeting");
+        await clerk.Choose("Kind", "Action");
+        await clerk.Fill("Title", "Work program");
+        await clerk.Press("Add the item");
+        await clerk.Finds("Change, order and remove items");
+        await clerk.Press("Post the agenda", "Public agenda");
+        await clerk.Finds("Work program");
+
+        await clerk.PressRoundButton();
+        await clerk.Press("Your account", "Download your record");
+        await clerk.Finds("What is in it");
+        await clerk.Page.RunAndWaitForDownloadAsync(() => clerk.Press("Download your record"));
+        await clerk.Page.GotoAsync("/cities/davis");
+        await clerk.Press("Record of our officials");
+        await clerk.Page.RunAndWaitForDownloadAsync(() => clerk.Press("Download the record"));
+    }
+
+    private async Task Open(ManualReader chair, ManualReader clerk, ManualReader member)
+    {
+        await chair.Press("Meetings");
+        await chair.Page.Locator($"main:has(#coming) a[href='/meetings/{Meeting}']").ClickAsync();
+        await chair.Press("Open the roll", "Yes, open the roll now", "I am in the room");
+        await chair.Sees("Step out");
+        await chair.Press("Close the roll again", "Yes, close the roll");
+        await clerk.Press("Open the roll", "Yes, open the roll now");
+        await chair.Press("I am in the room");
+        await member.Press("I am in the room");
+        await ChangeOnTheRoll(clerk, Others[0], "In the room");
+        foreach (var other in Others[1..])
+            await Send(other.Value, Meeting.Stream, new MeetingCommand.CheckIn(other, other, false));
+        await chair.Sees("There is a quorum.");
+        await chair.Press("Call to order", "Yes, call to order now", "Undo the call to order", "Call to order", "Yes, call to order now");
+    }
+
+    private static async Task TakeUpAnItem(ManualReader chair, ManualReader member)
+    {
+        await chair.Press("Next:", "Finish the item");
+        await chair.Sees("Next:");
+        await chair.PressBeside("SB 594", "Call");
+        await member.Press("No, none");
+        await chair.Press("Nobody else: continue to the report", "Questions");
+        await chair.PressBeside("Stage of the item", "Public comment");
+        await member.Press("For");
+        await chair.Press("Next speaker:", "Done");
+        await member.Press("Make a motion");
+        await member.Pick("Move the staff recommendation");
+        await chair.Press("Second");
+    }
+
+    private async Task TakeAVote(ManualReader chair, ManualReader clerk, ManualReader member)
+    {
+        await chair.Press("Open the roll call", "Yes");
+        foreach (var (place, other) in Others[4..].Index())
+            await Send(other.Value, Meeting.Stream, new MeetingCommand.Cast(1, other, place % 4 == 3 ? Choice.No : Choice.Yes, 1));
+        await member.Press("Yes");
+        await member.Sees("Recorded");
+        await member.Picture("meeting");
+
+        await clerk.Press("Next name");
+        await clerk.Finds("4 names left");
+        await clerk.Press("No", "Entered by mistake: undo");
+        await clerk.Finds("4 names left");
+        await clerk.Press("Yes");
+        await clerk.Finds("3 names left");
+        await clerk.Picture("clerk", clerk.Page.GetByRole(AriaRole.Region, new() { Name = "Clerk", Exact = true }));
+        await chair.Sees("No answer from 3: mark as not voting");
+        await chair.Picture("chairing", chair.Page.GetByRole(AriaRole.Region, new() { Name = "Vote", Exact = true }));
+
+        foreach (var other in Others[4..7])
+            await ChangeOnTheRoll(clerk, other, "Stepped out");
+        await member.Sees("Quorum lost");
+        await chair.Sees("Void the vote and recess");
+        foreach (var other in Others[4..7])
+            await ChangeOnTheRoll(clerk, other, "Is back");
+        await Send("staff", new GroupId("eq").Stream, new GroupCommand.VacateSeat(Others[^1]));
+        await chair.Sees("No longer seated:");
+        await chair.Press("No answer from 3: mark as not voting", "Close the vote");
+        await member.Finds("Vote 1: adopted");
+    }
+
+    private static async Task VoteAgainOnPaper(ManualReader chair, ManualReader clerk)
+    {
+        await chair.Press("Void vote 1");
+        await chair.Fill("Why?", "The wording was read wrongly.");
+        await chair.Press("Void the vote");
+        await clerk.Press("Enter a vote that was taken on paper", "Open it from paper");
+        await clerk.Sees("Close the vote from paper");
+        var sheet = clerk.Page.GetByRole(AriaRole.Region, new() { Name = "Vote from paper" });
+        foreach (var yes in await sheet.GetByRole(AriaRole.Button, new() { Name = "Yes for" }).AllAsync())
+        {
+            await yes.ClickAsync();
+            await Assertions.Expect(yes).ToHaveAttributeAsync("aria-pressed", "true");
+        }
+
+        await clerk.Press("Close the vote from paper");
+        await chair.Finds("Vote 2: adopted");
+    }
+
+    private static async Task ChangeOnTheRoll(ManualReader clerk, MemberId member, string to)
+    {
+        var name = Personas.Find(member.Value)!.DisplayName;
+        await clerk.PressBeside(name, "Change");
+        await clerk.PressBeside(name, to);
+    }
+
+    private async Task Send(string persona, StreamId to, ICommand command)
+    {
+        await using var client = await (await HubSession.SignIn(hub.Address, persona)).Connect();
+        var answer = await client.Execute(to, Guid.NewGuid().ToString("N"), command);
+        Assert.True(answer.Outcome is ExecuteAnswer.Recorded, $"{command}: {answer}");
+    }
+}
