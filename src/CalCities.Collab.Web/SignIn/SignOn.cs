@@ -21,6 +21,9 @@ internal sealed record SignOn(string Name)
 
 internal static class SignOnHosting
 {
+    /// <summary>What links of the first release have for an issuer. Nobody knows whose subjects they are, so they let nobody in.</summary>
+    private const string NoIssuer = "";
+
     private static readonly object AccessToken = new();
 
     /// <exception cref="StartRefusedException">The settings name one by halves.</exception>
@@ -50,6 +53,8 @@ internal static class SignOnHosting
             oidc.Scope.Add("openid");
             oidc.Scope.Add("email");
             oidc.MapInboundClaims = false;
+            // The handler drops it by default, and a subject is only unique with its issuer.
+            oidc.ClaimActions.Remove("iss");
             oidc.SaveTokens = false;
             foreach (var cookie in new[] { oidc.CorrelationCookie, oidc.NonceCookie })
                 (cookie.SameSite, cookie.SecurePolicy) = (SameSiteMode.Lax, CookieSecurePolicy.SameAsRequest);
@@ -76,15 +81,14 @@ internal static class SignOnHosting
     {
         var services = context.HttpContext.RequestServices;
         var users = services.GetRequiredService<UserManager<Account>>();
-        var (issuer, subject) = (context.Principal!.FindFirstValue("iss") ?? "", context.Principal!.FindFirstValue("sub") ?? "");
+        var (issuer, subject) = (context.Principal!.FindFirstValue("iss")!, context.Principal!.FindFirstValue("sub")!);
         var account = await users.FindByLoginAsync(issuer, subject);
         if (account is null)
         {
             if (await AddressOrTurn(context) is not { } email)
                 return;
             account = await users.FindByEmailAsync(email);
-            var login = new UserLoginInfo(issuer, subject, services.GetRequiredService<SignOn>().Name);
-            if (account is not null && !(await users.AddLoginAsync(account, login)).Succeeded)
+            if (account is not null && !await Link(users, account, new(issuer, subject, services.GetRequiredService<SignOn>().Name)))
                 account = null;
         }
         if (account is null)
@@ -103,6 +107,15 @@ internal static class SignOnHosting
         }
     }
 
+    /// <summary>Links a sign-on, in the place of this account's own link of that subject without an issuer, if it has one.</summary>
+    private static async Task<bool> Link(UserManager<Account> users, Account account, UserLoginInfo login)
+    {
+        if (!(await users.AddLoginAsync(account, login)).Succeeded)
+            return false;
+        await users.RemoveLoginAsync(account, NoIssuer, login.ProviderKey);
+        return true;
+    }
+
     /// <summary>The person's verified address; without one they are sent back with the reason.</summary>
     private static async Task<string?> AddressOrTurn(TicketReceivedContext context)
     {
@@ -113,7 +126,7 @@ internal static class SignOnHosting
             if (await VerifiedAddress.Of(context.Principal!, (string?)http.Items[AccessToken], signOn, http.RequestAborted) is { } email)
                 return email;
             await http.RequestServices.GetRequiredService<IAudit>().Note(
-                "", "sign-in refused", "by the league's sign-on: it sent no email with email_verified or xms_edov");
+                "", "sign-in refused", "by the league's sign-on: it sent no email with email_verified or a single tenant's xms_edov");
             Turn(context, SignInRefusals.SignOnUnverified);
         }
         catch (Exception failure) when (failure is HttpRequestException or JsonException or TaskCanceledException)

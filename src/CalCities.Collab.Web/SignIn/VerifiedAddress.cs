@@ -7,12 +7,15 @@ namespace CalCities.Collab.SignIn;
 /// <summary>The e-mail address that a sign-on vouches for. The address and the word for it always come from one answer.</summary>
 internal static class VerifiedAddress
 {
+    /// <summary>Entra ID's ways in for anybody's directory and for personal accounts; the last is the tenant of those accounts.</summary>
+    private static readonly string[] OfEverybody = ["common", "organizations", "consumers", "9188040d-6c67-4c5b-b112-36a304b66dad"];
+
     /// <summary>From the ID token, else from UserInfo (OpenID Connect Core 5.3); null where neither vouches for one.</summary>
     /// <exception cref="HttpRequestException">UserInfo did not answer.</exception>
     /// <exception cref="JsonException">Its answer can't be read.</exception>
     public static async Task<string?> Of(ClaimsPrincipal token, string? accessToken, OpenIdConnectOptions signOn, CancellationToken cancel)
     {
-        if (In(token.FindFirstValue) is { } address)
+        if (InToken(token.FindFirstValue, signOn.Authority!) is { } address)
             return address;
         var provider = await signOn.ConfigurationManager!.GetConfigurationAsync(cancel);
         if (string.IsNullOrEmpty(provider.UserInfoEndpoint))
@@ -22,14 +25,23 @@ internal static class VerifiedAddress
         question.Headers.Authorization = new("Bearer", accessToken);
         using var answer = await signOn.Backchannel.SendAsync(question, cancel);
         var told = await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<Dictionary<string, JsonElement>>(cancel);
-        return Told("sub") == token.FindFirstValue("sub") ? In(Told) : null;
+        return Told("sub") == token.FindFirstValue("sub") && IsYes(Told("email_verified")) ? EmailAddress.Read(Told("email")) : null;
 
         string? Told(string claim) => told?.GetValueOrDefault(claim).ToString();
     }
 
-    // Entra ID has no email_verified: its xms_edov says that the owner of the address's domain is verified.
-    private static string? In(Func<string, string?> claim) =>
-        IsYes(claim("email_verified")) || IsYes(claim("xms_edov")) ? EmailAddress.Read(claim("email")) : null;
+    /// <summary>Entra ID has no email_verified: its xms_edov says that the owner of the address's domain is verified.</summary>
+    internal static string? InToken(Func<string, string?> claim, string authority)
+    {
+        var isVerified = IsYes(claim("email_verified")) || (IsYes(claim("xms_edov")) && IsOfOneTenant(claim, authority));
+        return isVerified ? EmailAddress.Read(claim("email")) : null;
+    }
+
+    /// <summary>The settings name one directory, and the token is of the directory that issued it.</summary>
+    private static bool IsOfOneTenant(Func<string, string?> claim, string authority) =>
+        claim("tid") is { Length: > 0 } tenant
+        && claim("iss")?.Split('/').Contains(tenant, StringComparer.OrdinalIgnoreCase) == true
+        && !authority.Split('/').Append(tenant).Intersect(OfEverybody, StringComparer.OrdinalIgnoreCase).Any();
 
     private static bool IsYes(string? said) => said is "true" or "True" or "1";
 }

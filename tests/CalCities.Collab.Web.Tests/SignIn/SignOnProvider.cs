@@ -5,10 +5,7 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Hosting.Server;
-using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
 namespace CalCities.Collab.SignIn;
@@ -21,13 +18,17 @@ public sealed class SignOnProvider : IAsyncDisposable
     private static readonly RSA Key = RSA.Create(2048);
     private readonly ConcurrentDictionary<string, (string Nonce, string Challenge, string Redirect)> codes = new(StringComparer.Ordinal);
     private readonly WebApplication app;
+    private readonly string path;
 
-    private SignOnProvider()
+    private SignOnProvider(string path)
     {
+        this.path = path;
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         builder.Logging.ClearProviders();
         app = builder.Build();
+        app.UsePathBase(path);
+        app.UseRouting();
         app.MapGet("/.well-known/openid-configuration", () => Results.Text($$"""
             {
               "issuer": "{{Address}}", "authorization_endpoint": "{{Address}}/authorize", "token_endpoint": "{{Address}}/token", "jwks_uri": "{{Address}}/keys",
@@ -60,7 +61,14 @@ public sealed class SignOnProvider : IAsyncDisposable
         });
     }
 
-    public string Address => app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.Single();
+    public string Address => app.Urls.Single() + path;
+
+    /// <summary>The hub's settings for it.</summary>
+    public string[] Settings =>
+    [
+        $"--SignIn:Oidc:Authority={Address}", $"--SignIn:Oidc:ClientId={Client}", $"--SignIn:Oidc:ClientSecret={Secret}",
+        "--SignIn:Oidc:Name=the league’s sign-on",
+    ];
 
     /// <summary>Who signs in, as claims.</summary>
     public IReadOnlyDictionary<string, object> Says { get; set; } = new Dictionary<string, object>(StringComparer.Ordinal);
@@ -71,9 +79,10 @@ public sealed class SignOnProvider : IAsyncDisposable
     /// <summary>What goes wrong: "signature", "nonce", "no nonce", "audience", "late", "code", "userinfo", or nothing.</summary>
     public string Wrong { get; set; } = "";
 
-    public static async Task<SignOnProvider> Start()
+    /// <summary>Path: what its issuer has after the host, such as "/realms/league".</summary>
+    public static async Task<SignOnProvider> Start(string path)
     {
-        var provider = new SignOnProvider();
+        var provider = new SignOnProvider(path);
         await provider.app.StartAsync(TestContext.Current.CancellationToken);
         return provider;
     }

@@ -3,6 +3,7 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
+using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.SignIn;
@@ -104,10 +105,50 @@ public sealed class SignOnTests(SignOnTests.Both shared) : IClassFixture<SignOnT
     public async Task Entra_ID_vouches_for_an_address_by_the_owner_of_its_domain()
     {
         using var browser = await host.Browser(null);
-        provider.Says = Claims(("sub", clerk), ("email", Email), ("xms_edov", false));
+        provider.Says = Claims(("sub", clerk), ("email", Email), ("tid", TokenForms.Tenant), ("xms_edov", false));
         Assert.Equal("/signin?problem=SignOnUnverified", await SignOn(browser));
-        provider.Says = Claims(("sub", clerk), ("email", Email), ("xms_edov", true));
+        provider.Says = Claims(("sub", clerk), ("email", Email), ("tid", TokenForms.Tenant), ("xms_edov", true));
         Assert.Equal("/", await SignOn(browser));
+    }
+
+    [Theory]
+    [MemberData(nameof(TokenForms.Names), MemberType = typeof(TokenForms))]
+    public async Task Each_usual_form_of_token_signs_in_and_is_linked_with_its_issuer(string form)
+    {
+        TokenForms.Give(provider, form, clerk, Email);
+        using var browser = await host.Browser(null);
+        Assert.Equal("/", await SignOn(browser));
+        Assert.Equal([provider.Address], await Issuers());
+    }
+
+    [Theory]
+    [InlineData("https://former.example")]
+    [InlineData("")]
+    public async Task The_same_subject_of_another_or_an_unknown_issuer_is_another_person(string issuer)
+    {
+        var mayor = await host.Join($"mayor-{clerk}", "Mayor", "Davis");
+        await host.Services.GetRequiredService<IAccountBook>().Keep([(mayor, $"mayor-{Email}")], Cancel);
+        await Link(issuer);
+        using var browser = await host.Browser(null);
+
+        provider.Says = Claims(("sub", clerk), ("email", Email));
+        Assert.Equal("/signin?problem=SignOnUnverified", await SignOn(browser));
+        provider.Says = Claims(("sub", clerk), ("email", $"mayor-{Email}"), ("email_verified", true));
+        Assert.Equal("/", await SignOn(browser));
+
+        using var me = await browser.Open("/me");
+        Assert.Contains($"mayor-{Email}", await me.Text(), StringComparison.Ordinal);
+        Assert.Equal([issuer], await Issuers());
+    }
+
+    [Fact]
+    public async Task A_link_without_an_issuer_is_taken_over_by_who_comes_with_the_accounts_verified_address()
+    {
+        await Link("");
+        provider.Says = Claims(("sub", clerk), ("email", Email), ("email_verified", true));
+        using var browser = await host.Browser(null);
+        Assert.Equal("/", await SignOn(browser));
+        Assert.Equal([provider.Address], await Issuers());
     }
 
     [Fact]
@@ -129,8 +170,21 @@ public sealed class SignOnTests(SignOnTests.Both shared) : IClassFixture<SignOnT
 
     private static Dictionary<string, object> Claims(params (string Name, object Value)[] claims) => claims.ToDictionary(claim => claim.Name, claim => claim.Value, StringComparer.Ordinal);
 
+    private Task<IdentityResult> Link(string issuer) =>
+        WithAccount((users, account) => users.AddLoginAsync(account, new(issuer, clerk, "")));
+
+    private async Task<IEnumerable<string>> Issuers() =>
+        (await WithAccount((users, account) => users.GetLoginsAsync(account))).Select(login => login.LoginProvider);
+
+    private async Task<T> WithAccount<T>(Func<UserManager<Account>, Account, Task<T>> use)
+    {
+        await using var scope = host.Services.CreateAsyncScope();
+        var users = scope.ServiceProvider.GetRequiredService<UserManager<Account>>();
+        return await use(users, (await users.FindByIdAsync(clerk))!);
+    }
+
     /// <summary>Goes there and back; where one ends up.</summary>
-    private static async Task<string> SignOn(HttpClient browser, string start = "/signin/sign-on")
+    internal static async Task<string> SignOn(HttpClient browser, string start = "/signin/sign-on")
     {
         using var sent = await browser.Open(start);
         using var there = await browser.GetAsync(sent.Headers.Location, Cancel);
@@ -147,12 +201,8 @@ public sealed class SignOnTests(SignOnTests.Both shared) : IClassFixture<SignOnT
 
         public async ValueTask InitializeAsync()
         {
-            Provider = await SignOnProvider.Start();
-            Host = await WholeHost.Start(
-                $"--SignIn:Oidc:Authority={Provider.Address}",
-                $"--SignIn:Oidc:ClientId={SignOnProvider.Client}",
-                $"--SignIn:Oidc:ClientSecret={SignOnProvider.Secret}",
-                "--SignIn:Oidc:Name=the league’s sign-on");
+            Provider = await SignOnProvider.Start(TokenForms.PathOf("Entra ID"));
+            Host = await WholeHost.Start(Provider.Settings);
         }
 
         public async ValueTask DisposeAsync()
