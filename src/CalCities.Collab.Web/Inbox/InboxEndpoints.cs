@@ -42,12 +42,13 @@ internal static class InboxEndpoints
         app.MapGet($"{StopLinks.Path}{{token}}", (string token) => Results.LocalRedirect($"{StopLinks.Page}{token}"));
 
         // A mail program presses it for its reader without a cookie (RFC 8058); a person, on the page that the link opens. The secret in the address is all it needs.
-        app.MapPost($"{StopLinks.Path}{{token}}", async (string token, StopLinks links, IGrainFactory grains) =>
+        app.MapPost($"{StopLinks.Path}{{token}}", async (string token, string? from, StopLinks links, IGrainFactory grains) =>
         {
             if (links.Read(token) is not { } stop)
                 return Results.NotFound();
             await grains.GetGrain<IInboxGrain>(stop.Member.Value).Stop(stop.Kind);
-            return Results.LocalRedirect($"{StopLinks.Page}{token}?done=stopped");
+            // RFC 8058, 3.1: a mail program must not be redirected.
+            return from == "page" ? Results.LocalRedirect($"{StopLinks.Page}{token}?done=stopped") : Results.Text("Stopped.");
         }).DisableAntiforgery();
     }
 }

@@ -67,9 +67,13 @@ public sealed class InboxMailTests : IAsyncLifetime
         Assert.Equal(MailWay.AtOnce, (await Choices()).WayOf(InboxKind.Mentions));
         using var press = new FormUrlEncodedContent([new("List-Unsubscribe", "One-Click")]);
         var stopped = await anyone.PostAsync(new Uri(stop, UriKind.Relative), press, Cancel);
-        Assert.Equal(HttpStatusCode.Redirect, stopped.StatusCode);
-        Assert.Contains("You will get no more emails about", await (await anyone.GetAsync(stopped.Headers.Location, Cancel)).Text(), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.OK, stopped.StatusCode);
         Assert.Equal(MailChoices.Usual.Without(InboxKind.Mentions).Ways, (await Choices()).Ways);
+
+        // A person, by the page's own button.
+        var button = System.Text.RegularExpressions.Regex.Match(await asked.Text(), "action=\"(/inbox/stop/[^\"]*)").Groups[1].Value;
+        var pressed = await anyone.PostAsync(new Uri(button, UriKind.Relative), null, Cancel);
+        Assert.Contains(">Stopped</h1>", await (await anyone.GetAsync(pressed.Headers.Location, Cancel)).Text(), StringComparison.Ordinal);
 
         await Do(Post("two"));
         await Look();
