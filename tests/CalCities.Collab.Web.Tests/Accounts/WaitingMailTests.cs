@@ -1,0 +1,28 @@
+using System.Net;
+using CalCities.Collab.Members;
+using CalCities.Collab.Security;
+using CalCities.Collab.Shell;
+using CalCities.Collab.Testing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace CalCities.Collab.Accounts;
+
+public sealed class WaitingMailTests
+{
+    [Fact]
+    public async Task The_accounts_page_says_why_mail_waits_and_where_bounces_go()
+    {
+        await using var mail = new MailServer { Refuses = _ => "451 <b>Greylisted</b>" };
+        await using var host = await WholeHost.Start([.. mail.Settings.Select(setting => $"--{setting.Key}={setting.Value}")]);
+        using var admin = await host.Browser(await host.Join("admin", "Hub administrator", null, Duty.Admin));
+        var outbox = host.Services.GetRequiredService<IOutbox>();
+        await outbox.Send(new(new("admin"), "sign-in", "clerk@davis.example", "Sign in", "Text", DateTimeOffset.MaxValue));
+        while (await outbox.WhyWaiting() is [{ Why: null }])
+            await Task.Yield();
+
+        var page = await (await admin.Open("/admin/accounts")).Text();
+        Assert.DoesNotContain("<b>Greylisted", page, StringComparison.Ordinal);
+        Assert.Matches(@"1 email</b><br ?/?>\s*<b>Greylisted</b>", WebUtility.HtmlDecode(page));
+        Assert.Contains("Bounces go to <b>hub@league.example</b>", page, StringComparison.Ordinal);
+    }
+}
