@@ -1,4 +1,4 @@
-using SkiaSharp;
+using System.Collections.Immutable;
 
 namespace CalCities.Collab.Papers;
 
@@ -15,11 +15,25 @@ internal sealed class PaperFonts
 
     private static readonly (string Plain, string Bold)[] Files = [("DejaVuSans.ttf", "DejaVuSans-Bold.ttf"), ("LiberationSans-Regular.ttf", "LiberationSans-Bold.ttf")];
 
-    private PaperFonts(SKTypeface plain, SKTypeface bold) => (Plain, Bold) = (plain, bold);
+    /// <summary>Debian's fonts-noto-cjk and fonts-noto-core.</summary>
+    private static readonly string[] FoldersOfOtherScripts = ["/usr/share/fonts/opentype/noto", "/usr/share/fonts/truetype/noto"];
 
-    public SKTypeface Plain { get; }
+    /// <summary>The first that has the letters is taken; each is opened when those before it have failed.</summary>
+    private readonly ImmutableArray<Lazy<PaperFace?>> plainFaces, boldFaces;
 
-    public SKTypeface Bold { get; }
+    private PaperFonts(PaperFace plain, PaperFace bold, string[] others)
+    {
+        plainFaces = [new(() => plain), .. others.Select(Later)];
+        boldFaces = [new(() => bold), .. others.Select(BoldOf).Select(Later), new(() => plain)];
+
+        static Lazy<PaperFace?> Later(string path) => new(() => PaperFace.Open(path));
+    }
+
+    /// <summary>The first face that has all of these letters; null where none has.</summary>
+    public PaperFace? With(string letters, bool bold) =>
+        (bold ? boldFaces : plainFaces).Select(face => face.Value).FirstOrDefault(face => face?.Has(letters) == true);
+
+    public PaperFace Main(bool bold) => (bold ? boldFaces : plainFaces)[0].Value!;
 
     /// <summary>The first usable pair of fonts in these folders (none named: where Linux keeps them); null when there is none.</summary>
     public static PaperFonts? Find(string? folder)
@@ -27,22 +41,22 @@ internal sealed class PaperFonts
         foreach (var place in string.IsNullOrEmpty(folder) ? Folders : [folder])
             foreach (var (plain, bold) in Files)
                 if (Open(Path.Combine(place, plain)) is { } plainFace && Open(Path.Combine(place, bold)) is { } boldFace)
-                    return new PaperFonts(plainFace, boldFace);
+                    return new PaperFonts(plainFace, boldFace, OfOtherScripts(place));
         return null;
     }
 
-    private static SKTypeface? Open(string path)
+    private static PaperFace? Open(string path) => PaperFace.Open(path) is { } face && face.Has(Needed) ? face : null;
+
+    private static string[] OfOtherScripts(string beside) =>
+    [
+        .. FoldersOfOtherScripts.Prepend(beside).Where(Directory.Exists)
+            .SelectMany(folder => Directory.GetFiles(folder, "NotoSans*-Regular.*").Order(StringComparer.Ordinal)),
+    ];
+
+    private static string BoldOf(string path)
     {
-        if (!File.Exists(path))
-            return null;
-        var face = SKTypeface.FromFile(path);
-        if (face is null)
-            return null;
-        using var font = new SKFont(face);
-        if (font.ContainsGlyphs(Needed))
-            return face;
-        face.Dispose();
-        return null;
+        var bold = path.Replace("-Regular.", "-Bold.", StringComparison.Ordinal);
+        return File.Exists(bold) ? bold : path;
     }
 }
 

@@ -12,11 +12,11 @@ internal sealed class PaperPdf
     /// <summary>The smallest letters that a printed roll is still read in.</summary>
     private const float Smallest = 5.5f;
 
-    private readonly PaperFonts fonts;
+    private readonly Typesetter type;
     private readonly List<List<Word>> pages = [[]];
     private float y = Margin;
 
-    private PaperPdf(PaperFonts fonts) => this.fonts = fonts;
+    private PaperPdf(Typesetter type) => this.type = type;
 
     /// <summary>Words at a place of a page: what is drawn at once, so that a reader finds whole lines.</summary>
     private sealed record Word(float X, float Y, string Text, float Size, bool IsBold, PaperLook Look);
@@ -26,10 +26,12 @@ internal sealed class PaperPdf
 
     public static byte[] Of(Paper paper, PaperFonts fonts)
     {
-        var layout = new PaperPdf(fonts);
+        using var type = new Typesetter(fonts);
+        var layout = new PaperPdf(type);
         layout.Title(paper.Title);
         foreach (var (place, part) in paper.Parts.Index())
             layout.Lay(part, paper.Parts.Skip(place + 1).FirstOrDefault());
+        layout.Feet(paper.Title);
         return layout.Draw(paper.Title);
     }
 
@@ -175,11 +177,8 @@ internal sealed class PaperPdf
                 TurnPage();
         }
 
-        float Widest(float tried)
-        {
-            using var font = Font(tried, bold: false);
-            return Math.Min(Width - 2 * Margin - Gutter, roll.Entries.Select(entry => font.MeasureText(entry)).DefaultIfEmpty(0).Max());
-        }
+        float Widest(float tried) =>
+            Math.Min(Width - 2 * Margin - Gutter, roll.Entries.Select(Ruler(tried, bold: false)).DefaultIfEmpty(0).Max());
     }
 
     private void Room(float needed)
@@ -210,17 +209,17 @@ internal sealed class PaperPdf
         var x = 0f;
         foreach (var run in runs)
         {
-            using var font = Font(size, bold || run.Look == PaperLook.Bold);
+            var widthOf = Ruler(size, bold || run.Look == PaperLook.Bold);
             foreach (var piece in Pieces(run.Text))
-                foreach (var part in font.MeasureText(piece.TrimEnd()) > most ? Letters(font, piece, most) : [piece])
+                foreach (var part in widthOf(piece.TrimEnd()) > most ? Letters(widthOf, piece, most) : [piece])
                 {
-                    if (x > 0 && x + font.MeasureText(part.TrimEnd()) > most)
+                    if (x > 0 && x + widthOf(part.TrimEnd()) > most)
                         End();
                     var text = x == 0 ? part.TrimStart() : part;
                     if (text.Length == 0)
                         continue;
                     Say(text, run.Look, bold || run.Look == PaperLook.Bold);
-                    x += font.MeasureText(text);
+                    x += widthOf(text);
                 }
         }
 
@@ -259,12 +258,12 @@ internal sealed class PaperPdf
         }
     }
 
-    private static IEnumerable<string> Letters(SKFont font, string word, float most)
+    private static IEnumerable<string> Letters(Func<string, float> widthOf, string word, float most)
     {
         var part = "";
-        foreach (var letter in word.EnumerateRunes().Select(rune => rune.ToString()))
+        foreach (var letter in Stretch.LettersOf(word))
         {
-            if (part.Length > 0 && font.MeasureText(part + letter) > most)
+            if (part.Length > 0 && widthOf(part + letter) > most)
             {
                 yield return part;
                 part = "";
@@ -277,23 +276,33 @@ internal sealed class PaperPdf
             yield return part;
     }
 
-    private SKFont Font(float size, bool bold) => new(bold ? fonts.Bold : fonts.Plain, size);
+    private Func<string, float> Ruler(float size, bool bold) => text => size * type.WidthOf(text, bold);
+
+    private void Feet(string title)
+    {
+        const float Size = 8.5f, Foot = Height - 44;
+        var widthOf = Ruler(Size, bold: false);
+        foreach (var (number, words) in pages.Index())
+        {
+            var place = string.Create(CultureInfo.InvariantCulture, $"Page {number + 1} of {pages.Count}");
+            var fitting = Fitting(widthOf, title, Width - 2 * Margin - widthOf(place) - Gutter);
+            words.Add(new(Margin, Foot, fitting, Size, false, PaperLook.Plain));
+            words.Add(new(Width - Margin - widthOf(place), Foot, place, Size, false, PaperLook.Plain));
+        }
+    }
 
     private byte[] Draw(string title)
     {
+        type.Prepare(pages.SelectMany(words => words).Select(word => (word.Text, word.IsBold)));
         using var bytes = new MemoryStream();
         using (var document = SKDocument.CreatePdf(bytes, new SKDocumentPdfMetadata { Title = title, Producer = "CalCities Collab", Creator = "CalCities Collab", RasterDpi = 72, EncodingQuality = 101 }))
         using (var ink = new SKPaint { Color = SKColors.Black, IsAntialias = true, StrokeWidth = 0.7f })
         {
-            foreach (var (number, words) in pages.Index())
+            foreach (var words in pages)
             {
                 using var page = document.BeginPage(Width, Height);
                 foreach (var word in words)
                     Draw(page, ink, word);
-                var place = string.Create(CultureInfo.InvariantCulture, $"Page {number + 1} of {pages.Count}");
-                using var font = Font(8.5f, bold: false);
-                Draw(page, ink, new Word(Margin, Height - 44, Fitting(font, title, Width - 2 * Margin - font.MeasureText(place) - Gutter), 8.5f, false, PaperLook.Plain));
-                Draw(page, ink, new Word(Width - Margin - font.MeasureText(place), Height - 44, place, 8.5f, false, PaperLook.Plain));
                 document.EndPage();
             }
 
@@ -303,20 +312,20 @@ internal sealed class PaperPdf
         return bytes.ToArray();
     }
 
-    private static string Fitting(SKFont font, string text, float most)
+    private static string Fitting(Func<string, float> widthOf, string text, float most)
     {
-        if (font.MeasureText(text) <= most)
+        if (widthOf(text) <= most)
             return text;
-        return Letters(font, text, most - font.MeasureText("…")).First() + "…";
+        return Letters(widthOf, text, most - widthOf("…")).First() + "…";
     }
 
     private void Draw(SKCanvas page, SKPaint ink, Word word)
     {
-        using var font = Font(word.Size, word.IsBold);
-        page.DrawText(word.Text, word.X, word.Y, SKTextAlign.Left, font, ink);
+        type.Draw(page, ink, word.Text, word.IsBold, word.Size, new(word.X, word.Y));
         if (word.Look is PaperLook.Struck or PaperLook.Added)
         {
-            var (at, end) = (word.Look == PaperLook.Struck ? word.Y - word.Size * 0.3f : word.Y + 1.6f, word.X + font.MeasureText(word.Text.TrimEnd()));
+            var at = word.Look == PaperLook.Struck ? word.Y - word.Size * 0.3f : word.Y + 1.6f;
+            var end = word.X + Ruler(word.Size, word.IsBold)(word.Text.TrimEnd());
             page.DrawLine(word.X, at, end, at, ink);
         }
     }

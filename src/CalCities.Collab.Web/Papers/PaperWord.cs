@@ -9,6 +9,9 @@ namespace CalCities.Collab.Papers;
 /// <summary>A paper as a Word document to edit, whose headings are headings.</summary>
 internal static class PaperWord
 {
+    /// <summary>Said beside each PDF that has a Word file: the PDF has no tags.</summary>
+    public const string IsTheAccessibleOne = "Word is the accessible version: use it with a screen reader. The PDF is for printing.";
+
     /// <summary>Between paragraphs: 8 points, in twentieths.</summary>
     private const string Apart = "160";
 
@@ -17,6 +20,7 @@ internal static class PaperWord
         using var bytes = new MemoryStream();
         using (var document = WordprocessingDocument.Create(bytes, WordprocessingDocumentType.Document))
         {
+            (document.PackageProperties.Title, document.PackageProperties.Language) = (paper.Title, "en-US");
             var main = document.AddMainDocumentPart();
             main.AddNewPart<StyleDefinitionsPart>().Styles = new Styles(Style("Title", "Title", 36, null), Style("Heading1", "heading 1", 28, 0), Style("Heading2", "heading 2", 24, 1));
             main.Document = new Document(new Body(paper.Parts.SelectMany(Of).Prepend(Styled("Title", paper.Title))));

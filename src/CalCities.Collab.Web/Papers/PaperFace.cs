@@ -1,0 +1,72 @@
+using System.Globalization;
+using System.Text;
+using HarfBuzzSharp;
+using SkiaSharp;
+
+namespace CalCities.Collab.Papers;
+
+/// <summary>One font file, kept open for the life of the process: HarfBuzz chooses and places its glyphs, Skia draws them.</summary>
+internal sealed class PaperFace
+{
+    /// <summary>Noto's collection has Japanese, Korean, Simplified and Traditional forms of the same characters, in that order.</summary>
+    private const int SimplifiedChinese = 2;
+
+    /// <summary>"fi" stays two letters and no pair moves closer, so that every reader of PDF files finds the words.</summary>
+    private static readonly Feature[] Plainly = [Feature.Parse("-liga"), Feature.Parse("-kern")];
+
+    private readonly Face face;
+    private readonly Font shaper;
+    private readonly float unit;
+
+    private PaperFace(Face face)
+    {
+        (this.face, shaper, unit) = (face, new Font(face), 1f / face.UnitsPerEm);
+        shaper.SetScale(face.UnitsPerEm, face.UnitsPerEm);
+    }
+
+    /// <summary>Null where there is no such file, or it is no font.</summary>
+    public static PaperFace? Open(string path)
+    {
+        if (!File.Exists(path))
+            return null;
+        using var file = Blob.FromFile(path);
+        var face = new Face(file, file.FaceCount > SimplifiedChinese ? SimplifiedChinese : 0);
+        return face.GlyphCount > 0 ? new(face) : null;
+    }
+
+    /// <summary>The font to draw with, holding these glyphs alone.</summary>
+    public SKTypeface CutTo(IEnumerable<ushort> glyphs) => FontSubset.Of(face, glyphs);
+
+    public bool Has(string letters) => letters.EnumerateRunes().All(letter => IsUnseen(letter) || shaper.TryGetGlyph(letter.Value, out _));
+
+    /// <summary>A stretch of a line in this face, at size 1. The rest of the line tells letters at its edges whether to join.</summary>
+    public Glyphs Shape(string line, Stretch stretch)
+    {
+        using var buffer = new HarfBuzzSharp.Buffer();
+        buffer.AddUtf16(line, stretch.Start, stretch.Length);
+        buffer.Direction = stretch.IsRightToLeft ? Direction.RightToLeft : Direction.LeftToRight;
+        buffer.Language = new Language("en");
+        buffer.GuessSegmentProperties();
+        shaper.Shape(buffer, Plainly);
+
+        var (chosen, placed) = (buffer.GlyphInfos, buffer.GlyphPositions);
+        var (places, x) = (new SKPoint[placed.Length], 0f);
+        foreach (var (number, glyph) in placed.Index())
+        {
+            places[number] = new(x + glyph.XOffset * unit, -glyph.YOffset * unit);
+            x += glyph.XAdvance * unit;
+        }
+
+        var starts = chosen.Select(glyph => (uint)Encoding.UTF8.GetByteCount(line.AsSpan()[stretch.Start..(int)glyph.Cluster]));
+        var text = Encoding.UTF8.GetBytes(line, stretch.Start, stretch.Length);
+        return new(this, [.. chosen.Select(glyph => (ushort)glyph.Codepoint)], places, x, text, [.. starts]);
+    }
+
+    /// <summary>Joiners and variation selectors need no glyph.</summary>
+    private static bool IsUnseen(Rune letter) =>
+        Rune.GetUnicodeCategory(letter) is UnicodeCategory.Format
+        || letter.Value is (>= 0xFE00 and <= 0xFE0F) or (>= 0xE0100 and <= 0xE01EF);
+}
+
+/// <summary>Glyphs from left to right. Text: what they stand for, in UTF-8; Starts: where in it each one's letter begins.</summary>
+internal sealed record Glyphs(PaperFace Face, ushort[] Ids, SKPoint[] Places, float Width, byte[] Text, uint[] Starts);

@@ -1,0 +1,90 @@
+using HarfBuzzSharp;
+using SkiaSharp;
+
+namespace CalCities.Collab.Papers;
+
+/// <summary>Measures and draws the lines of one paper in any script: each word in the first font that has it, joined and turned.</summary>
+internal sealed class Typesetter(PaperFonts fonts) : IDisposable
+{
+    private readonly Dictionary<(string, bool), Glyphs[]> known = [];
+    private readonly Dictionary<PaperFace, SKTypeface> cut = [];
+
+    /// <summary>At size 1.</summary>
+    public float WidthOf(string line, bool bold) => Set(line, bold).Sum(glyphs => glyphs.Width);
+
+    /// <summary>Before drawing: cuts the fonts down to all lines that will be drawn.</summary>
+    public void Prepare(IEnumerable<(string Line, bool Bold)> lines)
+    {
+        foreach (var used in lines.SelectMany(one => Set(one.Line, one.Bold)).GroupBy(glyphs => glyphs.Face))
+            cut.Add(used.Key, used.Key.CutTo(used.SelectMany(glyphs => glyphs.Ids).Distinct()));
+    }
+
+    public void Dispose()
+    {
+        foreach (var font in cut.Values)
+            font.Dispose();
+    }
+
+    /// <summary>With the letters beside their glyphs, so that joined forms are copied and found as they were typed.</summary>
+    public void Draw(SKCanvas page, SKPaint ink, string line, bool bold, float size, SKPoint at)
+    {
+        foreach (var glyphs in Set(line, bold))
+        {
+            using var font = new SKFont(cut[glyphs.Face], size) { Subpixel = true, LinearMetrics = true, Hinting = SKFontHinting.None };
+            using var builder = new SKTextBlobBuilder();
+            var run = builder.AllocatePositionedTextRun(font, glyphs.Ids.Length, glyphs.Text.Length);
+            run.SetGlyphs(glyphs.Ids);
+            run.SetPositions([.. glyphs.Places.Select(place => new SKPoint(place.X * size, place.Y * size))]);
+            run.SetText(glyphs.Text);
+            run.SetClusters(glyphs.Starts);
+            using var blob = builder.Build();
+            page.DrawText(blob, at.X, at.Y, ink);
+            at.X += glyphs.Width * size;
+        }
+    }
+
+    /// <summary>The line's glyphs, from left to right.</summary>
+    internal Glyphs[] Set(string line, bool bold)
+    {
+        if (known.TryGetValue((line, bold), out var set))
+            return set;
+        List<(Stretch Stretch, PaperFace Face)> runs = [];
+        foreach (var next in Stretch.Of(line).SelectMany(stretch => InFaces(line, stretch, bold)))
+        {
+            if (runs is [.., var last] && last.Face == next.Face && Joined(last.Stretch, next.Stretch) is { } both)
+                runs[^1] = (both, last.Face);
+            else
+                runs.Add(next);
+        }
+
+        return known[(line, bold)] = [.. runs.Select(run => run.Face.Shape(line, run.Stretch)).Where(glyphs => glyphs.Ids.Length > 0)];
+    }
+
+    /// <summary>In one face where one has it all, else letter by letter; a letter that no font has is the main one's box.</summary>
+    private List<(Stretch Stretch, PaperFace Face)> InFaces(string line, Stretch stretch, bool bold)
+    {
+        var word = line[stretch.Start..stretch.End];
+        if (fonts.With(word, bold) is { } face)
+            return [(stretch, face)];
+        var (letters, at) = (new List<(Stretch, PaperFace)>(), stretch.Start);
+        foreach (var letter in Stretch.LettersOf(word))
+        {
+            letters.Add((stretch with { Start = at, Length = letter.Length }, fonts.With(letter, bold) ?? fonts.Main(bold)));
+            at += letter.Length;
+        }
+
+        if (stretch.IsRightToLeft)
+            letters.Reverse();
+        return letters;
+    }
+
+    /// <summary>Two neighbors on paper as one stretch; null where they can't be shaped together.</summary>
+    private static Stretch? Joined(Stretch left, Stretch right)
+    {
+        var (first, second) = left.IsRightToLeft ? (right, left) : (left, right);
+        var areOfOneScript = first.Script == second.Script || first.Script == Script.Common || second.Script == Script.Common;
+        if (first.End != second.Start || first.IsRightToLeft != second.IsRightToLeft || !areOfOneScript)
+            return null;
+        return first with { Length = first.Length + second.Length, Script = first.Script == Script.Common ? second.Script : first.Script };
+    }
+}
