@@ -1,10 +1,7 @@
-using System.Text.Json;
-using CalCities.Collab.Kernel;
 using CalCities.Collab.Security;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
-using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 using Scalar.AspNetCore;
@@ -15,8 +12,6 @@ namespace CalCities.Collab.Api.V1;
 public static class ApiHosting
 {
     private const string Document = "openapi";
-
-    private static readonly string[] Reading = [HttpMethods.Get, HttpMethods.Head];
 
     public static void AddApi(this WebApplicationBuilder builder)
     {
@@ -39,7 +34,8 @@ public static class ApiHosting
         {
             Title = "CalCities Collab for programs",
             Version = "1",
-            Description = "Reads threads, bills, groups and meetings as you may see them, and sends commands as you. "
+            Description = "Reads threads, bills, groups, meetings, hearings, positions, letters and alerts as you may see them, "
+                + "and sends commands as you. "
                 + "Create a token on your page /me/tokens and send it with every request as \"Authorization: Bearer cct.…\". "
                 + "For what happens live, follow /hubs/live (SignalR) with the same token.",
         };
@@ -61,6 +57,10 @@ public static class ApiHosting
         v1.MapBills();
         v1.MapGroups();
         v1.MapMeetingsOfApi();
+        v1.MapHearingsOfApi();
+        v1.MapPositionsOfApi();
+        v1.MapLettersOfApi();
+        v1.MapAlertsOfApi();
         app.MapOpenApi("/api/v1/{documentName}.json");
         // Its script and fonts are its own, from this host, under the hub's policy; what would call other hosts is off.
         app.MapScalarApiReference("/api/reference", (page, http) =>
@@ -71,42 +71,9 @@ public static class ApiHosting
         });
     }
 
-    /// <summary>Maps the commands of one type of stream: POST {id}/commands.</summary>
-    internal static void MapCommands(this RouteGroupBuilder v1, string path, string streamType, string name)
-    {
-        v1.MapPost($"{path}/{{id}}/commands", async (HttpContext http, string id, IDoor door, HubStreams streams, RightsTable rights) =>
-        {
-            CommandRequest? asked;
-            try
-            {
-                asked = await JsonSerializer.DeserializeAsync<CommandRequest>(http.Request.Body, Kinds.Json, http.RequestAborted);
-            }
-            catch (BadHttpRequestException tooBig) when (tooBig.StatusCode == StatusCodes.Status413PayloadTooLarge)
-            {
-                return ApiProblem.Of(ApiRefusals.TooBig, StatusCodes.Status413PayloadTooLarge);
-            }
-            catch (JsonException)
-            {
-                return ApiProblem.Of(HubRefusals.BadCommand, StatusCodes.Status400BadRequest);
-            }
-
-            if (asked is not { Kind: not null, CommandId: not null, Body.ValueKind: JsonValueKind.Object } || !streams.TryFind($"{streamType}/{id}", out var stream, out var found))
-                return ApiProblem.Of(HubRefusals.BadCommand, StatusCodes.Status400BadRequest);
-            return ApiProblem.Of(await found.Execute(door, stream, http.User.Caller(), new CommandId(asked.CommandId), asked.Kind, asked.Body, http.RequestAborted), rights);
-        })
-        .Accepts<CommandRequest>("application/json").WithMetadata(new RequestSizeLimitAttribute(LiveHub.MaxMessageBytes))
-        .Produces<RecordedAnswer>().ProducesProblem(StatusCodes.Status400BadRequest).ProducesProblem(StatusCodes.Status404NotFound)
-        .ProducesProblem(StatusCodes.Status409Conflict).ProducesProblem(StatusCodes.Status413PayloadTooLarge)
-        .WithSummary($"Send a command to a {name}").WithTags("Commands")
-        .WithDescription("200: it is recorded. 400: no such command. 403: you may not. 409: it doesn't fit what stands there now. 503 with Retry-After: nobody knows yet; send it again with the same commandId.");
-
-        // Who opens the address in a browser is told how it is used.
-        v1.MapMethods($"{path}/{{id}}/commands", Reading, (HttpContext http, string id) =>
-        {
-            http.Response.Headers.Allow = HttpMethods.Post;
-            return ApiProblem.Of(ApiRefusals.OnlySent, StatusCodes.Status405MethodNotAllowed);
-        }).ExcludeFromDescription();
-    }
+    /// <summary>Describes an address that <see cref="Versioned"/> answers.</summary>
+    internal static RouteHandlerBuilder ProducesVersioned<TAnswer>(this RouteHandlerBuilder one) =>
+        one.Produces<TAnswer>().Produces(StatusCodes.Status304NotModified).ProducesProblem(StatusCodes.Status404NotFound);
 
     /// <summary>What a list's "limit" asks for; null for what is none.</summary>
     internal static int? LimitOf(int? asked) => asked switch { null => 50, >= 1 and <= 100 => asked, _ => null };

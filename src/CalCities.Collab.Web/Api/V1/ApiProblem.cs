@@ -13,6 +13,7 @@ public static class ApiRefusals
     public static readonly Refusal OnlySent = new("OnlySent", "Commands are sent here, with POST. There is nothing to read at this address.");
     public static readonly Refusal BadLimit = new("BadLimit", "A limit is a whole number from 1 to 100.");
     public static readonly Refusal BadCursor = new("BadCursor", "Give the \"next\" of the page before as \"cursor\", unchanged.");
+    public static readonly Refusal BadQuery = new("BadQuery", "The hub can't read this question. /api/reference says what it takes.");
     public static readonly Refusal TooBig = new("TooBig", "This request is larger than any command. Send one command at a time.");
     public static readonly Refusal Away = new("Away", "The hub can't answer this at the moment. Ask again in a few seconds.");
     public static readonly Refusal Unknown = new("Unknown",
@@ -29,6 +30,16 @@ internal static class ApiProblem
 
     public static ProblemHttpResult Of(Refusal refusal, int status) =>
         TypedResults.Problem(refusal.Sentence, statusCode: status, extensions: new Dictionary<string, object?>(StringComparer.Ordinal) { ["code"] = refusal.Code });
+
+    /// <summary>400, with the field that is wrong in its sentence and as a member "field".</summary>
+    public static ProblemHttpResult Of(Refusal refusal, WrongField? wrong)
+    {
+        if (wrong is null)
+            return Of(refusal, StatusCodes.Status400BadRequest);
+        var problem = Of(new Refusal(refusal.Code, wrong.Sentence), StatusCodes.Status400BadRequest);
+        problem.ProblemDetails.Extensions["field"] = wrong.Field;
+        return problem;
+    }
 
     /// <summary>429, with the time after which to ask again.</summary>
     public static IResult TooFast { get; } = new Later(KernelRefusals.TooFast, StatusCodes.Status429TooManyRequests);

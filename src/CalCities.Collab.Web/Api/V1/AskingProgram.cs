@@ -27,6 +27,8 @@ internal sealed class AskingProgram(IGrainFactory grains, TimeProvider clock) : 
         var member = context.HttpContext.User.Caller().Member;
         if (!BucketOf(member).TryTake())
             return ApiProblem.TooFast;
+        if (WrongField.InQuery(context) is { } wrong)
+            return ApiProblem.Of(ApiRefusals.BadQuery, wrong);
         try
         {
             if (await grains.GetGrain<ITellingGrain>(GrainId.Create(member.Stream.Type, member.Stream.Key)).Tell() is not { Fact: MemberFact { Standing: var standing } })
@@ -60,9 +62,11 @@ internal static class Versioned
     /// <summary>
     /// The view through its sight, with the stream's version; a thing that the viewer may not see is answered like one that isn't there. Where the version would tell
     /// what is hidden (how many have voted), it is 0 and there is no ETag.
+    /// Beside: the version of another stream that the answer tells of.
     /// </summary>
     public static async Task<IResult> Answer<TSight, TView, TEvent>(
-        HttpContext http, LiveTopics topics, StreamId stream, long? atLeast, Func<TView, long, IResult> shown, Func<TView, bool>? hides = null)
+        HttpContext http, LiveTopics topics, StreamId stream, long? atLeast, Func<TView, long, IResult> shown, Func<TView, bool>? hides = null,
+        long beside = 0)
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent>
     {
@@ -81,7 +85,7 @@ internal static class Versioned
             return shown(view, 0);
 
         // Two viewers see a thing otherwise, and one does when their standing changes.
-        var seenBy = Convert.ToHexStringLower(SHA256.HashData(JsonBytes(viewer)).AsSpan(0, 8));
+        var seenBy = Convert.ToHexStringLower(SHA256.HashData(JsonBytes(viewer, beside)).AsSpan(0, 8));
         var tag = new EntityTagHeaderValue(string.Create(CultureInfo.InvariantCulture, $"\"{watch.Version}-{seenBy}\""));
         http.Response.Headers.ETag = tag.ToString();
         return http.Request.GetTypedHeaders().IfNoneMatch.Any(known => known.Compare(tag, useStrongComparison: false) || known.Equals(EntityTagHeaderValue.Any))
@@ -91,5 +95,6 @@ internal static class Versioned
 
     public static IResult NotFound => ApiProblem.Of(ApiRefusals.NotFound, StatusCodes.Status404NotFound);
 
-    private static byte[] JsonBytes(Viewer viewer) => System.Text.Encoding.UTF8.GetBytes($"{viewer.Member}{Kinds.Write(viewer.Standing)}");
+    private static byte[] JsonBytes(Viewer viewer, long beside) =>
+        System.Text.Encoding.UTF8.GetBytes(FormattableString.Invariant($"{viewer.Member}{Kinds.Write(viewer.Standing)}{beside}"));
 }

@@ -14,7 +14,7 @@ internal static class BillsApi
             .WithSummary("Bills").WithDescription("Fifty at a time, the one with the latest action first.");
         v1.MapGet("/bills/{id}", One).Produces<BillAnswer>().Produces(StatusCodes.Status304NotModified).ProducesProblem(StatusCodes.Status404NotFound).WithTags("Bills")
             .WithSummary("A bill").WithDescription("By its official id, such as 202520260AB831; with an ETag.");
-        v1.MapCommands("/bills", "bill", "bill");
+        v1.MapCommands<BillCommand>("/bills", "bill");
     }
 
     private static async Task<IResult> List(

@@ -18,7 +18,7 @@ internal static class GroupsApi
         v1.MapGet("/groups/{id}/roster", async (GroupQueries groups, string id) => TypedResults.Ok(new PageAnswer<SeatAnswer>(
                 [.. (await groups.Roster(new GroupId(id))).Select(row => new SeatAnswer(row.Member.Value, row.DisplayName, row.Role.ToString()))], null)))
             .WithTags("Groups").WithSummary("Who sits in a group").WithDescription("Chair, vice chair, then by city: all on one page.");
-        v1.MapCommands("/groups", "group", "group");
+        v1.MapCommands<GroupCommand>("/groups", "group");
         v1.MapGet("/members/{id}", Member).Produces<MemberAnswer>().Produces(StatusCodes.Status304NotModified).ProducesProblem(StatusCodes.Status404NotFound).WithTags("Members")
             .WithSummary("A person's office and seats");
         v1.MapGet("/cities/{id}", City).Produces<CityAnswer>().Produces(StatusCodes.Status304NotModified).ProducesProblem(StatusCodes.Status404NotFound).WithTags("Cities")

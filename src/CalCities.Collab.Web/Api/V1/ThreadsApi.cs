@@ -31,7 +31,7 @@ internal static class ThreadsApi
             .WithSummary("A thread").WithDescription("With an ETag: send it back as If-None-Match and get 304 while nothing has changed. A thread that you may not read is answered like one that isn't there.");
         v1.MapGet("/threads/{id}/posts", Posts).Produces<PageAnswer<PostAnswer>>().Produces(StatusCodes.Status304NotModified).ProducesProblem(StatusCodes.Status400BadRequest).ProducesProblem(StatusCodes.Status404NotFound).WithTags("Threads")
             .WithSummary("A thread's posts").WithDescription("In the order in which they were written, as you may see them.");
-        v1.MapCommands("/threads", "thread", "thread");
+        v1.MapCommands<ThreadCommand>("/threads", "thread");
     }
 
     private static async Task<IResult> List(

@@ -126,6 +126,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
     [InlineData(false)]
     public async Task A_token_sees_what_the_table_lets_its_owner_see(bool mayWrite)
     {
+        await Advocacy.Arrange(host);
         List<string> wrong = [];
         foreach (var (slug, kinds) in Owners)
         {
@@ -136,7 +137,10 @@ public sealed class ApiRightsTests : IAsyncLifetime
                 {
                     var (status, body) = await program.Ask(path);
                     var came = status == HttpStatusCode.OK ? "seen" : $"{(int)status} {body.Text("code")}";
-                    var due = Closed(kinds) ?? (path.Contains("/threads/private", StringComparison.Ordinal) && !reads ? $"404 {ApiRefusals.NotFound.Code}" : "seen");
+                    var isHidden = (path.Contains("/threads/private", StringComparison.Ordinal) && !reads) || Advocacy.Hides(path, slug);
+                    var due = Closed(kinds) ?? (isHidden ? $"404 {ApiRefusals.NotFound.Code}" : "seen");
+                    if (came == "seen" && Advocacy.WrongIn(path, slug, body.ToString()) is { } fault)
+                        wrong.Add($"{slug} at {path}: {fault}");
                     if (came != due)
                         wrong.Add($"{slug} at {path}: {came}, not {due}");
                     if (body.ToString().Contains(Private, StringComparison.Ordinal) && !reads)
@@ -189,7 +193,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
     }
 
     /// <summary>An address with ids in it: of the private thread and the open one, where it has a thread's.</summary>
-    private static IEnumerable<string> Filled(string route) => route switch
+    private static string[] Filled(string route) => route switch
     {
         "/api/v1/threads/{id}" => ["/api/v1/threads/private", "/api/v1/threads/open"],
         "/api/v1/threads/{id}/posts" => ["/api/v1/threads/private/posts", "/api/v1/threads/private/posts?limit=1&cursor=1", "/api/v1/threads/open/posts"],
@@ -200,6 +204,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
         "/api/v1/meetings/{id}" => ["/api/v1/meetings/june"],
         "/api/v1/meetings/{id}/votes" => ["/api/v1/meetings/june/votes"],
         "/api/v1/cities/{id}" => ["/api/v1/cities/davis"],
+        _ when Advocacy.Addresses(route) is { Length: > 0 } addresses => addresses,
         _ when !route.Contains('{', StringComparison.Ordinal) => [route],
         _ => throw new InvalidOperationException($"Give {route} an id here."),
     };

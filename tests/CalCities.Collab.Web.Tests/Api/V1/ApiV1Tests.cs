@@ -172,6 +172,58 @@ public sealed class ApiV1Tests(ApiHub hub) : IClassFixture<ApiHub>
         Assert.Equal("bearer", document.GetProperty("components").GetProperty("securitySchemes").GetProperty("token").Text("scheme"));
     }
 
+    [Fact]
+    public async Task The_description_has_every_command_that_has_an_address_with_its_fields()
+    {
+        using var anyone = hub.Asker(null);
+        var (_, document) = await anyone.Ask("/api/v1/openapi.json");
+        var schemas = document.GetProperty("components").GetProperty("schemas");
+
+        foreach (var (kind, body) in Repository.ReleasedLines("bodies.txt"))
+        {
+            if (!document.GetProperty("paths").TryGetProperty($"/api/v1/{kind.Split('.')[0]}/{{id}}/commands", out var address))
+                continue;
+            Assert.Contains($"| `{kind}` |", address.GetProperty("post").Text("description"), StringComparison.Ordinal);
+            Assert.All(JsonSerializer.Deserialize<JsonElement>(body).EnumerateObject(),
+                sent => Assert.True(schemas.GetProperty(kind).GetProperty("properties").TryGetProperty(sent.Name, out _), sent.Name));
+        }
+
+        Assert.Equal(
+            """{"required":["id","reason"],"type":"object","properties":{"id":{"type":"string"},"reason":{"type":"string"}},"""
+            + "\"additionalProperties\":false}", JsonSerializer.Serialize(schemas.GetProperty("threads.hide")));
+        Assert.StartsWith("Writes a post.", schemas.GetProperty("threads.post").Text("description"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_error_names_the_wrong_field()
+    {
+        using var program = await hub.ProgramOf("eq-chair");
+        var sent = await program.Send("/api/v1/threads/any/commands", """{"commandId":"c","kind":"threads.pin","body":{"id":7}}""");
+        Assert.Equal(((HttpStatusCode.BadRequest, "BadCommand"), "body.id"), (sent.Refused(), sent.Body.Text("field")));
+
+        (string, string)[] queries =
+            [("threads?group=eq&limit=all", "limit"), ("hearings?days=2&from=x", "from"), ("hearings?days=0", "days")];
+        foreach (var (query, named) in queries)
+        {
+            var asked = await program.Ask($"/api/v1/{query}");
+            Assert.Equal(((HttpStatusCode.BadRequest, "BadQuery"), named), (asked.Refused(), asked.Body.Text("field")));
+        }
+    }
+
+    [Fact]
+    public async Task Positions_come_page_by_page_as_each_is_told_alone()
+    {
+        await hub.CaughtUp();
+        using var program = await hub.ProgramOf("eq-chair");
+        var (all, first) = ((await program.Ask("/api/v1/positions")).Body, (await program.Ask("/api/v1/positions?limit=1")).Body);
+        var rest = (await program.Ask($"/api/v1/positions?limit=100&cursor={first.Text("next")}")).Body;
+
+        Assert.Equal((Ids(all), null), ($"{Ids(first)} {Ids(rest)}", rest.Text("next")));
+        Assert.Equal(first.GetProperty("items")[0].ToString(), (await program.Ask($"/api/v1/positions/{Ids(first)}")).Body.ToString());
+        foreach (var nothing in new[] { "positions/a%20b", "hearings/x", "letters/x", "alerts/x" })
+            Assert.Equal(HttpStatusCode.NotFound, (await program.Ask($"/api/v1/{nothing}")).Status);
+    }
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     private static string Ids(JsonElement page) => string.Join(' ', page.GetProperty("items").EnumerateArray().Select(item => item.Text("id")));

@@ -1,0 +1,55 @@
+using System.ComponentModel;
+using CalCities.Collab.Alerts;
+using CalCities.Collab.Live;
+
+namespace CalCities.Collab.Api.V1;
+
+/// <summary>Action alerts for programs, to read: staff see who answered what, whoever is asked sees themselves.</summary>
+internal static class AlertsApi
+{
+    public static void MapAlertsOfApi(this RouteGroupBuilder v1)
+    {
+        v1.MapGet("/alerts", List).Produces<PageAnswer<AlertRowAnswer>>().WithTags("Alerts").WithSummary("What you are asked to do")
+            .WithDescription("Open alerts that you have not answered, the soonest due first. All on one page.");
+        v1.MapGet("/alerts/{id}", One).ProducesVersioned<AlertsAnswer>().WithTags("Alerts").WithSummary("The alerts on a measure")
+            .WithDescription("By the bill's id. League staff get all, with every answer and an ETag; others those that ask them.");
+    }
+
+    private static async Task<IResult> List(HttpContext http, AlertQueries alerts, TimeProvider clock)
+    {
+        var asked = await alerts.Of(AskingProgram.ViewerOf(http).Member, clock.GetUtcNow(), http.RequestAborted);
+        return TypedResults.Ok(new PageAnswer<AlertRowAnswer>(
+            [.. asked.Rows.Select(row => new AlertRowAnswer(row.Bill.Value, row.Alert, row.Number, row.Ask, row.Due))], null));
+    }
+
+    private static Task<IResult> One(HttpContext http, LiveTopics topics, string id)
+    {
+        // The version counts the answers of others.
+        var seesOnlyOwn = !AlertRights.MayCall(AskingProgram.ViewerOf(http).Standing);
+        return Versioned.Answer<AlertSight, AlertView, AlertEvent>(http, topics, new AlertId(id).Stream, null, Answer, _ => seesOnlyOwn);
+
+        IResult Answer(AlertView view, long version) => view.Alerts.IsEmpty
+            ? Versioned.NotFound
+            : TypedResults.Ok(new AlertsAnswer(id, version, view.Number, [.. view.Alerts.Select(Shown)]));
+    }
+
+    private static ActionAlertAnswer Shown(Alert alert) => new(
+        alert.Id, alert.Words.Position?.ToString(), alert.Ask, alert.Due, alert.By.DisplayName, alert.At, alert.End?.ToString(),
+        [.. alert.Members.Select(asked => new AskedAnswer(asked.Member.Value, asked.Division, alert.AnswerOf(asked.Member)?.ToString()))]);
+}
+
+/// <summary>What you are asked to do; its id is the bill's.</summary>
+public sealed record AlertRowAnswer(string Id, int Alert, string Number, string Ask, DateTimeOffset Due);
+
+/// <summary>The alerts on a measure as you may see them, the first first; version is 0 unless you are league staff.</summary>
+public sealed record AlertsAnswer(string Id, long Version, string Number, IReadOnlyList<ActionAlertAnswer> Alerts);
+
+/// <summary>What the league asks for its position, until when, and of whom.</summary>
+public sealed record ActionAlertAnswer(
+    int Alert, string? Position, string Ask, DateTimeOffset Due, string By, DateTimeOffset At,
+    [property: Description("Why it ended, such as \"Withdrawn\"; null while it is open.")] string? Ended, IReadOnlyList<AskedAnswer> Asked);
+
+/// <summary>Someone who is asked.</summary>
+public sealed record AskedAnswer(
+    string Member, string Division,
+    [property: Description("\"LetterSent\", \"Called\", \"Met\" or \"Cannot\"; null before they answer.")] string? Done);
