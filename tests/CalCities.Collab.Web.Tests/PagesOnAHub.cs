@@ -28,6 +28,7 @@ public abstract class PagesOnAHub : BunitContext, IAsyncLifetime
         Services.AddSingleton(new LiveTopics(new ClusterSource(Hub.Grains), TimeProvider.System, NullLogger<LiveTopics>.Instance)).AddScoped<CircuitLine>();
         Services.AddSingleton(Hub.Door).AddSingleton(Hub.Grains).AddSingleton(TimeProvider.System);
         Services.AddQueries(Hub.Services);
+        ComponentFactories.AddStub<Meetings.KeptBallot>();
         Exchange(Services);
         signedIn = this.AddAuthorization();
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));

@@ -296,7 +296,12 @@ public abstract record MeetingCommand : ICommand
 
     /// <summary>One's ballot, or (clerk) a member's who spoke it. Wording is the number of the words that stood above the ballot.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.cast")]
-    public sealed record Cast(int Vote, MemberId Seat, Choice Choice, int Wording) : MeetingCommand;
+    public sealed record Cast(int Vote, MemberId Seat, Choice Choice, int Wording) : MeetingCommand
+    {
+        /// <summary>It may arrive late, and so is refused where the seat has a ballot: that one may be the later choice.</summary>
+        [Id(0), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool OnlyIfFirst { get; init; }
+    }
 
     /// <summary>Objects to unanimous consent: the roll is called.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.object")]

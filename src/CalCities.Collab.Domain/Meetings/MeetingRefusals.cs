@@ -107,6 +107,8 @@ public static class MeetingRefusals
     public static readonly Refusal NoSuchVote = new("NoSuchVote", "That vote is no longer open. Look at what is open now.");
     public static readonly Refusal WordingChanged = new("WordingChanged",
         "The wording changed after this ballot was opened. Read the new words, then vote.");
+    public static readonly Refusal BallotStands = new("BallotStands",
+        "Your seat already has a ballot, and that one stands. To change it, press your choice again.");
     public static readonly Refusal NotByHands = new("NotByHands", "Only a show of hands is entered as a count.");
     public static readonly Refusal HandsDontFit = new("HandsDontFit", "The count must be between zero and the number of members present.");
     public static readonly Refusal HandsMissing = new("HandsMissing", "Enter the hands that were counted first.");

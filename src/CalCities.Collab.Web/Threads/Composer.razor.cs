@@ -136,6 +136,7 @@ public sealed partial class Composer : ComponentBase, IAsyncDisposable
             self = DotNetObjectReference.Create(this);
             if (await PageScript.Begin(Script, PageScript.Threads, "compose", () => isGone, root, self, new
             {
+                member = Me.Value,
                 place = $"{Me}:{Place}",
                 key,
                 most = ThreadDecider.MaxBodyLength,

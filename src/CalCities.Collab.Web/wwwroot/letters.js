@@ -1,5 +1,5 @@
 // The browser's part of a letter's draft: what is typed is kept here until the hub has it, over lost lines and loaded pages.
-import { after, call, line } from './threads.js';
+import { after, call, line } from './unanswered.js';
 
 /** The fields ([data-field]) in `root`; `owner` is their component on the server, `values` what the hub has. */
 export function draft(root, owner, { place, values }) {

@@ -134,6 +134,12 @@ addEventListener('beforeunload', event => {
   if ([...document.querySelectorAll('[data-unsent] textarea')].some(field => field.value)) event.preventDefault();
 });
 
+// Posts and ballots that wait for an answer (unanswered.js) are not left in the tab for whoever comes next.
+document.addEventListener('submit', ({ target }) => {
+  if (target.getAttribute('action') !== '/signout') return;
+  for (const name of Object.keys(sessionStorage)) if (name.startsWith('unanswered ')) sessionStorage.removeItem(name);
+});
+
 // What was typed when the page went. A page that isn't live (someone signs out, another one signs in) forgets it.
 const typed = new Map(JSON.parse(sessionStorage.getItem('typed') ?? '[]'));
 sessionStorage.removeItem('typed');

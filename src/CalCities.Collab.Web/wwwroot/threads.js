@@ -1,4 +1,5 @@
 // The browser's part of a discussion: it keeps the place while posts come and go, tells what was read, and holds what is being written.
+import { after, call, keeper, line, resendEvery, waitsBelow } from './unanswered.js';
 
 // A circuit takes 32 KiB a message; 2,500 units are at most 15,000 bytes, even where every one is escaped.
 const partLength = 2500;
@@ -14,34 +15,8 @@ function partsOf(text) {
     return parts;
 }
 
-// While the connection is away a call would wait for ever, and so would one whose answer was lost with it.
-export const line = { isDown: false, pending: new Set(), back: new Set() };
-document.getElementById('components-reconnect-modal')?.addEventListener('components-reconnect-state-changed', ({ detail: { state } }) => {
-    line.isDown = state !== 'hide';
-    if (line.isDown) for (const fail of line.pending) fail(new Error('The connection was lost.'));
-    else for (const act of line.back) act();
-});
-
-export function call(owner, method, ...args) {
-    return new Promise((done, fail) => {
-        if (line.isDown) return fail(new Error('There is no connection.'));
-        // The hub itself tries for half a minute before it says that it can't tell.
-        const timer = setTimeout(() => fail(new Error('No answer.')), 45_000);
-        line.pending.add(fail);
-        owner.invokeMethodAsync(method, ...args).then(done, fail).finally(() => { clearTimeout(timer); line.pending.delete(fail); });
-    });
-}
-
-export const after = (delay, act) => {
-    let timer;
-    return Object.assign(() => { clearTimeout(timer); timer = setTimeout(act, delay); }, { stop: () => clearTimeout(timer) });
-};
-
-// A post that got no answer is sent again so often, and as long as a page tries to connect; later its writer would not expect it.
-const resendEvery = 5000, resendFor = 30 * 60_000;
-
 /** The writing box in `root`; `owner` is its component on the server. */
-export function compose(root, owner, { place, key, most, kept, text, stance, mentions, revision, citing, edits }) {
+export function compose(root, owner, { member, place, key, most, kept, text, stance, mentions, revision, citing, edits }) {
     root.leave?.();   // the answer to a first call was lost with the line
     const box = root.querySelector('textarea');
     const choice = root.querySelector('select');
@@ -55,36 +30,34 @@ export function compose(root, owner, { place, key, most, kept, text, stance, men
 
     let said = null;                // the text that was sent last
 
-    let pressed = null;             // when Post was pressed for it, until the hub has answered yes or no
+    const unanswered = keeper(member, place, send);
     const [verb, done] = edits ? ['Save', 'saved'] : ['Post', 'posted'];
-    const againLater = after(resendEvery, again);
 
     // What was typed while there was no connection is newer than what the hub keeps; unless it was posted in that moment.
-    const stored = name => JSON.parse(sessionStorage.getItem(name) ?? 'null');
-    const own = stored(cupboard);
-    if (own && (own.revision > revision || own.pressed)) {
+    const own = JSON.parse(sessionStorage.getItem(cupboard));
+    if (own && (own.revision > revision || unanswered.kept)) {
         call(owner, 'Resume', own.key).then(isDraft => {
             if (stopped) return;
             if (isDraft) key = own.key;
-            else if (own.text === own.said) return sessionStorage.removeItem(cupboard);
+            else if (own.text === own.said) return forget();
             if (own.revision < revision) return giveUp();   // written on in another browser since
             for (const [name, id] of own.known) known.set(name, id);
-            ({ said, revision, pressed } = own);
+            ({ said, revision } = own);
             if (box.value === text) box.value = own.text;
             if (choice) choice.value = own.stance;
             tally();
-            if (pressed && (edits || own.citing !== citing)) giveUp();
+            if (unanswered.kept && (edits || own.citing !== citing)) giveUp();
             changed();
-            again();
-        }, () => { if (own.pressed) giveUp(); });
-    }
-    if (Object.keys(sessionStorage).some(name => name.startsWith(`${cupboard}/`) && stored(name).pressed)) {
+            unanswered.resume();
+        }, () => { if (unanswered.kept) giveUp(); });
+    } else unanswered.forget();
+    if (waitsBelow(member, `${place}/`)) {
         tell('Your edit of an earlier post may not have been saved. Press Edit on that post: your text is kept there.');
     }
     box.value = text;
     if (choice) choice.value = stance;
     tally();
-    line.back.add(again);
+    line.back.add(soon);
 
     function tally() {
         const length = box.value.length;
@@ -104,7 +77,7 @@ export function compose(root, owner, { place, key, most, kept, text, stance, men
         revision = Math.max(Date.now(), revision + 1);
         dirty = true;
         try {
-            const draft = { key, revision, said, pressed, citing, text: box.value, stance: choice?.value ?? 'None', known: [...known] };
+            const draft = { key, revision, said, citing, text: box.value, stance: choice?.value ?? 'None', known: [...known] };
             sessionStorage.setItem(cupboard, JSON.stringify(draft));
         } catch {
             // The cupboard is full or closed; the hub's copy is the better one anyway.
@@ -141,17 +114,8 @@ export function compose(root, owner, { place, key, most, kept, text, stance, men
         if (dirty && !stopped) setTimeout(soon, 1500);
     }
 
-    /** What got no answer is sent again: under its key it is recorded once. */
-    function again() {
-        if (stopped || sending) return;
-        if (!pressed) return soon();
-        if (box.value === said && Date.now() - pressed < resendFor) return send();
-        giveUp();
-        changed();
-    }
-
     function giveUp() {
-        pressed = null;
+        unanswered.forget();
         tell(`This text was not ${done}. Check it, then press ${verb} again.`);
     }
 
@@ -162,11 +126,15 @@ export function compose(root, owner, { place, key, most, kept, text, stance, men
         const length = box.value.length;
         if (!box.value.trim()) return tell('This post is empty. Write a few words.');
         if (length > most) return tell(`A post holds ${most.toLocaleString('en-US')} characters. Shorten it, or send it as two.`);
-        pressed = Date.now();
-        send();
+        unanswered.press({ text: box.value });
     }
 
-    async function send() {
+    /** Under its key a text is recorded once, however often it is sent. */
+    async function send(pressed, moment) {
+        if (box.value !== pressed.text || moment === 'late') {
+            giveUp();
+            return true;
+        }
         sending = true;
         button.setAttribute('aria-disabled', 'true');
         said = box.value;
@@ -176,9 +144,8 @@ export function compose(root, owner, { place, key, most, kept, text, stance, men
         key = answer.key;
         if (answer.isUnsure) {
             tell(`Not ${done} yet: the hub can’t be reached. Keep this page open, and your text goes out as soon as the hub is back.`);
-            againLater();
         } else {
-            pressed = null;
+            unanswered.forget();
             tell(answer.refusal ?? (box.value === said ? null : `Your text is ${done} as it was when you pressed, without later changes.`));
             if (answer.refusal || box.value !== said) changed();
             else clear();
@@ -186,11 +153,17 @@ export function compose(root, owner, { place, key, most, kept, text, stance, men
         sending = false;
         button.removeAttribute('aria-disabled');
         if (dirty) saveLater();
+        return !answer.isUnsure;
+    }
+
+    function forget() {
+        sessionStorage.removeItem(cupboard);
+        unanswered.forget();
+        dirty = false;
     }
 
     function clear() {
-        sessionStorage.removeItem(cupboard);
-        dirty = false;
+        forget();
         said = null;
         carried = [];
         known.clear();
@@ -276,7 +249,7 @@ export function compose(root, owner, { place, key, most, kept, text, stance, men
     function typed() {
         frame = 0;
         tally();
-        if (box.textLength <= most && !pressed) tell();
+        if (box.textLength <= most && !unanswered.kept) tell();
         changed();
         askLater();
         if (performance.now() - told > 2000) {
@@ -319,13 +292,19 @@ export function compose(root, owner, { place, key, most, kept, text, stance, men
     if (choice) on(choice, 'change', changed);
     on(window, 'pagehide', () => { settle(); save(); });
 
-    root.leave = () => { settle(); stopped = true; line.back.delete(again); saveLater.stop(); askLater.stop(); listening.abort(); };
+    root.leave = () => {
+        settle();
+        stopped = true;
+        line.back.delete(soon);
+        for (const waiting of [unanswered, saveLater, askLater]) waiting.stop();
+        listening.abort();
+    };
 
     return {
         /** Something beside the text has changed (an answer, a quote); the person pressed for it, so the focus may come. */
-        touch(cited) { citing = cited; if (pressed && !sending) giveUp(); changed(); box.focus(); },
+        touch(cited) { citing = cited; if (unanswered.kept && !sending) giveUp(); changed(); box.focus(); },
         focus() { box.focus(); },
-        forget() { cancelAnimationFrame(frame); frame = 0; sessionStorage.removeItem(cupboard); dirty = false; },
+        forget() { cancelAnimationFrame(frame); frame = 0; forget(); },
         stop: root.leave,
     };
 }

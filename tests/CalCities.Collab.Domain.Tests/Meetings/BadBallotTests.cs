@@ -13,6 +13,8 @@ public sealed class BadBallotTests
 {
     private static readonly FakeMeeting Closed = VoteOpen.AllVote(1, 1, [.. Seated.Select(person => (person, Choice.No))]).Do(Chair, new MeetingCommand.CloseVote(1));
 
+    private static readonly FakeMeeting VotedNo = VoteOpen.Do(Ana, Votes(Ana, Choice.No));
+
     private static readonly ImmutableArray<(string Name, FakeMeeting Meeting, Actor.Person By, MeetingCommand.Cast Ballot, Refusal Why)> Cases =
     [
         ("before the vote is opened", Debated, Ana, Votes(Ana, Choice.Yes), MeetingRefusals.NoSuchVote),
@@ -20,6 +22,9 @@ public sealed class BadBallotTests
         ("in a vote that was voided", VoteOpen.Do(Chair, new MeetingCommand.VoidVote(1, "Read wrongly")), Ana, Votes(Ana, Choice.Yes), MeetingRefusals.NoSuchVote),
         ("for a motion that is no longer pending", Closed.Do(Ana, Moves(Ana, MotionKind.Main)).Do(Ben, new MeetingCommand.SecondMotion(2, Ben.Member)).Do(Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall)), Ana, Votes(Ana, Choice.Yes), MeetingRefusals.NoSuchVote),
         ("under words that have changed", VoteOpen, Ana, Votes(Ana, Choice.Yes, wording: 2), MeetingRefusals.WordingChanged),
+        ("late, after another choice", VotedNo, Ana, Votes(Ana, Choice.Yes) with { OnlyIfFirst = true }, MeetingRefusals.BallotStands),
+        ("late, after the same choice", VotedNo, Ana, Votes(Ana, Choice.No) with { OnlyIfFirst = true }, MeetingRefusals.BallotStands),
+        ("late, for another's seat", VotedNo, Ben, Votes(Ana, Choice.No) with { OnlyIfFirst = true }, MeetingRefusals.NotYourSeat),
         ("by a member who is recused", VoteOpen.Do(Ana, new MeetingCommand.Recuse(Ana.Member, 4, "Owns a landfill")), Ana, Votes(Ana, Choice.Yes), MeetingRefusals.SeatRecused),
         ("by a member who has stepped out", VoteOpen.Do(Ana, new MeetingCommand.StepOut(Ana.Member)), Ana, Votes(Ana, Choice.Yes), MeetingRefusals.NotPresent),
         ("by a member who has left", VoteOpen.Do(Ana, new MeetingCommand.Leave(Ana.Member)), Ana, Votes(Ana, Choice.Yes), MeetingRefusals.NotPresent),

@@ -18,6 +18,9 @@ internal static class BallotRules
             return MeetingRefusals.SeatHasVoted;
         if (session.Top!.Wording != c.Wording)
             return MeetingRefusals.WordingChanged;
+        // Whatever the ballot says: the answer must not tell a hidden choice.
+        if (c.OnlyIfFirst && vote.HasBallot(c.Seat))
+            return MeetingRefusals.BallotStands;
         if (vote.Ballots.TryGetValue(c.Seat.Value, out var cast) && cast == c.Choice && !MakesItTheirOwn(turn, vote, c.Seat))
             return Decision<MeetingEvent>.Accept();
         if (Teller.OnlyBreaksTies(session, vote, turn.Roll.Find(c.Seat)!) && !Teller.IsTied(session, vote))

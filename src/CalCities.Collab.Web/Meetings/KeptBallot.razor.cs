@@ -1,0 +1,117 @@
+using System.Text.Json;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Threads;
+using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// Where a member's own ballot comes in from the browser: at the press, and again until it is answered. It names its vote and wording,
+/// and only right after the press may it take the place of another.
+/// </summary>
+public sealed partial class KeptBallot : ComponentBase, IAsyncDisposable
+{
+    private const string TooLate = "It waited for more than half an hour. If the vote is still open, press your choice again.";
+    private const string OtherSeat = "You no longer sit in that seat.";
+
+    private ElementReference root;
+    private DotNetObjectReference<KeptBallot>? self;
+    private IJSObjectReference? module, browser;
+    private bool isGone;
+
+    /// <summary>The last vote in which a ballot from here was recorded: the room shows it a moment later.</summary>
+    private int castIn;
+
+    /// <summary>The ballot that was refused last, and the meeting's last vote at that time.</summary>
+    private (MeetingCommand.Cast Ballot, string Why, int During)? refused;
+
+    [Parameter, EditorRequired] public required Room Room { get; set; }
+
+    [Inject] private IJSRuntime Script { get; set; } = null!;
+
+    private string? Missed => refused is var (ballot, why, _)
+        ? $"Your “{MeetingWords.Of(ballot.Choice)}” on vote {ballot.Vote} was not recorded. {why}"
+        : null;
+
+    /// <summary>True when it is answered, with yes or no. The moment is "fresh", "again" or "late", as unanswered.js has them.</summary>
+    [JSInvokable]
+    public async Task<bool> Cast(string? id, string body, string? moment)
+    {
+        var ballot = JsonSerializer.Deserialize<MeetingCommand.Cast>(body, Kinds.Json) ?? throw new JsonException("It is no ballot.");
+        var mayChange = moment == "fresh" && (castIn == ballot.Vote || StandingFor(ballot) is not null);
+        var outcome = Against(ballot, moment) is { } against
+            ? new Outcome.Refused(new("NotSent", against))
+            : await Room.Execute(new(id ?? ""), ballot with { OnlyIfFirst = !mayChange });
+        if (outcome is Outcome.Unknown)
+            return false;
+        if (outcome is Outcome.Recorded)
+            castIn = ballot.Vote;
+        // An id that is taken is that of this very press: a change that was recorded, and whose answer was lost.
+        refused = outcome is Outcome.Refused { Refusal: var refusal } && refusal != KernelRefusals.CommandIdReused
+            ? (ballot, refusal.Sentence, Room.Session!.Votes.LastVote)
+            : null;
+        ForgetWhatIsSettled();
+        StateHasChanged();
+        return true;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        isGone = true;
+        try
+        {
+            if (browser is not null)
+            {
+                await browser.InvokeVoidAsync("stop");
+                await browser.DisposeAsync();
+            }
+
+            if (module is not null)
+                await module.DisposeAsync();
+        }
+        catch (JSDisconnectedException)
+        {
+            // The browser has gone, with what it keeps.
+        }
+
+        self?.Dispose();
+    }
+
+    protected override void OnParametersSet() => ForgetWhatIsSettled();
+
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (!firstRender)
+            return;
+        try
+        {
+            self = DotNetObjectReference.Create(this);
+            var whose = new { member = Room.Me.Value, topic = Room.View.Meeting.Stream.ToString() };
+            if (await PageScript.Begin(Script, "./ballot.js", "keep", () => isGone, root, self, whose) is not var (begunIn, begun))
+                return;
+            (module, browser) = (begunIn, begun);
+            if (isGone)
+                await DisposeAsync();
+        }
+        catch (Exception lost) when (lost is JSException or JSDisconnectedException or ObjectDisposedException)
+        {
+            // The page went, or the script could not be loaded: the ballot's buttons work without it.
+        }
+    }
+
+    /// <summary>Nothing is missed where the seat's ballot says the same, and a refusal is nothing to the next vote.</summary>
+    private void ForgetWhatIsSettled()
+    {
+        if (refused is var (ballot, _, during) && (during != Room.Session!.Votes.LastVote || StandingFor(ballot)?.Choice == ballot.Choice))
+            refused = null;
+    }
+
+    private Ballot? StandingFor(MeetingCommand.Cast ballot) => Room.View.BallotOf(ballot.Vote, ballot.Seat);
+
+    /// <summary>A clerk may cast for any seat: what they pressed as a member is not entered for whoever has their seat by now.</summary>
+    private string? Against(MeetingCommand.Cast ballot, string? moment) =>
+        moment == "late" ? TooLate
+        : Room.IsClerk && Room.Session!.Roll.SeatOf(Room.Me)?.Holder != ballot.Seat ? OtherSeat
+        : null;
+}

@@ -1,0 +1,87 @@
+// What a page asks of the hub through its circuit. A post or a ballot is kept in the tab until it is answered, over reloads too.
+
+// While the connection is away a call would wait for ever, and so would one whose answer was lost with it.
+export const line = { isDown: false, pending: new Set(), back: new Set() };
+document.getElementById('components-reconnect-modal')?.addEventListener('components-reconnect-state-changed', ({ detail: { state } }) => {
+    line.isDown = state !== 'hide';
+    if (line.isDown) for (const fail of line.pending) fail(new Error('The connection was lost.'));
+    else for (const act of line.back) act();
+});
+
+export function call(owner, method, ...args) {
+    return new Promise((done, fail) => {
+        if (line.isDown) return fail(new Error('There is no connection.'));
+        // The hub itself tries for half a minute before it says that it can't tell.
+        const timer = setTimeout(() => fail(new Error('No answer.')), 45_000);
+        line.pending.add(fail);
+        owner.invokeMethodAsync(method, ...args).then(done, fail).finally(() => { clearTimeout(timer); line.pending.delete(fail); });
+    });
+}
+
+export const after = (delay, act) => {
+    let timer;
+    return Object.assign(() => { clearTimeout(timer); timer = setTimeout(act, delay); }, { stop: () => clearTimeout(timer) });
+};
+
+// What got no answer is sent again so often, and as long as a page tries to connect; later its sender would not expect it.
+export const resendEvery = 5000;
+const resendFor = 30 * 60_000;
+
+// shell.js knows it too: signing out forgets all that is kept.
+const prefix = 'unanswered ';
+const names = () => Object.keys(sessionStorage).filter(name => name.startsWith(prefix));
+
+/** Whether something of this member's waits at a place that begins so. */
+export const waitsBelow = (member, place) => names().some(name => name.startsWith(`${prefix}${member} ${place}`));
+
+/**
+ * Keeps the last command that a member pressed at one place. `send(command, moment)` resolves to true when it is answered, with yes or no.
+ * The moment is 'fresh' right after the press, 'again' for any later try, and 'late' when it is to be given up.
+ */
+export function keeper(member, place, send) {
+    // Whoever had this tab before: nothing of theirs is sent by, or left to, another.
+    for (const other of names()) if (!other.startsWith(`${prefix}${member} `)) sessionStorage.removeItem(other);
+    const name = `${prefix}${member} ${place}`;
+    const later = after(resendEvery, deliver);
+    let kept = JSON.parse(sessionStorage.getItem(name)), isUntried = false, isSending = false, isStopped = false;
+
+    async function deliver() {
+        if (!kept || isSending || isStopped) return;
+        const sent = kept, age = Math.abs(Date.now() - sent.at);
+        const moment = age > resendFor ? 'late' : isUntried && age < resendEvery ? 'fresh' : 'again';
+        [isUntried, isSending] = [false, true];
+        const isAnswered = await send(sent.command, moment).catch(() => false);
+        isSending = false;
+        if (isStopped) return;
+        if (kept !== sent) deliver();
+        else if (isAnswered) forget();
+        else later();
+    }
+
+    /** Sends what is kept, now and whenever the connection is back. */
+    function resume() {
+        line.back.add(deliver);
+        deliver();
+    }
+
+    function forget() {
+        kept = null;
+        sessionStorage.removeItem(name);
+    }
+
+    return {
+        get kept() { return kept?.command; },
+        press(command) {
+            [kept, isUntried] = [{ command, at: Date.now() }, true];
+            try {
+                sessionStorage.setItem(name, JSON.stringify(kept));
+            } catch {
+                sessionStorage.removeItem(name);   // the store is full: this one is kept as long as the page, and no earlier one for it
+            }
+            resume();
+        },
+        resume,
+        forget,
+        stop() { isStopped = true; later.stop(); line.back.delete(deliver); },
+    };
+}

@@ -1,0 +1,154 @@
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+using Microsoft.Playwright;
+using static CalCities.Collab.OnPage;
+using static CalCities.Collab.SmallCommittee;
+
+namespace CalCities.Collab;
+
+/// <summary>A ballot that got no answer is cast later as it was pressed, or the page says that it was not recorded.</summary>
+[Long]
+public sealed class KeptBallotTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
+{
+    private static readonly MemberId Member = SmallCommittee.Members[0];
+
+    [Fact]
+    public async Task The_last_press_before_a_reload_is_cast_once_and_can_be_changed()
+    {
+        await using var committee = await Found(hub.Address);
+        await using var phone = await AtTheBallot(committee, hub.Address);
+
+        await PressUnanswered(phone, "Abstain");
+        await PressUnanswered(phone, "Yes");
+        await Look(phone, "ballot-unanswered");
+        await phone.Page.ReloadAsync();
+
+        await Assertions.Expect(Receipt(phone)).ToContainTextAsync("Recorded: Yes.");
+        await NothingIsKept(phone);
+        await Press(phone, "No");
+        await Assertions.Expect(Receipt(phone)).ToContainTextAsync("Recorded: No.");
+        await Assertions.Expect(Receipt(phone)).ToBeVisibleAsync();
+        Assert.Equal([Voted(Choice.Yes), Voted(Choice.No)], await committee.News());
+        await phone.Leave();
+    }
+
+    [Fact]
+    public async Task It_never_takes_the_place_of_a_choice_made_elsewhere_since()
+    {
+        await using var committee = await Found(hub.Address);
+        await using var phone = await AtTheBallot(committee, hub.Address);
+
+        await PressUnanswered(phone, "Yes");
+        await committee.Do(new MeetingCommand.Cast(1, Member, Choice.No, 1), Member.Value);
+        await phone.Page.ReloadAsync();
+
+        await Assertions.Expect(Part(phone, "Vote")).ToContainTextAsync("Your “Yes” on vote 1 was not recorded. Your seat already has");
+        await Look(phone, "ballot-missed");
+        Assert.Equal([Voted(Choice.No)], await committee.News());
+        await Press(phone, "Yes");
+        await Assertions.Expect(Receipt(phone)).ToContainTextAsync("Recorded: Yes.");
+        await Assertions.Expect(Part(phone, "Vote")).Not.ToContainTextAsync("was not recorded");
+        await phone.Leave();
+    }
+
+    [Fact]
+    public async Task It_is_not_cast_in_the_next_vote()
+    {
+        await using var committee = await Found(hub.Address);
+        await using var phone = await AtTheBallot(committee, hub.Address);
+
+        await PressUnanswered(phone, "Yes");
+        await committee.Do(new MeetingCommand.VoidVote(1, "Read wrongly"));
+        await committee.Do(new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
+        await committee.News();
+        await Assertions.Expect(Part(phone, "Vote")).ToContainTextAsync("Vote 2:");
+        await Assertions.Expect(Receipt(phone)).ToBeVisibleAsync();
+        await SetLine(phone, isDown: false);
+
+        await Assertions.Expect(Part(phone, "Vote")).ToContainTextAsync("Your “Yes” on vote 1 was not recorded. That vote is no longer");
+        await Assertions.Expect(Receipt(phone)).ToHaveTextAsync("Not recorded yet.");
+        Assert.Empty(await committee.News());
+        await phone.Leave();
+    }
+
+    [Fact]
+    public async Task It_is_neither_cast_by_nor_left_to_the_next_person_on_that_tab()
+    {
+        await using var committee = await Found(hub.Address);
+        await using var phone = await AtTheBallot(committee, hub.Address);
+
+        await PressUnanswered(phone, "Yes");
+        await phone.SignIn(Clerk, $"/meetings/{committee.Meeting}");
+        await NothingIsKept(phone);
+        await phone.SignIn(Member.Value, $"/meetings/{committee.Meeting}");
+        await PressUnanswered(phone, "Yes");
+        await phone.Page.Locator("button.me").ClickAsync();
+        await Press(phone, "Sign out");
+        await phone.Page.WaitForURLAsync("**/signin");
+        await NothingIsKept(phone);
+
+        Assert.Empty(await committee.News());
+        await phone.Leave();
+    }
+
+    [Fact]
+    public async Task A_ballot_pressed_while_the_host_is_dead_is_cast_when_it_is_back()
+    {
+        await using var database = await HubDatabase.ForDemonstration();
+        await using var host = await HostProcess.Start(database, DemonstrationHub.Settings);
+        await using var committee = await Found(host.Address);
+        await using var phone = await AtTheBallot(committee, host.Address);
+        phone.Forgive("console:");   // Blazor tells the console that its line was cut
+
+        await host.Kill();
+        await Press(phone, "No");
+        await Assertions.Expect(Part(phone, "Vote")).ToContainTextAsync("No is not confirmed yet");
+        await host.Start();
+
+        await Assertions.Expect(Receipt(phone)).ToContainTextAsync("Recorded: No.", new() { Timeout = 60_000 });
+        await NothingIsKept(phone);
+        await phone.Leave();
+    }
+
+    private static MeetingEvent.Voted Voted(Choice choice) => new(1, Member, choice) { HasBlindReceipt = true };
+
+    private static ILocator Receipt(Visitor visitor) => Part(visitor, "Vote").Locator(".receipt");
+
+    private static Task<IJSHandle> ScriptIsThere(Visitor visitor) =>
+        visitor.Page.WaitForFunctionAsync("() => !!document.querySelector('.kept-ballot')?.leave");
+
+    private static Task<IJSHandle> NothingIsKept(Visitor visitor) =>
+        visitor.Page.WaitForFunctionAsync("() => !Object.keys(sessionStorage).some(name => name.startsWith('unanswered'))");
+
+    private static async Task SetLine(Visitor visitor, bool isDown) =>
+        await visitor.Page.EvaluateAsync("async isDown => { (await import('./unanswered.js')).line.isDown = isDown; }", isDown);
+
+    private static async Task PressUnanswered(Visitor visitor, string choice)
+    {
+        await ScriptIsThere(visitor);
+        await SetLine(visitor, isDown: true);
+        await Press(visitor, choice);
+        await Assertions.Expect(visitor.Page.GetByText($"{choice} is not confirmed yet")).ToBeVisibleAsync();
+    }
+
+    private static async Task Look(Visitor visitor, string name)
+    {
+        foreach (var width in new[] { 1400, 390 })
+        {
+            await visitor.See(new(width));
+            await visitor.Picture($"{name}-{width}");
+        }
+
+        Assert.Empty(await visitor.SeriousBarriers());
+    }
+
+    private async Task<Visitor> AtTheBallot(SmallCommittee committee, Uri host)
+    {
+        await committee.Meet(Moment.RollCall);
+        var phone = await chromium.Visit(host, new(390, 844));
+        await phone.SignIn(Member.Value, $"/meetings/{committee.Meeting}");
+        await ScriptIsThere(phone);
+        return phone;
+    }
+}
