@@ -6,7 +6,10 @@ public static class California
     /// <summary>An earlier date is a slip, such as a year typed with two digits.</summary>
     public static readonly DateOnly Statehood = new(1850, 9, 9);
 
-    private static readonly TimeZoneInfo Zone = TimeZoneInfo.FindSystemTimeZoneById("America/Los_Angeles");
+    // Without the system's Unicode tables, Windows knows the zone by its own name alone.
+    private static readonly TimeZoneInfo Zone = TimeZoneInfo.TryFindSystemTimeZoneById("America/Los_Angeles", out var zone)
+        ? zone
+        : TimeZoneInfo.FindSystemTimeZoneById("Pacific Standard Time");
 
     /// <summary>What clocks there show at an instant.</summary>
     public static DateTime Local(DateTimeOffset instant) => TimeZoneInfo.ConvertTime(instant, Zone).DateTime;
