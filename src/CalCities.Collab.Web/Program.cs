@@ -16,23 +16,12 @@ using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Records;
 using CalCities.Collab.Rosters;
-using CalCities.Collab.Security;
+using CalCities.Collab.Settings;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
+using CalCities.Collab.Telemetry;
 
-if (await ProgramCommands.Run(args) is { } code)
-    return code;
-
-try
-{
-    await HostLife.Run(exchange => Build(args, exchange));
-    return 0;
-}
-catch (Exception refusal) when (refusal is StartRefusedException or HubDatabaseException)
-{
-    await Console.Error.WriteLineAsync(refusal.Message);
-    return 1;
-}
+return await ProgramCommands.Run(args, settings => HostLife.Run(exchange => Build(settings, exchange)));
 
 internal sealed partial class Program
 {
@@ -41,6 +30,7 @@ internal sealed partial class Program
     {
         // The program's own files lie beside it; data lies below the folder one calls from.
         var builder = WebApplication.CreateBuilder(new WebApplicationOptions { Args = args, ContentRootPath = AppContext.BaseDirectory });
+        builder.AddSettings(args);        // a wrong value starts nothing
         builder.AddEventLog();            // PostgreSQL or SQLite, by the connection string
         builder.AddCluster();             // an Orleans silo in this process
         builder.AddCatchingUp();          // lists show the whole log before anyone is answered
@@ -58,6 +48,8 @@ internal sealed partial class Program
         builder.AddFeeds();               // calendars, Atom and events by secret addresses
         builder.AddPapers();              // fonts for what is written as PDF
         builder.AddPages();
+        builder.AddHealth();
+        builder.AddTelemetry();           // the log's form, and metrics where a collector is named
         exchange?.Invoke(builder.Services);
 
         var app = builder.Build();

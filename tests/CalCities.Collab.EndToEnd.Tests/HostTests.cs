@@ -25,13 +25,15 @@ public sealed class HostTests
         }
 
         Assert.Equal(0, await host.Stop());
+        Assert.Matches(@"(?m)^\d{4}-\d\d-\d\dT[\d:.]{12}Z info: \S+ Now listening on: http", host.Output);
+        Assert.DoesNotMatch("(?m)^ |ServerGC|XML encryptor|mapped explicitly", host.Output);
     }
 
     [Fact]
     public async Task A_second_process_on_the_same_SQLite_file_is_refused_with_a_sentence_and_the_first_goes_on()
     {
         await using var database = HubDatabase.OnSqlite();
-        await using var first = await HostProcess.Start(database);
+        await using var first = await HostProcess.Start(database, "--Logs:Format=json");
 
         var (code, output, errors) = await HostProcess.RunToEnd(first.Folder, "--urls", "http://127.0.0.1:0", $"--ConnectionStrings:Hub={database.ConnectionString}");
 
@@ -40,6 +42,8 @@ public sealed class HostTests
         Assert.Matches(@"\A[^\n]*collab\.db[^\n]*\n\z", errors);
         using var answer = await Http.GetAsync(new Uri(first.Address, "/health/ready"), Cancel);
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        var logged = JsonSerializer.Deserialize<JsonElement>(first.Output.Split('\n').First(line => line.StartsWith('{')));
+        Assert.Equal(TimeSpan.Zero, logged.GetProperty("Timestamp").GetDateTimeOffset().Offset);
     }
 
     [Fact]
@@ -87,7 +91,7 @@ public sealed class HostTests
         var (code, output, errors) = await HostProcess.RunToEnd(place.Folder, typed.Split(' '));
 
         Assert.Equal(wanted, code);
-        Assert.Contains("Use: [command]", wanted == 0 ? output : errors, StringComparison.Ordinal);
+        Assert.Contains("Usage:\n  collab ", wanted == 0 ? output : errors, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(place.Folder));
     }
 

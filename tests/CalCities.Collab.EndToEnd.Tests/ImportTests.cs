@@ -161,7 +161,8 @@ public sealed class ImportTests : IDisposable
         foreach (var wrong in new string[][] { ["import"], ["import", "--all"], ["import", "a", "b"] })
         {
             (code, output, errors) = await HostProcess.RunToEnd(folder, wrong);
-            Assert.Equal((2, "", "Use: import <folder or zip of the Legislature's extract> [--ConnectionStrings:Hub=<database>]\n"), (code, output, errors));
+            Assert.Equal((2, ""), (code, output));
+            Assert.Contains("collab import <folder-or-zip>", errors, StringComparison.Ordinal);
         }
     }
 

@@ -1,105 +1,118 @@
+using System.CommandLine;
+using System.CommandLine.Help;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Security;
+using CalCities.Collab.Settings;
 
 namespace CalCities.Collab.Admin;
 
-/// <summary>The program's own commands: each does one thing with the database that the settings name, and ends. Its last line is its summary as JSON.</summary>
-public static class ProgramCommands
+/// <summary>The command line. Exit codes: 0 done; 1 refused, or a fault found; 2 wrong use, and nothing was started.</summary>
+internal static class ProgramCommands
 {
-    private const string Usage =
-        """
-        Use: [command] [--Setting=value ...]
+    private const int WrongUse = 2;
 
-          (no command)     start the hub
-          import PATH      bring in a folder or zip of the Legislature's extract
-          verify           check the log and the lists made of it
-          backup FILE      write the whole database to a new file
-          restore FILE     put such a file into an empty database
-          --help           show this text
+    private const string About =
+        "CalCities Collab. Without a command it starts the hub.\n" +
+        "Settings may follow any command, as --Name=value: --urls=http://localhost:5080. “collab settings” lists them.";
 
-        Settings come after the command: --urls=http://localhost:5080, --ConnectionStrings:Hub=<database>. README.md lists them all.
-        """;
-
-    /// <summary>Settings without a section. Any other "--word value" is more likely a command with dashes before it.</summary>
-    private static readonly string[] PlainSettings =
-        ["urls", "AllowedHosts", "environment", "applicationName", "contentRoot", "webroot", "http_ports", "https_ports", "https_port"];
-
-    private static readonly ProgramCommand[] All =
-    [
-        new("import", "<folder or zip of the Legislature's extract>", ImportCommand.Run),
-        new("verify", null, (builder, _) => KeepingCommands.Verify(builder)),
-        new("backup", "<new file>", KeepingCommands.BackUp),
-        new("restore", "<file that backup made>", KeepingCommands.Restore),
-    ];
-
-    /// <summary>Runs the command that the arguments begin with. 0: done; 1: refused input, no database, or a fault found; 2: wrong use; null: they begin with none, so a host is meant.</summary>
-    public static async Task<int?> Run(string[] args)
+    /// <param name="serve">Runs the hub with these settings until it is told to stop.</param>
+    public static async Task<int> Run(string[] args, Func<string[], Task> serve)
     {
-        if (args is ["help", ..] || args.Any(argument => argument is "--help" or "-h" or "-?" or "/?"))
+        if (args is ["complete", var line])
+            return await Print(Completions(line));
+        var (words, settings) = Arguments.Split(args is ["help", .. var rest] ? [.. rest, "--help"] : args);
+        var parsed = Tree(settings, serve).Parse(words, new() { ResponseFileTokenReplacer = null });
+        var invocation = new InvocationConfiguration { EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null };
+        if (parsed.Errors.Count > 0 || parsed.Tokens.Any(IsNoPath))
         {
-            await Console.Out.WriteLineAsync(Usage);
-            return 0;
-        }
-        if (All.FirstOrDefault(command => command.Name == args.FirstOrDefault()) is { } asked)
-            return await Run(asked, args[1..]);
-        if (FirstUnknown(args) is not { } unknown)
-            return null;
-        await Console.Error.WriteLineAsync($"“{unknown}” is not understood here, so nothing was started.\n{Usage}");
-        return 2;
-    }
-
-    /// <summary>The first argument that is neither a setting nor a setting's value; null where all are.</summary>
-    internal static string? FirstUnknown(string[] args)
-    {
-        for (var at = 0; at < args.Length; at++)
-        {
-            var parts = (IsSetting(args[at]) ? args[at][2..] : args[at].TrimStart('/')).Split('=', 2);
-            var name = parts[0];
-            if (name is "" or ['-', ..] || All.Any(command => command.Name == name))
-                return args[at];
-            if (parts.Length == 2)
-                continue;
-            var isKnown = name.Contains(':', StringComparison.Ordinal) || PlainSettings.Contains(name, StringComparer.OrdinalIgnoreCase);
-            var takesNext = args[at] != name && at + 1 < args.Length && !IsSetting(args[at + 1]);
-            if (!isKnown || !takesNext)
-                return args[at];
-            at++;
-        }
-        return null;
-    }
-
-    private static async Task<int> Run(ProgramCommand command, string[] args)
-    {
-        var given = command.Takes is null ? 0 : 1;
-        if (args.Length < given || args.Take(given).Any(path => path.Length == 0 || IsSetting(path))
-            || FirstUnknown(args[given..]) is not null)
-        {
-            await Console.Error.WriteLineAsync($"Use: {command.Name} {command.Takes}{(given > 0 ? " " : "")}[--ConnectionStrings:Hub=<database>]");
-            return 2;
+            await Console.Error.WriteLineAsync($"“{string.Join(' ', words)}” is incomplete or not understood, so nothing was started.\n");
+            invocation.Output = Console.Error;
+            var asked = parsed.CommandResult.Command;
+            await Tree([], serve).Parse(asked.Parents.Any() ? [asked.Name, "--help"] : ["--help"]).InvokeAsync(invocation);
+            return WrongUse;
         }
 
         try
         {
-            var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { Args = args[given..], ContentRootPath = AppContext.BaseDirectory });
-            // What it prints is for people and programs; what goes wrong inside goes to the other stream.
-            builder.Logging.ClearProviders().AddConsole(console => console.LogToStandardErrorThreshold = LogLevel.Trace);
-            builder.Services.PostConfigure<LoggerFilterOptions>(filter =>
-            {
-                filter.Rules.Clear();
-                filter.MinLevel = LogLevel.Error;
-                // A silo that ends tells of messages that it no longer passes on; what fails is told by the command itself.
-                filter.Rules.Add(new LoggerFilterRule(null, "Orleans", LogLevel.Critical, null));
-            });
-            return await command.Work(builder, args.FirstOrDefault() ?? "");
+            return await parsed.InvokeAsync(invocation);
         }
-        catch (Exception refusal) when (refusal is HubDatabaseException or ArchiveException)
+        catch (Exception refusal) when (refusal is StartRefusedException or HubDatabaseException or ArchiveException)
         {
             await Console.Error.WriteLineAsync(refusal.Message);
             return 1;
         }
     }
 
-    private static bool IsSetting(string argument) => argument.StartsWith("--", StringComparison.Ordinal);
+    /// <summary>What could stand where this line ends, for a shell.</summary>
+    internal static IEnumerable<string> Completions(string line)
+    {
+        var begun = line[(line.LastIndexOf(' ') + 1)..];
+        var words = Tree([], _ => Task.CompletedTask).Parse(line).GetCompletions(line.Length).Select(found => found.Label);
+        var settings = HubSettings.All.Select(setting => $"--{setting.Name}=");
+        return words.Concat(settings).Where(word => word.StartsWith(begun, StringComparison.OrdinalIgnoreCase))
+            .Where(word => char.IsLetter(word[0]) || begun.StartsWith("--", StringComparison.Ordinal));
+    }
 
-    /// <summary>A command, what it takes (null: nothing but settings), and what it does with that.</summary>
-    private sealed record ProgramCommand(string Name, string? Takes, Func<HostApplicationBuilder, string, Task<int>> Work);
+    private static Command Tree(string[] settings, Func<string[], Task> serve)
+    {
+        var mailTo = new Option<string>("--mail-to") { Description = "Also send a test email to this address.", HelpName = "address" };
+        var root = new Command("collab", About)
+        {
+            new HelpOption(),
+            new VersionOption(),
+            Does(new("serve", "Start the hub."), _ => Serve()),
+            Does(new("check", "Show the settings, and try database, disk, clock, email and proxy.") { mailTo },
+                parsed => CheckCommand.Run(settings, parsed.GetValue(mailTo))),
+            Does(new("settings", "List all settings, as a file to fill in."), _ => Print(SettingsText.Ini())),
+            Takes("import", "Import the Legislature’s extract.", "folder-or-zip", ImportCommand.Run),
+            Does(new("verify", "Check the log and the lists made of it."), _ => KeepingCommands.Verify(Quiet(settings))),
+            Takes("backup", "Write the whole database to a new file.", "new-file", KeepingCommands.BackUp),
+            Takes("restore", "Put a backup into an empty database.", "backup-file", KeepingCommands.Restore),
+        };
+        return Does(root, _ => Serve());
+
+        async Task<int> Serve()
+        {
+            await serve(settings);
+            return 0;
+        }
+
+        Command Takes(string name, string does, string what, Func<HostApplicationBuilder, string, Task<int>> work)
+        {
+            var path = new Argument<string>(what);
+            return Does(new(name, does) { path }, parsed => work(Quiet(settings), parsed.GetRequiredValue(path)));
+        }
+    }
+
+    private static Command Does(Command command, Func<ParseResult, Task<int>> work)
+    {
+        command.SetAction(work);
+        return command;
+    }
+
+    /// <summary>“backup --all” is a slip, not the name of a file.</summary>
+    private static bool IsNoPath(System.CommandLine.Parsing.Token token) =>
+        token is { Type: System.CommandLine.Parsing.TokenType.Argument, Value: "" or ['-', ..] };
+
+    /// <summary>What a command prints is for people and programs; what goes wrong inside goes to the other stream.</summary>
+    private static HostApplicationBuilder Quiet(string[] settings)
+    {
+        var builder = Arguments.Builder(settings);
+        builder.AddSettings(settings);
+        builder.Logging.ClearProviders().AddConsole(console => console.LogToStandardErrorThreshold = LogLevel.Trace);
+        builder.Services.PostConfigure<LoggerFilterOptions>(filter =>
+        {
+            filter.Rules.Clear();
+            filter.MinLevel = LogLevel.Error;
+            // A silo that ends tells of messages that it no longer passes on; what fails is told by the command itself.
+            filter.Rules.Add(new LoggerFilterRule(null, "Orleans", LogLevel.Critical, null));
+        });
+        return builder;
+    }
+
+    private static async Task<int> Print(IEnumerable<string> lines)
+    {
+        await Console.Out.WriteLineAsync(string.Join(Environment.NewLine, lines));
+        return 0;
+    }
 }

@@ -9,20 +9,22 @@ internal sealed class MailLinks(IConfiguration settings, IServer server)
 {
     public const string Missing =
         "Notices and digests are not being mailed: the hub does not know its own address. " +
-        "Set Mail:Links to the one that members open, such as https://hub.example.org.";
+        "Set Hub:Address to the one that members open, such as https://hub.example.org.";
 
     /// <summary>"https://hub.example.org"; null where it can't be known.</summary>
     public string? Origin => From(settings, server.Features.Get<IServerAddressesFeature>()?.Addresses ?? []);
 
     /// <summary>What whoever runs the hub is told of it.</summary>
     public string Sentence =>
-        Origin is { } origin ? $"Links in notices and digests begin with {origin} (Mail:Links changes that)." : Missing;
+        Origin is { } origin ? $"Links in notices and digests begin with {origin} (Hub:Address changes that)." : Missing;
 
-    /// <summary>Mail:Links; else the first public name in AllowedHosts; else, for a hub on this computer only, where it listens.</summary>
+    /// <summary>Mail:Links; Hub:Address; the first public name in AllowedHosts; for a local hub, where it listens.</summary>
     internal static string? From(IConfiguration settings, IEnumerable<string> listening)
     {
         if (settings["Mail:Links"]?.Trim().TrimEnd('/') is { Length: > 0 } given)
             return given.Contains("://", StringComparison.Ordinal) ? given : $"https://{given}";
+        if (Addresses.Public(settings) is { } open)
+            return open.GetLeftPart(UriPartial.Authority);
         if (listening.OrderByDescending(address => address.StartsWith("https:", StringComparison.Ordinal)).FirstOrDefault() is not { } own)
             return null;
 

@@ -1,5 +1,6 @@
 using System.Net;
 using CalCities.Collab.Demo;
+using CalCities.Collab.Settings;
 
 namespace CalCities.Collab.Security;
 
@@ -20,9 +21,12 @@ internal static class Addresses
         .. settings.GetSection("Kestrel:Endpoints").GetChildren().Select(endpoint => endpoint["Url"] ?? "").Where(url => url.Length > 0),
     ];
 
-    /// <summary>The names that browsers may call the hub by: AllowedHosts, else this computer's own.</summary>
+    /// <summary>The address that members open; null where the settings name none.</summary>
+    public static Uri? Public(IConfiguration settings) => HubSettings.Address.In(settings) is { } address ? new(address) : null;
+
+    /// <summary>The names that browsers may call the hub by: its public one, AllowedHosts, and this computer's own.</summary>
     public static string[] Names(IConfiguration settings) =>
-        Split(settings["AllowedHosts"]) is { Length: > 0 } names ? names : ["localhost", "127.0.0.1", "[::1]"];
+        [.. Split(Public(settings)?.IdnHost), .. Split(settings["AllowedHosts"]), "localhost", "127.0.0.1", "[::1]"];
 
     /// <summary>Refuses a demonstration that others could reach.</summary>
     /// <exception cref="StartRefusedException">An address is not loopback.</exception>

@@ -40,6 +40,7 @@ internal static class HubSecurity
     public static void UseSecurity(this WebApplication app)
     {
         app.UseForwardedHeaders();
+        app.UsePublicAddress();
         app.UseHsts();
         var demonstration = app.Services.GetRequiredService<Demonstration>().IsOn;
         app.Use((http, next) =>
@@ -54,7 +55,7 @@ internal static class HubSecurity
 
     private static string WhyRefused(HttpRequest request) => !request.IsHttps && request.Headers.Origin == $"https://{request.Host}"
         ? "The hub was not told that it is behind HTTPS, so it did not take this. Tell whoever runs it: " +
-          "the proxy must send X-Forwarded-Proto, and one on another machine must be named in Proxy:Networks."
+          "Hub:Address must be the address that you opened."
         : "This request came from another site, so the hub did not take it.";
 
     // When the response starts, so that neither a page (Blazor would set a weaker policy) nor an error's clean slate takes them away.

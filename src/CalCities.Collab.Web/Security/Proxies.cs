@@ -1,4 +1,5 @@
 using System.Net;
+using CalCities.Collab.Settings;
 using Microsoft.AspNetCore.HttpOverrides;
 using IPNetwork = System.Net.IPNetwork;
 
@@ -7,7 +8,6 @@ namespace CalCities.Collab.Security;
 /// <summary>Whose X-Forwarded-For, -Proto and -Host are believed: this computer's, and those that Proxy:Networks names.</summary>
 internal static class Proxies
 {
-    /// <exception cref="StartRefusedException">The setting holds what is neither an address nor a network.</exception>
     public static void AddProxies(this WebApplicationBuilder builder)
     {
         IPNetwork[] trusted = [Alone(IPAddress.Loopback), Alone(IPAddress.IPv6Loopback), .. Named(builder.Configuration)];
@@ -25,18 +25,27 @@ internal static class Proxies
     }
 
     /// <summary>The proxies that the settings name.</summary>
-    public static IPNetwork[] Named(IConfiguration settings) =>
-        [.. (settings["Proxy:Networks"] ?? "").Split([';', ',', ' '], StringSplitOptions.RemoveEmptyEntries).Select(Read)];
+    public static IPNetwork[] Named(IConfiguration settings) => [.. Form.Parts(settings["Proxy:Networks"]).Select(Read)];
 
-    private static IPNetwork Read(string written)
+    /// <summary>
+    /// A request under the hub's public name came by its public address, with that scheme and port: so forms work behind a proxy that
+    /// tells neither, or is not believed.
+    /// </summary>
+    public static void UsePublicAddress(this WebApplication app)
     {
-        if (IPNetwork.TryParse(written, out var network))
-            return network;
-        if (IPAddress.TryParse(written, out var address))
-            return Alone(address);
-        throw new StartRefusedException(
-            $"Proxy:Networks holds “{written}”. Write the proxy's address (10.0.0.5) or its network (10.0.0.0/24), several with “;”.");
+        if (Addresses.Public(app.Configuration) is not { } address)
+            return;
+        var host = address.IsDefaultPort ? new HostString(address.Host) : new HostString(address.Host, address.Port);
+        app.Use((http, next) =>
+        {
+            if (address.Host.Equals(http.Request.Host.Host, StringComparison.OrdinalIgnoreCase))
+                (http.Request.Scheme, http.Request.Host) = (address.Scheme, host);
+            return next(http);
+        });
     }
+
+    private static IPNetwork Read(string written) =>
+        IPNetwork.TryParse(written, out var network) ? network : Alone(IPAddress.Parse(written));
 
     private static IPNetwork Alone(IPAddress address) => new(address, 8 * address.GetAddressBytes().Length);
 }

@@ -15,6 +15,7 @@ public sealed class MailLinksTests
     [InlineData("AllowedHosts=hub.example", "http://[::]:80 https://[::]:443", "https://hub.example")]
     [InlineData("AllowedHosts=hub.example Mail:Links=https://hub.example:8443/", "http://localhost:5080", "https://hub.example:8443")]
     [InlineData("Mail:Links=hub.example", "http://localhost:5080", "https://hub.example")]
+    [InlineData("AllowedHosts=other.example Hub:Address=https://hub.example:8443/", "http://localhost:5080", "https://hub.example:8443")]
     [InlineData("AllowedHosts=*", "http://localhost:5080", null)]
     [InlineData("AllowedHosts=*.example;localhost", "http://localhost:5080", null)]
     [InlineData("Proxy:Networks=10.0.0.5", "http://[::]:8080", null)]

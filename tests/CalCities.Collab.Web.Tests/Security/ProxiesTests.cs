@@ -19,7 +19,7 @@ public sealed class ProxiesTests
         using var unnamed = await Proxy("127.0.0.8", "hub.example");
         using var refused = await unnamed.PostAsync(new Uri("/signout", UriKind.Relative), null);
         Assert.Equal(HttpStatusCode.Forbidden, refused.StatusCode);
-        Assert.Contains("Proxy:Networks", await refused.Text(), StringComparison.Ordinal);
+        Assert.Contains("Hub:Address", await refused.Text(), StringComparison.Ordinal);
 
         async Task<string> SentOnTo(string from, string name)
         {
@@ -40,11 +40,37 @@ public sealed class ProxiesTests
     }
 
     [Fact]
-    public void Proxies_are_named_by_address_or_network_and_anything_else_is_refused_by_the_settings_name()
+    public async Task Its_address_alone_lets_a_hub_take_forms_behind_any_proxy_and_answer_health_checks_under_any_name()
+    {
+        await using var host = await WholeHost.Start("--Hub:Address=https://hub.example:8443");
+        using var proxy = await host.Browser(null, IPAddress.Parse("127.0.0.8"));
+        proxy.DefaultRequestHeaders.Host = "hub.example";
+
+        using var sentOn = await proxy.Open("/me");
+        Assert.Equal("https://hub.example:8443", sentOn.Headers.Location!.GetLeftPart(UriPartial.Authority));
+        Assert.NotEqual(HttpStatusCode.Forbidden, await Posted("https://hub.example:8443"));
+        Assert.Equal(HttpStatusCode.Forbidden, await Posted("https://elsewhere.example"));
+        Assert.Equal([HttpStatusCode.OK, HttpStatusCode.BadRequest], [await Asked("/health/ready"), await Asked("/signin")]);
+
+        async Task<HttpStatusCode> Posted(string origin)
+        {
+            using var form = new HttpRequestMessage(HttpMethod.Post, "/signout") { Headers = { { "Origin", origin } } };
+            using var answer = await proxy.SendAsync(form);
+            return answer.StatusCode;
+        }
+
+        async Task<HttpStatusCode> Asked(string path)
+        {
+            using var byAddress = new HttpRequestMessage(HttpMethod.Get, path) { Headers = { Host = "10.0.0.11" } };
+            using var answer = await proxy.SendAsync(byAddress);
+            return answer.StatusCode;
+        }
+    }
+
+    [Fact]
+    public void Proxies_are_named_by_address_or_network()
     {
         Assert.Equal("10.0.0.5/32 10.1.0.0/16 fd00::1/128", Named("10.0.0.5, 10.1.0.0/16;fd00::1"));
-        Assert.StartsWith(
-            "Proxy:Networks holds “nginx”.", Assert.Throws<StartRefusedException>(() => Named("nginx")).Message, StringComparison.Ordinal);
 
         static string Named(string written) =>
             string.Join(' ', Proxies.Named(new ConfigurationBuilder().AddCommandLine([$"--Proxy:Networks={written}"]).Build()));

@@ -1,0 +1,87 @@
+using System.Collections.Immutable;
+
+namespace CalCities.Collab.Settings;
+
+/// <summary>Every setting of the hub: the start's checks, “check”, its page and docs/run/settings.md are made of this.</summary>
+internal static class HubSettings
+{
+    public static readonly Setting File = new(
+        "Hub:Settings", "An INI file with more settings. Variables and arguments win over it.", "/etc/collab/collab.ini",
+        "No file is read.");
+
+    public static readonly Setting Address = new(
+        "Hub:Address", "The address that members open. Allowed names, HTTPS and the links in emails follow from it.",
+        "https://hub.example.org", "Only this computer can open the hub, and emails have no address to link to.")
+    { Form = Form.Site, IsExpected = true };
+
+    public static readonly Setting LogFormat = new("Logs:Format", "How the log is written: a line of text or of JSON for each event.",
+        "json", "Text.")
+    { Form = Form.OneOf("text", "json") };
+
+    public static ImmutableArray<Setting> All { get; } =
+    [
+        Address,
+        File,
+        new("ConnectionStrings:Hub", "The database: `Data Source=FILE` for SQLite, or a PostgreSQL connection string.",
+            "Host=localhost;Database=collab;Username=collab;Password=secret", "SQLite in data/collab.db, below the current folder.")
+        { IsSecret = true },
+        new("urls", "Where the hub listens.", "http://127.0.0.1:5080", "http://localhost:5080") { Form = Form.Listeners },
+        new("Proxy:Networks", "Proxies on other machines, whose word on who is calling is believed.", "10.0.0.5;10.1.0.0/24",
+            "Only a proxy on this machine is believed.") { Form = Form.Networks },
+        new("AllowedHosts", "More names that browsers may call the hub by.", "hub.example.org;intranet",
+            "The name in Hub:Address, and this computer’s own."),
+        new("Demo:Enabled", "Demonstration content, and sign-in as anyone. The hub then listens on this computer only.", "false",
+            "On while neither a database nor Hub:Address is set.") { Form = Form.Switch },
+
+        new("Mail:Host", "The mail server.", "smtp.example.org", "Invitations, sign-in links, notices and digests wait unsent.")
+        { IsExpected = true, Needs = ["Mail:From"] },
+        new("Mail:Port", "Its port: 465 is encrypted from the start, others by STARTTLS.", "465", "587") { Form = Form.Port },
+        new("Mail:From", "The sender. Bounces go there too.", "hub@example.org", "No email can be sent.") { Form = Form.Sender },
+        new("Mail:UserName", "The account at the mail server.", "hub@example.org", "The hub does not sign in there."),
+        new("Mail:Password", "Its password.", "secret", "None is sent.") { IsSecret = true },
+        new("Mail:UseTls", "Turn it off only for a mail server on this machine.", "false", "Encrypted.") { Form = Form.Switch },
+        new("Mail:OAuth:TokenAddress", "Where the hub gets a token to use instead of a password.",
+            "https://login.microsoftonline.com/TENANT-ID/oauth2/v2.0/token", "The password is used.")
+        { Form = Form.Link, Needs = ["Mail:OAuth:ClientId", "Mail:OAuth:ClientSecret", "Mail:OAuth:Scope"] },
+        new("Mail:OAuth:ClientId", "The application that asks for the token.", "collab", "No token is asked for."),
+        new("Mail:OAuth:ClientSecret", "Its secret.", "secret", "No token is asked for.") { IsSecret = true },
+        new("Mail:OAuth:Scope", "What the token is for.", "https://outlook.office365.com/.default", "No token is asked for."),
+        new("Mail:PickupFolder", "Instead of a server: a folder where each email is left as a file.", "/var/spool/collab",
+            "Mail:Host is used.") { Needs = ["Mail:From"] },
+        new("Mail:Links", "What links in emails begin with, if not Hub:Address.", "https://hub.example.org:8443", "Hub:Address."),
+        new("Mail:MentionWaitSeconds", "How long the email about a mention waits, so that a wrong name can be edited out.", "120", "60")
+        { Form = Form.Number(0) },
+
+        new("SignIn:Domain", "The name that passkeys are bound to. Never change it later.", "example.org",
+            "The name that the browser asked for."),
+        new("SignIn:Oidc:Authority", "The issuer of the league’s own sign-on (OpenID Connect).", "https://example.okta.com",
+            "No such button.") { Form = Form.Link, Needs = ["SignIn:Oidc:ClientId", "SignIn:Oidc:ClientSecret", "SignIn:Oidc:Name"] },
+        new("SignIn:Oidc:ClientId", "The hub’s id there.", "collab", "No such button."),
+        new("SignIn:Oidc:ClientSecret", "Its secret.", "secret", "No such button.") { IsSecret = true },
+        new("SignIn:Oidc:Name", "What the button calls the sign-on.", "Okta", "No such button."),
+
+        new("Backups:Folder", "Where the hub writes a backup each night.", "/var/lib/collab/backups",
+            "No backup is made unless you make it.") { IsExpected = true },
+        new("Backups:At", "When, in California time.", "03:15", "02:30") { Form = Form.Time },
+        new("Backups:Keep", "Of how many days they are kept.", "30", "14") { Form = Form.Number(1) },
+
+        new("Extracts:Folder", "The folder whose zips of the Legislature’s extract are imported.", "/var/lib/collab/extracts",
+            "extracts beside the SQLite file, else data/extracts."),
+        new("Extracts:Address", "The zip to download each day. {day} stands for Mon, Tue and so on.",
+            "https://downloads.leginfo.legislature.ca.gov/pubinfo_daily_{day}.zip", "Bills change only when someone uploads an extract.")
+        { Form = Form.Link, IsExpected = true },
+        new("Extracts:At", "From when on, in California time.", "22:30", "21:45") { Form = Form.Time },
+
+        new("Cluster:Address", "Where other hosts on the same PostgreSQL reach this one. They ask for no password: keep it private.",
+            "10.0.0.11", "127.0.0.1") { Form = Form.IpAddress },
+        new("Cluster:SiloPort", "Its port, another for each host on one machine.", "11112", "11111") { Form = Form.Port },
+
+        new("Limits:WritingPerMinute", "Posts and edits that one person may send in a minute on one host.", "40", "20")
+        { Form = Form.Number(1) },
+        new("Limits:OrdinaryPerMinute", "Other actions, likewise.", "240", "120") { Form = Form.Number(1) },
+        new("Papers:Fonts", "A folder with the DejaVu Sans fonts, for PDF files.", "/opt/fonts", "The system’s fonts."),
+        LogFormat,
+    ];
+
+    public static Setting Named(string name) => All.Single(setting => setting.Name == name);
+}

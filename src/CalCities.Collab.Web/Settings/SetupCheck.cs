@@ -1,0 +1,124 @@
+using System.Globalization;
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Demo;
+using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Papers;
+
+namespace CalCities.Collab.Settings;
+
+/// <summary>Tries what the settings name, for the command “check” and its page. It changes nothing, and needs no running hub.</summary>
+internal sealed class SetupCheck(IConfigurationRoot settings, TimeProvider clock)
+{
+    /// <summary>The log grows by some megabytes a day; a copy of it must still fit.</summary>
+    private const long TightBytes = 2L * 1024 * 1024 * 1024;
+
+    /// <summary>Sign-on providers forgive five minutes; a time server keeps clocks within milliseconds.</summary>
+    private static readonly TimeSpan MaxSkew = TimeSpan.FromSeconds(30);
+
+    private MailSettings Mail => settings.GetSection("Mail").Get<MailSettings>() ?? new();
+
+    /// <summary>What is set, in the order of the manual.</summary>
+    public IEnumerable<(string Name, string Value)> Given =>
+        from setting in HubSettings.All
+        let value = setting.In(settings)
+        where value is not null
+        select (setting.Name, setting.Shown(value));
+
+    /// <summary>With a wrong value nothing is tried: the hub would not start.</summary>
+    public async Task<IReadOnlyList<Finding>> Run(CancellationToken cancel)
+    {
+        if (SettingsCheck.Problems(settings).ToList() is { Count: > 0 } problems)
+            return [new("Settings", Verdict.Problem, [.. problems, .. SettingsCheck.Slips(settings)])];
+        var (mail, proxy, stored) = (OfMail(cancel), ProxyCheck.Run(settings, cancel), OfDatabase(cancel));
+        return [OfSettings(), .. await stored, await mail, await proxy, OfFonts()];
+    }
+
+    /// <summary>Null when the mail server took it; otherwise why not.</summary>
+    public Task<string?> SendTestMail(string to, CancellationToken cancel) => MailProbe.SendTest(Mail, to, cancel);
+
+    internal static Finding OfClock(DateTimeOffset now, DatabaseSeen? database)
+    {
+        const string Mend = "Set the clock by a time server (NTP).";
+        if (database?.ServerTime is { } theirs && (now - theirs).Duration() > MaxSkew)
+            return new("Clock", Verdict.Problem, $"It is {Utc(now)} here and {Utc(theirs)} on the database server.", Mend);
+        if (database?.NewestEvent is { } newest && newest - now > MaxSkew)
+            return new("Clock", Verdict.Problem, $"It is {Utc(now)} here, but the last event was recorded at {Utc(newest)}.", Mend);
+        return new("Clock", Verdict.Good, $"It is {Utc(now)}.");
+    }
+
+    private Finding OfSettings()
+    {
+        List<string> lines = [.. SettingsCheck.Slips(settings)];
+        if (Demonstration.Asked(settings))
+            lines.Add("This is a demonstration: anyone on this computer can sign in as anyone.");
+        lines.AddRange(
+            from setting in HubSettings.All
+            where setting.IsExpected && setting.In(settings) is null && !(setting.Name == "Mail:Host" && Mail.IsSet)
+            select $"{setting.Name} is not set. {setting.Without}");
+        return lines.Count > 0 ? new("Settings", Verdict.Check, lines) : new("Settings", Verdict.Good, "Nothing is missing.");
+    }
+
+    private async Task<Finding[]> OfDatabase(CancellationToken cancel)
+    {
+        try
+        {
+            var database = HubDatabaseSetting.From(settings);
+            var seen = await DatabaseProbe.Look(database, cancel);
+            var holds = seen.Events > 0 ? $"{seen.Events:N0} events" : "no events yet";
+            return [new("Database", Verdict.Good, $"{database}, with {holds}."), OfDisk(database), OfClock(clock.GetUtcNow(), seen)];
+        }
+        catch (HubDatabaseException refusal)
+        {
+            return [new("Database", Verdict.Problem, refusal.Message)];
+        }
+    }
+
+    private Finding OfDisk(HubDatabaseSetting database)
+    {
+        string?[] named =
+            [Path.GetDirectoryName(database.File), settings["Backups:Folder"], settings["Extracts:Folder"], settings["Mail:PickupFolder"]];
+        var found = named.OfType<string>().Where(folder => folder.Length > 0).Select(OfFolder).ToList();
+        if (database.IsPostgres)
+            found.Add((Verdict.Good, "Check the space for the database on its server."));
+        return new("Disk", found.Max(folder => folder.Verdict), [.. found.Select(folder => folder.Line)]);
+    }
+
+    /// <summary>The hub makes a folder that is missing, so the nearest one that is there must take a file.</summary>
+    private static (Verdict Verdict, string Line) OfFolder(string folder)
+    {
+        var nearest = new DirectoryInfo(folder);
+        while (nearest is { Exists: false, Parent: { } above })
+            nearest = above;
+        try
+        {
+            using (var trial = File.Create(Path.Combine(nearest.FullName, $".check-{Guid.NewGuid():N}"), 0, FileOptions.DeleteOnClose))
+                trial.WriteByte(0);
+            var free = new DriveInfo(nearest.FullName).AvailableFreeSpace;
+            var line = $"{folder} has {free / 1_000_000:N0} MB free.";
+            return free < TightBytes ? (Verdict.Check, $"{line} That is little: free up space.") : (Verdict.Good, line);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            var cause = failure is UnauthorizedAccessException ? $"Let the user {Environment.UserName} write there." : failure.Message;
+            return (Verdict.Problem, $"Nothing can be written to {folder}. {cause}");
+        }
+    }
+
+    private async Task<Finding> OfMail(CancellationToken cancel)
+    {
+        var mail = Mail;
+        if (!mail.IsSet)
+            return new("Email", Verdict.Check, "Not tried: Mail:Host is not set.");
+        if (mail.Host.Length == 0)
+            return new("Email", Verdict.Good, $"Emails are left in {mail.PickupFolder} for another program to send.");
+        if (await MailProbe.Reach(mail, cancel) is { } problem)
+            return new("Email", Verdict.Problem, problem);
+        return new("Email", Verdict.Good, $"{mail.Host} answers on port {mail.Port}. Bounces go to {mail.From}.");
+    }
+
+    private Finding OfFonts() => new PaperPress(settings).IsAbleTo
+        ? new("PDF files", Verdict.Good, "Their font is installed.")
+        : new("PDF files", Verdict.Check, "No font was found, so there are only Word files. Install fonts-dejavu-core.");
+
+    private static string Utc(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,47 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Settings;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Logging.Console;
+using OpenTelemetry;
+using OpenTelemetry.Resources;
+
+namespace CalCities.Collab.Telemetry;
+
+/// <summary>What the hub tells of itself: its log, and metrics where OpenTelemetry's own variables name a collector.</summary>
+internal static class TelemetryHosting
+{
+    private const string Time = "yyyy-MM-dd'T'HH:mm:ss.fff'Z'";
+
+    private static readonly string[] Meters =
+        [HubMetrics.Name, "Microsoft.AspNetCore.Hosting", "Microsoft.AspNetCore.Components.Server.Circuits", "System.Runtime"];
+
+    /// <summary>After all that wraps the door.</summary>
+    public static void AddTelemetry(this WebApplicationBuilder builder)
+    {
+        var settings = builder.Configuration;
+        if ("json".Equals(HubSettings.LogFormat.In(settings), StringComparison.OrdinalIgnoreCase))
+            builder.Logging.AddJsonConsole(json => (json.UseUtcTimestamp, json.TimestampFormat) = (true, Time));
+        else if (settings["Logging:Console:FormatterName"] is null)
+            builder.Logging.AddSimpleConsole(OneLine);
+        if (settings["OTEL_EXPORTER_OTLP_ENDPOINT"] is { Length: > 0 })
+            Export(builder.Services);
+    }
+
+    private static void OneLine(SimpleConsoleFormatterOptions text) =>
+        (text.SingleLine, text.UseUtcTimestamp, text.TimestampFormat) = (true, true, $"{Time} ");
+
+    /// <summary>No traces: they hold the addresses of requests, and those of sign-in links and feeds are secrets.</summary>
+    private static void Export(IServiceCollection services)
+    {
+        services.AddSingleton<HubMetrics>();
+        services.AddHostedService(provider => provider.GetRequiredService<HubMetrics>());
+        var door = services.Last(service => service.ServiceType == typeof(IDoor)).ImplementationFactory!;
+        services.Replace(ServiceDescriptor.Singleton<IDoor>(provider =>
+            new CountingDoor((IDoor)door(provider), provider.GetRequiredService<HubMetrics>())));
+        services.AddOpenTelemetry()
+            .ConfigureResource(resource => resource.AddService("collab").AddEnvironmentVariableDetector())
+            .WithMetrics(metrics => metrics.AddMeter(Meters))
+            .WithLogging()
+            .UseOtlpExporter();
+    }
+}
