@@ -46,11 +46,28 @@ missing=()
 [ -f /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ] || missing+=(fonts-dejavu-core)
 command -v soffice >/dev/null || missing+=(libreoffice-writer-nogui)   # letters are opened with what their readers have
 command -v pdftotext >/dev/null || missing+=(poppler-utils)
+if [ -n "${COLLAB_TEST_LONG:-}" ]; then
+  for program in nginx caddy haproxy faketime; do PATH=$PATH:/usr/sbin command -v $program >/dev/null || missing+=("$program"); done
+fi
+
+# Debian starts what it installs, and a web server would listen to the world; this file tells it not to.
+install() (
+  rule=/usr/sbin/policy-rc.d
+  if [ ! -e $rule ]; then
+    trap 'rm -f $rule' EXIT
+    printf '#!/bin/sh\nexit 101\n' >$rule && chmod +x $rule
+  fi
+  apt-get update -q && apt-get install -q -y --no-install-recommends "$@" || exit 1
+  for server in "$@"; do
+    case $server in nginx | caddy | haproxy) systemctl disable "$server" 2>/dev/null ;; esac
+  done
+  exit 0
+)
+
 if ! $quick && [ ${#missing[@]} -gt 0 ]; then
   if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
     say "Installing ${missing[*]}"
-    export DEBIAN_FRONTEND=noninteractive
-    { apt-get update -q && apt-get install -q -y --no-install-recommends "${missing[@]}"; } >/dev/null </dev/null ||
+    DEBIAN_FRONTEND=noninteractive install "${missing[@]}" >/dev/null </dev/null ||
       give_up "Debian's packages could not be installed: ${missing[*]}. Install them by hand and start again."
   else
     give_up "The tests need these packages of Debian: ${missing[*]}. Install them (apt-get install ${missing[*]}) and start again."

@@ -1,0 +1,72 @@
+using System.Diagnostics;
+
+namespace CalCities.Collab;
+
+/// <summary>A real proxy with the project's example for it. Only names, ports and paths are changed: it stays on loopback.</summary>
+internal sealed class ProxyProcess : IAsyncDisposable
+{
+    private readonly Process process;
+    private readonly Task<string> errors;
+
+    /// <param name="folder">Holds hub.pem, hub.key and hub-with-key.pem.</param>
+    public ProxyProcess(string program, string folder, int port, Uri hub)
+    {
+        var file = Path.Combine(folder, $"{program}.conf");
+        var (example, arguments) = program switch
+        {
+            "nginx" => (Nginx(folder, port), new[] { "-c", file, "-e", "stderr" }),
+            "caddy" => (Caddy(port), ["run", "--adapter", "caddyfile", "--config", file]),
+            _ => (HaProxy(port), ["-db", "-f", file]),
+        };
+        File.WriteAllText(file, Changed(example,
+            ("hub.example.org", "localhost"), ("127.0.0.1:5080", hub.Authority), ("/etc/ssl/certs", folder), ("/etc/ssl/private", folder)));
+        process = Process.Start(new ProcessStartInfo(File.Exists($"/usr/sbin/{program}") ? $"/usr/sbin/{program}" : program, arguments)
+        {
+            RedirectStandardError = true,
+            Environment = { ["XDG_DATA_HOME"] = folder, ["XDG_CONFIG_HOME"] = folder },
+        })!;
+        errors = process.StandardError.ReadToEndAsync();
+    }
+
+    /// <summary>What it said when it ended; null while it runs.</summary>
+    public async Task<string?> LastWords() => process.HasExited ? await errors : null;
+
+    public async ValueTask DisposeAsync()
+    {
+        process.Kill(entireProcessTree: true);
+        await process.WaitForExitAsync();
+        process.Dispose();
+    }
+
+    private static string Nginx(string folder, int port)
+    {
+        var site = Changed(Example("nginx.conf"),
+            ("listen 80;", $"listen 127.0.0.1:{HostProcess.FreePort()};"), ("listen 443", $"listen 127.0.0.1:{port}"));
+        string[] kinds = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
+        var temporary = kinds.Select(kind => $"{kind}_temp_path {folder}/{kind};");
+        return $$"""
+            daemon off; master_process off; pid {{folder}}/nginx.pid; events {}
+            http { access_log off; {{string.Join(' ', temporary)}}
+            {{site}}
+            }
+            """;
+    }
+
+    private static string Caddy(int port) => $$"""
+        {
+            admin off
+            auto_https disable_redirects
+            default_bind 127.0.0.1
+            https_port {{port}}
+        }
+        {{Example("Caddyfile")}}
+        """;
+
+    private static string HaProxy(int port) =>
+        Changed(Example("haproxy.cfg"), ("bind :80", $"bind 127.0.0.1:{HostProcess.FreePort()}"), ("bind :443", $"bind 127.0.0.1:{port}"));
+
+    private static string Example(string name) => File.ReadAllText(Path.Combine(Repository.Root, "packaging", "proxies", name));
+
+    private static string Changed(string text, params (string From, string To)[] changes) =>
+        changes.Aggregate(text, (so, change) => so.Replace(change.From, change.To, StringComparison.Ordinal));
+}

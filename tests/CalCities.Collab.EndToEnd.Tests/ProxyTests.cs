@@ -1,0 +1,126 @@
+using System.Diagnostics;
+using System.Net;
+using System.Net.Http.Json;
+using System.Net.WebSockets;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+
+namespace CalCities.Collab;
+
+/// <summary>The examples in packaging/proxies, each before a hub that is told nothing but its address.</summary>
+[Long]
+public sealed class ProxyTests : IDisposable
+{
+    private const string Handshake = "{\"protocol\":\"json\",\"version\":1}\u001e", Accepted = "{}\u001e";
+
+    private readonly string folder = Directory.CreateTempSubdirectory("collab-proxy-").FullName;
+    private readonly X509Certificate2 certificate;
+
+    public ProxyTests()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=localhost", key, HashAlgorithmName.SHA256);
+        var names = new SubjectAlternativeNameBuilder();
+        names.AddDnsName("localhost");
+        request.CertificateExtensions.Add(names.Build());
+        certificate = request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+        var (open, secret) = (certificate.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem());
+        File.WriteAllText(Path.Combine(folder, "hub.pem"), open);
+        File.WriteAllText(Path.Combine(folder, "hub.key"), secret);
+        File.WriteAllText(Path.Combine(folder, "hub-with-key.pem"), $"{open}\n{secret}\n");
+    }
+
+    public void Dispose()
+    {
+        certificate.Dispose();
+        Directory.Delete(folder, recursive: true);
+    }
+
+    /// <summary>Together, since each waits out a quiet page's 90 seconds.</summary>
+    [Fact]
+    public Task Behind_nginx_Caddy_and_HAProxy_forms_WebSockets_and_a_quiet_long_poll_get_through_HTTPS() =>
+        Task.WhenAll(Behind("nginx"), Behind("caddy"), Behind("haproxy"));
+
+    private async Task Behind(string program)
+    {
+        var port = HostProcess.FreePort();
+        var origin = $"https://localhost:{port}";
+        await using var database = await HubDatabase.ForDemonstration();
+        await using var host = await HostProcess.Start(database, "--Demo:Enabled=true", $"--Hub:Address={origin}");
+        await using var proxy = new ProxyProcess(program, folder, port, host.Address);
+        using var handler = new SocketsHttpHandler { AllowAutoRedirect = false };
+        handler.SslOptions.CertificateChainPolicy = new()
+        {
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            CustomTrustStore = { certificate },
+            RevocationMode = X509RevocationMode.NoCheck,
+        };
+        using var browser = new HttpClient(handler) { BaseAddress = new(origin), Timeout = TimeSpan.FromSeconds(150) };
+        browser.DefaultRequestHeaders.Add("Origin", origin);
+
+        await SignIn(browser, proxy);
+        Assert.Contains(handler.CookieContainer.GetAllCookies(), cookie => cookie is { Secure: true, Name: "__Host-collab" });
+        await OpenWebSocket(browser, origin);
+        Assert.Matches($"ok +Address +{origin} leads to this hub, with WebSockets", await Check(host, origin));
+        Assert.InRange(await QuietPoll(browser), TimeSpan.FromSeconds(85), TimeSpan.MaxValue);
+    }
+
+    private static async Task SignIn(HttpClient browser, ProxyProcess proxy)
+    {
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(200));
+        string? page = null;
+        while (page is null && await poll.WaitForNextTickAsync(patience.Token))
+        {
+            Assert.Null(await proxy.LastWords());
+            try
+            {
+                page = await browser.GetStringAsync("/signin?q=staff");
+            }
+            catch (HttpRequestException)
+            {
+                // The proxy does not listen yet.
+            }
+        }
+
+        var token = Regex.Match(page!, "name=\"__RequestVerificationToken\"[^>]*value=\"([^\"]+)\"").Groups[1].Value;
+        using var form = new FormUrlEncodedContent([new("__RequestVerificationToken", token), new("persona", "staff")]);
+        using var answer = await browser.PostAsync("/signin/demo", form);
+        Assert.Equal(HttpStatusCode.Redirect, answer.StatusCode);
+    }
+
+    private static async Task OpenWebSocket(HttpClient browser, string origin)
+    {
+        using var socket = new ClientWebSocket();
+        await socket.ConnectAsync(new($"wss{origin[5..]}/hubs/live"), browser, CancellationToken.None);
+        await socket.SendAsync(Encoding.UTF8.GetBytes(Handshake), WebSocketMessageType.Text, endOfMessage: true, CancellationToken.None);
+        var answer = new byte[100];
+        var read = await socket.ReceiveAsync(answer, CancellationToken.None);
+        Assert.Equal(Accepted, Encoding.UTF8.GetString(answer, 0, read.Count));
+    }
+
+    /// <summary>How long the request of a page without news stayed open before the hub itself ended it.</summary>
+    private static async Task<TimeSpan> QuietPoll(HttpClient browser)
+    {
+        using var agreed = await browser.PostAsync("/hubs/live/negotiate?negotiateVersion=1", null);
+        var line = $"/hubs/live?id={(await agreed.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("connectionToken")}";
+        await browser.GetStringAsync(line);
+        using var greeting = new StringContent(Handshake);
+        (await browser.PostAsync(line, greeting)).Dispose();
+        Assert.Equal(Accepted, await browser.GetStringAsync(line));
+        var since = Stopwatch.GetTimestamp();
+        Assert.Equal("", await browser.GetStringAsync(line));
+        return Stopwatch.GetElapsedTime(since);
+    }
+
+    private async Task<string> Check(HostProcess host, string origin)
+    {
+        using var check = HostProcess.Program(host.Folder, ["check", $"--Hub:Address={origin}", $"--urls={host.Address}"]);
+        check.StartInfo.Environment["SSL_CERT_FILE"] = Path.Combine(folder, "hub.pem");
+        check.Start();
+        return await check.StandardOutput.ReadToEndAsync();
+    }
+}
