@@ -44,6 +44,8 @@ missing=()
 [ -n "$(chromium_bin)" ] || missing+=(chromium-headless-shell fonts-liberation)
 [ -n "$(postgres_bin)" ] || missing+=(postgresql)
 [ -f /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ] || missing+=(fonts-dejavu-core)
+[ -f /usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf ] || missing+=(fonts-noto-core)
+[ -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ] || missing+=(fonts-noto-cjk)
 command -v soffice >/dev/null || missing+=(libreoffice-writer-nogui)   # letters are opened with what their readers have
 command -v pdftotext >/dev/null || missing+=(poppler-utils)
 if [ -n "${COLLAB_TEST_LONG:-}" ]; then
