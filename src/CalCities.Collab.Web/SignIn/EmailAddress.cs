@@ -21,8 +21,8 @@ internal static class EmailAddress
     }
 
     /// <summary>
-    /// The one address in what was pasted from a mail program ("Ana Ruiz &lt;ana@…&gt;;", "mailto:ana@…") and the name before it, which
-    /// may be empty; null where there is none, or more than one.
+    /// The one address in what was pasted from a mail program ("Ana Ruiz &lt;ana@…&gt;;", "mailto:ana@…") and the name before it, if
+    /// any; null where there is none, or more than one.
     /// </summary>
     public static (string Address, string Name)? Pasted(string? typed)
     {
