@@ -1,0 +1,71 @@
+using System.Net;
+using System.Text;
+using AngleSharp.Dom;
+using CalCities.Collab.Front;
+using CalCities.Collab.Security;
+
+namespace CalCities.Collab.Help;
+
+public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Anyone_can_open_each_page_of_the_manual_with_its_pictures_and_follow_its_links()
+    {
+        using var visitor = await one.Host.Browser(null);
+        Dictionary<string, IDocument> pages = [];
+        foreach (var file in Directory.GetFiles(Path.Combine(Repository.Root, "docs", "use"), "*.md"))
+        {
+            var address = $"/help/{Path.GetFileNameWithoutExtension(file)}".Replace("/README", "", StringComparison.Ordinal);
+            var page = pages[address] = await visitor.Read(address);
+            Assert.Equal([File.ReadLines(file).First()[2..]], page.Says("h1"));
+            Assert.DoesNotMatch(@"\*\*|\]\(|\|-", page.Says("article").Single());
+        }
+
+        foreach (var link in pages.Values.SelectMany(page => page.QuerySelectorAll("article a[href^='/help']")))
+        {
+            var to = link.GetAttribute("href")!.Split('#');
+            if (link.QuerySelector("img") is { } picture)
+                Assert.Equal("PNG", Encoding.ASCII.GetString(await visitor.GetByteArrayAsync(picture.GetAttribute("src"), Cancel), 1, 3));
+            else
+                Assert.True(pages.GetValueOrDefault(to[0])?.GetElementById(to.ElementAtOrDefault(1) ?? "page") is not null, link.OuterHtml);
+        }
+    }
+
+    [Fact]
+    public async Task Steps_tables_and_pictures_appear_as_such()
+    {
+        using var visitor = await one.Host.Browser(null);
+        var (first, letters) = (await visitor.Read("/help"), await visitor.Read("/help/letters"));
+
+        Assert.Equal(["Page", "For"], first.Says("thead th"));
+        Assert.Equal(["Chairing"], first.Says("td a[href='/help/chairing']"));
+        Assert.Equal(["PDF", "Word"], letters.Says("#send-it + ol > li:first-child strong"));
+        Assert.Equal("A letter being filled in, with its preview", letters.QuerySelector("article img")?.GetAttribute("alt"));
+    }
+
+    [Theory]
+    [InlineData("/help/nothing")]
+    [InlineData("/help/pictures/nothing.png")]
+    public async Task What_the_manual_does_not_hold_is_not_found(string address)
+    {
+        using var visitor = await one.Host.Browser(null);
+
+        Assert.Equal(HttpStatusCode.NotFound, await visitor.StatusOf(address));
+    }
+
+    [Theory]
+    [InlineData("bills", "Following bills")]
+    [InlineData("hearings", "Hearings")]
+    [InlineData("letters", "Letters")]
+    [InlineData("meetings", "Taking part in a meeting")]
+    public async Task A_list_leads_to_its_own_help_and_its_foot_to_all_of_it(string list, string help)
+    {
+        using var member = await one.Host.Browser(await one.Host.Join($"reads-{list}", "Mayor", "Davis"));
+        var page = await member.Read($"/{list}");
+
+        Assert.Equal([help], (await member.Read(page.QuerySelector("main a[href^='/help']")!.GetAttribute("href")!)).Says("h1"));
+        Assert.Equal(["Help"], page.Says("footer a[href='/help']"));
+    }
+}
