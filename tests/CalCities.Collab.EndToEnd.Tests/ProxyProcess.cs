@@ -23,6 +23,7 @@ internal sealed class ProxyProcess : IAsyncDisposable
         process = Process.Start(new ProcessStartInfo(File.Exists($"/usr/sbin/{program}") ? $"/usr/sbin/{program}" : program, arguments)
         {
             RedirectStandardError = true,
+            UseShellExecute = false,
             Environment = { ["XDG_DATA_HOME"] = folder, ["XDG_CONFIG_HOME"] = folder },
         })!;
         errors = process.StandardError.ReadToEndAsync();
