@@ -5,7 +5,7 @@ using System.Text;
 namespace CalCities.Collab.Extracts;
 
 /// <summary>
-/// One line of the official bulk format (LEGINFO §1.1): fields between tabs, texts between backticks, escapes with a backslash,
+/// One line of the official bulk format (docs/domain/extract.md): fields between tabs, texts between backticks, escapes with a backslash,
 /// SQL's NULL as a bare NULL or \N. A backtick closes only before a tab or the line's end, and two stand for one.
 /// </summary>
 internal static class ExtractLine

@@ -108,7 +108,7 @@ internal sealed class ExtractSource : IDisposable
     {
         if (!Has(table))
             return;
-        // Rows of the hearings' tables have never been seen (LEGINFO §6), so what can't be taken there may still be the Legislature's.
+        // Rows of the hearings' tables have never been seen, so what can't be taken there may still be the Legislature's.
         var formTells = !ExtractTable.OfBills.Contains(table);
         var (taken, lines) = (0, 0);
         string? first = null;
