@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel.Log;
 using MailKit.Net.Smtp;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -20,13 +21,16 @@ public interface IMailSenderGrain : IGrainWithStringKey
 
 /// <inheritdoc cref="IMailSenderGrain"/>
 [GrainType("mail-sender")]
-internal sealed class MailSenderGrain(MailSender sender, ILogger<MailSenderGrain> logger) : Grain, IMailSenderGrain
+internal sealed class MailSenderGrain(MailSender sender, DiskRoom disk, ILogger<MailSenderGrain> logger) : Grain, IMailSenderGrain
 {
     private bool sending;
     private bool again;
 
     public async Task Poke()
     {
+        // That a mail has gone could not be stored, so it would go again and again.
+        if (disk.IsFull)
+            return;
         again = true;
         if (sending)
             return;
