@@ -50,6 +50,7 @@ internal static class ApiProblem
         ExecuteAnswer.Recorded => TypedResults.Ok(new RecordedAnswer(answer.Version!.Value)),
         ExecuteAnswer.Unknown => new Later(ApiRefusals.Unknown, StatusCodes.Status503ServiceUnavailable),
         _ when answer.Code == KernelRefusals.TooFast.Code => TooFast,
+        _ when answer.Code == KernelRefusals.DiskFull.Code => new Later(KernelRefusals.DiskFull, StatusCodes.Status503ServiceUnavailable),
         _ => Of(new Refusal(answer.Code!, answer.Sentence!), StatusOf(answer.Code!, rights)),
     };
 
