@@ -28,7 +28,7 @@ internal sealed class Invitations(IDoor door, IGrainFactory grains, IAccountBook
             return (member, (joined as Outcome.Refused)?.Refusal ?? MemberRefusals.AlreadyJoined);
         var described = name is null || joined is Outcome.Unknown ? joined
             : await door.Execute(by, member, new CommandId($"{by.Name}-name-{member}"), new MemberCommand.Describe(name, office, city, duty) { HomeId = home });
-        if (described is Outcome.Refused { Refusal: var unnamed } && name is not null)
+        if (described is Outcome.Refused { Refusal: var unnamed } && name is not null && !WasNamedBefore(unnamed))
             return (member, unnamed);
         if (described is Outcome.Unknown)
             return (member, AccountRefusals.NotDone);
@@ -56,4 +56,7 @@ internal sealed class Invitations(IDoor door, IGrainFactory grains, IAccountBook
         await audit.Note(by.Value, "invited", member.Value);
         return null;
     }
+
+    /// <summary>By an earlier invitation whose account was lost: the name of then stays.</summary>
+    private static bool WasNamedBefore(Refusal refusal) => refusal == KernelRefusals.CommandIdReused;
 }

@@ -15,6 +15,8 @@ internal static class KeepingCommands
             Say($"The log is whole: {found.Events:N0} events of {found.Streams:N0} streams. Lists compared with what it makes of them: {found.Lists}.");
         else
             await Console.Error.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"{found.FirstFault} Faults found in all: {found.Faults:N0}."));
+        if (found.EarlierLoss is { } loss)
+            Say($"{loss}");
         Tell(new { events = found.Events, streams = found.Streams, head = found.Head, lists = found.Lists, faults = found.Faults, seconds = found.Seconds });
         return found.Faults == 0 ? 0 : 1;
     });
