@@ -43,7 +43,7 @@ debian() {   # debian RUNTIME ARCHITECTURE
 
 tool() {
   dotnet pack "${build[@]}" -o "$out"
-  echo "artifacts/packages/CalCities.Collab.$version.nupkg"
+  echo "artifacts/packages/CalCities.Collab.Web.$version.nupkg"
 }
 
 [ $# -gt 0 ] || set -- linux-x64 linux-arm64 tool
