@@ -37,7 +37,7 @@ internal sealed partial class Program
         builder.AddDemonstration();       // filled before anyone is answered, where settings ask for it
         builder.AddSignIn();
         builder.AddAccountPages();        // invitations, links by mail, passkeys, the league's sign-on
-        builder.AddRosters();             // people and seats in and out as CSV; after accounts
+        builder.AddRosters();             // people and seats in and out; after accounts
         builder.AddLive();
         builder.AddApi();                 // for programs: /api/v1 and their tokens
         builder.AddExtracts();            // the Legislature's, dropped, uploaded or downloaded

@@ -105,7 +105,7 @@ public sealed class HostFaultTests
         await Polling.Until("it is ready again", async () => await host.Readiness() is HttpStatusCode.OK);
         await writers.GoOn();
         await writers.FindEachPostOnce(host.Address);
-        Assert.DoesNotContain("starts anew", host.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("starts again", host.Output, StringComparison.Ordinal);
     }
 
     [Theory]

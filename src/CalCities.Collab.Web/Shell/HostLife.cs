@@ -80,7 +80,7 @@ internal static class HostLife
         {
             if (host.ApplicationStopping.IsCancellationRequested || Interlocked.Exchange(ref given, 1) == 1)
                 return;
-            logger.LogWarning(exception, "This host is out of the cluster, and starts anew by itself. {Reason}", context);
+            logger.LogWarning(exception, "This host is out of the cluster, and starts again by itself. {Reason}", context);
             // Not on this thread: Orleans may hold a lock that stopping needs.
             _ = Task.Run(host.StopApplication, CancellationToken.None);
         }

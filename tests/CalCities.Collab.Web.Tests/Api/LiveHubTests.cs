@@ -47,6 +47,7 @@ public sealed class LiveHubTests(PassKeepers keepers) : IAsyncLifetime, IClassFi
         keepers.AddTo(builder.Services);
         LiveHosting.AddHub(builder.Services);
         builder.AddSignIn();
+        builder.Services.AddSingleton<Outage>();
         builder.AddPages();
         builder.Services.AddSingleton<TimeProvider>(log.Clock);
         host = builder.Build();
