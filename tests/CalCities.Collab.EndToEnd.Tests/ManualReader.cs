@@ -49,6 +49,11 @@ internal sealed class ManualReader(Visitor visitor) : IAsyncDisposable
         {
             Assert.Fail($"“{words}” can't be pressed at {Page.Url}:\n{await Page.Locator("main").InnerTextAsync()}");
         }
+        catch (PlaywrightException redrawn) when (redrawn.Message.Contains("not attached", StringComparison.Ordinal))
+        {
+            // Nothing was pressed: the page drew it anew after it was found.
+            await Pick(words, beside);
+        }
     }
 
     /// <summary>Its menu closes when the page goes live, so that is waited for.</summary>
