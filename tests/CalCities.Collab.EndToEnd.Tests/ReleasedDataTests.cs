@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 
 namespace CalCities.Collab;
 
-/// <summary>What people stored with the first release opens whole. The words looked for are those that its own pages showed.</summary>
+/// <summary>What people stored with each release opens whole. The words looked for are those that its own pages showed.</summary>
 public sealed class ReleasedDataTests(Chromium chromium)
 {
     [Theory]
@@ -27,8 +27,7 @@ public sealed class ReleasedDataTests(Chromium chromium)
     {
         await using var database = HubDatabase.OnSqlite("hub.db");
         var folder = database.Folder;
-        await using (var packed = new GZipStream(File.OpenRead(Repository.Released("meetings-sqlite.tgz")), CompressionMode.Decompress))
-            await TarFile.ExtractToDirectoryAsync(packed, folder, overwriteFiles: false);
+        await Unpack("meetings-sqlite.tgz", folder);
         var found = await Keeper(database).Verify();
         Assert.Equal((7_735, 1_516, null), (found.Events, found.Streams, found.FirstFault));
         Assert.Equal(7_735, (await Keeper(database).BackUp(Path.Combine(folder, "before.backup"))).Events);
@@ -68,6 +67,67 @@ public sealed class ReleasedDataTests(Chromium chromium)
         await member.Leave();
 
         await IsWhole(host, database);
+    }
+
+    [Theory]
+    [InlineData("SQLite")]
+    [InlineData("PostgreSQL")]
+    public async Task The_mixed_archive_shows_its_briefing_appointment_article_library_filing_and_roster(string kind)
+    {
+        await using var database = await HubDatabase.On(kind);
+        Assert.Equal(7_712, (await Keeper(database).Restore(Repository.Released("mixed.backup"))).Events);
+        await using var host = await HostProcess.Start(database, "--Demo:Enabled=true");
+
+        await ShowsTheFacts(host);
+
+        await IsWhole(host, database);
+    }
+
+    [Fact]
+    public async Task The_mixed_SQLite_folder_is_checked_and_backed_up_as_it_is_and_shows_the_same()
+    {
+        await using var database = HubDatabase.OnSqlite("hub.db");
+        await Unpack("mixed-sqlite.tgz", database.Folder);
+        var found = await Keeper(database).Verify();
+        Assert.Equal((7_712, 1_564, null), (found.Events, found.Streams, found.FirstFault));
+        Assert.Equal(7_712, (await Keeper(database).BackUp(Path.Combine(database.Folder, "before.backup"))).Events);
+        await using var host = await HostProcess.Start(database, "--Demo:Enabled=true");
+
+        await ShowsTheFacts(host);
+
+        await IsWhole(host, database);
+    }
+
+    private static async Task Unpack(string archive, string folder)
+    {
+        await using var packed = new GZipStream(File.OpenRead(Repository.Released(archive)), CompressionMode.Decompress);
+        await TarFile.ExtractToDirectoryAsync(packed, folder, overwriteFiles: false);
+    }
+
+    /// <summary>Each line of facts.txt that begins with an address: the page, who opens it, and a phrase that it shows.</summary>
+    private async Task ShowsTheFacts(HostProcess host)
+    {
+        var facts = File.ReadLines(Repository.Released("facts.txt")).Where(line => line.StartsWith('/')).Select(line => line.Split('\t'));
+        var byPersona = facts.ToLookup(fact => fact[1]);
+        Assert.NotEmpty(byPersona);
+        foreach (var persona in byPersona)
+        {
+            await using var visitor = await chromium.Visit(host.Address);
+            if (persona.Key != "(nobody)")
+                await visitor.SignIn(persona.Key);
+            foreach (var fact in persona)
+                await Shows(visitor, fact[0], fact[2]);
+            await HasPdf(visitor, "/fppc/1.pdf");
+            if (persona.Key == "eq-member-02")
+                await HasPdf(visitor, "/briefings/wildfire-zones/certificate.pdf");
+            await visitor.Leave();
+        }
+    }
+
+    private static async Task HasPdf(Visitor visitor, string address)
+    {
+        await using var file = await visitor.Page.APIRequest.GetAsync(address);
+        Assert.StartsWith("%PDF-", await file.TextAsync(), StringComparison.Ordinal);
     }
 
     private async Task ShowsTheMeeting(HostProcess host)

@@ -16,12 +16,16 @@ public static class Repository
         return Path.Exists(full) ? full : null;
     }
 
-    /// <summary>A file of what the first release kept and offered.</summary>
-    public static string Released(string file) => Path.Combine(Root, "tests", "CalCities.Collab.Testing", "released", "c5e01fa", file);
+    /// <summary>The files of this name in the releases' folders.</summary>
+    public static string[] ReleasedFiles(string file) =>
+        Directory.GetFiles(Path.Combine(Root, "tests", "CalCities.Collab.Testing", "released"), file, SearchOption.AllDirectories);
 
-    /// <summary>The lines of such a list, each parted at its first separator.</summary>
+    /// <summary>A file that only one release has, such as an archive.</summary>
+    public static string Released(string file) => ReleasedFiles(file).Single();
+
+    /// <summary>The lines that a list has in any release, each split at its first separator.</summary>
     public static IEnumerable<(string Name, string Told)> ReleasedLines(string file, char separator = '\t') =>
-        from line in File.ReadLines(Released(file))
+        from line in ReleasedFiles(file).SelectMany(File.ReadLines).Distinct()
         where !line.StartsWith('#')
         let parts = line.Split(separator, 2)
         select (parts[0], parts[1]);

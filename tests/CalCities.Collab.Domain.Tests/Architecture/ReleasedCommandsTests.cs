@@ -3,7 +3,7 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Architecture;
 
-/// <summary>What programs could send to the first release, they can send still.</summary>
+/// <summary>What programs could send to any release, they can send still.</summary>
 public sealed class ReleasedCommandsTests
 {
     private static readonly Type[] Types = typeof(Kinds).Assembly.GetExportedTypes();
@@ -19,6 +19,8 @@ public sealed class ReleasedCommandsTests
                 var field = Assert.Single(fields, field => field.Name == released[1]);
                 if (released[0].EndsWith('?'))
                     Assert.Equal(NullabilityState.Nullable, new NullabilityInfoContext().Create(field).WriteState);
+                if (released is [_, _, "optional"])
+                    Assert.True(field.IsOptional, $"{kind.Name} now needs {field.Name}.");
                 fields.Remove(field);
             }
             Assert.DoesNotContain(fields, added => !added.IsOptional);

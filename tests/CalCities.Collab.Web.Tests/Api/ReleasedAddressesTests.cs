@@ -10,11 +10,21 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Api;
 
-/// <summary>What bookmarks, calendars and programs used at the first release goes on working.</summary>
+/// <summary>What bookmarks, calendars and programs used in any release goes on working.</summary>
 public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
 {
     private static readonly ILookup<string, string> Released =
         Repository.ReleasedLines("addresses.txt", ' ').ToLookup(line => line.Name, line => line.Told);
+
+    /// <summary>These need an alert, a registration or a stored file. ReleasedDataTests or their own tests open them.</summary>
+    private static readonly string[] NotInTheDemonstration =
+    [
+        "/api/v1/alerts/{id}", "/bills/{bill}/files/{hash}", "/briefings/{Id}/certificate", "/briefings/{id}/calendar.ics",
+        "/briefings/{id}/certificate.pdf", "/fppc/{number}.pdf", "/pictures/{hash}.webp",
+    ];
+
+    /// <summary>These answer with a redirect.</summary>
+    private static readonly string[] Redirecting = ["/briefings/{id}/pass/{secret}", "/briefings/{id}/video", "/inbox/stop/{token}"];
 
     [Fact]
     public async Task Each_page_feed_and_file_answers_somebody()
@@ -25,15 +35,17 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
         using var admin = await hub.BrowserOf("admin");
         using var clerk = await hub.BrowserOf("clerk");
         using var cityClerk = await hub.BrowserAs(await hub.Join("davis-clerk", "City Clerk", "Davis", Members.Duty.CityClerk));
+        var hearing = (await program.Ask("/api/v1/hearings")).Body.GetProperty("items")[0].GetProperty("id").GetString()!;
         List<string> silent = [];
         foreach (var address in Released["GET"].Concat(Released["PAGE"]))
         {
-            if (!await AnswersOneOf([program, staff, admin, clerk, cityClerk], Filled(address, key)))
+            var path = Filled(address, key, hearing) + (address == "/admin/front/write" ? "?kind=News" : "");
+            var status = Redirecting.Contains(address) ? HttpStatusCode.Redirect : HttpStatusCode.OK;
+            if (!await AnswersOneOf([program, staff, admin, clerk, cityClerk], path, status))
                 silent.Add(address);
         }
 
-        // The demonstration has no such file; MeasureFilesTests opens one at this address.
-        Assert.Equal(["/bills/{bill}/files/{hash}"], silent);
+        Assert.Empty(silent.Except(NotInTheDemonstration));
     }
 
     [Fact]
@@ -58,7 +70,7 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
             Assert.NotEmpty(bodies);
             foreach (var (number, (kind, body)) in bodies.Index())
             {
-                var answer = await program.Send(Filled(address, ""), $$"""{"commandId":"c{{number}}","kind":"{{kind}}","body":{{body}}}""");
+                var answer = await program.Send(Filled(address), $$"""{"commandId":"c{{number}}","kind":"{{kind}}","body":{{body}}}""");
                 Assert.Contains(answer.Refused().Item2, (string[])["NotByToken", "NoSeat", "AlreadyOpened", "NoSuchThread"]);
             }
         }
@@ -66,7 +78,7 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
 
     [Fact]
     public void The_live_hub_has_its_methods_with_their_arguments() =>
-        Assert.Empty(Regex.Matches(Released["HUB"].Single(), @"\w+\([^)]*\)").Select(method => method.Value).Except(
+        Assert.Empty(Regex.Matches(string.Concat(Released["HUB"]), @"\w+\([^)]*\)").Select(method => method.Value).Except(
             from method in typeof(LiveHub).GetMethods()
             let sent = method.GetParameters().Where(argument => argument.ParameterType != typeof(CancellationToken))
             select $"{method.Name}({string.Join(", ", sent.Select(argument => argument.Name))})"));
@@ -76,10 +88,14 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
     {
         using var program = await hub.ProgramOf("staff");
         using var today = await program.Open("/api/v1/openapi.json");
-        var released = JsonNode.Parse(await File.ReadAllTextAsync(Repository.Released("openapi.json")))!.AsObject();
-        released.Remove("servers");
+        var described = JsonNode.Parse(await today.Text());
+        foreach (var file in Repository.ReleasedFiles("openapi.json"))
+        {
+            var released = JsonNode.Parse(await File.ReadAllTextAsync(file))!.AsObject();
+            released.Remove("servers");
 
-        Assert.Empty(Lost(released, JsonNode.Parse(await today.Text())));
+            Assert.Empty(Lost(released, described));
+        }
     }
 
     [Theory]
@@ -102,33 +118,46 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
     private static bool IsProse(KeyValuePair<string, JsonNode?> part) =>
         part.Key is "description" or "summary" && part.Value!.GetValueKind() == JsonValueKind.String;
 
-    private static async Task<bool> AnswersOneOf(HttpClient[] askers, string path)
+    private static async Task<bool> AnswersOneOf(HttpClient[] askers, string path, HttpStatusCode status)
     {
         foreach (var asker in askers)
         {
             using var answer = await asker.GetAsync(new Uri(path, UriKind.Relative), HttpCompletionOption.ResponseHeadersRead);
-            if (answer.StatusCode == HttpStatusCode.OK)
+            if (answer.StatusCode == status)
                 return true;
         }
         return false;
     }
 
     /// <summary>With things of the demonstration in its blanks.</summary>
-    private static string Filled(string address, string key) => Regex.Replace(address, @"(?<=(\w*)\}?/)\{(\w+)\}", blank =>
+    private static string Filled(string address, string key = "", string hearing = "") => Regex.Replace(
+        address, @"(?<=(\w*)\}?/)\{(\w+)\??\}", blank =>
         (blank.Groups[1].Value, blank.Groups[2].Value.ToLowerInvariant()) switch
         {
             (_, "key") => key,
-            (_, "bill") or ("bills", _) => "202520260AB306",
+            (_, "bill") or ("bills" or "positions" or "alerts", _) => "202520260AB306",
             (_, "city") => "antioch",
-            (_, "number") => "1",
+            (_, "number" or "editionnumber") => "1",
+            (_, "paragraph") => "2.1",
+            (_, "desk") => "president",
             (_, "print" or "from" or "to") => "99",
             (_, "committee") => "CX16",
             ("cities", _) => "davis",
-            ("groups", _) => "eq",
+            ("groups" or "league", _) => "eq",
             ("meetings" or "agendas", _) => "eq-next",
             ("members" or "people", _) => "eq-chair",
             ("threads", _) => "sb594-landfills",
-            ("hearings", _) => "CX16-2026-12-22",
+            ("hearings", _) => hearing,
+            ("letters", _) => "antioch.202520260AB306",
+            ("briefings", _) => "water-targets",
+            ("apply" or "appointments", _) => "policy-committees",
+            ("library", _) => "policy",
+            ("news", _) => "a-letter-that-gets-read",
+            ("priorities", _) => "2026-housing",
+            ("help", _) => "briefings",
+            ("pictures", "name") => "bill",
+            ("v1", _) => "openapi",
+            ("reference", _) => "",
             _ => "none",
         });
 }
