@@ -12,7 +12,7 @@ public static class PlainText
     /// <summary>Several lines (a post): line ends are "\n", tabs stay, blank lines before and white space after the text go.</summary>
     public static string Lines(string? text)
     {
-        var kept = Kept(text).TrimEnd();
+        var kept = ForXml(Kept(text)).TrimEnd();
         var start = 0;
         for (var i = 0; i < kept.Length && char.IsWhiteSpace(kept[i]); i++)
         {
@@ -26,7 +26,7 @@ public static class PlainText
     }
 
     /// <summary>One line (a title, a reason): every run of white space is one space, and each accent is joined with its letter.</summary>
-    public static string Line(string? text) => Accents.Composed(Spaced(text));
+    public static string Line(string? text) => Accents.Composed(Spaced(ForXml(Kept(text))));
 
     /// <summary>One line with its accents as they are: for a key that is read from a stored text, and must stay what it was.</summary>
     internal static string Spaced(string? text) =>
@@ -34,6 +34,24 @@ public static class PlainText
 
     /// <summary>True where there is nothing to see: white space, joiners and blanks that are letters by name only.</summary>
     public static bool IsBlank(string text) => !text.EnumerateRunes().Any(IsSeen);
+
+    /// <summary>
+    /// Without the characters that XML forbids, for feeds and Office files: stored text may hold U+FFFE and U+FFFF from PDF files, and
+    /// imported text control characters.
+    /// </summary>
+    public static string ForXml(string text)
+    {
+        var kept = new StringBuilder(text.Length);
+        foreach (var rune in text.EnumerateRunes())   // halves of characters come as U+FFFD
+        {
+            if (rune.Value is '\v' or '\f')
+                kept.Append(' ');
+            else if (rune.Value is '\t' or '\n' or '\r' or (>= ' ' and not (0xFFFE or 0xFFFF)))
+                kept.Append(rune.ToString());
+        }
+
+        return kept.ToString();
+    }
 
     private static string Kept(string? text)
     {

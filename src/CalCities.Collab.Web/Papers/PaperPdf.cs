@@ -31,8 +31,9 @@ internal sealed class PaperPdf
         layout.Title(paper.Title);
         foreach (var (place, part) in paper.Parts.Index())
             layout.Lay(part, paper.Parts.Skip(place + 1).FirstOrDefault());
-        layout.Feet(paper.Title);
-        return layout.Draw(paper.Title);
+        var title = Kernel.PlainText.ForXml(paper.Title);
+        layout.Feet(title);
+        return layout.Draw(title);
     }
 
     private static float LineOf(float size) => size * 1.4f;
@@ -210,7 +211,7 @@ internal sealed class PaperPdf
         foreach (var run in runs)
         {
             var widthOf = Ruler(size, bold || run.Look == PaperLook.Bold);
-            foreach (var piece in Pieces(run.Text))
+            foreach (var piece in Pieces(Kernel.PlainText.ForXml(run.Text)))
                 foreach (var part in widthOf(piece.TrimEnd()) > most ? Letters(widthOf, piece, most) : [piece])
                 {
                     if (x > 0 && x + widthOf(part.TrimEnd()) > most)

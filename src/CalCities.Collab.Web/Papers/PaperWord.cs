@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using CalCities.Collab.Kernel;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
@@ -20,7 +21,7 @@ internal static class PaperWord
         using var bytes = new MemoryStream();
         using (var document = WordprocessingDocument.Create(bytes, WordprocessingDocumentType.Document))
         {
-            (document.PackageProperties.Title, document.PackageProperties.Language) = (paper.Title, "en-US");
+            (document.PackageProperties.Title, document.PackageProperties.Language) = (PlainText.ForXml(paper.Title), "en-US");
             var main = document.AddMainDocumentPart();
             main.AddNewPart<StyleDefinitionsPart>().Styles = new Styles(Style("Title", "Title", 36, null), Style("Heading1", "heading 1", 28, 0), Style("Heading2", "heading 2", 24, 1));
             main.Document = new Document(new Body(paper.Parts.SelectMany(Of).Prepend(Styled("Title", paper.Title))));
@@ -59,7 +60,7 @@ internal static class PaperWord
 
     private static Run Of(PaperRun run)
     {
-        var text = new Text(run.Text) { Space = SpaceProcessingModeValues.Preserve };
+        var text = new Text(PlainText.ForXml(run.Text)) { Space = SpaceProcessingModeValues.Preserve };
         return run.Look switch
         {
             PaperLook.Bold => new Run(new RunProperties(new Bold()), text),
