@@ -18,6 +18,7 @@ internal sealed partial record ManualPage(string Name, string Title, ImmutableAr
     {
         var text = LinkToPage().Replace(markdown, link => $"]({AddressOf(link.Groups["page"] is { Success: true } to ? to.Value : name)}")
             .Replace("](../pictures/", "](/help/pictures/", StringComparison.Ordinal);
+        text = LinkOutOfFolder().Replace(text, "${words}");
         var parts = Markdig.Markdown.Parse(text).Select(block => PartOf(block, text.Substring(block.Span.Start, block.Span.Length)));
         return parts.ToArray() is [ManualPart.Heading title, .. var rest]
             ? new(name, title.Text, [.. rest])
@@ -46,6 +47,10 @@ internal sealed partial record ManualPage(string Name, string Title, ImmutableAr
     /// <summary>The start of a link to a file of the same folder, or to a heading of this one.</summary>
     [GeneratedRegex(@"\]\(((?<page>[\w-]+)\.md|(?=#))", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex LinkToPage();
+
+    /// <summary>The hub serves no other folder, so only the link's words are shown.</summary>
+    [GeneratedRegex(@"\[(?<words>[^\[\]]*)\]\(\.\./[^)]*\)", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    private static partial Regex LinkOutOfFolder();
 
     [GeneratedRegex(@"\A!\[(?<description>[^\]]*)\]\((?<address>/help/pictures/[\w-]+\.png)\)\z", RegexOptions.None, 1000)]
     private static partial Regex OnlyAPicture();

@@ -21,6 +21,7 @@ internal static class CitedOnPaper
     {
         var lines = paper.Parts.OfType<PaperPart.Paragraph>().Select(paragraph => paragraph.Runs)
             .Concat(paper.Parts.OfType<PaperPart.Points>().SelectMany(points => points.Items));
-        return string.Join(' ', lines.Select(runs => string.Concat(runs.Select(run => run.Text))));
+        var cells = paper.Parts.OfType<PaperPart.Table>().SelectMany(table => table.Rows.Prepend(table.Head)).SelectMany(row => row);
+        return string.Join(' ', lines.Select(runs => string.Concat(runs.Select(run => run.Text))).Concat(cells));
     }
 }

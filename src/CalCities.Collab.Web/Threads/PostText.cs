@@ -13,6 +13,14 @@ using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Threads;
 
+/// <summary>Where a text is shown, which decides what its links may lead to. Paper prints every address.</summary>
+internal enum TextUse
+{
+    Post = 0,
+    Article = 1,
+    Paper = 2,
+}
+
 /// <summary>
 /// The words of a post: Markdown without raw HTML, made safe by an allow-list of elements, attributes and schemes. The only place that
 /// makes markup from what people wrote.
@@ -28,18 +36,14 @@ internal static class PostText
     /// <summary>Signs that Markdown looks at twice; reading thousands of them takes the square of their number. A long list with links has some 300.</summary>
     internal const int MaxSigns = 1_500;
 
-    private static readonly MarkdownPipeline Markdown = new MarkdownPipelineBuilder()
-        .DisableHtml()
-        .Use<QuotedLines>()
-        .UsePreciseSourceLocation()
-        .UseAutoLinks()
-        .UseEmphasisExtras(Markdig.Extensions.EmphasisExtras.EmphasisExtraOptions.Strikethrough)
-        .UseSoftlineBreakAsHardlineBreak()
-        .Build();
+    /// <summary>Markdig fills up short rows, so a wide head above many lines would make cells by the hundred thousand.</summary>
+    private const int MaxCells = 1_500;
+
+    private static readonly MarkdownPipeline Markdown = Pipeline().Build();
+
+    private static readonly MarkdownPipeline WithTables = Pipeline().UsePipeTables().Use<TableEnd>().Build();
 
     private static readonly SearchValues<char> Signs = SearchValues.Create("*_~[]!`<&");
-
-    private static readonly ImmutableArray<string> Schemes = ["https", "http", "mailto"];
 
     /// <summary>A revision is one object for all pages of a host, so each text is worked out once.</summary>
     private static readonly ConditionalWeakTable<Revision, string> Known = [];
@@ -60,17 +64,18 @@ internal static class PostText
     {
         try
         {
-            if (Read(body) is not { } document)
+            if (Read(body, isArticle ? TextUse.Article : TextUse.Post) is not { } document)
                 return AsTyped(body);
             foreach (var image in document.Descendants<LinkInline>().Where(link => link.IsImage && !(isArticle && IsOwnPicture(link.Url))))
                 image.IsImage = false;   // a picture from elsewhere would tell its host who reads: its words become a link
+            TypedNumbers.Mark(document);
             var sanitizer = NewSanitizer();
             if (isArticle)
             {
                 sanitizer.AllowedTags.Add("img");
                 sanitizer.AllowedAttributes.UnionWith(["src", "alt"]);
             }
-            using var safe = sanitizer.SanitizeDom(document.ToHtml(Markdown));
+            using var safe = sanitizer.SanitizeDom(document.ToHtml(WithTables));
             if (safe.Body is { } root && IsWithinLimits(root))
             {
                 if (isArticle)
@@ -78,6 +83,7 @@ internal static class PostText
                 else
                     FlattenHeadings(safe, root);
                 TidyLinks(root, isArticle);
+                WrapTables(safe, root);
                 Mark(safe, root, mentions);
                 return root.InnerHtml;
             }
@@ -91,16 +97,36 @@ internal static class PostText
     }
 
     /// <summary>What people wrote, read as Markdown without HTML; null for what nobody writes by hand, and would take too long.</summary>
-    internal static MarkdownDocument? Read(string body)
+    internal static MarkdownDocument? Read(string body, TextUse use = TextUse.Post)
     {
+        if (body.AsSpan().CountAny(Signs) > MaxSigns || IsNestedTooDeeply(body))
+            return null;
         try
         {
-            return body.AsSpan().CountAny(Signs) > MaxSigns || IsNestedTooDeeply(body) ? null : Markdig.Markdown.Parse(body, Markdown);
+            var document = Markdig.Markdown.Parse(body, MayHaveTable(body) ? WithTables : Markdown);
+            if (use != TextUse.Paper)
+                TypedLinks.Complete(document, keepsLocal: use == TextUse.Article);
+            TypedLinks.ShowUnusedTargets(document);
+            return document;
         }
         catch (ArgumentException)
         {
             return null;   // Markdig refuses what is nested too deeply
         }
+    }
+
+    private static MarkdownPipelineBuilder Pipeline() => new MarkdownPipelineBuilder()
+        .DisableHtml()
+        .Use<QuotedLines>()
+        .UsePreciseSourceLocation()
+        .UseAutoLinks()
+        .UseEmphasisExtras(Markdig.Extensions.EmphasisExtras.EmphasisExtraOptions.Strikethrough)
+        .UseSoftlineBreakAsHardlineBreak();
+
+    private static bool MayHaveTable(string body)
+    {
+        var rows = body.Split('\n').Select(line => line.AsSpan().Count('|')).Where(pipes => pipes > 0).ToList();
+        return rows.Count > 1 && (long)rows.Count * rows.Max() <= MaxCells;
     }
 
     private static string AsTyped(string body) => $"<p>{System.Net.WebUtility.HtmlEncode(body).Replace("\n", "<br>", StringComparison.Ordinal)}</p>";
@@ -130,9 +156,10 @@ internal static class PostText
         AllowedTags = new HashSet<string>(StringComparer.OrdinalIgnoreCase)
         {
             "p", "br", "strong", "em", "del", "code", "pre", "blockquote", "ul", "ol", "li", "hr", "a", "h1", "h2", "h3", "h4", "h5", "h6",
+            "table", "thead", "tbody", "tr", "th", "td",
         },
-        AllowedAttributes = new HashSet<string>(StringComparer.OrdinalIgnoreCase) { "href", "start" },
-        AllowedSchemes = new HashSet<string>(Schemes, StringComparer.OrdinalIgnoreCase),
+        AllowedAttributes = new HashSet<string>(StringComparer.OrdinalIgnoreCase) { "href", "start", "value" },
+        AllowedSchemes = new HashSet<string>(TypedLinks.Schemes, StringComparer.OrdinalIgnoreCase),
         UriAttributes = new HashSet<string>(StringComparer.OrdinalIgnoreCase) { "href" },
         AllowedCssProperties = new HashSet<string>(StringComparer.Ordinal),
         AllowedAtRules = new HashSet<AngleSharp.Css.Dom.CssRuleType>(),
@@ -193,7 +220,7 @@ internal static class PostText
         {
             if (keepsLocal && link.GetAttribute("href") is { } href && SignInEndpoints.Local(href) == href)
                 continue;
-            if (!IsSound(link.GetAttribute("href")))
+            if (!TypedLinks.IsSound(link.GetAttribute("href")))
             {
                 link.Replace([.. link.ChildNodes]);
                 continue;
@@ -204,10 +231,20 @@ internal static class PostText
         }
     }
 
-    /// <summary>A whole address of an allowed scheme, without a name and password in it (https://calcities.org@elsewhere leads elsewhere).</summary>
-    private static bool IsSound(string? href) =>
-        Uri.TryCreate(href, UriKind.Absolute, out var address) && Schemes.Contains(address.Scheme, StringComparer.Ordinal)
-        && (address.Scheme == Uri.UriSchemeMailto || address is { UserInfo: "", Host.Length: > 0 });
+    /// <summary>A wide table scrolls by itself, also by keyboard, and not the page with it.</summary>
+    private static void WrapTables(IHtmlDocument document, IElement root)
+    {
+        foreach (var table in root.QuerySelectorAll("table").ToArray())
+        {
+            var frame = document.CreateElement("div");
+            frame.ClassName = "scroll";
+            frame.SetAttribute("role", "group");
+            frame.SetAttribute("aria-label", "Table");
+            frame.SetAttribute("tabindex", "0");
+            table.Replace(frame);
+            frame.Append(table);
+        }
+    }
 
     /// <summary>Sets apart "@Mayor, Davis" wherever it stands in words, the longest name first; not in links and code.</summary>
     private static void Mark(IHtmlDocument document, IElement root, ImmutableArray<Mention> mentions)

@@ -50,7 +50,7 @@ public sealed class ManualTests
     [InlineData("[Roll](clerk.md#keep-the-roll)", "[Roll](/help/clerk#keep-the-roll)")]
     [InlineData("[Below](#send-it)", "[Below](/help/letters#send-it)")]
     [InlineData("[Start](README.md)", "[Start](/help)")]
-    [InlineData("[Email](../run/mail.md)", "[Email](../run/mail.md)")]
+    [InlineData("[Email](../run/mail.md)", "Email")]
     [InlineData("[Portal](https://example.org/a.md)", "[Portal](https://example.org/a.md)")]
     public void A_link_to_a_page_of_the_manual_becomes_its_address_in_the_hub(string written, string served) =>
         Assert.Equal([new ManualPart.Words(served)], ManualPage.Of("letters", $"# Letters\n{written}\n").Parts);

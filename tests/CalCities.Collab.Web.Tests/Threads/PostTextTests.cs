@@ -29,9 +29,9 @@ public sealed class PostTextTests
     [InlineData("[text](https://leginfo.legislature.ca.gov/x \"title\")", "<p><a href=\"https://leginfo.legislature.ca.gov/x\" rel=\"noopener noreferrer nofollow ugc\" target=\"_blank\">text</a></p>")]
     [InlineData("see www.calcities.org", "<p>see <a href=\"http://www.calcities.org\" rel=\"noopener noreferrer nofollow ugc\" target=\"_blank\">www.calcities.org</a></p>")]
     [InlineData("<clerk@davis.example>", "<p><a href=\"mailto:clerk@davis.example\" rel=\"noopener noreferrer nofollow ugc\" target=\"_blank\">clerk@davis.example</a></p>")]
-    [InlineData("[x](javascript:alert(1))", "<p>x</p>")]
-    [InlineData("[x](/signout)", "<p>x</p>")]
-    [InlineData("[x](https://calcities.org@hostile.example/)", "<p>x</p>")]
+    [InlineData("[x](javascript:alert(1))", "<p>[x](javascript:alert(1))</p>")]
+    [InlineData("[x](/signout)", "<p>[x](/signout)</p>")]
+    [InlineData("[x](https://calcities.org@hostile.example/)", "<p>[x](https://calcities.org@hostile.example/)</p>")]
     [InlineData("![the bill](https://hostile.example/x.png)", "<p><a href=\"https://hostile.example/x.png\" rel=\"noopener noreferrer nofollow ugc\" target=\"_blank\">the bill</a></p>")]
     [InlineData("@Mayor, Davis and @Mayor, Davis Junction", "<p><b class=\"mention\">@Mayor, Davis</b> and <b class=\"mention\">@Mayor, Davis Junction</b></p>")]
     [InlineData("`@Mayor, Davis` [@Mayor, Davis](https://a.example)", "<p><code>@Mayor, Davis</code> <a href=\"https://a.example\" rel=\"noopener noreferrer nofollow ugc\" target=\"_blank\">@Mayor, Davis</a></p>")]
@@ -116,7 +116,7 @@ public sealed class PostTextTests
                 case ("a", "target"):
                     Assert.Equal("_blank", attribute.Value);
                     break;
-                case ("ol", "start"):
+                case ("ol", "start") or ("li", "value"):
                     Assert.Matches("^[0-9]{1,9}$", attribute.Value);
                     break;
                 case ("b", "class"):
