@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace CalCities.Collab.Library;
 
@@ -27,4 +28,9 @@ public sealed record EditionHead(int Number, Shelf Shelf, string Title, DateOnly
 
 /// <summary>Paragraphs are Markdown. The title is empty for what comes before the first heading.</summary>
 [GenerateSerializer, Immutable, Alias("library.chapter")]
-public sealed record EditionChapter(string Title, ImmutableArray<string> Paragraphs);
+public sealed record EditionChapter(string Title, ImmutableArray<string> Paragraphs)
+{
+    /// <summary>It stands before chapter 1 and has the number 0. Editions that were published without this count from their top.</summary>
+    [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? IsPreamble { get; init; }
+}

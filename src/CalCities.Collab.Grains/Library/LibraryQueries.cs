@@ -15,10 +15,13 @@ public sealed record DocumentRow(DocumentId Id, ImmutableArray<EditionHead> Edit
 
 public sealed record Edition(DocumentId Document, EditionHead Head, ImmutableArray<EditionChapter> Chapters)
 {
+    public IEnumerable<(int Number, EditionChapter Chapter)> Numbered =>
+        Chapters.Select((chapter, place) => (Chapters[0].IsPreamble is true ? place : place + 1, chapter));
+
     public IEnumerable<Passage> Passages =>
-        from chapter in Chapters.Index()
-        from paragraph in chapter.Item.Paragraphs.Index()
-        select new Passage(new(Document, Head.Number, chapter.Index + 1, paragraph.Index + 1), Head, chapter.Item.Title, paragraph.Item);
+        from one in Numbered
+        from paragraph in one.Chapter.Paragraphs.Index()
+        select new Passage(new(Document, Head.Number, one.Number, paragraph.Index + 1), Head, one.Chapter.Title, paragraph.Item);
 }
 
 /// <summary>A paragraph's words, with where they stand.</summary>

@@ -37,16 +37,27 @@ public sealed class DocumentDeciderTests
 
     [Theory]
     [InlineData("# Air\n\nOne.\n\nTwo.\n# Water\nThree.", "Air[One.|Two.] Water[Three.]")]
-    [InlineData("# Policy\n## Air\nOne.\n### Smoke\n\nTwo.\n### Dust", "Air[One.|**Smoke**\nTwo.|**Dust**]")]
-    [InlineData("Preface.\n# Repealed\n# Air\nOne.", "[Preface.] Repealed[] Air[One.]")]
+    [InlineData("# Policy\n## Air\nOne.\n### Smoke\n\nTwo.\n### Dust", "0[**Policy**] Air[One.|**Smoke**\nTwo.|**Dust**]")]
+    [InlineData("Preface.\n# Repealed\n# Air\nOne.", "0[Preface.] Repealed[] Air[One.]")]
     [InlineData("ARTICLE I: General\r\nOne.\r\nArticle II applies.\r\nArticle II\r\nTwo.",
         "ARTICLE I: General[One.|Article II applies.] Article II[Two.]")]
     [InlineData("Cities set\nthe “rates.”\nThey may:\n•\tlend\n•\tborrow", "[Cities set the “rates.”|They may:\n- lend\n- borrow]")]
     [InlineData("#1 is roads.", "[#1 is roads.]")]
+    [InlineData("A city may:\n(a) lend; or\n(b) borrow as set\nout here.", "[A city may:\n(a) lend; or\n(b) borrow as set out here.]")]
+    [InlineData("It has\n1. dues,\niv) fees\n4.1 Rates of\n1.5 percent", "[It has\n1. dues,\niv) fees\n4.1 Rates of 1.5 percent]")]
+    [InlineData("Section 1. Name\nThe league.", "[Section 1. Name\nThe league.]")]
+    [InlineData("Dues\n| City | Due |\n|-|-|\n| Davis | 5 |\nper year", "[Dues|| City | Due |\n|-|-|\n| Davis | 5 ||per year]")]
+    [InlineData("Bylaws\nArticle I\nOne.\nArticle II\nTwo.", "0[Bylaws] Article I[One.] Article II[Two.]")]
+    [InlineData("# Bylaws\nArticle I\nOne.\nArticle II\nTwo.", "0[**Bylaws**] Article I[One.] Article II[Two.]")]
+    [InlineData("# Bylaws\n# Preamble\nWe.\n# Article I\nOne.", "0[**Bylaws**|**Preamble**|We.] Article I[One.]")]
+    [InlineData("# Dues\nOne.\n# Article II\nTwo.", "Dues[One.] Article II[Two.]")]
+    [InlineData("Wa\uFFFFter.", "[Water.]")]
     public void Text_is_numbered_as_its_writer_would_whether_Markdown_or_pasted(string text, string outline)
     {
         foreach (var chapters in new[] { Outline.Of(text), Outline.Of(Outline.TextOf(Outline.Of(text))) })
-            Assert.Equal(outline, string.Join(' ', chapters.Select(one => $"{one.Title}[{string.Join('|', one.Paragraphs)}]")));
+            Assert.Equal(outline, string.Join(' ', chapters.Select(Shown)));
+
+        static string Shown(EditionChapter one) => $"{(one.IsPreamble is true ? "0" : one.Title)}[{string.Join('|', one.Paragraphs)}]";
     }
 
     [Theory]
