@@ -13,7 +13,7 @@ public static class RoundRefusals
     public static readonly Refusal NotOneself = new("NotOneself",
         "You can’t decide on your own application. Ask league staff to enter the decision.");
     public static readonly Refusal AlreadyOpened = new("AlreadyOpened",
-        "A round with this title already exists. Add the year to the title.");
+        "This round was already opened. Find it in the list of appointments.");
     public static readonly Refusal NoSuchRound = new("NoSuchRound", "There is no such round of applications. Choose one from the list.");
     public static readonly Refusal BadTitle = new("BadTitle", $"Give a title of up to {RoundDecider.MaxTitleLength} characters.");
     public static readonly Refusal BadDays = new("BadDays",

@@ -6,7 +6,7 @@ public static class ArticleRefusals
 {
     public static readonly Refusal OnlyStaff = new("OnlyStaff", "Only league staff can change the public pages.");
     public static readonly Refusal TitleTaken = new("TitleTaken",
-        "Something with this title was already published. Choose another title, or edit that one.");
+        "This was already published. Open it and choose “Edit” to change it.");
     public static readonly Refusal ChangedMeanwhile = new("ChangedMeanwhile",
         "This was changed while you were writing. Check the public page, then publish again to replace it with your text.");
     public static readonly Refusal BadTitle = new("BadTitle", $"Give a title of up to {ArticleDecider.MaxTitleLength} characters.");

@@ -15,6 +15,9 @@ public sealed record GroupView(
     /// <summary>Officials may join by themselves.</summary>
     public bool IsOpen { get; init; }
 
+    /// <summary>Its present name and all earlier ones.</summary>
+    public ImmutableList<string> Names { get; init; } = [];
+
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static GroupView Blank(StreamId stream) =>
@@ -31,8 +34,8 @@ public sealed record GroupView(
     public static GroupView Fold(GroupView view, Recorded<GroupEvent> recorded) =>
         recorded.Event switch
         {
-            GroupEvent.Founded e => view with { Name = e.Name, Kind = e.Kind, Scope = e.Scope, Power = GroupDecider.PowerOf(e.Kind), History = view.Past(recorded, "Founded") },
-            GroupEvent.Renamed e => view with { Name = e.Name, Scope = e.Scope, History = view.Name == e.Name ? view.History : view.Past(recorded, $"Renamed from {view.Name}") },
+            GroupEvent.Founded e => view with { Name = e.Name, Names = [e.Name], Kind = e.Kind, Scope = e.Scope, Power = GroupDecider.PowerOf(e.Kind), History = view.Past(recorded, "Founded") },
+            GroupEvent.Renamed e => view with { Name = e.Name, Names = view.Names.Add(e.Name), Scope = e.Scope, History = view.Name == e.Name ? view.History : view.Past(recorded, $"Renamed from {view.Name}") },
             GroupEvent.Empowered e => view with { Power = e.Power },
             GroupEvent.GuardSet e => view with { Guard = e.Mode },
             GroupEvent.OpenSet e => view with { IsOpen = e.IsOpen },

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using Dapper;
@@ -20,6 +21,11 @@ public sealed record RosterRow(MemberId Member, string Office, string? City, Rol
     public string? Name { get; init; }
     public Appointer? By { get; init; }
     public MemberId? AlternateFor { get; init; }
+
+    /// <summary>The city's id where its name doesn't tell it, as after a renaming.</summary>
+    public CityId? HomeId { get; init; }
+
+    public CityId? Home => Standing.HomeOf(HomeId, City);
 
     /// <summary>Sits on a council or commission at home.</summary>
     public bool IsElected { get; init; }
@@ -60,7 +66,8 @@ public sealed class GroupQueries
     {
         var rows = await connection.QueryAsync<Row>(
             """
-            select s.member as Member, m.name as Name, m.office as Office, m.city as City, s.role as Role, s.appointer as Appointer, s.alternate_for as AlternateFor, m.body as Body
+            select s.member as Member, m.name as Name, m.office as Office, m.city as City, s.role as Role, s.appointer as Appointer, s.alternate_for as AlternateFor, m.body as Body,
+                m.city_slug as Home
             from seats_list s join members_list m on m.member = s.member
             where s.group_slug = @slug
             order by case s.role when 1 then 0 when 2 then 1 else 2 end, m.city, m.office, s.member
@@ -83,7 +90,7 @@ public sealed class GroupQueries
         {
             var (list, parameters) = Named(members);
             found.AddRange((await database.Read(connection => connection.QueryAsync<Row>(new CommandDefinition(
-                $"select member as Member, name as Name, office as Office, city as City, body as Body from members_list where member in ({list})", parameters, cancellationToken: cancel)), cancel))
+                $"select member as Member, name as Name, office as Office, city as City, body as Body, city_slug as Home from members_list where member in ({list})", parameters, cancellationToken: cancel)), cancel))
                 .Select(row => RowOf(row, seats[row.Member])));
         }
 
@@ -128,6 +135,7 @@ public sealed class GroupQueries
         Name = row.Name,
         By = held.By,
         AlternateFor = held.AlternateFor,
+        HomeId = row.Home is { } home ? new CityId(home).UnlessOf(row.City) : null,
         IsElected = row.Body is not null,
     };
 
@@ -141,5 +149,6 @@ public sealed class GroupQueries
         public string? Appointer { get; init; }
         public string? AlternateFor { get; init; }
         public string? Body { get; init; }
+        public string? Home { get; init; }
     }
 }

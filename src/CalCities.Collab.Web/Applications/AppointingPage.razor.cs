@@ -33,7 +33,7 @@ public sealed partial class AppointingPage
     {
         await base.Load();
         names = (await Groups.All(withEnded: true)).ToDictionary(row => row.Group.Value, StringComparer.Ordinal);
-        var divisions = (await Cities.All(Http.RequestAborted)).ToLookup(city => city.Name, city => city.Division, StringComparer.Ordinal);
+        var divisions = (await Cities.All(Http.RequestAborted)).ToLookup(city => (CityId?)city.City, city => city.Division);
         balances.Clear();
         foreach (var group in Filled)
             balances.Add(await BalanceOf(group, divisions));
@@ -43,7 +43,7 @@ public sealed partial class AppointingPage
 
     private static string Outcome(Applicant one) => one.Progress is Progress.Chosen ? "The seat is being filled" : RoundWords.Of(one);
 
-    private async Task<Balance> BalanceOf(GroupView group, ILookup<string, GroupId> divisions)
+    private async Task<Balance> BalanceOf(GroupView group, ILookup<CityId?, GroupId> divisions)
     {
         // Once the next term has begun, it is the current one.
         var term = Plan.ForNextTerm ? group.Next : null;
@@ -55,7 +55,7 @@ public sealed partial class AppointingPage
             && one is { Application.HasServed: false, Progress: Progress.Appointed seat } && seat.Offer.Group == group.Group);
         return new(
             group, term, seated, allotted, Math.Max(0, allotted - seated.Count(row => row.By == By)),
-            seated.SelectMany(row => divisions[row.City ?? ""]).ToHashSet(), newcomers);
+            seated.SelectMany(row => divisions[row.Home]).ToHashSet(), newcomers);
     }
 
     private IEnumerable<(Offer Offer, Balance Balance)> Offers(Application application) =>

@@ -29,10 +29,11 @@ internal static class ArticleWords
     public static string New(ArticleKind kind) => $"/admin/front/write?kind={kind}";
 
     /// <summary>From its first title, so that links go on working when that is changed.</summary>
-    public static ArticleId IdOfNew(ArticleText text, DateOnly today) => new(text switch
-    {
-        { Kind: ArticleKind.Priority, Priority.Year: > 0 and var year } => FormattableString.Invariant($"{year}-{Slug.Of(text.Title)}"),
-        { Kind: ArticleKind.Contact } => $"contact.{Slug.Of(text.Title)}",
-        _ => FormattableString.Invariant($"{today:yyyy-MM-dd}-{Slug.Of(text.Title)}"),
-    });
+    public static IEnumerable<string> IdsOfNew(ArticleText text, DateOnly today, string draft) =>
+        Slug.Choices(text.Title, draft).Select(slug => text switch
+        {
+            { Kind: ArticleKind.Priority, Priority.Year: > 0 and var year } => FormattableString.Invariant($"{year}-{slug}"),
+            { Kind: ArticleKind.Contact } => $"contact.{slug}",
+            _ => FormattableString.Invariant($"{today:yyyy-MM-dd}-{slug}"),
+        });
 }

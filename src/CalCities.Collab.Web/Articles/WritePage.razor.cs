@@ -60,12 +60,24 @@ public sealed partial class WritePage
 
         var contact = new Contact(Typed("office"), Typed("phone"), Typed("email"));
         var text = new ArticleText(Kind, Typed("title"), Typed("summary"), body, priority, contact);
-        var id = before is null ? ArticleWords.IdOfNew(text, Pacific.Day(Now)) : Id;
-        var refusal = await Send(id, new ArticleCommand.Publish(text, revision));
+        if (before is null)
+        {
+            await PublishNew(text);
+            return;
+        }
+        var refusal = await Send(Id, new ArticleCommand.Publish(text, revision));
         if (refusal is null)
-            Navigation.NavigateTo(standing?.Address ?? ArticleWords.AddressOf(id, Kind));
+            Navigation.NavigateTo(standing?.Address ?? ArticleWords.AddressOf(Id, Kind));
         else if (refusal == ArticleRefusals.ChangedMeanwhile)
             revision = known.Revision;
+    }
+
+    private async Task PublishNew(ArticleText text)
+    {
+        var choices = ArticleWords.IdsOfNew(text, Pacific.Day(Now), Typed("form-id"));
+        var publish = new ArticleCommand.Publish(text, 0);
+        if (await NewAddress.Take(choices, [ArticleRefusals.TitleTaken], free => Send(new ArticleId(free), publish)) is { } id)
+            Navigation.NavigateTo(ArticleWords.AddressOf(new(id), Kind));
     }
 
     private async Task Add(IFormFile picture)

@@ -62,7 +62,7 @@ public sealed partial class PlanBriefingPage
             await Announce(day, bill);
     }
 
-    private Task Announce(DateOnly day, BillId? bill)
+    private async Task Announce(DateOnly day, BillId? bill)
     {
         var credits = from kind in Enum.GetValues<CreditKind>()
                       where !string.IsNullOrWhiteSpace(Typed($"{kind}"))
@@ -70,8 +70,13 @@ public sealed partial class PlanBriefingPage
         var plan = new BriefingPlan(
             Typed("title"), Typed("summary"), bill, At(day, "time"), Number(Typed("minutes")) ?? 0, LinesOf("speakers"),
             Typed("video"), Typed("captions"), AdmissionOn(day), [.. credits], Typed("contact"));
-        var id = new BriefingId(edited is null ? FormattableString.Invariant($"{day:o}-{Slug.Of(plan.Title)}") : Asked("id"));
-        return Send(id, new BriefingCommand.Announce(plan, Number(Typed("revision")) ?? 0), $"/admin/briefings/{id}?done=saved");
+        var choices = edited is null
+            ? Slug.Choices(plan.Title, Typed("form-id")).Select(slug => FormattableString.Invariant($"{day:o}-{slug}"))
+            : [Asked("id")];
+        var announce = new BriefingCommand.Announce(plan, Number(Typed("revision")) ?? 0);
+        Refusal[] taken = [BriefingRefusals.ChangedMeanwhile, BriefingRefusals.IsCalledOff];
+        if (await NewAddress.Take(choices, taken, free => Send(new BriefingId(free), announce)) is { } id)
+            Navigation.NavigateTo($"/admin/briefings/{id}?done=saved");
     }
 
     private Admission AdmissionOn(DateOnly day) => new(

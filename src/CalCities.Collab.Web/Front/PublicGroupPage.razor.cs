@@ -5,6 +5,7 @@ using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Library;
+using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
@@ -92,11 +93,22 @@ public sealed partial class PublicGroupPage
                    let status = $"Voted {Pacific.Date(word.At)} · {bill.Status}"
                    select new PublicBill(bill.Id, bill.Subject, status) { Position = word.Position };
         adopted = [.. said.Take(MaxPositions)];
-        policies = [.. (await Library.Current()).SelectMany(edition => edition.Passages).Where(BeginsItsChapter)];
+        policies = known.Kind == GroupKind.PolicyCommittee ? await ChaptersOf(id) : [];
     }
 
-    private bool BeginsItsChapter(Passage passage) => known.Kind == GroupKind.PolicyCommittee && passage.Address.Paragraph == 1
-        && SearchText.Of(passage.Chapter).Contains(SearchText.Of(known.Name), StringComparison.Ordinal);
+    /// <summary>The first paragraph of each. An edition is never changed, so it may name the committee as it was called then.</summary>
+    private async Task<Passage[]> ChaptersOf(GroupId committee)
+    {
+        var names = await Grains.Look<GroupView, GroupEvent, string[]>(committee.Stream, view => [.. view.Names.Select(SearchText.Of)]);
+        return
+        [
+            .. from edition in await Library.Current()
+               from passage in edition.Passages
+               where passage.Address.Paragraph == 1
+               where names.Any(name => SearchText.Of(passage.Chapter).Contains(name, StringComparison.Ordinal))
+               select passage,
+        ];
+    }
 
     private string OfficeOf(Role role) => (known.Kind, role) switch
     {

@@ -26,9 +26,11 @@ internal sealed record SeatNames(FrozenDictionary<string, string> ByMember, Froz
     public static SeatNames Of(IReadOnlyCollection<RosterRow> rows, IEnumerable<CityRow> cities, IEnumerable<GroupRow> groups)
     {
         var names = groups.ToDictionary(row => row.Group, row => row.Name);
-        var divisions = cities.Where(city => names.ContainsKey(city.Division)).DistinctBy(city => city.Name, StringComparer.Ordinal).ToDictionary(city => city.Name, city => names[city.Division], StringComparer.Ordinal);
+        var divisions = cities.Where(city => names.ContainsKey(city.Division))
+            .ToDictionary(city => city.City, city => names[city.Division]);
         return new(rows.ToFrozenDictionary(row => row.Member.Value, NameOf, StringComparer.Ordinal),
-            rows.Where(row => row.City is { } city && divisions.ContainsKey(city)).ToFrozenDictionary(row => row.Member.Value, row => divisions[row.City!], StringComparer.Ordinal))
+            rows.Where(row => row.Home is { } city && divisions.ContainsKey(city))
+                .ToFrozenDictionary(row => row.Member.Value, row => divisions[row.Home!.Value], StringComparer.Ordinal))
         {
             Order = rows.Index().ToFrozenDictionary(row => row.Item.Member.Value, row => row.Index, StringComparer.Ordinal),
         };

@@ -79,6 +79,17 @@ public sealed class RenamedCityTests : PagesOnAHub
     }
 
     [Fact]
+    public async Task Its_officials_stay_in_its_division_on_a_meetings_roll()
+    {
+        var groups = Hub.Services.GetRequiredService<GroupQueries>();
+        var cities = await Hub.Services.GetRequiredService<CityQueries>().All(Cancel);
+
+        var seats = Meetings.SeatNames.Of(await groups.Roster(eq), cities, await groups.All());
+
+        Assert.Equal(Enumerable.Repeat("Sacramento Valley", 4), seats.Divisions.Values);
+    }
+
+    [Fact]
     public async Task Its_record_holds_what_was_written_under_either_name()
     {
         await Act(mayor, new ThreadCommand.Open(eq, null, "Water", Readers.GroupOnly));

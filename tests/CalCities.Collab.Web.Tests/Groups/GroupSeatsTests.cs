@@ -218,7 +218,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
         await page.WaitForAssertionAsync(() => Assert.NotEmpty(page.FindAll("#found-name")), Patience);
         await page.InvokeAsync(() => page.Find("#found-name").ChangeAsync("!!!"));
         await page.InvokeAsync(() => page.Find("form[aria-label='Create a group']").SubmitAsync());
-        await Shows(page, "form[aria-label='Create a group'] .refusal", "Use letters or digits in the name. The group’s link is made from it.");
+        await Shows(page, "form[aria-label='Create a group'] .refusal", "Use letters or digits in the name.");
         await page.InvokeAsync(() => page.Find("#found-name").ChangeAsync("Water & Drought"));
         await page.InvokeAsync(() => page.Find("form[aria-label='Create a group']").SubmitAsync());
 
