@@ -1,5 +1,8 @@
+using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Security;
+using Microsoft.AspNetCore.Connections;
 
 namespace CalCities.Collab.Shell;
 
@@ -60,20 +63,22 @@ internal static class HostLife
         await using var app = build(services => services
             .AddSingleton<IFatalErrorHandler, VotedOut>()
             .AddLogging(log =>
-                log.AddFilter("Microsoft.Extensions.Hosting", level => level >= LogLevel.Warning && !IsCalledOff(lifetime))));
+                log.AddFilter("Microsoft.Extensions.Hosting", level => level >= LogLevel.Warning && !IsStarting(lifetime))));
         lifetime = app.Lifetime;
         var verdict = (VotedOut)app.Services.GetRequiredService<IFatalErrorHandler>();
         try
         {
             await app.StartAsync(CancellationToken.None);
         }
-        catch // A silo that has half started holds its port and its timers until it is stopped.
+        catch (Exception failure) // A silo that has half started holds its port and its timers until it is stopped.
         {
             await Abandon(app);
             if (verdict.IsGiven)
                 return true;
             if (end.IsCancellationRequested)
                 return false;
+            if (WhyNotListening(failure) is { } why)
+                throw CannotListen(app.Configuration, why);
             throw;
         }
 
@@ -83,9 +88,23 @@ internal static class HostLife
         return isVotedOut;
     }
 
-    /// <summary>Asked to end while it starts: the host would log that as a failure, with a stack trace.</summary>
-    private static bool IsCalledOff(IHostApplicationLifetime? host) =>
-        host is { ApplicationStopping.IsCancellationRequested: true, ApplicationStarted.IsCancellationRequested: false };
+    /// <summary>The host would log every failed start with a stack trace, also one that is called off or told in a sentence.</summary>
+    private static bool IsStarting(IHostApplicationLifetime? host) => host is { ApplicationStarted.IsCancellationRequested: false };
+
+    private static string? WhyNotListening(Exception? failure) => failure switch
+    {
+        AddressInUseException => "another program is using that port",
+        SocketException { SocketErrorCode: SocketError.AccessDenied } => "this user may not open that port",
+        SocketException { SocketErrorCode: SocketError.AddressNotAvailable } => "this computer has no such address",
+        IOException or AggregateException => WhyNotListening(failure.InnerException),
+        _ => null,
+    };
+
+    private static StartRefusedException CannotListen(IConfiguration settings, string why)
+    {
+        var asked = string.Join(" and ", Addresses.Asked(settings).DefaultIfEmpty(Addresses.Default));
+        return new($"The hub can’t listen on {asked} because {why}: choose another address with --urls=http://localhost:PORT.");
+    }
 
     private static async Task Abandon(WebApplication app)
     {
