@@ -20,6 +20,7 @@ using CalCities.Collab.Settings;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Telemetry;
+using CalCities.Collab.Today;
 
 return await ProgramCommands.Run(args, settings => HostLife.Run(exchange => Build(settings, exchange)));
 
@@ -53,9 +54,11 @@ internal sealed partial class Program
         exchange?.Invoke(builder.Services);
 
         var app = builder.Build();
+        app.UseHeadRequests();
         app.MapPages();
         app.MapSignIn();
         app.MapAccounts();
+        app.MapSetup();
         app.MapRosters();
         app.MapExtracts();
         app.MapLive();

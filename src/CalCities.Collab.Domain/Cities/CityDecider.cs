@@ -44,7 +44,7 @@ public sealed class CityDecider : IDecider<City, CityCommand, CityEvent>
     public const int MaxBodies = 50;
 
     public static City Initial => new City.Unregistered();
-    public static int FoldVersion => 2;
+    public static int FoldVersion => 3;
 
     public static Decision<CityEvent> Decide(City state, CityCommand command, Circumstances given) =>
         (state, command) switch
@@ -77,12 +77,22 @@ public sealed class CityDecider : IDecider<City, CityCommand, CityEvent>
             (City.Registered s, CityEvent.Admitted e) => s with { Known = s.Known with { IsMember = true }, Before = s.Since, Since = e.From },
             // One that ends on its first day never was, so the right day may be an earlier one. The delegates lose their seats with the city's vote.
             (City.Registered s, CityEvent.Withdrawn e) => s with { Known = s.Known with { IsMember = false }, Since = e.From == s.Since ? s.Before : e.From, Delegation = null },
-            (City.Registered s, CityEvent.BodySized e) => s with { Known = s.Known with { Bodies = s.Known.Bodies.SetItem(e.Body, e.Size) } },
+            (City.Registered s, CityEvent.BodySized e) => s with { Known = Sized(s.Known, e, recorded.Actor) },
             (City.Registered s, CityEvent.Designated e) => s with { Delegation = new Delegation(e.Delegate, e.Alternates, e.CouncilActedOn) },
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
 
     public static Fact? Tell(City state) => state is City.Registered s ? s.Known : null;
+
+    private static CityFact Sized(CityFact city, CityEvent.BodySized e, ActorName by) => city with
+    {
+        Bodies = city.Bodies.SetItem(e.Body, e.Size),
+        IsCouncilAssumed = e.Body == LocalBody.Council ? AssumedCouncil.IsAssumed(e, by) : city.IsCouncilAssumed,
+    };
+
+    /// <summary>Entering an assumed size confirms it.</summary>
+    private static bool IsKnown(CityFact city, CityCommand.SizeBody c) =>
+        city.Bodies.GetValueOrDefault(c.Body) == c.Size && !(c.Body == LocalBody.Council && city.IsCouncilAssumed);
 
     private static ActorKinds To(Actor actor, CityId city) => actor is Actor.Person person ? person.Standing.To(city) : Relations.Of(actor);
 
@@ -94,7 +104,7 @@ public sealed class CityDecider : IDecider<City, CityCommand, CityEvent>
 
     private static Decision<CityEvent> SizeBody(City.Registered s, CityCommand.SizeBody c) =>
         c.Size is < MinSize or > MaxSize || !new LocalBody(s.Id, c.Body).IsAcceptable ? CityRefusals.BadSize
-        : s.Known.Bodies.TryGetValue(c.Body, out var size) && size == c.Size ? Decision<CityEvent>.Accept()
+        : IsKnown(s.Known, c) ? Decision<CityEvent>.Accept()
         : s.Known.Bodies.Count >= MaxBodies && !s.Known.Bodies.ContainsKey(c.Body) ? CityRefusals.TooManyBodies
         : new CityEvent.BodySized(c.Body, c.Size);
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Cities;
 
@@ -10,6 +11,9 @@ public sealed record CityView(
     CityId Id, string? Name, string County, GroupId Division, ImmutableArray<Membership> Memberships, ImmutableSortedDictionary<string, int> Bodies, Delegation? Delegation)
     : IView<CityView, CityEvent>
 {
+    /// <inheritdoc cref="AssumedCouncil"/>
+    public bool IsCouncilAssumed { get; init; }
+
     public bool IsMember => Memberships is [{ Until: null }, ..];
 
     public static CityView Blank(StreamId stream) =>
@@ -24,7 +28,11 @@ public sealed record CityView(
             CityEvent.Admitted e => view with { Memberships = view.Memberships.Insert(0, new Membership(e.From, null)) },
             // One that ends on its first day never was: so a mistake is taken back.
             CityEvent.Withdrawn e => view with { Memberships = view.Memberships[0].From == e.From ? view.Memberships.RemoveAt(0) : view.Memberships.SetItem(0, view.Memberships[0] with { Until = e.From }), Delegation = null },
-            CityEvent.BodySized e => view with { Bodies = view.Bodies.SetItem(e.Body, e.Size) },
+            CityEvent.BodySized e => view with
+            {
+                Bodies = view.Bodies.SetItem(e.Body, e.Size),
+                IsCouncilAssumed = e.Body == LocalBody.Council ? AssumedCouncil.IsAssumed(e, recorded.Actor) : view.IsCouncilAssumed,
+            },
             CityEvent.Designated e => view with { Delegation = new Delegation(e.Delegate, e.Alternates, e.CouncilActedOn) },
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} is shown nowhere."),
         };

@@ -18,4 +18,9 @@ public static class ConversationRefusals
     public static readonly Refusal NothingToNote = new("NothingToNote", "There is no warning for you here. Send your text again.");
 
     public static readonly Refusal NotTheirClerk = new("NotTheirClerk", "The record of a city's officials is read by that city's clerk.");
+
+    /// <summary>A majority counted by a size that nobody has checked is not stated as a fact.</summary>
+    public static Refusal ByAssumedSize(Refusal refusal, int size) => refusal == MajorityOfCouncil || refusal == MajorityWarning
+        ? refusal with { Sentence = $"{refusal.Sentence} The hub assumes your council has {size} seats. If not, tell league staff." }
+        : refusal;
 }

@@ -7,7 +7,7 @@ namespace CalCities.Collab.Cities;
 internal sealed class CityIndex : IIndex
 {
     public string Name => "cities";
-    public int Version => 1;
+    public int Version => 2;
     public IReadOnlyList<string> Tables => ["cities_list"];
 
     public void Project(Recorded<object> recorded, IndexBatch batch)
@@ -36,7 +36,9 @@ internal sealed class CityIndex : IIndex
                 break;
 
             case CityEvent.BodySized { Body: LocalBody.Council } e:
-                batch.Run("update cities_list set council = @size where city = @city", new { city, size = e.Size });
+                batch.Run(
+                    "update cities_list set council = @size, council_assumed = @assumed where city = @city",
+                    new { city, size = e.Size, assumed = AssumedCouncil.IsAssumed(e, recorded.Actor) ? 1 : 0 });
                 break;
 
             default:

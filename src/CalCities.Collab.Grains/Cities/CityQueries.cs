@@ -6,7 +6,13 @@ using Dapper;
 namespace CalCities.Collab.Cities;
 
 /// <summary>A city in a list; Council is its council's size, 0 where nobody has given it.</summary>
-public sealed record CityRow(CityId City, string Name, string County, GroupId Division, bool IsMember, int Council);
+public sealed record CityRow(CityId City, string Name, string County, GroupId Division, bool IsMember, int Council)
+{
+    /// <inheritdoc cref="AssumedCouncil"/>
+    public bool IsCouncilAssumed { get; init; }
+
+    public bool IsCouncilChecked => Council > 0 && !IsCouncilAssumed;
+}
 
 /// <summary>The cities, from the Cities index; every signed-in person may read them.</summary>
 public sealed class CityQueries
@@ -21,8 +27,16 @@ public sealed class CityQueries
     /// <summary>All cities by name; some five hundred.</summary>
     public Task<ImmutableArray<CityRow>> All(CancellationToken cancel = default) => database.Read(async connection =>
     {
-        var rows = await connection.QueryAsync<(string City, string Name, string County, string Division, long IsMember, long Council)>(new CommandDefinition(
-            "select city, name, county, division, cast(is_member as bigint), cast(council as bigint) from cities_list order by name", cancellationToken: cancel));
-        return rows.Select(row => new CityRow(new(row.City), row.Name, row.County, new(row.Division), row.IsMember == 1, (int)row.Council)).ToImmutableArray();
+        const string Select = """
+            select city, name, county, division, cast(is_member as bigint), cast(council as bigint), cast(council_assumed as bigint)
+            from cities_list order by name
+            """;
+        var rows = await connection
+            .QueryAsync<(string City, string Name, string County, string Division, long IsMember, long Council, long Assumed)>(
+                new CommandDefinition(Select, cancellationToken: cancel));
+        return rows.Select(row => new CityRow(new(row.City), row.Name, row.County, new(row.Division), row.IsMember == 1, (int)row.Council)
+        {
+            IsCouncilAssumed = row.Assumed == 1,
+        }).ToImmutableArray();
     }, cancel);
 }

@@ -20,6 +20,8 @@ internal sealed class SerialMeetingGuard : IConversationGuard
         var mode = await door.Ask(topic.Group.Stream) is { Fact: GroupFact group } ? group.Guard : GuardMode.Hold;
         var conversation = ConversationId.Of(body, topic.Subject);
         var outcome = await Send(door, conversation, person, new ConversationCommand.Enter(person.Member, body, size, topic.Subject, mode, act));
+        if (outcome is Outcome.Refused refused && body.Name == LocalBody.Council && city.IsCouncilAssumed)
+            outcome = new Outcome.Refused(ConversationRefusals.ByAssumedSize(refused.Refusal, size));
         if (outcome is not Outcome.Recorded)
             return new ConversationEntry(outcome, null, null);
 

@@ -150,7 +150,7 @@ internal static class CityList
         .. from division in ByDivision.Concat(Others)
            from name in division.Cities
            select new ListedCity(CityId.OfName(name), name, OtherCounty.GetValueOrDefault(name) ?? MainCounty[division.Division], new GroupId(division.Division),
-               Councils.GetValueOrDefault(name, 5), !NoMembers.Contains(name, StringComparer.Ordinal)),
+               Councils.GetValueOrDefault(name, AssumedCouncil.Size), !NoMembers.Contains(name, StringComparer.Ordinal)),
     ];
 
     private static KeyValuePair<string, T> Pair<T>(string name, T value) => new(name, value);

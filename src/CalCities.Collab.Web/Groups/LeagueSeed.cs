@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -12,7 +13,7 @@ internal static class LeagueSeed
 
     private static readonly GroupId Rural = new("rural-city-information-exchange");
 
-    /// <summary>Sends one command, given its stream and its id's own part, and answers where the log stands.</summary>
+    /// <summary>Sends one command, given its stream and its id's own part, and answers where the log stands; 0 if it is refused.</summary>
     public interface ISender
     {
         Task<long> Send<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, string id, TCommand command, CancellationToken cancel) where TCommand : class, ICommand;
@@ -25,6 +26,8 @@ internal static class LeagueSeed
     private static Func<CancellationToken, Task<long>> Found(ISender door, LeagueGroup group) => async cancel =>
     {
         var position = await door.Send(group.Group, $"found-{group.Group}", new GroupCommand.Found(group.Name, group.Kind, group.Scope), cancel);
+        if (position == 0)
+            return 0;   // Staff created it themselves, and who may join it is their choice.
         if (group.Group == Rural)
             position = await door.Send(group.Group, $"empower-{group.Group}", new GroupCommand.Empower(GroupPower.Shares), cancel);
         if (group.Group == Rural || group.Kind is GroupKind.Caucus or GroupKind.Division)
@@ -37,9 +40,13 @@ internal static class LeagueSeed
 
     private static Func<CancellationToken, Task<long>> Register(ISender door, ListedCity city) => async cancel =>
     {
-        await door.Send(city.City, $"register-{city.City}", new CityCommand.Register(city.Name, city.County, city.Division), cancel);
-        var position = await door.Send(city.City, $"council-{city.City}", new CityCommand.SizeBody(LocalBody.Council, city.Council), cancel);
-        return city.IsMember ? await door.Send(city.City, $"admit-{city.City}", new CityCommand.Admit(AsOf), cancel) : position;
+        var register = new CityCommand.Register(city.Name, city.County, city.Division);
+        if (await door.Send(city.City, $"register-{city.City}", register, cancel) == 0)
+            return 0;
+        if (city.IsMember)
+            await door.Send(city.City, $"admit-{city.City}", new CityCommand.Admit(AsOf), cancel);
+        // Last, so that a city with a size is a complete one.
+        return await door.Send(city.City, $"council-{city.City}", new CityCommand.SizeBody(LocalBody.Council, city.Council), cancel);
     };
 }
 
@@ -50,10 +57,22 @@ internal sealed class LeagueFounding(IDoor door) : LeagueSeed.ISender
 
     private static readonly Actor.Program League = new("league");
 
-    public Task Run(CancellationToken cancel) =>
-        Parallel.ForEachAsync(LeagueSeed.Acts(this), new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel }, async (act, stop) => await act(stop));
+    /// <summary>Answers where the log stands after it.</summary>
+    public async Task<long> Run(CancellationToken cancel)
+    {
+        ConcurrentBag<long> positions = [];
+        var options = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel };
+        await Parallel.ForEachAsync(LeagueSeed.Acts(this), options, async (act, stop) => positions.Add(await act(stop)));
+        return positions.Max();
+    }
 
     /// <summary>What is refused is there already, in another form that staff have given it: it stays.</summary>
+    /// <exception cref="TimeoutException">The log did not answer. Running again goes on from there.</exception>
     public async Task<long> Send<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, string id, TCommand command, CancellationToken cancel) where TCommand : class, ICommand =>
-        await door.Execute(League, to, new(id), command, cancel) is Outcome.Recorded recorded ? recorded.Position : 0;
+        await door.Execute(League, to, new(id), command, cancel) switch
+        {
+            Outcome.Recorded recorded => recorded.Position,
+            Outcome.Refused => 0,
+            _ => throw new TimeoutException($"The log did not answer {id}."),
+        };
 }

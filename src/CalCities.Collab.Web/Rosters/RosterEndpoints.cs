@@ -26,11 +26,6 @@ public static class RosterEndpoints
 
     public static void MapRosters(this WebApplication app)
     {
-        app.MapPost("/admin/league", async (IFormCollection _, IDoor door, CancellationToken cancel) =>
-        {
-            await new LeagueFounding(door).Run(cancel);
-            return Results.LocalRedirect("/");
-        });
         app.MapPost("/admin/rosters/preview", Upload).WithMetadata(new RequestSizeLimitAttribute(Uploads.MaxSent));
         app.MapPost("/admin/rosters/table", Table).AddEndpointFilter(DeskPlace.Keep);
         app.MapPost("/admin/rosters/answer", Answer).AddEndpointFilter(DeskPlace.Keep);

@@ -1,0 +1,24 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Today;
+
+internal static class SetupEndpoints
+{
+    public static void MapSetup(this WebApplication app) =>
+        app.MapPost("/admin/league", async (IFormCollection _, IDoor door, IGrainFactory grains, CancellationToken cancel) =>
+        {
+            var position = await new LeagueFounding(door).Run(cancel);
+            await grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(position);
+            return Results.LocalRedirect("/admin/setup");
+        });
+}
+
+/// <summary>Who may open the pages that set up a hub.</summary>
+internal sealed class SetupRights : IRights
+{
+    public static ImmutableArray<Right> Rows { get; } =
+        [new("any", ActorKinds.Staff | ActorKinds.Admin, CityRefusals.OnlyStaff, "page /admin/setup", "page /admin/councils")];
+}
