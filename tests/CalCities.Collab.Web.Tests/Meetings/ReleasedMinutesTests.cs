@@ -1,0 +1,30 @@
+using System.Formats.Tar;
+using System.IO.Compression;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// Minutes are written from the log at each read, and bodies have approved them, so a meeting keeps the words it was held with.
+/// The golden files were written by commit 201dec6f and are never edited.
+/// </summary>
+[Quick]
+public sealed class ReleasedMinutesTests : IDisposable
+{
+    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("collab-minutes-");
+
+    [Theory]
+    [InlineData("c5e01fa", "meetings-sqlite.tgz")]
+    [InlineData("201dec6f", "mixed-sqlite.tgz")]
+    public void The_minutes_of_a_released_hub_read_word_for_word_as_they_did(string commit, string archive)
+    {
+        var tests = Path.Combine(Repository.Root, "tests");
+        using (var file = File.OpenRead(Path.Combine(tests, "CalCities.Collab.Testing", "released", commit, archive)))
+        using (var packed = new GZipStream(file, CompressionMode.Decompress))
+            TarFile.ExtractToDirectory(packed, folder.FullName, overwriteFiles: false);
+        var golden = Path.Combine(tests, "CalCities.Collab.Web.Tests", "Meetings", "golden", $"minutes-{commit}.txt");
+
+        Assert.Equal(File.ReadAllText(golden).ReplaceLineEndings("\n"), StoredMinutes.Of(Path.Combine(folder.FullName, "hub.db")));
+    }
+
+    public void Dispose() => folder.Delete(recursive: true);
+}
