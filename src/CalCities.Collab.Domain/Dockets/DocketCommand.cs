@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 
@@ -12,7 +14,12 @@ public abstract record DocketCommand : ICommand
 
     /// <summary>A drafted item for the next agenda. Source: what brought it here; a later item of the same source takes its place while it waits.</summary>
     [GenerateSerializer, Immutable, Alias("dockets.enter")]
-    public sealed record Enter(string Source, ItemText Item) : DocketCommand;
+    public sealed record Enter(string Source, ItemText Item) : DocketCommand
+    {
+        /// <summary>The committee whose recommendation it is: its later one on the same bill takes this one's place.</summary>
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public GroupId? From { get; init; }
+    }
 
     /// <summary>What brought it here stands no more, or is answered. OnAgenda: how it reads on the agenda of a meeting that it went to already.</summary>
     [GenerateSerializer, Immutable, Alias("dockets.withdraw")]

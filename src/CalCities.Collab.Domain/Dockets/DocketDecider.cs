@@ -17,7 +17,7 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
 
     public static DocketView Initial => DocketView.Nothing;
 
-    public static int FoldVersion => 2;
+    public static int FoldVersion => 3;
 
     public static Decision<DocketEvent> Decide(DocketView state, DocketCommand command, Circumstances given)
     {
@@ -37,7 +37,8 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
             case DocketCommand.Enter when state.Waiting.Count() >= MaxWaiting:
                 return DocketRefusals.Full;
             case DocketCommand.Enter c:
-                return Place(state, given, [.. Replaced(state, c), new DocketEvent.Entered(state.LastEntry + 1, c.Source, c.Item)]);
+                var entered = new DocketEvent.Entered(state.LastEntry + 1, c.Source, c.Item) { From = c.From };
+                return Place(state, given, [.. Replaced(state, c), entered]);
             case DocketCommand.Withdraw c:
                 return Decision<DocketEvent>.Accept(
                 [
@@ -67,12 +68,20 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
 
     public static Fact? Tell(DocketView state) => null;
 
-    /// <summary>What has the same title on the same bill is the same committee's, before it recommended anew: the body is to be asked only for the last one.</summary>
+    /// <summary>The body is asked only for a committee's last recommendation on a bill.</summary>
     private static IEnumerable<DocketEvent> Replaced(DocketView state, DocketCommand.Enter c) =>
         from entry in state.Entries
-        where entry.Source != c.Source && !entry.IsWithdrawn && entry.Item.Bill == c.Item.Bill && entry.Item.Title == c.Item.Title
+        where entry.Source != c.Source && !entry.IsWithdrawn && entry.Item.Bill == c.Item.Bill && IsOfSameCommittee(entry, c)
         select entry.Meeting is not { } at ? (DocketEvent)new DocketEvent.Struck(entry.Entry, null)
             : new DocketEvent.Withdrawn(entry.Entry, entry.Source, at, entry.Item.ReplacedBy(c.Item));
+
+    /// <summary>Entries of released hubs name no committee, and can be told only by their title. A referral replaces nothing.</summary>
+    private static bool IsOfSameCommittee(DocketEntry entry, DocketCommand.Enter c)
+    {
+        if (entry.Item.Referral is not null || c.Item.Referral is not null)
+            return false;
+        return entry.From is { } committee ? committee == c.From : entry.Item.Title == c.Item.Title;
+    }
 
     /// <summary>What was left comes back as its keepers had written it, with what is recommended now, unless what it rests on is gone or it waits elsewhere already.</summary>
     private static ImmutableArray<DocketEvent> EndMeeting(DocketView state, DocketCommand.EndMeeting c)
@@ -83,8 +92,16 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
         [
             closed,
             .. c.Left.Where(left => !state.Entries.Any(entry => entry.Source == left.Source && (entry.IsWithdrawn || entry.Meeting != c.Meeting)) && !waiting.Any(entry => entry.Source == left.Source && IsSame(entry.Item, left.Text)))
-                .Select((left, i) => new DocketEvent.Entered(state.LastEntry + 1 + i, left.Source!, left.Text.Recommends is null && state.OnAgenda(left.Source!) is { } known ? left.Text with { Recommends = known.Item.Recommends, Print = known.Item.Print } : left.Text)),
+                .Select((left, i) => EnteredAgain(state, left, state.LastEntry + 1 + i)),
         ];
+    }
+
+    private static DocketEvent.Entered EnteredAgain(DocketView state, AgendaItem left, int entry)
+    {
+        var (known, text) = (state.OnAgenda(left.Source!), left.Text);
+        if (known is not null && text.Recommends is null)
+            text = text with { Recommends = known.Item.Recommends, Print = known.Item.Print };
+        return new(entry, left.Source!, text) { From = known?.From };
     }
 
     private static bool IsSame(ItemText one, ItemText other) => Kinds.Write(one) == Kinds.Write(other);

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 
@@ -10,7 +12,12 @@ public abstract record DocketEvent
     private DocketEvent() { }
 
     [GenerateSerializer, Immutable, Alias("dockets.entered.v1")]
-    public sealed record Entered(int Entry, string Source, ItemText Item) : DocketEvent;
+    public sealed record Entered(int Entry, string Source, ItemText Item) : DocketEvent
+    {
+        /// <inheritdoc cref="DocketCommand.Enter.From" />
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public GroupId? From { get; init; }
+    }
 
     /// <summary>It waits no longer: it was on no agenda, or its meeting has decided it. By: null when what brought it here went, or a later one took its place.</summary>
     [GenerateSerializer, Immutable, Alias("dockets.struck.v1")]
@@ -32,7 +39,7 @@ public abstract record DocketEvent
     public sealed record Placed(int Entry, MeetingId Meeting, ItemText Item) : DocketEvent
     {
         /// <summary>What brought it to the docket; not told before 2026-12-17.</summary>
-        [Id(3), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingNull)]
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? Source { get; init; }
     }
 

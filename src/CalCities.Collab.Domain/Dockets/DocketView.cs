@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 
@@ -12,6 +13,10 @@ public sealed record DocketEntry(int Entry, string Source, ItemText Item, DateTi
     /// <summary>On that agenda, though what brought it here stands no more.</summary>
     [Id(5)]
     public bool IsWithdrawn { get; init; }
+
+    /// <inheritdoc cref="DocketCommand.Enter.From" />
+    [Id(6)]
+    public GroupId? From { get; init; }
 }
 
 /// <summary>A docket: what deciding rests on and what pages show. Agendas: the body's meetings to come whose agenda is not posted, by their start.</summary>
@@ -30,7 +35,12 @@ public sealed record DocketView(ImmutableArray<DocketEntry> Entries, int LastEnt
 
     public static DocketView Fold(DocketView view, Recorded<DocketEvent> recorded) => recorded.Event switch
     {
-        DocketEvent.Entered e => view with { Entries = view.Entries.RemoveAll(known => known.Meeting is null && known.Source == e.Source).Add(new(e.Entry, e.Source, e.Item, recorded.Time, null)), LastEntry = e.Entry },
+        DocketEvent.Entered e => view with
+        {
+            Entries = view.Entries.RemoveAll(known => known.Meeting is null && known.Source == e.Source)
+                .Add(new(e.Entry, e.Source, e.Item, recorded.Time, null) { From = e.From }),
+            LastEntry = e.Entry,
+        },
         DocketEvent.Struck e => view with { Entries = view.Entries.RemoveAll(known => known.Entry == e.Entry) },
         DocketEvent.AgendaOpened e => view with { Agendas = view.Agendas.SetItem(e.Meeting.Value, e.Starts) },
         DocketEvent.AgendaClosed e => view with

@@ -23,7 +23,8 @@ public sealed class EnterWhenRecommended : IPolicy<PositionEvent, DocketCommand>
             PositionEvent.Resolved { By.Power: GroupPower.Decides, Standing: ResolutionStanding.Adopted } e => To(e.By.Group, Answered(e.Number, bill) with { DecidedIn = e.By.Meeting }),
             PositionEvent.Resolved { By.Power: GroupPower.Decides, Standing: ResolutionStanding.Rejected } e => To(e.By.Group,
                 new DocketCommand.Withdraw(Anew(bill), Item($"{e.Number}: position still open, a motion on it has failed", bill, null)) { DecidedIn = e.By.Meeting }),
-            PositionEvent.DecisionEntered { ForBoard: true } e => To(GroupId.Board, new DocketCommand.Enter(Entered(bill, recorded.Version), Recommended(e.Number, e.By.Name, bill, e.Words, e.Print))),
+            PositionEvent.DecisionEntered { ForBoard: true } e => To(GroupId.Board,
+                Enter(Entered(bill, recorded.Version), e.By.Group, Recommended(e.Number, e.By.Name, bill, e.Words, e.Print))),
             PositionEvent.DecisionEntered { Answers: true } e => To(e.By.Group, Answered(e.Number, bill)),
             PositionEvent.EntryTakenBack e =>
             [
@@ -42,7 +43,7 @@ public sealed class EnterWhenRecommended : IPolicy<PositionEvent, DocketCommand>
         var source = Voted(bill, e.By);
         return e.Standing switch
         {
-            ResolutionStanding.Adopted => new DocketCommand.Enter(source, Recommended(e.Number, e.By.Name, bill, e.Words, e.Print)),
+            ResolutionStanding.Adopted => Enter(source, e.By.Group, Recommended(e.Number, e.By.Name, bill, e.Words, e.Print)),
             // Nothing is recommended to the Board for as long as the committee reconsiders.
             ResolutionStanding.Suspended => new DocketCommand.Withdraw(source, Item($"{e.Number}: recommendation of {e.By.Name}, suspended while it is reconsidered", bill, null)),
             _ => new DocketCommand.Withdraw(source, TakenBack(e.Number, e.By.Name, bill)),
@@ -52,7 +53,10 @@ public sealed class EnterWhenRecommended : IPolicy<PositionEvent, DocketCommand>
     /// <summary>A committee's earlier recommendation, whose place its later one had taken.</summary>
     private static ImmutableArray<PolicyCommand<DocketCommand>> Again(string number, BillId bill, Earlier? earlier) =>
         earlier is null ? []
-        : To(GroupId.Board, new DocketCommand.Enter(earlier.By.Motion == 0 ? Entered(bill, earlier.Said) : Voted(bill, earlier.By), Recommended(number, earlier.By.Name, bill, earlier.Words, earlier.Print)));
+        : To(GroupId.Board, Enter(earlier.By.Motion == 0 ? Entered(bill, earlier.Said) : Voted(bill, earlier.By), earlier.By.Group,
+            Recommended(number, earlier.By.Name, bill, earlier.Words, earlier.Print)));
+
+    private static DocketCommand.Enter Enter(string source, GroupId committee, ItemText item) => new(source, item) { From = committee };
 
     private static string Voted(BillId bill, BodyMotion by) => $"{bill}:{by.Group}:{by.Meeting}:{by.Motion}:{by.Item}";
 

@@ -19,6 +19,10 @@ public sealed class KeepAgendasWhenMeetingsMove : IPolicy<MeetingEvent, DocketCo
             MeetingEvent.Rearranged { Group: { } group } e => To(group, new DocketCommand.MoveAgenda(meeting, e.Starts)),
             MeetingEvent.AgendaPosted { Group: { } group } => To(group, new DocketCommand.CloseAgenda(meeting)),
             MeetingEvent.ItemTabled { Group: { } group, Item.Source: { } source } e => To(group, new DocketCommand.MoveItem(source, e.To)),
+            MeetingEvent.ItemSent { To.Meeting: { } later, Item.Source: { } source } e =>
+                To(e.Group, new DocketCommand.MoveItem(source, later)),
+            MeetingEvent.ItemRecalled { From.Meeting: not null, Item.Source: { } source } e =>
+                To(e.Group, new DocketCommand.MoveItem(source, meeting)),
             MeetingEvent.Cancelled { Group: { } group } e => To(group, new DocketCommand.EndMeeting(meeting, true, e.Unfinished ?? [])),
             MeetingEvent.Adjourned { Group: { } group } e => To(group, new DocketCommand.EndMeeting(meeting, false, e.Unfinished ?? [])),
             _ => [],

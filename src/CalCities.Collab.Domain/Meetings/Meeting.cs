@@ -68,6 +68,9 @@ public sealed record Session(BodyRules Rules, GroupPower Power)
     [Id(53)]
     public Votes Votes { get; init; } = new();
 
+    [Id(54)]
+    public MinutesForm MinutesForm { get; init; }
+
     public Phase Phase => Business.Phase;
 
     /// <summary>The item that is up.</summary>
@@ -100,6 +103,9 @@ public sealed record Session(BodyRules Rules, GroupPower Power)
     /// <summary>A vote is open that can't go on with so few. One to recess or adjourn can.</summary>
     public bool HasLostQuorumInVote => Vote is { } vote && vote.Rule.Quorum != QuorumRule.NotAsked && !HasQuorum;
 
+    /// <summary>The open vote takes no ballots for now: the quorum is lost, or a point of order waits for its ruling.</summary>
+    public bool IsVotePaused => HasLostQuorumInVote || (Vote is not null && Business.Point is not null);
+
     /// <summary>
     /// One of those who take part holds an office that presides. Of who leads the body without a seat in it, nobody can say that they are
     /// still there.
@@ -127,6 +133,12 @@ public sealed record Session(BodyRules Rules, GroupPower Power)
     /// <summary>The item has ended, or a vote decided something on it without them: that is not undone.</summary>
     public bool Stands(Recusal recusal, int item) => Business.IsFinished(item)
         || Results.Skip(recusal.Votes).Any(done => done is { Voided: null, Why.IsDecided: true } && done.Motion.IsOn(item));
+
+    /// <summary>The motion by which the body referred or postponed this item, if that is the last thing it did with it.</summary>
+    public StatedMotion? SentOn(int item) =>
+        Results.LastOrDefault(done => done.Voided is null && done.Motion.IsOn(item)) is { IsAdopted: true, Motion.To: not null } last
+            ? last.Motion
+            : null;
 
     /// <summary>It is to be taken up another time.</summary>
     public bool IsPutOff(int item)

@@ -29,6 +29,7 @@ public abstract record MeetingCommand : ICommand
         ChangeItem c => [.. NeedsOf(c.To)],
         ReviseItem c => [.. NeedsOf(c.To)],
         TableItem { To.IsAcceptable: true } c => [c.To.Stream],
+        MakeMotion c => [.. ReferralRules.NeedsOf(c)],
         CheckIn c => [.. new[] { c.Seat.Stream, c.Occupant.Stream }.Where(stream => StreamId.TryParse(stream.ToString(), out _))],
         _ => [],
     };
@@ -88,6 +89,10 @@ public abstract record MeetingCommand : ICommand
     /// <summary>Takes over what another meeting tabled to this one; only the hub's own rule asks so.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.take-over")]
     public sealed record TakeOver(MeetingId From, AgendaItem Item, Byline By) : MeetingCommand;
+
+    /// <summary>The vote that postponed an item to this meeting is void; only the hub's own rule asks so.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.hand-back")]
+    public sealed record HandBack(MeetingId From, int Item) : MeetingCommand;
 
     /// <summary>Publishes the agenda as it stands; after a change, as the next revision.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.post-agenda")]
@@ -234,6 +239,14 @@ public abstract record MeetingCommand : ICommand
         /// <summary>Who seconded it in the same breath, where chair or clerk enter what was spoken.</summary>
         [Id(30), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public MemberId? SecondedBy { get; init; }
+
+        /// <summary>The body that a motion to refer names.</summary>
+        [Id(31), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public GroupId? RefersTo { get; init; }
+
+        /// <summary>The later meeting that a motion to postpone names.</summary>
+        [Id(32), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public MeetingId? PostponesTo { get; init; }
     }
 
     [GenerateSerializer, Immutable, Alias("meetings.second-motion")]
@@ -368,7 +381,15 @@ public abstract record MeetingCommand : ICommand
 
     /// <summary>A later meeting of the group has adopted these minutes by a vote.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.approve-minutes")]
-    public sealed record ApproveMinutes(MeetingId In, int Vote, GroupId Group, string Title, DateTimeOffset Adopted) : MeetingCommand;
+    public sealed record ApproveMinutes(MeetingId In, int Vote, GroupId Group, string Title, DateTimeOffset Adopted) : MeetingCommand
+    {
+        [Id(30), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool AsCorrected { get; init; }
+    }
+
+    /// <summary>The clerk has entered all that the body meant when it approved these minutes as corrected.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.finish-corrections")]
+    public sealed record FinishCorrections : MeetingCommand;
 
     /// <summary>That vote stands no more.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.undo-approval")]

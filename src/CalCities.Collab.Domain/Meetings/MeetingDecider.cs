@@ -8,7 +8,7 @@ namespace CalCities.Collab.Meetings;
 public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEvent>
 {
     public static Meeting Initial => new Meeting.Unscheduled();
-    public static int FoldVersion => 15;
+    public static int FoldVersion => 16;
 
     public static Fact? Tell(Meeting state) => state is Meeting.Unscheduled ? null : MeetingFact.Of(state);
 
@@ -21,6 +21,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         (_, MeetingCommand.UndoApproval c) => MinutesRules.UndoApproval(state, c, given),
         (Actor.Person person, _) => Decide(new Turn(state, person, given), command),
         (Actor.Policy, MeetingCommand.TakeOver c) => TablingRules.TakeOver(state, c),
+        (Actor.Policy, MeetingCommand.HandBack c) => TablingRules.HandBack(state, c),
         (Actor.Policy, MeetingCommand.AddItem c) => DocketItemRules.PlaceItem(state, c, given),
         (Actor.Policy, MeetingCommand.ReviseItem c) => DocketItemRules.ReviseItem(state, c),
         (Actor.Policy, MeetingCommand.ReviseRoll) => RollRules.ReviseRoll(state, given),
@@ -33,10 +34,11 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.Schedule c => ScheduleRules.Schedule(turn, c),
 
         _ when turn.Meeting is Meeting.Unscheduled => MeetingRefusals.NoSuchMeeting,
-        MeetingCommand.TakeOver => MeetingRefusals.OnlyByTabling,
+        MeetingCommand.TakeOver or MeetingCommand.HandBack => MeetingRefusals.OnlyByTabling,
         MeetingCommand.ReviseItem => MeetingRefusals.OnlyByDocket,
         MeetingCommand.ReviseRoll => MeetingRefusals.OnlyByRoster,
         MeetingCommand.CorrectLine c => MinutesRules.CorrectLine(turn, c),
+        MeetingCommand.FinishCorrections => MinutesRules.FinishCorrections(turn),
 
         _ when turn.Meeting.HasEnded => MeetingRefusals.HasEnded,
         MeetingCommand.Rearrange c => ScheduleRules.Rearrange(turn, c),
@@ -131,8 +133,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         PointRuledOn or VoteClosed or VoteVoided => Parts.Business | Parts.Votes,
         Voted or BallotTakenOut or HandsEntered or DidNotAnswer or MarkedSilent or AllMarkedSilent or SilenceTakenBack => Parts.Votes,
         Objected or MoreTimeAsked or WindowRanOn or ReminderSet => Parts.Votes,
-        LineCorrected or MinutesApproved or ApprovalUndone => Parts.Minutes,
-        Resolved or MinutesAdopted or AdoptionUndone => Parts.None,   // news for other streams
+        LineCorrected or MinutesApproved or CorrectionsFinished or ApprovalUndone => Parts.Minutes,
+        Resolved or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,   // news for other streams
         _ => throw new UnreachableException($"No part for {happened.GetType().Name}."),
     };
 }

@@ -51,7 +51,12 @@ public abstract record MeetingEvent
     public sealed record ItemMoved(int Item, int Place) : MeetingEvent;
 
     [GenerateSerializer, Immutable, Alias("meetings.item-removed.v1")]
-    public sealed record ItemRemoved(int Item) : MeetingEvent;
+    public sealed record ItemRemoved(int Item) : MeetingEvent
+    {
+        /// <summary>It went back to the meeting that had postponed it, and may come again.</summary>
+        [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsHandedBack { get; init; }
+    }
 
     /// <summary>Left this agenda for that of a later meeting, as that one was named then.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.item-tabled.v1")]
@@ -91,6 +96,9 @@ public abstract record MeetingEvent
         /// <summary>Whose meeting it is; null in logs from before rolls followed their groups.</summary>
         [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public GroupId? Group { get; init; }
+
+        [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public MinutesForm MinutesForm { get; init; }
     }
 
     /// <summary>
@@ -213,7 +221,11 @@ public abstract record MeetingEvent
     /// </summary>
     [GenerateSerializer, Immutable, Alias("meetings.moved.v1")]
     public sealed record Moved(int Motion, int? Item, MemberId Seat, MotionKind Kind, MotionWords Words, bool NeedsSecond,
-        ImmutableArray<int> Covers) : MeetingEvent;
+        ImmutableArray<int> Covers) : MeetingEvent
+    {
+        [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Destination? To { get; init; }
+    }
 
     [GenerateSerializer, Immutable, Alias("meetings.seconded.v1")]
     public sealed record Seconded(int Motion, MemberId Seat) : MeetingEvent;
@@ -334,6 +346,14 @@ public abstract record MeetingEvent
     public sealed record Resolved(int Vote, int Motion, GroupId Group, string GroupName, GroupPower Power, ImmutableArray<Resolution> On)
         : MeetingEvent;
 
+    /// <summary>A vote sent this item to another body or a later meeting. Item: as it is to read there; Group: this meeting's.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.item-sent.v1")]
+    public sealed record ItemSent(int Vote, AgendaItem Item, Destination To, GroupId Group, Byline By) : MeetingEvent;
+
+    /// <summary>The vote that sent it was voided.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.item-recalled.v1")]
+    public sealed record ItemRecalled(int Vote, AgendaItem Item, Destination From, GroupId Group) : MeetingEvent;
+
     /// <summary>Its ballots stay in the record and count nowhere; the motion is pending again.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.vote-voided.v1")]
     public sealed record VoteVoided(int Vote, string Reason, Byline By) : MeetingEvent;
@@ -344,7 +364,11 @@ public abstract record MeetingEvent
 
     /// <summary>This meeting adopted another's minutes, on an item, by a vote; Group and Title are this meeting's.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.minutes-adopted.v1")]
-    public sealed record MinutesAdopted(MeetingId Of, int Item, int Vote, GroupId Group, string Title) : MeetingEvent;
+    public sealed record MinutesAdopted(MeetingId Of, int Item, int Vote, GroupId Group, string Title) : MeetingEvent
+    {
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool AsCorrected { get; init; }
+    }
 
     /// <summary>The vote that adopted another's minutes was voided or taken up again.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.adoption-undone.v1")]
@@ -352,7 +376,15 @@ public abstract record MeetingEvent
 
     /// <summary>A later meeting approved these minutes, with so many corrections.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.minutes-approved.v1")]
-    public sealed record MinutesApproved(MeetingId In, int Vote, string Title, DateTimeOffset Adopted, int Corrections) : MeetingEvent;
+    public sealed record MinutesApproved(MeetingId In, int Vote, string Title, DateTimeOffset Adopted, int Corrections) : MeetingEvent
+    {
+        /// <summary>The motion said "as corrected": the clerk may still enter the corrections.</summary>
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool AsCorrected { get; init; }
+    }
+
+    [GenerateSerializer, Immutable, Alias("meetings.corrections-finished.v1")]
+    public sealed record CorrectionsFinished(Byline By) : MeetingEvent;
 
     /// <summary>That approval stands no more: they are a draft again.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.approval-undone.v1")]

@@ -65,7 +65,7 @@ internal static class MeetingFold
     };
 
     private static Meeting.Sitting Opened(MeetingPlan plan, Roll before, MeetingEvent.RollOpened e) =>
-        new(plan, new(e.Rules, e.Power) { Roll = RollFold.Opened(before, e) });
+        new(plan, new(e.Rules, e.Power) { Roll = RollFold.Opened(before, e), MinutesForm = e.MinutesForm });
 
     private static Meeting With(Meeting meeting, MeetingPlan plan) => meeting switch
     {

@@ -136,7 +136,13 @@ public static class MeetingRefusals
     public static readonly Refusal BadReminder = new("BadReminder",
         $"A reminder comes in {MeetingLimits.MinSpeechSeconds} seconds to {MeetingLimits.MaxSpeechSeconds / 60} minutes from now.");
     public static readonly Refusal NoSuchLaterMeeting = new("NoSuchLaterMeeting",
-        "An item is tabled to a later meeting of the same group that has not begun. Schedule it first, or choose another.");
+        "An item goes to a later meeting of the same group that has not begun. Schedule it first, or choose another.");
+    public static readonly Refusal NoSuchBody = new("NoSuchBody",
+        "An item is referred to another group that takes votes. Choose one from the list.");
+    public static readonly Refusal SentOn = new("SentOn",
+        "The body has referred or postponed this item. To take it up after all, void that vote, or suspend the rules while no item is up.");
+    public static readonly Refusal NotAwaitingCorrections = new("NotAwaitingCorrections",
+        "These minutes were not approved as corrected, so there is nothing to finish. Correct them until a later meeting approves them.");
     public static readonly Refusal OnlyByTabling = new("OnlyByTabling", "An item comes from another meeting when it is tabled there.");
     public static readonly Refusal OnlyByDocket = new("OnlyByDocket",
         "This item follows the recommendation it came from. Change the item itself instead.");

@@ -77,10 +77,11 @@ public sealed class MeetingRights : IRights
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>What another meeting tabled to this one comes by the hub's own rule.</summary>
-    public static readonly Right ComeOver = new("tabled to it", ActorKinds.Rule, MeetingRefusals.OnlyByTabling, "meetings.take-over");
+    public static readonly Right ComeOver = new("tabled to it", ActorKinds.Rule, MeetingRefusals.OnlyByTabling, "meetings.take-over",
+        "meetings.hand-back");
 
-    public static readonly Right Correct = new("minutes not yet approved", ActorKinds.CommitteeClerk, MeetingRefusals.OnlyTheClerkCorrects,
-        "meetings.correct-line")
+    public static readonly Right Correct = new("minutes not yet final", ActorKinds.CommitteeClerk, MeetingRefusals.OnlyTheClerkCorrects,
+        "meetings.correct-line", "meetings.finish-corrections")
     { Never = Apart | ActorKinds.Staff };
 
     public static readonly Right Approve = new("any", ActorKinds.Rule, MeetingRefusals.OnlyTheHub, "meetings.approve-minutes",

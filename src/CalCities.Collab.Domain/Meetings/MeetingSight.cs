@@ -64,7 +64,7 @@ public sealed class MeetingSight : ISight<MeetingView, MeetingEvent>
 
     private static MeetingSeat? SeatOf(Viewer viewer, MeetingView view) => view.Session!.Roll.SeatOf(viewer.Member);
 
-    /// <summary>Who presides and who keeps the roll; they see no more than others of how it stands.</summary>
+    /// <summary>Who presides and who keeps the roll; they see counted hands, and no more than others of a roll call.</summary>
     private static bool SeesWhomToCall(Viewer viewer, MeetingView view) =>
         MeetingRights.MayKeepRoll(viewer.Member, viewer.Standing, view.Plan!.Group, view.Session);
 

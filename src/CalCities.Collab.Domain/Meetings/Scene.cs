@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 
@@ -20,9 +21,19 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
         Vote = 8,
         Called = 16,
         Speaker = 32,
+        Wording = 64,
+        Hands = 128,
     }
 
     private static readonly Scene Blank = new(null, null, null, null, null, null);
+
+    /// <summary>The number of the motion's wording; null where it was not looked at.</summary>
+    [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Wording { get; init; }
+
+    /// <summary>The count of a show of hands; null where it was not looked at.</summary>
+    [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public CountedHands? Hands { get; init; }
 
     /// <summary>A seat is called in a roll call, and has given no answer yet.</summary>
     public static Scene Calling(MemberId seat) => Blank with { Called = seat };
@@ -34,7 +45,8 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
         if (session is null || matters == Shown.Nothing)
             return null;
         var speaker = session.Speakers.Speech?.Speaker.Speaker;
-        return new Scene(session.Item, session.Business.Stage, session.Top?.Motion, session.Votes.LastVote, null, speaker).Only(matters);
+        var whole = new Scene(session.Item, session.Business.Stage, session.Top?.Motion, session.Votes.LastVote, null, speaker);
+        return (whole with { Wording = session.Top?.Wording, Hands = session.Vote?.Hands }).Only(matters);
     }
 
     /// <summary>What has moved on since the command was pressed. Whether a seat has answered, only who keeps the roll may learn.</summary>
@@ -47,8 +59,13 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
             return MeetingRefusals.MovedOn("The item before the body has changed");
         if (seen.Motion != now.Motion)
             return MeetingRefusals.MovedOn("The motion on the floor has changed");
+        if (seen.Wording is not null && seen.Wording != now.Wording)
+            return MeetingRefusals.MovedOn("The wording of the motion has changed");
         if (seen.Vote != now.Vote)
             return MeetingRefusals.MovedOn("Another vote was opened");
+        // Only of the open vote, so that closing twice is no mistake, and only to who may see a hidden count.
+        if (seen.Hands is not null && turn.KeepsRoll && session.Vote is not null && seen.Hands != now.Hands)
+            return MeetingRefusals.MovedOn("The count of hands has changed");
         if (seen.Stage != now.Stage)
             return MeetingRefusals.MovedOn("The item has moved to another stage");
         if (seen.Speaker != now.Speaker)
@@ -64,8 +81,11 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
         MeetingCommand.CallItem or MeetingCommand.AskToSpeak or MeetingCommand.AddSpeaker or MeetingCommand.CloseList
             or MeetingCommand.OpenList or MeetingCommand.Nominate or MeetingCommand.CloseNominations => Shown.Item,
         MeetingCommand.OpenStage or MeetingCommand.OpenNominations => Shown.Item | Shown.Stage,
-        MeetingCommand.MakeMotion or MeetingCommand.RuleInOrder or MeetingCommand.OpenVote or MeetingCommand.FinishItem
-            or MeetingCommand.Recess or MeetingCommand.Adjourn => Shown.Item | Shown.Motion | Shown.Vote,
+        MeetingCommand.MakeMotion or MeetingCommand.OpenVote => Shown.Item | Shown.Motion | Shown.Wording | Shown.Vote,
+        MeetingCommand.RuleInOrder or MeetingCommand.FinishItem or MeetingCommand.Recess or MeetingCommand.Adjourn =>
+            Shown.Item | Shown.Motion | Shown.Vote,
+        MeetingCommand.SecondMotion or MeetingCommand.AmendFriendly => Shown.Wording,
+        MeetingCommand.CloseVote => Shown.Hands,
         MeetingCommand.Recognise or MeetingCommand.ExtendTime or MeetingCommand.EndSpeech => Shown.Speaker,
         MeetingCommand.Cast or MeetingCommand.CallAgain or MeetingCommand.MarkSilent => Shown.Called,
         _ => Shown.Nothing,
@@ -77,5 +97,9 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
         kept.HasFlag(Shown.Motion) ? Motion : null,
         kept.HasFlag(Shown.Vote) ? Vote : null,
         kept.HasFlag(Shown.Called) ? Called : null,
-        kept.HasFlag(Shown.Speaker) ? Speaker : null);
+        kept.HasFlag(Shown.Speaker) ? Speaker : null)
+    {
+        Wording = kept.HasFlag(Shown.Wording) ? Wording : null,
+        Hands = kept.HasFlag(Shown.Hands) ? Hands : null,
+    };
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace CalCities.Collab.Voting;
 
@@ -32,16 +33,32 @@ public sealed record Derivation(
     VoteOutcome Outcome, VotingRule Rule, string RuleText, Count Count, ImmutableArray<Portion> Portions,
     int Denominator, int Needed, int Given, Fraction? GivenShare, int QuorumNeeded, int QuorumPresent, ImmutableArray<Shift> Flip)
 {
+    /// <summary>The chair asked for unanimous consent and nobody voted: those under Yes were present, and are not named.</summary>
+    [Id(12), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsByConsent { get; init; }
+
+    /// <summary>How many of <see cref="QuorumPresent"/> had voted and were gone when the vote was closed.</summary>
+    [Id(13), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int LeftBeforeClose { get; init; }
+
     /// <summary>Adopted or rejected; otherwise nothing was decided.</summary>
-    [System.Text.Json.Serialization.JsonIgnore]
+    [JsonIgnore]
     public bool IsDecided => Outcome is VoteOutcome.Adopted or VoteOutcome.Rejected;
 
     /// <summary>Why it passed or failed, for people: one short sentence a line.</summary>
-    [System.Text.Json.Serialization.JsonIgnore]
+    [JsonIgnore]
     public ImmutableArray<string> Sentences => DerivationWords.Of(this);
 
     /// <summary>How many Yes it needs if so many more vote, of those who have not yet.</summary>
     public int NeededWith(int more) => Tally.Of(Rule, Count.With(SeatVote.NotVoting, SeatVote.No, more)).Needed;
+
+    /// <summary>The same result, reached by unanimous consent.</summary>
+    public Derivation ByConsent() => this with
+    {
+        IsByConsent = true,
+        Portions = [.. Portions.Select(DerivationWords.ByConsent)],
+        Flip = [],
+    };
 
     /// <summary>Counted by hand, or not to be named.</summary>
     public static Derivation Of(VotingRule rule, Count count) => Of(rule, count, []);

@@ -9,16 +9,23 @@ internal static class DerivationWords
 {
     public static string Text(VotingRule rule) => $"{rule.Threshold.Words} ({rule.Cite})";
 
-    public static ImmutableArray<string> Of(Derivation why) =>
+    public static ImmutableArray<string> Of(Derivation why) => why.IsByConsent ? OfConsent(why) :
     [
         $"{Result(why.Outcome)}: {Votes(why.Count)}.",
         $"Needed: {why.RuleText}. {Arithmetic(why)}",
         .. from portion in why.Portions select Place(portion),
-        why.QuorumNeeded == 0
-            ? "No quorum is asked for this."
-            : $"Quorum: {why.Rule.Quorum.Words}. That is {why.QuorumNeeded}; {Number(why.QuorumPresent)} present for this item.",
+        Quorum(why),
         Turn(why),
     ];
+
+    /// <summary>Nobody votes in unanimous consent. A No or an abstention is one that a member asked to have recorded.</summary>
+    public static Portion ByConsent(Portion portion) => portion.Vote switch
+    {
+        SeatVote.Yes => portion with { Why = "present", Names = [] },
+        SeatVote.No => portion with { Why = "recorded as No" },
+        SeatVote.Abstain => portion with { Why = "recorded as abstaining" },
+        _ => portion,
+    };
 
     public static string Result(VoteOutcome outcome) => outcome switch
     {
@@ -52,6 +59,45 @@ internal static class DerivationWords
         _ => throw new UnreachableException($"No reason for {vote}."),
     };
 
+    private static ImmutableArray<string> OfConsent(Derivation why) =>
+    [
+        ConsentResult(why),
+        why.Outcome is VoteOutcome.Rejected
+            ? $"Needed: {why.RuleText}. It needed {why.Needed} of {why.Denominator} members to agree."
+            : "The chair asked for unanimous consent, so no vote was taken.",
+        .. from portion in why.Portions
+           where portion.Vote is SeatVote.No or SeatVote.Abstain or SeatVote.Recused
+           select $"{portion.Seats} {portion.Why}{Named(portion)}",
+        Quorum(why),
+    ];
+
+    private static string ConsentResult(Derivation why)
+    {
+        var apart = string.Join(" and ",
+            from portion in why.Portions
+            where portion.Vote is SeatVote.No or SeatVote.Abstain
+            select $"{portion.Seats} {portion.Why}");
+        if (apart.Length > 0)
+            return $"{Result(why.Outcome)}, with {apart}.";
+        return why.Outcome switch
+        {
+            VoteOutcome.Adopted => "Adopted without objection.",
+            VoteOutcome.Rejected => "Not adopted: nobody objected, but too few were present.",
+            var other => $"{Result(other)}.",
+        };
+    }
+
+    private static string Quorum(Derivation why)
+    {
+        if (why.QuorumNeeded == 0)
+            return "No quorum is asked for this.";
+        var rule = $"Quorum: {why.Rule.Quorum.Words}. That is {why.QuorumNeeded}";
+        if (why.LeftBeforeClose == 0)
+            return $"{rule}; {Number(why.QuorumPresent)} present for this item.";
+        return $"{rule}; {Number(why.QuorumPresent - why.LeftBeforeClose)} present at the close, "
+            + $"and {why.LeftBeforeClose} more had voted before leaving.";
+    }
+
     private static string Votes(Count count) =>
         $"{count.Yes} Yes, {count.No} No" + (count.Abstain > 0 ? $", {count.Abstain} abstained" : "");
 
@@ -62,7 +108,10 @@ internal static class DerivationWords
 
     private static string Place(Portion portion) =>
         $"{(portion.Counted == portion.Seats ? "Counted" : portion.Counted == 0 ? "Not counted" : $"{portion.Counted} counted of")}: {portion.Seats} {portion.Why}"
-        + (portion.Names.IsEmpty ? "." : $" ({string.Join("; ", portion.Names.Order(SearchText.Alphabetical))}).");
+        + Named(portion);
+
+    private static string Named(Portion portion) =>
+        portion.Names.IsEmpty ? "." : $" ({string.Join("; ", portion.Names.Order(SearchText.Alphabetical))}).";
 
     private static string Turn(Derivation why) => (why.Outcome, why.Flip) switch
     {

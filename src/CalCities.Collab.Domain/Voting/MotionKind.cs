@@ -23,6 +23,10 @@ public enum MotionKind
     OffAgenda = 14,
     /// <summary>The finding that there is an emergency (Gov. Code 54954.2(b)(1)).</summary>
     Emergency = 15,
+    /// <summary>Sends the item to another body, onto its docket.</summary>
+    Refer = 16,
+    /// <summary>Sends the item to a named later meeting of the same body.</summary>
+    Postpone = 17,
 }
 
 /// <summary>When a motion is in order.</summary>

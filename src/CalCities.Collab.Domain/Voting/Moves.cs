@@ -160,6 +160,8 @@ public static class Moves
                 floor is { Item.Kind: ItemKind.Consent, Top.Kind: MotionKind.Main } ? OnCalendar() : null,
                 rules.FriendlyAmendments ? null
                     : Order("NotFriendly", "a friendly amendment is an amendment like any other. Move to amend."),
+                top is { Kind: MotionKind.Refer or MotionKind.Postpone }
+                    ? Never("NotAmendable", $"{top.Name} can't be reworded. Withdraw it, and move it again.") : null,
                 top is { Amendable: false } ? Order("NotAmendable", $"{top.Name} can't be amended.") : null,
                 WaitsFor(),
                 DebateClosed()),
@@ -180,7 +182,7 @@ public static class Moves
             Some(Time(row)).Concat(Some(
                 // Amendments stand on one another, as many as there may be motions; of the others one each.
                 floor.Item is { Kind: ItemKind.Consent } && row.Kind is MotionKind.Amend or MotionKind.Substitute or MotionKind.Table
-                    or MotionKind.ObjectToConsideration ? OnCalendar() : null,
+                    or MotionKind.ObjectToConsideration or MotionKind.Refer or MotionKind.Postpone ? OnCalendar() : null,
                 row.When is not MotionTime.OnAMotion && floor.Motions.Any(motion => motion.Kind == row.Kind)
                     ? Never("OnTheFloor", $"{row.Name} is on the floor already.") : null,
                 // A ruling is appealed from at once, whatever else waits.

@@ -309,7 +309,7 @@ public sealed class MeetingSightTests
     public void What_yes_and_no_do_is_said_for_every_kind_of_motion() =>
         Assert.All(Enum.GetValues<MotionKind>(), kind =>
         {
-            var motion = new StatedMotion(2, 4, Ana.Member, kind, SupportIt, 1, null, []);
+            var motion = new StatedMotion(2, 4, Ana.Member, kind, SupportIt, 1, null, []) { To = new(Eq, "Environmental Quality") };
             var (yes, no) = MotionText.Effects(motion, motion with { Motion = 1, Words = new MotionWords(Position.Oppose, "", "") }, "SB 54", GroupPower.Recommends, "The committee");
             Assert.EndsWith(".", yes, StringComparison.Ordinal);
             Assert.EndsWith(".", no, StringComparison.Ordinal);

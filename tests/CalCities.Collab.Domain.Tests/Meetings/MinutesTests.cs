@@ -174,18 +174,6 @@ public sealed class MinutesTests
     }
 
     [Fact]
-    public void An_amended_motion_to_approve_still_approves_and_a_substitute_of_other_words_does_not()
-    {
-        var moved = OnMay.Do(Ana, Moves(Ana, MotionKind.Main, ApproveMay)).Do(Ben, new MeetingCommand.SecondMotion(1, Ben.Member));
-        var amended = Close(moved.Do(Ben, Moves(Ben, MotionKind.Amend, new MotionWords(null, "", "Approve the minutes as corrected"))).Do(Cal, new MeetingCommand.SecondMotion(2, Cal.Member)), 2, 1, 1, Choice.Yes).After;
-        Close(amended, 1, 2, 2, Choice.Yes).ThenEnds(new MeetingEvent.MinutesAdopted(May, 4, 2, Eq, "June meeting"));
-        var friendly = moved.Do(Clerk, new MeetingCommand.AmendFriendly(1, new MotionWords(null, "", "Approve them as corrected")));
-        Close(friendly, 1, 1, 2, Choice.Yes).ThenEnds(new MeetingEvent.MinutesAdopted(May, 4, 1, Eq, "June meeting"));
-        var substituted = moved.Do(Ben, Moves(Ben, MotionKind.Substitute, new MotionWords(null, "", "Put them off"))).Do(Cal, new MeetingCommand.SecondMotion(2, Cal.Member));
-        Assert.IsType<MeetingEvent.VoteClosed>(Close(substituted, 2, 1, 1, Choice.Yes).Decision.Events[^1]);
-    }
-
-    [Fact]
     public void A_motion_approves_no_other_minutes_than_its_item_s()
     {
         OnMay.When(Moves(Ana, MotionKind.Main, ApproveMay with { Approves = new("april") }), Ana).ThenRefused(MeetingRefusals.NotTheseMinutes);

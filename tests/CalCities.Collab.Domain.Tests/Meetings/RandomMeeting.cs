@@ -71,6 +71,7 @@ internal sealed class RandomMeeting
         ImmutableArray<KnownFact> facts =
         [
             new(Eq.Stream, 1, group), new(Sb54.Stream, 1, new BillFact("SB 54", "Solid waste")),
+            new(GroupId.Board.Stream, 1, new GroupFact("Board of Directors", GroupKind.Board)),
             new(Earlier.Stream, 1, new MeetingFact(Eq, "May", By.Start, false, true, null) { HasMinutes = true }),
             new(Later.Stream, 1, new MeetingFact(Eq, "July", Starts.AddDays(30), false, false, null)),
             .. Everyone.Select(person => new KnownFact(person.Member.Stream, 1, new MemberFact(person.Standing))),
@@ -183,7 +184,12 @@ internal sealed class RandomMeeting
         new MeetingCommand.Cast(Vote, seat, Pick(Choice.Yes, Any<Choice>(), Any<Choice>()), Mostly(View.Session?.Top?.Wording)));
 
     private (Actor, MeetingCommand) Makes(MotionKind kind) =>
-        (Pick(Clerk, Chair), new MeetingCommand.MakeMotion(Seat, kind, AnyWords()) { SecondedBy = OneIn(8) ? null : Seat });
+        (Pick(Clerk, Chair), new MeetingCommand.MakeMotion(Seat, kind, AnyWords())
+        {
+            SecondedBy = OneIn(8) ? null : Seat,
+            RefersTo = GroupId.Board,
+            PostponesTo = Later,
+        });
 
     private (Actor, MeetingCommand) For(Func<MemberId, MeetingCommand> command)
     {

@@ -12,9 +12,12 @@ internal static class AgendaFold
     {
         MeetingEvent.Rearranged e => plan with { Title = e.Title, Starts = e.Starts, Place = e.Place, IsChanged = true },
         MeetingEvent.ItemAdded e => Added(plan, e.Item),
-        MeetingEvent.ItemTakenOver e => Added(plan, e.Item) with { TakenOver = plan.TakenOver.Add(new(e.From, e.FromItem)) },
+        MeetingEvent.ItemTakenOver e =>
+            Added(plan, e.Item) with { TakenOver = plan.TakenOver.Add(new(e.From, e.FromItem, e.Item.Item)) },
         MeetingEvent.ItemChanged e => With(plan, plan.Items.Select(item => item.Item == e.Item.Item ? e.Item : item)),
         MeetingEvent.ItemMoved e => With(plan, Removed(plan, e.Item).Items.Insert(e.Place - 1, plan.Find(e.Item)!)),
+        MeetingEvent.ItemRemoved { IsHandedBack: true } e =>
+            Removed(plan, e.Item) with { TakenOver = [.. plan.TakenOver.Where(taken => taken.Here != e.Item)] },
         MeetingEvent.ItemRemoved e => Removed(plan, e.Item),
         MeetingEvent.ItemTabled e => Removed(plan, e.Item.Item) with { Tabled = plan.Tabled.Add(new(e.Item, e.To, e.ToTitle, e.ToStarts)) },
         MeetingEvent.ItemPulled e => plan with { Pulled = plan.Pulled.Add(e.Item) },

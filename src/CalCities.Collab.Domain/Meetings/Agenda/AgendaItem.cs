@@ -22,6 +22,10 @@ public sealed record ItemText(ItemKind Kind, string Title, BillId? Bill, MotionW
     [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Print { get; init; }
 
+    /// <summary>The motion by which another body referred it here; null for any other item.</summary>
+    [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Referral? Referral { get; init; }
+
     /// <summary>
     /// How it reads once the same is recommended anew: an agenda that is posted doesn't get the later one any more, so the title says
     /// what is recommended now.
@@ -41,6 +45,10 @@ public sealed record ItemText(ItemKind Kind, string Title, BillId? Bill, MotionW
         Bill == other.Bill && (Bill is not null || string.Equals(Title, other.Title, StringComparison.OrdinalIgnoreCase))
         && (Kind is ItemKind.Action or ItemKind.Consent || other.Kind is ItemKind.Informational or ItemKind.PublicComment);
 }
+
+/// <summary>The name of the body that referred an item, and the words of its motion, instructions included.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.referral")]
+public sealed record Referral(string By, string Motion);
 
 /// <summary>A paper of an item: an address to open, and what it is called.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.attachment")]

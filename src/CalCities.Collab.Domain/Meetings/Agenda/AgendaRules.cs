@@ -11,7 +11,7 @@ internal static class AgendaRules
     {
         if (turn.LacksInGroup(MeetingRights.Keep) is { } refusal)
             return refusal;
-        return Add(turn.Plan, c.Item with { Print = null }, source: null, turn.Byline, turn.Given);
+        return Add(turn.Plan, c.Item with { Print = null, Referral = null }, source: null, turn.Byline, turn.Given);
     }
 
     public static Decision<MeetingEvent> ChangeItem(Turn turn, MeetingCommand.ChangeItem c)
@@ -27,7 +27,7 @@ internal static class AgendaRules
         // Typed again on another keyboard it is still the title that was posted, so the item keeps its notice.
         var posted = turn.Plan.Published.Where(item => item.Item == c.Item).Select(item => item.Text.Title);
         var title = posted.FirstOrDefault(known => TypedName.AreSame(known, now.Text.Title)) ?? now.Text.Title;
-        var text = now.Text with { Title = title, Print = recommendsTheSame ? was.Text.Print : null };
+        var text = now.Text with { Title = title, Print = recommendsTheSame ? was.Text.Print : null, Referral = was.Text.Referral };
         return new MeetingEvent.ItemChanged(now with { Source = was.Source, Text = text }, turn.Byline);
     }
 

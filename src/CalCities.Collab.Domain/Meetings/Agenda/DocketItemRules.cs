@@ -49,7 +49,7 @@ internal static class DocketItemRules
         var session = (meeting as Meeting.Sitting)?.Session;
         if (session is not null && IsDealtWith(session, there.Item))
             return Decision<MeetingEvent>.Accept();
-        var text = there.Text with { Title = to.Title, Recommends = to.Recommends, Print = to.Print };
+        var text = there.Text with { Title = to.Title, Recommends = to.Recommends, Print = to.Print, Referral = to.Referral };
         if (to.Recommends != there.Text.Recommends && session?.Business.MotionCovering(there.Item) is not null)
             text = text with { Recommends = null, Print = null };
         if (text == there.Text)

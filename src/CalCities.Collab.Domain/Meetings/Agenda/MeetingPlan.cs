@@ -53,6 +53,18 @@ public sealed record MeetingPlan(
         Items.Where(item => item.Text.Kind == ItemKind.Consent && !Pulled.Contains(item.Item) && !session.Business.IsFinished(item.Item)
             && (Posted.Contains(item.Item) || (session.Item == item.Item && session.Business.Up!.IsFound)));
 
+    /// <summary>All items of the consent calendar while it is up: those that are moved, still on it, or were just voted on.</summary>
+    public ImmutableArray<AgendaItem> CalendarUp(Session session)
+    {
+        if (!session.Business.IsOnCalendar)
+            return [];
+        var moved = session.Business.Motions.FirstOrDefault(motion => !motion.Covers.IsEmpty);
+        if (moved is null && OnCalendar(session).Any())
+            return [.. OnCalendar(session)];
+        moved ??= session.Results.LastOrDefault(done => !done.Motion.Covers.IsEmpty && done.Motion.IsOn(session.Item!.Value))?.Motion;
+        return [.. (moved?.Covers ?? []).Select(Subject).OfType<AgendaItem>()];
+    }
+
     /// <summary>
     /// The number by which people know an item: that of the last posting, which they have in print, and what came since goes on from
     /// there.
@@ -85,6 +97,6 @@ public sealed record PostedAgenda(int Revision, ImmutableArray<AgendaItem> Items
 [GenerateSerializer, Immutable, Alias("meetings.state.tabled-item")]
 public sealed record TabledItem(AgendaItem Item, MeetingId To, string ToTitle, DateTimeOffset ToStarts);
 
-/// <summary>Where an item that was taken over came from.</summary>
+/// <summary>Where an item that was taken over came from, and the number that it got here.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.taken-item")]
-public sealed record TakenItem(MeetingId From, int Item);
+public sealed record TakenItem(MeetingId From, int Item, int Here);

@@ -16,9 +16,7 @@ internal static class TablingRules
             return MeetingRefusals.ItemDone;
         if (plan.Tabled.Length >= MeetingLimits.MaxItems)
             return MeetingRefusals.TooManyItems;
-        if (!c.To.IsAcceptable || turn.Given.Fact<MeetingFact>(c.To.Stream) is not { HasEnded: false } to)
-            return MeetingRefusals.NoSuchLaterMeeting;
-        if (to.Group != plan.Group || to.Starts <= plan.Starts || to.Starts <= turn.Time)
+        if (LaterMeeting(turn, c.To) is not { } to)
             return MeetingRefusals.NoSuchLaterMeeting;
         return new MeetingEvent.ItemTabled(item, c.To, to.Title, to.Starts, turn.Byline)
         {
@@ -33,10 +31,30 @@ internal static class TablingRules
         if (meeting.HasEnded)
             return MeetingRefusals.HasEnded;
         var plan = meeting.ItsPlan;
-        if (plan.TakenOver.Contains(new TakenItem(c.From, c.Item.Item)))
+        if (TakenOver(plan, c.From, c.Item.Item) is not null)
             return Decision<MeetingEvent>.Accept();
         if (plan.Items.Length >= MeetingLimits.MaxItems)
             return MeetingRefusals.TooManyItems;
         return new MeetingEvent.ItemTakenOver(c.Item with { Item = plan.LastItem + 1 }, c.From, c.Item.Item, c.By);
     }
+
+    public static Decision<MeetingEvent> HandBack(Meeting meeting, MeetingCommand.HandBack c)
+    {
+        if (meeting is Meeting.Unscheduled || meeting.HasEnded || TakenOver(meeting.ItsPlan, c.From, c.Item) is not { } taken)
+            return Decision<MeetingEvent>.Accept();
+        if (meeting is Meeting.Sitting sitting && sitting.Session.Business.HasTakenUp(taken.Here))
+            return MeetingRefusals.ItemDone;
+        return new MeetingEvent.ItemRemoved(taken.Here) { IsHandedBack = true };
+    }
+
+    /// <summary>That meeting, if it is one of the same group that is still to come.</summary>
+    public static MeetingFact? LaterMeeting(Turn turn, MeetingId meeting)
+    {
+        if (!meeting.IsAcceptable || turn.Given.Fact<MeetingFact>(meeting.Stream) is not { HasEnded: false } later)
+            return null;
+        return later.Group == turn.Plan.Group && later.Starts > turn.Plan.Starts && later.Starts > turn.Time ? later : null;
+    }
+
+    private static TakenItem? TakenOver(MeetingPlan plan, MeetingId from, int item) =>
+        plan.TakenOver.FirstOrDefault(taken => (taken.From, taken.Item) == (from, item));
 }

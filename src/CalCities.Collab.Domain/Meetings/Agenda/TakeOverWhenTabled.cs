@@ -3,13 +3,20 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>When an item is tabled to a later meeting, it comes onto that one's agenda.</summary>
+/// <summary>An item that is tabled or postponed to a later meeting comes onto its agenda, and leaves it if that vote is voided.</summary>
 public sealed class TakeOverWhenTabled : IPolicy<MeetingEvent, MeetingCommand>
 {
     public static string Name => "take-over-when-tabled";
 
-    public static ImmutableArray<PolicyCommand<MeetingCommand>> When(Recorded<MeetingEvent> recorded) =>
-        recorded.Event is MeetingEvent.ItemTabled e
-            ? [new(e.To.Stream, new MeetingCommand.TakeOver(new MeetingId(recorded.Stream.Key), e.Item, e.By))]
-            : [];
+    public static ImmutableArray<PolicyCommand<MeetingCommand>> When(Recorded<MeetingEvent> recorded)
+    {
+        var from = new MeetingId(recorded.Stream.Key);
+        return recorded.Event switch
+        {
+            MeetingEvent.ItemTabled e => [new(e.To.Stream, new MeetingCommand.TakeOver(from, e.Item, e.By))],
+            MeetingEvent.ItemSent { To.Meeting: { } later } e => [new(later.Stream, new MeetingCommand.TakeOver(from, e.Item, e.By))],
+            MeetingEvent.ItemRecalled { From.Meeting: { } later } e => [new(later.Stream, new MeetingCommand.HandBack(from, e.Item.Item))],
+            _ => [],
+        };
+    }
 }

@@ -58,6 +58,7 @@ internal static class BusinessFold
         {
             MovedBy = Named(before.Roll, e.Seat, by),
             IsTakenUp = !Parliamentarian.RulesOf(before)[e.Kind].NeedsSecond,
+            To = e.To,
         };
         var stage = business.Stage < Stage.Debate ? Stage.Debate : business.Stage;
         return business with { Motions = business.Motions.Add(motion), LastMotion = e.Motion, Stage = stage };

@@ -54,6 +54,8 @@ internal static class ItemRules
     {
         if (turn.ChairMayNot(Act.CallItem) is { } refusal)
             return refusal;
+        if (turn.Session.SentOn(item) is not null && !turn.Business.Leeway.AreRulesSuspended)
+            return MeetingRefusals.SentOn;
         var lastWord = turn.Session.Results.LastOrDefault(done => done.Voided is null && done.Motion.IsOn(item));
         var isDeclined = lastWord is { Motion.Kind: MotionKind.ObjectToConsideration, IsAdopted: true };
         return isDeclined && !turn.Business.Leeway.AreRulesSuspended ? MeetingRefusals.NotConsidered : null;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
@@ -14,10 +13,9 @@ internal static class MotionRules
         var session = turn.Session;
         if (turn.SeatMayNot(c.Seat, MeetingRights.Move, Move.Make(c.Kind)) is { } refusal)
             return refusal;
-        var isAboutTheMeeting = c.Kind is MotionKind.Adjourn or MotionKind.Recess or MotionKind.FixTimeToAdjourn;
-        if (session.Power == GroupPower.Shares && !isAboutTheMeeting)
+        if (!Parliamentarian.VotesOn(session, c.Kind))
             return MeetingRefusals.VotesOnNothing;
-        if (session.Power == GroupPower.Discusses && c.Words.Position is not null)
+        if (c.Words.Position is not null && !Parliamentarian.TakesPositions(session))
             return MeetingRefusals.TakesNoPositions;
 
         var movesCalendar = c.Kind == MotionKind.Main && turn.Business.IsOnCalendar;
@@ -28,13 +26,16 @@ internal static class MotionRules
             return MeetingRefusals.CalendarAsItIs;
         if (Parliamentarian.AgainstPosition(session, Move.Make(c.Kind), c.Words) is { } decided)
             return decided.Refusal;
-        if (Cleaned.Words(WordsOf(session, c)) is not { } words)
+        var to = ReferralRules.DestinationOf(turn, c);
+        if (to is null && c.Kind is MotionKind.Refer or MotionKind.Postpone)
+            return c.Kind == MotionKind.Refer ? MeetingRefusals.NoSuchBody : MeetingRefusals.NoSuchLaterMeeting;
+        if (Cleaned.Words(to is null ? WordsOf(session, c) : ReferralRules.WordsOf(turn, to, c.Words.Text)) is not { } words)
             return MeetingRefusals.BadWords;
-        if (ApprovesOtherMinutes(turn, c))
+        if (ApprovesOtherMinutes(turn, c.Kind, words))
             return MeetingRefusals.NotTheseMinutes;
 
-        var needsSecond = Parliamentarian.RulesOf(session)[c.Kind].NeedsSecond;
-        var moved = new MeetingEvent.Moved(turn.Business.LastMotion + 1, session.Item, c.Seat, c.Kind, words, needsSecond, covers);
+        var (number, needsSecond) = (turn.Business.LastMotion + 1, Parliamentarian.RulesOf(session)[c.Kind].NeedsSecond);
+        var moved = new MeetingEvent.Moved(number, session.Item, c.Seat, c.Kind, words, needsSecond, covers) { To = to };
         return needsSecond && c.SecondedBy is { } seconder ? WithSecond(turn, moved, seconder) : moved;
     }
 
@@ -70,33 +71,36 @@ internal static class MotionRules
     {
         if (MoverMayNot(turn, c.Motion, Act.OfferFriendlyAmendment) is { } refusal)
             return refusal;
-        var before = turn.Session.Top!.Words;
-        if (Cleaned.Words(c.Words with { Approves = before.Approves }) is not { } words)
+        var motion = turn.Session.Top!;
+        if (Cleaned.Words(c.Words) is not { } words)
             return MeetingRefusals.BadWords;
-        if (words == before)
+        if (words == motion.Words)
             return Decision<MeetingEvent>.Accept();
+        if (words.Position is not null && !Parliamentarian.TakesPositions(turn.Session))
+            return MeetingRefusals.TakesNoPositions;
+        if (ApprovesOtherMinutes(turn, motion.Kind, words))
+            return MeetingRefusals.NotTheseMinutes;
         if (Parliamentarian.AgainstPosition(turn.Session, Move.Of(Act.OfferFriendlyAmendment), words) is { } decided)
             return decided.Refusal;
         return new MeetingEvent.AmendedByConsent(c.Motion, words);
     }
 
-    /// <summary>An amendment approves the minutes that its motion did; a motion that says itself may come without words.</summary>
+    /// <summary>A motion that says itself may come without words. New words never inherit an effect: they carry their own.</summary>
     private static MotionWords WordsOf(Session session, MeetingCommand.MakeMotion c)
     {
-        if (c.Kind == MotionKind.Amend)
-            return c.Words with { Approves = session.Top?.Words.Approves };
         if (Parliamentarian.SaysItself(c.Kind) && PlainText.IsBlank(PlainText.Line(c.Words.Text)))
             return c.Words with { Text = MotionText.Sentence(Parliamentarian.RulesOf(session)[c.Kind].Name) };
         return c.Words;
     }
 
     /// <summary>Only a motion of substance approves minutes, and only those that its item is about.</summary>
-    private static bool ApprovesOtherMinutes(Turn turn, MeetingCommand.MakeMotion c) => c switch
+    private static bool ApprovesOtherMinutes(Turn turn, MotionKind kind, MotionWords words)
     {
-        { Words.Approves: null } or { Kind: MotionKind.Amend } => false,
-        { Kind: MotionKind.Main or MotionKind.Substitute } => MinutesRules.MinutesOf(turn.Plan, turn.Session.Item) != c.Words.Approves,
-        _ => true,
-    };
+        if (words.Approves is null)
+            return words.AsCorrected;
+        var isOfSubstance = kind is MotionKind.Main or MotionKind.Amend or MotionKind.Substitute;
+        return !isOfSubstance || MinutesRules.MinutesOf(turn.Plan, turn.Session.Item) != words.Approves;
+    }
 
     /// <summary>Both are recorded, or neither.</summary>
     private static Decision<MeetingEvent> WithSecond(Turn turn, MeetingEvent.Moved moved, MemberId seconder)

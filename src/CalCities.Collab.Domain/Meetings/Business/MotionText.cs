@@ -44,7 +44,7 @@ public static class MotionText
     };
 
     /// <summary>Words that go on ("and asks …") go on with the sentence, others begin one of their own.</summary>
-    private static string Joined(string first, string more)
+    internal static string Joined(string first, string more)
     {
         if (more.Length == 0)
             return first;
@@ -74,6 +74,10 @@ public static class MotionText
             MotionKind.Recess => ("the meeting pauses.", "the meeting goes on."),
             MotionKind.FixTimeToAdjourn => ($"the meeting ends as moved: {Said(motion.Words)}.", "no time is set."),
             MotionKind.Table => ($"{subject} is put off.", $"the debate on {subject} goes on."),
+            MotionKind.Refer => ($"{subject} is referred to {motion.To!.Name}, and nothing is decided on it here.",
+                $"the debate on {subject} goes on."),
+            MotionKind.Postpone => ($"{subject} is postponed to {motion.To!.Name}, and nothing is decided on it today.",
+                $"the debate on {subject} goes on."),
             MotionKind.LimitDebate => ($"debate is limited: {Said(motion.Words)}.", "debate goes on without that limit."),
             MotionKind.CallTheQuestion => ("debate ends, and the motion is voted on next.", "debate goes on."),
             MotionKind.ObjectToConsideration => ($"{subject} is not taken up.", $"{subject} is taken up."),
@@ -122,11 +126,31 @@ public static class MotionText
     }
 
     /// <summary>What a Yes and a No do to the motion that is voted on: the last of these.</summary>
-    public static (string Yes, string No) Effects(MeetingPlan plan, Session session, ImmutableArray<StatedMotion> motions) => Effects(
+    public static (string Yes, string No) Effects(MeetingPlan plan, Session session, ImmutableArray<StatedMotion> motions)
+    {
+        var motion = motions[^1];
         // A substitute that settles nothing rewords the main motion, as an amendment does.
-        motions[^1] is { Kind: MotionKind.Substitute } rewords && !Parliamentarian.Disposes(session, MotionKind.Substitute)
-            ? rewords with { Kind = MotionKind.Amend } : motions[^1],
-        motions.Length > 1 ? motions[^2] : null, SubjectOf(plan, motions[^1]), session.Power, BodyOf(plan, session.Power));
+        if (motion.Kind == MotionKind.Substitute && !Parliamentarian.Disposes(session, MotionKind.Substitute))
+            motion = motion with { Kind = MotionKind.Amend };
+        var below = motions.Length > 1 ? motions[^2] : null;
+        var (yes, no) = Effects(motion, below, SubjectOf(plan, motion), session.Power, BodyOf(plan, session.Power));
+        return (yes + BeyondItsWords(plan, session, motion), no);
+    }
+
+    /// <summary>Where an item can approve minutes or take a position, a motion's words alone don't show whether it does.</summary>
+    private static string BeyondItsWords(MeetingPlan plan, Session session, StatedMotion motion)
+    {
+        var isOfSubstance = motion is { Kind: MotionKind.Main or MotionKind.Amend or MotionKind.Substitute, Covers.IsEmpty: true };
+        if (session.MinutesForm == MinutesForm.First || !isOfSubstance || motion.Item is not { } number)
+            return "";
+        var (item, it) = (plan.Subject(number)?.Text, motion.Kind == MotionKind.Amend ? " As amended, it" : " This");
+        if (motion.Words.Approves is not null)
+            return $"{it} approves the minutes{(motion.Words.AsCorrected ? " as corrected" : "")}.";
+        if (item?.Recommends?.Approves is not null)
+            return $"{it} does not approve the minutes.";
+        var couldTakeOne = item?.Bill is not null && Parliamentarian.TakesPositions(session);
+        return couldTakeOne && motion.Words.Position is null ? $"{it} takes no position on the bill." : "";
+    }
 
     /// <summary>A ballot has the motion just above, and quotes it again only where two wordings compete.</summary>
     public static (string Yes, string No) EffectsOnBallot(MeetingPlan plan, Session session)
@@ -136,7 +160,7 @@ public static class MotionText
             return (yes, no);
         var body = BodyOf(plan, session.Power);
         if (motion.Words.Position is null)
-            return ($"{body} adopts this motion.", no);
+            return ($"{body} adopts this motion.{BeyondItsWords(plan, session, motion)}", no);
         return ($"{body} {(session.Power == GroupPower.Decides ? "takes" : "recommends")} this position on {SubjectOf(plan, motion)}.", no);
     }
 

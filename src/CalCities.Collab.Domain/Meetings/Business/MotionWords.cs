@@ -11,6 +11,10 @@ public sealed record MotionWords(Position? Position, string Condition, string Te
     [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public MeetingId? Approves { get; init; }
 
+    /// <summary>They approve those minutes with corrections that the clerk may still enter.</summary>
+    [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AsCorrected { get; init; }
+
     /// <summary>As lists of other slices have them: "Support if amended: to set a deadline of 60 days".</summary>
     public string InWords() => MotionText.Of(this);
 

@@ -1,3 +1,4 @@
+using CalCities.Collab.Groups;
 using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
 
@@ -10,7 +11,14 @@ public static class Parliamentarian
 
     /// <summary>A motion that needs no words of its own ("to adjourn").</summary>
     public static bool SaysItself(MotionKind kind) => kind is not (MotionKind.Main or MotionKind.Amend or MotionKind.Substitute
-        or MotionKind.SuspendRules or MotionKind.FixTimeToAdjourn or MotionKind.LimitDebate);
+        or MotionKind.SuspendRules or MotionKind.FixTimeToAdjourn or MotionKind.LimitDebate or MotionKind.Refer or MotionKind.Postpone);
+
+    /// <summary>Whether this body recommends or decides positions on bills.</summary>
+    public static bool TakesPositions(Session session) => session.Power is GroupPower.Recommends or GroupPower.Decides;
+
+    /// <summary>Whether this body ever votes on such a motion: one that only shares information votes only on when it meets.</summary>
+    public static bool VotesOn(Session session, MotionKind kind) =>
+        session.Power != GroupPower.Shares || kind is MotionKind.Adjourn or MotionKind.Recess or MotionKind.FixTimeToAdjourn;
 
     /// <summary>
     /// Whether such a motion, adopted, settles the matter: the main motion, and a substitute where it stands for all that was moved

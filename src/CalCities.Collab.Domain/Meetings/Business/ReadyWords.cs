@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using CalCities.Collab.Groups;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -12,7 +11,7 @@ public static class ReadyWords
 {
     private static readonly ImmutableArray<Position> Plain = [Position.Support, Position.Oppose, Position.Watch, Position.NoPosition];
 
-    /// <summary>Those that are in order: not a position where the body has decided one.</summary>
+    /// <summary>Those that are in order: no position where the body takes none, or has decided one.</summary>
     public static IEnumerable<ReadyMotion> Of(MeetingPlan plan, Session session) =>
         All(plan, session).Where(ready => Parliamentarian.AgainstPosition(session, Move.Make(MotionKind.Main), ready.Words) is null);
 
@@ -29,11 +28,17 @@ public static class ReadyWords
     {
         List<ReadyMotion> ready = [];
         var (recommended, whose) = (item.Text.Recommends, item.Source is null ? "staff " : "");
-        if (recommended is not null)
+        if (recommended is not null && (recommended.Position is null || Parliamentarian.TakesPositions(session)))
             ready.Add(new($"Move the {whose}recommendation: {MotionText.Of(recommended)}", recommended));
+        if (recommended is { Approves: not null, Position: null, AsCorrected: false })
+        {
+            var corrected = recommended with { Text = $"{recommended.Text.TrimEnd('.')}, as corrected", AsCorrected = true };
+            ready.Add(new("Approve the minutes as corrected", corrected));
+        }
+
         ready.AddRange(session.Business.Nominees.Select(name => Said($"Elect {name}")));
         var others = Plain.Where(position => recommended is not { Condition: "" } || recommended.Position != position);
-        if (item.Text.Bill is not null && session.Power is GroupPower.Recommends or GroupPower.Decides)
+        if (item.Text.Bill is not null && Parliamentarian.TakesPositions(session))
             ready.AddRange(others.Select(position => new ReadyMotion(MotionText.Of(position), new(position, "", ""))));
         return ready.Count > 0 ? ready : [Said("Approve it as presented")];
     }

@@ -42,7 +42,7 @@ internal static class ResultFold
             MotionKind.Substitute => rest with { Motions = [rest.Motions[0].Reworded(motion.Words)] },
             MotionKind.Amend => rest.WithTop(below => below.Reworded(motion.Words)),
             MotionKind.CallTheQuestion => rest.WithTop(below => below with { IsDebateClosed = true }),
-            MotionKind.Table or MotionKind.ObjectToConsideration => rest.Cleared() with { BeforeVote = rest.BeforeVote },
+            _ when motion.EndsItem => rest.Cleared() with { BeforeVote = rest.BeforeVote },
             MotionKind.Adjourn => rest.Cleared(),
             MotionKind.CloseNominations => rest with { Leeway = rest.Leeway with { TakesNominations = false } },
             MotionKind.SuspendRules => rest with { Leeway = rest.Leeway with { AreRulesSuspended = true } },

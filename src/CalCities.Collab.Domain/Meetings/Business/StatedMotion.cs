@@ -27,6 +27,13 @@ public sealed record StatedMotion(int Motion, int? Item, MemberId Mover, MotionK
     [Id(12)]
     public bool IsDebateClosed { get; init; }
 
+    /// <summary>Where a motion to refer or postpone sends its item; null for any other.</summary>
+    [Id(13)]
+    public Destination? To { get; init; }
+
+    /// <summary>Adopted, it ends its item without deciding it.</summary>
+    internal bool EndsItem => Kind is MotionKind.Table or MotionKind.ObjectToConsideration or MotionKind.Refer or MotionKind.Postpone;
+
     /// <summary>The items that it decides: those of its consent calendar, or its own.</summary>
     internal ImmutableArray<int> Items => Covers.IsEmpty && Item is { } alone ? [alone] : Covers;
 

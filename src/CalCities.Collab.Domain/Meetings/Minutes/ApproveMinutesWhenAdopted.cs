@@ -15,7 +15,10 @@ public sealed class ApproveMinutesWhenAdopted : IPolicy<MeetingEvent, MeetingCom
     {
         MeetingEvent.MinutesAdopted e =>
             [new(e.Of.Stream,
-                new MeetingCommand.ApproveMinutes(new MeetingId(recorded.Stream.Key), e.Vote, e.Group, e.Title, recorded.Time))],
+                new MeetingCommand.ApproveMinutes(new MeetingId(recorded.Stream.Key), e.Vote, e.Group, e.Title, recorded.Time)
+                {
+                    AsCorrected = e.AsCorrected,
+                })],
         MeetingEvent.AdoptionUndone e => [new(e.Of.Stream, new MeetingCommand.UndoApproval(new MeetingId(recorded.Stream.Key), e.Vote))],
         _ => [],
     };

@@ -12,7 +12,15 @@ internal static class MinutesFold
             Corrected = minutes.Corrected.SetItem(e.Line, e.Words),
             Corrections = minutes.Corrections.Add(recorded.Time),
         },
-        MinutesApproved e => minutes with { Approved = new(e.In, e.Vote, e.Title, e.Adopted, e.Corrections) },
+        MinutesApproved e => minutes with
+        {
+            Approved = new(e.In, e.Vote, e.Title, e.Adopted, e.Corrections)
+            {
+                WasMovedAsCorrected = e.AsCorrected,
+                AwaitsCorrections = e.AsCorrected,
+            },
+        },
+        CorrectionsFinished => minutes with { Approved = minutes.Approved! with { AwaitsCorrections = false } },
         ApprovalUndone => minutes with { Approved = null },
         _ when IsCorrectable(recorded.Event) => minutes with { Lines = minutes.Lines.Add(recorded.Version) },
         _ => throw MeetingFold.CannotFollow(recorded),

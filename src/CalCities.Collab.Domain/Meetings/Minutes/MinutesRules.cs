@@ -19,7 +19,7 @@ internal static class MinutesRules
             return refusal;
         if (turn.Meeting is not (Meeting.Sitting or Meeting.Adjourned))
             return MeetingRefusals.NoMinutesYet;
-        if (minutes.Approved is not null)
+        if (minutes.AreFinal)
             return MeetingRefusals.MinutesApproved;
         if (!minutes.Lines.Contains(c.Line))
             return MeetingRefusals.NoSuchLine;
@@ -47,7 +47,19 @@ internal static class MinutesRules
             return Decision<MeetingEvent>.Accept();
         if (minutes.Approved is not null)
             return MeetingRefusals.MinutesApproved;
-        return new MeetingEvent.MinutesApproved(c.In, c.Vote, c.Title, c.Adopted, minutes.Corrections.Count(made => made <= c.Adopted));
+        var corrections = minutes.Corrections.Count(made => made <= c.Adopted);
+        return new MeetingEvent.MinutesApproved(c.In, c.Vote, c.Title, c.Adopted, corrections) { AsCorrected = c.AsCorrected };
+    }
+
+    public static Decision<MeetingEvent> FinishCorrections(Turn turn)
+    {
+        if (turn.LacksInGroup(MeetingRights.Correct) is { } refusal)
+            return refusal;
+        if (turn.Plan.Minutes.Approved is null)
+            return MeetingRefusals.NotAwaitingCorrections;
+        if (turn.Plan.Minutes.AreFinal)
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.CorrectionsFinished(turn.Byline);
     }
 
     public static Decision<MeetingEvent> UndoApproval(Meeting meeting, MeetingCommand.UndoApproval c, Circumstances given)
@@ -83,7 +95,10 @@ internal static class MinutesRules
         from item in done.Motion.Items
         let minutes = done.Motion.Covers.IsEmpty ? done.Motion.Words.Approves : MinutesOf(plan, item)
         where minutes is not null && done.OutcomeOn(item) == VoteOutcome.Adopted
-        select new MeetingEvent.MinutesAdopted(minutes.Value, item, done.Vote.Vote, plan.Group, plan.Title);
+        select new MeetingEvent.MinutesAdopted(minutes.Value, item, done.Vote.Vote, plan.Group, plan.Title)
+        {
+            AsCorrected = (done.Motion.Covers.IsEmpty ? done.Motion.Words : plan.Find(item)!.Text.Recommends!).AsCorrected,
+        };
 
     private static Refusal? NotToSettle(Meeting meeting, Circumstances given)
     {

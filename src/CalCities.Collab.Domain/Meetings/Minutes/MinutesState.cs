@@ -11,8 +11,22 @@ public sealed record MinutesState(ImmutableSortedSet<long> Lines, ImmutableSorte
     ImmutableArray<DateTimeOffset> Corrections, Approval? Approved)
 {
     public static MinutesState Draft { get; } = new([], ImmutableSortedDictionary<long, string>.Empty, [], null);
+
+    /// <summary>Approved, with no corrections left to enter: they don't change anymore.</summary>
+    public bool AreFinal => Approved is { AwaitsCorrections: false };
 }
 
 /// <summary>The vote of a later meeting that adopted the minutes, and when; Corrections: how many had been made by then.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.approval")]
-public sealed record Approval(MeetingId In, int Vote, string Title, DateTimeOffset Adopted, int Corrections);
+public sealed record Approval(MeetingId In, int Vote, string Title, DateTimeOffset Adopted, int Corrections)
+{
+    /// <summary>The motion said so, or the clerk had corrected them before the vote.</summary>
+    public bool IsAsCorrected => Corrections > 0 || WasMovedAsCorrected;
+
+    [Id(5)]
+    public bool WasMovedAsCorrected { get; init; }
+
+    /// <summary>The clerk has yet to finish entering the corrections.</summary>
+    [Id(6)]
+    public bool AwaitsCorrections { get; init; }
+}

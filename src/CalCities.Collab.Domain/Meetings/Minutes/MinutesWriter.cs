@@ -52,6 +52,8 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         ChairTaken e => Line($"{e.By.DisplayName} took the chair"),
         ProTemNamed e => Line($"Neither chair nor vice chair being able to preside, the body named {Name(e.Seat)} to do so"),
 
+        ItemCalled when IsCalendar(Session) => Line($"Consent calendar called: {Calendar(Session)}"),
+        ItemFinished when IsCalendar(before!) && !Plan.OnCalendar(before!).Any() => Line("Consent calendar finished"),
         ItemCalled e => Line($"Item {Number(e.Item)} called: {Title(e.Item)}"),
         ItemFinished e when Session.Business.WithoutQuorum.Contains(e.Item) =>
             Line($"Item {Number(e.Item)} put off: without those recused from it there was no quorum"),
@@ -96,9 +98,14 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         VoteClosed e => Result(e).SelectMany(text => Line(text, e.Vote)),
         VoteVoided e => Line($"Vote {e.Vote} voided by {e.By.DisplayName}: {e.Reason}", e.Vote),
 
-        MinutesAdopted e => Line($"The minutes of “{Title(e.Item)}” are approved", e.Vote),
+        ItemSent { To.Meeting: null } e => Line($"“{e.Item.Text.Title}” is referred to {e.To.Name}", e.Vote),
+        ItemSent e => Line($"“{e.Item.Text.Title}” is postponed to {e.To.Name}", e.Vote),
+        ItemRecalled e => Line($"“{e.Item.Text.Title}” is before the body again, and does not go to {e.From.Name}", e.Vote),
+
+        MinutesAdopted e => Line($"The minutes of “{Title(e.Item)}” are approved{If(e.AsCorrected, " as corrected")}", e.Vote),
         AdoptionUndone e => Line($"The minutes of “{Title(e.Item)}” are not approved any more", e.Vote),
-        MinutesApproved e => Line($"Minutes approved{If(e.Corrections > 0, " as corrected")} at “{e.Title}”"),
+        MinutesApproved e => Line($"Minutes approved{If(e.Corrections > 0 || e.AsCorrected, " as corrected")} at “{e.Title}”"),
+        CorrectionsFinished e => Line($"{e.By.DisplayName} finished entering the corrections"),
         ApprovalUndone => Line("The vote that approved the minutes stands no more: they are a draft again"),
         _ => throw new UnreachableException($"{recorded.Event.GetType().Name} is written nowhere."),
     };
@@ -108,6 +115,18 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         var (item, isTally) = (view.Session?.Item ?? before?.Item, MeetingSight.IsOfTheTally(recorded.Event));
         var isCorrectable = MinutesFold.IsCorrectable(recorded.Event);
         return [new(recorded.Version, recorded.Time, item, vote, isTally, text) { IsCorrectable = isCorrectable }];
+    }
+
+    private bool IsCalendar(Session session) => session.MinutesForm != MinutesForm.First && !Plan.CalendarUp(session).IsEmpty;
+
+    /// <summary>By number and title while the clerk could still retype the line, and by number alone beyond that.</summary>
+    private string Calendar(Session session)
+    {
+        var items = Plan.CalendarUp(session);
+        var titles = string.Join("; ", items.Select(item => $"item {Number(item.Item)}, {item.Text.Title}"));
+        if (titles.Length < MeetingLimits.MaxWordsLength / 2)
+            return titles;
+        return $"items {string.Join(", ", items.Select(item => Number(item.Item)))}";
     }
 
     private string Revision(RollRevised e)

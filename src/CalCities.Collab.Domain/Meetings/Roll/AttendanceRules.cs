@@ -1,6 +1,5 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
-using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
 
@@ -87,8 +86,7 @@ internal static class AttendanceRules
         var hasVoted = session.Results.Select(done => done.Vote).Append(session.Vote).Any(vote => vote?.HasBallot(seat.Holder) == true);
         var hasMoved = session.Results.SelectMany(done => done.Motions).Concat(session.Business.Motions)
             .Any(motion => motion.Mover == seat.Holder || motion.Second == seat.Holder);
-        var hasConsented = session.Results.SelectMany(done => done.Why?.Portions ?? [])
-            .Any(portion => portion.Vote == SeatVote.Yes && portion.Names.Contains(seat.Called!, StringComparer.Ordinal));
+        var hasConsented = seat.Occupant is { } occupant && session.Results.Any(done => done.Consenting.Contains(occupant));
         return hasVoted || hasMoved || hasConsented;
     }
 }

@@ -18,7 +18,11 @@ internal static class RollRules
         if (turn.Given.Fact<GroupFact>(c.Group.Stream) is not { HasEnded: false } group)
             return MeetingRefusals.NoSuchGroup;
         var (seats, alternates) = GroupSeats.Of(group);
-        return new MeetingEvent.RollOpened(seats, alternates, group.Vacancies, group.Rules, group.Power, turn.Byline) { Group = c.Group };
+        return new MeetingEvent.RollOpened(seats, alternates, group.Vacancies, group.Rules, group.Power, turn.Byline)
+        {
+            Group = c.Group,
+            MinutesForm = MinutesForm.Second,
+        };
     }
 
     public static Decision<MeetingEvent> CloseRoll(Turn turn)

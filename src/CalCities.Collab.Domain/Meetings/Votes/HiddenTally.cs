@@ -13,7 +13,12 @@ internal static class HiddenTally
     {
         var (session, view) = (whole.Session!, Blind.GetValue(whole, WithoutTally));
         if (keepsRoll && session.Vote is { } called)
-            view = With(view with { AwaitedForKeeper = whole.Awaited }, Emptied(called) with { Unanswered = called.Unanswered });
+        {
+            // The room saw the hands, and the chair must see the count that closing will announce.
+            var kept = Emptied(called) with { Unanswered = called.Unanswered, Hands = called.Hands };
+            view = With(view with { AwaitedForKeeper = whole.Awaited }, kept);
+        }
+
         if (own is null)
             return view;
         if (session.Vote is { } open && Teller.OnlyBreaksTies(session, open, own) && whole.IsTied)

@@ -23,7 +23,7 @@ internal static class Resolutions
 {
     public static IEnumerable<(int Motion, Resolution On)> Of(MeetingPlan plan, Session session) =>
         from done in session.Results
-        where Parliamentarian.Disposes(session, done.Motion.Kind)
+        where Parliamentarian.TakesPositions(session) && Parliamentarian.Disposes(session, done.Motion.Kind)
         from item in done.Motion.Items
         group done by (done.Motion.Motion, Item: item) into votes
         let resolution = On(plan.Find(votes.Key.Item), session, [.. votes])

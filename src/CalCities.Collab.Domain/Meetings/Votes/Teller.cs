@@ -13,7 +13,7 @@ public static class Teller
         var lines = ByName(session, vote, item: null);
         var roll = Count.Of(lines);
         if (vote.Method != VoteMethod.HandCount)
-            return Derivation.Of(RuleOf(session, vote, roll), lines);
+            return AsRecorded(session, vote, Derivation.Of(RuleOf(session, vote, roll), lines));
         var (yes, no, abstain) = vote.Hands!;
         var hands =
             Count.ByHand(yes, no, abstain, roll.Voted + roll.NotVoting + roll.Unreachable, roll.Membership, roll.Seats, roll.Recused);
@@ -77,7 +77,18 @@ public static class Teller
 
     /// <summary>A tie on one item fails: the next calendar would be another motion, and the item tied on it again without end.</summary>
     internal static ItemOutcome OutcomeOn(Session session, BallotBox vote, int item) =>
-        new(item, Derivation.Of(vote.Rule with { Tie = TieRule.Fails }, ByName(session, vote, item)));
+        new(item, AsRecorded(session, vote, Derivation.Of(vote.Rule with { Tie = TieRule.Fails }, ByName(session, vote, item))));
+
+    private static Derivation AsRecorded(Session session, BallotBox vote, Derivation why)
+    {
+        if (session.MinutesForm == MinutesForm.First)
+            return why;
+        if (vote.Method == VoteMethod.UnanimousConsent)
+            return why.ByConsent();
+        var left = Counting(session, vote).Keys.Count(seat => session.Roll.Find(new(seat)) is not { IsPresent: true });
+        var replaced = vote.Successors.Keys.Count(successor => session.Roll.Find(successor) is { IsPresent: true });
+        return why with { LeftBeforeClose = Math.Clamp(left - replaced, 0, why.QuorumPresent) };
+    }
 
     private static IEnumerable<MeetingSeat> VacatedWithBallot(Roll roll, BallotBox vote) =>
         roll.Vacated.Values.Where(seat => vote.HasBallot(seat.Holder));

@@ -129,7 +129,7 @@ internal static class VoteRules
     {
         MotionKind.Adjourn => [ChairRules.Adjourned(turn)],
         MotionKind.Recess => [new MeetingEvent.Recessed(turn.Byline)],
-        MotionKind.Table or MotionKind.ObjectToConsideration when turn.Session.Item is { } item => [new MeetingEvent.ItemFinished(item)],
+        _ when turn.Session.Top.EndsItem && turn.Session.Item is { } item => [new MeetingEvent.ItemFinished(item)],
         _ => [],
     };
 
@@ -143,10 +143,12 @@ internal static class VoteRules
         .. Consequences(turn, VotesFold.Voided(turn.Session, reason)),
     ];
 
-    /// <summary>What changes outside the meeting: positions on bills, and the minutes of earlier meetings.</summary>
+    /// <summary>What changes outside the meeting: positions on bills, minutes of earlier meetings, and items sent elsewhere.</summary>
     private static IEnumerable<MeetingEvent> Consequences(Turn turn, Votes votes)
     {
         var (before, after) = (turn.Session, turn.Session with { Votes = votes });
-        return Resolutions.Changed(turn.Plan, before, after, votes.LastVote).Concat(MinutesRules.Changed(turn.Plan, before, after));
+        return Resolutions.Changed(turn.Plan, before, after, votes.LastVote)
+            .Concat(MinutesRules.Changed(turn.Plan, before, after))
+            .Concat(ReferralRules.Changed(turn, votes.Results[^1]));
     }
 }

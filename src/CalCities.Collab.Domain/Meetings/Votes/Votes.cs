@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -37,20 +38,28 @@ public sealed record VoteDone(BallotBox Vote, StatedMotion Motion, Derivation? W
     [Id(6)]
     public ImmutableArray<ItemOutcome> Apart { get; init; } = [];
 
+    /// <summary>Who took part when it was closed by unanimous consent; empty for any other vote.</summary>
+    [Id(7)]
+    public ImmutableArray<MemberId> Consenting { get; init; } = [];
+
     /// <summary>Stands: neither voided nor taken up again.</summary>
     public bool Stands => Voided is null && !IsReconsidered;
 
     /// <summary>When it was closed, whether or not that stands.</summary>
     public bool IsAdopted => Why?.Outcome == VoteOutcome.Adopted;
 
-    /// <summary>The item that it tabled, or kept from being taken up.</summary>
-    internal int? PutsOff => IsAdopted && Motion.Kind is MotionKind.Table or MotionKind.ObjectToConsideration ? Motion.Item : null;
+    /// <summary>The item that it tabled, referred, postponed, or kept from being taken up.</summary>
+    internal int? PutsOff => IsAdopted && Motion.EndsItem ? Motion.Item : null;
 
     /// <summary>The items of its calendar on which, adopted, it leaves nothing to do.</summary>
     internal IEnumerable<int> Settles => Motion.Covers.Where(item => !LeavesUndecided(item));
 
     internal static VoteDone Of(Session before, MeetingEvent.VoteClosed e) =>
-        new(before.Vote!, before.Top!, e.Why, Voided: null, IsReconsidered: false, before.Business.Motions) { Apart = e.Apart ?? [] };
+        new(before.Vote!, before.Top!, e.Why, Voided: null, IsReconsidered: false, before.Business.Motions)
+        {
+            Apart = e.Apart ?? [],
+            Consenting = before.Vote!.Method == VoteMethod.UnanimousConsent ? [.. before.Taking.Select(seat => seat.Occupant!.Value)] : [],
+        };
 
     /// <summary>That item of its calendar had a result of its own, which decides nothing.</summary>
     internal bool LeavesUndecided(int item) => Apart.Any(apart => apart.Item == item && !apart.Why.IsDecided);

@@ -86,7 +86,7 @@ public static class Course
             : floor with { Motions = [floor.Motions[0]] },
         MotionKind.Adjourn => Adjourned(floor),
         MotionKind.Recess => floor with { Session = SessionPhase.InRecess },
-        MotionKind.Table or MotionKind.ObjectToConsideration => WithoutItem(floor),
+        MotionKind.Table or MotionKind.ObjectToConsideration or MotionKind.Refer or MotionKind.Postpone => WithoutItem(floor),
         MotionKind.CallTheQuestion => Top(floor, under => under with { DebateClosed = true }),
         MotionKind.CloseNominations => floor with { Nominations = false },
         MotionKind.SuspendRules => floor with { RulesSuspended = true },

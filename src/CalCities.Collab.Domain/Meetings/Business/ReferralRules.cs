@@ -1,0 +1,61 @@
+using System.Globalization;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Motions to refer and to postpone: where they may send an item, how they read, and what their vote sets off.</summary>
+internal static class ReferralRules
+{
+    public static IEnumerable<StreamId> NeedsOf(MeetingCommand.MakeMotion c) =>
+        new[] { c.RefersTo?.Stream, c.PostponesTo?.Stream }.OfType<StreamId>().Where(stream => StreamId.TryParse(stream.ToString(), out _));
+
+    /// <summary>Null where the motion names none that can take the item, or is of another kind.</summary>
+    public static Destination? DestinationOf(Turn turn, MeetingCommand.MakeMotion c) => c switch
+    {
+        { Kind: MotionKind.Refer, RefersTo: { } group } => OtherBody(turn, group),
+        { Kind: MotionKind.Postpone, PostponesTo: { } meeting } => LaterMeeting(turn, meeting),
+        _ => null,
+    };
+
+    /// <summary>The rules write where the item goes, so words and effect can't disagree. What the mover typed follows.</summary>
+    public static MotionWords WordsOf(Turn turn, Destination to, string instructions)
+    {
+        var item = turn.Plan.Find(turn.Session.Item!.Value)!;
+        var moved = $"{(to.Meeting is null ? "Refer" : "Postpone")} {item.BillNumber ?? item.Text.Title} to {to.Name}";
+        return new(null, "", MotionText.Joined(moved, PlainText.Line(instructions)));
+    }
+
+    /// <summary>What the vote that was just closed or voided does to its item elsewhere.</summary>
+    public static IEnumerable<MeetingEvent> Changed(Turn turn, VoteDone done)
+    {
+        if (done is not { IsAdopted: true, Motion: { To: { } to, Item: { } number } })
+            return [];
+        var (plan, item) = (turn.Plan, turn.Plan.Find(number)!);
+        if (to.Meeting is null)
+            item = item with { Source = null, Text = Referred(item.Text, new(plan.GroupName, done.Motion.Words.Text)) };
+        if (done.Voided is not null)
+            return [new MeetingEvent.ItemRecalled(done.Vote.Vote, item, to, plan.Group)];
+        return [new MeetingEvent.ItemSent(done.Vote.Vote, item, to, plan.Group, turn.Byline)];
+    }
+
+    /// <summary>What was recommended to this body is not recommended to the other.</summary>
+    private static ItemText Referred(ItemText text, Referral referral) =>
+        text with { Kind = ItemKind.Action, Recommends = null, Print = null, Referral = referral };
+
+    private static Destination? OtherBody(Turn turn, GroupId group)
+    {
+        if (group == turn.Plan.Group || turn.Given.Fact<GroupFact>(group.Stream) is not { HasEnded: false } body)
+            return null;
+        return body.Power == GroupPower.Shares ? null : new(group, body.Name);
+    }
+
+    private static Destination? LaterMeeting(Turn turn, MeetingId meeting)
+    {
+        if (TablingRules.LaterMeeting(turn, meeting) is not { } later)
+            return null;
+        var day = California.Day(later.Starts).ToString("MMMM d, yyyy", CultureInfo.InvariantCulture);
+        return new(later.Group, $"the meeting of {day}") { Meeting = meeting };
+    }
+}
