@@ -81,10 +81,10 @@ internal static class Tallies
             {
                 Vote = last.Vote.Vote,
                 State = last.Voided is not null ? "voided" : last.Why!.Outcome.ToString(),
-                Present = last.Why?.QuorumPresent,
-                Yes = last.Why?.Count.Yes,
-                No = last.Why?.Count.No,
-                Abstain = last.Why?.Count.Abstain,
+                Present = last.Why?.QuorumPresent - last.Why?.LeftBeforeClose,
+                Yes = ResultWords.CountOf(last)?.Yes,
+                No = ResultWords.CountOf(last)?.No,
+                Abstain = ResultWords.CountOf(last)?.Abstain,
             },
             _ => told,
         };

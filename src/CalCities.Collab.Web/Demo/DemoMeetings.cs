@@ -13,7 +13,7 @@ internal sealed record DemoMeeting(MeetingId Meeting, GroupId Group, string By, 
     public MeetingCommand.Schedule Scheduled(DateTimeOffset now) => new(Group, Title, false, Pacific.At(Pacific.Day(now).AddDays(InDays), new TimeOnly(10, 0)), Place);
 }
 
-/// <summary>A committee's next meeting, and a General Assembly in which every member city has one vote.</summary>
+/// <summary>A committee's next meeting, a later one to postpone items to, and a General Assembly in which every member city has one vote.</summary>
 internal static class DemoMeetings
 {
     public static ImmutableArray<DemoMeeting> All { get; } =
@@ -27,6 +27,9 @@ internal static class DemoMeetings
             Item(ItemKind.Action, "SB 594: public hearings on new landfills", "SB594", new MotionWords(Position.SupportIfAmended, "the state names the map and the measure by which a burden is found", "")),
             new MeetingCommand.PostAgenda(),
         ]),
+        new(new("eq-later"), new("eq"), "eq-chair", "Environmental Quality: later meeting", 70,
+            new("1400 K Street, Sacramento", "First floor meeting room", "", "", true),
+            [Item(ItemKind.PublicComment, "Public comment", null, null)]),
         new(new("assembly-next"), GroupId.Assembly, "board-president", "General Assembly", 21, new("1400 K Street, Sacramento", "Assembly hall", "", "", true),
         [
             Item(ItemKind.Informational, "Report of the credentials committee", null, null),

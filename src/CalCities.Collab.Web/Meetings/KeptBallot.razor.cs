@@ -1,14 +1,16 @@
 using System.Text.Json;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
 using CalCities.Collab.Threads;
+using CalCities.Collab.Voting;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
 namespace CalCities.Collab.Meetings;
 
 /// <summary>
-/// Where a member's own ballot comes in from the browser: at the press, and again until it is answered. It names its vote and wording,
-/// and only right after the press may it take the place of another.
+/// Where a member's own ballot or objection comes in from the browser: at the press, and again until it is answered. A ballot names its
+/// vote and wording, and only right after the press may it take the place of another.
 /// </summary>
 public sealed partial class KeptBallot : ComponentBase, IAsyncDisposable
 {
@@ -26,6 +28,9 @@ public sealed partial class KeptBallot : ComponentBase, IAsyncDisposable
     /// <summary>The ballot that was refused last, and the meeting's last vote at that time.</summary>
     private (MeetingCommand.Cast Ballot, string Why, int During)? refused;
 
+    /// <summary>The objection that was refused last. It stays when the meeting moves on, which is why it was refused.</summary>
+    private (int Vote, Refusal Why)? refusedObjection;
+
     [Parameter, EditorRequired] public required Room Room { get; set; }
 
     [Inject] private IJSRuntime Script { get; set; } = null!;
@@ -33,6 +38,15 @@ public sealed partial class KeptBallot : ComponentBase, IAsyncDisposable
     private string? Missed => refused is var (ballot, why, _)
         ? $"Your “{MeetingWords.Of(ballot.Choice)}” on vote {ballot.Vote} was not recorded. {why}"
         : null;
+
+    private string? MissedObjection => refusedObjection switch
+    {
+        null => null,
+        var (vote, why) when why == MeetingRefusals.NoSuchVote || why == MeetingRefusals.HasEnded || why == MeetingRefusals.NotNow =>
+            $"Your objection came too late and was not recorded: vote {vote} had already ended. "
+            + "Tell the chair, who can void that vote until other business begins. After that, move to reconsider it.",
+        var (vote, why) => $"Your objection in vote {vote} was not recorded. {why.Sentence}",
+    };
 
     /// <summary>True when it is answered, with yes or no. The moment is "fresh", "again" or "late", as unanswered.js has them.</summary>
     [JSInvokable]
@@ -51,6 +65,22 @@ public sealed partial class KeptBallot : ComponentBase, IAsyncDisposable
         refused = outcome is Outcome.Refused { Refusal: var refusal } && refusal != KernelRefusals.CommandIdReused
             ? (ballot, refusal.Sentence, Room.Session!.Votes.LastVote)
             : null;
+        ForgetWhatIsSettled();
+        StateHasChanged();
+        return true;
+    }
+
+    /// <summary>True when it is answered. An objection names its vote, so however late it is, it can't count in another.</summary>
+    [JSInvokable]
+    public async Task<bool> SendObjection(string? id, string body)
+    {
+        var objection = Kinds.OfTheHub.Read<MeetingCommand.Object>("meetings.object", body);
+        var outcome = HasLeft(objection.Seat)
+            ? new Outcome.Refused(new("NotSent", OtherSeat))
+            : await Room.Execute(new(id ?? ""), objection);
+        if (outcome is Outcome.Unknown)
+            return false;
+        refusedObjection = outcome is Outcome.Refused { Refusal: var refusal } ? (objection.Vote, refusal) : null;
         ForgetWhatIsSettled();
         StateHasChanged();
         return true;
@@ -105,13 +135,19 @@ public sealed partial class KeptBallot : ComponentBase, IAsyncDisposable
     {
         if (refused is var (ballot, _, during) && (during != Room.Session!.Votes.LastVote || StandingFor(ballot)?.Choice == ballot.Choice))
             refused = null;
+        // Someone else objected, or the vote was voided: either way this member gets to vote.
+        if (refusedObjection is var (vote, _) && IsVotedOn(vote))
+            refusedObjection = null;
     }
+
+    private bool IsVotedOn(int vote) => (Room.Session!.Vote is { Method: VoteMethod.RollCall } open && open.Vote == vote)
+        || Room.Session.Results.Any(done => done.Vote.Vote == vote && !done.Stands);
 
     private Ballot? StandingFor(MeetingCommand.Cast ballot) => Room.View.BallotOf(ballot.Vote, ballot.Seat);
 
-    /// <summary>A clerk may cast for any seat: what they pressed as a member is not entered for whoever has their seat by now.</summary>
     private string? Against(MeetingCommand.Cast ballot, string? moment) =>
-        moment == "late" ? TooLate
-        : Room.IsClerk && Room.Session!.Roll.SeatOf(Room.Me)?.Holder != ballot.Seat ? OtherSeat
-        : null;
+        moment == "late" ? TooLate : HasLeft(ballot.Seat) ? OtherSeat : null;
+
+    /// <summary>A clerk may act for any seat: what they pressed as a member is not entered for whoever has their seat by now.</summary>
+    private bool HasLeft(MemberId seat) => Room.IsClerk && Room.Session!.Roll.SeatOf(Room.Me)?.Holder != seat;
 }

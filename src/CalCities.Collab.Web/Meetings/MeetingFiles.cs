@@ -80,21 +80,23 @@ public static class MeetingFiles
                         SeatVote.NotVoting or SeatVote.Absent => name != hadNoTie,
                         _ => true,
                     }))
-                        Line(done, "", name, Standing(portion.Vote, done.Vote.Method), false, "");
+                        Line(done, "", name, Standing(portion.Vote, done), false, "");
                     if (portion.Seats - portion.Names.Length is > 0 and var unnamed)
-                        Line(done, "", MeetingWords.Count(unnamed, "seat", "seats"), Standing(portion.Vote, done.Vote.Method), false, "");
+                        Line(done, "", MeetingWords.Count(unnamed, "seat", "seats"), Standing(portion.Vote, done), false, "");
                 }
 
                 foreach (var (apart, portion) in done.Apart.SelectMany(apart => apart.Why.Portions.Where(portion => portion.Vote is SeatVote.No or SeatVote.Abstain or SeatVote.Recused).Select(portion => (apart, portion))))
                 {
+                    var title = view.Plan!.Subject(apart.Item)?.Text.Title;
                     foreach (var name in portion.Names.Order(SearchText.Alphabetical))
-                        Line(done, "", name, $"{Standing(portion.Vote, done.Vote.Method)} on “{view.Plan!.Subject(apart.Item)?.Text.Title}”", false, "");
+                        Line(done, "", name, $"{Standing(portion.Vote, done)} on “{title}”", false, "");
                 }
             }
 
             void Line(VoteDone done, string seat, string name, string ballot, bool isEntered, string receipt) => Row(writer,
             [
-                done.Vote.Vote.ToString(CultureInfo.InvariantCulture), ResultWords.Of(done), MeetingWords.Of(done.Motion.Kind, view.Session!.Rules), MotionText.Of(done.Motion.Words),
+                done.Vote.Vote.ToString(CultureInfo.InvariantCulture), ResultWords.OutcomeOf(done),
+                MeetingWords.Of(done.Motion.Kind, view.Session!.Rules), MotionText.Of(done.Motion.Words),
                 seat, name, ballot, isEntered ? "yes" : "no", receipt, done.Vote.TakenOnPaper is null ? "no" : "yes",
             ]);
         }
@@ -102,9 +104,10 @@ public static class MeetingFiles
         return bytes.ToArray();
     }
 
-    private static string Standing(SeatVote vote, VoteMethod method) => vote switch
+    private static string Standing(SeatVote vote, VoteDone done) => vote switch
     {
-        SeatVote.Yes when method == VoteMethod.UnanimousConsent => "Yes, by consent",
+        SeatVote.Yes when done.Why!.IsByConsent => "Present, no vote taken",
+        SeatVote.Yes when done.Vote.Method == VoteMethod.UnanimousConsent => "Yes, by consent",
         SeatVote.NotVoting => "Not voting",
         _ => vote.ToString(),
     };

@@ -13,6 +13,30 @@ internal static class MeetingWords
     public static string TitleOf(AgendaItem item) =>
         item.BillNumber is { } number && !item.Text.Title.StartsWith(number, StringComparison.OrdinalIgnoreCase) ? $"{number}: {item.Text.Title}" : item.Text.Title;
 
+    /// <summary>"Consent calendar: AB 306; SB 79". Null for fewer than two items, since one goes by its own title.</summary>
+    public static string? Calendar(ImmutableArray<AgendaItem> items)
+    {
+        const int MostNamed = 6;
+        if (items.Length < 2)
+            return null;
+        var named = string.Join("; ", items.Take(MostNamed).Select(item => item.BillNumber ?? item.Text.Title));
+        return $"Consent calendar: {named}{(items.Length > MostNamed ? $" and {items.Length - MostNamed} more" : "")}";
+    }
+
+    /// <summary>How far an item is, to follow its kind on the agenda: ", done". Empty until it is finished.</summary>
+    public static string Progress(Session? session, int item)
+    {
+        if (session is null || !session.Business.IsFinished(item))
+            return "";
+        if (session.SentOn(item)?.To is { } to)
+            return $", {(to.Meeting is null ? "referred" : "postponed")} to {to.Name}";
+        return session.IsPutOff(item) ? ", postponed" : ", done";
+    }
+
+    public static string Of(Referral referral) => $"Referred by {referral.By}: “{referral.Motion}”";
+
+    public static string Of(CountedHands hands) => $"{hands.Yes} yes, {hands.No} no, {hands.Abstain} abstaining";
+
     /// <summary>The posting by which the meeting is noticed: "posted Nov 23, 2026, 1:30 p.m., 115 hours before the start (72 needed), revised Nov 25, 2026, 9 a.m."</summary>
     public static string Notice(ImmutableArray<PostedAgenda> postings, DateTimeOffset starts, int needed)
     {

@@ -14,10 +14,13 @@ internal static class MinutesText
     public static Paper Of(MeetingView view, IReadOnlyDictionary<string, string> names) => new(view.Plan!.Title, [.. Parts(view, names)]);
 
     /// <summary>Whether a body has approved them: "Draft, not yet approved".</summary>
-    public static string StateOf(MeetingView view) =>
-        view.Plan!.Minutes.Approved is { } approved
-            ? $"Approved{(approved.Corrections > 0 ? " as corrected" : "")} on {Pacific.Date(approved.Adopted)} at “{approved.Title}”, by vote {approved.Vote.ToString(CultureInfo.InvariantCulture)}"
-            : "Draft, not yet approved";
+    public static string StateOf(MeetingView view)
+    {
+        if (view.Plan!.Minutes.Approved is not { } approved)
+            return "Draft, not yet approved";
+        return $"Approved{(approved.IsAsCorrected ? " as corrected" : "")} on {Pacific.Date(approved.Adopted)} at “{approved.Title}”, "
+            + $"by vote {approved.Vote}{(approved.AwaitsCorrections ? "; the clerk is entering the corrections" : "")}";
+    }
 
     /// <summary>A line of the record: once corrected, with the words before struck and those after marked, who, when and why.</summary>
     public static ImmutableArray<PaperRun> RunsOf(RecordLine line)

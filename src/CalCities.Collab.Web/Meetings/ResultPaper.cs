@@ -17,8 +17,16 @@ internal static class ResultPaper
         var number = done.Vote.Vote.ToString(CultureInfo.InvariantCulture);
         yield return PaperPart.Plain($"{view.Plan!.GroupName}, {Pacific.DateAndTime(view.Plan.Starts)}");
         yield return new PaperPart.Heading(1, $"Vote {number}: {ResultWords.Of(done)}");
-        if (done.Motion.Item is { } item && view.Plan.Subject(item) is { } about)
+        if (session.MinutesForm != MinutesForm.First && !done.Motion.Covers.IsEmpty)
+        {
+            var titles = done.Motion.Covers.Select(view.Plan.Subject).OfType<AgendaItem>().Select(MeetingWords.TitleOf);
+            yield return new PaperPart.Paragraph([new($"Consent calendar: {string.Join("; ", titles)}", PaperLook.Bold)]);
+        }
+        else if (done.Motion.Item is { } item && view.Plan.Subject(item) is { } about)
+        {
             yield return new PaperPart.Paragraph([new(MeetingWords.TitleOf(about), PaperLook.Bold)]);
+        }
+
         foreach (var part in MinutesText.WhatOf(view.Plan, session, done))
             yield return part;
         if (view.Hidden.Contains(done.Vote.Vote))

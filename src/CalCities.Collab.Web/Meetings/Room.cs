@@ -46,7 +46,7 @@ public sealed record Room(
 
     /// <summary>The open roll call waits for this person's own ballot.</summary>
     public bool OwesBallot => ActsFor is null && !IsRecused && Session is { Vote: { Method: Voting.VoteMethod.RollCall, TakenOnPaper: null } vote } && Mine is { Attendance: Attendance.Present } seat
-        && !vote.Successors.ContainsKey(seat.Holder)
+        && !Session.IsVotePaused && !vote.Successors.ContainsKey(seat.Holder)
         && View.BallotOf(vote.Vote, seat.Holder) is null && !Teller.OnlyBreaksTies(Session, vote, seat);
 
     /// <summary>Who acts on this page: this person, or the member for whom the clerk enters.</summary>
@@ -74,6 +74,11 @@ public sealed record Room(
 
     /// <summary>The bill's number, or the item's title, as people call what is up.</summary>
     public string Subject => Item is { } item ? item.BillNumber ?? item.Text.Title : "this";
+
+    /// <summary>Those of the group's meetings that an item can be put off to.</summary>
+    public IEnumerable<MeetingRow> Later(IEnumerable<MeetingRow> meetings) =>
+        meetings.Where(row => row.Stage == MeetingStage.Planned && row.Starts > Plan.Starts && row.Starts > Now);
+
     /// <summary>Seats as the roll is called.</summary>
     public IEnumerable<MemberId> InOrder(IEnumerable<MemberId> seats) =>
         seats.OrderBy(seat => Order.GetValueOrDefault(seat.Value, int.MaxValue)).ThenBy(NameOf, SearchText.Alphabetical);

@@ -20,7 +20,11 @@ internal sealed record Spoken(int Vote, VoteMethod? Method, int Quarter, string 
         // What was decided before the page was opened is no news.
         before ??= Nothing with { Result = result };
         if (session is { Business.AsksRecusals: true, Vote: null, Business.IsForAction: true })
-            return new(session.Votes.LastVote, null, 0, $"{room.Subject} is called. If you have an interest in it, say so now.", result);
+        {
+            var called = MeetingWords.Calendar(room.Plan.CalendarUp(session)) ?? room.Subject;
+            return new(session.Votes.LastVote, null, 0, $"{called} is called. If you have an interest in it, say so now.", result);
+        }
+
         if (session.Vote is not { } vote)
             return last is null || result == before.Result ? before : new(last.Vote.Vote, null, 0, $"Vote {last.Vote.Vote}: {ResultWords.Of(last)}. {MotionText.Meaning(room.Plan, session, last)}", result);
 
@@ -31,24 +35,4 @@ internal sealed record Spoken(int Vote, VoteMethod? Method, int Quarter, string 
                 ? string.Create(CultureInfo.InvariantCulture, $"Vote {vote.Vote} is open. {MeetingWords.Of(vote.Method)}.")
                 : string.Create(CultureInfo.InvariantCulture, $"{tally.Answered} of {tally.Voters.Length} in; {tally.Needed} needed; {(session.HasQuorum ? "quorum holds" : "there is no quorum")}."), result);
     }
-}
-
-/// <summary>Results in words.</summary>
-internal static class ResultWords
-{
-    public static string Of(VoteDone done) =>
-        done.Voided is not null ? "void"
-        : done.Why!.Outcome switch
-        {
-            VoteOutcome.Adopted => done.IsReconsidered ? "adopted, taken up again" : "adopted",
-            VoteOutcome.Rejected => done.IsReconsidered ? "failed, taken up again" : "failed",
-            VoteOutcome.NoQuorum => "no quorum, nothing is decided",
-            _ => "tied, to be voted on again",
-        };
-
-    /// <summary>Why it came out so; without the names of those whose ballots stand on a roll beside it.</summary>
-    public static IEnumerable<string> WhyOf(VoteDone done) =>
-        done.Why is not { } why ? []
-        : done.Vote.Ballots.IsEmpty ? why.Sentences
-        : (why with { Portions = [.. why.Portions.Select(portion => portion.Vote is SeatVote.Yes or SeatVote.No or SeatVote.Abstain ? portion with { Names = [] } : portion)] }).Sentences;
 }

@@ -1,8 +1,9 @@
-// The browser's part of a member's own ballot: the press is kept until the hub has answered it.
+// The browser's part of a member's own ballot or objection: the press is kept until the hub has answered it.
 import { call, keeper, resendEvery } from './unanswered.js';
 
-const underWay = choice => `Sending your vote, ${choice} …`;
-const unconfirmed = choice => `${choice} is not confirmed yet: the hub can’t be reached. Keep this page open.`;
+// An objection has no choice.
+const underWay = choice => choice ? `Sending your vote, ${choice} …` : 'Sending your objection …';
+const unconfirmed = choice => `${choice ?? 'Your objection'} is not confirmed yet: the hub can’t be reached. Keep this page open.`;
 const newId = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
 
 /** Takes the presses on the ballot of one meeting; `owner` is its component on the server. */
@@ -22,7 +23,8 @@ export function keep(root, owner, { member, topic }) {
     async function send({ id, body }, moment) {
         say(moment === 'fresh' ? underWay : unconfirmed);
         const patience = setTimeout(say, resendEvery, unconfirmed);
-        const isAnswered = await call(owner, 'Cast', id, body, moment).catch(() => false);
+        const answer = JSON.parse(body).choice ? call(owner, 'Cast', id, body, moment) : call(owner, 'SendObjection', id, body);
+        const isAnswered = await answer.catch(() => false);
         clearTimeout(patience);
         say(isAnswered ? null : unconfirmed);
         return isAnswered;

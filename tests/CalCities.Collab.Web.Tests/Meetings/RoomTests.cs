@@ -452,9 +452,9 @@ public sealed partial class RoomTests : BunitContext
         var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(moved, Ben)));
 
         await floor.Find("[data-kind=Amend]").ClickAsync(new());
-        Assert.Equal("Support", floor.Find("#position").GetAttribute("value"));
+        Assert.Single(floor.FindAll("#effect"));
         await floor.Find("[data-kind=SuspendRules]").ClickAsync(new());
-        Assert.Empty(floor.FindAll("#position"));
+        Assert.Empty(floor.FindAll("#effect"));
         await floor.Find("#words").ChangeAsync(new() { Value = "to hear the author" });
         await floor.Find("#words").Closest("form")!.SubmitAsync();
         Assert.Equal(new MeetingCommand.MakeMotion(Ben.Member, MotionKind.SuspendRules, new(null, "", "to hear the author")), Assert.Single(sent).Command);
@@ -523,7 +523,7 @@ public sealed partial class RoomTests : BunitContext
         var rule = floor.FindAll("button").First(button => Words(button) == "Rule it in order …");
         var kind = Enum.Parse<MotionKind>(rule.ParentElement!.QuerySelectorAll("[data-kind]")[1].GetAttribute("data-kind")!);
         await rule.ClickAsync(new());
-        await floor.Find("#why-move-ruled").ChangeAsync(new() { Value = "1" });
+        await floor.Find("#why-move-ruled").ChangeAsync(new() { Value = MeetingWords.Of(kind, BodyRules.OfTheLeague) });
         await floor.Find("#why-move-reason").ChangeAsync(new() { Value = "The hour is late" });
         await floor.Find("form[aria-label='Rule a move in order']").SubmitAsync();
         Assert.Equal(new MeetingCommand.RuleInOrder(Move.Make(kind), "The hour is late"), Assert.Single(sent).Command);

@@ -1,0 +1,35 @@
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Results in words.</summary>
+internal static class ResultWords
+{
+    public static string Of(VoteDone done) =>
+        done is { Stands: true, IsAdopted: true, Why.IsByConsent: true } ? "adopted without objection" : OutcomeOf(done);
+
+    /// <summary>Whatever the method was: the values of the result column in votes.csv.</summary>
+    public static string OutcomeOf(VoteDone done) =>
+        done.Voided is not null ? "void"
+        : done.Why!.Outcome switch
+        {
+            VoteOutcome.Adopted => done.IsReconsidered ? "adopted, taken up again" : "adopted",
+            VoteOutcome.Rejected => done.IsReconsidered ? "failed, taken up again" : "failed",
+            VoteOutcome.NoQuorum => "no quorum, nothing is decided",
+            _ => "tied, to be voted on again",
+        };
+
+    /// <summary>Null where nothing was counted: the vote was voided while it was open, or was by unanimous consent.</summary>
+    public static Count? CountOf(VoteDone done) => done.Why is { IsByConsent: false } why ? why.Count : null;
+
+    /// <summary>Why it came out so; without the names of those whose ballots stand on a roll beside it.</summary>
+    public static IEnumerable<string> WhyOf(VoteDone done)
+    {
+        if (done.Why is not { } why)
+            return [];
+        return done.Vote.Ballots.IsEmpty ? why.Sentences : (why with { Portions = [.. why.Portions.Select(WithoutVoters)] }).Sentences;
+    }
+
+    private static Portion WithoutVoters(Portion portion) =>
+        portion.Vote is SeatVote.Yes or SeatVote.No or SeatVote.Abstain ? portion with { Names = [] } : portion;
+}

@@ -1,0 +1,147 @@
+using AngleSharp.Dom;
+using Bunit;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+using FakeMeeting = FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent>;
+
+/// <summary>What the room shows is what it sends, and what happened.</summary>
+public sealed partial class RoomTests
+{
+    private static readonly MotionWords SupportWithThanks = new(Position.Support, "", "and thank the author");
+
+    [Theory]
+    [InlineData("[data-kind=Substitute]", "", "")]
+    [InlineData("[data-kind=Amend]", "", "and thank the author")]
+    [InlineData("[data-act=OfferFriendlyAmendment]", "friendly-", "and thank the author")]
+    public async Task Who_changes_a_motions_words_chooses_its_effect(string button, string prefix, string beginsWith)
+    {
+        answer.SetResult(new Outcome.Recorded(20, 20));
+        var room = RoomOf(SupportPending(), prefix.Length > 0 ? Clerk : Ben);
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, room));
+        await floor.Find(button).ClickAsync(new());
+        Assert.Equal(("", beginsWith), (ValueOf(floor.Find($"#{prefix}effect")), ValueOf(floor.Find($"#{prefix}words"))));
+
+        await floor.Find($"#{prefix}words").ChangeAsync(new() { Value = "Ask for more time" });
+        await floor.Find($"#{prefix}words").Closest("form")!.SubmitAsync();
+        Assert.Empty(sent);
+        Assert.Equal(MotionDraft.EffectMissing, floor.Find("[role=alert]").TextContent);
+
+        await floor.Find($"#{prefix}effect").ChangeAsync(new() { Value = "words" });
+        await floor.Find($"#{prefix}words").Closest("form")!.SubmitAsync();
+        var command = Assert.Single(sent).Command;
+        Assert.Equal(
+            new MotionWords(null, "", "Ask for more time"),
+            (command as MeetingCommand.MakeMotion)?.Words ?? ((MeetingCommand.AmendFriendly)command).Words);
+    }
+
+    [Fact]
+    public async Task An_effect_is_asked_again_when_the_pending_motion_changes_and_the_typed_words_stay()
+    {
+        var pending = SupportPending();
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(pending, Ben)));
+        await floor.Find("[data-kind=Substitute]").ClickAsync(new());
+        await floor.Find("#words").ChangeAsync(new() { Value = "and write today" });
+        await floor.Find("#effect").ChangeAsync(new() { Value = "Oppose" });
+
+        var reworded = Do(pending, Clerk, new MeetingCommand.AmendFriendly(1, new(Position.Watch, "", "")));
+        floor.Render(p => p.Add(c => c.Room, RoomOf(reworded, Ben)));
+
+        Assert.Equal(("", "and write today"), (ValueOf(floor.Find("#effect")), ValueOf(floor.Find("#words"))));
+    }
+
+    [Fact]
+    public void A_chosen_member_who_leaves_stays_chosen_and_is_marked()
+    {
+        var left = Do(Debated(TallyPolicy.Live), Ben, new MeetingCommand.StepOut(Ben.Member));
+
+        var list = Render<SeatChoice>(p => p.Add(c => c.Id, "mover").Add(c => c.Room, RoomOf(left, Chair)).Add(c => c.Seat, "ben"));
+
+        Assert.Equal(
+            ["Choose …", "Mayor, Arcata", "Mayor, Biggs (not taking part)", "Mayor, Davis"], list.FindAll("option").Select(Words));
+    }
+
+    [Fact]
+    public async Task A_show_of_hands_is_closed_by_a_button_that_names_its_count_and_not_before_there_is_one()
+    {
+        answer.SetResult(new Outcome.Recorded(20, 20));
+        var open = Do(Debated(TallyPolicy.AfterClose), Chair, new MeetingCommand.OpenVote(1, VoteMethod.HandCount));
+        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Chair)));
+        await Button(card, "Close the vote").ClickAsync(new());
+        Assert.Empty(sent);
+
+        card.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Clerk, new MeetingCommand.EnterHands(1, 2, 1, 0)), Chair)));
+        await Button(card, "Close the vote: 2 yes, 1 no, 0 abstaining").ClickAsync(new());
+
+        Assert.Equal(new CountedHands(2, 1, 0), pressedOn!.Hands);
+    }
+
+    [Fact]
+    public async Task An_objection_that_comes_too_late_is_told_even_when_the_next_vote_is_open()
+    {
+        JSInterop.Mode = JSRuntimeMode.Loose;
+        answer.SetResult(new Outcome.Refused(MeetingRefusals.NoSuchVote));
+        var asked = Do(Debated(TallyPolicy.Live), Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent));
+        var kept = Render<KeptBallot>(p => p.Add(c => c.Room, RoomOf(asked, Ana)));
+        var pressed = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(asked, Ana))).Find("[data-ballot]").GetAttribute("data-ballot")!;
+
+        Assert.True(await kept.InvokeAsync(() => kept.Instance.SendObjection("press-1", pressed)));
+        var adopted = Do(asked.At(By.Start.AddHours(1)), Chair, new MeetingCommand.CloseVote(1));
+        var recess = new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Recess, new(null, "", "")) { SecondedBy = Ben.Member };
+        var next = Do(Do(adopted, Clerk, recess), Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall));
+        kept.Render(p => p.Add(c => c.Room, RoomOf(next, Ana)));
+
+        Assert.Equal([(new CommandId("press-1"), new MeetingCommand.Object(1, Ana.Member))], sent);
+        Assert.StartsWith("Your objection came too late", kept.Find("[role=alert]").TextContent, StringComparison.Ordinal);
+        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(adopted, Ana)));
+        Assert.Equal("Vote 1: adopted without objection.", Words(card.Find(".words")));
+    }
+
+    [Fact]
+    public void Nobody_is_asked_to_vote_while_the_vote_is_paused()
+    {
+        var open = VoteOpen(TallyPolicy.AfterClose);
+        FakeMeeting[] paused =
+        [
+            Do(Do(open, Ben, new MeetingCommand.StepOut(Ben.Member)), Chair, new MeetingCommand.StepOut(Chair.Member)),
+            Do(open, Ben, new MeetingCommand.RaisePoint(Ben.Member, "We can't hear")),
+        ];
+
+        Assert.True(RoomOf(open, Ana).OwesBallot);
+        Assert.All(paused.Select(meeting => RoomOf(meeting, Ana)), room =>
+        {
+            Assert.False(room.OwesBallot);
+            Assert.Equal("vote paused", Words(Render<FloorCard>(p => p.Add(c => c.Room, room)).Find(".motion .chip")));
+            Assert.Equal("Please wait.", Words(Render<WallTally>(p => p.Add(c => c.Room, room).Add(c => c.Result, null)).Find(".call")));
+        });
+    }
+
+    [Theory]
+    [InlineData(ResolutionStanding.Adopted, "▲Support", true)]
+    [InlineData(ResolutionStanding.Rejected, "Failed: Support", false)]
+    [InlineData(ResolutionStanding.Suspended, "Suspended: Support", false)]
+    [InlineData(ResolutionStanding.TakenBack, "Taken back: Support", false)]
+    public void Only_a_position_that_stands_has_its_sign_and_color(ResolutionStanding standing, string words, bool isGreen)
+    {
+        var chip = Render<PositionChip>(p => p.Add(c => c.Of, Position.Support).Add(c => c.Standing, standing)).Find(".chip");
+
+        Assert.Equal((words, isGreen), (Words(chip), chip.ClassList.Contains("green")));
+    }
+
+    private static string ValueOf(IElement field) => field.GetAttribute("value") ?? "";
+
+    private FakeMeeting SupportPending()
+    {
+        ComponentFactories.AddStub<Hearings.VoteBy>();   // it reads the hub's list of hearings
+        BillId bill = new("202520260SB54");
+        var session = Session(TallyPolicy.Live, [Chair, Ana, Ben]).Knowing(bill.Stream, new BillFact("SB 54", "Solid waste"));
+        var onBill = Do(session, Clerk, new MeetingCommand.ChangeItem(1, new(ItemKind.Action, "Solid waste", bill, null, [])));
+        var called = Do(Do(onBill, Clerk, new MeetingCommand.PostAgenda()), Chair, new MeetingCommand.CallItem(1));
+        return Do(called, Clerk, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, SupportWithThanks) { SecondedBy = Ben.Member });
+    }
+}
