@@ -102,7 +102,7 @@ internal static class LetterPaper
     };
 
     /// <summary>Where the numbers skip, the list goes on as another.</summary>
-    private static IEnumerable<PaperPart> Points(ListBlock list)
+    private static List<PaperPart.Points> Points(ListBlock list)
     {
         List<PaperPart.Points> lists = [];
         foreach (var (item, number) in TypedNumbers.Of(list))

@@ -1,6 +1,9 @@
+using System.Collections.Immutable;
+using System.Text.Json;
 using AngleSharp.Dom;
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Library;
 
 namespace CalCities.Collab.Front;
@@ -46,6 +49,19 @@ public sealed class TitlesTests(SmallLeague league) : IClassFixture<SmallLeague>
         Assert.Equal("Article I: Dues", page.GetElementById("chapter-1")!.TextContent);
         Assert.Equal(["Bylaws of the League"], (await league.Anyone.Read("/library/bylaws/1/0.1")).Says(".prose"));
         Assert.Equal(2, (await league.Anyone.Read("/library/bylaws/1/1.1")).QuerySelectorAll(".prose br").Length);
+    }
+
+    [Fact]
+    public void An_edition_that_was_stored_with_its_title_as_chapter_one_keeps_its_addresses()
+    {
+        const string Stored = """
+            [{"title":"","paragraphs":["Bylaws"]},{"title":"Article I","paragraphs":["Dues."]}]
+            """;
+        var chapters = JsonSerializer.Deserialize<ImmutableArray<EditionChapter>>(Stored, Kinds.Json);
+        var edition = new Edition(new("old"), new(1, Shelf.Bylaws, "Bylaws", default), chapters);
+
+        Assert.Equal(["1.1 Bylaws", "2.1 Dues."], edition.Passages.Select(passage => $"{passage.Address.Number} {passage.Words}"));
+        Assert.Equal(Stored, Kinds.Write(chapters));
     }
 
     [Fact]
