@@ -13,6 +13,17 @@ using static OnPage;
 public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
 {
     [Fact]
+    public async Task The_icon_that_browsers_ask_for_by_themselves_is_there_for_anyone()
+    {
+        await using var visitor = await chromium.Visit(hub.Address);
+        await visitor.Page.GotoAsync("/signin");
+
+        Assert.Equal(32, await visitor.Page.EvaluateAsync<int>(
+            "async () => { const icon = new Image(); icon.src = '/favicon.ico'; await icon.decode(); return icon.naturalWidth; }"));
+        await visitor.Leave();
+    }
+
+    [Fact]
     public async Task An_official_applies_from_the_front_door_on_a_phone_and_the_president_fills_a_seat_from_it()
     {
         await using var phone = await chromium.Visit(hub.Address, new(390, 844));
