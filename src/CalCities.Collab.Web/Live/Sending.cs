@@ -8,8 +8,9 @@ public sealed class Sending
 {
     private byte[]? last;
     private CommandId id;
+    private (byte[] Fingerprint, Task Answered) newest = ([], Task.CompletedTask);
 
-    public bool IsUnderWay { get; private set; }
+    public bool IsUnderWay => !newest.Answered.IsCompleted;
 
     /// <summary>For its button's aria-disabled: one that were disabled while it is under way would lose the keyboard's focus.</summary>
     public string? Waits => IsUnderWay ? "true" : null;
@@ -20,23 +21,31 @@ public sealed class Sending
     /// <summary>What was done, in words.</summary>
     public string? Done { get; private set; }
 
-    /// <summary>Sends it; true when it is recorded.</summary>
+    /// <summary>
+    /// Sends it; true when it is recorded. The command that is under way is not sent again. Another one waits for its turn: the page
+    /// may show the first one's result, and the next button, before the answer has come.
+    /// </summary>
     public async Task<bool> Send<TCommand>(TCommand command, Func<CommandId, TCommand, Task<Outcome>> execute, string done)
         where TCommand : class, ICommand
     {
-        if (IsUnderWay)
-            return false;
         // What it says counts: lists in it are equal only to themselves.
         var fingerprint = Kinds.OfTheHub.Fingerprint(command);
-        if (!fingerprint.AsSpan().SequenceEqual(last))
-            (last, id) = (fingerprint, new CommandId(Guid.CreateVersion7().ToString("N")));
-        (IsUnderWay, Refusal, Done) = (true, null, null);
+        if (!IsUnderWay)
+            Forget();
+        else if (fingerprint.AsSpan().SequenceEqual(newest.Fingerprint))
+            return false;
+        var (earlier, answered) = (newest.Answered, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
+        newest = (fingerprint, answered.Task);
         try
         {
+            await earlier;
+            if (!fingerprint.AsSpan().SequenceEqual(last))
+                (last, id) = (fingerprint, new CommandId(Guid.CreateVersion7().ToString("N")));
             var outcome = await execute(id, command);
+            // The refusal of a command that this one waited for stays to be read.
             (last, Refusal, Done) = outcome switch
             {
-                Outcome.Recorded => (null, null, done),
+                Outcome.Recorded => (null, Refusal, done),
                 Outcome.Refused refused => (last, refused.Refusal.Sentence, null),
                 _ => (last, WebRefusals.NotReached.Sentence, (string?)null),
             };
@@ -44,7 +53,7 @@ public sealed class Sending
         }
         finally
         {
-            IsUnderWay = false;
+            answered.SetResult();
         }
     }
 
