@@ -8,13 +8,29 @@ namespace CalCities.Collab;
 /// </summary>
 internal sealed class Finger(IPage page, float x, float y)
 {
-    /// <summary>Counts the presses that reach the page, and lets a test hold back what the hub sends, as a slow line does.</summary>
+    /// <summary>
+    /// Counts the presses that reach the page and the calls that the hub has yet to answer, and lets a test hold back what the hub sends,
+    /// as a slow line does.
+    /// </summary>
     public const string Script = """
         window.presses = 0;
         document.addEventListener('click', ({ target }) => { if (target.closest('button, summary, a')) presses++; }, true);
+        // The note about a stopped press goes after five seconds, which a busy machine may take to look at it.
+        const setTimer = setTimeout;
+        window.setTimeout = (act, ...rest) => String(act).includes('note.remove()') ? 0 : setTimer(act, ...rest);
         const { set } = Object.getOwnPropertyDescriptor(WebSocket.prototype, 'onmessage');
+        const { send } = WebSocket.prototype;
+        const count = (data, name) => (typeof data === 'string' ? data : new TextDecoder().decode(data)).split(name).length - 1;
+        window.openCalls = 0;
+        WebSocket.prototype.send = function (data) {
+          openCalls += count(data, 'BeginInvokeDotNetFromJS');
+          send.call(this, data);
+        };
         Object.defineProperty(WebSocket.prototype, 'onmessage', {
-          set(hear) { set.call(this, message => window.held ? held.push(() => hear(message)) : hear(message)); },
+          set(onMessage) {
+            const hear = message => { onMessage(message); openCalls -= count(message.data, 'JS.EndInvokeDotNet'); };
+            set.call(this, message => window.held ? held.push(() => hear(message)) : hear(message));
+          },
         });
         """;
 
@@ -44,7 +60,12 @@ internal sealed class Finger(IPage page, float x, float y)
     /// <summary>How many presses got through to a control since the finger came here.</summary>
     public Task<int> Counted() => page.EvaluateAsync<int>("presses");
 
+    /// <summary>Waits until the hub has done all that the page asked of it.</summary>
+    public Task Answered() => page.WaitForFunctionAsync("() => openCalls === 0");
+
     public Task HoldTheLine() => page.EvaluateAsync("window.held = []");
 
-    public Task FreeTheLine() => page.EvaluateAsync("() => { window.held?.forEach(hear => hear()); window.held = null; }");
+    public Task FreeTheLine() => FreeTheLine(page);
+
+    public static Task FreeTheLine(IPage on) => on.EvaluateAsync("() => { window.held?.forEach(hear => hear()); window.held = null; }");
 }

@@ -138,7 +138,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
 
         // A basic motion, an amendment and a substitute; a fourth has to wait and says why.
         await Use(keyboard, keyboard.Page.Locator("summary", new() { HasText = "Make a motion" }));
-        await Use(keyboard, keyboard.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Move the staff recommendation: Support if amended", RegexOptions.None, TimeSpan.FromSeconds(1)) }));
+        await Use(keyboard, keyboard.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Move the staff recommendation: Support if amended") }));
         await Press(phone, "Second");
         await Write(phone, MotionKind.Amend, "and asks for hearings in the evening");
         await Use(keyboard, Button(keyboard, "Second"));
@@ -219,7 +219,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(Row(chair, OnPhone)).ToContainTextAsync("in the room, not connected");
         await Assertions.Expect(chair.Page.GetByText("Quorum: 5 of 63 present, 3 needed")).ToBeVisibleAsync();
         await phone.Page.UnrouteAsync("**/_blazor/**");
-        await Assertions.Expect(Row(chair, OnPhone)).Not.ToContainTextAsync("not connected", new() { Timeout = 30_000 });
+        await Assertions.Expect(Row(chair, OnPhone)).Not.ToContainTextAsync("not connected");
 
         // Without a quorum the page says what is left to do.
         await Press(phone, "Leave the meeting");
@@ -275,8 +275,8 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
 
         await Press(clerk, "Open the roll");
         await Press(clerk, "Yes, open the roll now");
-        await Press(one, "I am in the room");
-        await Press(other, "I am in the room");
+        await Task.WhenAll(Press(one, "I am in the room"), Press(other, "I am in the room"));
+        Assert.InRange(await president.LayoutsToFind("Call to order"), 0, 100);   // one for each of the 477 seats would freeze the page
         await Press(president, "Call to order");
         await Press(president, "Yes, call to order now");
         await QuorumAndDelegateReadTheSameEverywhere(one, first);

@@ -138,11 +138,14 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
             foreach (var moment in Effort.IsLong ? Enum.GetValues<Moment>() : [Moment.RollCall])
             {
                 await committee.Meet(moment, who);
-                while (await who.Page.EvaluateAsync<string?>(FindNext, pressed) is { } name)
+                while (await HoldAndFindNext(who, pressed) is { } name)
                 {
                     pressed.Add(name);
-                    var finger = await PressOnce(who.Page.Locator("[data-next]"));
-                    await who.Page.WaitForFunctionAsync("() => performance.now() > aimedAt + 250");
+                    var finger = await Finger.Over(who.Page.Locator("[data-next]"));
+                    await finger.Press();
+                    Assert.Equal((moment, name, 1), (moment, name, await finger.Counted()));
+                    await finger.FreeTheLine();
+                    await finger.Answered();
                     await finger.Hastily(finger.Press);
                     Assert.Equal((moment, name, 1), (moment, name, await finger.Counted()));
                     var news = await committee.News();
@@ -201,16 +204,14 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await phone.Leave();
     }
 
-    /// <summary>A page that is still settling may move between aiming and pressing; who misses aims once more.</summary>
-    private static async Task<Finger> PressOnce(ILocator button)
+    /// <summary>The line is held from now until the press: what a test aims at by its place must not be moved by the hub's news.</summary>
+    private static async Task<string?> HoldAndFindNext(Visitor who, List<string> pressed)
     {
-        var finger = await Finger.Over(button);
-        await finger.Press();
-        if (await finger.Counted() > 0)
-            return finger;
-        finger = await Finger.Over(button);
-        await finger.Press();
-        return finger;
+        await who.Page.EvaluateAsync("window.held = []");
+        var name = await who.Page.EvaluateAsync<string?>(FindNext, pressed);
+        if (name is null)
+            await Finger.FreeTheLine(who.Page);
+        return name;
     }
 
     private static Task Shows(Visitor who, string words) => Assertions.Expect(who.Page.Locator(".room")).ToContainTextAsync(words);
@@ -219,7 +220,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
 
     private static async Task<List<MeetingEvent>> Next(SmallCommittee committee)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var patience = new CancellationTokenSource(Effort.Patience);
         while (true)
         {
             if (await committee.News() is { Count: > 0 } news)

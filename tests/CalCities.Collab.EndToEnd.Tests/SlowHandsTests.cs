@@ -68,26 +68,78 @@ public sealed class SlowHandsTests(DemonstrationHub hub, Chromium chromium)
         await member.Leave();
     }
 
-    [Fact]
-    public async Task A_press_from_under_which_its_button_slid_says_so_and_one_right_after_scrolling_counts()
+    [Theory]
+    [InlineData("trial.style.paddingTop = '200px'", "First")]
+    [InlineData("trial.style.marginTop = '-200px'", "First")]
+    [InlineData("trial.style.paddingTop = '200px'; trial.firstChild.firstChild.data = 'Third'", "")]
+    [InlineData("trial.firstChild.replaceWith(trial.firstChild.cloneNode(true))", "")]
+    public async Task A_press_counts_if_its_button_only_slid_away_and_otherwise_says_that_it_did_not(string change, string pressed)
     {
-        await using var member = await Enter(Member, "/meetings/none");
-        await member.Page.EvaluateAsync("""
-            document.body.insertAdjacentHTML('afterbegin', '<div id="trial"><button>First</button><button>Second</button></div>');
-            Object.assign(trial.style, { display: 'grid', grid: '200px 200px 2000px / 300px' });
-            window.pressedAt = performance.now();
-            """);
+        await using var member = await BeforeTwoButtons();
 
         await HoldDown(Button(member, "First"));
-        await member.Page.EvaluateAsync("trial.style.paddingTop = '200px'");
+        await member.Page.EvaluateAsync($"() => {{ {change}; }}");
         await member.Page.Mouse.UpAsync();
-        await Assertions.Expect(member.Page.Locator(".stopped")).ToContainTextAsync(Changed);
 
-        await member.Page.EvaluateAsync("document.querySelector('.stopped')?.remove()");
+        Assert.Equal(pressed, await member.Page.EvaluateAsync<string>("taken.join()"));
+        await Assertions.Expect(member.Page.GetByText(Changed)).ToHaveCountAsync(pressed is "" ? 1 : 0);
+    }
+
+    [Fact]
+    public async Task A_press_that_is_dragged_off_a_button_that_slid_is_taken_back()
+    {
+        await using var member = await BeforeTwoButtons();
+
+        await HoldDown(Button(member, "First"));
+        await member.Page.EvaluateAsync("trial.style.paddingTop = '20px'");
+        await member.Page.Mouse.MoveAsync(100, 600);
+        await member.Page.Mouse.UpAsync();
+
+        Assert.Empty(await member.Page.EvaluateAsync<string[]>("taken"));
+    }
+
+    [Fact]
+    public async Task At_one_press_every_600_ms_every_other_one_counts_and_the_rest_say_why_not()
+    {
+        await using var member = await BeforeTwoButtons();
+        await Settle(member.Page);
+        await member.Page.EvaluateAsync("() => { performance.now = () => pressedAt; }");
+        List<int> counted = [];
+
+        for (var press = 0; press < 10; press++)
+        {
+            await member.Page.EvaluateAsync("pressedAt += 600");
+            await member.Page.Mouse.ClickAsync(100, 100);
+            counted.Add(await member.Page.EvaluateAsync<int>("taken.length"));
+        }
+
+        Assert.Equal([1, 1, 2, 2, 3, 3, 4, 4, 5, 5], counted);
+        await Assertions.Expect(member.Page.Locator(".stopped")).ToContainTextAsync("Two presses in a row");
+    }
+
+    [Fact]
+    public async Task A_press_right_after_scrolling_counts()
+    {
+        await using var member = await BeforeTwoButtons();
         await Settle(member.Page);
         await member.Page.EvaluateAsync("window.requestAnimationFrame = () => 0; scrollBy({ top: 200, behavior: 'instant' })");
-        await member.Page.Mouse.ClickAsync(100, 300);
+        await member.Page.Mouse.ClickAsync(100, 100);
         Assert.Equal(1, await member.Page.EvaluateAsync<int>("presses"));
+    }
+
+    /// <summary>Two tall buttons at the top of a page, which note each press that they get.</summary>
+    private async Task<Visitor> BeforeTwoButtons()
+    {
+        var member = await Enter(Member, "/meetings/none");
+        await member.Page.EvaluateAsync("""
+            () => {
+              document.body.insertAdjacentHTML('afterbegin', '<div id="trial"><button>First</button><button>Second</button></div>');
+              Object.assign(trial.style, { display: 'grid', grid: '200px 200px 2000px / 300px' });
+              [window.pressedAt, window.taken] = [performance.now(), []];
+              trial.addEventListener('click', ({ target }) => { if (target.matches('button')) taken.push(target.textContent); });
+            }
+            """);
+        return member;
     }
 
     private static async Task HoldDown(ILocator button)

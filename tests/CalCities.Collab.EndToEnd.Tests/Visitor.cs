@@ -13,9 +13,6 @@ public sealed class Visitor : IAsyncDisposable
 {
     private const string UserAgent = "Mozilla/5.0 (X11; Linux x86_64) Chrome/140.0";
 
-    /// <summary>Axe takes some seconds for the longest page.</summary>
-    private static readonly TimeSpan AxeWithin = TimeSpan.FromSeconds(60);
-
     private static readonly string Axe = new BundledAxeScriptProvider().GetScript();
 
     /// <summary>Lettering that axe has passed in this run: color, size and weight on its backgrounds.</summary>
@@ -32,7 +29,7 @@ public sealed class Visitor : IAsyncDisposable
 
     internal static async Task<Visitor> Enter(IBrowserContext context, Uri host)
     {
-        context.SetDefaultTimeout(20_000);
+        context.SetDefaultTimeout((float)Effort.Patience.TotalMilliseconds);
         await context.AddInitScriptAsync(
             "document.addEventListener('securitypolicyviolation', e => console.error(`CSP: ${e.violatedDirective} forbids ${e.blockedURI} ${e.sample}`));");
         var visitor = new Visitor(context, host, await context.NewPageAsync());
@@ -72,6 +69,19 @@ public sealed class Visitor : IAsyncDisposable
         }
 
         Assert.Fail($"{selector} can't be reached with the Tab key.");
+    }
+
+    /// <summary>How often the browser lays the page out while a button is looked up by its name.</summary>
+    public async Task<int> LayoutsToFind(string button)
+    {
+        await using var tools = await context.NewCDPSessionAsync(Page);
+        await tools.SendAsync("Performance.enable");
+        var before = await Layouts();
+        await OnPage.Button(this, button).WaitForAsync();
+        return await Layouts() - before;
+
+        async Task<int> Layouts() => (await tools.SendAsync("Performance.getMetrics"))!.Value.GetProperty("metrics").EnumerateArray()
+            .Single(metric => metric.GetProperty("name").ValueEquals("LayoutCount")).GetProperty("value").GetInt32();
     }
 
     /// <summary>From now on errors whose text holds this are part of the test (a server that is killed, a form that is refused).</summary>
@@ -121,7 +131,7 @@ public sealed class Visitor : IAsyncDisposable
                 if (!found.length) for (const [part, form] of parts) if (part.checkVisibility()) passed.add(form);
                 return [found, found.length ? [] : [...lettering]];
             }
-            """, new object[] { Effort.IsLong, Legible.Distinct().ToArray() }).WaitAsync(AxeWithin);
+            """, new object[] { Effort.IsLong, Legible.Distinct().ToArray() }).WaitAsync(Effort.Patience);
         foreach (var lettering in judged[1])
             Legible.Add(lettering);
         return judged[0];

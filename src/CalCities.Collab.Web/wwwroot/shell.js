@@ -2,10 +2,14 @@
 
 // A press acts on what the person saw. It is stopped where, less than 700 ms ago, they pressed already, or another control stood,
 // or the same one with another name. That is longer than a slow double press, and shorter than reading a name aloud.
-const settles = 700, remembered = 5000;
+// A stopped press does not start the wait again. One that comes too late to be half of a double click is told why it was stopped.
+const settles = 700, doubleClick = 400, remembered = 5000;
 const acting = 'button, [role="button"]', pressable = `${acting}, summary, a[href]`, fields = 'input, select, textarea';
+const clickable = `${pressable}, label, [type="checkbox"], [type="radio"]`;
 const pageChanged = 'The page changed just as you pressed, so nothing was done. Check it, then press again.';
-let standing = new Map(), hasChanged = false, frame, lastPress, downAt;
+const pressedTwice = 'Two presses in a row: only the first one counted.';
+const notLive = 'This page is still connecting, so nothing was done. Press again in a moment.';
+let standing = new Map(), hasChanged = false, frame, lastPress, down;
 
 // Places that controls have left. A form that was just sent left its button's place with its page.
 const sent = JSON.parse(sessionStorage.getItem('pressed'));
@@ -22,6 +26,8 @@ function meaningOf(control) {
   return control.value || (control.hasAttribute('aria-pressed') ? name.replace(/[\d\s]/g, '') : name);
 }
 
+const isSamePlace = (one, other) => ['x', 'y', 'width', 'height'].every(edge => one[edge] === other[edge]);
+
 function look() {
   const now = new Map(), at = performance.now();
   for (const control of document.querySelectorAll(`${pressable}, ${fields}`)) {
@@ -29,7 +35,7 @@ function look() {
     const place = control.getBoundingClientRect(), hadFocus = control === document.activeElement;
     if (hadFocus || (place.bottom > 0 && place.top < innerHeight)) now.set(control, { control, name: meaningOf(control), place, hadFocus });
   }
-  const stays = (was, is) => is?.name === was.name && ['x', 'y', 'width', 'height'].every(edge => is.place[edge] === was.place[edge]);
+  const stays = (was, is) => is?.name === was.name && isSamePlace(is.place, was.place);
   gone = gone.filter(was => at - was.at < remembered);
   if (hasChanged) for (const was of standing.values()) if (!stays(was, now.get(was.control))) gone.push({ ...was, at });
   [standing, hasChanged, frame] = [now, false, null];
@@ -49,43 +55,97 @@ const on = (types, listener) => types.split(' ').forEach(type => addEventListene
 on('scroll resize', lookSoon);
 on('focusin', changed);
 on('wheel pointercancel input', () => { [gone, lastPress] = [[], null]; });
-on('pointerdown', event => {
-  downAt = event.timeStamp;
+on('pointerdown', ({ target, timeStamp: at, clientX: x, clientY: y, button }) => {
+  const control = button === 0 ? target.closest(clickable) : null;
+  down = { at, x, y, target, control, words: wordsOf(control), place: control?.getBoundingClientRect() };
   look();   // or a scroll of this frame would be taken for a change that the focus brought
 });
+// A browser sends no click if what the mouse went down on has been taken off the page.
+on('pointerup', () => { if (down?.control && !down.target.isConnected) say(pageChanged); });
 on('keydown', ({ key }) => {
   if (key === 'Enter' || key === ' ') return;
   lastPress = null;
   for (const was of gone) was.hadFocus = false;
 });
 
+// In a list or a table, the row says what a control acts on.
+const wordsOf = control => `${meaningOf(control)} ${(control?.closest('li, tr') ?? control)?.textContent}`;
+
+/** The control on which a press began, if it has moved since then, says the same, and the finger has stayed where it was. */
+function movedControl(x, y) {
+  const { control, words, place } = down ?? {}, tremor = 10;
+  if (!control?.isConnected || control.checkVisibility?.() === false || Math.hypot(x - down.x, y - down.y) > tremor) return null;
+  return wordsOf(control) === words && !isSamePlace(place, control.getBoundingClientRect()) ? control : null;
+}
+
 addEventListener('click', event => {
   if (!event.isTrusted) return;
   if (hasChanged) look();
   const { clientX: x, clientY: y, detail: byPointer } = event;
-  const control = event.target.closest(pressable), name = meaningOf(control), before = lastPress;
-  const began = (byPointer && downAt) || event.timeStamp;
+  const moved = byPointer && movedControl(x, y), target = moved && !moved.contains(event.target) ? moved : event.target;
+  const control = target.closest(pressable), name = meaningOf(control), before = lastPress;
+  const began = (byPointer && down?.at) || event.timeStamp;
+  down = null;
   const isUnder = ({ left, right, top, bottom }) => left <= x && x <= right && top <= y && y <= bottom;
   const wasHere = was => was && began - was.at < settles && (byPointer ? isUnder(was.place) : was.hadFocus);
   const isOther = was => was.control !== control || was.name !== name;
-  const place = control?.getBoundingClientRect() ?? new DOMRect(x - 4, y - 4, 8, 8);
-  [lastPress, downAt] = [{ control, name, place, hadFocus: true, at: performance.now() }, null];
   const slidAway = was => wasHere(was) && was.control?.matches(acting);
-  if (!control && !wasHere(before) && !event.target.closest(`label, ${fields}`) && gone.some(slidAway)) return stop(event, pageChanged);
   // Leafing through a table or a calendar is meant to be repeated.
-  if (!control || control.closest('.mud-table-pagination, .mud-picker-calendar-header')) return;
-  if (wasHere(before)) stop(event, isOther(before) && 'Two presses in a row: only the first one counted.');
-  else if (control.matches(acting) && gone.some(was => wasHere(was) && isOther(was))) {
-    stop(event, pageChanged);
-  } else document.querySelector('.stopped')?.remove();
+  const isGuarded = control && !control.closest('.mud-table-pagination, .mud-picker-calendar-header');
+
+  if (wasHere(before)) {
+    if (isGuarded) stop(event, (isOther(before) || began - before.at > doubleClick) && pressedTwice);
+    return;
+  }
+  if (isGuarded && control.matches(acting) && gone.some(was => wasHere(was) && isOther(was))) return stop(event, pageChanged);
+  if (!control && !target.closest(`label, ${fields}`)) {
+    if (gone.some(slidAway)) return stop(event, pageChanged);
+    // A desk takes no press until its circuit has drawn it.
+    if ([...document.querySelectorAll('.col[inert]')].some(desk => isUnder(desk.getBoundingClientRect()))) return stop(event, notLive);
+  }
+
+  const place = control && target === event.target ? control.getBoundingClientRect() : new DOMRect(x - 4, y - 4, 8, 8);
+  lastPress = { control, name, place, hadFocus: true, at: performance.now() };
+  if (control) document.querySelector('.stopped')?.remove();
+  if (target === event.target) return;
+  stop(event);
+  target.click();
 }, true);
+
+// The hub moves the focus in answer to a press, a round trip or two after it has drawn the page. Someone who has gone on to another
+// control by then keeps it, or their next key would be lost. Someone who has scrolled is not scrolled back.
+let focusAtPress, hasScrolled;
+const notePress = () => { [focusAtPress, hasScrolled] = [document.activeElement, false]; };
+on('click', ({ target }) => { if (target.closest(clickable)) notePress(); });
+on('change', ({ target }) => { if (target.matches('select')) notePress(); });
+on('submit', notePress);
+on('wheel pointercancel', () => { hasScrolled = true; });
+
+function hasMovedOn() {
+  const focused = document.activeElement;
+  return focused !== focusAtPress && focused.matches(`${pressable}, ${fields}`) && focused.checkVisibility?.() !== false;
+}
+
+/** Blazor and MudBlazor have no setting for this, so their own functions are wrapped. A dialog always takes the focus from behind it. */
+function guardFocus() {
+  const { domWrapper } = Blazor._internal, { focus } = domWrapper;
+  domWrapper.focus = (element, preventScroll) => {
+    const dialog = element?.closest?.('.mud-dialog');
+    if (dialog ? dialog.contains(document.activeElement) && hasMovedOn() : hasMovedOn()) return;
+    focus(element, preventScroll || hasScrolled);
+    focusAtPress = document.activeElement;
+  };
+  const mud = window.mudElementRef, restore = mud?.restoreFocus;
+  if (!mud) return;
+  mud.restoreFocus = closed => { if (document.activeElement.closest('.mud-dialog') || !hasMovedOn()) restore.call(mud, closed); };
+}
 
 // A field tells of its change as the mouse goes down elsewhere, and the hub's answer could move that control before the mouse is let go.
 // So the change waits for the end of the press, which comes before its click.
 let untold = null;
 on('pointerdown', ({ target, button }) => {
   tellChanges();
-  if (button === 0 && target.closest(`${pressable}, label, [type="checkbox"], [type="radio"]`) && !target.closest('select')) untold = [];
+  if (button === 0 && target.closest(clickable) && !target.closest('select')) untold = [];
 });
 on('change', event => {
   if (!untold || !event.isTrusted) return;
@@ -103,10 +163,13 @@ function tellChanges() {
 function stop(event, why) {
   event.preventDefault();
   event.stopImmediatePropagation();
-  if (!why) return;
+  if (why) say(why, event.target.closest('dialog'));
+}
+
+function say(why, dialog) {
   document.querySelector('.stopped')?.remove();
   const note = Object.assign(document.createElement('p'), { className: 'stopped', role: 'alert', textContent: why });
-  (event.target.closest('dialog') ?? document.body).append(note);
+  (dialog ?? document.body).append(note);
   setTimeout(() => note.remove(), remembered);
 }
 
@@ -247,6 +310,7 @@ if (panel) {
         }
     }
 
+    guardFocus();
     Blazor.start({
         circuit: {
             reconnectionOptions: {

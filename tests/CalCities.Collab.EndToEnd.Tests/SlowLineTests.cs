@@ -1,0 +1,86 @@
+using static CalCities.Collab.OnPage;
+using static CalCities.Collab.SmallCommittee;
+using static Microsoft.Playwright.Assertions;
+
+namespace CalCities.Collab;
+
+/// <summary>Someone is quicker than the line to the hub: no key and no press is lost without a word.</summary>
+[Collection(nameof(SecondLane))]
+public sealed class SlowLineTests(DemonstrationHub hub, Chromium chromium)
+{
+    private const string HoldOnceADialogIsDrawn = """
+        () => new MutationObserver((_, watching) => {
+          if (!document.querySelector('.mud-dialog form')) return;
+          window.held = [];
+          watching.disconnect();
+        }).observe(document.body, { childList: true, subtree: true })
+        """;
+
+    [Fact]
+    public async Task A_dialog_leaves_the_keyboard_on_the_button_that_it_has_reached_already()
+    {
+        await using var admin = await Enter("admin", "/admin/accounts?q=delegate&page=3");
+        await admin.Loaded();
+        await admin.Page.EvaluateAsync(HoldOnceADialogIsDrawn);
+        await admin.Page.Locator(".mud-table-body .btn").First.PressAsync("Enter");
+        await Button(admin, "End all sessions").FocusAsync();
+
+        await admin.Page.EvaluateAsync("""
+            () => {
+              const { domWrapper } = Blazor._internal, { focus } = domWrapper;
+              domWrapper.focus = (...asked) => { focus(...asked); window.hubAskedForFocus = true; };
+            }
+            """);
+        await Finger.FreeTheLine(admin.Page);
+        await admin.Page.WaitForFunctionAsync("() => window.hubAskedForFocus");
+
+        Assert.Equal("End all sessions", await admin.Page.EvaluateAsync<string>("document.activeElement.textContent"));
+        await admin.Page.Keyboard.PressAsync("Enter");
+        await Expect(admin.Page.GetByText("is signed out everywhere")).ToBeVisibleAsync();
+        await admin.Leave();
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_late_answer_moves_the_keyboard_only_if_it_has_not_gone_on_to_a_field(bool goesOn)
+    {
+        await using var committee = await Found(hub.Address);
+        await committee.Meet(Moment.Posted);
+        await using var chair = await Enter(Chair, $"/meetings/{committee.Meeting}");
+        await Press(chair, "Open the roll");
+        var finger = await Finger.Over(Button(chair, "No, go back"));
+
+        await finger.HoldTheLine();
+        await Press(chair, "No, go back");
+        if (goesOn)
+            await chair.Page.Locator("#find").ClickAsync();
+        await finger.FreeTheLine();
+        await finger.Answered();
+
+        var expected = goesOn ? chair.Page.Locator("#find") : Button(chair, "Open the roll");
+        Assert.True(await expected.EvaluateAsync<bool>("control => control === document.activeElement"));
+        await chair.Leave();
+    }
+
+    [Fact]
+    public async Task A_desk_that_is_pressed_before_it_is_live_says_so()
+    {
+        await using var admin = await chromium.Visit(hub.Address);
+        await admin.Page.AddInitScriptAsync($"{Finger.Script} window.held = [];");
+        await admin.SignIn("admin", "/admin/accounts");
+
+        var finger = await Finger.Over(admin.Page.Locator("[inert] .btn.primary"));
+        await finger.Press();
+
+        await Expect(admin.Page.Locator(".stopped")).ToContainTextAsync("This page is still connecting, so nothing was done.");
+    }
+
+    private async Task<Visitor> Enter(string persona, string path)
+    {
+        var visitor = await chromium.Visit(hub.Address);
+        await visitor.Page.AddInitScriptAsync(Finger.Script);
+        await visitor.SignIn(persona, path);
+        return visitor;
+    }
+}
