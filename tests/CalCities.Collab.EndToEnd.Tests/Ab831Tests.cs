@@ -103,6 +103,6 @@ public sealed partial class Ab831Tests(DemonstrationHub hub, Chromium chromium)
         return visitor;
     }
 
-    [GeneratedRegex("AB831(`|[0-9]{2}[A-Z]{3}`)", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("AB831(`|[0-9]{2}[A-Z]{3}`)", RegexOptions.CultureInvariant)]
     private static partial Regex OfTheBill();
 }

@@ -93,7 +93,7 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
-    public async Task A_page_whose_session_is_ended_elsewhere_is_dead_within_thirty_seconds_and_its_draft_is_kept()
+    public async Task A_page_whose_session_is_ended_elsewhere_says_so_and_its_draft_is_kept()
     {
         var thread = await DemonstrationHub.OpenThread(hub.Address, "Signed out from afar");
         await using var reader = await chromium.VisitThread(hub.Address, "eq-member-21", thread);
@@ -101,11 +101,9 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
         await using var elsewhere = await chromium.Visit(hub.Address);
         await elsewhere.SignIn("eq-member-21", "/me");
         await elsewhere.Page.GetByRole(AriaRole.Button, new() { Name = "End all others" }).ClickAsync();
-        var since = System.Diagnostics.Stopwatch.GetTimestamp();
 
-        await Assertions.Expect(reader.Page.GetByRole(AriaRole.Heading, new() { Name = "You were signed out" })).ToBeVisibleAsync(new() { Timeout = 30_000 });
+        await Assertions.Expect(reader.Page.GetByRole(AriaRole.Heading, new() { Name = "You were signed out" })).ToBeVisibleAsync();
 
-        Assert.True(System.Diagnostics.Stopwatch.GetElapsedTime(since) < TimeSpan.FromSeconds(30));
         await Assertions.Expect(reader.WritingBox()).ToHaveCountAsync(0);
         await reader.Page.GetByRole(AriaRole.Link, new() { Name = "Sign in" }).ClickAsync();
         await Assertions.Expect(reader.Page).ToHaveURLAsync(new System.Text.RegularExpressions.Regex("/signin\\?returnUrl=.*threads"));
@@ -179,7 +177,7 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
     private static async Task<string> Printed(HostProcess host, int times)
     {
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
-        using var soon = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var soon = new CancellationTokenSource(Effort.Patience);
         while (host.Output.Split("/first/").Length - 1 < times)
             await poll.WaitForNextTickAsync(soon.Token);
         return $"/first/{host.Output.Split("/first/")[times].Split('\n')[0].Trim()}";

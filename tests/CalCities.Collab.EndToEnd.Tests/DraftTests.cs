@@ -128,9 +128,9 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(sender.Page.GetByText("Not posted yet")).ToBeVisibleAsync();
         await host.Start();
 
-        await Assertions.Expect(sender.Posts().Locator(".words")).ToHaveTextAsync(["Sent while it was down."], new() { Timeout = 60_000 });
+        await Assertions.Expect(sender.Posts().Locator(".words")).ToHaveTextAsync(["Sent while it was down."]);
         await Assertions.Expect(sender.WritingBox()).ToHaveValueAsync("");
-        await Assertions.Expect(visitor.Page.GetByText("Connection lost")).Not.ToBeVisibleAsync(new() { Timeout = 30_000 });
+        await Assertions.Expect(visitor.Page.GetByText("Connection lost")).Not.ToBeVisibleAsync();
         await Assertions.Expect(visitor.WritingBox()).ToHaveValueAsync(Draft);
         await Post(visitor);
 
@@ -153,7 +153,7 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
                     if (composer?.querySelector('textarea').value === '') return 'posted';
                     return composer && panel.hidden && !composer.querySelector('[aria-disabled]') ? 'kept' : null;
                 }
-                """, null, new() { Timeout = 60_000 });
+                """);
             isPosted = await end.JsonValueAsync<string>() is "posted";
         }
 
@@ -162,17 +162,10 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
     }
 
     /// <summary>Opens the thread until the draft that another browser handed over a moment ago is there.</summary>
-    private static async Task WaitUntilKept(Visitor visitor, string thread)
+    private static Task WaitUntilKept(Visitor visitor, string thread) => Polling.Until("the draft is kept", async () =>
     {
-        for (var attempt = 1; ; attempt++)
-        {
-            await visitor.Page.GotoAsync($"/threads/{thread}");
-            await Assertions.Expect(visitor.WritingBox()).ToBeEnabledAsync();
-            if (attempt == 10 || (await visitor.WritingBox().InputValueAsync()).Equals(Draft, StringComparison.Ordinal))
-            {
-                await Assertions.Expect(visitor.WritingBox()).ToHaveValueAsync(Draft);
-                return;
-            }
-        }
-    }
+        await visitor.Page.GotoAsync($"/threads/{thread}");
+        await Assertions.Expect(visitor.WritingBox()).ToBeEnabledAsync();
+        return await visitor.WritingBox().InputValueAsync() == Draft;
+    });
 }

@@ -132,18 +132,12 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
         return phone;
     }
 
-    private static async Task Open(Visitor visitor, string page)
+    /// <summary>A host that is cold and busy sends a page without the parts that it has not read within three seconds.</summary>
+    private static Task Open(Visitor visitor, string page) => Polling.Until($"{page} comes with its content", async () =>
     {
-        // A host that is cold and busy may run out of patience with a part.
-        for (var tries = 0; tries < 3; tries++)
-        {
-            await visitor.Page.GotoAsync(page);
-            if (await visitor.Page.Locator(".skeleton").CountAsync() == 0)
-                return;
-        }
-
-        Assert.Fail($"{page} comes without its content.");
-    }
+        await visitor.Page.GotoAsync(page);
+        return await visitor.Page.Locator(".skeleton").CountAsync() == 0;
+    });
 
     /// <summary>What another test began may reach a page between its two drawings, but not twice.</summary>
     private static async Task<string[]> LastingChanges(Visitor visitor)

@@ -138,7 +138,7 @@ public sealed class FullDiskTests(Chromium chromium)
 
     private static async Task Until(Func<Task<bool>> holds)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var patience = new CancellationTokenSource(Effort.Patience);
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
         while (!await holds())
             await poll.WaitForNextTickAsync(patience.Token);

@@ -77,7 +77,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
         await heard.Locator("details").EvaluateAsync("details => details.open = true");   // open already while the bill is up
         await heard.GetByRole(AriaRole.Button, new() { Name = "Discuss SB 594: Item is up" }).ClickAsync();
 
-        await Assertions.Expect(member.WritingBox()).ToHaveValueAsync(new System.Text.RegularExpressions.Regex("SB 594: Item is up\\.", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(1)));
+        await Assertions.Expect(member.WritingBox()).ToHaveValueAsync(new System.Text.RegularExpressions.Regex("SB 594: Item is up\\."));
         await Assertions.Expect(member.Posts()).Not.ToContainTextAsync("SB 594: Item is up.");
         await member.Leave();
     }

@@ -72,7 +72,8 @@ public sealed class HostFaultTests
 
         await VoteOut();
         line.Cut();
-        await Polling.Throughout(TimeSpan.FromSeconds(10), async () => Assert.NotEqual(HttpStatusCode.OK, await host.Readiness()));
+        await Polling.Throughout(
+            TimeSpan.FromSeconds(10), async () => Assert.NotEqual(HttpStatusCode.OK, await host.Readiness(mayBeSilent: true)));
         line.Mend();
         await taking;
         await Polling.Until("it says that it waits", () => Task.FromResult(host.Output.AsSpan().Count("A live host of this hub has") == 1));
@@ -87,7 +88,7 @@ public sealed class HostFaultTests
             Assert.Single(await database.Rows(
                 "with raised as (update cluster_versions set version = version + 1) "
                 + "update cluster_members set status = 6 where status = 3 returning address"));
-            Assert.NotEqual(HttpStatusCode.OK, await host.Readiness());
+            Assert.NotEqual(HttpStatusCode.OK, await host.Readiness(mayBeSilent: true));
         }
     }
 
@@ -99,7 +100,7 @@ public sealed class HostFaultTests
         using var writers = await SteadyWriters.Begin(host.Address);
 
         await host.Signal("STOP");
-        await Polling.Throughout(Freeze, async () => Assert.Null(await host.Readiness()));
+        await Polling.Throughout(Freeze, async () => Assert.Null(await host.Readiness(mayBeSilent: true)));
         await host.Signal("CONT");
 
         await Polling.Until("it is ready again", async () => await host.Readiness() is HttpStatusCode.OK);

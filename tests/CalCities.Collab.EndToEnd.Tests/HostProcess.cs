@@ -10,7 +10,7 @@ namespace CalCities.Collab;
 public sealed class HostProcess : IAsyncDisposable
 {
     /// <summary>A first start makes tables and fills the demonstration, on two cores that a browser and a database share.</summary>
-    private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan StartLimit = 3 * Effort.Patience;
 
     // Below the range from which the system takes ports for outgoing connections, so that a port is still free after a restart.
     private const int FirstPort = 15_000;
@@ -22,7 +22,7 @@ public sealed class HostProcess : IAsyncDisposable
         Path.GetRelativePath(Path.Combine(Repository.Root, "tests", "CalCities.Collab.EndToEnd.Tests", "bin"), AppContext.BaseDirectory),
         "CalCities.Collab.Web.dll");
 
-    private static readonly HttpClient Http = new() { Timeout = TimeSpan.FromSeconds(5) };
+    private static readonly HttpClient Http = new();
     private static readonly ConcurrentDictionary<int, bool> TakenPorts = new();
     private static readonly ConcurrentDictionary<HostProcess, bool> Running = new();
 
@@ -126,11 +126,13 @@ public sealed class HostProcess : IAsyncDisposable
     }
 
     /// <summary>What /health/ready says now; null where it doesn't answer.</summary>
-    public async Task<HttpStatusCode?> Readiness()
+    /// <param name="mayBeSilent">The test has made it hang, so an answer is not waited for long.</param>
+    public async Task<HttpStatusCode?> Readiness(bool mayBeSilent = false)
     {
+        using var patience = new CancellationTokenSource(mayBeSilent ? TimeSpan.FromSeconds(5) : Effort.Patience);
         try
         {
-            using var answer = await Http.GetAsync(new Uri(Address, "/health/ready"));
+            using var answer = await Http.GetAsync(new Uri(Address, "/health/ready"), patience.Token);
             return answer.StatusCode;
         }
         catch (Exception e) when (e is HttpRequestException or TaskCanceledException)

@@ -102,7 +102,7 @@ public sealed class HostTests
         await using var host = await HostProcess.Start(null, "--Demo:Enabled=false");
         var command = JsonSerializer.Deserialize<string[]>(Regex.Match(
             await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docker", "Dockerfile"), Cancel),
-            @"HEALTHCHECK.*\\\n\s*CMD (\[.*\])", RegexOptions.None, TimeSpan.FromSeconds(1)).Groups[1].Value)!;
+            @"HEALTHCHECK.*\\\n\s*CMD (\[.*\])").Groups[1].Value)!;
 
         Assert.Equal(0, await Check(host.Address.Port));
         await host.Kill();

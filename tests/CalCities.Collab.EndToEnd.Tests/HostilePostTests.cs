@@ -26,8 +26,7 @@ public sealed class HostilePostTests(DemonstrationHub hub, Chromium chromium)
             await writer.Page.Locator(".composer [data-part=post]").PressAsync("Enter");
             // It is taken (the box is empty), or refused with a sentence (the text stays).
             var end = await writer.Page.WaitForFunctionAsync(
-                "() => document.querySelector('.composer textarea').value === '' ? 'posted' : document.querySelector('.composer .refusal').hidden ? null : 'refused'",
-                null, new() { Timeout = 20_000 });
+                "() => document.querySelector('.composer textarea').value === '' ? 'posted' : document.querySelector('.composer .refusal').hidden ? null : 'refused'");
             posted += await end.JsonValueAsync<string>() is "posted" ? 1 : 0;
             Assert.True(await Intact(writer, thread), $"The writer's page broke with: {name}");
         }

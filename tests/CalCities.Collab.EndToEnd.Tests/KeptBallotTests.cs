@@ -106,7 +106,7 @@ public sealed class KeptBallotTests(DemonstrationHub hub, Chromium chromium) : I
         await Assertions.Expect(Part(phone, "Vote")).ToContainTextAsync("No is not confirmed yet");
         await host.Start();
 
-        await Assertions.Expect(Receipt(phone)).ToContainTextAsync("Recorded: No.", new() { Timeout = 60_000 });
+        await Assertions.Expect(Receipt(phone)).ToContainTextAsync("Recorded: No.");
         await NothingIsKept(phone);
         await phone.Leave();
     }

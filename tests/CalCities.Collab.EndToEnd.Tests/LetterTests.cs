@@ -168,6 +168,6 @@ public sealed partial class LetterTests(DemonstrationHub hub, Chromium chromium)
         }
     }
 
-    [GeneratedRegex($"/letters/{Bill}/[a-z-]+/1$", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex($"/letters/{Bill}/[a-z-]+/1$")]
     private static partial Regex DraftPage();
 }

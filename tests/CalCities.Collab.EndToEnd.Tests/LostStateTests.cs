@@ -79,7 +79,7 @@ public sealed class LostStateTests(Chromium chromium)
     /// <summary>The pattern's one group, once the host has printed it.</summary>
     private static async Task<string> Printed(HostProcess host, string pattern)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var patience = new CancellationTokenSource(Effort.Patience);
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
         while (!Regex.IsMatch(host.Output, pattern))
             await poll.WaitForNextTickAsync(patience.Token);

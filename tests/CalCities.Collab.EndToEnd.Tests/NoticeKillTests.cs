@@ -82,7 +82,7 @@ public abstract class NoticeKillTests(string database)
     {
         using var mail = MimeMessage.Load(file.FullName);
         Assert.Equal(file.Name, $"{mail.MessageId!.Replace("@league.example", "", StringComparison.Ordinal)}.eml");
-        return $"{mail.To.Mailboxes.Single().LocalPart} {Regex.Match(mail.TextBody!, "#post-(word-[0-9]+)", RegexOptions.None, TimeSpan.FromSeconds(1)).Groups[1].Value}";
+        return $"{mail.To.Mailboxes.Single().LocalPart} {Regex.Match(mail.TextBody!, "#post-(word-[0-9]+)").Groups[1].Value}";
     }
 
     /// <summary>Makes the committee in this process, on the database that the host will open: its members follow the thread and want their mails at once. Gives the chair's session.</summary>

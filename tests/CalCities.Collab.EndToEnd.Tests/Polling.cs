@@ -6,7 +6,7 @@ namespace CalCities.Collab;
 internal static class Polling
 {
     private static readonly TimeSpan Every = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan Limit = Effort.Patience;
 
     /// <summary>Waits until something holds, and tells in the test's output how long that took.</summary>
     public static async Task Until(string what, Func<Task<bool>> holds)

@@ -110,7 +110,7 @@ public sealed class ProxyTests : IDisposable
 
     private static async Task SignIn(HttpClient browser, ProxyProcess proxy)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        using var patience = new CancellationTokenSource(Effort.Patience);
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(200));
         string? page = null;
         while (page is null && await poll.WaitForNextTickAsync(patience.Token))

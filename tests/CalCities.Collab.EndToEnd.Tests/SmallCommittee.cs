@@ -52,7 +52,7 @@ internal sealed class SmallCommittee : IAsyncDisposable
         }
 
         // A rule of the hub brings each seat to its member, a moment later.
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var patience = new CancellationTokenSource(Effort.Patience);
         var first = new MeetingId(committee.group.Value).Stream;
         while ((await committee.clients[Chair].Execute(first, "first", committee.Schedule("First"))).Outcome != ExecuteAnswer.Recorded)
             patience.Token.ThrowIfCancellationRequested();

@@ -41,7 +41,7 @@ internal sealed class SteadyWriters : IDisposable
         await over.CancelAsync();
         foreach (var (session, thread, acknowledged, writing) in writers)
         {
-            await writing.WaitAsync(TimeSpan.FromMinutes(1));
+            await writing.WaitAsync(Effort.Patience);
             await using var client = await session.ConnectTo(host);
             var told = client.Follow(thread.Stream, 0).Where(message => message.Type != TopicMessage.PassingType);
             var posts = told.Skip(1).Take(acknowledged.Count).Select(message => message.Event?.Body.GetProperty("body").GetString());

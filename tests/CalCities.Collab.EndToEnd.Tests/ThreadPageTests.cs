@@ -254,15 +254,12 @@ public sealed class ThreadPageTests(DemonstrationHub hub, Chromium chromium)
         await using var visitor = await chromium.Visit(hub.Address);
         await visitor.SignIn("eq-vice-chair");
         var row = visitor.Page.Locator($"main a[href='/threads/{thread}']");
-        for (var attempt = 1; attempt <= 30; attempt++)
+        await Polling.Until("what was in sight is read", async () =>
         {
             await visitor.Page.GotoAsync("/");
             await Assertions.Expect(row).ToContainTextAsync(posts);
-            if (await row.GetByText(" new").CountAsync() == 0)
-                return;
-        }
-
-        Assert.Fail("What was in sight was never read.");
+            return await row.GetByText(" new").CountAsync() == 0;
+        });
     }
 
     private static async Task NoBarriers(Visitor visitor)

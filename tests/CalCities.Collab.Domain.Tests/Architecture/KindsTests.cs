@@ -68,9 +68,9 @@ public sealed partial class KindsTests
 
     private static string KindOf(Type type) => type.GetCustomAttribute<AliasAttribute>(inherit: false)?.Alias ?? $"(no alias: {type})";
 
-    [GeneratedRegex(@"\A[a-z]+\.[a-z]+(-[a-z]+)*\.v[1-9][0-9]*\z", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\A[a-z]+\.[a-z]+(-[a-z]+)*\.v[1-9][0-9]*\z", RegexOptions.CultureInvariant)]
     private static partial Regex EventKind();
 
-    [GeneratedRegex(@"\A[a-z]+\.[a-z]+(-[a-z]+)*\z", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\A[a-z]+\.[a-z]+(-[a-z]+)*\z", RegexOptions.CultureInvariant)]
     private static partial Regex CommandKind();
 }

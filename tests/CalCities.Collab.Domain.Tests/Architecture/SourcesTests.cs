@@ -10,7 +10,7 @@ public sealed partial class SourcesTests
     [Fact]
     public void Every_refusal_is_used_by_a_test()
     {
-        var tests = string.Join('\n', Files("tests", ".cs").Select(file => file.Text));
+        var named = Files("tests", ".cs").SelectMany(file => RefusalName().Matches(file.Text)).Select(match => match.Value).ToList();
         var refusals = from assembly in new[] { typeof(Kinds).Assembly, typeof(IDoor).Assembly }
                        from type in assembly.GetTypes()
                        where type.Name.EndsWith("Refusals", StringComparison.Ordinal)
@@ -20,9 +20,7 @@ public sealed partial class SourcesTests
                              || member is PropertyInfo property && property.PropertyType == typeof(Refusal)
                        select $"{type.Name}.{member.Name}";
 
-        Assert.Empty(from name in refusals
-                     where !Regex.IsMatch(tests, $@"\b{Regex.Escape(name)}\b", RegexOptions.None, TimeSpan.FromSeconds(1))
-                     select name);
+        Assert.Empty(refusals.Except(named));
     }
 
     /// <summary>
@@ -99,18 +97,21 @@ public sealed partial class SourcesTests
               && !relative.Split(Path.DirectorySeparatorChar).Intersect(["bin", "obj"], StringComparer.Ordinal).Any()
         select (relative, File.ReadAllText(path));
 
-    [GeneratedRegex(@"\bMarkupString\b|\bAddMarkupContent\b", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\b\w*Refusals\.\w+", RegexOptions.CultureInvariant)]
+    private static partial Regex RefusalName();
+
+    [GeneratedRegex(@"\bMarkupString\b|\bAddMarkupContent\b", RegexOptions.CultureInvariant)]
     private static partial Regex RawMarkup();
 
     // A link that a person may follow (a href) loads nothing.
     [GeneratedRegex(
         @"\b(src|srcset|poster|data|action|formaction)\s*=\s*[""']?(https?:)?//[^\s""']*|<link\b[^>]*\bhref\s*=\s*[""']?(https?:)?//[^\s""']*|\burl\(\s*[""']?(https?:)?//[^\s""')]*|@import\s+[""'](https?:)?//[^\s""']*|\b(import|fetch|from|importScripts|WebSocket|EventSource|Worker)\s*\(?\s*[""'`](https?:|wss?:)?//[^\s""'`]*",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 5000)]
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
     private static partial Regex ForeignLoad();
 
-    [GeneratedRegex(@"\bTask\s*\.\s*Delay\s*\(|\bThread\s*\.\s*Sleep\s*\(|\bWaitForTimeoutAsync\s*\(", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\bTask\s*\.\s*Delay\s*\(|\bThread\s*\.\s*Sleep\s*\(|\bWaitForTimeoutAsync\s*\(", RegexOptions.CultureInvariant)]
     private static partial Regex Sleep();
 
-    [GeneratedRegex(@"\b(TO" + @"DO|FIX" + @"ME|HA" + @"CK|XX" + @"X)\b", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\b(TO" + @"DO|FIX" + @"ME|HA" + @"CK|XX" + @"X)\b", RegexOptions.CultureInvariant)]
     private static partial Regex LeftToDo();
 }

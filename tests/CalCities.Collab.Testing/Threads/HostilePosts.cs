@@ -15,7 +15,7 @@ public static partial class HostilePosts
     private static IEnumerable<(string Name, string Body)> Blocks()
     {
         using var reader = new StreamReader(typeof(HostilePosts).Assembly.GetManifestResourceStream("hostile-posts.txt")!);
-        return [.. Regex.Split(reader.ReadToEnd().ReplaceLineEndings("\n"), "^=== ", RegexOptions.Multiline, TimeSpan.FromSeconds(5)).Skip(1)
+        return [.. Regex.Split(reader.ReadToEnd().ReplaceLineEndings("\n"), "^=== ", RegexOptions.Multiline).Skip(1)
             .Select(block => block.Split('\n', 2)).Select(parts => (parts[0], parts[1].TrimEnd('\n')))];
     }
 
@@ -24,9 +24,9 @@ public static partial class HostilePosts
             Character().Replace(body, match => char.ConvertFromUtf32(int.Parse(match.Groups[1].ValueSpan, NumberStyles.HexNumber, CultureInfo.InvariantCulture))),
             match => string.Concat(Enumerable.Repeat(match.Groups[2].Value, int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture))));
 
-    [GeneratedRegex("«U\\+([0-9A-F]{4,5})»", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
+    [GeneratedRegex("«U\\+([0-9A-F]{4,5})»")]
     private static partial Regex Character();
 
-    [GeneratedRegex("«REPEAT ([0-9]+) ([^»]*)»", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
+    [GeneratedRegex("«REPEAT ([0-9]+) ([^»]*)»")]
     private static partial Regex Repeated();
 }
