@@ -28,6 +28,9 @@ public sealed class MailServer : IAsyncDisposable
     /// <summary>What it answers to the sender's address.</summary>
     public string AnswerToSender { get; set; } = "250 ok";
 
+    /// <summary>What it answers once it has a mail's text, instead of taking it; null takes it.</summary>
+    public string? RefusesText { get; set; }
+
     /// <summary>Its filter: a mail that has come in is answered only when this is done.</summary>
     public Task Filter { get; set; } = Task.CompletedTask;
 
@@ -106,6 +109,12 @@ public sealed class MailServer : IAsyncDisposable
                 if (!Ascii.IsValid(text.ToString()))
                 {
                     await writer.WriteLineAsync("554 Eight bits, and 8BITMIME was not offered");
+                    continue;
+                }
+                if (RefusesText is { } refusal)
+                {
+                    to.Clear();
+                    await writer.WriteLineAsync(refusal);
                     continue;
                 }
                 received.Writer.TryWrite(ReceivedMail.Of(to[0], text.ToString()));

@@ -13,10 +13,11 @@ internal static class MailMessages
         var message = new MimeMessage { Subject = due.Subject, MessageId = $"{due.Id}@{from.Domain}", Body = text };
         if (due.Calendar is { } entry)
         {
-            var calendar = new TextPart("calendar") { Text = entry.Text, FileName = "invite.ics" };
+            // Outlook takes it for an invitation only as an alternative to the text; as an attachment it is just a file.
+            var calendar = new TextPart("calendar") { Text = entry.Text };
             calendar.ContentTransferEncoding = ContentEncoding.Base64;
             calendar.ContentType.Parameters["method"] = entry.Method;
-            message.Body = new Multipart("mixed") { text, calendar };
+            message.Body = new MultipartAlternative { text, calendar };
         }
         message.From.Add(from);
         message.To.Add(MailboxAddress.Parse(due.Recipient));

@@ -1,9 +1,7 @@
 using CalCities.Collab.Kernel.Log;
-using MailKit.Net.Smtp;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using MimeKit;
 using Orleans.Concurrency;
 
 namespace CalCities.Collab.Accounts;
@@ -82,16 +80,17 @@ internal sealed class MailSender(
     private const int MaxWhy = 400;
 
     private readonly MailTokens tokens = new(clock);
+    private readonly MailPace pace = new(clock);
 
-    /// <summary>Sends all that is due; without a mail server, only what is too late is given up.</summary>
+    /// <summary>Sends all that is due and that the pace allows; without a mail server, only what is too late is given up.</summary>
     public async Task SendDue()
     {
         var mail = settings.Value;
-        await outbox.Tidy(mail.IsSet ? "The mail server could not be reached in time." : "No mail server is set (Mail:Host).");
+        await outbox.Tidy(mail.IsSet ? pace.PausedFor ?? "It expired before its turn came." : "No mail server is set (Mail:Host).");
         if (!mail.IsSet)
             return;
-        for (var due = await outbox.Due(AtOnce); due.Length > 0; due = await outbox.Due(AtOnce))
-            await (mail.Host.Length > 0 ? Send(mail, due) : PutDown(mail, due));
+        for (var due = await outbox.Due(AtOnce); due.Length > 0 && MayGo(mail, due[0]); due = await outbox.Due(AtOnce))
+            await Send(mail, due);
     }
 
     /// <summary>The mail with its words; null, and given up, where there is nothing left to tell.</summary>
@@ -108,52 +107,37 @@ internal sealed class MailSender(
         return null;
     }
 
-    private async Task PutDown(MailSettings mail, IReadOnlyCollection<DueMail> due)
-    {
-        foreach (var one in due)
-        {
-            try
-            {
-                if (await Written(one) is not { } written)
-                    continue;
-                await MailMessages.PutDown(mail, written, CancellationToken.None);
-                await outbox.Sent(one);
-            }
-            catch (Exception failure) // Whatever is wrong with one, the others go.
-            {
-                await Missed([one], failure);
-            }
-        }
-    }
-
     public static TimeSpan PauseAfter(long tries) => tries >= 8 ? LongestPause : FirstPause * (1 << (int)tries);
+
+    private bool MayGo(MailSettings mail, DueMail due) => pace.Allows(MailKinds.IsAwaited(due.Kind), mail.Pace);
 
     private async Task Send(MailSettings mail, IReadOnlyCollection<DueMail> due)
     {
         using var server = new PatientSmtpClient(clock);
-        foreach (var (place, one) in due.Index())
+        foreach (var (place, one) in due.TakeWhile(next => MayGo(mail, next)).Index())
         {
             try
             {
                 if (await Written(one) is not { } written)
                     continue;
-                if (!server.IsConnected)
-                    await server.Open(mail, tokens, CancellationToken.None);
-                using var message = MailMessages.Of(mail, written);
-                await server.HandOver(message);
+                await Offer(mail, server, written);
                 await outbox.Sent(one);
             }
             catch (MailSetupException failure)
             {
                 // The others would meet the same, and a wrong password that is tried for each of them locks the mailbox.
+                pace.Pause(Why(failure));
                 await Missed([.. due.Skip(place)], failure);
                 break;
             }
-            catch (Exception failure) // Whatever is wrong with one, the others go.
+            catch (Exception failure) // Whatever is wrong with one, the others go until the pace says that it is wrong with all.
             {
+                var isBadAddress = MailFailures.IsBadAddress(failure);
+                if (!isBadAddress && MailFailures.IsOfTheServer(failure))
+                    pace.Refused(one.Id, Why(failure));
                 await Missed([one], failure);
                 if (server.IsConnected)
-                    await server.DisconnectAsync(quit: IsForGood(failure));
+                    await server.DisconnectAsync(quit: isBadAddress);
             }
         }
 
@@ -161,18 +145,29 @@ internal sealed class MailSender(
             await server.DisconnectAsync(quit: true);
     }
 
-    private async Task Missed(DueMail[] mails, Exception failure)
+    private async Task Offer(MailSettings mail, PatientSmtpClient server, DueMail written)
     {
-        var why = failure.Message.Length <= MaxWhy ? failure.Message : failure.Message[..MaxWhy];
-        logger.LogWarning("Mail did not go ({Count}, the first is {Id}): {Why}", mails.Length, mails[0].Id, why);
-        foreach (var one in mails)
-            await outbox.Missed(one, why, IsForGood(failure) ? null : PauseAfter(one.Tries));
+        if (mail.Host.Length > 0 && !server.IsConnected)
+            await server.Open(mail, tokens, CancellationToken.None);
+        pace.Offering();
+        if (mail.Host.Length > 0)
+        {
+            using var message = MailMessages.Of(mail, written);
+            await server.HandOver(message);
+        }
+        else
+        {
+            await MailMessages.PutDown(mail, written, CancellationToken.None);
+        }
+        pace.Accepted();
     }
 
-    /// <summary>A 5xx about the mail itself stays one; all else may be better later.</summary>
-    private static bool IsForGood(Exception failure) => failure is ParseException or SmtpCommandException
+    private async Task Missed(DueMail[] mails, Exception failure)
     {
-        ErrorCode: SmtpErrorCode.RecipientNotAccepted or SmtpErrorCode.MessageNotAccepted,
-        StatusCode: >= (SmtpStatusCode)500,
-    };
+        logger.LogWarning("Mail did not go ({Count}, the first is {Id}): {Why}", mails.Length, mails[0].Id, Why(failure));
+        foreach (var one in mails)
+            await outbox.Missed(one, Why(failure), MailFailures.IsBadAddress(failure) ? null : PauseAfter(one.Tries));
+    }
+
+    private static string Why(Exception failure) => failure.Message.Length <= MaxWhy ? failure.Message : failure.Message[..MaxWhy];
 }

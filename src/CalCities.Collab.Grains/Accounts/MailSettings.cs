@@ -28,6 +28,12 @@ public sealed class MailSettings
     /// <summary>How long the mail about a mention waits, so that a wrong name can be edited out.</summary>
     public int MentionWaitSeconds { get; set; } = 60;
 
+    /// <summary>The most emails that are offered in any minute; null goes by <see cref="Host"/>.</summary>
+    public int? PerMinute { get; set; }
+
+    /// <summary>Microsoft 365 takes 30 a minute from a mailbox. Null: no limit.</summary>
+    internal int? Pace => PerMinute ?? (Host.Equals("smtp.office365.com", StringComparison.OrdinalIgnoreCase) ? 30 : null);
+
     public bool IsSet => Host.Length > 0 || PickupFolder.Length > 0;
 
     /// <summary>The sender's bare address, to which servers further on return what they can't deliver; null while there is none.</summary>

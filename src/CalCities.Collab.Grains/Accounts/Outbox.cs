@@ -24,6 +24,15 @@ public sealed record Mail(MemberId Member, string Kind, string To, string Subjec
     public MailedEntry? Calendar { get; init; }
 }
 
+/// <summary>The kinds of mail that go ahead of all others, in this order.</summary>
+public static class MailKinds
+{
+    public const string SignIn = "sign-in", BriefingLink = "briefing-link", Invitation = "invitation";
+
+    /// <summary>Someone has just asked for it and is watching their mailbox.</summary>
+    internal static bool IsAwaited(string kind) => kind is SignIn or BriefingLink;
+}
+
 /// <summary>A mail that went, waits or failed, without its subject and text, which may tell of what only its member reads: when it was asked for, how often it was tried, and what the last try met.</summary>
 public sealed record MailRow(string Id, MemberId Member, string Kind, string To, DateTimeOffset Made, int Tries, string? Why, MailState State);
 
@@ -136,13 +145,20 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
         return rows.GroupBy(row => row.Member).ToImmutableDictionary(mails => mails.Key, mails => mails.Last());
     }
 
-    /// <summary>Those that are due now, the oldest first.</summary>
+    /// <summary>Those that are due now: by <see cref="MailKinds"/>, then the least tried, then the first to expire.</summary>
     internal async Task<ImmutableArray<DueMail>> Due(int count)
     {
+        var now = clock.GetUtcNow().ToUnixTimeMilliseconds();
         await using var connection = await state.Connections.OpenConnectionAsync();
         return [.. await connection.QueryAsync<DueMail>(
-            "select id as Id, member as Member, kind as Kind, recipient as Recipient, subject as Subject, body as Body, until as Until, tries as Tries, unsubscribe as Unsubscribe from outbox where due is not null and due <= @now order by due limit @count",
-            new { now = clock.GetUtcNow().ToUnixTimeMilliseconds(), count })];
+            """
+            select id as Id, member as Member, kind as Kind, recipient as Recipient, subject as Subject, body as Body, until as Until,
+                tries as Tries, unsubscribe as Unsubscribe
+            from outbox where due is not null and due <= @now and until > @now
+            order by case kind when @SignIn then 0 when @BriefingLink then 1 when @Invitation then 2 else 3 end, tries, until, due
+            limit @count
+            """,
+            new { now, count, MailKinds.SignIn, MailKinds.BriefingLink, MailKinds.Invitation })];
     }
 
     /// <summary>It has gone: its text, which may hold a secret, goes too.</summary>

@@ -123,8 +123,12 @@ public sealed partial class AdminPage
     private async Task<Check> Email()
     {
         var (sends, failed, waiting) = (Mailing.Value.IsSet, await Outbox.Failed(MailsShown), await Outbox.Waiting());
-        return new("Email", Due(!sends || !failed.IsEmpty),
-            [sends ? null : "No mail server is set (Mail:Host).", $"{Number(waiting)} waiting to be sent.", .. failed.Select(Told)]);
+        var held = (await Outbox.WhyWaiting()).RemoveAll(reason => reason.Why is null);
+        return new("Email", Due(!sends || !failed.IsEmpty || !held.IsEmpty),
+        [
+            sends ? null : "No mail server is set (Mail:Host).", $"{Number(waiting)} waiting to be sent.",
+            .. held.Select(reason => $"{Number(reason.Count)} held up: {reason.Why}"), .. failed.Select(Told),
+        ]);
     }
 
     private Check Space()

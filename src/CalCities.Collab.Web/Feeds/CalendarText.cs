@@ -71,6 +71,9 @@ internal static class CalendarText
         // Calendars ask once a day unless told otherwise; a room changes within hours.
         calendar.AddProperty("X-PUBLISHED-TTL", "PT1H");
         calendar.Events.AddRange(entries.Select(entry => EventOf(entry, origin)));
+        // A calendar needs one component to be valid (RFC 5545, 3.6), and a time zone shows nothing.
+        if (calendar.Events.Count == 0)
+            calendar.AddTimeZone("America/Los_Angeles", new DateTime(2025, 1, 1), includeHistoricalData: false);
         return new CalendarSerializer().SerializeToString(calendar)!;
     }
 

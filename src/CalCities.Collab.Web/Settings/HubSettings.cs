@@ -48,6 +48,8 @@ internal static class HubSettings
         new("Mail:OAuth:Scope", "What the token is for.", "https://outlook.office365.com/.default", "No token is asked for."),
         new("Mail:PickupFolder", "Instead of a server: a folder where each email is left as a file.", "/var/spool/collab",
             "Mail:Host is used.") { Needs = ["Mail:From"] },
+        new("Mail:PerMinute", "The most emails that the hub sends in a minute. A fifth is reserved for links that people ask for.", "120",
+            "30 with smtp.office365.com, otherwise no limit.") { Form = Form.Number(1) },
         new("Mail:Links", "What links in emails begin with, if not Hub:Address.", "https://hub.example.org:8443", "Hub:Address."),
         new("Mail:MentionWaitSeconds", "How long the email about a mention waits, so that a wrong name can be edited out.", "120", "60")
         { Form = Form.Number(0) },

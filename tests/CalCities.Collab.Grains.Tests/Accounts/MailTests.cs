@@ -180,6 +180,85 @@ public abstract class MailContract(string kind) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task When_the_sender_is_refused_sending_pauses_and_afterward_every_mail_arrives_whole()
+    {
+        (string? ToAddress, string? ToText)[] refusals =
+        [
+            (null, "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException"), (null, "554 5.2.2 mailbox full"),
+            (null, "550 5.4.5 Daily user sending limit exceeded."), ("554 5.7.1 Relay access denied", null),
+        ];
+        var sender = Sender();
+        foreach (var refusal in refusals)
+        {
+            (server.Refuses, server.RefusesText) = (_ => refusal.ToAddress, refusal.ToText);
+            server.Offered.Clear();
+            await Notices(25);
+
+            await sender.SendDue();
+            await sender.SendDue();
+
+            Assert.Equal((25, 3), (await Outbox.Waiting(Ending), server.Offered.Count));
+            Assert.Equal([new(null, 22), new((refusal.ToAddress ?? refusal.ToText)![4..], 3)], (await Outbox.WhyWaiting(Ending)).ToArray());
+            (server.Refuses, server.RefusesText) = (_ => null, null);
+            clock.Advance(MailSender.FirstPause);
+            await sender.SendDue();
+            for (var left = 25; left > 0; left--)
+                Assert.Equal("Secret\n", (await server.Next(Ending)).Text);
+        }
+    }
+
+    [Fact]
+    public async Task A_sign_in_link_is_tried_while_other_mail_pauses()
+    {
+        var sender = Sender();
+        server.RefusesText = "554 5.7.1 Message rejected";
+        await Notices(5);
+        await sender.SendDue();
+        server.RefusesText = null;
+
+        await Outbox.Send(Mail("mayor@davis.example"));
+        await sender.SendDue();
+
+        Assert.Equal("mayor@davis.example", (await server.Next(Ending)).To);
+        Assert.Equal(3, await Outbox.Waiting(Ending));
+    }
+
+    [Fact]
+    public async Task A_sign_in_link_goes_first_and_a_briefings_link_next()
+    {
+        await Notices(21);
+        clock.Advance(TimeSpan.FromSeconds(1));
+        await Outbox.Send(Mail("guest@davis.example") with { Kind = "briefing-link" });
+        clock.Advance(TimeSpan.FromSeconds(1));
+        await Outbox.Send(Mail("mayor@davis.example"));
+
+        await Sender().SendDue();
+
+        Assert.Equal(["mayor@davis.example", "guest@davis.example"], server.Offered.Take(2));
+    }
+
+    [Fact]
+    public async Task Bulk_mail_keeps_to_the_pace_and_leaves_room_for_a_sign_in_link()
+    {
+        var settings = Settings(server.Port);
+        settings.PerMinute = 5;
+        var sender = Sender(settings);
+        await Notices(9);
+        await sender.SendDue();
+        Assert.Equal(4, server.Offered.Count);
+
+        await Outbox.Send(Mail("mayor@davis.example"));
+        await Outbox.Send(Mail("mayor@davis.example"));
+        clock.Advance(TimeSpan.FromSeconds(59));
+        await sender.SendDue();
+        Assert.Equal(["mayor@davis.example"], server.Offered.Skip(4));
+
+        clock.Advance(TimeSpan.FromSeconds(1));
+        await sender.SendDue();
+        Assert.Equal((8, "mayor@davis.example"), (server.Offered.Count, server.Offered.ElementAt(5)));
+    }
+
+    [Fact]
     public async Task A_hub_sends_by_itself()
     {
         await using var own = await KeptDatabase.New(kind);
@@ -198,6 +277,12 @@ public abstract class MailContract(string kind) : IAsyncLifetime
 
     private static Mail Mail(string to, string text = "Secret", DateTimeOffset? until = null, string member = "m-1") =>
         new(new MemberId(member), "sign-in", to, "Sign in", text, until ?? DateTimeOffset.MaxValue);
+
+    private async Task Notices(int count)
+    {
+        for (var n = 0; n < count; n++)
+            await Outbox.Send(Mail($"clerk{n}@davis.example") with { Kind = "digest" });
+    }
 
     private async Task<MailRow> Newest() => (await Outbox.Newest("sign-in", [new("m-1")], Ending))[new("m-1")];
 

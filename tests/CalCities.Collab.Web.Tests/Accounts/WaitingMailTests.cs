@@ -23,6 +23,8 @@ public sealed class WaitingMailTests
         var page = await (await admin.Open("/admin/accounts")).Text();
         Assert.DoesNotContain("<b>Greylisted", page, StringComparison.Ordinal);
         Assert.Matches(@"1 email</b><br ?/?>\s*<b>Greylisted</b>", WebUtility.HtmlDecode(page));
+        var overview = WebUtility.HtmlDecode(await (await admin.Open("/admin")).Text());
+        Assert.Contains("1 held up: <b>Greylisted</b>", overview, StringComparison.Ordinal);
         Assert.Contains("Bounces go to <b>hub@league.example</b>", page, StringComparison.Ordinal);
     }
 }
