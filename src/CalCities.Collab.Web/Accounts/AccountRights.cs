@@ -23,6 +23,7 @@ internal sealed class AccountRights : IRights
             "page /signin/sent", "page /signin/code", "page /signin/link/{Token}", "page /invitation/{Token}", "page /first/{Secret}",
             "POST /signin/mail", "POST /signin/code", "POST /signin/link", "POST /invitation", "POST /first", "POST /signin/passkey", "POST /signin/passkey/options"),
         new("any", Anyone, WebRefusals.NotFound, "GET /signin/sign-on"),
+        new("any", Relations.Everyone, WebRefusals.SignInFirst, "page /me/sign-on", "GET /me/sign-on/start"),
         new("any", Relations.Everyone | ActorKinds.Suspended, WebRefusals.SignInFirst,
             "page /me", "POST /me/passkeys/options", "POST /me/passkeys", "POST /me/passkeys/remove",
             "POST /me/sessions/end", "POST /me/sessions/end-others", "POST /me/signout-everywhere", "page /codes"),

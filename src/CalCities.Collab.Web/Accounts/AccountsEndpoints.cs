@@ -17,6 +17,7 @@ public static class AccountsEndpoints
         builder.AddAccounts();
         builder.AddPasskeys();
         builder.AddSignOn();
+        builder.Services.AddScoped<SignOnLinks>();
         builder.Services.AddSingleton<SignInLimits>();
         builder.Services.AddSingleton<Invitations>();
         builder.Services.AddSingleton<Invitees>();

@@ -29,7 +29,8 @@ internal static class HubSecurity
         {
             antiforgery.Cookie.Name = "collab-form";
             antiforgery.Cookie.HttpOnly = true;
-            antiforgery.Cookie.SameSite = SameSiteMode.Strict;
+            // Not Strict: a link from webmail would arrive without it and get a new one, which voids the forms of all open tabs.
+            antiforgery.Cookie.SameSite = SameSiteMode.Lax;
             antiforgery.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
             antiforgery.SuppressXFrameOptionsHeader = true;
         });

@@ -8,13 +8,15 @@ namespace CalCities.Collab.SignIn;
 /// <summary>The mails about coming in, in plain text.</summary>
 internal static class Mails
 {
-    public const string SignInKind = "sign-in", InvitationKind = "invitation";
+    public const string SignInKind = MailKinds.SignIn, InvitationKind = MailKinds.Invitation, SignOnKind = "sign-on";
 
     /// <summary>What a mail was, for those who look after mail: of one from somebody's inbox no more, since its very subject may name what only they read.</summary>
     public static string Words(string kind) => kind switch
     {
         SignInKind => "Sign-in link",
         InvitationKind => "Invitation",
+        SignOnKind => "A sign-on was linked",
+        MailKinds.BriefingLink => "Link to a briefing",
         BriefingMails.Kind => "About a briefing",
         _ => "News from their inbox",
     };
@@ -31,6 +33,15 @@ internal static class Mails
 
         Link and code work once, for 30 minutes. If you did not ask for this, do nothing: no one can sign in without this email.
         """, issued.Ends);
+
+    public static Mail SignOnLinked(MemberId member, string to, string origin, string signOnName) => new(
+        member, SignOnKind, to, "A sign-on was linked to your CalCities Collab account",
+        $"""
+        You can now sign in to CalCities Collab with {signOnName}.
+
+        If you did not link it, go to {origin}{SignOnLinks.Page} and press Unlink.
+        Then press "Sign out everywhere" at {origin}/me, and tell league staff.
+        """, DateTimeOffset.MaxValue);
 
     public static Mail Invitation(MemberId member, string to, string origin, IssuedEntry issued, string displayName) => new(member, InvitationKind, to, "You are invited to CalCities Collab",
         $"""

@@ -38,7 +38,7 @@ internal sealed class SignInLimits(TimeProvider clock)
     }
 
     /// <summary>One household or office has 2^64 addresses of IPv6: they count as one.</summary>
-    private static IPAddress Network(IPAddress? from)
+    internal static IPAddress Network(IPAddress? from)
     {
         if (from is null)
             return IPAddress.None;

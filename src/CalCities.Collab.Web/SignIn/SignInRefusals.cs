@@ -20,9 +20,18 @@ internal static class SignInRefusals
     public static readonly Refusal PasskeyFailed = new("PasskeyFailed", "The hub doesn’t know this passkey, or it took too long. Try again, or ask for a sign-in link.");
     public static readonly Refusal PasskeyNotKept = new("PasskeyNotKept", "The passkey could not be saved. Try once more; you can sign in without one.");
     public static readonly Refusal OnlyForNow = new("OnlyForNow", "A clerk’s code gives temporary access only. Sign in with an email link to set this up.");
-    public static readonly Refusal SignOnUnknown = new("SignOnUnknown", "The sign-on worked, but no account here has that address. Ask league staff for an invitation.");
-    public static readonly Refusal SignOnUnverified = new(
-        "SignOnUnverified", "The sign-on did not confirm your email address. Ask for a sign-in link here, and tell league staff.");
+    public static readonly Refusal SignOnUnknown = new("SignOnUnknown",
+        "The sign-on worked, but no account here has that address. If your account has another one, sign in with an email link and "
+        + "link the sign-on under Your account. Otherwise ask league staff for an invitation.");
+    public static readonly Refusal SignOnUnverified = new("SignOnUnverified",
+        "The sign-on did not confirm your email address. Sign in with an email link once, then link the sign-on under Your account.");
+    public static readonly Refusal SignOnTaken = new("SignOnTaken",
+        "This sign-on belongs to another account here. Sign out at the sign-on and try again as yourself, or ask league staff.");
+    public static readonly Refusal SignInAgain = new("SignInAgain",
+        "To link a sign-on, you must have signed in within the last hour. Sign out, sign in again and come back here.");
+    public static readonly Refusal LinkingExpired = new("LinkingExpired",
+        "Nothing was linked: that was started in another session. Start again here.");
+    public static readonly Refusal NoAccount = new("NoAccount", "Your account has no email address. Ask league staff to add one first.");
     public static readonly Refusal SignOnFailed = new("SignOnFailed", "Signing in there did not work. Try again, or ask for a sign-in link.");
 
     private static readonly RefusalCodes All = new(typeof(SignInRefusals));

@@ -24,6 +24,9 @@ internal static class SignOnHosting
     /// <summary>What links of the first release have for an issuer. Nobody knows whose subjects they are, so they let nobody in.</summary>
     private const string NoIssuer = "";
 
+    /// <summary>In the protected state of a trip to the provider: the handle of the session that wants to link the sign-on.</summary>
+    private const string LinkingSession = "linking-session";
+
     private static readonly object AccessToken = new();
 
     /// <exception cref="StartRefusedException">The settings name one by halves.</exception>
@@ -70,25 +73,48 @@ internal static class SignOnHosting
 
     public static void MapSignOn(this WebApplication app)
     {
+        app.MapGet("/me/sign-on/start", StartLinking);
         if (app.Services.GetService<SignOn>() is null)
             return;
-        app.MapGet("/signin/sign-on", SendThere);
+        app.MapGet("/signin/sign-on", (HttpContext http, string? returnUrl) =>
+            SendThere(http, new() { RedirectUri = SignInEndpoints.Local(returnUrl) }));
     }
 
-    private static async Task SendThere(HttpContext http, string? returnUrl)
+    /// <summary>A GET, since forms may not lead to another site. No other site knows the session's handle, so none can start it.</summary>
+    private static async Task StartLinking(HttpContext http, string? session, SignOnLinks links)
+    {
+        var own = (await links.SessionOf(http.User.Caller()))?.Handle;
+        if (own is null || own != session || http.RequestServices.GetService<SignOn>() is null)
+            http.Response.Redirect(SignInEndpoints.Refused(SignInRefusals.LinkingExpired, null, SignOnLinks.Page));
+        else
+            await SendThere(http, new() { Items = { [LinkingSession] = own } });
+    }
+
+    private static async Task SendThere(HttpContext http, AuthenticationProperties trip)
     {
         try
         {
-            await http.ChallengeAsync(SignOn.Scheme, new AuthenticationProperties { RedirectUri = SignInEndpoints.Local(returnUrl) });
+            await http.ChallengeAsync(SignOn.Scheme, trip);
         }
         catch (Exception failure) when (!http.RequestAborted.IsCancellationRequested) // The provider is away, or answers nonsense.
         {
-            ReportFailure(http, failure, returnUrl);
+            ReportFailure(http, failure, trip);
         }
     }
 
+    private static Task Received(TicketReceivedContext context)
+    {
+        if (context.Properties?.GetString(LinkingSession) is not { } session)
+            return SignIn(context);
+        // Coming back signs nobody in and links nothing: the member is asked first.
+        var offer = context.HttpContext.RequestServices.GetRequiredService<SignOnLinks>().Seal(session, context.Principal!);
+        context.Response.Redirect($"{SignOnLinks.Page}?offer={offer}");
+        context.HandleResponse();
+        return Task.CompletedTask;
+    }
+
     /// <summary>Finds whose sign-on this is: by what was linked before, else by an address that the provider has verified, which links it.</summary>
-    private static async Task Received(TicketReceivedContext context)
+    private static async Task SignIn(TicketReceivedContext context)
     {
         var services = context.HttpContext.RequestServices;
         var users = services.GetRequiredService<UserManager<Account>>();
@@ -150,15 +176,17 @@ internal static class SignOnHosting
 
     private static Task Failed(RemoteFailureContext context)
     {
-        ReportFailure(context.HttpContext, context.Failure, context.Properties?.RedirectUri);
+        ReportFailure(context.HttpContext, context.Failure, context.Properties);
         context.HandleResponse();
         return Task.CompletedTask;
     }
 
-    private static void ReportFailure(HttpContext http, Exception? failure, string? returnUrl)
+    private static void ReportFailure(HttpContext http, Exception? failure, AuthenticationProperties? trip)
     {
         http.RequestServices.GetRequiredService<ILogger<SignOn>>().LogWarning(failure, "The league's sign-on failed.");
-        http.Response.Redirect(SignInEndpoints.Refused(SignInRefusals.SignOnFailed, returnUrl));
+        http.Response.Redirect(trip?.GetString(LinkingSession) is null
+            ? SignInEndpoints.Refused(SignInRefusals.SignOnFailed, trip?.RedirectUri)
+            : SignInEndpoints.Refused(SignInRefusals.SignOnFailed, null, SignOnLinks.Page));
     }
 
     private static void Turn(TicketReceivedContext context, Kernel.Refusal refusal)
