@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Briefings;
@@ -13,7 +14,12 @@ public abstract record BriefingCommand : ICommand
 
     /// <summary>Revision: the plan's that the writer began from, 0 for a new briefing.</summary>
     [GenerateSerializer, Immutable, Alias("briefings.announce")]
-    public sealed record Announce(BriefingPlan Plan, long Revision) : BriefingCommand;
+    public sealed record Announce(BriefingPlan Plan, long Revision) : BriefingCommand
+    {
+        /// <summary>What became of each partner or question that people have used and that gives way to a new one.</summary>
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<Rename>? Renames { get; init; }
+    }
 
     [GenerateSerializer, Immutable, Alias("briefings.call-off")]
     public sealed record CallOff(string Reason) : BriefingCommand;
@@ -28,6 +34,14 @@ public abstract record BriefingCommand : ICommand
 
     [GenerateSerializer, Immutable, Alias("briefings.cancel")]
     public sealed record Cancel(AttendeeId Attendee) : BriefingCommand;
+
+    /// <summary>The hub frees the place, or the place in line, of a member who is suspended.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.release")]
+    public sealed record Release(AttendeeId Attendee) : BriefingCommand;
+
+    /// <summary>The hub registers a reinstated member again, even after registration has closed.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.restore")]
+    public sealed record Restore(AttendeeId Attendee) : BriefingCommand;
 
     /// <summary>The time that the plan had set for it has come.</summary>
     [GenerateSerializer, Immutable, Alias("briefings.reach")]

@@ -12,7 +12,7 @@ public sealed class BriefingDecider : IDecider<BriefingView, BriefingCommand, Br
 {
     public static BriefingView Initial { get; } = new();
 
-    public static int FoldVersion => 1;
+    public static int FoldVersion => 2;
 
     internal static Decision<BriefingEvent> Nothing => Decision<BriefingEvent>.Accept();
 
@@ -24,7 +24,8 @@ public sealed class BriefingDecider : IDecider<BriefingView, BriefingCommand, Br
             return command is Announce first ? Planning.Announce(state, first, given.Time) : BriefingRefusals.NoSuchBriefing;
         return (state.PhaseAt(given.Time), command) switch
         {
-            (BriefingPhase.CalledOff or BriefingPhase.Over, Reach or End) or (not BriefingPhase.Live, NotePresent) => Nothing,
+            (BriefingPhase.CalledOff or BriefingPhase.Over, Reach or End or Release or Restore) => Nothing,
+            (not BriefingPhase.Live, NotePresent) => Nothing,
             (BriefingPhase.CalledOff, _) => BriefingRefusals.IsCalledOff,
             (BriefingPhase.Over, CallOff or Enter or Cancel or Ask or VoteUp or AddPoll or SetPoll or AnswerPoll) =>
                 BriefingRefusals.IsOver,
@@ -33,13 +34,15 @@ public sealed class BriefingDecider : IDecider<BriefingView, BriefingCommand, Br
 
             (_, Announce c) => Planning.Announce(state, c, given.Time),
             (_, CallOff c) => Planning.CallOff(PlainText.Line(c.Reason)),
-            (_, Reach c) => Planning.Reach(state, c),
+            (_, Reach c) => Planning.Reach(state, c, given.Time),
             (_, End) => new BriefingEvent.Ended(),
             (_, PublishRecap c) => Planning.Publish(state, new(PlainText.Lines(c.Recap.Summary), c.Recap.Recording.Trim())),
 
             (_, Register c) => Registering.Register(state, c, given),
             (_, Enter c) => Registering.Enter(state, c.People, given.Time),
             (_, Cancel c) => Registering.Cancel(state, c.Attendee, given.Time),
+            (_, Release c) => Registering.Release(state, c.Attendee, given.Time),
+            (_, Restore c) => Registering.Restore(state, c.Attendee, given.Time),
             (_, SetModerator c) when state.Find(c.Attendee) is not { HasPlace: true } => BriefingRefusals.Gone,
             (_, SetModerator c) => new BriefingEvent.ModeratorSet(c.Attendee, c.Moderates),
 

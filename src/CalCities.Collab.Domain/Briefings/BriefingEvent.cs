@@ -12,6 +12,10 @@ public abstract record BriefingEvent
     [GenerateSerializer, Immutable, Alias("briefings.announced.v1")]
     public sealed record Announced(BriefingPlan Plan, bool Moves) : BriefingEvent;
 
+    /// <summary>Registrations that named the partner, or answered the question, now go by its new wording.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.renamed.v1")]
+    public sealed record Renamed(PlanPart Part, string From, string To) : BriefingEvent;
+
     [GenerateSerializer, Immutable, Alias("briefings.called-off.v1")]
     public sealed record CalledOff(string Reason) : BriefingEvent;
 
@@ -24,6 +28,10 @@ public abstract record BriefingEvent
 
     [GenerateSerializer, Immutable, Alias("briefings.canceled.v1")]
     public sealed record Canceled(AttendeeId Attendee) : BriefingEvent;
+
+    /// <summary>Canceled by the hub for as long as the member is suspended.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.released.v1")]
+    public sealed record Released(AttendeeId Attendee) : BriefingEvent;
 
     [GenerateSerializer, Immutable, Alias("briefings.moved-up.v1")]
     public sealed record MovedUp(AttendeeId Attendee) : BriefingEvent;

@@ -23,8 +23,8 @@ public sealed class BriefingRights : IRights
         "briefings.handle", "briefings.add-poll", "briefings.set-poll", "briefings.give-floor", "briefings.share", "briefings.unshare",
         "briefings.end");
 
-    public static readonly Right Count =
-        new("any", ActorKinds.Rule | ActorKinds.Program, BriefingRefusals.OnlyTheHub, "briefings.reach", "briefings.note-present");
+    public static readonly Right Count = new("any", ActorKinds.Rule | ActorKinds.Program, BriefingRefusals.OnlyTheHub,
+        "briefings.reach", "briefings.note-present", "briefings.release", "briefings.restore");
 
     public static readonly Right See = new("its plan and recap, and one's own part", Relations.Anyone | ActorKinds.Guest,
         KernelRefusals.NoStanding, "see briefing");

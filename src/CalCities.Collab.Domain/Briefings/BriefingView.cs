@@ -86,10 +86,13 @@ public sealed record BriefingView : IView<BriefingView, BriefingEvent>
     internal BriefingView After(BriefingEvent happened, Change now) => happened switch
     {
         BriefingEvent.Announced e => this with { Plan = e.Plan, Changed = now },
+        BriefingEvent.Renamed e => Renaming.Apply(this, e),
         BriefingEvent.CalledOff e => this with { CalledOffFor = e.Reason, Changed = now },
         BriefingEvent.Registered e => Register(e, now),
         BriefingEvent.Described e => With(e.Attendee, one => one with { Particulars = e.Particulars, Likeness = e.Particulars.Likeness }),
         BriefingEvent.Canceled e => Book(Find(e.Attendee)! with { Booking = Booking.Canceled, Changed = now, Moderates = false }),
+        BriefingEvent.Released e => After(new BriefingEvent.Canceled(e.Attendee), now)
+            .With(e.Attendee, one => one with { IsReleased = true }),
         BriefingEvent.MovedUp e => Book(Find(e.Attendee)! with { Booking = Booking.Confirmed, Changed = now }),
         BriefingEvent.Reached => this,
         BriefingEvent.ModeratorSet e => With(e.Attendee, one => one with { Moderates = e.Moderates }),
@@ -121,7 +124,7 @@ public sealed record BriefingView : IView<BriefingView, BriefingEvent>
         var one = Find(e.Attendee) is { } before
             ? before with { Particulars = e.Particulars, Booking = booking, Registered = now, Changed = now }
             : new(e.Attendee, e.Particulars, booking, now, now);
-        return Book(one with { Likeness = e.Particulars.Likeness });
+        return Book(one with { Likeness = e.Particulars.Likeness, IsReleased = false });
     }
 
     private BriefingView Book(Registration one)

@@ -45,19 +45,22 @@ public static class Planning
             return BriefingRefusals.BadTime;
         if ((AgainstWords(plan) ?? AgainstNumbers(plan, state.Confirmed)) is { } refusal)
             return refusal;
+        if (Renaming.Decide(state, plan, c.Renames ?? []) is not { } renamed)
+            return BriefingRefusals.RenameUnclear;
         if (isOver)
-            return new BriefingEvent.Announced(plan, Moves: false);
+            return Decision<BriefingEvent>.Accept([new BriefingEvent.Announced(plan, Moves: false), .. renamed]);
         var moves = before is not null && (isRetimed || plan.Title != before.Title);
-        return Registering.ThenMoveUp(state, new BriefingEvent.Announced(plan, moves), now);
+        return Registering.ThenMoveUp(state, [new BriefingEvent.Announced(plan, moves), .. renamed], now);
     }
 
     internal static Decision<BriefingEvent> CallOff(string reason) =>
         PlainText.Fits(reason, MaxText) ? new BriefingEvent.CalledOff(reason) : BriefingRefusals.BadText;
 
     /// <summary>One that the plan has moved since comes again at its new time.</summary>
-    internal static Decision<BriefingEvent> Reach(BriefingView state, BriefingCommand.Reach c) => state.Plan!.TimeOf(c.Milestone) == c.At
-        ? Registering.ThenMoveUp(state, new BriefingEvent.Reached(c.Milestone), c.At)
-        : BriefingDecider.Nothing;
+    internal static Decision<BriefingEvent> Reach(BriefingView state, BriefingCommand.Reach c, DateTimeOffset now) =>
+        state.Plan!.TimeOf(c.Milestone) == c.At
+            ? Registering.ThenMoveUp(state, [new BriefingEvent.Reached(c.Milestone)], now > c.At ? now : c.At)
+            : BriefingDecider.Nothing;
 
     internal static Decision<BriefingEvent> Publish(BriefingView state, Recap recap)
     {
@@ -101,7 +104,7 @@ public static class Planning
         _ => credit.Minutes >= 1,
     };
 
-    private static BriefingPlan Clean(BriefingPlan plan) => plan with
+    internal static BriefingPlan Clean(BriefingPlan plan) => plan with
     {
         Title = PlainText.Line(plan.Title),
         Summary = PlainText.Line(plan.Summary),

@@ -26,7 +26,7 @@ public static class Registering
     public static Refusal? Against(BriefingView state, Actor? who, DateTimeOffset now)
     {
         var admission = state.Plan!.Admission;
-        if (state.PhaseAt(now) == BriefingPhase.Over)
+        if (IsTooLate(state, now))
             return BriefingRefusals.IsOver;
         if (admission.IsClosedAt(now))
             return BriefingRefusals.Closed;
@@ -34,13 +34,16 @@ public static class Registering
         return who is Actor.Person || takesGuests ? null : BriefingRefusals.MembersFirst;
     }
 
+    /// <summary>No place is given after the announced end, though the room stays open for a briefing that runs late.</summary>
+    public static bool IsTooLate(BriefingView state, DateTimeOffset now) => state.HasEnded || now >= state.Plan!.Ends;
+
     internal static Decision<BriefingEvent> Register(BriefingView state, BriefingCommand.Register c, Circumstances given)
     {
         var attendee = AttendeeId.Of(given.Actor)!.Value;
         if (Clean(c.Particulars, state.Plan!.Admission) is not { } particulars)
             return BriefingRefusals.BadParticulars;
         if (state.Find(attendee) is { Booking: not Booking.Canceled } known)
-            return new BriefingEvent.Described(attendee, KeptOf(known, particulars));
+            return new BriefingEvent.Described(attendee, KeptOf(known, particulars, state.Plan.Admission));
         if (Against(state, given.Actor, given.Time) is { } refusal)
             return refusal;
         if (!c.IsAnother && HasNamesake(state, attendee, particulars))
@@ -52,6 +55,8 @@ public static class Registering
 
     internal static Decision<BriefingEvent> Enter(BriefingView state, ImmutableArray<Listed> people, DateTimeOffset now)
     {
+        if (IsTooLate(state, now))
+            return BriefingRefusals.IsOver;
         if (state.People.Count + people.Length > MaxPeople)
             return BriefingRefusals.TooMany;
         // Held places may have come free at the closing a moment ago: who waits comes first.
@@ -71,14 +76,28 @@ public static class Registering
 
     internal static Decision<BriefingEvent> Cancel(BriefingView state, AttendeeId attendee, DateTimeOffset now) =>
         state.Find(attendee) is { Booking: not Booking.Canceled }
-            ? ThenMoveUp(state, new BriefingEvent.Canceled(attendee), now)
+            ? ThenMoveUp(state, [new BriefingEvent.Canceled(attendee)], now)
             : BriefingDecider.Nothing;
 
-    internal static Decision<BriefingEvent> ThenMoveUp(BriefingView state, BriefingEvent first, DateTimeOffset now) =>
-        Decision<BriefingEvent>.Accept([first, .. MovingUp(Trying(state, first), now)]);
+    /// <summary>Someone who has begun to attend keeps their place, since their certificate depends on it.</summary>
+    internal static Decision<BriefingEvent> Release(BriefingView state, AttendeeId attendee, DateTimeOffset now) =>
+        state.Find(attendee) is { Booking: not Booking.Canceled, Minutes: 0 }
+            ? ThenMoveUp(state, [new BriefingEvent.Released(attendee)], now)
+            : BriefingDecider.Nothing;
+
+    /// <summary>They get a free place, or join the end of the line: nobody who moved up meanwhile loses theirs.</summary>
+    internal static Decision<BriefingEvent> Restore(BriefingView state, AttendeeId attendee, DateTimeOffset now) =>
+        state.Find(attendee) is { IsReleased: true } released && !IsTooLate(state, now)
+            ? Decision<BriefingEvent>.Accept(Book(state, attendee, released.Particulars, now))
+            : BriefingDecider.Nothing;
+
+    internal static Decision<BriefingEvent> ThenMoveUp(BriefingView state, ImmutableArray<BriefingEvent> first, DateTimeOffset now) =>
+        Decision<BriefingEvent>.Accept([.. first, .. MovingUp(first.Aggregate(state, Trying), now)]);
 
     private static IEnumerable<BriefingEvent> MovingUp(BriefingView state, DateTimeOffset now)
     {
+        if (IsTooLate(state, now))
+            yield break;
         foreach (var one in state.People.Values.Where(one => one.Booking == Booking.Waiting).OrderBy(one => one.Registered.Version))
         {
             if (Free(state, one.Particulars.Partner, now) == 0)
@@ -94,9 +113,17 @@ public static class Registering
     private static BriefingEvent.Registered Book(BriefingView state, AttendeeId attendee, Particulars particulars, DateTimeOffset now) =>
         new(attendee, particulars, HasPlace: Free(state, particulars.Partner, now) > 0);
 
-    /// <summary>The partner decided the place, and a certificate is not to be had in a second name.</summary>
-    private static Particulars KeptOf(Registration known, Particulars changed) =>
-        changed with { Partner = known.Particulars.Partner, Name = known.Minutes > 0 ? known.Particulars.Name : changed.Name };
+    /// <summary>
+    /// The partner decided the place, a certificate is not to be had in a second name, and the form can't resend answers to questions
+    /// that it no longer asks.
+    /// </summary>
+    private static Particulars KeptOf(Registration known, Particulars changed, Admission admission) => changed with
+    {
+        Partner = known.Particulars.Partner,
+        Name = known.Minutes > 0 ? known.Particulars.Name : changed.Name,
+        Replies = changed.Replies.AddRange(
+            known.Particulars.Replies.RemoveAll(reply => admission.Questions.Contains(reply.Question, StringComparer.Ordinal))),
+    };
 
     /// <summary>Two accounts are two people, whatever they are called.</summary>
     private static bool HasNamesake(BriefingView state, AttendeeId attendee, Particulars particulars)

@@ -36,5 +36,8 @@ public sealed record Registration(AttendeeId Attendee, Particulars Particulars, 
 
     [Id(7)] public bool AreMinutesCorrected { get; init; }
 
+    /// <summary>Canceled because the member was suspended, not by anyone's choice.</summary>
+    [Id(8)] public bool IsReleased { get; init; }
+
     public bool HasPlace => Booking == Booking.Confirmed;
 }

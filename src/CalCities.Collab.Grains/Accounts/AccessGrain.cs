@@ -55,8 +55,16 @@ internal sealed partial class AccessGrain(
 
     public Task EndOthers(string? pass) => pass is null ? EndAllBut(null) : KeepOnly(pass);
 
-    public Task EndAllBut(string? pass) => Task.WhenAll(
-        KeepOnly(pass), Keep(ImmutableList<KeptToken>.Empty), GrainFactory.GetGrain<IFeedKeyGrain>(this.GetPrimaryKeyString()).End());
+    public Task EndAllBut(string? pass)
+    {
+        var member = this.GetPrimaryKeyString();
+        access.State = access.State with { LinkStamp = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8)) };
+        return Task.WhenAll(
+            KeepOnly(pass), Keep(ImmutableList<KeptToken>.Empty), GrainFactory.GetGrain<IFeedKeyGrain>(member).End(),
+            GrainFactory.GetGrain<IEntryGrain>(member).EndAll());
+    }
+
+    public Task<string> LinkStamp() => Task.FromResult(access.State.LinkStamp ?? "");
 
     private Task KeepOnly(string? pass) =>
         Keep(access.State.Sessions.RemoveAll(session => !string.Equals(session.Pass, pass, StringComparison.Ordinal)));
@@ -71,7 +79,7 @@ internal sealed partial class AccessGrain(
 
     private Task Keep(ImmutableList<Session> sessions)
     {
-        access.State = new Access(sessions);
+        access.State = access.State with { Sessions = sessions };
         return Write(access.WriteStateAsync);
     }
 
@@ -103,4 +111,8 @@ internal sealed partial class AccessGrain(
 internal sealed record Access(ImmutableList<Session> Sessions)
 {
     public Access() : this([]) { }
+
+    /// <summary>Null until all of the member's sessions are ended for the first time.</summary>
+    [Id(1)]
+    public string? LinkStamp { get; init; }
 }

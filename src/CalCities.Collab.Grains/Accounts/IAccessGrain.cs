@@ -25,13 +25,17 @@ public interface IAccessGrain : IPassGrain
     [Alias("End")]
     Task End(string pass);
 
-    /// <summary>Ends all sessions but one; null: all of them, and whatever else lets in or reads without one: the member's tokens and the addresses of their feeds.</summary>
+    /// <summary>Ends all sessions but one; null: all of them, and all else that <see cref="EndAllBut"/> ends.</summary>
     [Alias("EndOthers")]
     Task EndOthers(string? pass);
 
-    /// <summary>Ends the member's tokens, the addresses of their feeds and all sessions but this one, if it is theirs.</summary>
+    /// <summary>Ends the member's tokens, feed addresses, emailed links, codes, and all sessions but this one, if it is theirs.</summary>
     [Alias("EndAllBut")]
     Task EndAllBut(string? pass);
+
+    /// <summary>Links that act as the member without a session carry this and work until it changes. Empty at first.</summary>
+    [Alias("LinkStamp")]
+    Task<string> LinkStamp();
 
     /// <summary>A phone, a tablet, two computers and every private window of a year.</summary>
     public const int MaxSessions = 40;

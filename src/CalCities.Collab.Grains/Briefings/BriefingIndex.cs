@@ -5,6 +5,9 @@ namespace CalCities.Collab.Briefings;
 /// <summary>Briefings, who is registered for them, and who is owed which email. Topic: <see cref="BriefingQueries.Topic"/>.</summary>
 internal sealed class BriefingIndex : IIndex
 {
+    /// <summary>Beside the values of <see cref="Booking"/>: the booking of a member who lost it by being suspended.</summary>
+    public const int Released = 3;
+
     public string Name => "briefings";
 
     public int Version => 1;
@@ -46,6 +49,11 @@ internal sealed class BriefingIndex : IIndex
                 break;
             case BriefingEvent.Canceled e:
                 Book(e.Attendee, Booking.Canceled, BriefingNews.Canceled);
+                break;
+            case BriefingEvent.Released e:
+                batch.Run(
+                    "update briefing_people set booking = @Released where briefing = @id and attendee = @attendee",
+                    new { id, attendee = e.Attendee.Value, Released });
                 break;
             case BriefingEvent.Reached { Milestone: not Milestone.RegistrationCloses } e:
                 TellAll(e.Milestone == Milestone.DayBefore ? BriefingNews.DayBefore : BriefingNews.HourBefore, upTo: Booking.Confirmed);

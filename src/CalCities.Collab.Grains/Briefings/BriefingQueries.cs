@@ -61,6 +61,19 @@ public sealed class BriefingQueries
         return [.. rows.Select(row => new BriefingNotice(row.Position, new(row.Briefing), new(row.Attendee), (BriefingNews)row.News))];
     }
 
+    /// <summary>In briefings that have not ended: suspended members who are registered, and released ones who are reinstated.</summary>
+    public async Task<ImmutableArray<(BriefingId Briefing, MemberId Member)>> ToReleaseOrRestore(DateTimeOffset now)
+    {
+        var rows = await database.Read(connection => connection.QueryAsync<(string Briefing, string Member)>(
+            """
+            select p.briefing, p.attendee
+            from briefings b join briefing_people p on p.briefing = b.id join members_list m on m.member = p.attendee
+            where b.ends > @now and b.called_off = 0
+                and ((m.suspended = 1 and p.booking <= @waiting) or (m.suspended = 0 and p.booking = @released))
+            """, new { now = now.ToUnixTimeMilliseconds(), waiting = (int)Booking.Waiting, released = BriefingIndex.Released }));
+        return [.. rows.Select(row => (new BriefingId(row.Briefing), new MemberId(row.Member)))];
+    }
+
     private async Task<BriefingList> List(string where, string key)
     {
         var rows = await database.Read(connection => connection.QueryAsync<(string Id, string Title, long Starts, long Ends, int Off)>(

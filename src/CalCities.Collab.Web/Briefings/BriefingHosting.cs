@@ -27,6 +27,7 @@ internal static class BriefingHosting
     {
         builder.Services.AddSingleton<GuestPasses>().AddSingleton<Reception>().AddSingleton<BriefingMails>().AddSingleton<BriefingRooms>();
         builder.Services.AddSingleton<BriefingPost>().AddHostedService(services => services.GetRequiredService<BriefingPost>());
+        builder.Services.AddSingleton<LinkLimits>().AddHostedService<SuspendedPlaces>();
         builder.Services.AddSingleton<PassPresence>().AddHostedService(services => services.GetRequiredService<PassPresence>());
     }
 
@@ -42,7 +43,7 @@ internal static class BriefingHosting
     private static async Task<IResult> TakePass(
         HttpContext http, string id, string secret, string? to, GuestPasses passes, Reception reception)
     {
-        if (passes.Read(new(id), secret) is not { } pass || !await reception.Admits(pass.Attendee, pass.Email))
+        if (passes.Read(new(id), secret) is not { } pass || !await reception.Admits(pass))
             return Results.LocalRedirect($"/briefings/{Uri.EscapeDataString(id)}?to=ask-again");
         http.Response.Cookies.Append(GuestPasses.Cookie, secret, GuestPasses.For(http.Request, new(id)));
         return Results.LocalRedirect($"/briefings/{id}{(to == "cancel" ? "?to=cancel" : "")}");

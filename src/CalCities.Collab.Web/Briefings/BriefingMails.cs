@@ -26,9 +26,9 @@ internal sealed class BriefingMails(
             Id = IdOf(notice.Attendee, notice.Position.ToString(CultureInfo.InvariantCulture)),
         };
 
-    /// <summary>Anyone can ask for it to any address, so an address gets one in ten minutes.</summary>
-    public static Mail WithLink(AttendeeId attendee, string to, BriefingPlan plan, Uri link, DateTimeOffset now) => new(
-        new(attendee.Value), Kind, to, $"Your link: {plan.Title}",
+    /// <summary>Asked for again within the same ten minutes, it is the same email.</summary>
+    public static Mail WithLink(Pass pass, BriefingPlan plan, Uri link, DateTimeOffset now) => new(
+        new(pass.Attendee.Value), MailKinds.BriefingLink, pass.Email, $"Your link: {plan.Title}",
         $"""
         Open this link to register for “{plan.Title}”, or to get back to your registration:
 
@@ -37,7 +37,7 @@ internal sealed class BriefingMails(
         The link is yours alone, so please don’t forward it. If you did not ask for it, ignore this email.
         """, now.AddDays(1))
     {
-        Id = IdOf(attendee, FormattableString.Invariant($"{plan.Title}/{now.ToUnixTimeSeconds() / 600}")),
+        Id = IdOf(pass.Attendee, FormattableString.Invariant($"{pass.Guest.Of}/{pass.Stamp}/{now.ToUnixTimeSeconds() / 600}")),
     };
 
     public async Task<Mail?> Write(MemberId member, string kind, string about)
@@ -47,12 +47,13 @@ internal sealed class BriefingMails(
         var briefing = await reception.LookSettled(id, reader);
         if (briefing.Of(reader) is not { } own || await reception.RecipientOf(own.Attendee) is not { } to)
             return null;
-        var (plan, phase) = (briefing.Plan!, briefing.PhaseAt(clock.GetUtcNow()));
+        var (plan, now) = (briefing.Plan!, clock.GetUtcNow());
+        var phase = briefing.CalledOffFor is null && Registering.IsTooLate(briefing, now) ? BriefingPhase.Over : briefing.PhaseAt(now);
         if (Told(news, phase, briefing, own) is not var (subject, lead))
             return null;
 
         var origin = links.Origin ?? throw new InvalidOperationException(MailLinks.Missing);
-        var link = origin + passes.Link(id, own.Attendee, to);
+        var link = origin + passes.Link(id, own.Attendee, to, await reception.StampOf(own.Attendee));
         var isAhead = phase < BriefingPhase.Over && own.Booking != Booking.Canceled;
         var text = $"""
             {lead}

@@ -19,7 +19,7 @@ public sealed partial class BriefingPage
 
     [Inject] private IOutbox Outbox { get; set; } = null!;
 
-    [Inject] private SignInLimits Limits { get; set; } = null!;
+    [Inject] private LinkLimits Limits { get; set; } = null!;
 
     [Inject] private IOptions<MailSettings> Mail { get; set; } = null!;
 
@@ -70,7 +70,7 @@ public sealed partial class BriefingPage
 
     private string TitleOf(Registration own)
     {
-        if (Phase == BriefingPhase.Over)
+        if (Phase == BriefingPhase.Over || (!own.HasPlace && Registering.IsTooLate(Briefing, Now)))
             return "This briefing is over";
         return own.HasPlace ? "You have a place" : FormattableString.Invariant($"You are number {Briefing.PlaceInLine(own)} in line");
     }
@@ -97,8 +97,22 @@ public sealed partial class BriefingPage
             Problem = BriefingRefusals.WhoAreYou.Sentence;   // another person's link was opened since this page was
         else if (IsChecked("cancel"))
             await Do(new BriefingCommand.Cancel(me), $"{Here}?done=canceled");
+        else if (FormChanged() is { } changed)
+            Problem = changed;
         else
             await Register(me);
+    }
+
+    /// <summary>What to say when the form names a partner or answers a question that staff have changed since it was opened.</summary>
+    private string? FormChanged()
+    {
+        var answers = Http.Request.Form.Keys.Except(Plan.Admission.Questions.Select(ParticularsFields.FieldOf), StringComparer.Ordinal)
+            .Where(name => name.StartsWith(ParticularsFields.FieldOf(""), StringComparison.Ordinal) && Typed(name) != "")
+            .Select(name => $" You had answered “{Typed(name)}”.").ToList();
+        var hasPartner = Typed("partner") == "" || Plan.Admission.Partners.Any(partner => partner.Name == Typed("partner"));
+        return hasPartner && answers.Count == 0
+            ? null
+            : $"Staff changed the partners or questions while this form was open. Check them and send it again.{string.Concat(answers)}";
     }
 
     private async Task Register(AttendeeId me)
@@ -112,8 +126,6 @@ public sealed partial class BriefingPage
     {
         if (EmailAddress.Read(Typed("email")) is not { } email)
             Problem = "Enter a whole email address, such as clerk@example.org.";
-        else if (!Limits.TryTake(email, Http.Connection.RemoteIpAddress))
-            Problem = "Too many requests. Wait a minute and try again.";
         else if (!Mail.Value.IsSet && !Demonstration.IsOn)
             Problem = $"This hub can’t send email yet. Please tell {Plan.Admission.Contact}.";
         else
@@ -122,15 +134,22 @@ public sealed partial class BriefingPage
 
     private async Task SendLink(AttendeeId attendee, string email)
     {
-        var link = Passes.Link(BriefingId, attendee, email);
+        var pass = new Pass(new(attendee.Value, BriefingId.Stream), email, await Reception.StampOf(attendee));
+        var link = Passes.Link(BriefingId, attendee, email, pass.Stamp);
         if (Demonstration.IsOn && !Mail.Value.IsSet)
         {
             (linkSent, shownLink) = ("This demonstration sends no email. Your link is below.", link);
             return;
         }
+        var mail = BriefingMails.WithLink(pass, Plan, Navigation.ToAbsoluteUri(link), Now);
+        if (Limits.Take(mail.Id!, email, Http.Connection.RemoteIpAddress) is { } refusal)
+        {
+            Problem = $"{refusal.Sentence} For help, ask {Plan.Admission.Contact}.";
+            return;
+        }
         // The answer is the same either way: anyone can ask, and is not to learn who is suspended.
-        if (await Reception.Admits(attendee, email))
-            await Outbox.Send(BriefingMails.WithLink(attendee, email, Plan, Navigation.ToAbsoluteUri(link), Now));
+        if (await Reception.Admits(pass))
+            await Outbox.Send(mail);
         linkSent = $"Check your email at {email} and open the link to continue. If that address is mistyped, correct it below.";
     }
 }

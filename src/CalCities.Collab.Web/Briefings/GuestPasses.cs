@@ -14,18 +14,18 @@ public sealed class GuestPasses(IDataProtectionProvider protection)
 
     private readonly IDataProtector protector = protection.CreateProtector("briefing-pass");
 
-    public string Secret(BriefingId briefing, AttendeeId attendee, string email) => protector.Protect($"{briefing} {attendee} {email}");
-
-    public string Link(BriefingId briefing, AttendeeId attendee, string email) =>
-        $"/briefings/{briefing}/pass/{Secret(briefing, attendee, email)}";
+    /// <summary>Stamp: a member's <see cref="Accounts.IAccessGrain.LinkStamp"/>; a guest has none.</summary>
+    public string Link(BriefingId briefing, AttendeeId attendee, string email, string stamp = "") =>
+        $"/briefings/{briefing}/pass/{protector.Protect($"{briefing} {attendee} {email} {stamp}".TrimEnd())}";
 
     /// <summary>Null for what this hub never wrote, or wrote for another briefing.</summary>
     public Pass? Read(BriefingId briefing, string? secret)
     {
         try
         {
-            return secret is not null && protector.Unprotect(secret).Split(' ') is [var of, var attendee, var email] && of == briefing.Value
-                ? new(new(attendee, briefing.Stream), email)
+            var parts = secret is null ? [] : protector.Unprotect(secret).Split(' ');
+            return parts is [var of, var attendee, var email, ..] && of == briefing.Value
+                ? new(new(attendee, briefing.Stream), email, parts.ElementAtOrDefault(3) ?? "")
                 : null;
         }
         catch (CryptographicException)
@@ -38,7 +38,7 @@ public sealed class GuestPasses(IDataProtectionProvider protection)
         new() { Path = $"/briefings/{briefing}", HttpOnly = true, Secure = request.IsHttps, SameSite = SameSiteMode.Lax };
 }
 
-public sealed record Pass(Actor.Guest Guest, string Email)
+public sealed record Pass(Actor.Guest Guest, string Email, string Stamp)
 {
     public AttendeeId Attendee => new(Guest.Id);
 }

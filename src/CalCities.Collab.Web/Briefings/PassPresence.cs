@@ -5,11 +5,12 @@ namespace CalCities.Collab.Briefings;
 /// <summary>What <see cref="Presence"/> is to sessions, for rooms that are open by a member's pass. A guest's never ends.</summary>
 internal sealed class PassPresence(Reception reception, TimeProvider clock, ILogger<Presence> logger) : IHostedService, IDisposable
 {
-    /// <summary>In the place of a session, its callers show the address that their pass went to.</summary>
-    private readonly Presence presence = new(caller => reception.Admits(new(caller.Member.Value), caller.Pass!), clock, logger);
+    /// <summary>In the place of a session, its callers show the address and the stamp of their pass.</summary>
+    private readonly Presence presence = new(
+        caller => reception.Admits(new(caller.Member.Value), caller.Pass!.Split(' ')[0], caller.Pass.Split(' ')[1]), clock, logger);
 
     public IDisposable? Watch(Pass pass, Action ended) =>
-        pass.Attendee.IsGuest() ? null : presence.Watch(new(new(pass.Attendee.Value), pass.Email), ended);
+        pass.Attendee.IsGuest() ? null : presence.Watch(new(new(pass.Attendee.Value), $"{pass.Email} {pass.Stamp}"), ended);
 
     public Task StartAsync(CancellationToken cancellationToken) => presence.StartAsync(cancellationToken);
 

@@ -73,7 +73,7 @@ public sealed partial class PlanBriefingPage
         var choices = edited is null
             ? Slug.Choices(plan.Title, Typed("form-id")).Select(slug => FormattableString.Invariant($"{day:o}-{slug}"))
             : [Asked("id")];
-        var announce = new BriefingCommand.Announce(plan, Number(Typed("revision")) ?? 0);
+        var announce = new BriefingCommand.Announce(plan, Number(Typed("revision")) ?? 0) { Renames = await RenamesFor(plan) };
         Refusal[] taken = [BriefingRefusals.ChangedMeanwhile, BriefingRefusals.IsCalledOff];
         if (await NewAddress.Take(choices, taken, free => Send(new BriefingId(free), announce)) is { } id)
             Navigation.NavigateTo($"/admin/briefings/{id}?done=saved");

@@ -13,14 +13,21 @@ public sealed class Reception(
     public async Task<Actor?> WhoIs(HttpContext http, BriefingId briefing)
     {
         var viewer = await Presence.ViewerOf(grains, http.User);
-        if (PassOf(http, briefing) is { } pass && pass.Attendee.Value != viewer?.Member.Value && await Admits(pass.Attendee, pass.Email))
+        if (PassOf(http, briefing) is { } pass && pass.Attendee.Value != viewer?.Member.Value && await Admits(pass))
             return pass.Guest;
         return viewer is null ? null : new Actor.Person(viewer.Member, viewer.Standing);
     }
 
-    /// <summary>Whether a pass to this address counts now: a member's only while they have standing and the address is theirs.</summary>
-    public async Task<bool> Admits(AttendeeId attendee, string email) =>
-        attendee.IsGuest() || string.Equals(await RecipientOf(attendee), email, StringComparison.OrdinalIgnoreCase);
+    /// <summary>Whether a pass counts now.</summary>
+    public Task<bool> Admits(Pass pass) => Admits(pass.Attendee, pass.Email, pass.Stamp);
+
+    /// <summary>A member's counts while they have standing, the address is theirs, and nobody has ended all their sessions since.</summary>
+    public async Task<bool> Admits(AttendeeId attendee, string email, string stamp) => attendee.IsGuest()
+        || (string.Equals(await RecipientOf(attendee), email, StringComparison.OrdinalIgnoreCase) && stamp == await StampOf(attendee));
+
+    /// <summary>What a pass that is written now must carry.</summary>
+    public Task<string> StampOf(AttendeeId attendee) =>
+        attendee.IsGuest() ? Task.FromResult("") : grains.GetGrain<IAccessGrain>(attendee.Value).LinkStamp();
 
     /// <summary>As the browser shows it, whether or not it still counts.</summary>
     public Pass? PassOf(HttpContext http, BriefingId briefing) => passes.Read(briefing, http.Request.Cookies[GuestPasses.Cookie]);

@@ -10,7 +10,7 @@ using MimeKit;
 namespace CalCities.Collab.Briefings;
 
 /// <summary>Guests and members with nothing but their email, at a briefing with one place.</summary>
-public sealed class BriefingPagesTests(BriefingPagesTests.MailingLeague league) : IClassFixture<BriefingPagesTests.MailingLeague>
+public sealed partial class BriefingPagesTests(BriefingPagesTests.MailingLeague league) : IClassFixture<BriefingPagesTests.MailingLeague>
 {
     private static readonly int Year = TimeProvider.System.GetUtcNow().Year + 2;
 
@@ -72,7 +72,8 @@ public sealed class BriefingPagesTests(BriefingPagesTests.MailingLeague league) 
     [InlineData("treasurer", "suspended", true)]
     [InlineData("assessor", "suspended", false)]
     [InlineData("engineer", "readdressed", false)]
-    public async Task A_members_link_opens_nothing_once_they_are_suspended_or_have_another_address(string office, string how, bool toGuests)
+    [InlineData("auditor", "signed out", false)]
+    public async Task A_members_link_opens_nothing_once_they_are_shut_out(string office, string how, bool toGuests)
     {
         var link = await LinkOfMember(office, toGuests);
         using var browser = await league.Host.Browser(null);
@@ -99,6 +100,7 @@ public sealed class BriefingPagesTests(BriefingPagesTests.MailingLeague league) 
     [Theory]
     [InlineData("planner", "suspended")]
     [InlineData("librarian", "readdressed")]
+    [InlineData("surveyor", "signed out")]
     public async Task A_room_that_is_open_by_a_members_link_closes_when_the_link_ends(string office, string how)
     {
         using var browser = await league.Host.Browser(null);
@@ -125,10 +127,11 @@ public sealed class BriefingPagesTests(BriefingPagesTests.MailingLeague league) 
         Assert.NotNull(await mails.Write(new("attorney"), BriefingMails.Kind, $"{id} {BriefingNews.Moved}"));
 
         await ShutOut("attorney", "suspended");
+        await Until(briefing => briefing.Confirmed == 0);
         using var browser = await league.Host.Browser(null);
         var answer = await browser.Press(await browser.Read(Page), "Email me my link", ("email", address));
         using var later = await Register("clerk");
-        await MailTo("clerk", "Waiting list");
+        await MailTo("clerk", "Registered");
 
         var sent = league.Mails.GetFiles("*.eml").Select(file => MimeMessage.Load(file.FullName)).Where(mail => $"{mail.To}" == address);
         Assert.Equal(["Registered: Packaging"], sent.Select(mail => mail.Subject));
@@ -163,9 +166,15 @@ public sealed class BriefingPagesTests(BriefingPagesTests.MailingLeague league) 
         return LinkIn(await MailTo(office, "Registered"));
     }
 
-    private Task ShutOut(string office, string how) => how == "suspended"
-        ? league.ByStaff(new MemberId(office), new MemberCommand.Suspend("Left office."))
-        : league.Host.Services.GetRequiredService<IAccountBook>().Keep([(new(office), $"corrected@{id}.example")]);
+    private async Task ShutOut(string office, string how)
+    {
+        if (how == "suspended")
+            await league.ByStaff(new MemberId(office), new MemberCommand.Suspend("Left office."));
+        else if (how == "readdressed")
+            await league.Host.Services.GetRequiredService<IAccountBook>().Keep([(new(office), $"corrected@{id}.example")]);
+        else
+            (await league.Staff.Submit("/me", "/admin/accounts/end-sessions", ("member", office))).Dispose();
+    }
 
     private async Task<HttpClient> Register(string office)
     {
