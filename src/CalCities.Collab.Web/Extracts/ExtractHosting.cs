@@ -35,7 +35,7 @@ internal sealed class ExtractOptions
 internal static class ExtractHosting
 {
     /// <summary>A night's snapshot has some 1 GB, the whole session with the codes 1.1 GB.</summary>
-    private const long MaxUpload = 4L * 1024 * 1024 * 1024;
+    public const long MaxUpload = 4L * 1024 * 1024 * 1024;
 
     /// <summary>A form's token has some 200 letters.</summary>
     private const int MaxToken = 4 * 1024;

@@ -62,6 +62,7 @@ public static class Pages
         // Pages' [Authorize] is for the router inside a circuit; who may ask for which address, the rights table says.
         app.UseAuthorization();
         app.Use(app.Services.GetRequiredService<RightsGate>().Pass);
+        app.Use(FormLimits.Pass);
         app.UseAntiforgery();
         CircuitCompression.Use(app);
         app.MapStaticAssets();
@@ -79,6 +80,7 @@ public static class Pages
         if ((!looks || response.StatusCode != StatusCodes.Status404NotFound) && http.Features.Get<IStatusCodePagesFeature>() is { } pages)
             pages.Enabled = false;
         if (http.Features.Get<IAntiforgeryValidationFeature>() is { IsValid: false } && response is { HasStarted: false, StatusCode: StatusCodes.Status400BadRequest })
-            await response.WriteAsync("This form was open for too long, so the hub did not take it. Go back, reload the page and send it again.");
+            await FormLimits.Refuse(http, response.StatusCode,
+                "This form was open for too long, so the hub did not take it. Go back, reload the page and send it again.");
     }
 }

@@ -48,7 +48,7 @@ internal sealed class WaitingPage(Outage outage, ILogger<WaitingPage> logger)
         }
     }
 
-    private static bool WantsPage(HttpRequest request) =>
+    public static bool WantsPage(HttpRequest request) =>
         request.Headers.Accept.Any(accept => accept?.Contains("text/html", StringComparison.OrdinalIgnoreCase) == true)
         && !request.Path.StartsWithSegments("/health", StringComparison.OrdinalIgnoreCase);
 
@@ -64,31 +64,6 @@ internal sealed class WaitingPage(Outage outage, ILogger<WaitingPage> logger)
             : Page(FormWaits), http.RequestAborted);
     }
 
-    private static string Page(string whatNext) => $$"""
-        <!DOCTYPE html>
-        <html lang="en">
-        <head>
-          <meta charset="utf-8">
-          <meta name="viewport" content="width=device-width, initial-scale=1">
-          <meta name="color-scheme" content="light dark">
-          <link rel="icon" href="data:,">
-          <title>The hub is waiting · CalCities Collab</title>
-          <style>
-            body { margin: 0; font: 1.0625rem/1.5 system-ui, sans-serif; }
-            header { padding: 16px; background: #10304f; color: #fff; font-weight: 700; }
-            main { max-width: 58ch; margin: 32px auto; padding: 0 16px; }
-            h1 { font-size: 1.75rem; line-height: 1.2; }
-            a { display: inline-block; padding-block: 10px; }
-          </style>
-        </head>
-        <body>
-          <header>CalCities Collab</header>
-          <main>
-            <h1>The hub can’t reach its records right now</h1>
-            <p>Every post and vote that it has confirmed is safe.</p>
-            {{whatNext}}
-          </main>
-        </body>
-        </html>
-        """;
+    private static string Page(string whatNext) => BarePage.Of("The hub is waiting", "The hub can’t reach its records right now",
+        $"<p>Every post and vote that it has confirmed is safe.</p>\n{whatNext}");
 }

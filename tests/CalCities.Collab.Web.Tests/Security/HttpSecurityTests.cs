@@ -56,7 +56,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
 
         var scripts = Script().Matches(await page.Text()).Select(match => match.Value).ToArray();
         Assert.All(scripts, script => Assert.True(script.Contains("importmap", StringComparison.Ordinal) || script.Contains("src=", StringComparison.Ordinal), script));
-        Assert.Equal(5, scripts.Length);
+        Assert.Equal(6, scripts.Length);
     }
 
     [Fact]
@@ -161,9 +161,8 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
         using var content = new FormUrlEncodedContent([new("persona", "eq-chair")]);
         using var answer = await browser.PostAsync(new Uri(action, UriKind.Relative), content, TestContext.Current.CancellationToken);
 
-        Assert.Equal(
-            (HttpStatusCode.BadRequest, "This form was open for too long, so the hub did not take it. Go back, reload the page and send it again."),
-            (answer.StatusCode, await answer.Text()));
+        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
+        Assert.Contains("<p>This form was open for too long, so the hub did not take it.", await answer.Text(), StringComparison.Ordinal);
         Assert.False(answer.Headers.Contains("Set-Cookie"));
     }
 
