@@ -55,6 +55,12 @@ public static class SearchText
     public static bool Holds(string text, string[] words)
     {
         var compared = Of(text);
-        return words.All(word => compared.Contains(word, StringComparison.Ordinal));
+        return words.All(word => compared.Contains(Fragment(word), StringComparison.Ordinal));
     }
+
+    /// <summary>
+    /// What a compared text must contain for a typed word: the start of one of its words, so "Eve" finds Evelyn and not "Never". Chinese,
+    /// Japanese and Korean names are written without spaces, and are found by any part.
+    /// </summary>
+    public static string Fragment(string word) => char.GetUnicodeCategory(word[0]) == UnicodeCategory.OtherLetter ? word : $" {word}";
 }

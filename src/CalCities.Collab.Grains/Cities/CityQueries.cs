@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using Dapper;
 
@@ -37,6 +38,6 @@ public sealed class CityQueries
         return rows.Select(row => new CityRow(new(row.City), row.Name, row.County, new(row.Division), row.IsMember == 1, (int)row.Council)
         {
             IsCouncilAssumed = row.Assumed == 1,
-        }).ToImmutableArray();
+        }).OrderBy(city => city.Name, SearchText.Alphabetical).ToImmutableArray();
     }, cancel);
 }

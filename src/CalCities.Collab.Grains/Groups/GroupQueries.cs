@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using Dapper;
@@ -58,7 +59,7 @@ public sealed class GroupQueries
             from groups_list g where ended = 0 or @ended = 1 order by kind, name
             """, new { ended = withEnded ? 1 : 0 });
         return rows.Select(row => new GroupRow(new(row.Slug), row.Name, (GroupKind)row.Kind, row.Scope, (int)row.Seats) { Power = (GroupPower)row.Power, HasEnded = row.Ended == 1 })
-            .ToImmutableArray();
+            .OrderBy(group => group.Kind).ThenBy(group => group.Name, SearchText.Alphabetical).ToImmutableArray();
     });
 
     /// <summary>A group's roster: chair, vice chair, then by city.</summary>
@@ -70,10 +71,9 @@ public sealed class GroupQueries
                 m.city_slug as Home
             from seats_list s join members_list m on m.member = s.member
             where s.group_slug = @slug
-            order by case s.role when 1 then 0 when 2 then 1 else 2 end, m.city, m.office, s.member
             """, new { slug = group.Value });
-        return rows.Select(row => RowOf(row, new Held((Role)row.Role, row.Appointer is null ? null : new Appointer(row.Appointer), row.AlternateFor is null ? null : new MemberId(row.AlternateFor))))
-            .ToImmutableArray();
+        return InOrder(rows.Select(row => RowOf(row, new Held((Role)row.Role, row.Appointer is null ? null : new Appointer(row.Appointer),
+            row.AlternateFor is null ? null : new MemberId(row.AlternateFor)))));
     });
 
     /// <summary>Who leads the Board, and with it the General Assembly.</summary>
@@ -94,12 +94,15 @@ public sealed class GroupQueries
                 .Select(row => RowOf(row, seats[row.Member])));
         }
 
-        return
-        [
-            .. found.OrderBy(row => row.Role switch { Role.Chair => 0, Role.ViceChair => 1, _ => 2 }).ThenBy(row => row.City, StringComparer.Ordinal)
-                .ThenBy(row => row.Office, StringComparer.Ordinal).ThenBy(row => row.Member.Value, StringComparer.Ordinal),
-        ];
+        return InOrder(found);
     }
+
+    private static ImmutableArray<RosterRow> InOrder(IEnumerable<RosterRow> rows) =>
+    [
+        .. rows.OrderBy(row => row.Role switch { Role.Chair => 0, Role.ViceChair => 1, _ => 2 })
+            .ThenBy(row => row.City, SearchText.Alphabetical).ThenBy(row => row.Office, SearchText.Alphabetical)
+            .ThenBy(row => row.Member.Value, StringComparer.Ordinal),
+    ];
 
     /// <summary>The seats of some people in groups that have not ended, by the group's name; of the first 500 of them.</summary>
     public async Task<ImmutableArray<SeatRow>> SeatsOf(IReadOnlyCollection<MemberId> members, CancellationToken cancel = default)

@@ -35,15 +35,16 @@ public sealed class MemberQueries
     {
         var parameters = new DynamicParameters(new { limit = MaxRows, suspended = withSuspended ? 1 : 0 });
         var fits = LikePattern.EveryWord("words", TypedName.Sought(text), parameters);
-        return Rows(await connection.QueryAsync<Row>(new CommandDefinition(
+        var found = Rows(await connection.QueryAsync<Row>(new CommandDefinition(
             $"{Select} where (suspended = 0 or @suspended = 1) and {fits} order by city, office, name, member limit @limit",
             parameters, cancellationToken: cancel)));
+        return ByOffice(found).OrderBy(row => row.City, SearchText.Alphabetical).ToImmutableArray();
     }, cancel);
 
     /// <summary>A city's officials, by office.</summary>
     public Task<ImmutableArray<MemberRow>> Of(CityId city, CancellationToken cancel = default) => database.Read(async connection =>
-        Rows(await connection.QueryAsync<Row>(new CommandDefinition(
-            $"{Select} where city_slug = @city order by office, name, member", new { city = city.Value }, cancellationToken: cancel))), cancel);
+        ByOffice(Rows(await connection.QueryAsync<Row>(new CommandDefinition(
+            $"{Select} where city_slug = @city order by member", new { city = city.Value }, cancellationToken: cancel)))), cancel);
 
     /// <summary>Those of these people who have an account.</summary>
     public Task<ImmutableDictionary<MemberId, MemberRow>> Named(IReadOnlyCollection<MemberId> members, CancellationToken cancel = default) => database.Read(async connection =>
@@ -66,6 +67,9 @@ public sealed class MemberQueries
 
     private static ImmutableArray<MemberRow> Rows(IEnumerable<Row> rows) =>
         [.. rows.Select(row => new MemberRow(new(row.Member), row.Name, row.Office, row.City, (Duty)row.Duty, row.Body, row.Suspended == 1) { Home = row.Home is { } home ? new(home) : null })];
+
+    private static ImmutableArray<MemberRow> ByOffice(ImmutableArray<MemberRow> rows) =>
+        [.. rows.OrderBy(row => row.Office, SearchText.Alphabetical).ThenBy(row => row.Name, SearchText.Alphabetical)];
 
     private sealed class Row
     {

@@ -23,7 +23,8 @@ internal sealed class AlertAudience(GroupQueries groups, CityQueries cities, Mem
         var seated = (await Task.WhenAll(chosen.Select(groups.Roster))).SelectMany(roster => roster).Where(row => row.Role is not Role.Guest and not Role.Clerk).Select(row => row.Member).ToHashSet();
         return
         (
-            [.. chosen.Select(group => names.GetValueOrDefault(group, group.Value)).Concat(single.Select(city => all[city].Name)).Order(StringComparer.Ordinal)],
+            [.. chosen.Select(group => names.GetValueOrDefault(group, group.Value)).Concat(single.Select(city => all[city].Name))
+                .Order(Kernel.SearchText.Alphabetical)],
             [.. from member in (await members.Everyone()).Values.OrderBy(row => row.Member.Value, StringComparer.Ordinal)
                 let home = member.Home is { } city ? all.GetValueOrDefault(city) : null
                 where !member.IsSuspended && member.Duty is Duty.None or Duty.CityClerk

@@ -1,10 +1,12 @@
+using CalCities.Collab.Kernel;
+
 namespace CalCities.Collab.Desks;
 
 /// <summary>A column of a desk's table. Its text is what is shown, searched and exported.</summary>
 public sealed record DeskColumn<T>(string Title, Func<T, string?> Text)
 {
     /// <summary>Where the text's own order is not the right one: dates, numbers.</summary>
-    public Func<T, object> SortBy { get; init; } = row => Text(row)?.ToUpperInvariant() ?? "";
+    public Func<T, object> SortBy { get; init; } = row => SearchText.Of(Text(row));
 
     public Func<T, string?>? Link { get; init; }
 

@@ -13,11 +13,14 @@ public sealed record DeskPlace(string Filter = "", string Sort = "", bool IsDesc
     public static DeskPlace Start { get; } = new();
 
     /// <summary>Those that differ from the start.</summary>
-    public IEnumerable<KeyValuePair<string, string?>> Fields() => new KeyValuePair<string, string?>[]
-    {
+    public IEnumerable<KeyValuePair<string, string?>> Fields() => AllFields().Where(part => part.Value is not "");
+
+    /// <summary>Empty where they are as at the start.</summary>
+    public KeyValuePair<string, string?>[] AllFields() =>
+    [
         new("q", Filter), new("sort", Sort), new("descending", IsDescending ? "true" : ""),
         new("page", Page > 1 ? Page.ToString(CultureInfo.InvariantCulture) : ""), new("shown", Shown),
-    }.Where(part => part.Value is not "");
+    ];
 
     public string At(string address) => QueryHelpers.AddQueryString(address, Fields());
 

@@ -11,7 +11,7 @@ internal sealed record RosterPart(Appointer? By, string Title, string? Kind, Imm
     {
         var appointers = allotments.Keys.Select(key => new Appointer(key)).Concat(rows.Select(row => row.By).OfType<Appointer>()).Distinct().ToArray();
         var parts = appointers.Where(by => !by.IsCity)
-            .OrderBy(by => Order(by, groups)).ThenBy(by => GroupWords.Of(by, groups), StringComparer.Ordinal)
+            .OrderBy(by => Order(by, groups)).ThenBy(by => GroupWords.Of(by, groups), Kernel.SearchText.Alphabetical)
             .Select(by =>
             {
                 var own = rows.Where(row => row.By == by).ToArray();

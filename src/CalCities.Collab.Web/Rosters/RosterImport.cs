@@ -90,7 +90,8 @@ internal sealed class RosterImport(
         var bySeat = seats.ToLookup(seat => seat.Member);
         return
         [
-            .. from person in people.Values.OrderBy(one => one.City, StringComparer.Ordinal).ThenBy(one => one.Office, StringComparer.Ordinal).ThenBy(one => one.Member.Value, StringComparer.Ordinal)
+            .. from person in people.Values.OrderBy(one => one.City, SearchText.Alphabetical)
+                   .ThenBy(one => one.Office, SearchText.Alphabetical).ThenBy(one => one.Member.Value, StringComparer.Ordinal)
                from seat in bySeat[person.Member].DefaultIfEmpty()
                select RowOf(person, emails, seat.Group?.Group, seat.Held, seat.Term),
         ];

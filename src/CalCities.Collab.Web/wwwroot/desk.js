@@ -4,3 +4,17 @@ export async function save(name, stream) {
     Object.assign(document.createElement('a'), { href, download: name }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
+
+// Puts a desk's filter, order and page into the address, without a new step for the Back button.
+export function remember(fields) {
+    const address = new URL(location.href);
+    for (const [name, value] of fields) {
+        address.searchParams.delete(name);
+        if (value) address.searchParams.append(name, value);
+    }
+    try {
+        history.replaceState(history.state, '', address);
+    } catch {
+        // Safari refuses after a hundred changes in a short time; the next change writes all fields again.
+    }
+}

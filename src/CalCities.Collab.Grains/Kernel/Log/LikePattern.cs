@@ -12,7 +12,7 @@ internal static class LikePattern
         if (words.Length == 0)
             return string.IsNullOrWhiteSpace(typed) ? "1 = 1" : "1 = 0";
         foreach (var (i, word) in words.Index())
-            parameters.Add($"word{i}", $"%{word}%");
+            parameters.Add($"word{i}", $"%{SearchText.Fragment(word)}%");
         return string.Join(" and ", words.Select((_, i) => $"{column} like @word{i}"));
     }
 
