@@ -1,19 +1,17 @@
-using System.Collections.Frozen;
 using System.Collections.Immutable;
-using CalCities.Collab.Kernel;
-using CalCities.Collab.SignIn;
 
 namespace CalCities.Collab.Rosters;
 
 /// <summary>What a column can hold: its name in an export and on pages, what it means, and other headings for it.</summary>
-internal sealed record RosterColumn(string Kind, string Label, string Meaning, string Example, params string[] Headings);
+internal sealed record RosterColumn(string Kind, string Label, string Meaning, string Example, params string[] Headings)
+{
+    /// <summary>A heading with one of these words means it too, where no other column does.</summary>
+    public string[] Hints { get; init; } = [];
+}
 
-/// <summary>Tells what a file's columns hold.</summary>
+/// <summary>The columns of a roster.</summary>
 internal static class RosterColumns
 {
-    /// <summary>Rows enough to tell a column by its cells.</summary>
-    private const int Sample = 50;
-
     public static readonly ImmutableArray<RosterColumn> All =
     [
         new("email", "Email", "The address with which the person signs in. Needed for someone new.", "mayor@city.example",
@@ -38,36 +36,7 @@ internal static class RosterColumns
         new("member", "Account", "The account’s id, as an export has it. With it, a row can change the email address.", "", "account id"),
     ];
 
-    private static readonly FrozenDictionary<string, string> ByHeading = (
-        from column in All
-        from key in column.Headings.Concat([column.Kind, column.Label]).Select(TypedName.Key).Distinct(StringComparer.Ordinal)
-        select KeyValuePair.Create(key, column.Kind)).ToFrozenDictionary(StringComparer.Ordinal);
+    public static readonly ListColumns Known = new("", All);
 
-    /// <summary>Empty for a heading that names none of them. What follows in brackets doesn't count: "Email (work)".</summary>
-    public static string KindOf(string heading) => ByHeading.GetValueOrDefault(TypedName.Key(heading.Split('(')[0]), "");
-
-    public static bool IsKind(string kind) => kind.Length == 0 || All.Any(column => column.Kind == kind);
-
-    /// <summary>What each column holds, by its heading and, where a heading can mean two things or is unknown, by its cells.</summary>
-    public static ImmutableArray<string> Guess(RosterSheet sheet)
-    {
-        string[] kinds = [.. sheet.Headings.Select(KindOf)];
-        for (var column = 0; column < kinds.Length; column++)
-            kinds[column] = ByCells(kinds, column, [.. sheet.CellsOf(column).Take(Sample)]);
-        return [.. kinds];
-
-        string ByCells(string[] known, int column, string[] cells)
-        {
-            bool Lacks(string kind) => Array.IndexOf(known, kind) < 0;
-            bool Most(Func<string, bool> are) => cells.Count(are) > cells.Length / 2;
-            var isPosition = TypedName.Key(sheet.Headings[column]) == "position";
-            return known[column] switch
-            {
-                "" when Lacks("email") && Most(cell => EmailAddress.Pasted(cell) is not null) => "email",
-                "member" when Lacks("name") && Most(cell => cell.Contains(' ', StringComparison.Ordinal)) => "name",
-                "role" when isPosition && Lacks("office") && Most(cell => RosterWords.RoleOf(cell) is null) => "office",
-                var kind => kind,
-            };
-        }
-    }
+    public static RosterColumn Named(string kind) => All.Single(column => column.Kind == kind);
 }

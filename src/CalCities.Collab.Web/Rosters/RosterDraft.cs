@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using CalCities.Collab.Briefings;
 using CalCities.Collab.Desks;
 using Microsoft.AspNetCore.WebUtilities;
 
@@ -12,16 +13,44 @@ public sealed record RosterDraft(string File, bool Whole = false, string? Answer
     /// <summary>Where at the desk it was begun, which its forms carry beside its fields.</summary>
     public DeskPlace Place { get; init; } = DeskPlace.Start;
 
+    /// <summary>The briefing for which its people are registered; null for a roster.</summary>
+    public string? Briefing { get; init; }
+
+    /// <summary>The briefing's partner who sent the list; empty for none.</summary>
+    public string Partner { get; init; } = "";
+
+    /// <summary>The sheet that a form answers for, where several can be read at once. It is no part of the address.</summary>
+    public string Sheet { get; init; } = "";
+
     public IEnumerable<KeyValuePair<string, string?>> Fields => new KeyValuePair<string, string?>[]
     {
         new("file", File), new("whole", Whole ? "true" : null), new("answers", Answers), new("form", IsForm ? "true" : null),
-    }.Where(part => part.Value is not null);
+        new("briefing", Briefing), new("partner", Partner), new("sheet", Sheet),
+    }.Where(part => !string.IsNullOrEmpty(part.Value));
 
-    public string Address => QueryHelpers.AddQueryString("/admin/rosters", Fields);
+    public string Address => QueryHelpers.AddQueryString(
+        Briefing is null ? "/admin/rosters" : $"/admin/briefings/{Uri.EscapeDataString(Briefing)}/list",
+        (this with { Briefing = null, Sheet = "" }).Fields);
+
+    /// <summary>The columns that its kind of list can have.</summary>
+    internal ListColumns Known => Briefing is null ? RosterColumns.Known : PartnerListColumns.Known;
+
+    /// <summary>An element's id, which differs between the sheets on one page.</summary>
+    internal string IdOf(string part) => Sheet is "" ? part : $"{part}-{Uri.EscapeDataString(Sheet)}";
 
     /// <summary>From the fields of a query or a form; what is missing is empty.</summary>
     internal static RosterDraft Of(Func<string, string> sent) =>
-        new(sent("file"), sent("whole") is not "", sent("answers") is { Length: > 0 } answers ? answers : null, sent("form") is not "");
+        new(sent("file"), sent("whole") is not "", sent("answers") is { Length: > 0 } answers ? answers : null, sent("form") is not "")
+        {
+            Briefing = sent("briefing") is { Length: > 0 } briefing ? briefing : null,
+            Partner = sent("partner"),
+            Sheet = sent("sheet"),
+        };
+
+    /// <summary>Those that were given with this <see cref="Sheet"/>.</summary>
+    internal static Dictionary<string, string> AnswersFor(string sheet, IReadOnlyDictionary<string, string> answers) => answers
+        .Where(answer => answer.Key.StartsWith(PrefixOf(sheet), StringComparison.Ordinal))
+        .ToDictionary(answer => answer.Key[PrefixOf(sheet).Length..], answer => answer.Value, StringComparer.Ordinal);
 
     internal async Task<ImmutableSortedDictionary<string, string>> AnswersIn(RosterQueries texts, CancellationToken cancel)
     {
@@ -42,8 +71,11 @@ public sealed record RosterDraft(string File, bool Whole = false, string? Answer
     internal async Task<RosterDraft> With(IReadOnlyList<KeyValuePair<string, string>> given, RosterQueries texts, CancellationToken cancel)
     {
         var answers = await AnswersIn(texts, cancel);
-        if (given.Any(answer => answer.Key == RosterPreviews.SheetKey))
+        if (given.Any(answer => answer.Key == ListReader.SheetKey))
             answers = answers.Clear();
-        return this with { Answers = await texts.Keep(JsonSerializer.Serialize(answers.SetItems(given)), cancel) };
+        answers = answers.SetItems(given.Select(answer => KeyValuePair.Create(PrefixOf(Sheet) + answer.Key, answer.Value)));
+        return this with { Answers = await texts.Keep(JsonSerializer.Serialize(answers), cancel) };
     }
+
+    private static string PrefixOf(string sheet) => sheet is "" ? "" : $"{sheet}/";
 }

@@ -88,10 +88,11 @@ public static class RosterEndpoints
 
     private static async Task<IResult> MatchColumns(IFormCollection form, RosterQueries texts, IGrainFactory grains, CancellationToken cancel)
     {
-        var kinds = string.Join(',', form["column"].Take(Sheets.MaxColumns).Select(kind => RosterColumns.IsKind(kind ?? "") ? kind : ""));
+        var draft = DraftOf(form);
+        var kinds = string.Join(',', form["column"].Take(Sheets.MaxColumns).Select(kind => draft.Known.IsKind(kind ?? "") ? kind : ""));
         if (form["headings"].ToString() is { Length: 64 } key && key.All(char.IsAsciiHexDigitLower))
             await grains.GetGrain<IRosterColumnsGrain>(key).Remember(kinds);
-        return Results.LocalRedirect((await DraftOf(form).With([new(RosterPreviews.ColumnsKey, kinds)], texts, cancel)).Address);
+        return Results.LocalRedirect((await draft.With([new(ListReader.ColumnsKey, kinds)], texts, cancel)).Address);
     }
 
     private static async Task<IResult> Apply(HttpContext http, IFormCollection form, RosterImport import)

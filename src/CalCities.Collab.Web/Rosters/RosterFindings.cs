@@ -52,7 +52,9 @@ internal sealed class RosterFindings(IReadOnlyDictionary<string, string> answers
 
     public bool IsFull => Open >= MaxOpen;
 
-    public IEnumerable<RosterProblem> Problems => problems.OrderBy(problem => problem.Line).Take(MaxOpen);
+    public IEnumerable<RosterProblem> Problems => AllProblems.Take(MaxOpen);
+
+    public IEnumerable<RosterProblem> AllProblems => problems.OrderBy(problem => problem.Line);
 
     public IEnumerable<RosterQuestion> Questions => questions.Values;
 

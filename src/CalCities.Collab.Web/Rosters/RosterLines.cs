@@ -37,8 +37,13 @@ internal sealed class RosterLines(RosterSheet sheet, ImmutableArray<string> kind
     /// <summary>More than an address with its name.</summary>
     private const int MaxCell = 400;
 
+    private const string Take = "take", Skip = "skip";
+
     private const string OpenQuote =
         "This line can't be read: it has a quote that is not closed. Put the field between quotes, and write a quote within it twice.";
+
+    private static readonly RosterQuestion Hidden = new("hidden", "The workbook hides these rows. Should they be read?",
+        [new(Skip, "Skip hidden rows"), new(Take, "Read them too")]);
 
     public ImmutableArray<RosterLine> Read()
     {
@@ -64,9 +69,16 @@ internal sealed class RosterLines(RosterSheet sheet, ImmutableArray<string> kind
                 continue;
             }
             if (row.Cells.SequenceEqual(sheet.Headings, StringComparer.Ordinal))
+            {
+                findings.Note("The headings are repeated here, and skipped.", row.Line);
                 continue;
+            }
             var line = LineOf(row) with { Above = (group, city), Titles = Has("group") ? [] : titles };
             (group, city) = (line["group"] is "" ? group : line["group"], line["city"] is "" ? city : line["city"]);
+            if (sheet.Source.HiddenLines.Contains(row.Line) && findings.Ask(Hidden, row.Line) != Take)
+                continue;
+            if (line.Fields.Values.Any(cell => cell.Contains('\uFFFD', StringComparison.Ordinal)))
+                findings.Note("A letter is damaged in the file and shows as \uFFFD. Type it again there.", row.Line);
             if (!findings.LeavesOut(row.Line) && IsWhole(row))
                 lines.Add(line);
         }
@@ -93,9 +105,13 @@ internal sealed class RosterLines(RosterSheet sheet, ImmutableArray<string> kind
         {
             if (kind.Length == 0 && sheet.CellsOf(column).Any())
                 findings.Note($"The column “{sheet.NameOf(column)}” is not kept.");
-            else if (kind.Length > 0 && kind != RosterColumns.KindOf(sheet.Headings[column]))
-                findings.Note($"The column “{sheet.NameOf(column)}” is read as {RosterColumns.All.Single(one => one.Kind == kind).Label}.");
+            else if (kind.Length > 0 && kind != sheet.Known.KindOf(sheet.Headings[column]))
+                findings.Note($"The column “{sheet.NameOf(column)}” is read as {sheet.Known.All.Single(one => one.Kind == kind).Label}.");
+            if (kind.Length > 0 && sheet.Source.HiddenColumns.Contains(column))
+                findings.Note($"The column “{sheet.NameOf(column)}” is hidden in the workbook, and is read all the same.");
         }
+        if (kinds.Length == Sheets.MaxColumns)
+            findings.Note($"Only the first {Sheets.MaxColumns} columns are read.");
     }
 
     /// <summary>A heading between the rows, a footnote, or a sum.</summary>

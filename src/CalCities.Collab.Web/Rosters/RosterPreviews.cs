@@ -5,26 +5,15 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Records;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Rosters;
-
-/// <summary>A column of the file: its heading or letter, its first filled cell, and what it is taken for (empty: not kept).</summary>
-public sealed record ColumnMatch(string Name, string Example, string Kind);
 
 /// <summary>What importing a file would change, or what must be mended or answered first.</summary>
 public sealed record RosterPreview(
     ImmutableArray<RosterProblem> Problems, ImmutableArray<RosterQuestion> Questions, ImmutableArray<string> Notes)
+    : ListPreview(Problems, Questions, Notes)
 {
     public RosterChanges Changes { get; init; } = RosterChanges.None;
-
-    /// <summary>None for an export, whose columns need no matching.</summary>
-    public ImmutableArray<ColumnMatch> Columns { get; init; } = [];
-
-    /// <summary>Under which a matching of these columns is remembered; null where it can't be.</summary>
-    public string? HeadingsKey { get; init; }
-
-    public IEnumerable<RosterQuestion> Unanswered => Questions.Where(question => question.Answer is null);
 
     /// <summary>Empty while a problem or a question is open.</summary>
     internal RosterPlan Plan { get; init; } = RosterPlan.None;
@@ -36,34 +25,29 @@ public sealed record RosterPreview(
 internal sealed class RosterPreviews(
     IGrainFactory grains, IAccountBook accounts, MemberQueries members, CityQueries cities, RecordQueries records, GroupQueries groups)
 {
-    /// <summary>The keys of the answers that say which sheet is read, and what its columns hold.</summary>
-    public const string SheetKey = "sheet", ColumnsKey = "columns";
-
     /// <summary>Whole: each group that it names has the seats that it lists and no others.</summary>
     public async Task<RosterPreview> Of(
         byte[] file, bool whole, IReadOnlyDictionary<string, string> answers, Viewer by, CancellationToken cancel)
     {
         var findings = new RosterFindings(answers);
-        if (Chosen([.. Sheets.Of(file).Select(RosterSheet.Of)], findings) is not { } sheet)
-            return new([.. findings.Problems], [.. findings.Questions], []);
-        var kinds = await KindsOf(sheet, findings);
-        var lines = new RosterLines(sheet, kinds, findings).Read();
+        if (ListReader.SheetsOf(file, RosterColumns.Known, findings) is not [var sheet])
+            return new([.. findings.Problems], [.. findings.Questions], [.. findings.Notes]);
+        var table = await ListReader.Read(sheet, findings, grains);
+        var lines = table.Lines;
 
         var known = await Known(lines, by, cancel);
         var matched = new RosterMatching(sheet, lines, known, findings).Match();
         known = await WithSeats(known, matched);
         var (plan, changes) = Planned(matched, known, whole, findings);
 
-        string? Heading(string? kind) => kinds.IndexOf(kind ?? "-") is >= 0 and var column ? sheet.NameOf(column) : kind;
-        var columns = kinds.Select((kind, at) => new ColumnMatch(sheet.NameOf(at), sheet.CellsOf(at).FirstOrDefault(""), kind));
-        var problems = findings.Problems.Select(one => one with { Column = Heading(one.Column) });
-        return new([.. problems], [.. findings.Questions], [.. findings.Notes])
+        return new([.. findings.Problems.Select(table.Named)], [.. findings.Questions], [.. findings.Notes])
         {
             Plan = plan,
             Changes = changes,
             Lines = lines,
-            Columns = sheet.IsTheHubs ? [] : [.. columns],
+            Columns = sheet.IsTheHubs ? [] : table.Columns,
             HeadingsKey = sheet.HeadingsKey,
+            Summary = findings.Open > 0 ? null : table.Summary(matched.Count(line => line.Member is not null)),
         };
     }
 
@@ -80,34 +64,6 @@ internal sealed class RosterPreviews(
         string NameOf(MemberId one) => changed.GetValueOrDefault(one) ?? known.People.GetValueOrDefault(one)?.DisplayName ?? one.Value;
         var plan = new RosterPlan(people, [.. rosters.SelectMany(roster => roster.Changes(whole, NameOf))]);
         return findings.Open > 0 ? (RosterPlan.None, RosterChanges.None) : (plan, RosterChanges.Of(plan, known, NameOf));
-    }
-
-    /// <summary>Beside sheets of notes, the one roster is taken unasked; the preview says so, and another can be chosen.</summary>
-    private static RosterSheet? Chosen(ImmutableArray<RosterSheet> sheets, RosterFindings findings)
-    {
-        if (sheets.IsEmpty)
-            findings.ProblemOfFile(1, RosterFileRefusals.Unreadable.Sentence);
-        if (sheets.Length <= 1)
-            return sheets.FirstOrDefault();
-        var rosters = sheets.Where(sheet => sheet.IsRoster).ToList();
-        var question = new RosterQuestion(SheetKey, $"The workbook has {sheets.Length} sheets. Which one is imported?",
-            [.. sheets.Select(sheet => new RosterOption(sheet.Name, sheet.Name))])
-        {
-            Answer = rosters is [var only] && findings.Said(SheetKey) is null ? new(only.Name, only.Name) : null,
-        };
-        var name = findings.Ask(question);
-        return sheets.FirstOrDefault(sheet => sheet.Name == name);
-    }
-
-    private async Task<ImmutableArray<string>> KindsOf(RosterSheet sheet, RosterFindings findings)
-    {
-        var said = findings.Said(ColumnsKey);
-        var kept = said is null && sheet.HeadingsKey is { } key ? await grains.GetGrain<IRosterColumnsGrain>(key).Recall() : null;
-        if ((said ?? kept)?.Split(',') is not { } kinds || kinds.Length != sheet.Headings.Length || !kinds.All(RosterColumns.IsKind))
-            return RosterColumns.Guess(sheet);
-        if (kept is not null)
-            findings.Note("The columns are matched as they were for the last file with these headings.");
-        return [.. kinds];
     }
 
     private async Task<RosterKnown> Known(ImmutableArray<RosterLine> lines, Viewer by, CancellationToken cancel)

@@ -51,6 +51,9 @@ internal static class RosterWords
 
     public static bool IsVacant(string cell) => TypedName.Key(cell) is "vacant" or "vacancy" or "vacantseat" or "open" or "tbd" or "tba";
 
+    public static bool IsSalutation(string cell) =>
+        TypedName.Key(cell) is "mr" or "mrs" or "ms" or "miss" or "mx" or "dr" or "hon" or "honorable" or "rev" or "prof";
+
     /// <summary>What people write into a cell to say that it is empty.</summary>
     public static bool IsNothing(string cell) => cell is "-" or "--" or "–" or "—" or "n/a" or "N/A" or "NULL";
 

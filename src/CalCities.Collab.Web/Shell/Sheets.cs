@@ -8,7 +8,16 @@ using CalCities.Collab.Kernel;
 namespace CalCities.Collab.Shell;
 
 /// <summary>A sheet of a workbook with tabs between its cells, or a text file, which has no name.</summary>
-internal sealed record SheetText(string Name, string Text);
+internal sealed record SheetText(string Name, string Text)
+{
+    public bool IsHidden { get; init; }
+
+    /// <summary>The filled rows that a filter or a person has hidden.</summary>
+    public ImmutableHashSet<int> HiddenLines { get; init; } = [];
+
+    /// <summary>Counted from 0.</summary>
+    public ImmutableHashSet<int> HiddenColumns { get; init; } = [];
+}
 
 /// <summary>A row's cells, each as <see cref="PlainText.Line"/> cleans it, and the line on which it ends.</summary>
 internal sealed record SheetRow(int Line, string[] Cells)
@@ -26,8 +35,6 @@ internal static partial class Sheets
     /// <summary>Enough of a text's start to tell what parts its cells.</summary>
     private const int Sample = 20_000;
 
-    private const int Windows = 1252, MacRoman = 10_000;
-
     /// <summary>Month first, as in America; day first only where that can't be.</summary>
     private static readonly string[] DayForms =
     [
@@ -35,19 +42,21 @@ internal static partial class Sheets
         "d-MMM-yy", "d-MMM-yyyy", "d.M.yyyy", "d/M/yyyy",
     ];
 
-    /// <summary>A workbook's sheets that show something, or a text file as one sheet; none for anything else.</summary>
-    public static ImmutableArray<SheetText> Of(byte[] file)
+    /// <summary>A workbook's filled sheets, or a text file as one sheet; none for anything else.</summary>
+    /// <param name="legacy">For a text that isn't Unicode; without it, the likelier of <see cref="LegacyEncodings"/>.</param>
+    public static ImmutableArray<SheetText> Of(byte[] file, Encoding? legacy = null)
     {
-        if (file is [(byte)'P', (byte)'K', 3, 4, ..])
+        if (IsZip(file))
             return Workbooks.SheetsOf(file);
-        using var reader = new StreamReader(new MemoryStream(file), UnmarkedEncodingOf(file), detectEncodingFromByteOrderMarks: true);
+        var encoding = UnicodeOf(file) ?? legacy ?? LegacyEncodings.Of(file)[0].Encoding;
+        using var reader = new StreamReader(new MemoryStream(file), encoding, detectEncodingFromByteOrderMarks: true);
         var text = reader.ReadToEnd();
         var isBinary = text.Count(sign => char.IsControl(sign) && !char.IsWhiteSpace(sign)) > text.Length / 20;
         return isBinary || text.StartsWith("%PDF", StringComparison.Ordinal) ? [] : [new("", text)];
     }
 
-    /// <summary>The first of them; null where there is none.</summary>
-    public static string? TextOf(byte[] file) => Of(file).FirstOrDefault()?.Text;
+    /// <summary>Whether it is a text that isn't Unicode.</summary>
+    public static bool IsLegacyText(byte[] file) => !IsZip(file) && UnicodeOf(file) is null && !Of(file).IsEmpty;
 
     /// <summary>Cells are parted by what a first line such as "sep=;" names, or else by the sign that most lines have.</summary>
     public static IEnumerable<SheetRow> Rows(string text)
@@ -79,13 +88,14 @@ internal static partial class Sheets
         return DateOnly.TryParseExact(cell, DayForms, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
     }
 
-    /// <summary>Excel saves "CSV" in Windows' own characters, and "CSV (Macintosh)" in the old Mac's, without line feeds.</summary>
-    private static Encoding UnmarkedEncodingOf(byte[] file) => file switch
+    private static bool IsZip(byte[] file) => file is [(byte)'P', (byte)'K', 3, 4, ..];
+
+    private static Encoding? UnicodeOf(byte[] file) => file switch
     {
-        [not 0, 0, not 0, 0, ..] => Encoding.Unicode,
-        [0, not 0, 0, not 0, ..] => Encoding.BigEndianUnicode,
-        _ when Utf8.IsValid(file) => Encoding.UTF8,
-        _ => CodePagesEncodingProvider.Instance.GetEncoding(file.AsSpan().Contains((byte)'\n') ? Windows : MacRoman)!,
+        [0xFF, 0xFE, ..] or [not 0, 0, not 0, 0, ..] => Encoding.Unicode,
+        [0xFE, 0xFF, ..] or [0, not 0, 0, not 0, ..] => Encoding.BigEndianUnicode,
+        [0xEF, 0xBB, 0xBF, ..] => Encoding.UTF8,
+        _ => Utf8.IsValid(file) ? Encoding.UTF8 : null,
     };
 
     private static char SeparatorOf(string text)

@@ -37,7 +37,7 @@ internal sealed partial class Workbooks
             .Where(style => dateFormats.Contains(style.Item.NumberFormatId?.Value ?? 0)).Select(style => (uint)style.Index)];
     }
 
-    /// <summary>The sheets that are filled and not hidden; none for a zip that is no workbook, is damaged or too large.</summary>
+    /// <summary>The sheets that are filled; none for a zip that is no workbook, is damaged or too large.</summary>
     public static ImmutableArray<SheetText> SheetsOf(byte[] file)
     {
         try
@@ -51,10 +51,10 @@ internal sealed partial class Workbooks
             return
             [
                 .. from sheet in book.Workbook!.Descendants<Sheet>()
-                   where sheet.State is null || sheet.State.Value == SheetStateValues.Visible
-                   let text = book.GetPartById(sheet.Id!.Value!) is WorksheetPart part ? reader.TextOf(part.Worksheet!) : ""
-                   where text.Length > 0
-                   select new SheetText(sheet.Name?.Value ?? "", text),
+                   let read = book.GetPartById(sheet.Id!.Value!) is WorksheetPart part ? reader.Read(part.Worksheet!) : null
+                   where read is { Text.Length: > 0 }
+                   let isHidden = sheet.State is not null && sheet.State.Value != SheetStateValues.Visible
+                   select read with { Name = sheet.Name?.Value ?? "", IsHidden = isHidden },
             ];
         }
         catch (Exception) // Whatever a damaged or other kind of zip file makes the reader throw, it is no workbook.
@@ -63,9 +63,10 @@ internal sealed partial class Workbooks
         }
     }
 
-    private string TextOf(Worksheet sheet)
+    private SheetText Read(Worksheet sheet)
     {
-        var rows = FilledRows(sheet);
+        HashSet<int> hidden = [];
+        var rows = FilledRows(sheet, hidden);
         foreach (var range in sheet.Descendants<MergeCell>())
             FillDown(rows, range.Reference!.Value!.Split(':'));
         var width = rows.Values.SelectMany(cells => cells.Keys).DefaultIfEmpty().Max();
@@ -77,11 +78,13 @@ internal sealed partial class Workbooks
             text.AppendJoin('\t', Enumerable.Range(1, width).Select(column => Quoted(cells.GetValueOrDefault(column, ""))));
             line = number;
         }
-        return text.ToString();
+        var folded = sheet.Descendants<Column>().Where(column => column.Hidden?.Value == true).Take(Sheets.MaxColumns).ToList();
+        var columns = Enumerable.Range(0, width).Where(at => folded.Exists(range => range.Min?.Value <= at + 1 && at < range.Max?.Value));
+        return new("", text.ToString()) { HiddenLines = [.. hidden], HiddenColumns = [.. columns] };
     }
 
     /// <summary>A workbook leaves empty rows and cells out: each says its own place, or follows the one before.</summary>
-    private Dictionary<int, Dictionary<int, string>> FilledRows(Worksheet sheet)
+    private Dictionary<int, Dictionary<int, string>> FilledRows(Worksheet sheet, HashSet<int> hidden)
     {
         Dictionary<int, Dictionary<int, string>> rows = [];
         var number = 0;
@@ -96,8 +99,11 @@ internal sealed partial class Workbooks
                 if (column <= Sheets.MaxColumns && ValueOf(cell) is { Length: > 0 } value)
                     cells[column] = value;
             }
-            if (cells.Count > 0)
-                rows[number] = cells;
+            if (cells.Count == 0)
+                continue;
+            rows[number] = cells;
+            if (row.Hidden?.Value == true)
+                hidden.Add(number);
         }
         return rows;
     }
@@ -123,7 +129,7 @@ internal sealed partial class Workbooks
         var isDate = cell.StyleIndex is { } style && dateStyles.Contains(style.Value);
         return isDate && double.TryParse(value, CultureInfo.InvariantCulture, out var days) && days is > 0 and < LastDay
             ? DateTime.FromOADate(days + firstDay).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)
-            : value;
+            : value.ReplaceLineEndings(" ").Replace('\t', ' ');
     }
 
     /// <summary>A small file can name one long text a million times.</summary>

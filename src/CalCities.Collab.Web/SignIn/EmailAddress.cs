@@ -14,10 +14,10 @@ internal static class EmailAddress
     public static string? Read(string? typed)
     {
         var email = typed?.Trim() ?? "";
-        var at = email.IndexOf('@', StringComparison.Ordinal);
-        return at > 0 && at == email.LastIndexOf('@') && email.Length <= MaxLength && email.IndexOf('.', at) > at + 1 && email[^1] != '.'
-            && !email.Any(c => char.IsWhiteSpace(c) || char.IsControl(c) || char.IsSurrogate(c) || c is '<' or '>' or '(' or ')' or ',' or ';' or ':' or '"' or '\\' or '[' or ']')
-            ? email : null;
+        if (email.Length > MaxLength || email.Any(IsForbidden) || email.Split('@') is not [var mailbox, var domain])
+            return null;
+        var labels = domain.Split('.');
+        return labels.Length > 1 && labels.All(IsLabel) && mailbox.Split('.').All(part => part.Length > 0) ? email : null;
     }
 
     /// <summary>
@@ -34,4 +34,11 @@ internal static class EmailAddress
             name = "";
         return Read(address) is { } email && !name.Contains('@', StringComparison.Ordinal) ? (email, name) : null;
     }
+
+    private static bool IsForbidden(char sign) => char.IsWhiteSpace(sign) || char.IsControl(sign) || char.IsSurrogate(sign)
+        || sign is '<' or '>' or '(' or ')' or ',' or ';' or ':' or '"' or '\\' or '[' or ']';
+
+    /// <summary>A part of a domain between dots.</summary>
+    private static bool IsLabel(string label) => label is [not '-', ..] and [.., not '-']
+        && label.All(sign => !char.IsAscii(sign) || char.IsAsciiLetterOrDigit(sign) || sign is '-' or '_');
 }

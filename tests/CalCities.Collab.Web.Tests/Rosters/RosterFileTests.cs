@@ -33,7 +33,8 @@ public sealed class RosterFileTests
     [InlineData("email,office,Phone,,\nAna Ruiz <ana@b.example>,Mayor,555,,x,", 2,
         "The column “Phone” is not kept.", "The column “E” is not kept.")]
     [InlineData("Committee:,Water\nAsk staff@league.example\nname,email,office\nAna Ruiz,ana@b.example,Mayor\nname,email,office\nTotal,1", 4,
-        "Lines 1, 2: What is above the headings is passed over.", "Line 6: “Total” is no person’s row.")]
+        "Lines 1, 2: What is above the headings is passed over.", "Line 5: The headings are repeated here, and skipped.",
+        "Line 6: “Total” is no person’s row.")]
     public void A_person_is_read_however_the_table_is_laid_out_and_what_is_assumed_is_said(string text, int line, params string[] notes)
     {
         var (lines, findings) = Read(text);
@@ -78,14 +79,16 @@ public sealed class RosterFileTests
     {
         var sheets = Sheets.Of(RosterTemplate.Workbook());
 
-        Assert.Equal([true, false], sheets.Select(sheet => RosterSheet.Of(sheet).IsRoster));
-        Assert.Equal(RosterFile.Columns[..^1], RosterColumns.Guess(RosterSheet.Of(sheets[0])).AsEnumerable());
+        Assert.Equal([true, false], sheets.Select(sheet => RosterSheet.Of(sheet, Known).IsRoster));
+        Assert.Equal(RosterFile.Columns[..^1], Known.Guess(RosterSheet.Of(sheets[0], Known)).AsEnumerable());
         Assert.All(RosterColumns.All, column => Assert.Contains(Sheets.Rows(sheets[1].Text), row => row.Cells[1] == column.Meaning));
     }
 
+    private static ListColumns Known => RosterColumns.Known;
+
     private static (ImmutableArray<RosterLine> Lines, RosterFindings Findings) Read(string text)
     {
-        var (sheet, findings) = (RosterSheet.Of(new("", text)), new RosterFindings(ImmutableDictionary<string, string>.Empty));
-        return (new RosterLines(sheet, RosterColumns.Guess(sheet), findings).Read(), findings);
+        var (sheet, findings) = (RosterSheet.Of(new("", text), Known), new RosterFindings(ImmutableDictionary<string, string>.Empty));
+        return (new RosterLines(sheet, Known.Guess(sheet), findings).Read(), findings);
     }
 }

@@ -27,7 +27,7 @@ public sealed class SheetsTests
         var encoding = CodePagesEncodingProvider.Instance.GetEncoding(page) ?? Encoding.GetEncoding(page);
         var text = $"City,Group{lineEnd}La Cañada,Women’s";
 
-        Assert.Equal(text, Sheets.TextOf([.. isMarked ? encoding.GetPreamble() : [], .. encoding.GetBytes(text)]));
+        Assert.Equal(text, TextOf([.. isMarked ? encoding.GetPreamble() : [], .. encoding.GetBytes(text)]));
     }
 
     [Fact]
@@ -36,12 +36,14 @@ public sealed class SheetsTests
             file => Assert.Empty(Sheets.Of(file)));
 
     [Fact]
-    public void A_workbook_gives_its_filled_sheets_that_are_not_hidden()
+    public void A_workbook_gives_its_filled_sheets_and_says_which_are_hidden()
     {
         var file = SomeWorkbook.Of(
             [("Empty", SomeWorkbook.Rows("|")), (".Old", SomeWorkbook.Rows("x")), ("Now", SomeWorkbook.Rows("a, b"))]);
 
-        Assert.Equal([("Now", "1: a, b")], Sheets.Of(file).Select(sheet => (sheet.Name, RowsOf(sheet.Text).Single())));
+        Assert.Equal(
+            [(".Old", true, "1: x"), ("Now", false, "1: a, b")],
+            Sheets.Of(file).Select(sheet => (sheet.Name, sheet.IsHidden, RowsOf(sheet.Text).Single())));
     }
 
     [Fact]
@@ -52,7 +54,7 @@ public sealed class SheetsTests
             + "<mergeCells><mergeCell ref='A2:B3'/></mergeCells>";
         var file = SomeWorkbook.Of([("One", Sheet)], "<si><r><t>Public</t></r><r><t xml:space='preserve'> Safety</t></r></si>");
 
-        Assert.Equal(["1: ", "2: Public Safety||2", "3: Public Safety||3", "4: ||4"], RowsOf(Sheets.TextOf(file)!));
+        Assert.Equal(["1: ", "2: Public Safety||2", "3: Public Safety||3", "4: ||4"], RowsOf(TextOf(file)));
     }
 
     [Theory]
@@ -61,7 +63,7 @@ public sealed class SheetsTests
     [InlineData(1, true, "2030-01-16")]
     [InlineData(3, false, "46037")]
     public void A_number_that_is_shown_as_a_date_is_read_as_one(int style, bool from1904, string text) => Assert.Equal(text,
-        Sheets.TextOf(SomeWorkbook.Of([("One", $"<sheetData><row><c s='{style}'><v>46037</v></c></row></sheetData>")], "", from1904)));
+        TextOf(SomeWorkbook.Of([("One", $"<sheetData><row><c s='{style}'><v>46037</v></c></row></sheetData>")], "", from1904)));
 
     [Theory]
     [InlineData(20, true)]
@@ -82,6 +84,30 @@ public sealed class SheetsTests
         Assert.All(days, cell => Assert.Equal(new DateOnly(2026, 1, 15), Sheets.DayOf(cell)));
         Assert.All(["2026", "2026-11", "2026–27", ""], cell => Assert.Null(Sheets.DayOf(cell)));
     }
+
+    [Theory]
+    [InlineData("José Peña")]
+    [InlineData("Ángel García")]
+    [InlineData("María Núñez")]
+    [InlineData("Zoë Müller")]
+    [InlineData("René O’Brien")]
+    [InlineData("Ramón")]
+    public void The_spelling_tells_a_Macs_file_from_a_Windows_one_whatever_ends_its_lines(string name) =>
+        Assert.All([1252, 10_000], page => Assert.All(["\r", "\r\n"], end =>
+        {
+            var text = $"Name{end}{name}";
+            Assert.Equal(text, TextOf(CodePagesEncodingProvider.Instance.GetEncoding(page)!.GetBytes(text)));
+        }));
+
+    [Fact]
+    public void A_formula_whose_text_has_two_lines_stays_in_its_row()
+    {
+        const string Sheet = "<sheetData><row><c t='str'><v>a\nb</v></c></row><row><c r='C2'><v>3</v></c></row></sheetData>";
+
+        Assert.Equal(["1: a b||", "2: ||3"], RowsOf(TextOf(SomeWorkbook.Of([("One", Sheet)]))));
+    }
+
+    private static string TextOf(byte[] file) => Sheets.Of(file).Single().Text;
 
     private static IEnumerable<string> RowsOf(string text) => Sheets.Rows(text).Select(row => $"{row.Line}: {string.Join('|', row.Cells)}");
 }
