@@ -67,7 +67,10 @@ internal sealed record PartnerListPreview(ListPreview File, ImmutableArray<Partn
                 if (ParticularsOf(line, draft.Partner, findings) is not { } who)
                     continue;
                 var attendee = await reception.AttendeeAt(new(draft.Briefing!), line["email"]);
-                rows.Add(new(sheet, line.Line, line["email"], new(attendee, who)));
+                if (attendee.IsGuest() || await reception.RecipientOf(attendee) is not null)
+                    rows.Add(new(sheet, line.Line, line["email"], new(attendee, who)));
+                else
+                    findings.Problem(line.Line, null, $"{who.Name} has a suspended account. Reinstate it first.");
             }
         }
 

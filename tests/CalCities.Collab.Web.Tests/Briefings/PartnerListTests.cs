@@ -1,6 +1,7 @@
 using System.Text;
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
+using CalCities.Collab.Accounts;
 using CalCities.Collab.Front;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -83,6 +84,19 @@ public sealed class PartnerListTests(SmallLeague league) : IClassFixture<SmallLe
         Assert.Equal(
             ["Mayor, Lodi, m@example.org", "Planner, Lodi, p@example.org", "Analyst, Lodi, a@example.org (waiting list)"], Taken(page));
         Assert.Equal(["Analyst", "Clerk", "Gone", "Mayor", "Planner"], await Register(page, 3));
+    }
+
+    [Fact]
+    public async Task A_suspended_member_is_skipped()
+    {
+        var member = await league.Host.Join("former", "Mayor", "Davis");
+        await league.Host.Services.GetRequiredService<IAccountBook>().Keep([(member, "former@example.org")]);
+        await league.ByStaff(member, new MemberCommand.Suspend("Left office."));
+
+        var page = await Paste($"{Headings}{ClerkRow}Mayor,Davis,former@example.org");
+
+        Assert.Equal(["Line 3: Mayor has a suspended account. Reinstate it first."], Skipped(page));
+        Assert.Equal(["Clerk"], await Register(page, 1));
     }
 
     [Fact]
