@@ -31,7 +31,10 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
     /// <summary>Pinned posts, first pinned first.</summary>
     public ImmutableArray<PostId> Pins { get; private init; } = [];
 
-    /// <summary>Each member's latest stance, by member id; a post without one changes nothing, a withdrawn one no longer counts.</summary>
+    /// <summary>
+    /// Each member's latest stance, by member id. A post without one changes nothing and a withdrawn one no longer counts.
+    /// A question counts only for a member who has stated no stance.
+    /// </summary>
     public ImmutableSortedDictionary<string, MemberStance> Stances { get; private init; } = ImmutableSortedDictionary.Create<string, MemberStance>(StringComparer.Ordinal);
 
     /// <summary>The posts as everyone who reads the thread sees them: the same list until one is hidden or withdrawn.</summary>
@@ -120,8 +123,17 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
             Posts = posts,
             PostsForAll = same ? posts : view.PostsForAll.Add(post),
             Places = view.Places.Add(e.Post.Value, view.Posts.Count),
-            Stances = e.Stance == Stance.None ? view.Stances : view.Stances.SetItem(post.Author.Value, new MemberStance(e.Stance, e.By, e.Post)),
+            Stances = WithStanceOf(view.Stances, post),
         };
+    }
+
+    private static ImmutableSortedDictionary<string, MemberStance> WithStanceOf(
+        ImmutableSortedDictionary<string, MemberStance> stances, PostView post)
+    {
+        var hasStated = stances.GetValueOrDefault(post.Author.Value) is { Stance: not Stance.Question };
+        if (post.Stance == Stance.None || (post.Stance == Stance.Question && hasStated))
+            return stances;
+        return stances.SetItem(post.Author.Value, new MemberStance(post.Stance, post.By, post.Id));
     }
 
     private static ThreadView Withdrawn(ThreadView view, ThreadEvent.Withdrawn e, Recorded<ThreadEvent> recorded)
@@ -133,11 +145,8 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
             return next;
         }
 
-        var latest = next.Posts.FindLast(post => post.Author == author && post.Stance != Stance.None && post.State != PostState.Withdrawn);
-        return next with
-        {
-            Stances = latest is null ? next.Stances.Remove(author.Value) : next.Stances.SetItem(author.Value, new MemberStance(latest.Stance, latest.By, latest.Id)),
-        };
+        var remaining = next.Posts.Where(post => post.Author == author && post.State != PostState.Withdrawn);
+        return next with { Stances = remaining.Aggregate(next.Stances.Remove(author.Value), WithStanceOf) };
     }
 
     private ThreadView With(PostId id, Func<PostView, PostView> change)

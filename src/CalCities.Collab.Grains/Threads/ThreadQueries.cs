@@ -19,6 +19,20 @@ public sealed record ThreadRow(
 /// <summary>Threads of one list, the one last written in first; at most <see cref="ThreadQueries.MaxRows"/>.</summary>
 public sealed record ThreadList(ImmutableArray<ThreadRow> Rows)
 {
+    /// <summary>Set by <see cref="ForBill"/>: groups with threads that the viewer may not read, and whether one is open.</summary>
+    public ImmutableArray<(string Name, bool IsOpen)> OtherGroups { get; private init; } = [];
+
+    /// <summary>As <see cref="For"/>, for one bill's threads. Of the others it tells the group's name, and no title or count.</summary>
+    public static ThreadList ForBill(Viewer viewer, ThreadList list) => For(viewer, list) with
+    {
+        OtherGroups =
+        [
+            .. list.Rows.Where(row => !ThreadRights.MayRead(viewer.Standing, row.Group, row.Readers)).GroupBy(row => row.Group)
+                .Select(rows => (Name: rows.First().GroupName, IsOpen: rows.Any(row => !row.IsClosed)))
+                .OrderBy(one => one.Name, StringComparer.Ordinal),
+        ],
+    };
+
     /// <summary>What a viewer may know of: threads that they may read.</summary>
     public static ThreadList For(Viewer viewer, ThreadList list) =>
         list.Rows.All(row => ThreadRights.MayRead(viewer.Standing, row.Group, row.Readers))

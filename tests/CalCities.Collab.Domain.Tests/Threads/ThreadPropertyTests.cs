@@ -86,7 +86,8 @@ public sealed class ThreadPropertyTests
         {
             var view = thread.View();
             var expected = view.Posts.Where(p => p.Stance != Stance.None && p.State != PostState.Withdrawn)
-                .GroupBy(p => p.Author.Value, StringComparer.Ordinal).ToDictionary(g => g.Key, g => g.Last().Stance, StringComparer.Ordinal);
+                .GroupBy(p => p.Author.Value, p => p.Stance, StringComparer.Ordinal)
+                .ToDictionary(g => g.Key, g => g.LastOrDefault(said => said != Stance.Question, Stance.Question), StringComparer.Ordinal);
             Assert.Equal(expected.OrderBy(p => p.Key, StringComparer.Ordinal), view.Stances.Select(p => KeyValuePair.Create(p.Key, p.Value.Stance)));
         });
 

@@ -80,7 +80,18 @@ public sealed class ThreadViewTests
         Assert.Equal((0, 1, 0, 0), Counts(thread.GivenBy(Author, new ThreadEvent.Withdrawn(Second), new ThreadEvent.Withdrawn(First)).View()));
         Assert.Equal((0, 2, 0, 0), Counts(thread.GivenBy(Author, new ThreadEvent.Withdrawn(Third)).View()));
         Assert.Equal((0, 1, 1, 0), Counts(thread.GivenBy(Author, Says(Author, new PostId("e"), "e", Stance.IfAmended)).View()));
-        Assert.Equal((0, 1, 0, 1), Counts(thread.GivenBy(Author, Says(Author, new PostId("e"), "e", Stance.Question)).View()));
+    }
+
+    [Fact]
+    public void A_question_leaves_a_stated_stance_standing_and_counts_only_without_one()
+    {
+        var stated = Opened.GivenBy(Author, Says(Author, First, "a", Stance.For), Says(Author, Second, "b", Stance.Question));
+        var changed = stated.GivenBy(Author, Says(Author, Third, "c", Stance.Against));
+
+        Assert.Equal((1, 0, 0, 0), Counts(stated.View()));
+        Assert.Equal((0, 0, 0, 1), Counts(stated.GivenBy(Author, new ThreadEvent.Withdrawn(First)).View()));
+        Assert.Equal((0, 1, 0, 0), Counts(changed.View()));
+        Assert.Equal((1, 0, 0, 0), Counts(changed.GivenBy(Author, new ThreadEvent.Withdrawn(Third)).View()));
     }
 
     [Fact]
