@@ -20,7 +20,9 @@ internal sealed class ExtractDownload(HttpClient http, TimeProvider clock)
 
     private const long MaxBytes = 4L * 1024 * 1024 * 1024;
 
-    /// <summary>Gives the new file, or null when there is none.</summary>
+    private const string TooLarge = "The file is larger than any extract.";
+
+    /// <summary>Gives the new file, named and dated by the server's Last-Modified if it has one, or null when there is none.</summary>
     /// <exception cref="HttpRequestException">The server refused, or doesn't answer.</exception>
     /// <exception cref="IOException">The line broke again and again; what has come is kept for the next time.</exception>
     public async Task<string?> Fetch(Uri address, string folder, CancellationToken cancel)
@@ -50,11 +52,16 @@ internal sealed class ExtractDownload(HttpClient http, TimeProvider clock)
             }
 
             response.EnsureSuccessStatusCode();
+            // Not every server honors a conditional request; its headers still show that the file is the same.
+            if (had == 0 && MarkOf(response) == MarkIn(lastMark, address))
+                return null;
+            if (response.Content.Headers.ContentLength > MaxBytes)
+                throw new HttpRequestException(TooLarge);
             var goesOn = response.StatusCode == HttpStatusCode.PartialContent && response.Content.Headers.ContentRange?.From == had;
             if (response.StatusCode == HttpStatusCode.PartialContent && !goesOn)
                 throw new HttpRequestException("The server sent another part than was asked for.");
             if (!goesOn)
-                await File.WriteAllTextAsync(partMark, $"{address}\n{MarkOf(response)}", cancel);
+                await File.WriteAllTextAsync(partMark, $"{address}\n{MarkOf(response)}\n{LastModifiedOf(response)}", cancel);
             if (await Copy(response, part, goesOn, cancel))
                 break;
             breaks = new FileInfo(part).Length > (goesOn ? had : 0) ? 1 : breaks + 1;
@@ -63,7 +70,9 @@ internal sealed class ExtractDownload(HttpClient http, TimeProvider clock)
             await Task.Delay(TimeSpan.FromSeconds(breaks), clock, cancel);
         }
 
-        var file = Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"download-{clock.GetUtcNow():yyyyMMdd-HHmmss}.zip"));
+        var published = LastModifiedIn(partMark) ?? clock.GetUtcNow();
+        var file = Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"download-{published:yyyyMMdd-HHmmss}.zip"));
+        File.SetLastWriteTimeUtc(part, published.UtcDateTime);
         File.Move(part, file, overwrite: true);
         // Last: with the mark of a file that never got its place, the server would say that there is nothing new.
         await File.AppendAllTextAsync(partMark, $"\n{Path.GetFileName(file)}", cancel);
@@ -71,9 +80,9 @@ internal sealed class ExtractDownload(HttpClient http, TimeProvider clock)
         return file;
     }
 
-    /// <summary>The mark that keeps this file from being downloaded again; null where it wasn't downloaded.</summary>
-    public static FileInfo? MarkFileOf(FileInfo file) =>
-        file.Directory!.EnumerateFiles("download-*.mark").FirstOrDefault(mark => File.ReadAllText(mark.FullName).EndsWith($"\n{file.Name}", StringComparison.Ordinal));
+    /// <summary>Whether this file was downloaded with a mark, so that asking the server again doesn't bring it a second time.</summary>
+    public static bool HasMark(FileInfo file) => file.Directory!.EnumerateFiles("download-*.mark")
+        .Any(mark => File.ReadAllLines(mark.FullName) is [_, { Length: > 0 }, .., var name] && name == file.Name);
 
     /// <summary>False when the line broke before the end.</summary>
     private static async Task<bool> Copy(HttpResponseMessage response, string part, bool goesOn, CancellationToken cancel)
@@ -98,14 +107,20 @@ internal sealed class ExtractDownload(HttpClient http, TimeProvider clock)
             if (read == 0)
                 return response.Content.Headers.ContentRange?.Length is not { } whole || disk.Length == whole;
             if (disk.Length + read > MaxBytes)
-                throw new HttpRequestException("The file is larger than any extract.");
+                throw new HttpRequestException(TooLarge);
             await disk.WriteAsync(buffer.AsMemory(0, read), cancel);
         }
     }
 
     /// <summary>A strong ETag, else when it was changed last; nothing when the server says neither, and then it begins anew.</summary>
     private static string MarkOf(HttpResponseMessage response) =>
-        response.Headers.ETag is { IsWeak: false } tag ? tag.Tag : response.Content.Headers.LastModified?.ToString("R", CultureInfo.InvariantCulture) ?? "";
+        response.Headers.ETag is { IsWeak: false } tag ? tag.Tag : LastModifiedOf(response);
+
+    private static string LastModifiedOf(HttpResponseMessage response) =>
+        response.Content.Headers.LastModified?.ToString("R", CultureInfo.InvariantCulture) ?? "";
+
+    private static DateTimeOffset? LastModifiedIn(string markFile) => File.ReadAllLines(markFile) is [_, _, var text, ..]
+        && DateTimeOffset.TryParseExact(text, "R", CultureInfo.InvariantCulture, DateTimeStyles.None, out var time) ? time : null;
 
     private static string? MarkIn(string file, Uri address) =>
         File.Exists(file) && File.ReadAllText(file).Split('\n') is [var of, { Length: > 0 } mark, ..] && of == address.ToString() ? mark : null;

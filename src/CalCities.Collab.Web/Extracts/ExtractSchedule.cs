@@ -44,8 +44,8 @@ internal sealed class ExtractSchedule(IGrainFactory grains, ExtractDownload down
         try
         {
             var file = await download.Fetch(address, options.Value.Folder!, cancel);
-            // The server may still have the file of the day before.
-            if (file is not null)
+            // The server may still have the file of the day before, or of the same weekday a week ago.
+            if (file is not null && Pacific.Day(new DateTimeOffset(File.GetLastWriteTimeUtc(file))) >= due)
                 await turns.Fetched(day);
             return file;
         }

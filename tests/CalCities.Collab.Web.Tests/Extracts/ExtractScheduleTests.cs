@@ -58,12 +58,15 @@ public sealed class ExtractScheduleTests
         clock.Later += TimeSpan.FromHours(2);
         Assert.Null(await schedule.Look(cancel));
 
-        // What came was no extract.
+        // What came was no extract: the server is asked for another file, and this one is not fetched again.
         using var inbox = new ExtractInbox(hub.Services, Options.Create(new ExtractOptions { Folder = folder.FullName }), clock, NullLogger<ExtractInbox>.Instance);
         await inbox.Look(cancel);
         await inbox.Look(cancel);
-        Assert.Equal("PK of the day", await File.ReadAllTextAsync((await schedule.Look(cancel))!, cancel));
-        Assert.Equal([0, 1, 1, 1, 1], asked.Select(day => Enumerable.Range(0, 7).Single(days => day == today.AddDays(days).ToString("ddd", CultureInfo.InvariantCulture))));
+        Assert.Null(await schedule.Look(cancel));
+        answer = Results.Bytes("PK repaired"u8.ToArray(), entityTag: new("\"two\""));
+        clock.Later += TimeSpan.FromHours(1);
+        Assert.Equal("PK repaired", await File.ReadAllTextAsync((await schedule.Look(cancel))!, cancel));
+        Assert.Equal([0, 1, 1, 1, 1, 1], asked.Select(day => Enumerable.Range(0, 7).Single(days => day == today.AddDays(days).ToString("ddd", CultureInfo.InvariantCulture))));
         folder.Delete(recursive: true);
     }
 
