@@ -94,8 +94,15 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
             : c.IsNews && told.Length < state.Sittings.Length ? HearingClock.InOrder([.. told, .. state.Sittings.Where(known => !told.Any(now => now.Time == known.Time || now.Room == known.Room))])
             : told;
         var isNew = (c.Committee.Length > 0 && c.Committee != state.Committee) || !sittings.SequenceEqual(state.Sittings);
-        return Decision<HearingEvent>.Accept([.. isNew ? [new HearingEvent.Announced(c.Committee, sittings)] : Array.Empty<HearingEvent>(), .. Rearranged(state, state with { Sittings = sittings }), .. listed.Events]);
+        var before = state with { Sittings = [.. state.Sittings.Select(known => WithRoomFromNote(known, sittings))] };
+        return Decision<HearingEvent>.Accept([.. isNew ? [new HearingEvent.Announced(c.Committee, sittings)] : Array.Empty<HearingEvent>(), .. Rearranged(before, state with { Sittings = sittings }), .. listed.Events]);
     }
+
+    /// <summary>Earlier versions stored a room as the start of the note. Reading it as the room now is no change of room.</summary>
+    private static Sitting WithRoomFromNote(Sitting known, ImmutableArray<Sitting> now) => known.Room.Length > 0 ? known : known with
+    {
+        Room = now.FirstOrDefault(one => one.Room.Length > 0 && known.Note.StartsWith(one.Room, StringComparison.Ordinal))?.Room ?? "",
+    };
 
     /// <summary>Who follows a bill goes where and when they were told: of another hour or room they hear, of the first they read.</summary>
     private static HearingEvent.Rearranged[] Rearranged(HearingView before, HearingView after)
@@ -136,6 +143,7 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
     {
         var clean = words with { Time = PlainText.Line(words.Time), Room = PlainText.Line(words.Room), Note = PlainText.Line(words.Note) };
         return clean.Time.Length > MaxWordsLength || clean.Room.Length > MaxWordsLength || clean.Note.Length > MaxWordsLength || (clean.LettersDue is { } due && California.Day(due) > hearing.Day) ? HearingRefusals.BadWords
+            : clean.Time != state.ByStaff?.Time && HearingClock.IsUnclear(clean.Time) ? HearingRefusals.UnclearTime
             : clean == state.ByStaff ? Decision<HearingEvent>.Accept()
             : Decision<HearingEvent>.Accept([new HearingEvent.Arranged(clean, by), .. Rearranged(state, state with { ByStaff = clean }), .. clean.IsCancelled == state.IsCancelled ? [] : CallOff(state, clean.IsCancelled, by).Events]);
     }
@@ -155,6 +163,8 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
             return HearingRefusals.BadWords;
         if (moment.Ayes is null != moment.Noes is null || moment.Ayes is < 0 or > MaxVotes || moment.Noes is < 0 or > MaxVotes || (moment is { Kind: MomentKind.VotesSoFar, Ayes: null }))
             return HearingRefusals.VotesMissing;
+        if (moment.Kind == MomentKind.Passed && moment.Ayes <= moment.Noes)
+            return HearingRefusals.TooFewAyes;
         if (BillHeard.Ends(moment.Kind) && againstResult is not null)
             return againstResult;
         moment = moment with { Words = words };

@@ -21,6 +21,10 @@ public static class HearingRefusals
     public static readonly Refusal BadWords = new("BadWords", $"That can't be recorded: words have {HearingDecider.MaxWordsLength} characters at most, and letters are due before the hearing.");
     public static readonly Refusal DayMissing = new("DayMissing", "Enter the later date it was moved to.");
     public static readonly Refusal VotesMissing = new("VotesMissing", $"Give the ayes and the noes as they were called, each from 0 to {HearingDecider.MaxVotes}.");
+    public static readonly Refusal TooFewAyes = new("TooFewAyes",
+        "A motion needs more ayes than noes to pass. Are the two counts swapped? Correct them, or go back and report “Failed”.");
+    public static readonly Refusal UnclearTime = new("UnclearTime",
+        "Which time do you mean? Write it like “9:30 a.m.” or “1:30 p.m.”, or in words, like “Upon adjournment of Session”.");
     public static readonly Refusal ResultIsIn = new("ResultIsIn", "The result on this bill is in already. If it is wrong, take it back first.");
     public static readonly Refusal NothingToReconsider = new("NothingToReconsider", "Reconsideration is granted after a bill has failed. Report first that it failed.");
     public static readonly Refusal NoSuchEntry = new("NoSuchEntry", "That report was removed. Check the list again.");

@@ -172,7 +172,8 @@ internal sealed class HearingImport(IDoor door, HearingQueries queries, IHubData
                 return null;
             if (!sittings.TryGetValue(hearing.Value, out var told))
                 sittings[hearing.Value] = told = [];
-            told.Add(new(Line(row, " ", "agenda_time"), Line(row, ", Room ", "building_type", "room_num"), Line(row, " ", "line1", "line2", "line3")));
+            string[] lines = [Line(row, "", "line1"), Line(row, "", "line2"), Line(row, "", "line3")];
+            told.Add(AgendaLines.Read(Line(row, " ", "agenda_time"), Line(row, ", Room ", "building_type", "room_num"), lines));
             return null;
         }
 

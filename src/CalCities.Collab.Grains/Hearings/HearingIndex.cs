@@ -23,7 +23,7 @@ internal sealed class HearingIndex : IIndex
 
     public string Name => "hearings";
 
-    public int Version => 7;
+    public int Version => 8;
 
     public IReadOnlyList<string> Tables => ["hearings_list", "hearing_bills", "hearing_reports", "hearing_minded", "letter_rules"];
 

@@ -44,7 +44,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
     {
         Hears((Trees, First), (new("202520260SB9002"), First), (Trees, Past));
         Write("COMMITTEE_AGENDA_TBL",
-            "`CX15`\t`Asm. L. Gov.`\t2025-10-15 00:00:00\t`1:30 p.m.`\t`BILLS HEARD IN FILE  ORDER`\tNULL\tNULL\t`State Capitol`\t`447`",
+            "`CX15`\t`L. Gov.`\t2025-10-15 00:00:00\t`1:30 p.m.`\t`State Capitol, Room 447`\t`IN FILE  ORDER`\tNULL\tNULL\tNULL",
             "`CX15`\t`Asm. L. Gov.`\t2025-10-15 00:00:00\t`Upon call of the chair`\tNULL\tNULL\tNULL\t`1021 O Street`\t`1100`",
             "`JT12`\t`Joint Hearing`\t2025-10-15 00:00:00\t`9 a.m.`\tNULL\tNULL\tNULL\tNULL\tNULL");
         Write("DAILY_FILE_TBL",
@@ -55,7 +55,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
 
         var hearing = await View(First);
         Assert.Equal(("Local Government", "AB 9001, SB 9002"), (hearing.Committee, Numbers(hearing)));
-        Assert.Equal([new("1:30 p.m.", "State Capitol, Room 447", "BILLS HEARD IN FILE ORDER"), new Sitting("Upon call of the chair", "1021 O Street, Room 1100", "")], hearing.Sittings);
+        Assert.Equal([new("1:30 p.m.", "State Capitol, Room 447", "IN FILE ORDER"), new Sitting("Upon call of the chair", "1021 O Street, Room 1100", "")], hearing.Sittings);
         Assert.Equal("SB 9002, AB 9001", Numbers(await View(Floor)));
         var rows = (await Queries.Between(new(2025, 10, 1), new(2025, 10, 31))).Rows;
         Assert.Equal([("Assembly floor", null, 2), ("Assembly Local Government", new TimeOnly(13, 30), 2)], rows.Select(row => (row.Committee, row.Clock, row.Count)));
@@ -207,7 +207,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
     {
         var hearing = HearingId.Of("CX15", Today.AddDays(8));
         Hears((Trees, hearing));
-        Write("COMMITTEE_AGENDA_TBL", $"`CX15`\t`Asm. L. Gov.`\t{hearing.Day:yyyy-MM-dd} 00:00:00\t`1:30 p.m.`\tNULL\tNULL\tNULL\t`State Capitol`\t`447`");
+        Write("COMMITTEE_AGENDA_TBL", $"`CX15`\t`Asm. L. Gov.`\t{hearing.Day:yyyy-MM-dd} 00:00:00\t`1:30 p.m.`\t`State Capitol, Room 447`\tNULL\tNULL\tNULL\tNULL");
         await Import();
         var staff = await hub!.Join("staff", "Staff", null, Duty.Staff);
 
@@ -316,7 +316,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         Assert.Equal("AB 9001", Numbers(await View(First)));
         Assert.Same(HearingView.Nothing, await View(Second));
 
-        static string Agenda(HearingId hearing, string time) => $"`{hearing.Committee}`\t`Asm. L. Gov.`\t{hearing.Day:yyyy-MM-dd} 00:00:00\t`{time}`\tNULL\tNULL\tNULL\t`State Capitol`\t`447`";
+        static string Agenda(HearingId hearing, string time) => $"`{hearing.Committee}`\t`Asm. L. Gov.`\t{hearing.Day:yyyy-MM-dd} 00:00:00\t`{time}`\t`State Capitol, Room 447`\tNULL\tNULL\tNULL\tNULL";
     }
 
     [Fact]
