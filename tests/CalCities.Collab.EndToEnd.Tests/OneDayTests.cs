@@ -13,7 +13,8 @@ namespace CalCities.Collab;
 [Collection(nameof(FirstLane))]
 public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
 {
-    private const string Bill = "AB 9001", Page = "/bills/202520260AB9001";
+    /// <summary>The extract's bills are moved to a session that has not ended, whenever this runs.</summary>
+    private const string Years = "20972098", Session = "2097–98", Bill = "AB 9001", Page = $"/bills/{Years}0AB9001";
 
     [Fact]
     public async Task A_bill_goes_from_the_notice_of_a_meeting_to_the_notice_of_its_outcome()
@@ -22,7 +23,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         await TwoMakeAQuorum(new("board"));
         await using var admin = await Enter("admin", "/admin/imports");
         await BringIn(admin, extract => extract, "4 new, 0 changed");
-        await using var reader = await Enter("eq-member-23", "/bills/202520260SB9002/compare/99/98");
+        await using var reader = await Enter("eq-member-23", $"/bills/{Years}0SB9002/compare/99/98");
         await Assertions.Expect(Part(reader, "A different bill")).ToContainTextAsync("gut and amend");
         await PagesTests.Look(reader, "compare");
 
@@ -43,7 +44,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         // The committee recommends, and the Board finds it on its next agenda.
         await Decide(chair, member, item: 1);
         await Part(member, "Agenda").GetByText("Street trees").ClickAsync();
-        await member.Page.GetByRole(AriaRole.Link, new() { Name = $"{Bill} (2025–26)" }).First.ClickAsync();
+        await member.Page.GetByRole(AriaRole.Link, new() { Name = $"{Bill} ({Session})" }).First.ClickAsync();
         await Assertions.Expect(Part(member, "Positions")).ToContainTextAsync("The league has no position yet.");
         await using var president = await Enter("board-president", "/groups/board");
         await using var director = await Enter("board-member-01", "/");
@@ -64,7 +65,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         await Press(staff, "Offer it to cities");
         await Assertions.Expect(staff.Page.GetByText("Cities can use it now.")).ToBeVisibleAsync();
         await Part(chair, "Agenda").GetByText("Street trees").ClickAsync();
-        await chair.Page.GetByRole(AriaRole.Link, new() { Name = $"{Bill} (2025–26)" }).First.ClickAsync();
+        await chair.Page.GetByRole(AriaRole.Link, new() { Name = $"{Bill} ({Session})" }).First.ClickAsync();
         await Press(chair, "Write our city’s letter");
         await chair.Page.GetByLabel("How many trees did you plant?").FillAsync("We planted 400.");
         await chair.Page.GetByLabel("Authority for this position").SelectOptionAsync("Council");
@@ -150,7 +151,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
     private static async Task BringIn(Visitor admin, Func<ExtractFolder, ExtractFolder> change, string came)
     {
         using var extract = new ExtractFolder();
-        await admin.Page.GetByLabel("The Legislature’s zip").SetInputFilesAsync(change(extract.WithTexts()).Zip());
+        await admin.Page.GetByLabel("The Legislature’s zip").SetInputFilesAsync(change(extract.WithTexts()).InSession(Years).Zip());
         await Press(admin, "Upload it");
         await Assertions.Expect(admin.Page.Locator("#imports")).ToContainTextAsync(came);
     }

@@ -36,7 +36,7 @@ public enum AlertEnd
     PositionChanged = 1,
     /// <summary>The measure qualified for the ballot: the league asks nobody to act on it (Gov. Code 54964).</summary>
     OnBallot = 2,
-    /// <summary>The measure was chaptered, vetoed or died.</summary>
+    /// <summary>The measure was chaptered, vetoed or died, or its session ended.</summary>
     MeasureEnded = 3,
     /// <summary>The measure was made another one ("gut and amend"): nobody is asked to act on what it was about.</summary>
     Replaced = 4,

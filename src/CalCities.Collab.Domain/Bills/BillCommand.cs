@@ -19,6 +19,10 @@ public abstract record BillCommand : ICommand
         public ImmutableArray<HearingId> Hearings { get; init; } = [];
     }
 
+    /// <summary>Records that the bill's session is over, if it is. ExtractDate: the latest change in an extract that holds it.</summary>
+    [GenerateSerializer, Immutable, Alias("bills.end-session")]
+    public sealed record EndSession(DateOnly? ExtractDate) : BillCommand;
+
     /// <summary>Staff enter a measure that no extract tells of: a rulemaking, a budget item, a federal bill, a ballot measure.</summary>
     [GenerateSerializer, Immutable, Alias("bills.enter")]
     public sealed record Enter(BillNumber Number, string Subject, MeasureFacts Facts) : BillCommand;

@@ -9,16 +9,19 @@ namespace CalCities.Collab.Bills;
 public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEvent>
 {
     public static BillView Initial => BillView.Unknown;
-    public static int FoldVersion => 6;
+    public static int FoldVersion => 7;
 
     public static Decision<BillEvent> Decide(BillView state, BillCommand command, Circumstances given) =>
-        command is not BillCommand.Observe ? ByHand(state, command, given) : (state, command) switch
+        command is not (BillCommand.Observe or BillCommand.EndSession) ? ByHand(state, command, given) : (state, command) switch
         {
             (_, _) when BillRights.Observe.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
+            (_, BillCommand.EndSession c) => SessionEnd.Decide(state, c, California.Day(given.Time)),
 
             (_, BillCommand.Observe c) when BillNumber.Of(c.Seen.Number.Id) != c.Seen.Number || c.Seen.Number.Kind is not null => BillRefusals.NotABill,
             ({ Number: { } number }, BillCommand.Observe c) when number != c.Seen.Number => BillRefusals.OtherBill,
             (_, BillCommand.Observe c) when c.Seen.IsTooMuch => BillRefusals.TooMuch,
+            (_, BillCommand.Observe c) when state.IsImported && given.Actor is Actor.Program { Name: BillView.DemoProgram } =>
+                TakeOver(state, c),
             // An extract that is older than what is known tells nothing new.
             (_, BillCommand.Observe c) when c.Seen.AsOf < state.AsOf => Decision<BillEvent>.Accept(),
             (_, BillCommand.Observe c) => Observe(state, c.Seen, c.Hearings),
@@ -65,8 +68,8 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
         if (seen.Message is { } message && message != known.Message)
             events.Add(new BillEvent.MessageSent(message));
 
-        if (seen.History is { } history && !history.Select(Comparable).SequenceEqual(known.History.Select(Comparable)))
-            events.Add(new BillEvent.HistoryTold(history) { CalledOff = CommitteeReports.CalledOff(known.History, history, hearings) });
+        var historyEvents = HistoryChanges(known, seen, hearings);
+        events.AddRange(historyEvents);
 
         foreach (var rollCall in seen.RollCalls ?? [])
         {
@@ -78,13 +81,43 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
                 events.Add(new BillEvent.RollCalled(now) { Corrects = before is { MotionId: var motion } && motion != now.MotionId ? motion : null });
         }
 
-        if (seen.Place != known.Place)
+        if (seen.Place != known.Place || (known.SessionEnd is not null && !historyEvents.IsEmpty))
+        {
             events.Add(new BillEvent.Placed(seen.Place));
+            // Placing it removes the session's end. It comes back in the same commit, so that letters never reopen in between.
+            var placed = events.Aggregate(known, (view, happened) => BillView.Fold(view, happened, default));
+            if (known.SessionEnd is { } earlier && SessionEnd.Of(placed, earlier.Result != SessionResult.Unconfirmed) is { } end)
+                events.Add(new BillEvent.SessionEnded(end));
+        }
 
         if (events.Count > 0)
             events.Add(new BillEvent.Observed(seen.AsOf, seen.Fingerprint()));
         return Decision<BillEvent>.Accept(events.ToImmutable());
     }
+
+    /// <summary>A demonstration that is filled after an import places its bills again, which reopens those whose session ended.</summary>
+    private static Decision<BillEvent> TakeOver(BillView known, BillCommand.Observe c)
+    {
+        if (c.Seen.AsOf < known.AsOf)
+            return Decision<BillEvent>.Accept(new BillEvent.Placed(known.Place!), new BillEvent.Observed(known.AsOf, c.Seen.Fingerprint()));
+        return Observe(known with { Place = null, SessionEnd = null }, c.Seen, c.Hearings);
+    }
+
+    private static ImmutableArray<BillEvent> HistoryChanges(BillView known, BillObservation seen, ImmutableArray<HearingId> hearings)
+    {
+        if (seen.History is not { } history || (AreEqual(history, known.History) && AreEqual(seen.Rescinded ?? [], known.Rescinded)))
+            return [];
+        var told = new BillEvent.HistoryTold(history)
+        {
+            CalledOff = CommitteeReports.CalledOff(known.History, history, hearings),
+            Rescinded = seen.Rescinded,
+        };
+        var retracted = BillNewsIn.Retracted(known.History, seen, hearings);
+        return retracted.IsEmpty ? [told] : [new BillEvent.NewsRetracted(retracted), told];
+    }
+
+    private static bool AreEqual(ImmutableArray<BillAction> a, ImmutableArray<BillAction> b) =>
+        a.Select(Comparable).SequenceEqual(b.Select(Comparable));
 
     private static BillAction Comparable(BillAction action) => action with { Text = action.Comparable() };
 

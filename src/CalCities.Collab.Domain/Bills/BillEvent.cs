@@ -52,7 +52,19 @@ public abstract record BillEvent
         /// <summary>The hearings that it newly reports to be off without saying their days; left away in the log where there are none.</summary>
         [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<HearingId>? CalledOff { get; init; }
+
+        /// <summary>The rows that the Legislature has rescinded, which are no steps; null where there are none.</summary>
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<BillAction>? Rescinded { get; init; }
     }
+
+    /// <summary>Steps that the hub had reported were rescinded since, so this news no longer holds.</summary>
+    [GenerateSerializer, Immutable, Alias("bills.news-retracted.v1")]
+    public sealed record NewsRetracted(ImmutableArray<BillNews> Retracted) : BillEvent;
+
+    /// <summary>The hub's own finding, and no news. It holds until the bill is placed again.</summary>
+    [GenerateSerializer, Immutable, Alias("bills.session-ended.v1")]
+    public sealed record SessionEnded(SessionEnd End) : BillEvent;
 
     /// <summary>A roll call was taken, or more is told of one.</summary>
     [GenerateSerializer, Immutable, Alias("bills.roll-called.v1")]

@@ -81,7 +81,7 @@ public sealed record BillFact(string Number, string Subject) : Fact
     [Id(3)]
     public string Authors { get; init; } = "";
 
-    /// <summary>It was chaptered, vetoed, adopted or died.</summary>
+    /// <summary>It was chaptered, vetoed, adopted or died, or its session has ended.</summary>
     [Id(4)]
     public bool HasEnded { get; init; }
 }

@@ -5,6 +5,7 @@ using CalCities.Collab.Hearings;
 namespace CalCities.Collab.Bills;
 
 /// <summary>What became of a bill.</summary>
+[GenerateSerializer, Alias("bills.news-kind")]
 public enum BillNewsKind
 {
     /// <summary>A new print with other words.</summary>
@@ -39,12 +40,15 @@ public enum BillNewsKind
 /// A change of a bill that is told once. Key names it among the bill's changes however often and in whatever words it is told again; words are the
 /// Legislature's own; committee is the code of the one that has the bill, where one has.
 /// </summary>
+[GenerateSerializer, Immutable, Alias("bills.news")]
 public sealed record BillNews(string Key, BillNewsKind Kind, string Words, string? Committee)
 {
     /// <summary>The day of the hearing that is set, postponed or cancelled, where it is told; others tell of hearings too, under keys of their own.</summary>
+    [Id(4)]
     public DateOnly? Hearing { get; init; }
 
     /// <summary>The day on which it happened, where that is told.</summary>
+    [Id(5)]
     public DateOnly? Day { get; init; }
 
     /// <summary>Whether it is still worth telling: a hearing to come is, whenever it was set.</summary>
@@ -72,6 +76,25 @@ internal static class BillNewsIn
         BillEvent.Placed { Place: { Status: { } status } place } when Ending(status) is { } ending => [new(KeyOf(ending), ending, place.Chapter?.ToString() ?? status, null)],
         _ => [],
     };
+
+    /// <summary>The news of a known history that rested on rows which an observation shows as rescinded.</summary>
+    public static ImmutableArray<BillNews> Retracted(
+        ImmutableArray<BillAction> known, BillObservation seen, ImmutableArray<HearingId> hearings)
+    {
+        if (seen is not { Rescinded: { } rescinded, History: { } history })
+            return [];
+        var rest = known.RemoveAll(step => rescinded.Any(row => row.Date == step.Date && row.Comparable() == step.Comparable()));
+        var before = new BillEvent.HistoryTold(known) { CalledOff = CommitteeReports.CalledOff(rest, known, hearings) }.News;
+        ImmutableArray<BillNews> now = [.. new BillEvent.HistoryTold(history).News, .. new BillEvent.Placed(seen.Place).News];
+        var stillTrue = now.Concat(new BillEvent.HistoryTold(rest).News).Select(news => news.Key);
+        // Where the history still speaks of the same hearing, it says itself what holds.
+        return
+        [
+            .. from news in before.ExceptBy(stillTrue, news => news.Key, StringComparer.Ordinal)
+               let isStillNamed = now.Any(other => (other.Committee, other.Hearing) == (news.Committee, news.Hearing))
+               select isStillNamed ? news with { Hearing = null } : news,
+        ];
+    }
 
     private static BillNews? Of(BillAction action)
     {

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using CalCities.Collab.Kernel;
 
@@ -29,6 +30,10 @@ public sealed record BillObservation(
     [Id(10)]
     public GovernorsMessage? Message { get; init; }
 
+    /// <summary>The rows of its history that the Legislature has rescinded; History has the others. Null where there are none.</summary>
+    [Id(11), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<BillAction>? Rescinded { get; init; }
+
     /// <summary>Longest history seen in a session is some 60 actions; ten times that is damage, not news.</summary>
     public const int MaxActions = 1_000;
 
@@ -47,6 +52,7 @@ public sealed record BillObservation(
     /// <summary>More than any bill has: damage, not news.</summary>
     public bool IsTooMuch =>
         History is { Length: > MaxActions } || Versions is { Length: > MaxVersions } || Words is { Length: > MaxVersions } || Authors is { Length: > MaxAuthors }
+        || Rescinded is { Length: > MaxActions }
         || RollCalls is { Length: > MaxRollCalls } || RollCalls?.Any(rollCall => rollCall.Votes is { Length: > MaxVotes }) == true;
 
     /// <summary>
@@ -59,6 +65,7 @@ public sealed record BillObservation(
         {
             AsOf = default,
             History = History?.Select(action => action with { Text = action.Comparable() }).ToImmutableArray(),
+            Rescinded = Rescinded?.Select(action => action with { Text = action.Comparable() }).ToImmutableArray(),
         };
         return Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(normal, Kinds.Json)));
     }

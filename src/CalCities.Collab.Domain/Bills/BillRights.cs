@@ -6,7 +6,7 @@ namespace CalCities.Collab.Bills;
 /// <summary>Who may do what with a bill: everyone reads; what the Legislature's extract tells of, that alone writes, and the rest staff enter.</summary>
 public sealed class BillRights : IRights
 {
-    public static readonly Right Observe = new("any", ActorKinds.Program, BillRefusals.OnlyTheImport, "bills.observe");
+    public static readonly Right Observe = new("any", ActorKinds.Program, BillRefusals.OnlyTheImport, "bills.observe", "bills.end-session");
 
     /// <summary>Measures that no extract tells of.</summary>
     public static readonly Right Enter = new("not the Legislature's", ActorKinds.Staff, BillRefusals.OnlyStaff, "bills.enter", "bills.describe", "bills.add-version", "bills.note")

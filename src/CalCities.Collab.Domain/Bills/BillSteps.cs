@@ -39,17 +39,22 @@ public static partial class BillSteps
         Finished,
     }
 
-    public static ImmutableArray<BillStep> Of(BillView bill)
+    public static ImmutableArray<BillStep> Of(BillView bill) => bill.Number is { } number ? Follow(number, bill).Steps() : [];
+
+    /// <summary>Whether a house had yet to pass it.</summary>
+    internal static bool IsStillInAHouse(BillView bill) => Follow(bill.Number!, bill).IsInAHouse;
+
+    private static Way Follow(BillNumber number, BillView bill)
     {
-        if (bill.Number is not { } number)
-            return [];
         var way = new Way(number, bill);
         var history = bill.History.IsEmpty && bill.Place is { } place
             ? [new BillAction(default, null, "", null, place.House, place.Secondary, place.Location, place.Status)]
             : bill.History;
         foreach (var action in history)
             way.Take(action);
-        return way.Steps();
+        if (bill.SessionEnd is { Result: SessionResult.Died } end)
+            way.Stop(SessionEnd.Label, end.On);
+        return way;
     }
 
     private sealed class Way(BillNumber number, BillView bill)
@@ -63,6 +68,10 @@ public static partial class BillSteps
 
         private string First => number.Origin;
         private string Second => number.Origin == "Assembly" ? "Senate" : "Assembly";
+
+        public bool IsInAHouse => at < Stage.Governor;
+
+        public void Stop(string how, DateOnly date) => stopped ??= (how, date);
 
         public void Take(BillAction action)
         {

@@ -48,19 +48,46 @@ public sealed record BillView(
     [Id(13)]
     public ImmutableSortedDictionary<string, MeasureFile> Files { get; init; } = ImmutableSortedDictionary.Create<string, MeasureFile>(StringComparer.Ordinal);
 
+    /// <summary>Rows of its history that the Legislature has rescinded. They are not in History, and count for nothing.</summary>
+    [Id(16)]
+    public ImmutableArray<BillAction> Rescinded { get; init; } = [];
+
+    /// <summary>It came from an extract, and is not one of the demonstration's.</summary>
+    [Id(17)]
+    public bool IsImported { get; init; }
+
+    [Id(18)]
+    public SessionEnd? SessionEnd { get; init; }
+
+    /// <summary>The programs that tell of bills, as the log names them.</summary>
+    public const string ImportProgram = "import", DemoProgram = "demo";
+
     public static BillView Unknown { get; } =
         new(null, "", null, [], [], [], [], ImmutableSortedDictionary.Create<string, Committee>(StringComparer.Ordinal), default);
 
     public static BillView Blank(StreamId stream) => Unknown;
 
-    public static BillView Fold(BillView view, Recorded<BillEvent> recorded) => Fold(view, recorded.Event, recorded.Time);
+    public static BillView Fold(BillView view, Recorded<BillEvent> recorded)
+    {
+        var next = Fold(view, recorded.Event, recorded.Time);
+        return MarksAsImported(recorded.Event, recorded.Actor) is { } isImported ? next with { IsImported = isImported } : next;
+    }
+
+    /// <summary>A bill is imported from when an import introduces it until the demonstration takes it over. Null: no change.</summary>
+    public static bool? MarksAsImported(BillEvent happened, ActorName by) => (happened, by.Program) switch
+    {
+        (BillEvent.Introduced, ImportProgram) => true,
+        (BillEvent.Placed, DemoProgram) => false,
+        _ => null,
+    };
 
     internal static BillView Fold(BillView view, BillEvent happened, DateTimeOffset at) => happened switch
     {
         BillEvent.Introduced e => view with { Number = e.Number },
         BillEvent.Titled e => view with { Subject = e.Subject },
         BillEvent.Authored e => view with { Authors = e.Authors },
-        BillEvent.Placed e => view with { Place = e.Place },
+        BillEvent.Placed e => view with { Place = e.Place, SessionEnd = null },
+        BillEvent.SessionEnded e => view with { SessionEnd = e.End },
         BillEvent.Printed e => view with
         {
             Versions = [.. view.Versions.Where(v => v.Id != e.Version.Id).Append(e.Version).OrderBy(v => v.Order).ThenBy(v => v.Id, StringComparer.Ordinal)],
@@ -72,7 +99,8 @@ public sealed record BillView(
             Corrected = view.Corrected.SetItems(from words in e.Prints where view.Words.GetValueOrDefault(words.Version) is { } known && known.Text != words.Text select KeyValuePair.Create(words.Version, at)),
         },
         BillEvent.MessageSent e => view with { Message = e.Message },
-        BillEvent.HistoryTold e => view with { History = e.Actions },
+        BillEvent.HistoryTold e => view with { History = e.Actions, Rescinded = e.Rescinded ?? [] },
+        BillEvent.NewsRetracted => view,
         BillEvent.RollCalled e => view with
         {
             RollCalls = [.. view.RollCalls.Where(r => !r.IsSameAs(e.RollCall) && !r.IsSameAs(e.RollCall with { MotionId = e.Corrects ?? e.RollCall.MotionId })).Append(e.RollCall)
@@ -97,7 +125,16 @@ public sealed record BillView(
     public bool IsAnotherSince(string version) => Prints.SkipWhile(later => later.Id != version).Take(2).ToArray() is [var print, var before] && print.IsReplacementOf(before);
 
     /// <summary>The status with which it ended ("Vetoed"), null while it hasn't. Its history tells: a vetoed bill's place is its house's floor again.</summary>
-    public string? End => History.Select(action => action.Status).Append(Place?.Status).LastOrDefault(status => status is not null && BillNewsIn.Ending(status) is not null);
+    public string? End => EndOf(History, Place) ?? SessionEnd?.Status();
+
+    /// <summary>The Legislature's status, unless the session has ended since.</summary>
+    public string? Status => SessionEnd?.Status() ?? Place?.Status;
+
+    /// <summary>The end that the Legislature itself recorded. Old sessions have no statuses, only chapters.</summary>
+    public static string? EndOf(IEnumerable<BillAction> history, BillPlace? place) =>
+        history.Select(action => action.Status).Append(place?.Status)
+            .LastOrDefault(status => status is not null && BillNewsIn.Ending(status) is not null)
+        ?? (place?.Chapter is null ? null : "Chaptered");
 
     /// <summary>The authors in the first place: "Ramos", "Gabriel and Wiener"; empty when not told.</summary>
     public string AuthorNames => NamesOf(Authors);
@@ -118,7 +155,7 @@ public sealed record BillView(
         };
 
     /// <summary>Where the bill is now, in words: "Assembly Local Government Committee", "Senate floor, third reading", "Chaptered".</summary>
-    public string Whereabouts => Place is { } place ? WhereaboutsOf(place, NameOf) : "";
+    public string Whereabouts => SessionEnd?.Whereabouts() ?? (Place is { } place ? WhereaboutsOf(place, NameOf) : "");
 
     public static string WhereaboutsOf(BillPlace place, Func<string, string> nameOf) => place switch
     {

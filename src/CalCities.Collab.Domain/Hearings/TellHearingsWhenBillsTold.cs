@@ -25,6 +25,16 @@ public sealed class TellHearingsWhenBillsTold : IPolicy<BillEvent, HearingComman
                    from command in To(told.Key.Committee!, told.Key.Hearing!.Value, new HearingCommand.Tell(new(bill, null, Says(told.Last().Kind), null)))
                    select command,
             ],
+            BillEvent.NewsRetracted e =>
+            [
+                // A hearing whose announcement is rescinded is gone; one whose cancellation is rescinded is on again.
+                .. from news in e.Retracted
+                   where news.Hearing >= since && news.Committee is not null
+                   group news by (news.Committee, news.Hearing) into told
+                   let says = told.Any(news => news.Kind == BillNewsKind.HearingSet) ? HearingStanding.Gone : HearingStanding.Set
+                   from command in To(told.Key.Committee!, told.Key.Hearing!.Value, new HearingCommand.Tell(new(bill, null, says, null)))
+                   select command,
+            ],
             _ => [],
         };
     }

@@ -13,8 +13,12 @@ public sealed class ConcludeWhenEnded : IPolicy<BillEvent, PositionCommand>
         recorded.Version == recorded.Part + 1 || MeantBy(recorded.Event) is not { } command ? []
             : [new(PositionId.Of(new BillId(recorded.Stream.Key)).Stream, command)];
 
-    private static PositionCommand? MeantBy(BillEvent happened) =>
-        happened is BillEvent.Placed { Place.Status: Measures.UnderWay } ? new PositionCommand.Resume() : happened.News.Select(EndIn).LastOrDefault(command => command is not null);
+    private static PositionCommand? MeantBy(BillEvent happened) => happened switch
+    {
+        BillEvent.Placed { Place.Status: Measures.UnderWay } => new PositionCommand.Resume(),
+        BillEvent.NewsRetracted e when e.Retracted.Any(news => EndIn(news) is not null) => new PositionCommand.Resume(),
+        _ => happened.News.Select(EndIn).LastOrDefault(command => command is not null),
+    };
 
     private static PositionCommand.Conclude? EndIn(BillNews news) => news.Kind switch
     {

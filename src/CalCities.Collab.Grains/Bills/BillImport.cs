@@ -13,7 +13,12 @@ namespace CalCities.Collab.Bills;
 /// observations that bills refused, of which Rows holds the first thousand. NotAnExtract: why nothing at all was done.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("bills.import-result")]
-public sealed record ImportResult(int Bills, int New, int Changed, int Unchanged, long Events, int Refused, double Seconds, ImmutableArray<RefusedRow> Rows, string? NotAnExtract = null);
+public sealed record ImportResult(int Bills, int New, int Changed, int Unchanged, long Events, int Refused, double Seconds, ImmutableArray<RefusedRow> Rows, string? NotAnExtract = null)
+{
+    /// <summary>The day of the latest change in the extract, which says how old it is whenever it came.</summary>
+    [Id(9)]
+    public DateOnly? LatestChange { get; init; }
+}
 
 /// <summary>How far an import is: what it does now, and how much of it.</summary>
 [GenerateSerializer, Immutable, Alias("bills.import-progress")]
@@ -37,7 +42,7 @@ public sealed class BillImport
     /// <summary>Catching up takes seconds; past this the runner is stuck and waiting won't help.</summary>
     private static readonly TimeSpan IndexPatience = TimeSpan.FromMinutes(5);
 
-    private static readonly Actor.Program Program = new("import");
+    private static readonly Actor.Program Program = new(BillView.ImportProgram);
 
     private readonly IDoor door;
     private readonly IGrainFactory grains;
@@ -84,7 +89,9 @@ public sealed class BillImport
                 progress?.Invoke(now);
             }, ending.Token);
             if (result.NotAnExtract is null)
-                await audit.Note("import", AuditActions.Imported, string.Create(CultureInfo.InvariantCulture, $"{result.Bills} bills: {result.New} new, {result.Changed} changed, {result.Refused} rows not taken."));
+                await audit.Note("import", AuditActions.Imported, string.Create(CultureInfo.InvariantCulture,
+                    $"{result.Bills} bills: {result.New} new, {result.Changed} changed, {result.Refused} rows not taken. "
+                    + $"Latest change: {result.LatestChange:MMM d, yyyy}."));
             return result;
         }
         finally
@@ -172,7 +179,13 @@ public sealed class BillImport
         }
 
         await IndexHasReached(tally.Position);
-        return new(tally.New + tally.Changed + tally.Unchanged, tally.New, tally.Changed, tally.Unchanged, tally.Events, extract.RefusedCount + texts.Refused.Count + tally.Refused, Seconds(since), rows.ToImmutable());
+        var latest = DateOnly.FromDateTime(extract.Changed.Values.Max());
+        var held = extract.Bills.Select(bill => bill.Number.Id).ToHashSet();
+        await IndexHasReached(await new SessionEnds(door, queries, clock).Record(bill => held.Contains(bill) ? latest : null, cancel));
+        return new(tally.New + tally.Changed + tally.Unchanged, tally.New, tally.Changed, tally.Unchanged, tally.Events, extract.RefusedCount + texts.Refused.Count + tally.Refused, Seconds(since), rows.ToImmutable())
+        {
+            LatestChange = latest,
+        };
     }
 
     /// <summary>Reads and checks all of it, and keeps its texts. The zip's long list of files is let go with this, before any bill is told.</summary>

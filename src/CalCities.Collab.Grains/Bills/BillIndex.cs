@@ -9,7 +9,7 @@ internal sealed class BillIndex : IIndex
     public const string Key = "all";
 
     public string Name => "bills";
-    public int Version => 4;
+    public int Version => 5;
     public IReadOnlyList<string> Tables => ["bills", "bill_committees"];
 
     public void Project(Recorded<object> recorded, IndexBatch batch)
@@ -35,12 +35,26 @@ internal sealed class BillIndex : IIndex
                     new { bill, authors = BillView.NamesOf(e.Authors), words = SearchText.Of(names) });
                 break;
             case BillEvent.Placed { Place: var place }:
-                batch.Run("update bills set house = @House, secondary = @Secondary, location = @Location, status = @status, whereabouts = @whereabouts where bill = @bill",
-                    new { bill, place.House, place.Secondary, place.Location, status = place.Status ?? "", whereabouts = BillView.WhereaboutsOf(place, code => code) });
+                var (status, whereabouts) = (place.Status ?? "", BillView.WhereaboutsOf(place, code => code));
+                var ended = BillView.EndOf([], place) is null ? 0 : 1;
+                batch.Run(
+                    """
+                    update bills set house = @House, secondary = @Secondary, location = @Location, status = @status,
+                        whereabouts = @whereabouts, place_ended = @ended, session_result = null where bill = @bill
+                    """, new { bill, place.House, place.Secondary, place.Location, status, whereabouts, ended });
                 break;
-            case BillEvent.HistoryTold { Actions: [.., var last] }:
-                batch.Run("update bills set last_date = @date, last_action = @Text where bill = @bill",
-                    new { bill, date = last.Date.ToString("o", CultureInfo.InvariantCulture), last.Text });
+            case BillEvent.SessionEnded { End: var end }:
+                batch.Run(
+                    """
+                    update bills set status = @status, whereabouts = @whereabouts, session_result = @result, version = @Version
+                    where bill = @bill
+                    """, new { bill, status = end.Status(), whereabouts = end.Whereabouts(), result = (int)end.Result, recorded.Version });
+                break;
+            case BillEvent.HistoryTold e:
+                var last = e.Actions.LastOrDefault();
+                var (date, text) = (last?.Date.ToString("o", CultureInfo.InvariantCulture) ?? "", last?.Text ?? "");
+                batch.Run("update bills set last_date = @date, last_action = @text, history_ended = @ended where bill = @bill",
+                    new { bill, date, text, ended = BillView.EndOf(e.Actions, null) is null ? 0 : 1 });
                 break;
             case BillEvent.CommitteesNamed e:
                 foreach (var committee in e.Committees)
@@ -51,10 +65,13 @@ internal sealed class BillIndex : IIndex
                 batch.Run("update bills set version = @Version, as_of = @asOf where bill = @bill",
                     new { bill, recorded.Version, asOf = e.AsOf.ToString("s", CultureInfo.InvariantCulture) });
                 break;
-            case BillEvent.HistoryTold or BillEvent.Printed or BillEvent.RollCalled or BillEvent.Worded or BillEvent.MessageSent or BillEvent.Described or BillEvent.Filed:
+            case BillEvent.NewsRetracted or BillEvent.Printed or BillEvent.RollCalled or BillEvent.Worded or BillEvent.MessageSent or BillEvent.Described or BillEvent.Filed:
                 break;
             default:
                 throw new System.Diagnostics.UnreachableException($"The list of bills doesn't know {told.GetType().Name}.");
         }
+
+        if (BillView.MarksAsImported(told, recorded.Actor) is { } isImported)
+            batch.Run("update bills set imported = @imported where bill = @bill", new { bill, imported = isImported ? 1 : 0 });
     }
 }

@@ -127,6 +127,27 @@ public sealed partial class BillQueries
         [.. await database.Read(connection => connection.QueryAsync<string>(new CommandDefinition(
             "select distinct status from bills where status <> '' order by status", cancellationToken: cancel)), cancel)];
 
+    /// <summary>For each session whose end no extract confirms, what an admin should do about it; the latest first.</summary>
+    public async Task<ImmutableArray<string>> UnconfirmedSessions(CancellationToken cancel = default)
+    {
+        var sessions = await database.Read(connection => connection.QueryAsync<(string Bill, long Bills)>(new CommandDefinition(
+            "select min(bill), count(*) from bills where session_result = @result group by years order by years desc",
+            new { result = (int)SessionResult.Unconfirmed }, cancellationToken: cancel)), cancel);
+        return [.. sessions.Select(session => SessionEnds.Advice(new BillId(session.Bill).Number!, session.Bills))];
+    }
+
+    /// <summary>Imported bills of ended sessions that have no end of their own and no confirmed end of the session.</summary>
+    internal async Task<ImmutableArray<(BillId Bill, long Version, bool IsRecorded)>> LeftOpen(DateOnly today, CancellationToken cancel)
+    {
+        var current = SessionEnd.FirstYearOfSessionOn(today).ToString(CultureInfo.InvariantCulture);
+        var rows = await database.Read(connection => connection.QueryAsync<(string Bill, long Version, int? Result)>(new CommandDefinition(
+            """
+            select bill, version, session_result from bills where imported = 1 and history_ended = 0 and place_ended = 0
+                and years < @current and (session_result is null or session_result = @result)
+            """, new { current, result = (int)SessionResult.Unconfirmed }, cancellationToken: cancel)), cancel);
+        return [.. rows.Select(row => (new BillId(row.Bill), row.Version, row.Result is not null))];
+    }
+
     /// <summary>Every name that any bill has told, by the years of its session and the code.</summary>
     internal async Task<IReadOnlyDictionary<(string Years, string Code), Committee>> KnownCommittees(CancellationToken cancel = default) =>
         (await database.Read(connection => connection.QueryAsync<(string Years, string Code, string House, string Name)>(new CommandDefinition(
@@ -203,7 +224,7 @@ public sealed partial class BillQueries
 
     private const string Select = """
         select bill as Bill, years as Years, session as Session, measure as Measure, number as Number, subject as Subject, authors as Authors,
-            case when secondary = 'Committee' then
+            case when secondary = 'Committee' and session_result is null then
                 coalesce((select bill_committees.house || ' ' || bill_committees.name || ' Committee' from bill_committees where bill_committees.years = bills.years and bill_committees.code = bills.location), whereabouts)
                 else whereabouts end as Whereabouts,
             status as Status, last_date as LastDate, last_action as LastAction

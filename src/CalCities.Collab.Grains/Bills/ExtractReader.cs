@@ -31,6 +31,7 @@ internal sealed partial class ExtractReader
     private readonly Dictionary<string, string> billOfVersion = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<BillAuthor>> authorsOfVersion = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Dictionary<long, BillAction>> histories = new(StringComparer.Ordinal);
+    private readonly HashSet<(string Bill, long Action)> rescinded = [];
     private readonly Dictionary<(string Years, string Code), Committee> committees = [];
     private readonly Dictionary<string, string> files = new(StringComparer.Ordinal);
     private readonly Dictionary<(string House, string Name), (int? District, string? Party)> legislators = [];
@@ -169,6 +170,8 @@ internal sealed partial class ExtractReader
         history[row.Number("bill_history_id")] = new BillAction(
             row.Day("action_date"), row.OptionalCount("action_sequence"), Once(BillAction.Collapse(row.Text("action"))), Once(row.OptionalText("action_code")),
             Once(row.OptionalText("primary_location")), Once(row.OptionalText("secondary_location")), Once(row.OptionalText("ternary_location")), Once(row.OptionalText("end_status")));
+        if (string.Equals(row.OptionalText("action_status"), "Rescinded", StringComparison.OrdinalIgnoreCase))
+            rescinded.Add((row.Text("bill_id"), row.Number("bill_history_id")));
         return null;
     }
 
@@ -272,13 +275,15 @@ internal sealed partial class ExtractReader
         {
             ImmutableArray<BillVersion> ofBill = [.. versionsOfBill[id].OrderBy(v => v.Order).ThenBy(v => v.Id, StringComparer.Ordinal)];
             var latest = ofBill.FirstOrDefault(v => v.Id == bill.LatestVersion) ?? (bill.LatestVersion is null ? ofBill.FirstOrDefault() : null);
-            var history = histories.TryGetValue(id, out var actions) ? InOrder(actions) : (ImmutableArray<BillAction>?)null;
+            var byRescinded = histories.GetValueOrDefault(id)?.ToLookup(action => rescinded.Contains((id, action.Key)));
+            var history = byRescinded is null ? (ImmutableArray<BillAction>?)null : InOrder([.. byRescinded[false]]);
             var calls = rollCalls.TryGetValue(id, out var rows) ? RollCallsOf(rows) : (ImmutableArray<RollCall>?)null;
             var seen = new BillObservation(bill.Number, bill.AsOf, latest?.Subject, bill.Place,
                 latest is not null && authorsOfVersion.TryGetValue(latest.Id, out var authors) ? AuthorsOf(authors) : null,
                 ofBill.IsEmpty ? null : ofBill, history, calls, NamesOf(bill, history, calls, namesTold))
             {
                 Message = messages.TryGetValue(id, out var day) ? new GovernorsMessage(day, "") : null,
+                Rescinded = byRescinded?.Contains(true) is true ? InOrder([.. byRescinded[true]]) : null,
             };
             if (seen.IsTooMuch)
                 Refuse(ExtractTable.Bill, new RefusedRow(ExtractTable.Bill.FileName, 0, $"{id}: {BillRefusals.TooMuch.Sentence}"), []);
@@ -290,9 +295,9 @@ internal sealed partial class ExtractReader
     /// <summary>
     /// By sequence and id; old sessions have no sequence and number their actions from the newest (docs/domain/extract.md).
     /// </summary>
-    private static ImmutableArray<BillAction> InOrder(Dictionary<long, BillAction> actions) =>
+    private static ImmutableArray<BillAction> InOrder(ImmutableArray<KeyValuePair<long, BillAction>> actions) =>
     [
-        .. actions.Values.All(a => a.Sequence is not null)
+        .. actions.All(a => a.Value.Sequence is not null)
             ? actions.OrderBy(a => a.Value.Sequence).ThenBy(a => a.Key).Select(a => a.Value)
             : actions.OrderBy(a => a.Value.Date).ThenByDescending(a => a.Key).Select(a => a.Value),
     ];

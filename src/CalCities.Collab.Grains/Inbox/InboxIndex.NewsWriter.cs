@@ -150,6 +150,20 @@ internal sealed partial class InboxIndex
                 Run("insert into inbox_told (bill, news) values (@bill, @key) on conflict (bill, news) do nothing", given);
         }
 
+        /// <summary>Tells an event's news of a bill, or takes back what it retracts: if that happens again, it is news again.</summary>
+        public void NewsOf(BillEvent happened)
+        {
+            foreach (var (item, news) in happened.News.Index())
+                OfABill(item, new BillId(Key), news);
+            foreach (var news in happened is BillEvent.NewsRetracted e ? e.Retracted : [])
+            {
+                var given = new { bill = Key, subject = Subject, key = news.Key, part = news.Kind.ToString(), words = news.Words };
+                Run("delete from inbox_told where bill = @bill and news = @key", given);
+                Run("update inbox_events set removed = 1 where subject = @subject and part = @part and words = @words", given);
+                TouchWhoLostRows(Subject);
+            }
+        }
+
         /// <summary>From now on this is known of the hearing; a history that repeats itself says nothing.</summary>
         private void Hearing(BillId bill, BillNews news)
         {
@@ -226,8 +240,19 @@ internal sealed partial class InboxIndex
             Run("delete from inbox_told where bill = @bill and news in (@adopted, @not)", given);
             // An outcome's part also says what was asked: "Adopted:Support".
             Run("update inbox_events set removed = 1 where subject = @subject and (part like @adopted || '%' or part like @not || '%')", given);
-            batch.TouchFound("select distinct i.member from inbox i join inbox_events e on e.position = i.position and e.item = i.item where e.removed = 1 and e.subject = @key", given.subject);
+            Run(
+                """
+                update inbox_events set removed = 1
+                where subject = @subject and (part like 'Chaptered:%' or part like 'Vetoed:%' or part like 'Died:%')
+                """, given);
+            TouchWhoLostRows(given.subject);
         }
+
+        private void TouchWhoLostRows(string subject) => batch.TouchFound(
+            """
+            select distinct i.member from inbox i join inbox_events e on e.position = i.position and e.item = i.item
+            where e.removed = 1 and e.subject = @key
+            """, subject);
 
         /// <summary>What is asked, until nobody is asked any more.</summary>
         public void Alert(int alert, string by, string words, DateTimeOffset due)

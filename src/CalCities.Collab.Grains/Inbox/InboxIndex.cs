@@ -363,8 +363,7 @@ internal sealed partial class InboxIndex : IIndex
                 break;
         }
 
-        foreach (var (item, news) in happened.News.Index())
-            writer.OfABill(item, new BillId(writer.Key), news);
+        writer.NewsOf(happened);
     }
 
     /// <summary>What the Legislature's lists and staff say of a hearing to come; the bill's history may have said it already.</summary>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using Microsoft.AspNetCore.Antiforgery;
@@ -55,6 +56,7 @@ internal static class ExtractHosting
                 .AddTimeout(TimeSpan.FromSeconds(60)));
         builder.Services.AddHostedService<ExtractInbox>();
         builder.Services.AddHostedService<ExtractSchedule>();
+        builder.Services.AddSingleton<SessionEnds>().AddHostedService<SessionEndSchedule>();
     }
 
     public static void MapExtracts(this WebApplication app) =>

@@ -30,9 +30,13 @@ internal static class BillFeed
     {
         // That it had ended before was a mistake, which staff took back.
         var underWay = told.LastOrDefault(recorded => recorded.Event is BillEvent.Placed { Place.Status: Measures.UnderWay })?.Version;
+        var retractedAt = (from recorded in told
+                           from news in recorded.Event is BillEvent.NewsRetracted e ? e.Retracted : []
+                           select (news.Key, recorded.Version)).ToLookup(one => one.Key, one => one.Version, StringComparer.Ordinal);
         var entries = (from recorded in told
                        from news in recorded.Event.News.Index()
                        where !(recorded.Version < underWay && news.Item.Kind is BillNewsKind.Adopted or BillNewsKind.NotAdopted)
+                       where retractedAt[news.Item.Key].All(version => version < recorded.Version)
                        select (recorded, news.Index, News: news.Item)).DistinctBy(one => one.News.Key, StringComparer.Ordinal)
             .Select(one => new BillFeedEntry(IdOf(one.recorded.Version, one.Index), $"{bill.Number}: {What(one.recorded.Event, one.News.Kind)}", one.News.Words, one.recorded.Time));
         // The Assembly's histories announce no hearing, and staff know of some before the Legislature's records do.

@@ -81,6 +81,8 @@ public sealed record PublicBill(BillId Id, string Subject, string Status)
             if (bill.Place?.Status == status)
                 return (fate, last);
         }
+        if (bill.SessionEnd is { Result: SessionResult.Died } end)
+            return (Fate.Died, end.On);
         return (bill.Place?.House == "Governor" ? Fate.WithGovernor : Fate.Open, last);
     }
 }

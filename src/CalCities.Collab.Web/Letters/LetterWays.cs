@@ -14,9 +14,23 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
     public static readonly Addressee Governor = new(AddresseeKind.Governor, "", "Governor");
 
     /// <summary>Hearings: those that the hub knows of the bill; without them what its history tells. Rules: how committees take letters; null before staff have set any.</summary>
-    public static LetterWay Now(BillView bill, DateTimeOffset now, HearingList? hearings = null, LetterRules? rules = null) => bill.Place switch
+    public static LetterWay Now(BillView bill, DateTimeOffset now, HearingList? hearings = null, LetterRules? rules = null)
+    {
+        var way = ByPlace(bill, now, hearings, rules ?? LetterRules.Initial);
+        // The extract is a day behind the room, so it may have the bill somewhere else than where it is being heard.
+        var today = Coming(hearings, now).Where(row => row.Hearing.Day <= Pacific.Day(now)).ToList();
+        if (bill.End is not null || today.Count == 0 || today.Exists(row => row.Hearing.Committee == way.To?.Code))
+            return way;
+        var rest = way switch { { To: null } => "", { Due: null } => $" The {way.To.Name} has the bill.", _ => $" {way.Words}" };
+        return way with { Words = $"The {CommitteeOf(today[0]).Name} hears it today.{rest}" };
+    }
+
+    private static LetterWay ByPlace(BillView bill, DateTimeOffset now, HearingList? hearings, LetterRules rules) => bill.Place switch
     {
         { Status: "Signed by Governor" } => Ended(bill, "was signed by the Governor"),
+        _ when bill.SessionEnd is { Result: SessionResult.Died } => Ended(bill, "died when the session ended"),
+        _ when bill.SessionEnd is not null =>
+            new(null, null, $"The {bill.Number!.SessionName()} session has ended. Letters are closed.", []),
         _ when bill.End is { } end => Ended(bill, end switch
         {
             "Chaptered" => "is now law",
@@ -26,8 +40,10 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
         _ when bill.Facts is not null => new(null, null, "The hub has no letters for measures like this one. Its official page says who takes comments.", []),
         { House: "Governor" } => BeforeGovernor(bill, now),
         { Secondary: "E&E", Location: "Enrollment" } => bill.Number!.IsResolution ? new(null, null, $"{bill.Number} is adopted. Letters are closed.", []) : BeforeGovernor(bill, now),
-        { House: { } house, Secondary: "Committee", Location: { } code } => BeforeCommittee(bill, $"{house} {bill.NameOf(code)} Committee", (rules ?? LetterRules.Initial).Of(code), now, hearings),
+        { House: { } house, Secondary: "Committee", Location: { } code } => BeforeCommittee(bill, $"{house} {bill.NameOf(code)} Committee", rules.Of(code), now, hearings),
         { House: { } house and ("Assembly" or "Senate"), Secondary: "Floor" } => new(FloorOf(house), null, $"The {house} votes on it next. Write to all its members before they do.", []),
+        _ when Coming(hearings, now).FirstOrDefault() is { } next =>
+            BeforeCommittee(bill, CommitteeOf(next).Name, rules.Of(next.Hearing.Committee), now, hearings),
         _ => new(null, null, "No committee has the bill yet. As soon as one does, you can write to it from here.", []),
     };
 
@@ -44,7 +60,8 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
 
     private static IEnumerable<HearingRow> Coming(HearingList? hearings, DateTimeOffset now) =>
         from row in hearings?.Rows ?? []
-        where !row.Hearing.IsFloor && row.Hearing.Day >= Pacific.Day(now) && row is { IsCancelled: false, Bills: [{ Standing: HearingStanding.Set }] }
+        where row.Hearing.Day >= Pacific.Day(now) || row.IsLive(now)
+        where !row.Hearing.IsFloor && row is { IsCancelled: false, Bills: [{ Standing: HearingStanding.Set }] }
         select row;
 
     private static LetterWay Ended(BillView bill, string how) => new(null, null, $"{bill.Number} {how}. Letters are closed.", []);
@@ -59,9 +76,10 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
         // Of a day that the hub knows the history may not have heard the last.
         if ((known?.Hearing.Day ?? HearingsInHistory.Of(bill).FirstOrDefault(told => told.News == HearingNews.Set && told.Date >= today && hearings?.Rows.Any(row => row.Hearing.Day == told.Date) != true)?.Date) is not { } next)
         {
-            if (Coming(hearings, now).Where(row => row.LettersDue > now).MinBy(row => row.LettersDue) is { LettersDue: { } first } other)
+            if (Coming(hearings, now).MinBy(row => (row.LettersDue <= now, row.LettersDue)) is { LettersDue: var first } other)
                 return new(to, null, $"The {name} has the bill and has set no hearing. The {other.Committee} Committee hears it on "
-                    + $"{Pacific.Date(other.Hearing.Day)}; letters to it are due {Pacific.DateAndTime(first).TrimEnd('.')}.", []);
+                    + $"{Pacific.Date(other.Hearing.Day)}; letters to it {(first > now ? "are" : "were")} due "
+                    + $"{Pacific.DateAndTime(first).TrimEnd('.')}.", []);
             return new(to, null, $"The {name} has the bill; no hearing is announced. Letters are due {rule.ToString().TrimEnd('.')}.{check}", []);
         }
         var due = known?.LettersDue ?? rule.DueFor(next);

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.Globalization;
 using CalCities.Collab.Extracts;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
@@ -92,11 +91,10 @@ public abstract class BillImportContract : IAsyncLifetime
     [Fact]
     public async Task A_committee_is_called_in_each_session_as_it_was_called_then()
     {
+        using var later = new ExtractFolder();
+        await Import(later.InSession("20272028").Path);
+        folder.With("LOCATION_CODE_TBL", text => text.Replace("`Local Government`", "`Cities`", StringComparison.Ordinal));
         await Import();
-        using var earlier = new ExtractFolder();
-        foreach (var table in Directory.GetFiles(earlier.Path).Select(Path.GetFileNameWithoutExtension))
-            earlier.With(table!, text => text.Replace("20252026", "20232024", StringComparison.Ordinal).Replace("`2025", "`2023", StringComparison.Ordinal));
-        await Import(earlier.With("LOCATION_CODE_TBL", text => text.Replace("`Local Government`", "`Cities`", StringComparison.Ordinal)).Path);
 
         Assert.Equal(["Assembly Cities Committee", "Assembly Local Government Committee"], (await Queries.Find(new BillSearch("9001"))).Rows.Select(bill => bill.Whereabouts));
         Assert.Equal(["Budget", "Local Government"], (await Queries.CommitteesWithBills()).Select(committee => committee.Name));
@@ -167,7 +165,7 @@ public abstract class BillImportContract : IAsyncLifetime
     [Fact]
     public async Task A_commands_id_is_that_of_its_content_and_what_the_list_has_already_never_reaches_a_bill()
     {
-        await using var other = await TestHub.Start();
+        await using var other = await TestHub.Start(configure: DuringSession.SetClock);
 
         var here = await IdsOfImport(hub);
 
@@ -269,7 +267,7 @@ public abstract class BillImportContract : IAsyncLifetime
     [Fact]
     public async Task The_days_news_and_the_whole_session_leave_the_same_state()
     {
-        await using var other = await TestHub.Start();
+        await using var other = await TestHub.Start(configure: DuringSession.SetClock);
         var whole = folder.WithTexts().Zip();
         await Import(whole);
         await BillImport.Of(other.Services).Run(whole);
@@ -493,7 +491,7 @@ internal sealed class RecordingDoor(IDoor door) : IDoor
 
 public sealed class SqliteBillImportTests : BillImportContract
 {
-    protected override Task<TestHub> Start() => TestHub.Start();
+    protected override Task<TestHub> Start() => TestHub.Start(configure: DuringSession.SetClock);
 }
 
 /// <summary>Imports take turns in the whole cluster.</summary>
@@ -575,7 +573,7 @@ public sealed class PostgresBillImportTests : BillImportContract
     {
         await database.InitializeAsync();
         var port = Ports.Reserve();
-        return await TestHub.Start(database.ConnectionString, settings: ("Cluster:SiloPort", port.ToString(CultureInfo.InvariantCulture)));
+        return await TestHub.Start(database.ConnectionString, DuringSession.SetClock, ("Cluster:SiloPort", $"{port}"));
     }
 
     protected override ValueTask End() => database.DisposeAsync();

@@ -25,6 +25,19 @@ public sealed class ExtractFolder : IDisposable
         return this;
     }
 
+    /// <summary>Moves its bills to another session, such as "20272028". Dates stay as they are.</summary>
+    public ExtractFolder InSession(string years)
+    {
+        foreach (var file in Directory.GetFiles(Path, "*.dat"))
+        {
+            File.WriteAllText(file, File.ReadAllText(file).Replace("`20252026", $"`{years}", StringComparison.Ordinal)
+                .Replace("`20250", $"`{years[..4]}0", StringComparison.Ordinal)
+                .Replace("`20251", $"`{years[..4]}1", StringComparison.Ordinal));
+        }
+
+        return this;
+    }
+
     public ExtractFolder WithBytes(string table, Func<byte[], byte[]> change)
     {
         File.WriteAllBytes(this[table], change(File.ReadAllBytes(this[table])));

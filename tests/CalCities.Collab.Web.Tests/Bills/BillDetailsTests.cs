@@ -109,6 +109,29 @@ public sealed class BillDetailsTests : BunitContext
         Assert.Equal("<img src=x onerror=alert(1)>", Text(page.Find(".subject")));
     }
 
+    [Fact]
+    public void A_rescinded_row_appears_in_the_history_in_its_place_and_marked()
+    {
+        var page = Details(Bill with { Rescinded = [SomeBills.Action(2025, 2, 25, 2, "Died.", "Assembly", "Desk", null, "Died")] });
+
+        Assert.Equal(
+            ["Referred to Com. on L. GOV.", "Rescinded Died.", "From printer. May be heard in committee March 22."],
+            page.FindAll("[aria-labelledby=history] td:last-child").Take(3).Select(Text));
+    }
+
+    [Theory]
+    [InlineData(SessionResult.Unconfirmed, "Session ended Nov 30, 2026", true)]
+    [InlineData(SessionResult.Died, "Died Session ended Nov 30, 2026", false)]
+    public void After_its_session_the_status_says_so_with_the_last_known_step(SessionResult result, string status, bool mayHaveMoved)
+    {
+        var page = Details(Bill with { SessionEnd = new(new(2026, 11, 30), "Referred.", new(2025, 3, 3), result) });
+
+        Assert.Equal(status, Text(page.Find(".now-at")));
+        Assert.Equal("Last known step, Mar 3, 2025: Referred.", page.Find(".last-step").TextContent);
+        Assert.Equal(mayHaveMoved, page.Markup.Contains("may have moved since", StringComparison.Ordinal));
+        Assert.Empty(page.FindAll("[aria-current]"));
+    }
+
     private IRenderedComponent<BillDetails> Details(BillView bill) => Render<BillDetails>(p => p
         .Add(c => c.Bill, bill).Add(c => c.Today, new DateOnly(2025, 3, 11)).Add(c => c.Discussion, "<p id=\"talk\">talk</p>").Add(c => c.Hearings, "<p>heard</p>"));
 

@@ -194,6 +194,21 @@ public sealed class FeedsTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_step_that_is_rescinded_leaves_the_bill_s_feed()
+    {
+        var address = $"/feeds/{await Key()}/bills/{Trees}.atom";
+        var died = SomeBills.Action(2025, 4, 1, 4, "Died.", "Assembly", "Committee", "CX15", "Died");
+        await host.Do(Trees, new BillCommand.Observe(SomeBills.Observed with { History = SomeBills.Observed.History!.Value.Add(died) }));
+        Assert.Single((await Feed(address, entries: 1)).Items);
+
+        var history = SomeBills.Observed.History!.Value.Add(died with { Text = "Enrolled.", Status = "Enrolled" });
+        await host.Do(Trees, new BillCommand.Observe(Amended with { History = history, Rescinded = [died] }));
+
+        var words = (await Feed(address, entries: 2)).Items.Select(item => ((TextSyndicationContent)item.Content).Text);
+        Assert.Equal(["Amended Assembly", "Enrolled."], words.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
     public async Task A_hearing_of_which_the_bill_s_history_says_nothing_is_in_its_feed_as_it_stands()
     {
         var (address, hearing) = ($"/feeds/{await Key()}/bills/{Trees}.atom", HearingId.Of("CX15", Pacific.Day(Soon)));

@@ -71,6 +71,17 @@ public sealed class PublicBillTests
         Assert.Equal(new Score(0, 1, 0, 0), Score.OfOpposed(bills));
     }
 
+    [Theory]
+    [InlineData(SessionResult.Unconfirmed, "Session ended", Fate.Open, 0)]
+    [InlineData(SessionResult.Died, "Died", Fate.Died, 2026)]
+    public void The_end_of_a_session_closes_letters_and_counts_only_as_a_confirmed_death(
+        SessionResult result, string status, Fate fate, int year)
+    {
+        var told = Told(UnderWay with { SessionEnd = new(new(2026, 11, 30), "", null, result) }, Support)!;
+
+        Assert.Equal((status, fate, year, false), (told.Status, told.Fate, told.Year, told.TakesLetters));
+    }
+
     private static BillView After(string years) => UnderWay with
     {
         History = [.. years.Split(' ').Select((status, at) => UnderWay.History[0] with { Date = new(2025 + at, 9, 1), Status = status })],

@@ -141,6 +141,37 @@ public sealed class LetterWayTests
         Assert.Equal((null, "The hub has no letters for measures like this one. Its official page says who takes comments."), (rule.To, rule.Words));
     }
 
+    [Theory]
+    [InlineData("Committee", "CX15", " The Assembly Local Government Committee has the bill.")]
+    [InlineData("Floor", null, " The Assembly has the bill.")]
+    public void A_hearing_today_is_named_wherever_the_last_extract_has_the_bill(string secondary, string? location, string rest)
+    {
+        var bill = SomeBills.After(SomeBills.Observed) with { Place = Before("Assembly", secondary, location, "In Committee Process") };
+
+        Assert.Equal($"The Assembly Housing Committee hears it today.{rest}", LetterWay.Now(bill, Noon, InHousing(Thursday)).Words);
+    }
+
+    [Fact]
+    public void Another_committees_hearing_is_named_also_when_letters_to_it_are_late() => Assert.EndsWith(
+        "The Assembly Housing Committee hears it on Apr 11, 2025; letters to it were due Apr 3, 2025, 12:00 p.m.",
+        LetterWay.Now(SomeBills.After(SomeBills.Observed), Noon, InHousing(Thursday.AddDays(1))).Words, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_bill_that_waits_for_referral_and_has_a_hearing_takes_letters_to_that_committee()
+    {
+        var bill = SomeBills.After(SomeBills.Observed) with { Place = Before("Assembly", "Desk", null, "Pending Referral") };
+
+        Assert.Equal("Assembly Housing Committee", LetterWay.Now(bill, Noon, InHousing(Thursday.AddDays(1))).To?.Name);
+    }
+
+    private static DateTimeOffset Noon => Pacific.At(Thursday, new(12, 0));
+
+    private static HearingList InHousing(DateOnly day) => new(
+    [
+        new(HearingId.Of("CX10", day), "Assembly Housing", null, "", false, Noon.AddDays(-7), true, null, 1,
+            [new(SomeBills.Number.Id, "AB 9001", HearingStanding.Set, null, true, true)]),
+    ]);
+
     private static BillView Heard(string day) => SomeBills.After(SomeBills.Observed with
     {
         AsOf = SomeBills.Observed.AsOf.AddDays(1),

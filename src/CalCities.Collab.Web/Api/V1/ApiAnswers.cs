@@ -53,7 +53,8 @@ public sealed record BillRowAnswer(string Id, string Number, string Subject, str
 /// <summary>A bill as the Legislature's extract tells it; version counts what the hub has been told.</summary>
 public sealed record BillAnswer(
     string Id, long Version, string Number, string Subject, string Authors, string Whereabouts, string? Status, DateTime AsOf,
-    IReadOnlyList<BillActionAnswer> History, IReadOnlyList<BillVersionAnswer> Versions, IReadOnlyList<RollCallAnswer> RollCalls);
+    IReadOnlyList<BillActionAnswer> History, IReadOnlyList<BillVersionAnswer> Versions, IReadOnlyList<RollCallAnswer> RollCalls,
+    [property: Description("Steps that the Legislature rescinded; not in the history.")] IReadOnlyList<BillActionAnswer> Rescinded);
 
 /// <summary>An entry of a bill's history.</summary>
 public sealed record BillActionAnswer(DateOnly Date, string Text);

@@ -43,6 +43,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
         .. new BillCommand[]
         {
             new BillCommand.Observe(SomeBills.Observed), new BillCommand.Enter(SomeBills.Number, "Trees", Facts), new BillCommand.Describe("Trees", Facts),
+            new BillCommand.EndSession(null),
             new BillCommand.AddVersion("Draft", new(2025, 3, 1), new("draft.pdf", "0")), new BillCommand.Note(new(2025, 3, 1), "Heard", null),
         }.Select(command => ("bills", (ICommand)command)),
         .. new GroupCommand[]

@@ -1,0 +1,61 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Bills;
+
+/// <summary>What the end of its session means for a bill.</summary>
+[GenerateSerializer, Alias("bills.session-result")]
+public enum SessionResult
+{
+    /// <summary>The hub has no extract from after the session's last day, so the bill may have moved since.</summary>
+    Unconfirmed = 0,
+    Died = 1,
+    /// <summary>Its last step is confirmed and no death: both houses passed it, or its house adopted it.</summary>
+    Finished = 2,
+}
+
+/// <summary>The session ended before the Legislature recorded an end of the bill. The last step is empty without a history.</summary>
+[GenerateSerializer, Immutable, Alias("bills.session-end")]
+public sealed record SessionEnd(DateOnly On, string LastStep, DateOnly? LastStepOn, SessionResult Result)
+{
+    public const string Label = "Session ended";
+
+    /// <summary>November 30 of the session's even year (California Constitution, Art. IV, §3(a)).</summary>
+    public static DateOnly LastDay(BillNumber bill) => new(Math.Min(FirstYear(bill) + 1, DateOnly.MaxValue.Year), 11, 30);
+
+    /// <summary>The odd year of the session that is under way on a day. A session begins in the December before that year.</summary>
+    public static int FirstYearOfSessionOn(DateOnly day)
+    {
+        var year = day.Month == 12 ? day.Year + 1 : day.Year;
+        return year % 2 == 1 ? year : year - 1;
+    }
+
+    public string Status() => Result == SessionResult.Died ? "Died" : Label;
+
+    public string Whereabouts() => Result == SessionResult.Died ? "Died when the session ended" : Label;
+
+    /// <summary>Null for a bill that has an end of its own. IsConfirmed: an extract from after the last day holds the bill.</summary>
+    internal static SessionEnd? Of(BillView bill, bool isConfirmed)
+    {
+        if (BillView.EndOf(bill.History, bill.Place) is not null)
+            return null;
+        var last = bill.History.LastOrDefault();
+        // Old sessions have no statuses, so their extracts can't tell a dead bill from a vetoed one.
+        var isDead = bill.Place?.Status is not null && BillSteps.IsStillInAHouse(bill);
+        var result = !isConfirmed ? SessionResult.Unconfirmed : isDead ? SessionResult.Died : SessionResult.Finished;
+        return new(LastDay(bill.Number!), last?.Comparable() ?? "", last?.Date, result);
+    }
+
+    /// <summary>Only bills that came by import end: not measures entered by hand, and not the demonstration's.</summary>
+    internal static Decision<BillEvent> Decide(BillView bill, BillCommand.EndSession command, DateOnly today)
+    {
+        if (!bill.IsImported || today <= LastDay(bill.Number!))
+            return Decision<BillEvent>.Accept();
+        var wasConfirmed = bill.SessionEnd is { Result: not SessionResult.Unconfirmed };
+        var end = Of(bill, wasConfirmed || command.ExtractDate > LastDay(bill.Number!));
+        if (end is null || end == bill.SessionEnd)
+            return Decision<BillEvent>.Accept();
+        return new BillEvent.SessionEnded(end);
+    }
+
+    private static int FirstYear(BillNumber bill) => int.Parse(bill.Years.AsSpan(0, 4), System.Globalization.CultureInfo.InvariantCulture);
+}
