@@ -15,7 +15,7 @@ namespace CalCities.Collab;
 /// <summary>Live pages over a real hub: its log, its grains and its lists.</summary>
 public abstract class PagesOnAHub : BunitContext, IAsyncLifetime
 {
-    protected static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    protected static readonly TimeSpan Patience = Effort.Patience;
 
     private BunitAuthorizationContext signedIn = null!;
 

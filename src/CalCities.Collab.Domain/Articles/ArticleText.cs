@@ -27,7 +27,7 @@ public sealed partial record ArticleText(ArticleKind Kind, string Title, string 
 
     public static string AddressOfPicture(string hash) => $"/pictures/{hash}.webp";
 
-    [GeneratedRegex(@"/pictures/([0-9a-f]{64})\.webp", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"/pictures/([0-9a-f]{64})\.webp", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Picture();
 }
 

@@ -52,6 +52,6 @@ internal static partial class CommitteeReports
 
     [GeneratedRegex(@"\A(?:(?:In committee: (?:Set, [a-z]{1,10} hearing\. )?|" + Day + @" (?:hearing: |set for [a-z]{1,10} hearing\. ))(?<news>Hearing postponed|Hearing canceled|Referred to (?:APPR\. )?suspense|Failed passage|Held)\b"
         + @"|From committee: (?:Amend, and )?(?<news>(?i:do pass|be adopted|be ordered to second reading|be placed on second reading|that the [a-z]{6,8} amendments be concurred in))\b(?:.*\(" + Day + @"\))?)",
-        RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+        RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Words();
 }

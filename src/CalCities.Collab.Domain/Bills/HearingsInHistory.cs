@@ -83,6 +83,6 @@ public static partial class HearingsInHistory
     }
 
     [GeneratedRegex(@"\A(?:Set for hearing (?<month>[A-Z][a-z]{2,8}) (?<day>[0-9]{1,2})(?: in (?<committee>.{1,60}?) pending receipt)?\.|(?<month>[A-Z][a-z]{2,8}) (?<day>[0-9]{1,2}) (?<news>hearing postponed|set for [a-z]{1,10} hearing canceled|hearing: Placed on APPR\. suspense|set for [a-z]{1,10} hearing\. Placed on APPR\. suspense))",
-        RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+        RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Words();
 }

@@ -14,6 +14,6 @@ public readonly partial record struct CommitteeId(string Value) : IAggregateId<C
 
     public override string ToString() => Value;
 
-    [GeneratedRegex(@"\AC[XS][0-9]{2}\z", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\AC[XS][0-9]{2}\z", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Pattern();
 }

@@ -30,6 +30,6 @@ public readonly partial record struct HearingId(string Value) : IAggregateId<Hea
 
     public override string ToString() => Value;
 
-    [GeneratedRegex(@"\A(?:C[XS][0-9]{2}|[AS]FLOOR)-[0-9]{4}-[0-9]{2}-[0-9]{2}\z", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\A(?:C[XS][0-9]{2}|[AS]FLOOR)-[0-9]{4}-[0-9]{2}-[0-9]{2}\z", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Pattern();
 }

@@ -24,7 +24,7 @@ public readonly partial record struct StreamId(string Type, string Key)
     public static StreamId Parse(string text) =>
         TryParse(text, out var stream) ? stream : throw new FormatException($"'{text}' names no stream.");
 
-    [GeneratedRegex(@"\A([a-z][a-z-]{0,31})/([A-Za-z0-9][A-Za-z0-9._-]{0,119})\z", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\A([a-z][a-z-]{0,31})/([A-Za-z0-9][A-Za-z0-9._-]{0,119})\z", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Pattern();
 }
 

@@ -22,6 +22,7 @@ public sealed partial record ParagraphAddress(DocumentId Document, int Edition, 
         int Part(int group) => int.Parse(found.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
     }
 
-    [GeneratedRegex(@"/library/([a-z0-9-]{1,120})/([0-9]{1,3})/([0-9]{1,5})\.([0-9]{1,5})(?![0-9])", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex(@"/library/([a-z0-9-]{1,120})/([0-9]{1,3})/([0-9]{1,5})\.([0-9]{1,5})(?![0-9])",
+        RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Pattern();
 }

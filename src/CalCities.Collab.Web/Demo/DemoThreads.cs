@@ -264,6 +264,6 @@ internal sealed partial class ThreadScript
         ? start
         : throw new ArgumentException($"'{words}' doesn't stand in the post.", nameof(words));
 
-    [GeneratedRegex(@"@\{([a-z0-9-]+)\}", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"@\{([a-z0-9-]+)\}", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Mention();
 }

@@ -45,13 +45,13 @@ internal sealed partial record ManualPage(string Name, string Title, ImmutableAr
     private static ImmutableArray<string> CellsOf(string row) => [.. row.Trim()[1..^1].Split('|', StringSplitOptions.TrimEntries)];
 
     /// <summary>The start of a link to a file of the same folder, or to a heading of this one.</summary>
-    [GeneratedRegex(@"\]\(((?<page>[\w-]+)\.md|(?=#))", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\]\(((?<page>[\w-]+)\.md|(?=#))", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex LinkToPage();
 
     /// <summary>The hub serves no other folder, so only the link's words are shown.</summary>
-    [GeneratedRegex(@"\[(?<words>[^\[\]]*)\]\(\.\./[^)]*\)", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\[(?<words>[^\[\]]*)\]\(\.\./[^)]*\)", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex LinkOutOfFolder();
 
-    [GeneratedRegex(@"\A!\[(?<description>[^\]]*)\]\((?<address>/help/pictures/[\w-]+\.png)\)\z", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"\A!\[(?<description>[^\]]*)\]\((?<address>/help/pictures/[\w-]+\.png)\)\z", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex OnlyAPicture();
 }

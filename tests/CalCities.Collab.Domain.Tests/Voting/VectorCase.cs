@@ -348,12 +348,12 @@ internal sealed partial class VectorCase
 
     private static string Kebab(string name) => Capital().Replace(name, letter => (letter.Index == 0 ? "" : "-") + letter.Value.ToLowerInvariant());
 
-    [GeneratedRegex(@"^(?<vote>yes|no|abstain) \((?<who>[^)]+)\)$", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"^(?<vote>yes|no|abstain) \((?<who>[^)]+)\)$", RegexOptions.CultureInvariant)]
     private static partial Regex VoteOf();
 
-    [GeneratedRegex(@"^(?:(?<more>more than) |at least )?(?:a )?(?<share>majority|half|two[ -]thirds|one third|a third|\d+/\d+|\d+)(?<of>(?: members)?(?: of (?:the |all )?(?:filled |occupied )?(?:seats|members))?)$", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"^(?:(?<more>more than) |at least )?(?:a )?(?<share>majority|half|two[ -]thirds|one third|a third|\d+/\d+|\d+)(?<of>(?: members)?(?: of (?:the |all )?(?:filled |occupied )?(?:seats|members))?)$", RegexOptions.CultureInvariant)]
     private static partial Regex QuorumWords();
 
-    [GeneratedRegex("[A-Z]", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("[A-Z]", RegexOptions.CultureInvariant)]
     private static partial Regex Capital();
 }

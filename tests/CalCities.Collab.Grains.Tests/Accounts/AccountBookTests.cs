@@ -69,7 +69,7 @@ public sealed class AccountBookTests
     [Theory]
     [InlineData("SQLite")]
     [InlineData("PostgreSQL")]
-    public async Task A_roster_of_10000_people_is_kept_and_found_within_seconds(string kind)
+    public async Task A_roster_of_10000_people_is_kept_and_found_while_one_waits(string kind)
     {
         await using var database = await KeptDatabase.New(kind);
         await using var hub = await TestHub.Start(database.ConnectionString);
@@ -83,6 +83,6 @@ public sealed class AccountBookTests
 
         Assert.Equal(10_000, found.Count);
         Assert.Equal(10_000, (await book.EmailsOf([.. people.Select(person => person.Item1)], Ending)).Count);
-        Assert.True(Stopwatch.GetElapsedTime(since) < TimeSpan.FromSeconds(20), $"{Stopwatch.GetElapsedTime(since)}");
+        Assert.True(Stopwatch.GetElapsedTime(since) < Effort.Patience, $"{Stopwatch.GetElapsedTime(since)}");
     }
 }

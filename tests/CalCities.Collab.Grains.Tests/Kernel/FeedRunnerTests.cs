@@ -17,7 +17,7 @@ namespace CalCities.Collab.Grains.Tests.Kernel;
 public abstract class FeedRunnerContract : IAsyncLifetime
 {
     private static readonly Actor.Program Program = new("test");
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Patience = Effort.Patience;
 
     private TestHub hub = null!;
 

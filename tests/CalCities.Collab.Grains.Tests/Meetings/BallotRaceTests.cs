@@ -17,7 +17,7 @@ public abstract class BallotRaceContract(string database)
     /// <summary>A page that hears no answer sends its command again with the same id.</summary>
     private const int SentEach = 5;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Patience = Effort.Patience;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

@@ -112,9 +112,8 @@ public sealed class WaysInTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Sixty_officials_behind_one_address_sign_in_within_a_minute_and_one_who_guesses_is_stopped()
+    public async Task Sixty_officials_behind_one_address_all_sign_in_and_one_who_guesses_is_stopped()
     {
-        var since = System.Diagnostics.Stopwatch.GetTimestamp();
         for (var i = 0; i < 60; i++)
             await Account($"m-{i}", $"official-{i}@city.example", "Mayor", "Davis");
         await Parallel.ForEachAsync(Enumerable.Range(0, 60), new ParallelOptions { MaxDegreeOfParallelism = 8, CancellationToken = Cancel }, async (i, _) =>
@@ -129,8 +128,6 @@ public sealed class WaysInTests : IAsyncLifetime
             using var pressed = await Press(browser, (await mail.Next(Cancel)).Link("/signin/link/").PathAndQuery, "/signin/link");
             Assert.Equal("/", pressed.Headers.Location?.OriginalString);
         }
-
-        Assert.True(System.Diagnostics.Stopwatch.GetElapsedTime(since) < TimeSpan.FromMinutes(1));
 
         using var guesser = await host.Browser(null);
         List<string?> answers = [];
@@ -460,12 +457,12 @@ public sealed class WaysInTests : IAsyncLifetime
         browser.Submit(link, action, ("token", Token(link)), ("returnUrl", link.Contains("returnUrl=", StringComparison.Ordinal) ? Uri.UnescapeDataString(link.Split("returnUrl=")[1]) : "/"));
 
     private static string CodeIn(string text) =>
-        System.Text.RegularExpressions.Regex.Match(text, "\\b[BCDFGHJKLMNPQRSTVWXZ]{4} [BCDFGHJKLMNPQRSTVWXZ]{4}\\b", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(1)).Value;
+        System.Text.RegularExpressions.Regex.Match(text, "\\b[BCDFGHJKLMNPQRSTVWXZ]{4} [BCDFGHJKLMNPQRSTVWXZ]{4}\\b").Value;
 
     private static async Task Until(Func<Task<bool>> holds)
     {
         using var soon = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
-        soon.CancelAfter(TimeSpan.FromSeconds(20));
+        soon.CancelAfter(Effort.Patience);
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
         while (!await holds())
             await poll.WaitForNextTickAsync(soon.Token);

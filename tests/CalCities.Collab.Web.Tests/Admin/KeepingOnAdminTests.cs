@@ -30,7 +30,7 @@ public sealed class KeepingOnAdminTests
 
         async Task<string> Shows(string words)
         {
-            using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+            using var patience = new CancellationTokenSource(Effort.Patience);
             using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
             while (true)
             {

@@ -202,7 +202,7 @@ public sealed class LiveHubTests(PassKeepers keepers) : IAsyncLifetime, IClassFi
         Assert.Equal(ExecuteAnswer.Recorded, (await client.Execute(Wildfire.Stream, "c1", post, Cancel)).Outcome);
 
         await Assert.ThrowsAnyAsync<Exception>(() => client.Execute(Wildfire.Stream, "c2", post with { Body = new string('x', LiveHub.MaxMessageBytes) }, Cancel));
-        await client.Ended.WaitAsync(TimeSpan.FromSeconds(10), Cancel);
+        await client.Ended.WaitAsync(Effort.Patience, Cancel);
         Assert.Single(door.Asked);
     }
 
@@ -311,7 +311,7 @@ public sealed class LiveHubTests(PassKeepers keepers) : IAsyncLifetime, IClassFi
         {
             var posted = new ThreadEvent.Posted(new($"p{version}"), Mayor, Stance.None, null, null, "<b>Zoë</b> & \"more\"", []);
             log.Of<ThreadEvent>(Wildfire.Stream).Append(new MemberId("eq-chair"), posted);
-            Assert.True(await followed.MoveNextAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(20), Cancel));
+            Assert.True(await followed.MoveNextAsync().AsTask().WaitAsync(Effort.Patience, Cancel));
             Assert.Equal((TopicMessage.EventType, version, "threads.posted.v1", posted.Body), Words(followed.Current));
         }
     }
@@ -327,7 +327,7 @@ public sealed class LiveHubTests(PassKeepers keepers) : IAsyncLifetime, IClassFi
         await keepers.Grains.GetGrain<IAccessGrain>("rt-chair").EndOthers(null);
         log.Clock.Advance(Presence.Every);
 
-        await client.Ended.WaitAsync(TimeSpan.FromSeconds(20), Cancel);
+        await client.Ended.WaitAsync(Effort.Patience, Cancel);
         await MemoryLog.Until(() => host.Services.GetRequiredService<Presence>().Count == 0, "the connection is forgotten");
     }
 

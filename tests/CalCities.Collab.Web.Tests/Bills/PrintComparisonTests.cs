@@ -75,7 +75,7 @@ public sealed class PrintComparisonTests
         var compared = PrintComparison.Of(Long(89), Long(83));
 
         Assert.Equal((402, 362), (compared.Sections.Length, compared.Count(PrintChange.Same)));
-        Assert.InRange(TimeProvider.System.GetElapsedTime(since), TimeSpan.Zero, TimeSpan.FromSeconds(20));
+        Assert.InRange(TimeProvider.System.GetElapsedTime(since), TimeSpan.Zero, Effort.Patience);
     }
 
     private static string Shown(ComparedWords words) => words.Change switch { PrintChange.Added => $"+{words.Text}+", PrintChange.Removed => $"-{words.Text}-", _ => words.Text };

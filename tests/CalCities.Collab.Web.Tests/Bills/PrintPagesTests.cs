@@ -90,5 +90,5 @@ public sealed class PrintPagesTests : IAsyncLifetime
 
     /// <summary>What is read aloud, without what stands between its pieces.</summary>
     private static string Words(string html) =>
-        string.Join(' ', Regex.Replace(html, "<[^>]+>", "", RegexOptions.None, TimeSpan.FromSeconds(5)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)).Replace(" ]", "]", StringComparison.Ordinal);
+        string.Join(' ', Regex.Replace(html, "<[^>]+>", "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)).Replace(" ]", "]", StringComparison.Ordinal);
 }

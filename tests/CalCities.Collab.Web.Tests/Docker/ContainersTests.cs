@@ -146,7 +146,7 @@ public sealed partial class ContainersTests
         select line[(word.Length + 1)..].Trim();
 
     private static string[] ReadDockerfile() =>
-        Regex.Replace(File.ReadAllText(Path.Combine(Folder, "Dockerfile")), @"\\\n\s*", "", RegexOptions.None, TimeSpan.FromSeconds(1)).Split('\n');
+        Regex.Replace(File.ReadAllText(Path.Combine(Folder, "Dockerfile")), @"\\\n\s*", "").Split('\n');
 
     // Anchors and merges are the reader's to resolve; what it gives is looked at as JSON.
     private static JsonElement ReadCompose()
@@ -166,12 +166,12 @@ public sealed partial class ContainersTests
     private static string Subnet(string network) =>
         Compose.GetProperty("networks").GetProperty(network).GetProperty("ipam").GetProperty("config")[0].GetProperty("subnet").GetString()!;
 
-    [GeneratedRegex(@"\A(Directory\..*\.props|global\.json|\.editorconfig)\z", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\A(Directory\..*\.props|global\.json|\.editorconfig)\z", RegexOptions.CultureInvariant)]
     private static partial Regex BuildFile();
 
-    [GeneratedRegex(@"^\s*server (\S+ \S+)", RegexOptions.CultureInvariant | RegexOptions.Multiline, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"^\s*server (\S+ \S+)", RegexOptions.CultureInvariant | RegexOptions.Multiline)]
     private static partial Regex ServerLine();
 
-    [GeneratedRegex(@"(?<=^\s*server .*)\bcookie \S+", RegexOptions.CultureInvariant | RegexOptions.Multiline, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"(?<=^\s*server .*)\bcookie \S+", RegexOptions.CultureInvariant | RegexOptions.Multiline)]
     private static partial Regex CookieOfServer();
 }

@@ -66,7 +66,7 @@ public sealed class ExtractDownloadTests : IAsyncLifetime
         using (var stop = new CancellationTokenSource())
         {
             var first = Fetch(cancel: stop.Token);
-            await secondAsk.Task.WaitAsync(TimeSpan.FromSeconds(60), Xunit.TestContext.Current.CancellationToken);
+            await secondAsk.Task.WaitAsync(Effort.Patience, Xunit.TestContext.Current.CancellationToken);
             await stop.CancelAsync();
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
         }

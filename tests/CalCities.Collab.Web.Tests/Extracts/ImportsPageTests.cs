@@ -83,7 +83,7 @@ public sealed class ImportsPageTests : IAsyncLifetime
 
     private async Task<HttpResponseMessage> Upload(HttpClient browser, byte[] file, string? token = null)
     {
-        token ??= Regex.Match(await Page(browser), "name=\"__RequestVerificationToken\" value=\"([^\"]+)\"", RegexOptions.None, TimeSpan.FromSeconds(1)).Groups[1].Value;
+        token ??= Regex.Match(await Page(browser), "name=\"__RequestVerificationToken\" value=\"([^\"]+)\"").Groups[1].Value;
         using var form = new MultipartFormDataContent { { new StringContent(token), "__RequestVerificationToken" }, { new ByteArrayContent(file), "file", "../../pubinfo_daily_Mon.zip" } };
         using var request = new HttpRequestMessage(HttpMethod.Post, "/admin/imports/upload") { Content = form };
         request.Headers.Add("Origin", host.Address.GetLeftPart(UriPartial.Authority));
@@ -92,7 +92,7 @@ public sealed class ImportsPageTests : IAsyncLifetime
 
     private async Task<string> Until(Func<string, bool> shown)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(90));
+        using var patience = new CancellationTokenSource(Effort.Patience);
         using var look = new PeriodicTimer(TimeSpan.FromMilliseconds(250));
         string page;
         while (!shown(page = await Page(admin)))

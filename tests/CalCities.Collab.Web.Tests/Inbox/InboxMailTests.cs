@@ -169,7 +169,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         watcher.Created += (_, _) => moved.TrySetResult();
         watcher.EnableRaisingEvents = true;
         if (pickup.GetFiles("*.eml").Length == 0)
-            await moved.Task.WaitAsync(TimeSpan.FromSeconds(30), Cancel);
+            await moved.Task.WaitAsync(Effort.Patience, Cancel);
         return Assert.Single(pickup.GetFiles("*.eml"));
     }
 

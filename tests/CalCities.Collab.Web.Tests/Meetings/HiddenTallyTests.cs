@@ -37,7 +37,7 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
     private static readonly MeetingId June = new("june");
     private static readonly BillId Trees = SomeBills.Number.Id;
     private static readonly MotionWords Support = new(Position.Support, "", "");
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Patience = Effort.Patience;
 
     /// <summary>Every way out, and whether the result leaves by it.</summary>
     private static readonly (string Name, bool TellsTheResult, Func<Person, Task<string>> Read)[] WaysOut =
@@ -233,10 +233,10 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
 
     private async Task CaughtUp() => await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head(Cancel));
 
-    [GeneratedRegex("<[^>]*>", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("<[^>]*>")]
     private static partial Regex Tags();
 
-    [GeneratedRegex("position [0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("position [0-9]+")]
     private static partial Regex Place();
 
     /// <summary>Someone with pages open, a browser, and programs of their own.</summary>

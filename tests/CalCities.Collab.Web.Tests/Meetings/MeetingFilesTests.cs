@@ -301,7 +301,7 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
 
     private static Task<byte[]> Bytes(HttpClient browser, string address) => browser.GetByteArrayAsync(new Uri(address, UriKind.Relative), Cancel);
 
-    [System.Text.RegularExpressions.GeneratedRegex("<[^>]*>", System.Text.RegularExpressions.RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [System.Text.RegularExpressions.GeneratedRegex("<[^>]*>")]
     private static partial System.Text.RegularExpressions.Regex Tags();
 
     private static string WordsOf(byte[] docx)

@@ -175,7 +175,7 @@ public sealed partial class RoomTests
     /// <summary>Without the numbers that a renderer gives to handlers and elements.</summary>
     private static string Plain(string markup) => RenderersOwn().Replace(markup, "");
 
-    [GeneratedRegex(" blazor:[a-zA-Z:]+(=\"[^\"]*\")?", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(" blazor:[a-zA-Z:]+(=\"[^\"]*\")?", RegexOptions.ExplicitCapture)]
     private static partial Regex RenderersOwn();
 
     /// <summary>As on a host: all who look have the same view before their sight.</summary>

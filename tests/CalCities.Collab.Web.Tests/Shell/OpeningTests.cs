@@ -14,7 +14,7 @@ namespace CalCities.Collab.Shell;
 [Quick]
 public sealed class OpeningTests : BunitContext
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Patience = Effort.Patience;
 
     private readonly MemoryLog log = new();
     private readonly MemberId me;

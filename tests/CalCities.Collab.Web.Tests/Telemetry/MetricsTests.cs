@@ -33,7 +33,7 @@ public sealed class MetricsTests
             caller, new GroupId("quiet-group"), new("found"), new GroupCommand.Found("Water", GroupKind.PolicyCommittee, ""));
 
         string[] wanted = ["collab.command.duration", "groups.found", "recorded", "collab.lists.lag", "collab.mail.waiting", "dotnet.gc"];
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var patience = new CancellationTokenSource(Effort.Patience);
         var told = await heard.Reader.ReadAllAsync(patience.Token)
             .FirstAsync(sent => wanted.All(word => sent.Contains(word, StringComparison.Ordinal)));
         Assert.DoesNotMatch("analyst-of-water|quiet-group", told);

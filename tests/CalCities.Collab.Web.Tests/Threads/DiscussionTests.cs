@@ -454,7 +454,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     private static async Task Until(Func<bool> reached)
     {
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
-        for (var left = 200; left > 0 && !reached(); left--)
+        for (var left = Effort.Patience; left > TimeSpan.Zero && !reached(); left -= poll.Period)
             await poll.WaitForNextTickAsync(Xunit.TestContext.Current.CancellationToken);
         Assert.True(reached());
     }

@@ -18,7 +18,7 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
 {
     private static readonly ThreadId Rates = new("rates");
     private static readonly ThreadId Ports = new("ports");
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Patience = Effort.Patience;
 
     private TestHub hub = null!;
     private GroupId eq, ps;

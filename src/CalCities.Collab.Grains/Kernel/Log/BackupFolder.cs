@@ -36,6 +36,6 @@ internal sealed partial class BackupFolder(string path)
     private static bool IsWhole(Match name) => !name.Groups["part"].Success;
 
     [GeneratedRegex(@"\Acollab-daily-(?<day>[0-9]{4}-[0-9]{2}-[0-9]{2})-[0-9]{6}\.backup(?<part>\.[0-9a-f]{32}\.part)?\z",
-        RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+        RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Own();
 }

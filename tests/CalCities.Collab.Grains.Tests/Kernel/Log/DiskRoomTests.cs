@@ -99,7 +99,7 @@ public sealed class DiskRoomTests
 
     private static async Task Becomes(TestHub hub, HealthStatus status)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var patience = new CancellationTokenSource(Effort.Patience);
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
         var health = hub.Services.GetRequiredService<HealthCheckService>();
         while ((await health.CheckHealthAsync(check => check.Name == DiskRoom.Check)).Status != status)

@@ -367,7 +367,7 @@ public sealed class ApiAttackTests(ApiHub hub) : IClassFixture<ApiHub>
         Assert.True(Presence.Every * 2 < TimeSpan.FromSeconds(30));
         await hub.Services.GetRequiredService<Presence>().AskAll(Cancel);
 
-        await closed.Task.WaitAsync(TimeSpan.FromSeconds(10), Cancel);
+        await closed.Task.WaitAsync(Effort.Patience, Cancel);
         Assert.Equal(HubConnectionState.Connected, other.State);
     }
 
