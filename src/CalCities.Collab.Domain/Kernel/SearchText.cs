@@ -55,12 +55,18 @@ public static class SearchText
     public static bool Holds(string text, string[] words)
     {
         var compared = Of(text);
-        return words.All(word => compared.Contains(Fragment(word), StringComparison.Ordinal));
+        return Fragments(words).All(either => either.Any(fragment => compared.Contains(fragment, StringComparison.Ordinal)));
     }
 
     /// <summary>
-    /// What a compared text must contain for a typed word: the start of one of its words, so "Eve" finds Evelyn and not "Never". Chinese,
-    /// Japanese and Korean names are written without spaces, and are found by any part.
+    /// For each typed word, the pieces of which a compared text must contain one. A word matches the start of a word, so "Eve" finds
+    /// Evelyn and not "Never"; or it continues the word typed before it, so "o brien" finds O’Brien. Chinese, Japanese and Korean names
+    /// are written without spaces, and are found by any part.
     /// </summary>
-    public static string Fragment(string word) => char.GetUnicodeCategory(word[0]) == UnicodeCategory.OtherLetter ? word : $" {word}";
+    public static IEnumerable<string[]> Fragments(string[] words) => words.Select(string[] (word, place) =>
+    {
+        if (char.GetUnicodeCategory(word[0]) == UnicodeCategory.OtherLetter)
+            return [word];
+        return place == 0 ? [$" {word}"] : [$" {word}", words[place - 1] + word];
+    });
 }

@@ -8,6 +8,9 @@ public sealed class SearchTextTests
     [InlineData("306", "AB 1306", false)]
     [InlineData("306", "AB 306", true)]
     [InlineData("davis.example", "mayor@davis.example", true)]
+    [InlineData("o brien", "O’Brien", true)]
+    [InlineData("de la cruz", "DeLaCruz", true)]
+    [InlineData("mayor eve", "Mayor, never signed in", false)]
     [InlineData("angel", "Ángel", true)]
     [InlineData("小明", "王小明", true)]
     public void A_typed_word_matches_the_start_of_a_word(string typed, string text, bool matches) =>

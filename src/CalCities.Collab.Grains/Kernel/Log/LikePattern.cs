@@ -11,9 +11,14 @@ internal static class LikePattern
         var words = SearchText.Words(typed);
         if (words.Length == 0)
             return string.IsNullOrWhiteSpace(typed) ? "1 = 1" : "1 = 0";
-        foreach (var (i, word) in words.Index())
-            parameters.Add($"word{i}", $"%{SearchText.Fragment(word)}%");
-        return string.Join(" and ", words.Select((_, i) => $"{column} like @word{i}"));
+        return string.Join(" and ", SearchText.Fragments(words).Select(AnyOf));
+
+        string AnyOf(string[] fragments, int word)
+        {
+            foreach (var (i, fragment) in fragments.Index())
+                parameters.Add($"word{word}_{i}", $"%{fragment}%");
+            return $"({string.Join(" or ", fragments.Select((_, i) => $"{column} like @word{word}_{i}"))})";
+        }
     }
 
     /// <summary>Holds the text anywhere, in lower case, letters as they are: "!" stands before what LIKE takes for a wildcard.</summary>
