@@ -1,5 +1,6 @@
 using System.Globalization;
 using CalCities.Collab.Accounts;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Design;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
@@ -39,6 +40,7 @@ public sealed partial class AdminPage
     [CascadingParameter] private Task<AuthenticationState> Authentication { get; set; } = default!;
     [Inject] private IGrainFactory Grains { get; set; } = default!;
     [Inject] private AuditQueries Audit { get; set; } = default!;
+    [Inject] private BillQueries Bills { get; set; } = default!;
     [Inject] private RecordQueries Records { get; set; } = default!;
     [Inject] private LagQueries Lags { get; set; } = default!;
     [Inject] private RefusedCommandQueries RefusedCommands { get; set; } = default!;
@@ -92,7 +94,8 @@ public sealed partial class AdminPage
         }
 
         var import = await Last(AuditActions.Imported);
-        yield return new("Last import of bills", Due(import is null), Told(import));
+        var unconfirmed = await Bills.UnconfirmedSessions();
+        yield return new("Last import of bills", Due(import is null || !unconfirmed.IsEmpty), [Told(import), .. unconfirmed]);
         var refused = await RefusedCommands.Latest();
         yield return new("Automatic steps", Due(!refused.IsEmpty), [.. refused.Select(Told).DefaultIfEmpty("None failed.")]);
     }

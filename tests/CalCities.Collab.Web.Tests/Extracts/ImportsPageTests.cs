@@ -45,6 +45,17 @@ public sealed class ImportsPageTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task After_a_session_has_ended_the_admin_is_told_to_import_a_later_extract()
+    {
+        extract.InSession("20232024").With("BILL_TBL", text => text.Replace("\t2025-", "\t2023-", StringComparison.Ordinal));
+
+        await BillImport.Of(host.Services).Run(extract.Path, cancel: Xunit.TestContext.Current.CancellationToken);
+
+        foreach (var address in new[] { "/admin", "/admin/imports" })
+            Assert.Contains("Import a pubinfo_2023.zip from after November 30, 2024", await Page(admin, address), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_file_that_is_no_extract_is_refused_with_the_reason_and_put_aside()
     {
         Directory.CreateDirectory(Inbox);
