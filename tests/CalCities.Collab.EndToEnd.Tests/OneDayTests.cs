@@ -106,7 +106,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
     /// <summary>The bell has it, and a click leads to where it happened.</summary>
     private static async Task Notified(Visitor visitor, string of)
     {
-        await Assertions.Expect(visitor.Page.Locator("a.bell")).ToHaveAccessibleNameAsync(new System.Text.RegularExpressions.Regex("new$", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(1)));
+        await Assertions.Expect(visitor.Page.Locator("a.bell")).ToHaveAccessibleNameAsync(new System.Text.RegularExpressions.Regex("new$"));
         await visitor.Page.Locator("a.bell").ClickAsync();
         await visitor.Page.GetByRole(AriaRole.Link, new() { Name = of }).First.ClickAsync();
     }
@@ -135,7 +135,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         await Press(chair, $"Call item {item}");
         await Press(chair, "Nobody else: continue to the report");
         await Open(member, "Make a motion");
-        await member.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Move the (staff )?recommendation", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(1)) }).ClickAsync();
+        await member.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Move the (staff )?recommendation") }).ClickAsync();
         await Press(chair, "Second");
         await Press(chair, "Open the roll call");
         await Press(chair, "Vote without it");

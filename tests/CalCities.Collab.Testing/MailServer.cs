@@ -48,7 +48,7 @@ public sealed class MailServer : IAsyncDisposable
     public async Task<ReceivedMail> Next(CancellationToken cancel = default)
     {
         using var soon = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        soon.CancelAfter(TimeSpan.FromSeconds(30));
+        soon.CancelAfter(Effort.Patience);
         return await received.Reader.ReadAsync(soon.Token);
     }
 

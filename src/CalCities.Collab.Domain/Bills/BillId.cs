@@ -63,10 +63,10 @@ public sealed partial record BillNumber(string Years, int Session, string Measur
             int.Parse(match.Groups[4].ValueSpan, CultureInfo.InvariantCulture))
         : null;
 
-    [GeneratedRegex(@"\A([0-9]{8})([0-9])([A-Z]{2,4})([1-9][0-9]{0,4})\z", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\A([0-9]{8})([0-9])([A-Z]{2,4})([1-9][0-9]{0,4})\z", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex OfficialId();
 
-    [GeneratedRegex(@"\A([0-9]{4})([0-9][A-Z]{2,4}[1-9][0-9]{0,4})[0-9]{2}[A-Z]{3}\z", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\A([0-9]{4})([0-9][A-Z]{2,4}[1-9][0-9]{0,4})[0-9]{2}[A-Z]{3}\z", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex OfficialVersionId();
 }
 

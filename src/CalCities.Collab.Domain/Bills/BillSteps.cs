@@ -225,12 +225,12 @@ public static partial class BillSteps
         private static bool IsFiscalStep(Stage stage) => stage is Stage.FirstFiscal or Stage.SecondFiscal;
     }
 
-    [GeneratedRegex(@"\(Ayes\s+([0-9]+)\.\s+Noes\s+([0-9]+)\.", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\(Ayes\s+([0-9]+)\.\s+Noes\s+([0-9]+)\.", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Ayes();
 
-    [GeneratedRegex(@"\bre-refer(?:red)? to Coms?\. on\s+(.{1,60})", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\bre-refer(?:red)? to Coms?\. on\s+(.{1,60})", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, Timeout.Infinite)]
     private static partial Regex Rerefer();
 
-    [GeneratedRegex(@"\b(?:Passed|Adopted)\b", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\b(?:Passed|Adopted)\b", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Passage();
 }

@@ -344,7 +344,7 @@ internal sealed partial class ExtractReader
         return list;
     }
 
-    [GeneratedRegex(@"\A[AS]F[0-9]{4}\z", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\A[AS]F[0-9]{4}\z", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex FileCode();
 
     private sealed record BillRow(BillNumber Number, DateTime AsOf, string? LatestVersion, BillPlace Place);

@@ -77,6 +77,12 @@ public sealed partial class SourcesTests
                      select file.Path);
 
     [Fact]
+    public void No_test_gives_a_regular_expression_a_time_limit() =>
+        Assert.Empty(from file in Files("tests", ".cs")
+                     where TimedPattern().IsMatch(file.Text)
+                     select file.Path);
+
+    [Fact]
     public void Nothing_is_left_to_do_in_the_code() =>
         Assert.Empty(from file in Files("src", ".cs", ".razor", ".css", ".js", ".sql").Concat(Files("tests", ".cs", ".razor")).Concat(Files("bench", ".cs"))
                      where LeftToDo().IsMatch(file.Text)
@@ -99,6 +105,9 @@ public sealed partial class SourcesTests
 
     [GeneratedRegex(@"\b\w*Refusals\.\w+", RegexOptions.CultureInvariant)]
     private static partial Regex RefusalName();
+
+    [GeneratedRegex(@"RegexOptions\.\w+,\s*(matchTimeout|TimeSpan|[0-9])", RegexOptions.CultureInvariant)]
+    private static partial Regex TimedPattern();
 
     [GeneratedRegex(@"\bMarkupString\b|\bAddMarkupContent\b", RegexOptions.CultureInvariant)]
     private static partial Regex RawMarkup();

@@ -460,7 +460,7 @@ internal sealed class HeardTheSecondTime : IExtractPart, IIncomingGrainCallFilte
 
     async Task<Func<CancellationToken, Task<ExtractTold>>> IExtractPart.Read(ExtractSource source, IReadOnlySet<string> whole, DateTime asOf, CancellationToken cancel)
     {
-        await heard.Task.WaitAsync(TimeSpan.FromMinutes(1), cancel);
+        await heard.Task.WaitAsync(Effort.Patience, cancel);
         return _ => Task.FromResult(new ExtractTold(0, 0, []));
     }
 }

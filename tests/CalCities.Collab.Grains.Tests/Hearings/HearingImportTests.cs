@@ -378,7 +378,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
 
     /// <summary>The history of AB 9001 has an action more, of today.</summary>
     private void Reports(string action, int hour) => folder
-        .With("BILL_TBL", text => System.Text.RegularExpressions.Regex.Replace(text, "(?<=`20250AB900199INT`\t`Y`\t`HS_INT`\t)[^\t]+", $"{Today:yyyy-MM-dd} 0{hour}:00:00", System.Text.RegularExpressions.RegexOptions.None, TimeSpan.FromSeconds(1)))
+        .With("BILL_TBL", text => System.Text.RegularExpressions.Regex.Replace(text, "(?<=`20250AB900199INT`\t`Y`\t`HS_INT`\t)[^\t]+", $"{Today:yyyy-MM-dd} 0{hour}:00:00"))
         .With("BILL_HISTORY_TBL", text => text + $"`{Trees}`\t{900 + hour}\t{Today:yyyy-MM-dd} 00:00:00\t`{action}`\t`LEG_ESI`\t{Today:yyyy-MM-dd} 0{hour}:00:00\t{10 + hour}\t`316`\t`Applied`\t`Assembly`\t`Committee`\t`CX15`\t`In Committee Process`\n");
 
     private void Hears(params (BillId Bill, HearingId Hearing)[] rows) => Write("COMMITTEE_HEARING_TBL", [.. rows.Select(row => Row(row.Bill, row.Hearing))]);

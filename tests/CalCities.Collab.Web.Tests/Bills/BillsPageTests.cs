@@ -18,8 +18,6 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        // A loaded machine renders late, and a claim about what is shown isn't one about how soon.
-        DefaultWaitTimeout = TimeSpan.FromSeconds(60);
         hub = await TestHub.Start(configure: DuringSession.SetClock);
         var me = log.Join("eq-chair");
         Services.AddSingleton(log.Topics).AddScoped<CircuitLine>();

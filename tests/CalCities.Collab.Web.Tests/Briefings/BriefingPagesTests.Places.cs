@@ -93,7 +93,7 @@ public sealed partial class BriefingPagesTests
 
     private async Task Until(Func<BriefingView, bool> holds)
     {
-        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        using var limit = new CancellationTokenSource(Effort.Patience);
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
         while (!holds(await league.Host.Services.GetRequiredService<Reception>().Look(id, who: null)))
             await poll.WaitForNextTickAsync(limit.Token);

@@ -105,7 +105,7 @@ public sealed partial class BriefingPagesTests(BriefingPagesTests.MailingLeague 
     {
         using var browser = await league.Host.Browser(null);
         await browser.Read(await LinkOfMember(office, toGuests: false));
-        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(15));
+        using var limit = new CancellationTokenSource(Effort.Patience);
         using var events = new StreamReader(await browser.GetStreamAsync($"{Page}/events", limit.Token));
         var presence = league.Host.Services.GetRequiredService<PassPresence>();
         await presence.AskAll(limit.Token);
@@ -194,7 +194,7 @@ public sealed partial class BriefingPagesTests(BriefingPagesTests.MailingLeague 
 
     private async Task<MimeMessage> MailTo(string office, string subject)
     {
-        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        using var limit = new CancellationTokenSource(Effort.Patience);
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
         while (true)
         {

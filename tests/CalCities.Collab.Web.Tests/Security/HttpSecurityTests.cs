@@ -186,12 +186,12 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
         return socket.HttpStatusCode;
     }
 
-    [GeneratedRegex("'nonce-([^']+)'", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("'nonce-([^']+)'", RegexOptions.CultureInvariant)]
     private static partial Regex Nonce();
 
-    [GeneratedRegex("<script[^>]*>", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("<script[^>]*>", RegexOptions.CultureInvariant)]
     private static partial Regex Script();
 
-    [GeneratedRegex("href=\"(hub[^\"]*\\.css)\"", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("href=\"(hub[^\"]*\\.css)\"", RegexOptions.CultureInvariant)]
     private static partial Regex Stylesheet();
 }

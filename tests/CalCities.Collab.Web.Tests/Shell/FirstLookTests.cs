@@ -91,7 +91,8 @@ internal static class FirstLooks
     /// <summary>The main part of a live page's HTML. A host that is cold and busy may run out of patience: it is asked again.</summary>
     public static async Task<IElement> FirstLook(this HttpClient browser, string page)
     {
-        for (var tries = 0; tries < 5; tries++)
+        using var patience = new CancellationTokenSource(Effort.Patience);
+        while (!patience.IsCancellationRequested)
         {
             using var answer = await browser.Open(page);
             Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
