@@ -1,6 +1,7 @@
 using CalCities.Collab.Bills;
 using CalCities.Collab.Following;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 
 namespace CalCities.Collab.Inbox;
 
@@ -291,9 +292,32 @@ internal sealed partial class InboxIndex
             Touch();
         }
 
+        public void Item(AgendaItem item) => Run(
+            """
+            insert into inbox_items (meeting, item, title) values (@meeting, @item, @title)
+            on conflict (meeting, item) do update set title = excluded.title
+            """, new { meeting = Key, item = item.Item, title = TitleOf(item) });
+
+        /// <summary>A consent calendar of several items is named by none of them.</summary>
+        public void Motion(MeetingEvent.Moved e)
+        {
+            var item = e.Covers switch { [] => e.Item, [var only] => only, _ => null };
+            Run("insert into inbox_motions (meeting, motion, item, covers) values (@meeting, @motion, @item, @covers)",
+                new { meeting = Key, motion = e.Motion, item, covers = e.Covers.Length });
+        }
+
+        /// <summary>A referral or postponement is the result of its vote, and goes when that is voided.</summary>
+        public void Sent(MeetingEvent.ItemSent e)
+        {
+            ToTheBody(InboxNews.Result);
+            Words("", $"{TitleOf(e.Item)}: {(e.To.Meeting is null ? "Referred" : "Postponed")} to {e.To.Name}.", PartOf(e.Vote));
+        }
+
         /// <summary>How a vote came out, by what it was about: its item's title, or the consent calendar.</summary>
         public void Result(int vote, string result)
         {
+            const string DecidesSomething = "exists (select 1 from inbox_votes where meeting = @meeting and vote = @vote)";
+            ToTheBody(InboxNews.Result, DecidesSomething, new { meeting = Key, vote });
             Run(
                 """
                 insert into inbox_events (position, item, subject, by_name, words, part, version, at)
@@ -310,6 +334,11 @@ internal sealed partial class InboxIndex
             Run("update inbox_events set removed = @removed where part = @part and subject = @subject", new { part, subject = Subject, removed });
             TouchWhoKnows(part);
         }
+
+        private static string TitleOf(AgendaItem item) =>
+            item.BillNumber is { } number && !item.Text.Title.StartsWith(number, StringComparison.OrdinalIgnoreCase)
+                ? $"{number}, {item.Text.Title}"
+                : item.Text.Title;
 
         private void TouchWhoKnows(string part) => batch.TouchFound(
             "select distinct i.member from inbox i join inbox_events e on e.position = i.position and e.item = i.item where e.part = @key",

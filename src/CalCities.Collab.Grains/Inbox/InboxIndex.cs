@@ -33,7 +33,7 @@ internal sealed partial class InboxIndex : IIndex
     private static readonly DateTimeOffset Void = DateTimeOffset.UnixEpoch;
 
     public string Name => "inbox";
-    public int Version => 16;
+    public int Version => 17;
 
     public IReadOnlyList<string> Tables =>
         ["inbox", "inbox_events", "inbox_subjects", "inbox_follows", "inbox_seats", "inbox_posts", "inbox_told", "inbox_motions", "inbox_items", "inbox_votes", "inbox_roll", "inbox_recused", "inbox_parts", "inbox_letters"];
@@ -191,16 +191,18 @@ internal sealed partial class InboxIndex : IIndex
                 writer.ToTheBody(e.Revision > 1 ? InboxNews.AgendaRevised : InboxNews.AgendaPosted);
                 writer.Words(e.By.DisplayName, $"{e.Items.Length} {(e.Items.Length == 1 ? "item" : "items")}");
                 break;
-
             case MeetingEvent.ItemAdded e:
-                Item(e.Item);
+                writer.Item(e.Item);
                 break;
             case MeetingEvent.ItemChanged e:
-                Item(e.Item);
+                writer.Item(e.Item);
+                break;
+            case MeetingEvent.ItemTakenOver e:
+                writer.Item(e.Item);
                 break;
             // Only a main motion and what would take its place decide anything outside the meeting.
             case MeetingEvent.Moved { Kind: MotionKind.Main or MotionKind.Substitute } e:
-                writer.Run("insert into inbox_motions (meeting, motion, item, covers) values (@meeting, @motion, @item, @covers)", new { meeting = writer.Key, motion = e.Motion, item = e.Item, covers = e.Covers.Length });
+                writer.Motion(e);
                 break;
             case MeetingEvent.VoteOpened e:
                 writer.Run(
@@ -254,8 +256,10 @@ internal sealed partial class InboxIndex : IIndex
                         """, new { bill = on.Bill.Value, meeting = writer.Key, vote = e.Vote, item = on.Item });
                 break;
             case MeetingEvent.VoteClosed e:
-                writer.ToTheBody(InboxNews.Result, "exists (select 1 from inbox_votes where meeting = @meeting and vote = @vote)", new { meeting = writer.Key, vote = e.Vote });
                 writer.Result(e.Vote, e.Why.Sentences[0]);
+                break;
+            case MeetingEvent.ItemSent e:
+                writer.Sent(e);
                 break;
             case MeetingEvent.VoteVoided e:
                 writer.Remove(writer.PartOf(e.Vote), 1);
@@ -263,10 +267,6 @@ internal sealed partial class InboxIndex : IIndex
         }
 
         void IsHere(string seat, int here) => writer.Run("update inbox_roll set here = @here where meeting = @meeting and seat = @seat", new { here, meeting = writer.Key, seat });
-
-        void Item(AgendaItem item) => writer.Run(
-            "insert into inbox_items (meeting, item, title) values (@meeting, @item, @title) on conflict (meeting, item) do update set title = excluded.title",
-            new { meeting = writer.Key, item = item.Item, title = item.BillNumber is { } number ? $"{number}, {item.Text.Title}" : item.Text.Title });
     }
 
     private static void Take(ThreadEvent happened, NewsWriter writer)
