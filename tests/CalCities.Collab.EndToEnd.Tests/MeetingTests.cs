@@ -92,8 +92,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(chair, "Vote without it");
         await Part(clerk, "Clerk").GetByLabel("Yes", new() { Exact = true }).FillAsync("5");
         await Press(clerk, "Enter the count");
-        await Assertions.Expect(Part(chair, "Vote")).ToContainTextAsync("Counted: 5 yes, 0 no, 0 abstaining.");
-        await Press(chair, "Close the vote");
+        await Press(chair, "Close the vote: 5 yes, 0 no, 0 abstaining");
         await Results(keyboard, "Vote 2: adopted");
         await Press(chair, "Finish the item");
         // The bill: who has an interest goes out of it, the others speak.
@@ -415,6 +414,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         if (mover is not null)
             await visitor.Page.GetByLabel("Moved by").SelectOptionAsync(Name(mover));
         await visitor.Page.Locator($"button[data-kind={kind}]").ClickAsync();
+        await visitor.Page.GetByLabel("What it does").SelectOptionAsync(kind == MotionKind.Amend ? "SupportIfAmended" : "Watch");
         await visitor.Page.GetByLabel("Exact words").FillAsync(words);
         await Press(visitor, "Move it");
     }

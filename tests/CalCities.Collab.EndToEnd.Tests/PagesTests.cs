@@ -30,7 +30,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/admin/briefings/water-targets", "/briefings/water-targets/live",
             .. Effort.Of<string[]>(gate: [], full: ["/admin/front", "/admin/library", "/admin/filings", "/admin/rounds", "/appointments"]),
         ],
-        ["admin"] = ["/design", "/admin", "/admin/imports"],
+        ["admin"] = ["/design", "/admin", "/admin/imports", "/admin/setup", "/admin/councils?division=imperial-county"],
         ["board-president"] = ["/appointments/policy-committees/president", "/apply/policy-committees", "/roadmap"],
         ["nobody"] =
         [

@@ -11,9 +11,10 @@ internal sealed class AlertAudience(GroupQueries groups, CityQueries cities, Mem
     /// <summary>Those whom these names mean, "Davis, Ojai" or a city's id; and the names that no member city has.</summary>
     public async Task<(ImmutableHashSet<CityId> Cities, ImmutableArray<string> Unknown)> Named(string names)
     {
-        var known = (await cities.All()).Where(city => city.IsMember).ToDictionary(city => city.Name, city => city.City, StringComparer.OrdinalIgnoreCase);
+        var known = (await cities.All()).Where(city => city.IsMember)
+            .ToLookup(city => city.Name, city => city.City, StringComparer.OrdinalIgnoreCase);
         var asked = names.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        return ([.. asked.Where(known.ContainsKey).Select(name => known[name])], [.. asked.Where(name => !known.ContainsKey(name))]);
+        return ([.. asked.SelectMany(name => known[name])], [.. asked.Where(name => !known.Contains(name))]);
     }
 
     public async Task<(ImmutableArray<string> To, ImmutableArray<AskedMember> Members)> Of(IReadOnlySet<GroupId> chosen, IReadOnlySet<CityId> single)

@@ -61,7 +61,7 @@ public sealed class BillPageWarningsTests : PagesOnAHub
 
         await Shows(page, "form [role=note]", "Your city already sent its letter to the Assembly Local Government Committee.");
         await Shows(page, "form button:not(.primary)", "Write another letter");
-        await page.InvokeAsync(() => page.Find("#letter-to").Change("1"));
+        await page.InvokeAsync(() => page.Find("#letter-to").Change(page.FindAll("#letter-to option")[1].GetAttribute("value")));
         await Shows(page, "form [role=note]");
         await Shows(page, "form button.primary", "Write our city’s letter");
     }

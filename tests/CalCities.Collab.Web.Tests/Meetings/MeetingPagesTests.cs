@@ -153,7 +153,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
         await Act(member, june, new MeetingCommand.Leave(member));
         await Hub.CaughtUp();
         await SignIn(member);
-        await Shows(Render<TodayPage>(), ".card.urgent .chip, .card.urgent a", "Voting now", "Vote: June meeting");
+        await Shows(Render<TodayPage>(), ".card.urgent .chip, .card.urgent a", "Vote paused", "Vote: June meeting");
 
         var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, "june"));
         await Shows(page, ".room-first > .card:first-of-type h2", "Check in");
