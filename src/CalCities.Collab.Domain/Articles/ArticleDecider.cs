@@ -65,7 +65,8 @@ public sealed class ArticleDecider : IDecider<ArticleView, ArticleCommand, Artic
     private static bool IsComplete(Contact? contact) =>
         contact is not null && new[] { contact.Office, contact.Telephone, contact.Email }.All(part => PlainText.Fits(part, MaxTitleLength))
         && contact.Telephone.Any(char.IsAsciiDigit)
-        && contact.Email.Split('@') is [not "", not ""] && !contact.Email.Any(" ?,;<>".Contains);
+        && contact.Email.Split('@') is [not "", not ""] && !contact.Email.Split('@', '.').Contains("")
+        && !contact.Email.Any(" ?,;<>".Contains);
 
     private static ArticleText Clean(ArticleText text) => new(
         text.Kind, PlainText.Line(text.Title), PlainText.Line(text.Summary), PlainText.Lines(text.Body),

@@ -13,7 +13,7 @@ internal sealed record DemoMeeting(MeetingId Meeting, GroupId Group, string By, 
     public MeetingCommand.Schedule Scheduled(DateTimeOffset now) => new(Group, Title, false, Pacific.At(Pacific.Day(now).AddDays(InDays), new TimeOnly(10, 0)), Place);
 }
 
-/// <summary>A committee's next meeting, a later one to postpone items to, and a General Assembly in which every member city has one vote.</summary>
+/// <summary>A committee's next meeting, a later one to postpone items to, and a General Assembly of all member cities.</summary>
 internal static class DemoMeetings
 {
     public static ImmutableArray<DemoMeeting> All { get; } =

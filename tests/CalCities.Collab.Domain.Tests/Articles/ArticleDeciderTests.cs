@@ -42,6 +42,7 @@ public sealed class ArticleDeciderTests
             (News with { Kind = ArticleKind.Priority, Priority = new(2027, 1, [new("roads")]) }, ArticleRefusals.BadPriority),
             (News with { Kind = ArticleKind.Contact, Contact = new("Clerk", "916 555 0100", "clerk") }, ArticleRefusals.BadContact),
             (News with { Kind = ArticleKind.Contact, Contact = new("Clerk", "916 555 0100", "clerk@example.org") }, null),
+            (News with { Kind = ArticleKind.Contact, Contact = new("Clerk", "916", "a..b@example.org") }, ArticleRefusals.BadContact),
         ];
         foreach (var (text, refusal) in cases)
             Assert.Equal(refusal, None.When(new ArticleCommand.Publish(text, 0), Staff).Decision.Refusal);
