@@ -62,7 +62,8 @@ public sealed partial class RosterPageTests
     [Fact]
     public async Task People_are_found_by_the_start_of_a_word_and_listed_as_people_read()
     {
-        foreach (var (number, name) in new[] { "Zoe Quince", "Ángel Quince", "Bo Maquince", "王小明" }.Index())
+        string[] names = ["Zoe Quince", "Ángel Quince", "Bo Maquince", "王小明"];
+        foreach (var (number, name) in names.Index())
             await league.Has($"quince{number}@x.example", name, "Harbor Master", "Ventura");
         var members = league.Host.Services.GetRequiredService<MemberQueries>();
 
