@@ -13,7 +13,7 @@ public static class BriefingRefusals
     public static readonly Refusal ChangedMeanwhile = new("ChangedMeanwhile",
         "This briefing was created or changed while you were writing. Open it in a new tab and edit it there.");
     public static readonly Refusal RenameUnclear = new("RenameUnclear",
-        "Registrations use a partner or question that you changed. Say which new one each became, or that it was removed.");
+        "People have registered with a partner or question that you changed. Choose its new name, or say that it was removed.");
     public static readonly Refusal BadWords = new("BadWords",
         $"Give a title, summary and contacts. A summary can have {Planning.MaxText:N0} characters, other lines {Planning.MaxLine}.");
     public static readonly Refusal BadTime = new("BadTime",

@@ -198,7 +198,8 @@ public sealed class MeetingSightTests
 
         Assert.Equal("The committee recommends “Support” on SB 54.", Meaning(Closed(Choice.Yes)));
         Assert.Equal("The motion fails and nothing is recommended.", Meaning(Closed(Choice.No)));
-        Assert.Equal("Its ballots count nowhere, and the vote is taken again.", Meaning(Closed(Choice.No).Do(Chair, new MeetingCommand.VoidVote(1, "Nobody heard it"))));
+        Assert.Equal("Its ballots don’t count, and the motion is pending again.",
+            Meaning(Closed(Choice.No).Do(Chair, new MeetingCommand.VoidVote(1, "Nobody heard it"))));
         var record = Closed(Choice.No).View().Record.Select(line => line.Text).ToArray();
         Assert.Contains("Mayor, Arcata: No in place of Abstain (entered by the clerk)", record);
         Assert.Contains("Vote 1 closed. Not adopted: 0 Yes, 5 No. The motion fails and nothing is recommended.", record[^1], StringComparison.Ordinal);

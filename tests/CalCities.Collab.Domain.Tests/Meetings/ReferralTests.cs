@@ -61,6 +61,7 @@ public sealed class ReferralTests
 
         var voided = referred.Do(Chair, VoidIt);
         Assert.Empty(DocketAfter(voided).Entries);
+        Assert.Equal("Its ballots don’t count, so the item does not go to Housing. The motion is pending again.", voided.Meaning());
         Assert.Equal([MotionKind.Main, MotionKind.Refer], voided.Now().Business.Motions.Select(motion => motion.Kind));
         Assert.Single(DocketAfter(voided.VotedBy(Choice.Yes).After).Waiting);
     }

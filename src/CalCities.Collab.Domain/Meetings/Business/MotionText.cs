@@ -93,7 +93,9 @@ public static class MotionText
     /// <summary>What a result means, in a sentence: "The committee recommends “Oppose” on SB 54."</summary>
     public static string Meaning(MeetingPlan plan, Session session, VoteDone done) => done.Why?.Outcome switch
     {
-        _ when done.Voided is not null => "Its ballots count nowhere, and the vote is taken again.",
+        _ when done is { Voided: not null, Motion.To: { } to } =>
+            $"Its ballots don’t count, so the item does not go to {to.Name}. The motion is pending again.",
+        _ when done.Voided is not null => "Its ballots don’t count, and the motion is pending again.",
         _ when done.IsReconsidered => "It was taken up again: what is decided then holds in its place.",
         VoteOutcome.Adopted when done.Apart.Any(apart => apart.Why.Outcome != VoteOutcome.Adopted) => WithoutSome(plan, done),
         VoteOutcome.Adopted => Sentence(Effects(plan, session, done.Motions).Yes),

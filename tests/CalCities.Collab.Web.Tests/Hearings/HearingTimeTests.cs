@@ -1,0 +1,34 @@
+using Bunit;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Hearings;
+
+/// <summary>A time that staff type is shown as it was understood.</summary>
+public sealed class HearingTimeTests : PagesOnAHub
+{
+    private static readonly BillId Bill = SomeBills.Number.Id;
+    private static readonly HearingId Later = HearingId.Of("CS75", California.Day(TimeProvider.System.GetUtcNow()).AddDays(21));
+
+    protected override async Task Begin()
+    {
+        await Do(Bill, new BillCommand.Observe(SomeBills.Observed));
+        await Do(Later, new HearingCommand.Observe("", [new("9 a.m.", "", "")], [new(Bill, null, HearingStanding.Set, null)]));
+        await SignIn(await Hub.Join("staff", "Legislative staff", null, Duty.Staff));
+    }
+
+    [Fact]
+    public async Task A_time_without_its_half_of_the_day_is_shown_with_it()
+    {
+        var page = Render<HearingPage>(p => p.Add(x => x.Id, Later.Value));
+        await page.WaitForElementAsync("#keep-time", Patience);
+
+        await page.InvokeAsync(() => page.Find("#keep-time").Change("1:30"));
+        await page.InvokeAsync(() => page.Find("#keep-room").Change("Room 126"));
+        await page.InvokeAsync(() => page.Find("form[aria-label='Time, room and deadline']").Submit());
+
+        await page.WaitForAssertionAsync(
+            () => Assert.Contains("1:30 p.m. · Room 126", Words(page.Find(".wrap")), StringComparison.Ordinal), Patience);
+    }
+}
