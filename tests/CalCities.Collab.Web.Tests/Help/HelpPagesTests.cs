@@ -20,6 +20,9 @@ public sealed class HelpPagesTests(OneHost one) : IClassFixture<OneHost>
             var address = $"/help/{Path.GetFileNameWithoutExtension(file)}".Replace("/README", "", StringComparison.Ordinal);
             var page = pages[address] = await visitor.Read(address);
             Assert.Equal([File.ReadLines(file).First()[2..]], page.Says("h1"));
+            // Examples of what to type are Markdown on purpose.
+            foreach (var example in page.QuerySelectorAll("article code"))
+                example.Remove();
             Assert.DoesNotMatch(@"\*\*|\]\(|\|-", page.Says("article").Single());
         }
 
