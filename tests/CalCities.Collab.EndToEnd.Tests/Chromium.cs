@@ -7,6 +7,12 @@ namespace CalCities.Collab;
 /// <summary>The one browser of a test run: Debian's Chromium, headless, driven by Playwright; every visitor gets a profile of their own in it.</summary>
 public sealed class Chromium : IAsyncLifetime
 {
+    // Only the last --disable-features counts, so ours repeats Playwright's.
+    private const string DisabledByPlaywright = "AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,DialMediaRouteProvider,"
+        + "GlobalMediaControls,HttpsUpgrades,LensOverlay,MediaRouter,PaintHolding,ThirdPartyStoragePartitioning,Translate,AutoDeElevate,"
+        + "BlockOriginHeaderModificationOnRedirect,AvoidCorsURLLoaderRestartOnRedirect,OptimizationHints,NetworkTimeServiceQuerying,"
+        + "AimEnabled";
+
     // The machine may have no network beyond loopback, so the browser makes no calls of its own; a sandbox needs a user that is not root.
     private static readonly string[] Flags =
     [
@@ -14,6 +20,8 @@ public sealed class Chromium : IAsyncLifetime
         "--disable-background-networking", "--disable-component-update", "--disable-sync",
         // Pages of a few seconds gain nothing from more processes or from optimized scripts.
         "--in-process-gpu", "--enable-features=NetworkServiceInProcess2", "--js-flags=--max-opt=1 --min-semi-space-size=32",
+        // Full Chromium loads two pages of its own for each visitor's address bar, which takes longer than most visits.
+        $"--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,{DisabledByPlaywright}",
     ];
 
     // The shell is the same engine without the browser's own windows, which cost more than our pages.
