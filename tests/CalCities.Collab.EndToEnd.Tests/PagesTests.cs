@@ -95,7 +95,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(history).ToBeVisibleAsync();
 
         await phone.Page.GotoAsync("/bills/202520260SB594");
-        await Assertions.Expect(phone.Page.GetByText("has set no hearing. The Assembly Appropriations Committee hears")).ToBeVisibleAsync();
+        await Assertions.Expect(phone.Page.GetByText("Environmental Safety and Toxic Materials Committee has ").First).ToBeVisibleAsync();
 
         await phone.Page.GotoAsync("/directory?q=los+angeles");
         var rows = phone.Page.Locator(".directory > li:visible");

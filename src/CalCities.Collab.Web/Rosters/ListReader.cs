@@ -105,7 +105,10 @@ internal static class ListReader
             .ToList();
         var isClear = readings[0].Faults * 2 < readings[1].Faults && findings.Said(EncodingKey) is null;
         var question = new RosterQuestion(EncodingKey, "The file doesn’t say how its accents are saved. Which spelling is right?",
-            [.. options]) { Answer = isClear ? options[0] : null };
+            [.. options])
+        {
+            Answer = isClear ? options[0] : null,
+        };
         if (findings.Ask(question) is not { } chosen)
             return null;
         return Sheets.Of(file, readings[options.FindIndex(option => option.Value == chosen)].Encoding);
