@@ -228,7 +228,8 @@ public static partial class BillSteps
     [GeneratedRegex(@"\(Ayes\s+([0-9]+)\.\s+Noes\s+([0-9]+)\.", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Ayes();
 
-    [GeneratedRegex(@"\bre-refer(?:red)? to Coms?\. on\s+(.{1,60})", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, Timeout.Infinite)]
+    [GeneratedRegex(@"\bre-refer(?:red)? to Coms?\. on\s+(.{1,60})",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, Timeout.Infinite)]
     private static partial Regex Rerefer();
 
     [GeneratedRegex(@"\b(?:Passed|Adopted)\b", RegexOptions.CultureInvariant, Timeout.Infinite)]

@@ -34,8 +34,22 @@ public sealed record GroupView(
     public static GroupView Fold(GroupView view, Recorded<GroupEvent> recorded) =>
         recorded.Event switch
         {
-            GroupEvent.Founded e => view with { Name = e.Name, Names = [e.Name], Kind = e.Kind, Scope = e.Scope, Power = GroupDecider.PowerOf(e.Kind), History = view.Past(recorded, "Founded") },
-            GroupEvent.Renamed e => view with { Name = e.Name, Names = view.Names.Add(e.Name), Scope = e.Scope, History = view.Name == e.Name ? view.History : view.Past(recorded, $"Renamed from {view.Name}") },
+            GroupEvent.Founded e => view with
+            {
+                Name = e.Name,
+                Names = [e.Name],
+                Kind = e.Kind,
+                Scope = e.Scope,
+                Power = GroupDecider.PowerOf(e.Kind),
+                History = view.Past(recorded, "Founded"),
+            },
+            GroupEvent.Renamed e => view with
+            {
+                Name = e.Name,
+                Names = view.Names.Add(e.Name),
+                Scope = e.Scope,
+                History = view.Name == e.Name ? view.History : view.Past(recorded, $"Renamed from {view.Name}"),
+            },
             GroupEvent.Empowered e => view with { Power = e.Power },
             GroupEvent.GuardSet e => view with { Guard = e.Mode },
             GroupEvent.OpenSet e => view with { IsOpen = e.IsOpen },

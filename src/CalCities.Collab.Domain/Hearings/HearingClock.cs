@@ -42,7 +42,8 @@ public static partial class HearingClock
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Bare();
 
-    [GeneratedRegex(@"(?<![0-9:]|[0-9]\.)(?<hour>1[0-2]|0?[1-9])(?:[:.](?<minute>[0-5][0-9]))?\s*(?<half>[ap])\.?\s?m\b|\bnoon\b", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"(?<![0-9:]|[0-9]\.)(?<hour>1[0-2]|0?[1-9])(?:[:.](?<minute>[0-5][0-9]))?\s*(?<half>[ap])\.?\s?m\b|\bnoon\b",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Time();
 
     /// <summary>"Upon adjournment of the 9 a.m. hearing" is not at nine.</summary>

@@ -95,7 +95,8 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
             : told;
         var isNew = (c.Committee.Length > 0 && c.Committee != state.Committee) || !sittings.SequenceEqual(state.Sittings);
         var before = state with { Sittings = [.. state.Sittings.Select(known => WithRoomFromNote(known, sittings))] };
-        return Decision<HearingEvent>.Accept([.. isNew ? [new HearingEvent.Announced(c.Committee, sittings)] : Array.Empty<HearingEvent>(), .. Rearranged(before, state with { Sittings = sittings }), .. listed.Events]);
+        HearingEvent[] announced = isNew ? [new HearingEvent.Announced(c.Committee, sittings)] : [];
+        return Decision<HearingEvent>.Accept([.. announced, .. Rearranged(before, state with { Sittings = sittings }), .. listed.Events]);
     }
 
     /// <summary>Earlier versions stored a room as the start of the note. Reading it as the room now is no change of room.</summary>

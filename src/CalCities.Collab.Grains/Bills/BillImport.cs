@@ -13,7 +13,8 @@ namespace CalCities.Collab.Bills;
 /// observations that bills refused, of which Rows holds the first thousand. NotAnExtract: why nothing at all was done.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("bills.import-result")]
-public sealed record ImportResult(int Bills, int New, int Changed, int Unchanged, long Events, int Refused, double Seconds, ImmutableArray<RefusedRow> Rows, string? NotAnExtract = null)
+public sealed record ImportResult(int Bills, int New, int Changed, int Unchanged, long Events, int Refused, double Seconds,
+    ImmutableArray<RefusedRow> Rows, string? NotAnExtract = null)
 {
     /// <summary>The day of the latest change in the extract, which says how old it is whenever it came.</summary>
     [Id(9)]
@@ -182,7 +183,8 @@ public sealed class BillImport
         var latest = DateOnly.FromDateTime(extract.Changed.Values.Max());
         var held = extract.Bills.Select(bill => bill.Number.Id).ToHashSet();
         await IndexHasReached(await new SessionEnds(door, queries, clock).Record(bill => held.Contains(bill) ? latest : null, cancel));
-        return new(tally.New + tally.Changed + tally.Unchanged, tally.New, tally.Changed, tally.Unchanged, tally.Events, extract.RefusedCount + texts.Refused.Count + tally.Refused, Seconds(since), rows.ToImmutable())
+        return new(tally.New + tally.Changed + tally.Unchanged, tally.New, tally.Changed, tally.Unchanged, tally.Events,
+            extract.RefusedCount + texts.Refused.Count + tally.Refused, Seconds(since), rows.ToImmutable())
         {
             LatestChange = latest,
         };

@@ -65,7 +65,8 @@ internal sealed class BillIndex : IIndex
                 batch.Run("update bills set version = @Version, as_of = @asOf where bill = @bill",
                     new { bill, recorded.Version, asOf = e.AsOf.ToString("s", CultureInfo.InvariantCulture) });
                 break;
-            case BillEvent.NewsRetracted or BillEvent.Printed or BillEvent.RollCalled or BillEvent.Worded or BillEvent.MessageSent or BillEvent.Described or BillEvent.Filed:
+            case BillEvent.NewsRetracted or BillEvent.Printed or BillEvent.RollCalled or BillEvent.Worded
+                or BillEvent.MessageSent or BillEvent.Described or BillEvent.Filed:
                 break;
             default:
                 throw new System.Diagnostics.UnreachableException($"The list of bills doesn't know {told.GetType().Name}.");

@@ -67,7 +67,8 @@ public sealed class GroupQueries
     {
         var rows = await connection.QueryAsync<Row>(
             """
-            select s.member as Member, m.name as Name, m.office as Office, m.city as City, s.role as Role, s.appointer as Appointer, s.alternate_for as AlternateFor, m.body as Body,
+            select s.member as Member, m.name as Name, m.office as Office, m.city as City, s.role as Role, s.appointer as Appointer,
+                s.alternate_for as AlternateFor, m.body as Body,
                 m.city_slug as Home
             from seats_list s join members_list m on m.member = s.member
             where s.group_slug = @slug
@@ -90,7 +91,8 @@ public sealed class GroupQueries
         {
             var (list, parameters) = Named(members);
             found.AddRange((await database.Read(connection => connection.QueryAsync<Row>(new CommandDefinition(
-                $"select member as Member, name as Name, office as Office, city as City, body as Body, city_slug as Home from members_list where member in ({list})", parameters, cancellationToken: cancel)), cancel))
+                $"select member as Member, name as Name, office as Office, city as City, body as Body, city_slug as Home "
+                + $"from members_list where member in ({list})", parameters, cancellationToken: cancel)), cancel))
                 .Select(row => RowOf(row, seats[row.Member])));
         }
 

@@ -88,7 +88,9 @@ internal static class LetterPaper
     private static string Date(DateOnly day) => day.ToString("MMMM d, yyyy", CultureInfo.InvariantCulture);
 
     public static IEnumerable<PaperPart> Parts(string text) =>
-        PostText.Read(text, TextUse.Paper) is { } document ? document.SelectMany(Parts) : text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(PaperPart.Plain);
+        PostText.Read(text, TextUse.Paper) is { } document
+            ? document.SelectMany(Parts)
+            : text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(PaperPart.Plain);
 
     private static IEnumerable<PaperPart> Parts(Block block) => block switch
     {

@@ -40,7 +40,8 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
         _ when bill.Facts is not null => new(null, null, "The hub has no letters for measures like this one. Its official page says who takes comments.", []),
         { House: "Governor" } => BeforeGovernor(bill, now),
         { Secondary: "E&E", Location: "Enrollment" } => bill.Number!.IsResolution ? new(null, null, $"{bill.Number} is adopted. Letters are closed.", []) : BeforeGovernor(bill, now),
-        { House: { } house, Secondary: "Committee", Location: { } code } => BeforeCommittee(bill, $"{house} {bill.NameOf(code)} Committee", rules.Of(code), now, hearings),
+        { House: { } house, Secondary: "Committee", Location: { } code } =>
+            BeforeCommittee(bill, $"{house} {bill.NameOf(code)} Committee", rules.Of(code), now, hearings),
         { House: { } house and ("Assembly" or "Senate"), Secondary: "Floor" } => new(FloorOf(house), null, $"The {house} votes on it next. Write to all its members before they do.", []),
         _ when Coming(hearings, now).FirstOrDefault() is { } next =>
             BeforeCommittee(bill, CommitteeOf(next).Name, rules.Of(next.Hearing.Committee), now, hearings),

@@ -35,6 +35,7 @@ internal static class BillsApi
             number.Id.Value, version, number.ToString(), view.Subject, view.AuthorNames, view.Whereabouts, view.Status, view.AsOf,
             [.. view.History.Select(action => new BillActionAnswer(action.Date, action.Text))],
             [.. view.Versions.Select(print => new BillVersionAnswer(print.Id, print.Date, print.Action, print.Subject))],
-            [.. view.RollCalls.Select(call => new RollCallAnswer(call.Date, view.NameOf(call.Location), call.Motion, call.Ayes, call.Noes, call.NotVoting, call.Passed))],
+            [.. view.RollCalls.Select(call =>
+                new RollCallAnswer(call.Date, view.NameOf(call.Location), call.Motion, call.Ayes, call.Noes, call.NotVoting, call.Passed))],
             [.. view.Rescinded.Select(action => new BillActionAnswer(action.Date, action.Text))])));
 }
