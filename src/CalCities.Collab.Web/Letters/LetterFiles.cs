@@ -65,14 +65,16 @@ public static class LetterFiles
         if (BillNumber.Of(id.Bill) is null || !StreamId.TryParse(id.Stream.ToString(), out var stream) || !int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var letter))
             return null;
         var member = http.User.Caller().Member;
-        await using var letters = await topics.Watch<LetterSight, CityLetters, LetterEvent>(stream, member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
         await using var bill = await topics.Watch<BillSight, BillView, BillEvent>(id.Bill.Stream, member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
-        await using var position = await topics.Watch<PositionSight, PositionView, PositionEvent>(PositionId.Of(id.Bill).Stream, member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
-        if (letters.View?.Find(letter) is not { } found || bill.View is not { } view || BillDecider.Tell(view) is not BillFact measure)
+        if (bill.Viewer is not { } viewer)
             return null;
-        var against = position is { View: null, State: not LiveState.Live }
-            ? null
-            : letters.View.Against(found, measure, PositionDecider.Tell(position.View ?? PositionView.Nothing) as PositionFact);
+        // From the log: the host's live views can be a moment behind the press that came just before the download.
+        var grains = http.RequestServices.GetRequiredService<IGrainFactory>();
+        var letters = await grains.Look<LetterSight, CityLetters, LetterEvent>(stream, viewer);
+        var position = await grains.Look<PositionSight, PositionView, PositionEvent>(PositionId.Of(id.Bill).Stream, viewer);
+        if (letters?.Find(letter) is not { } found || bill.View is not { } view || BillDecider.Tell(view) is not BillFact measure)
+            return null;
+        var against = letters.Against(found, measure, PositionDecider.Tell(position ?? PositionView.Nothing) as PositionFact);
         var library = http.RequestServices.GetRequiredService<LibraryQueries>();
         return await library.WithCited(PaperOf(found, measure, against, clock.GetUtcNow()));
     }
