@@ -13,6 +13,7 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Live;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Records;
 using CalCities.Collab.Rosters;
@@ -36,6 +37,7 @@ internal sealed partial class Program
         builder.AddCluster();             // an Orleans silo in this process
         builder.AddCatchingUp();          // lists show the whole log before anyone is answered
         builder.AddDemonstration();       // filled before anyone is answered, where settings ask for it
+        builder.AddMail();                // the outbox and its sender
         builder.AddSignIn();
         builder.AddAccountPages();        // invitations, links by mail, passkeys, the league's sign-on
         builder.AddRosters();             // people and seats in and out; after accounts

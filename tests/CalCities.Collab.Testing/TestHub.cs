@@ -4,6 +4,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Kernel.Notebooks;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Authentication;
@@ -48,6 +49,7 @@ public sealed class TestHub : IAsyncDisposable
         builder.AddEventLog();
         builder.AddCluster();
         builder.AddAccounts();
+        builder.AddMail();
         builder.Services.Replace(ServiceDescriptor.Singleton(new Kinds(typeof(Kinds).Assembly, typeof(NotebookId).Assembly)));
         foreach (var policy in PolicyLine.All(typeof(NotebookId).Assembly))
             builder.Services.AddSingleton(policy);

@@ -13,7 +13,10 @@ namespace CalCities.Collab.Accounts;
 /// <summary>The accounts' part of a host.</summary>
 public static class AccountsHosting
 {
-    /// <summary>Identity's users and passkeys beside the log, the book of addresses, and mail. A DbContext lives as long as a request, never as long as a circuit. Needs AddEventLog and AddCluster.</summary>
+    /// <summary>
+    /// Identity's users and passkeys beside the log, and the book of addresses. A DbContext lives as long as a request, never as long
+    /// as a circuit. Needs AddEventLog and AddCluster.
+    /// </summary>
     public static IHostApplicationBuilder AddAccounts(this IHostApplicationBuilder builder)
     {
         var services = builder.Services;
@@ -34,13 +37,6 @@ public static class AccountsHosting
         services.AddSingleton(provider => new AccountDirectory(
             provider.GetRequiredService<IHubDatabase>(), provider.GetRequiredService<IEventStore>(),
             provider.GetRequiredService<IGrainFactory>()));
-        services.AddOptions<MailSettings>().BindConfiguration("Mail")
-            .Validate(mail => mail.IsPossible, "Mail: with Mail:Host, Mail:From is an address and Mail:Port a port.")
-            .ValidateOnStart();
-        services.AddSingleton<Outbox>();
-        services.AddSingleton<IOutbox>(provider => provider.GetRequiredService<Outbox>());
-        services.AddSingleton<MailSender>();
-        services.AddHostedService<MailHints>();
         return builder;
     }
 }

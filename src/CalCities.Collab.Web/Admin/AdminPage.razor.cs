@@ -1,10 +1,9 @@
 using System.Globalization;
-using CalCities.Collab.Accounts;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Design;
-using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Records;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;

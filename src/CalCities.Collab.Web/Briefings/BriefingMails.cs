@@ -1,10 +1,9 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using CalCities.Collab.Accounts;
 using CalCities.Collab.Feeds;
-using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using Microsoft.Extensions.Options;
 using MimeKit;
@@ -20,14 +19,14 @@ internal sealed class BriefingMails(
     public const string Kind = "briefing";
 
     /// <summary>What the outbox holds until then.</summary>
-    public static Mail Owed(BriefingNotice notice, string to) =>
+    public static OutgoingMail Owed(BriefingNotice notice, string to) =>
         new(new(notice.Attendee.Value), Kind, to, "", $"{notice.Briefing} {notice.News}", DateTimeOffset.MaxValue)
         {
             Id = IdOf(notice.Attendee, notice.Position.ToString(CultureInfo.InvariantCulture)),
         };
 
     /// <summary>Asked for again within the same ten minutes, it is the same email.</summary>
-    public static Mail WithLink(Pass pass, BriefingPlan plan, Uri link, DateTimeOffset now) => new(
+    public static OutgoingMail WithLink(Pass pass, BriefingPlan plan, Uri link, DateTimeOffset now) => new(
         new(pass.Attendee.Value), MailKinds.BriefingLink, pass.Email, $"Your link: {plan.Title}",
         $"""
         Open this link to register for “{plan.Title}”, or to get back to your registration:
@@ -40,7 +39,7 @@ internal sealed class BriefingMails(
         Id = IdOf(pass.Attendee, FormattableString.Invariant($"{pass.Guest.Of}/{pass.Stamp}/{now.ToUnixTimeSeconds() / 600}")),
     };
 
-    public async Task<Mail?> Write(MemberId member, string kind, string about)
+    public async Task<OutgoingMail?> Write(MemberId member, string kind, string about)
     {
         var (id, news) = (new BriefingId(about.Split(' ')[0]), Enum.Parse<BriefingNews>(about.Split(' ')[1]));
         var reader = new Actor.Guest(member.Value, id.Stream);

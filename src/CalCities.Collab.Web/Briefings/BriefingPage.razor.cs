@@ -1,6 +1,6 @@
-using CalCities.Collab.Accounts;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Shell;

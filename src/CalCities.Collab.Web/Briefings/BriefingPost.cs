@@ -1,4 +1,4 @@
-using CalCities.Collab.Accounts;
+using CalCities.Collab.Mail;
 
 namespace CalCities.Collab.Briefings;
 

@@ -1,6 +1,6 @@
-using CalCities.Collab.Accounts;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Hearings;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Shell;
 using Ical.Net;

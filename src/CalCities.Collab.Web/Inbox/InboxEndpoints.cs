@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using CalCities.Collab.Accounts;
+using CalCities.Collab.Mail;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Extensions.Options;

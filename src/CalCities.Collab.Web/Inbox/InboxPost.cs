@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.Extensions.Options;
@@ -42,7 +43,7 @@ internal sealed class InboxPost(
         });
     }
 
-    public async Task<Mail?> Write(MemberId member, string kind, string about)
+    public async Task<OutgoingMail?> Write(MemberId member, string kind, string about)
     {
         var places = about.Split(' ');
         var told = places.ToHashSet(StringComparer.Ordinal);
@@ -64,7 +65,7 @@ internal sealed class InboxPost(
 
     private static string PlaceOf(InboxRow row) => string.Create(CultureInfo.InvariantCulture, $"{row.Position}/{row.Item}");
 
-    private Mail One(MemberId member, string to, InboxRow row)
+    private OutgoingMail One(MemberId member, string to, InboxRow row)
     {
         var stop = links.Of(member, row.Kind);
         var entry = new InboxEntry([row], IsUnread: true);
@@ -82,7 +83,7 @@ internal sealed class InboxPost(
         { Unsubscribe = Origin + stop };
     }
 
-    private Mail Digest(MemberId member, string to, ImmutableArray<InboxRow> rows)
+    private OutgoingMail Digest(MemberId member, string to, ImmutableArray<InboxRow> rows)
     {
         var stop = links.Of(member, null);
         var entries = InboxEntry.Of(new([.. rows.Reverse()]), InboxMarks.None, ImmutableDictionary<Threads.ThreadId, Versions>.Empty);

@@ -1,8 +1,8 @@
 using System.Globalization;
-using CalCities.Collab.Accounts;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Extracts;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Papers;
 
 namespace CalCities.Collab.Settings;

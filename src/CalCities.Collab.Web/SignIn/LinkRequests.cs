@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Mail;
 
 namespace CalCities.Collab.SignIn;
 

@@ -1,5 +1,6 @@
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Briefings;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using CalCities.Collab.Shell;
 
@@ -21,7 +22,7 @@ internal static class Mails
         _ => "News from their inbox",
     };
 
-    public static Mail SignIn(MemberId member, string to, string origin, IssuedEntry issued, string returnUrl) => new(member, SignInKind, to, "Your sign-in link for CalCities Collab",
+    public static OutgoingMail SignIn(MemberId member, string to, string origin, IssuedEntry issued, string returnUrl) => new(member, SignInKind, to, "Your sign-in link for CalCities Collab",
         $"""
         You, or someone with your address, asked to sign in to CalCities Collab.
 
@@ -34,7 +35,7 @@ internal static class Mails
         Link and code work once, for 30 minutes. If you did not ask for this, do nothing: no one can sign in without this email.
         """, issued.Ends);
 
-    public static Mail SignOnLinked(MemberId member, string to, string origin, string signOnName) => new(
+    public static OutgoingMail SignOnLinked(MemberId member, string to, string origin, string signOnName) => new(
         member, SignOnKind, to, "A sign-on was linked to your CalCities Collab account",
         $"""
         You can now sign in to CalCities Collab with {signOnName}.
@@ -43,7 +44,7 @@ internal static class Mails
         Then press "Sign out everywhere" at {origin}/me, and tell league staff.
         """, DateTimeOffset.MaxValue);
 
-    public static Mail Invitation(MemberId member, string to, string origin, IssuedEntry issued, string displayName) => new(member, InvitationKind, to, "You are invited to CalCities Collab",
+    public static OutgoingMail Invitation(MemberId member, string to, string origin, IssuedEntry issued, string displayName) => new(member, InvitationKind, to, "You are invited to CalCities Collab",
         $"""
         CalCities Collab is where city officials of California follow the Legislature's bills and debate them with each other. There is an account for you: {displayName}.
 

@@ -1,7 +1,7 @@
 using System.Diagnostics.Metrics;
-using CalCities.Collab.Accounts;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Records;
 
 namespace CalCities.Collab.Telemetry;

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using CalCities.Collab.Accounts;
 using CalCities.Collab.Alerts;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Following;

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using CalCities.Collab.Accounts;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Security;
 using YamlDotNet.Serialization;
 

@@ -2,6 +2,7 @@ using System.Net;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
@@ -104,7 +105,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         Assert.Null(await Written());
 
         async Task<(bool, bool)> Tells() => await Written() is { Text: var text } ? (text.Contains("(one)", StringComparison.Ordinal), text.Contains("(two)", StringComparison.Ordinal)) : default;
-        Task<Mail?> Written() => host.Services.GetRequiredService<IMailAuthor>().Write(arcata, "digest", about);
+        Task<OutgoingMail?> Written() => host.Services.GetRequiredService<IMailAuthor>().Write(arcata, "digest", about);
     }
 
     [Theory]

@@ -3,6 +3,7 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Live;
+using CalCities.Collab.Mail;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;
 using Microsoft.AspNetCore.Builder;
@@ -44,6 +45,7 @@ public sealed class ShellHost : IAsyncDisposable
         builder.AddEventLog();
         builder.AddCluster();
         builder.AddSignIn();
+        builder.AddMail();
         builder.AddAccountPages();
         LiveHosting.AddTopics(builder.Services);
         builder.AddPages();

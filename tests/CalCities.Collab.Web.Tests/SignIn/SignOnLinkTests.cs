@@ -2,6 +2,7 @@ using System.Net;
 using AngleSharp.Dom;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Front;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;

@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 public abstract class MailContract(string kind) : IAsyncLifetime
 {
@@ -275,7 +275,7 @@ public abstract class MailContract(string kind) : IAsyncLifetime
     private MailSender Sender(MailSettings? settings = null, IMailAuthor? author = null) =>
         new(Outbox, Options.Create(settings ?? Settings(server.Port)), clock, NullLogger<MailSender>.Instance, author);
 
-    private static Mail Mail(string to, string text = "Secret", DateTimeOffset? until = null, string member = "m-1") =>
+    private static OutgoingMail Mail(string to, string text = "Secret", DateTimeOffset? until = null, string member = "m-1") =>
         new(new MemberId(member), "sign-in", to, "Sign in", text, until ?? DateTimeOffset.MaxValue);
 
     private async Task Notices(int count)
@@ -298,10 +298,11 @@ public abstract class MailContract(string kind) : IAsyncLifetime
 
         public string Asked { get; private set; } = "";
 
-        public Task<Mail?> Write(MemberId member, string kind, string about)
+        public Task<OutgoingMail?> Write(MemberId member, string kind, string about)
         {
             Asked = $"{kind} {about}";
-            return Task.FromResult(Words is null ? null : new Mail(member, kind, "clerk@davis.example", "New", Words, DateTimeOffset.MaxValue));
+            return Task.FromResult(
+                Words is null ? null : new OutgoingMail(member, kind, "clerk@davis.example", "New", Words, DateTimeOffset.MaxValue));
         }
     }
 }

@@ -6,7 +6,7 @@ using MailKit.Net.Smtp;
 using MailKit.Security;
 using MimeKit;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 /// <summary>
 /// Gives up soon on a server that has nothing yet, and late on one that has the mail: its filter may be at work, and each new try

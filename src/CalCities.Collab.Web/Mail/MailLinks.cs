@@ -2,7 +2,7 @@ using CalCities.Collab.Security;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 
-namespace CalCities.Collab.Inbox;
+namespace CalCities.Collab.Mail;
 
 /// <summary>What links in notices and digests begin with. No request stands behind these mails, so the settings must tell.</summary>
 internal sealed class MailLinks(IConfiguration settings, IServer server)

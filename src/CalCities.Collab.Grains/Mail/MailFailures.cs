@@ -2,7 +2,7 @@ using MailKit;
 using MailKit.Net.Smtp;
 using MimeKit;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 /// <summary>What a failed try means. A 5xx alone says little: servers also answer so to a sender over its quota, at any step.</summary>
 internal static class MailFailures

@@ -1,6 +1,6 @@
 using MimeKit;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 /// <summary>The server that sends the hub's mails (settings under "Mail"). Without a host they wait.</summary>
 public sealed class MailSettings

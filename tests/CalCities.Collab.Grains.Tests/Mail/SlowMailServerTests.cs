@@ -2,7 +2,7 @@ using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 /// <summary>In real seconds: the timeouts of sockets and of grain calls know no other clock.</summary>
 [Long]

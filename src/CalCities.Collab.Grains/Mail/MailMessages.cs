@@ -1,6 +1,6 @@
 using MimeKit;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 /// <summary>A mail as it travels: in seven bits, which every server on its way takes.</summary>
 internal static class MailMessages

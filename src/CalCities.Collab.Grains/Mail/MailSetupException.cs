@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 /// <summary>No mail can go, whichever it is. The message names the cause and the setting, then what the other side said.</summary>
 internal sealed class MailSetupException(string advice, string said = "")

@@ -3,7 +3,7 @@ using MailKit.Security;
 using Microsoft.Extensions.Time.Testing;
 using MimeKit;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 [Quick]
 public sealed class PatientSmtpClientTests

@@ -7,7 +7,7 @@ using System.Security.Cryptography.X509Certificates;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 /// <summary>Which certificates the mail client takes, in a real handshake with one of a city's own authority.</summary>
 [Quick]

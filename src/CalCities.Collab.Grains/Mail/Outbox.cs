@@ -3,13 +3,13 @@ using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using Dapper;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 /// <summary>
 /// A mail to a member, in plain text. Kind says what it is for ("sign-in", "invitation"); after Until nobody needs it any more. Without a subject, Text says what
 /// it is about, and <see cref="IMailAuthor"/> writes it when it goes.
 /// </summary>
-public sealed record Mail(MemberId Member, string Kind, string To, string Subject, string Text, DateTimeOffset Until)
+public sealed record OutgoingMail(MemberId Member, string Kind, string To, string Subject, string Text, DateTimeOffset Until)
 {
     /// <summary>Names the mail: one that is put in again under the same id is the same mail. Small letters and digits; null makes one up.</summary>
     public string? Id { get; init; }
@@ -55,14 +55,14 @@ public enum MailState
 public interface IMailAuthor
 {
     /// <summary>The mail as it reads now; null: there is nothing left to tell.</summary>
-    Task<Mail?> Write(MemberId member, string kind, string about);
+    Task<OutgoingMail?> Write(MemberId member, string kind, string about);
 }
 
 /// <summary>Mails that are to be sent, kept with the accounts; one sender of the cluster takes them from there.</summary>
 public interface IOutbox
 {
     /// <summary>Puts a mail in; it is sent by itself, and again until the server takes it.</summary>
-    Task Send(Mail mail);
+    Task Send(OutgoingMail mail);
 
     /// <summary>Those that were given up, newest first.</summary>
     Task<ImmutableArray<MailRow>> Failed(int count = 200, CancellationToken cancel = default);
@@ -88,7 +88,7 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
 
     private const string Columns = "id, member, kind, recipient, made, tries, why, sent, due";
 
-    public async Task Send(Mail mail)
+    public async Task Send(OutgoingMail mail)
     {
         var now = clock.GetUtcNow();
         await using (var connection = await state.Connections.OpenConnectionAsync())

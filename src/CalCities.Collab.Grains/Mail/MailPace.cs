@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 /// <summary>When the sender may offer the next email: within the minute's limit, and not while the server keeps refusing.</summary>
 internal sealed class MailPace(TimeProvider clock)

@@ -3,7 +3,7 @@ using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using Microsoft.Extensions.Configuration;
 
-namespace CalCities.Collab.Inbox;
+namespace CalCities.Collab.Mail;
 
 public sealed class MailLinksTests
 {

@@ -5,7 +5,7 @@ using CalCities.Collab.Shell;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 public sealed class WaitingMailTests
 {

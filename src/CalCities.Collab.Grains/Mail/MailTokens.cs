@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net.Http.Json;
 using System.Text.Json;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 /// <summary>Gets the token by which the hub signs in to its mail server, and keeps it while it holds.</summary>
 internal sealed class MailTokens(TimeProvider clock)

@@ -2,7 +2,7 @@ using MailKit;
 using MailKit.Net.Smtp;
 using MimeKit;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 /// <summary>Tries the mail settings at once, without a host or its outbox. Null: all is well; else the cause and the setting.</summary>
 public static class MailProbe

@@ -1,7 +1,7 @@
 using MailKit.Net.Smtp;
 using Microsoft.Extensions.Time.Testing;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 [Quick]
 public sealed class MailPaceTests

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Concurrency;
 
-namespace CalCities.Collab.Accounts;
+namespace CalCities.Collab.Mail;
 
 /// <summary>The one sender of the cluster; its key is <see cref="Key"/>. Calling it starts it.</summary>
 [Alias("accounts.IMailSenderGrain")]

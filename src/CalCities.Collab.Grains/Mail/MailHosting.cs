@@ -1,0 +1,22 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace CalCities.Collab.Mail;
+
+/// <summary>Mail's part of a host.</summary>
+public static class MailHosting
+{
+    /// <summary>The outbox and its sender. Needs AddEventLog and AddCluster.</summary>
+    public static IHostApplicationBuilder AddMail(this IHostApplicationBuilder builder)
+    {
+        var services = builder.Services;
+        services.AddOptions<MailSettings>().BindConfiguration("Mail")
+            .Validate(mail => mail.IsPossible, "Mail: with Mail:Host, Mail:From is an address and Mail:Port a port.")
+            .ValidateOnStart();
+        services.AddSingleton<Outbox>();
+        services.AddSingleton<IOutbox>(provider => provider.GetRequiredService<Outbox>());
+        services.AddSingleton<MailSender>();
+        services.AddHostedService<MailHints>();
+        return builder;
+    }
+}
