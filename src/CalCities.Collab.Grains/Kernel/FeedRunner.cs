@@ -126,8 +126,7 @@ internal sealed class FeedRunner(
             foreach (var index in indexes)
             {
                 var batch = new IndexBatch();
-                foreach (var recorded in page.Where(recorded => recorded.Position > at[index.Name]))
-                    index.Project(recorded, batch);
+                await index.Project([.. page.Where(recorded => recorded.Position > at[index.Name])], batch, ending.Token);
                 statements.AddRange(batch.Statements);
                 topics.UnionWith(batch.Touched.Select(key => $"{index.Name}/{key}"));
                 finds.AddRange(batch.Finds.Select(find => (index.Name, find.Sql, find.Key)));

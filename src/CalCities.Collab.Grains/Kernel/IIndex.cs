@@ -1,13 +1,26 @@
+using CalCities.Collab.Kernel.Log;
+using Microsoft.Extensions.DependencyInjection;
+
 namespace CalCities.Collab.Kernel;
 
 /// <summary>
 /// A list across streams: SQL tables projected from the global feed with a checkpoint of their own, rebuildable from nothing.
-/// Found by reflection in this assembly; its tables are made by the migrations.
+/// Found by reflection in this assembly; its tables are made by the migrations. It implements one of the two Project methods, and its
+/// constructor may ask for <see cref="IEventStore"/>, <see cref="IHubDatabase"/> and <see cref="Kinds"/>.
 /// </summary>
 internal interface IIndex
 {
     /// <summary>The hub's own indexes.</summary>
     static IEnumerable<Type> OfTheHub => typeof(IIndex).Assembly.GetTypes().Where(type => type is { IsClass: true, IsAbstract: false } && type.IsAssignableTo(typeof(IIndex)));
+
+    /// <summary>Creates the hub's indexes outside a host.</summary>
+    static IReadOnlyList<IIndex> CreateAll(IEventStore store, IHubDatabase database)
+    {
+        using var services = new ServiceCollection().AddSingleton(store).AddSingleton(database).AddSingleton(Kinds.OfTheHub)
+            .AddSingleton<IEnumerable<DeadlineLine>>(DeadlineLine.All(typeof(Kinds).Assembly))
+            .BuildServiceProvider();
+        return [.. OfTheHub.Select(type => (IIndex)ActivatorUtilities.CreateInstance(services, type))];
+    }
 
     /// <summary>Names the checkpoint and, before a "/", its topics: kebab case.</summary>
     string Name { get; }
@@ -19,7 +32,20 @@ internal interface IIndex
     IReadOnlyList<string> Tables { get; }
 
     /// <summary>Puts what one event changes into the batch. Pure: it reads nothing and waits for nothing.</summary>
-    void Project(Recorded<object> recorded, IndexBatch batch);
+    void Project(Recorded<object> recorded, IndexBatch batch)
+    {
+    }
+
+    /// <summary>
+    /// Puts what a run of events changes into the batch. It is called outside any write transaction and may read the log and tables that
+    /// no index writes. A run can be of any length, and is given again if its batch could not be written.
+    /// </summary>
+    Task Project(IReadOnlyList<Recorded<object>> events, IndexBatch batch, CancellationToken cancel)
+    {
+        foreach (var recorded in events)
+            Project(recorded, batch);
+        return Task.CompletedTask;
+    }
 }
 
 /// <summary>The statements of a run of events, written in one transaction with the checkpoint; and the keys whose lists changed.</summary>

@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Kernel;
@@ -13,9 +14,10 @@ public sealed class EveryKindInEveryIndexTests
     {
         var samples = Directory.GetFiles(Golden, "*.json").Select(Sample).ToList();
         Assert.NotEmpty(samples);
+        using var store = new ReadOnlyLog(database: null!);   // projecting one event reads nothing
 
         var failures =
-            from index in IIndex.OfTheHub.Select(Made)
+            from index in IIndex.CreateAll(store, store)
             from sample in samples
             let failure = Record.Exception(() => index.Project(sample, new IndexBatch()))
             where failure is not null
@@ -23,10 +25,6 @@ public sealed class EveryKindInEveryIndexTests
 
         Assert.Null(failures.FirstOrDefault());
     }
-
-    private static IIndex Made(Type index) => index == typeof(DueIndex)
-        ? new DueIndex(DeadlineLine.All(typeof(Kinds).Assembly), Kinds.OfTheHub)
-        : (IIndex)Activator.CreateInstance(index)!;
 
     private static Recorded<object> Sample(string file)
     {

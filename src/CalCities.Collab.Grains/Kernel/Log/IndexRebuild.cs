@@ -12,6 +12,7 @@ namespace CalCities.Collab.Kernel.Log;
 internal sealed class IndexRebuild : IDisposable
 {
     private readonly WholeDatabase database;
+    private readonly ReadOnlyLog log;
     private readonly Faults faults;
     private readonly DirectoryInfo folder;
     private readonly SqliteConnection scratch;
@@ -34,12 +35,14 @@ internal sealed class IndexRebuild : IDisposable
             folder.Delete(recursive: true);
             throw;
         }
+
+        log = new ReadOnlyLog(database);
     }
 
     public static async Task<IndexRebuild> Begin(WholeDatabase database, Faults faults)
     {
         var rebuild = new IndexRebuild(database, faults);
-        foreach (var index in IIndex.OfTheHub.Where(type => type != typeof(DueIndex)).Select(type => (IIndex)Activator.CreateInstance(type)!))
+        foreach (var index in IIndex.CreateAll(rebuild.log, rebuild.log).Where(index => index is not DueIndex))
         {
             if (await database.Log.QuerySingleOrDefaultAsync<(long Version, long Position)?>("select version, position from checkpoints where name = @name", new { name = $"index:{index.Name}" }) is { } reached
                 && reached.Version == index.Version)
@@ -49,18 +52,20 @@ internal sealed class IndexRebuild : IDisposable
         return rebuild;
     }
 
-    public void Take(Recorded<object> recorded)
+    /// <summary>One event at a time, so that a fault can name it.</summary>
+    public async Task Take(Recorded<object> recorded, CancellationToken cancel)
     {
+        Recorded<object>[] run = [recorded];
         foreach (var (index, _) in until.Where(line => line.Value >= recorded.Position).ToArray())
         {
             try
             {
                 var batch = new IndexBatch();
-                index.Project(recorded, batch);
+                await index.Project(run, batch, cancel);
                 foreach (var (sql, parameters) in batch.Statements)
-                    scratch.Execute(sql, parameters);
+                    await scratch.ExecuteAsync(sql, parameters);
             }
-            catch (Exception failure) // The runner would stop at this event, whatever it is.
+            catch (Exception failure) when (!cancel.IsCancellationRequested) // In a hub the index would stop at this event.
             {
                 faults.Add($"The list {index.Name} can't be made of {recorded.Stream}, version {recorded.Version} (position {recorded.Position}): {failure.Message}");
                 until.Remove(index);
@@ -85,6 +90,7 @@ internal sealed class IndexRebuild : IDisposable
 
     public void Dispose()
     {
+        log.Dispose();
         scratch.Dispose();
         folder.Delete(recursive: true);
     }

@@ -49,11 +49,29 @@ internal sealed class LogCheck(WholeDatabase database)
         }
     }
 
+    /// <summary>Page by page: between pages the connection is free for indexes that read the log.</summary>
     private async Task TakeEvents(IndexRebuild lists, CancellationToken cancel)
     {
-        await using var command = database.Log.CreateCommand();
-        command.CommandText = "select position, stream, version, kind, body, command, part, fingerprint, actor, time from events order by position";
-        await using var rows = await command.ExecuteReaderAsync(cancel);
+        long before;
+        do
+        {
+            before = Events;
+            foreach (var recorded in await CheckPage(after: Events == 0 ? long.MinValue : last, cancel))
+                await lists.Take(recorded, cancel);
+        }
+        while (Events > before);
+    }
+
+    /// <summary>Checks the next page of the log, and returns those of its events that can be read.</summary>
+    private async Task<List<Recorded<object>>> CheckPage(long after, CancellationToken cancel)
+    {
+        List<Recorded<object>> page = [];
+        // By position, not by a count of rows, so that two events at one position are both seen.
+        await using var rows = await database.Log.ExecuteReaderAsync(
+            """
+            select position, stream, version, kind, body, command, part, fingerprint, actor, time from events
+            where position in (select position from events where position > @after order by position limit @most) order by position
+            """, new { after, most = IEventStore.MaxPageEvents });
         while (await rows.ReadAsync(cancel))
         {
             Events++;
@@ -72,8 +90,10 @@ internal sealed class LogCheck(WholeDatabase database)
             }
 
             Fold(tail, where, recorded, isInOrder);
-            lists.Take(recorded);
+            page.Add(recorded);
         }
+
+        return page;
     }
 
     /// <summary>A stream's versions and, since a command's events stand next to each other in it, each command's parts.</summary>

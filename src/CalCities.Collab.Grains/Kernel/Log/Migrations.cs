@@ -24,6 +24,20 @@ internal static class Migrations
     /// <summary>From this one on, no migration changes an archived column: a database without them can be checked and backed up.</summary>
     private const string FirstOfListsAlone = "0027";
 
+    /// <summary>What a file in Migrations/Both writes where the two databases differ. Plain <c>text</c> is the same in both.</summary>
+    private static readonly (string Placeholder, string Sqlite, string Postgres)[] Placeholders =
+    [
+        ("{key}", "text", "text collate \"C\""),   // text that is compared and sorted byte by byte
+        ("{long}", "integer", "bigint"),
+        ("{bytes}", "blob", "bytea"),
+        ("{strict}", "strict", ""),   // ends a table with large rows or without a primary key
+        ("{strict, without rowid}", "strict, without rowid", ""),   // ends any other table
+    ];
+
+    /// <summary>A file of Migrations/Both in one database's dialect.</summary>
+    public static string FillIn(string sql, bool isPostgres) => Placeholders.Aggregate(sql, (text, row) =>
+        text.Replace(row.Placeholder, isPostgres ? row.Postgres : row.Sqlite, StringComparison.Ordinal));
+
     /// <summary>Gives what it applied to a database that was there before; nothing for a new one.</summary>
     /// <exception cref="HubDatabaseException">A later version of the program has upgraded it, or a migration failed.</exception>
     public static string[] OfSqlite(string file) => OfFile(file, "Sqlite");
@@ -111,13 +125,23 @@ internal static class Migrations
         return known.FindAll(script => !applied.Contains(script.Name));
     }
 
+    /// <summary>A database's own files, and for the log's database those in "Both", which the journal lists as its own.</summary>
     private static IEnumerable<SqlScript> Scripts(string folder)
+    {
+        var shared = folder is "Sqlite" or "Postgres" ? Files("Both") : [];
+        return Files(folder).Concat(shared.Select(file => (file.Name, Sql: FillIn(file.Sql, isPostgres: folder is "Postgres"))))
+            .OrderBy(file => file.Name, StringComparer.Ordinal)
+            .Select(file => new SqlScript($"{folder}/{file.Name}", file.Sql));
+    }
+
+    private static IEnumerable<(string Name, string Sql)> Files(string folder)
     {
         var assembly = Assembly.GetExecutingAssembly();
         var prefix = $"{typeof(Migrations).Namespace}.Migrations.{folder}.";
-        return assembly.GetManifestResourceNames()
-            .Where(name => name.StartsWith(prefix, StringComparison.Ordinal))
-            .Order(StringComparer.Ordinal)
-            .Select(name => SqlScript.FromStream($"{folder}/{name[prefix.Length..]}", assembly.GetManifestResourceStream(name)!));
+        foreach (var name in assembly.GetManifestResourceNames().Where(name => name.StartsWith(prefix, StringComparison.Ordinal)))
+        {
+            using var file = new StreamReader(assembly.GetManifestResourceStream(name)!);
+            yield return (name[prefix.Length..], file.ReadToEnd());
+        }
     }
 }

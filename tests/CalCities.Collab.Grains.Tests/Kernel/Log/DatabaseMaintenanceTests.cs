@@ -307,14 +307,14 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
     [Fact]
     public async Task Every_table_is_archived_with_all_its_columns_or_made_again()
     {
+        using var unread = new ReadOnlyLog(database: null!);
         string[] madeAgain =
         [
             "head", "commands",   // by the events
             "migrations", "orleansquery", "accounts_moved",   // by the migrations
             "cluster_versions", "cluster_members",   // by the hosts that run
             "extract_marks",   // by the next import
-            "due",   // by the feed, like the indexes without rules of their own:
-            .. IIndex.OfTheHub.Where(type => type != typeof(DueIndex)).SelectMany(type => ((IIndex)Activator.CreateInstance(type)!).Tables),
+            .. IIndex.CreateAll(unread, unread).SelectMany(index => index.Tables),   // by the feed
         ];
         List<string> columns = [];
         if (stopped.Kind == "SQLite")

@@ -86,6 +86,26 @@ public sealed class MigrationsTests
         await Assert.ThrowsAnyAsync<DbException>(() => connection.ExecuteAsync("select * from schemaversions"));
     }
 
+    [Theory]
+    [InlineData("SQLite")]
+    [InlineData("PostgreSQL")]
+    public async Task A_migration_written_once_makes_the_same_table_in_either_database(string kind)
+    {
+        await using var database = await KeptDatabase.Bare(kind);
+        Open(database);
+        await using var connection = await database.Connect();
+
+        await connection.ExecuteAsync(Migrations.FillIn(
+            """
+            create table samples (name {key} primary key, size {long} not null) {strict, without rowid};
+            create table bodies (body {bytes} not null) {strict};
+            insert into samples values ('a', 1), ('B', 5000000000);
+            """, database.Setting.IsPostgres));
+
+        Assert.Equal([("B", 5_000_000_000), ("a", 1)], await connection.QueryAsync<(string, long)>("select * from samples order by name"));
+        await Assert.ThrowsAnyAsync<DbException>(() => connection.ExecuteAsync("insert into samples values ('c', 'large')"));
+    }
+
     [Fact]
     public void Both_databases_have_the_same_numbered_files()
     {
