@@ -67,8 +67,11 @@ public static class Relations
     public const ActorKinds Everyone = Seats | ActorKinds.Follower | ActorKinds.OtherMember | ActorKinds.CommitteeClerk | ActorKinds.CityClerk | ActorKinds.AppointingOfficer
         | ActorKinds.Staff | ActorKinds.BoardMember | ActorKinds.Admin | ActorKinds.CityOfficial;
 
+    /// <summary>Everyone with an account, active or suspended.</summary>
+    public const ActorKinds SignedIn = Everyone | ActorKinds.Suspended;
+
     /// <summary>The public.</summary>
-    public const ActorKinds Anyone = Everyone | ActorKinds.Suspended | ActorKinds.Anonymous;
+    public const ActorKinds Anyone = SignedIn | ActorKinds.Anonymous;
 
     /// <summary>Who acts, whatever the thing.</summary>
     public static ActorKinds Of(Actor actor) => actor switch

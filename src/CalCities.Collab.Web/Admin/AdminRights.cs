@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Security;
 
 namespace CalCities.Collab.Admin;
 
@@ -17,8 +18,9 @@ internal sealed class AdminRights : IRights
 
     public static ImmutableArray<Right> Rows { get; } =
     [
-        new("any", ActorKinds.Admin | ActorKinds.Staff, AdminRefusals.OnlyAdmins, "page /admin", "page /admin/imports", "page /admin/positions"),
-        new("any", ActorKinds.Admin, AdminRefusals.OnlyAdmins, "page /admin/audit", "POST /admin/imports/upload"),
+        new("any", ActorKinds.Admin | ActorKinds.Staff, AdminRefusals.OnlyAdmins, "page /admin"),
+        new("any", ActorKinds.Admin, AdminRefusals.OnlyAdmins, "page /admin/audit"),
+        new("any", Relations.Anyone | ActorKinds.ApiToken, WebRefusals.NotFound, "any /health/live", "any /health/ready"),
         Everything,
     ];
 

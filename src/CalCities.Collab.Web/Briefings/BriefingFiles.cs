@@ -4,6 +4,7 @@ using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
+using CalCities.Collab.Spreadsheets;
 
 namespace CalCities.Collab.Briefings;
 

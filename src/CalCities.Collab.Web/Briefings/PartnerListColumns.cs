@@ -1,5 +1,5 @@
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Rosters;
+using CalCities.Collab.Rosters.Planning;
 
 namespace CalCities.Collab.Briefings;
 

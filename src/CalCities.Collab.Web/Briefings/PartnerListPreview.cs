@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Rosters;
+using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.SignIn;
 
 namespace CalCities.Collab.Briefings;

@@ -12,6 +12,7 @@ using CalCities.Collab.Positions;
 using CalCities.Collab.Records;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
+using CalCities.Collab.Spreadsheets;
 using CsvHelper;
 
 namespace CalCities.Collab.Letters;

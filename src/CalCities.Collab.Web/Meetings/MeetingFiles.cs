@@ -5,8 +5,8 @@ using CalCities.Collab.Library;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Papers;
-using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
+using CalCities.Collab.Spreadsheets;
 using CalCities.Collab.Voting;
 using CsvHelper;
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Desks;
+using CalCities.Collab.Rosters.Planning;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace CalCities.Collab.Rosters;

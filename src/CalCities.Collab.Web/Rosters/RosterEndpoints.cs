@@ -4,8 +4,10 @@ using CalCities.Collab.Desks;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
+using CalCities.Collab.Spreadsheets;
 using Microsoft.AspNetCore.Mvc;
 
 namespace CalCities.Collab.Rosters;

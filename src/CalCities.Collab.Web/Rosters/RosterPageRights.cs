@@ -3,12 +3,15 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Rosters;
 
-/// <summary>Who may answer a preview's questions, match its columns and download the template.</summary>
+/// <summary>Who may import and export rosters.</summary>
 internal sealed class RosterPageRights : IRights
 {
     public static ImmutableArray<Right> Rows { get; } =
     [
         new("any", RosterRights.Keep.May, RosterRefusals.OnlyStaff,
             "POST /admin/rosters/answer", "POST /admin/rosters/columns", "GET /admin/rosters/template"),
+        new("any", ActorKinds.Staff | ActorKinds.Admin, RosterRefusals.OnlyStaff,
+            "page /admin/rosters", "GET /admin/rosters/export", "POST /admin/rosters/preview", "POST /admin/rosters/table",
+            "POST /admin/rosters/apply", "POST /admin/rosters/undo"),
     ];
 }

@@ -11,9 +11,6 @@ namespace CalCities.Collab.Security;
 /// <summary>Every request passes here: its address must stand in the rights table, and who asks must be of a kind that the row admits. What isn't in the table is answered as if it weren't there.</summary>
 internal sealed class RightsGate(RightsTable rights, IGrainFactory grains)
 {
-    /// <summary>All that someone signed in can be; a row that admits them all needs nobody's standing.</summary>
-    private const ActorKinds SignedIn = Relations.Everyone | ActorKinds.Suspended;
-
     public async Task Pass(HttpContext http, RequestDelegate next)
     {
         if (http.GetEndpoint() is not RouteEndpoint endpoint)
@@ -49,7 +46,8 @@ internal sealed class RightsGate(RightsTable rights, IGrainFactory grains)
     {
         if (user.IsProgram())
             return ActorKinds.ApiToken;
-        if ((row.May & SignedIn) == SignedIn)
+        // A row that admits everyone who is signed in needs nobody's standing.
+        if ((row.May & Relations.SignedIn) == Relations.SignedIn)
             return ActorKinds.Suspended;
         var member = user.Caller().Member;
         var told = await grains.GetGrain<ITellingGrain>(GrainId.Create(member.Stream.Type, member.Stream.Key)).Tell();

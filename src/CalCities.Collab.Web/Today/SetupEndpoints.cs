@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 
@@ -14,11 +12,4 @@ internal static class SetupEndpoints
             await grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(position);
             return Results.LocalRedirect("/admin/setup");
         });
-}
-
-/// <summary>Who may open the pages that set up a hub.</summary>
-internal sealed class SetupRights : IRights
-{
-    public static ImmutableArray<Right> Rows { get; } =
-        [new("any", ActorKinds.Staff | ActorKinds.Admin, CityRefusals.OnlyStaff, "page /admin/setup", "page /admin/councils")];
 }

@@ -5,7 +5,7 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Front;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Spreadsheets;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Briefings;

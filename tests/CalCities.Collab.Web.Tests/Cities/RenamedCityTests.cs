@@ -6,6 +6,7 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Records;
 using CalCities.Collab.Rosters;
+using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Microsoft.Extensions.DependencyInjection;

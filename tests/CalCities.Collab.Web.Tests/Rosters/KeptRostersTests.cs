@@ -1,3 +1,5 @@
+using CalCities.Collab.Rosters.Planning;
+
 namespace CalCities.Collab.Rosters;
 
 /// <summary>The 21 rosters beside the project (../shared/rosters), each with all that its preview says.</summary>

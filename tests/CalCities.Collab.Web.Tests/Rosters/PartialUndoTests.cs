@@ -2,6 +2,7 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Members;
+using CalCities.Collab.Rosters.Planning;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Rosters;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Rosters.Planning;
+using CalCities.Collab.Spreadsheets;
 
 namespace CalCities.Collab.Rosters;
 

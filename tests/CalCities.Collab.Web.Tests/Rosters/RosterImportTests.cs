@@ -6,6 +6,7 @@ using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

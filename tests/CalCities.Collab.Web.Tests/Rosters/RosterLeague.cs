@@ -6,6 +6,7 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Records;
+using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Security;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using CalCities.Collab.Front;
 using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Spreadsheets;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Rosters;

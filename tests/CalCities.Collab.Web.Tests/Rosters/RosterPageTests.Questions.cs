@@ -1,6 +1,8 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Members;
+using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Shell;
+using CalCities.Collab.Spreadsheets;
 
 namespace CalCities.Collab.Rosters;
 

@@ -6,7 +6,8 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Rosters.Planning;
+using CalCities.Collab.Spreadsheets;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Rosters;

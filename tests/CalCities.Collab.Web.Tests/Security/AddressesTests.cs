@@ -1,5 +1,5 @@
 using CalCities.Collab.Demo;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 

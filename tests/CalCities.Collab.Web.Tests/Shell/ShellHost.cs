@@ -1,5 +1,6 @@
 using System.Net;
 using CalCities.Collab.Accounts;
+using CalCities.Collab.Hosting;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Live;

@@ -1,0 +1,17 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Security;
+
+namespace CalCities.Collab.Bills;
+
+/// <summary>Who may open the pages and files of bills.</summary>
+internal sealed class BillPageRights : IRights
+{
+    public static ImmutableArray<Right> Rows { get; } =
+    [
+        new("any", Relations.SignedIn, WebRefusals.SignInFirst,
+            "page /bills", "page /bills/new", "page /bills/{Id}", "page /bills/{Id}/text/{Print}",
+            "page /bills/{Id}/compare/{From}/{To}", "GET /bills/{bill}/files/{hash}"),
+        new("any", ActorKinds.Staff, BillRefusals.OnlyStaff, "POST /bills/{bill}/versions"),
+    ];
+}

@@ -1,0 +1,15 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Admin;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Extracts;
+
+/// <summary>Who may see imports of the Legislature's data, and upload an extract.</summary>
+internal sealed class ExtractPageRights : IRights
+{
+    public static ImmutableArray<Right> Rows { get; } =
+    [
+        new("any", ActorKinds.Staff | ActorKinds.Admin, AdminRefusals.OnlyAdmins, "page /admin/imports"),
+        new("any", ActorKinds.Admin, AdminRefusals.OnlyAdmins, "POST /admin/imports/upload"),
+    ];
+}

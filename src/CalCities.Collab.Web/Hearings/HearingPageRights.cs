@@ -1,0 +1,15 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Security;
+
+namespace CalCities.Collab.Hearings;
+
+/// <summary>Who may open the pages of hearings.</summary>
+internal sealed class HearingPageRights : IRights
+{
+    public static ImmutableArray<Right> Rows { get; } =
+    [
+        new("any", Relations.SignedIn, WebRefusals.SignInFirst,
+            "page /hearings", "page /hearings/{Id}", "page /hearings/letters", "page /hearings/letters/{Committee}"),
+    ];
+}

@@ -1,0 +1,17 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Security;
+
+namespace CalCities.Collab.Letters;
+
+/// <summary>Who may open the pages and files of letters.</summary>
+internal sealed class LetterPageRights : IRights
+{
+    public static ImmutableArray<Right> Rows { get; } =
+    [
+        new("any", Relations.SignedIn, WebRefusals.SignInFirst,
+            "page /letters", "page /letters/{Bill}", "page /letters/{Bill}/sample", "page /letters/{Bill}/{City}/{Number}",
+            "GET /letters/{bill}/{city}/{number}/letter.pdf", "GET /letters/{bill}/{city}/{number}/letter.docx"),
+        new("any", ActorKinds.Staff, LetterRefusals.OnlyStaff, "page /letters/{Bill}/cities", "POST /letters/{bill}/record"),
+    ];
+}

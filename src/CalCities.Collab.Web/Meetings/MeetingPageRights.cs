@@ -1,0 +1,18 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Security;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Who may open the pages and files of meetings.</summary>
+internal sealed class MeetingPageRights : IRights
+{
+    public static ImmutableArray<Right> Rows { get; } =
+    [
+        new("any", Relations.Anyone, WebRefusals.NotFound, "page /agendas/{Id}"),
+        new("any", Relations.SignedIn, WebRefusals.SignInFirst,
+            "page /meetings", "page /meetings/new", "page /meetings/{Id}", "page /meetings/{Id}/screen",
+            "page /meetings/{Id}/record", "page /meetings/{Id}/sheets", "GET /meetings/{id}/votes.csv",
+            "GET /meetings/{id}/minutes.docx", "GET /meetings/{id}/minutes.pdf", "GET /meetings/{id}/results.pdf"),
+    ];
+}

@@ -1,0 +1,116 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using CalCities.Collab.Spreadsheets;
+
+namespace CalCities.Collab.Rosters.Planning;
+
+/// <summary>A column of the file: its heading or letter, its first filled cell, and what it is taken for (empty: not kept).</summary>
+public sealed record ColumnMatch(string Name, string Example, string Kind);
+
+/// <summary>What every preview of a list of people shows: what must be fixed or answered first, and what was assumed or skipped.</summary>
+public record ListPreview(ImmutableArray<RosterProblem> Problems, ImmutableArray<RosterQuestion> Questions, ImmutableArray<string> Notes)
+{
+    /// <summary>None for an export, whose columns need no matching.</summary>
+    public ImmutableArray<ColumnMatch> Columns { get; init; } = [];
+
+    /// <summary>Under which a matching of these columns is remembered; null where it can't be.</summary>
+    public string? HeadingsKey { get; init; }
+
+    /// <summary>How many rows are taken and skipped, and which columns are taken; null while something is open.</summary>
+    public string? Summary { get; init; }
+
+    public IEnumerable<RosterQuestion> Unanswered => Questions.Where(question => question.Answer is null);
+
+    internal static ListPreview Of(RosterFindings findings) => new([.. findings.Problems], [.. findings.Questions], [.. findings.Notes]);
+}
+
+/// <summary>A sheet with what each column holds, and its rows of people.</summary>
+internal sealed record ListTable(RosterSheet Sheet, ImmutableArray<string> Kinds, ImmutableArray<RosterLine> Lines)
+{
+    public ImmutableArray<ColumnMatch> Columns =>
+        [.. Kinds.Select((kind, at) => new ColumnMatch(Sheet.NameOf(at), Sheet.CellsOf(at).FirstOrDefault(""), kind))];
+
+    /// <summary>The problem with its column called as the file calls it; without one where the file has no such column.</summary>
+    public RosterProblem Named(RosterProblem problem) =>
+        problem with { Column = Kinds.IndexOf(problem.Column ?? "-") is >= 0 and var column ? Sheet.NameOf(column) : null };
+
+    /// <summary>Accounts for each filled row below the headings and each column. Filled columns that aren't kept have a note.</summary>
+    public string Summary(int taken)
+    {
+        var (rows, columns) = (Sheet.Rows.Length, Columns);
+        var empty = columns.Where((column, at) => column is { Kind: "", Example: "" } && Sheet.Headings[at] != "").ToList();
+        return $"{rows:N0} {(rows == 1 ? "row" : "rows")}: {taken:N0} taken, {rows - taken:N0} skipped. "
+            + $"Columns taken: {string.Join(", ", columns.Where(column => column.Kind != "").Select(column => column.Name))}."
+            + (empty.Count == 0 ? "" : $" Empty columns: {string.Join(", ", empty.Select(column => column.Name))}.");
+    }
+}
+
+/// <summary>The one reader of lists of people: a file's encoding, sheets, columns and rows, with a question where it isn't sure.</summary>
+internal static class ListReader
+{
+    /// <summary>The keys of the answers that say which sheet is read, and what its columns hold.</summary>
+    public const string SheetKey = "sheet", ColumnsKey = "columns";
+
+    private const string EncodingKey = "encoding";
+
+    /// <summary>No sheet's name can have this sign.</summary>
+    private const string AllSheets = "*";
+
+    /// <summary>
+    /// The sheets to read; none while that is open. Beside sheets of notes, the one list is taken unasked; the preview says so, and
+    /// another can be chosen.
+    /// </summary>
+    public static ImmutableArray<RosterSheet> SheetsOf(byte[] file, ListColumns columns, RosterFindings findings, bool offersAll = false)
+    {
+        if (TextsOf(file, findings) is not { } texts)
+            return [];
+        foreach (var hidden in texts.Where(text => text.IsHidden))
+            findings.Note($"The hidden sheet “{hidden.Name}” is skipped.");
+        ImmutableArray<RosterSheet> sheets = [.. texts.Where(text => !text.IsHidden).Select(text => RosterSheet.Of(text, columns))];
+        if (sheets.IsEmpty)
+            findings.ProblemOfFile(1, RosterFileRefusals.Unreadable.Sentence);
+        if (sheets.Length <= 1)
+            return sheets;
+
+        var lists = sheets.Where(sheet => sheet.IsRoster).ToList();
+        var options = sheets.Select(sheet => new RosterOption(sheet.Name, sheet.Name));
+        var text = $"The workbook has {sheets.Length} sheets. {(offersAll ? "Which should be read?" : "Which one is imported?")}";
+        var name = findings.Ask(new(SheetKey, text, [.. offersAll ? options.Append(new(AllSheets, "All sheets")) : options])
+        {
+            Answer = lists is [var only] && findings.Said(SheetKey) is null ? new(only.Name, only.Name) : null,
+        });
+        return [.. sheets.Where(sheet => name == AllSheets || sheet.Name == name)];
+    }
+
+    /// <summary>Columns are matched as was said for this file, else as for the last one with these headings, else by a guess.</summary>
+    public static async Task<ListTable> Read(RosterSheet sheet, RosterFindings findings, IGrainFactory grains)
+    {
+        var said = findings.Said(ColumnsKey);
+        var kept = said is null && sheet.HeadingsKey is { } key ? await grains.GetGrain<IRosterColumnsGrain>(key).Recall() : null;
+        ImmutableArray<string> kinds = [.. (said ?? kept)?.Split(',') ?? []];
+        if (kinds.Length != sheet.Headings.Length || !kinds.All(sheet.Known.IsKind))
+            kinds = sheet.Known.Guess(sheet);
+        else if (kept is not null)
+            findings.Note("The columns are matched as they were for the last file with these headings.");
+        return new(sheet, kinds, new RosterLines(sheet, kinds, findings).Read());
+    }
+
+    /// <summary>Null while it is open how the file's accents are spelled.</summary>
+    private static ImmutableArray<SheetText>? TextsOf(byte[] file, RosterFindings findings)
+    {
+        if (!Sheets.IsLegacyText(file))
+            return Sheets.Of(file);
+        var readings = LegacyEncodings.Of(file);
+        var options = readings.Select(one => new RosterOption(one.Encoding.CodePage.ToString(CultureInfo.InvariantCulture), one.Sample))
+            .ToList();
+        var isClear = readings[0].Faults * 2 < readings[1].Faults && findings.Said(EncodingKey) is null;
+        var question = new RosterQuestion(EncodingKey, "The file doesn’t say how its accents are saved. Which spelling is right?",
+            [.. options])
+        {
+            Answer = isClear ? options[0] : null,
+        };
+        if (findings.Ask(question) is not { } chosen)
+            return null;
+        return Sheets.Of(file, readings[options.FindIndex(option => option.Value == chosen)].Encoding);
+    }
+}

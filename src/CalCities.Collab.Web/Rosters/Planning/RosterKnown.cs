@@ -1,0 +1,25 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Rosters.Planning;
+
+/// <summary>What the hub knows when a roster is held against it, and who imports it.</summary>
+/// <param name="Accounts">Whose each address of the file is, or will be.</param>
+internal sealed record RosterKnown(
+    Viewer By, ImmutableDictionary<string, MemberId> Accounts, ImmutableDictionary<MemberId, string> Emails,
+    ImmutableDictionary<MemberId, MemberRow> People, CityMatcher Cities, GroupMatcher Groups)
+{
+    /// <summary>The seats of the groups that the file names.</summary>
+    public ImmutableDictionary<GroupId, GroupView> Views { get; init; } = ImmutableDictionary<GroupId, GroupView>.Empty;
+
+    /// <summary>The councils and commissions of the cities in which the file seats someone.</summary>
+    public ImmutableDictionary<CityId, CityFact> Facts { get; init; } = ImmutableDictionary<CityId, CityFact>.Empty;
+
+    /// <summary>An appointer as pages call it; a city by its name.</summary>
+    public string NameOf(string appointer) => new Appointer(appointer) is { IsCity: true }
+        ? Cities.Of(new CityId(appointer.Split('.')[^1]))?.Name ?? appointer
+        : GroupWords.Of(new Appointer(appointer), Groups.BySlug);
+}

@@ -1,0 +1,130 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Rosters.Planning;
+
+/// <summary>Holds what a roster says of people against what the hub knows: what it would change, or what stands against it. Pure.</summary>
+internal sealed class RosterPeople(RosterKnown known, RosterFindings findings)
+{
+    private const string AnyOffice = "City official";
+
+    public ImmutableArray<PersonChange> Changes(ImmutableArray<MatchedLine> lines)
+    {
+        var changes = ImmutableArray.CreateBuilder<PersonChange>();
+        foreach (var rows in lines.Where(line => line.Member is not null).GroupBy(line => line.Member!.Value))
+        {
+            if (findings.IsFull || ChangeOf(rows.Key, [.. rows]) is not { } change)
+                continue;
+            if (change.Against(known.By.Standing) is { } refusal)
+                findings.Problem(change.Line, null, refusal.Sentence);
+            changes.Add(change);
+        }
+        return changes.ToImmutable();
+    }
+
+    /// <summary>Null where nothing changes. Of several rows of one person, one needs to say each thing, and none may differ.</summary>
+    private PersonChange? ChangeOf(MemberId member, MatchedLine[] rows)
+    {
+        var (line, open) = (rows[0].Line, findings.Open);
+        var before = known.People.GetValueOrDefault(member) is { } row ? PersonState.Of(row) : null;
+        var emailBefore = known.Emails.GetValueOrDefault(member);
+
+        var email = Agreed(rows, "email", one => one["email"]);
+        var name = Kept(Agreed(rows, "name", one => NameOn(one, before)), before?.Name);
+        var office = Kept(Agreed(rows, "office", one => one["office"]), before?.Office) ?? OfficeForAll(rows[0]);
+        var (city, home) = CityOf(rows, before);
+        var duty = DutyOf(line, Agreed(rows, "duty", one => one["duty"]), before);
+        var after = new PersonState(name, office ?? "", city, duty, null) { HomeId = home };
+        after = after with { Body = BodyOf(line, Agreed(rows, "body", one => one["body"]), before, after) };
+
+        if (rows[0].Said.Has("office") && office is not { Length: <= MemberDecider.MaxNameLength })
+            findings.Problem(line, "office", $"An office has 1 to {MemberDecider.MaxNameLength} characters, such as Mayor.");
+        if (name is { Length: > MemberDecider.MaxNameLength })
+            findings.Problem(line, "name", $"A name has {MemberDecider.MaxNameLength} characters at most.");
+        if (duty == Duty.CityClerk && city is null)
+            findings.Problem(line, "city", "A city clerk needs a city. Enter one.");
+        if (member == known.By.Member && duty != before?.Duty)
+            findings.Problem(line, "duty", MemberRefusals.NotOneself.Sentence);
+
+        var change = new PersonChange(line, member, email, emailBefore, before, after);
+        return findings.Open == open && (before != after || change.IsNewAddress) ? change : null;
+    }
+
+    /// <summary>What the rows say in a column; null where all are empty.</summary>
+    private string? Agreed(MatchedLine[] rows, string column, Func<MatchedLine, string> cell)
+    {
+        var saying = Array.FindAll(rows, row => cell(row).Length > 0);
+        if (saying is not [var first, ..])
+            return null;
+        if (Array.Find(saying, row => !cell(row).Equals(cell(first), StringComparison.OrdinalIgnoreCase)) is { } other)
+            findings.Problem(other.Line, column, $"This differs from line {first.Line}, which is the same person. Make both match.");
+        return cell(first);
+    }
+
+    private static string? Kept(string? said, string? now)
+    {
+        if (RosterWords.IsNone(said))
+            return null;
+        return said is null || TypedName.AreSame(said, now) ? now : said;
+    }
+
+    /// <summary>An export that comes back leaves a name as it was, also one with a comma.</summary>
+    private static string NameOn(MatchedLine row, PersonState? before) =>
+        row["member"] is not "" && TypedName.AreSame(row["name"], before?.Name) ? row["name"] : TypedName.OfPerson(row["name"]);
+
+    /// <summary>For someone new in a file that has no column for it.</summary>
+    private string? OfficeForAll(MatchedLine row)
+    {
+        if (row.Said.Has("office"))
+            return null;
+        var question = new RosterQuestion("office", "Someone new needs an office, such as Mayor, and the file gives none.",
+            [new(AnyOffice, $"Call it “{AnyOffice}”")]);
+        return findings.Ask(question with { HasProposal = true }, row.Line);
+    }
+
+    private (string? Name, CityId? Id) CityOf(MatchedLine[] rows, PersonState? before)
+    {
+        var said = Agreed(rows, "city", row => row switch
+        {
+            { City: { } named } => named.City.Value,
+            _ when !row.Said.Gives("city") => row["city"],
+            _ => $"{before?.Home}",
+        });
+        if (RosterWords.IsNone(said))
+            return (null, null);
+        return rows.Select(row => row.City).FirstOrDefault(one => one is not null) is { } city
+            ? (city.Name, city.City.UnlessOf(city.Name))
+            : (before?.City, before?.HomeId);
+    }
+
+    private Duty DutyOf(int line, string? said, PersonState? before)
+    {
+        var duty = said is null ? null : RosterWords.DutyOf(said);
+        if (said is not null && duty is null)
+            findings.Problem(line, "duty", RosterWords.NoDuty(said));
+        return duty ?? before?.Duty ?? Duty.None;
+    }
+
+    private string? BodyOf(int line, string? said, PersonState? before, PersonState after)
+    {
+        var body = Kept(said, before?.Body);
+        if (body is null || (body == before?.Body && after.Home == before.Home))
+            return body;
+        if (after.Home is not { } home)
+        {
+            findings.Problem(line, "body", "A council or commission needs a city. Name the city, or write none here.");
+            return null;
+        }
+        var bodies = known.Facts.GetValueOrDefault(home)?.Bodies.Keys ?? [];
+        var meant = new Matcher<string>(WordsOfBody, bodies.Select(one => (one, one))).Sure(body);
+        if (meant is null)
+            findings.Problem(line, "body",
+                $"{after.City} has no body “{body}” in the hub. Write council, or add the commission on the city's page first.");
+        return meant;
+    }
+
+    private static string[] WordsOfBody(string name) =>
+        [.. TypedName.Words(name).Where(word => word is not ("city" or "town" or "commission"))];
+}

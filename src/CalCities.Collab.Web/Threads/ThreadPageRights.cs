@@ -1,0 +1,14 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Security;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>Who may open the pages of threads.</summary>
+internal sealed class ThreadPageRights : IRights
+{
+    public static ImmutableArray<Right> Rows { get; } =
+    [
+        new("any", Relations.SignedIn, WebRefusals.SignInFirst, "page /threads/new", "page /threads/{Id}"),
+    ];
+}
