@@ -1,5 +1,6 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using CalCities.Collab.Backups;
 using CalCities.Collab.Kernel.Log;
 using Microsoft.Playwright;
 

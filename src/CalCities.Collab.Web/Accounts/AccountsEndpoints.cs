@@ -1,6 +1,5 @@
 using CalCities.Collab.Desks;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Authentication;

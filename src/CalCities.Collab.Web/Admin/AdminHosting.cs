@@ -1,5 +1,5 @@
+using CalCities.Collab.Backups;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -16,7 +16,8 @@ public static class AdminHosting
     public static void AddAdmin(this WebApplicationBuilder builder)
     {
         var services = builder.Services;
-        builder.AddKeeping();
+        builder.AddBackups();
+        FullDiskLogging.AddTo(builder.Services);
         services.AddExceptionHandler<FullDiskAnswer>();
         services.AddSingleton<DenialNotes>();
         var door = services.Last(service => service.ServiceType == typeof(IDoor));

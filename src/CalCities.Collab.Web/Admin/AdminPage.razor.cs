@@ -1,4 +1,5 @@
 using System.Globalization;
+using CalCities.Collab.Backups;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Design;
 using CalCities.Collab.Kernel;

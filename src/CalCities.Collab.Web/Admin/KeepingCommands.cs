@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using CalCities.Collab.Backups;
 using CalCities.Collab.Kernel.Log;
 
 namespace CalCities.Collab.Admin;

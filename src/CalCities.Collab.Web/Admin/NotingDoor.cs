@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using CalCities.Collab.Api;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Admin;

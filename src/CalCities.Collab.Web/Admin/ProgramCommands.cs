@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using CalCities.Collab.Backups;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Security;
 using CalCities.Collab.Settings;

@@ -1,6 +1,6 @@
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.IO.Compression;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Library;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;

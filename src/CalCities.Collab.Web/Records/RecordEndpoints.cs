@@ -1,7 +1,6 @@
 using System.Globalization;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;

@@ -1,4 +1,5 @@
 using CalCities.Collab.Accounts;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using Microsoft.AspNetCore.Mvc;
 

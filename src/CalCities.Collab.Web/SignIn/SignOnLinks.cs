@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using Microsoft.AspNetCore.DataProtection;

@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Records;
 

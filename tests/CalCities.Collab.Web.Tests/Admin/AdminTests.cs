@@ -2,7 +2,6 @@ using System.Net;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Api.V1;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Threads;

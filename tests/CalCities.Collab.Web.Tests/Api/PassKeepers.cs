@@ -1,5 +1,5 @@
 using CalCities.Collab.Accounts;
-using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -9,7 +9,6 @@ using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;

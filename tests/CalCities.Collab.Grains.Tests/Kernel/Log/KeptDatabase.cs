@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Text;
+using CalCities.Collab.Backups;
 using CalCities.Collab.Testing;
 using Dapper;
 using Npgsql;

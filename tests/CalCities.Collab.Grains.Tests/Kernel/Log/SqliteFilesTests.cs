@@ -1,5 +1,6 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using CalCities.Collab.Backups;
 using Dapper;
 using Microsoft.Data.Sqlite;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
+using CalCities.Collab.Kernel;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>The daily backup (settings under "Backups"). Without a folder none is made.</summary>
 public sealed class BackupSettings

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Kernel.Log;
 using Dapper;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Kernel;
 
 /// <summary>The book of who came in, was refused, invited or ended: append-only, the last 100,000 entries, never part of the log. No secret and no stranger's address is written into it.</summary>
 public interface IAudit

@@ -1,8 +1,10 @@
 using System.Data.Common;
 using System.Globalization;
 using System.Net.Sockets;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>What a check of a log found: its events and streams, the head, how many lists were made anew and compared; the faults in number, and the first in a sentence.</summary>
 public sealed record LogFindings(long Events, int Streams, long Head, int Lists, long Faults, string? FirstFault, double Seconds)

@@ -1,6 +1,6 @@
 using Dapper;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Kernel;
 
 /// <summary>What people typed, as a pattern of LIKE … ESCAPE '!' on both databases.</summary>
 internal static class LikePattern

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using System.IO.Compression;
 using System.Text.Json;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>What an archive says of itself. Database: "SQLite" or "PostgreSQL", which it is from; Head: the position of its last event.</summary>
 internal sealed record Manifest(int Format, string Database, long Head, DateTimeOffset Made, ImmutableArray<ManifestPart> Parts)

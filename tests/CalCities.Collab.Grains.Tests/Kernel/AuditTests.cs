@@ -1,7 +1,8 @@
+using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Kernel;
 
 public sealed class AuditTests
 {

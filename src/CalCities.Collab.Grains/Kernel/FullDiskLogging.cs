@@ -1,14 +1,15 @@
+using CalCities.Collab.Kernel.Log;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Kernel;
 
 /// <summary>
 /// On a full disk everything that writes fails and says so, Orleans and the health checks too, often into a file on that disk.
 /// Of all those entries one a minute is logged.
 /// </summary>
-internal sealed class FullDiskLogging(ILoggerFactory all, TimeProvider clock) : ILoggerFactory
+public sealed class FullDiskLogging(ILoggerFactory all, TimeProvider clock) : ILoggerFactory
 {
     private readonly TokenBucket allowed = new(clock, 1);
 

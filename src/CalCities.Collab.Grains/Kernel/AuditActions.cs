@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Kernel;
 
 /// <summary>Actions in the audit that pages look for.</summary>
 public static class AuditActions

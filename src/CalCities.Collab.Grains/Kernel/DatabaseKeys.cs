@@ -1,8 +1,9 @@
 using System.Xml.Linq;
+using CalCities.Collab.Kernel.Log;
 using Dapper;
 using Microsoft.AspNetCore.DataProtection.Repositories;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Kernel;
 
 /// <summary>
 /// Data Protection's keys in the hub's database, so that every host reads the cookies of every other and a restart signs nobody out. It is asked without

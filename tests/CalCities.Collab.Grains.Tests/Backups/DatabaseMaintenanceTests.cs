@@ -7,6 +7,8 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
@@ -14,7 +16,7 @@ using Dapper;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>A hub whose members have debated a bill, stopped; and its archive.</summary>
 public abstract class StoppedHub(string kind) : IAsyncLifetime
@@ -380,7 +382,7 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
                     Zip(zip => zip.CreateEntry("../events.tsv"));
                     break;
                 case "of a later format":
-                    Zip(zip => Manifest(zip, manifest => manifest["format"] = Log.Manifest.CurrentFormat + 1));
+                    Zip(zip => Manifest(zip, manifest => manifest["format"] = Backups.Manifest.CurrentFormat + 1));
                     break;
                 case "without a format":
                     Zip(zip => Manifest(zip, manifest => manifest.Remove("format")));

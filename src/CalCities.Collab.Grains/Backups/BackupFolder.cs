@@ -1,7 +1,9 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>The folder of the daily backups. A file is the schedule's own by its name alone; all others are left as they are.</summary>
 internal sealed partial class BackupFolder(string path)

@@ -1,10 +1,12 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
 using Dapper;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Npgsql;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>
 /// Makes the day's backup while the hub runs. The audit says whether it is made, to every host and after every restart; so one that

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>How much an archive may hold, so that no file that calls itself one can fill a memory or keep a machine busy for a day.</summary>
 /// <param name="MaxBytes">All parts unpacked: some hundred million posts.</param>

@@ -1,4 +1,4 @@
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>An archive can't be written or isn't taken; the message is one plain sentence for whoever asked.</summary>
 public sealed class ArchiveException : Exception
