@@ -95,8 +95,15 @@ public sealed class TestHub : IAsyncDisposable
         {
             var reached = await runner.WaitFor(head);
             for (var again = 0; again < 5 && Math.Min(reached.Indexes, reached.Policies) < head; again++)
-                reached = await runner.WaitFor(head);   // each wait ends after ten seconds, which a busy machine may need
-            Assert.True(reached.Indexes >= head && reached.Policies >= head, $"The feed stands at {reached}, the log at {head}.");
+            {
+                // Each wait ends after ten seconds, which a busy machine may need.
+                foreach (var index in reached.Lagging)
+                    await runner.WaitForIndex(index.Name, head);
+                reached = await runner.WaitFor(head);
+            }
+
+            Assert.True(reached.Indexes >= head && reached.Policies >= head,
+                $"The log is at {head}, the feed at {reached}; lagging: {string.Join(", ", reached.Lagging)}.");
             if (await store.Head() == head)
                 return;
         }

@@ -15,6 +15,9 @@ public sealed class AccountDirectory
     /// <summary>What a page shows; whoever looks for one among more types more of their name.</summary>
     public const int MaxFound = 50;
 
+    /// <summary>The index that writes members_list.</summary>
+    private const string MemberIndex = "members";
+
     private readonly IHubDatabase database;
     private readonly IEventStore store;
     private readonly IGrainFactory grains;
@@ -29,13 +32,13 @@ public sealed class AccountDirectory
             new { admin = (int)Duty.Admin }) > 0,
         cancel);
 
-    /// <summary>Whether no admin has an account. Waits, however long, while lists are made anew: until then they know of no admin.</summary>
+    /// <summary>Whether no admin has an account. Waits, however long, until the list of members is current.</summary>
     public async Task<bool> NeedsFirstAdmin(CancellationToken cancel)
     {
         var feed = grains.GetGrain<IFeedRunner>(IFeedRunner.Key);
         var head = await store.Head(cancel);
-        for (var reached = await feed.Reached(); reached.Indexes < head;)
-            reached = await feed.WaitFor(head).WaitAsync(cancel);
+        for (var reached = await feed.Reached(); reached.Of(MemberIndex) < head;)
+            reached = await feed.WaitForIndex(MemberIndex, head).WaitAsync(cancel);
         return !await HasAdmin(cancel);
     }
 

@@ -254,7 +254,8 @@ public sealed class BillImport
     private async Task IndexHasReached(long position)
     {
         var runner = grains.GetGrain<IFeedRunner>(IFeedRunner.Key);
-        for (var since = clock.GetTimestamp(); (await runner.WaitFor(position)).Indexes < position;)
+        var since = clock.GetTimestamp();
+        while ((await runner.WaitForIndex(BillIndex.IndexName, position)).Of(BillIndex.IndexName) < position)
         {
             if (clock.GetElapsedTime(since) > IndexPatience)
                 throw new TimeoutException("The list of bills did not catch up with the log. Look at the hub's log for the reason, then import again: nothing is doubled.");

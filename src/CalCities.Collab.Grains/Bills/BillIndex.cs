@@ -6,9 +6,9 @@ namespace CalCities.Collab.Bills;
 /// <summary>The list of bills: search, filters, and what the import has told each bill last. Its one topic is "bills/all".</summary>
 internal sealed class BillIndex : IIndex
 {
-    public const string Key = "all";
+    public const string IndexName = "bills", Key = "all";
 
-    public string Name => "bills";
+    public string Name => IndexName;
     public int Version => 5;
     public IReadOnlyList<string> Tables => ["bills", "bill_committees"];
 
@@ -65,11 +65,6 @@ internal sealed class BillIndex : IIndex
                 batch.Run("update bills set version = @Version, as_of = @asOf where bill = @bill",
                     new { bill, recorded.Version, asOf = e.AsOf.ToString("s", CultureInfo.InvariantCulture) });
                 break;
-            case BillEvent.NewsRetracted or BillEvent.Printed or BillEvent.RollCalled or BillEvent.Worded
-                or BillEvent.MessageSent or BillEvent.Described or BillEvent.Filed:
-                break;
-            default:
-                throw new System.Diagnostics.UnreachableException($"The list of bills doesn't know {told.GetType().Name}.");
         }
 
         if (BillView.MarksAsImported(told, recorded.Actor) is { } isImported)

@@ -5,8 +5,8 @@ using Microsoft.Extensions.Hosting;
 namespace CalCities.Collab.Kernel;
 
 /// <summary>
-/// After an upgrade or a restore lists are made anew. Until then the hub would show no people and no meetings, and take itself for one
-/// without an admin; so what starts after this waits for them.
+/// After an upgrade or a restore, lists are rebuilt. A half-built list shows the past, such as a post that was hidden since, so what starts
+/// after this waits for them. It doesn't wait for one that fails or stands still, which must keep nobody from a vote.
 /// </summary>
 public static class CatchingUp
 {
@@ -15,14 +15,18 @@ public static class CatchingUp
 
     private sealed class Wait(IEventStore store, IGrainFactory grains) : IHostedService
     {
-        // Lists that have come to a standstill keep nobody from a vote: the feed logs why.
         public async Task StartAsync(CancellationToken cancellationToken)
         {
             var feed = grains.GetGrain<IFeedRunner>(IFeedRunner.Key);
             var head = await store.Head(cancellationToken);
-            var (before, reached) = (-1L, 0L);
-            while (reached < head && reached > before)
-                (before, reached) = (reached, (await feed.WaitFor(head).WaitAsync(cancellationToken)).Indexes);
+            var reached = await feed.Reached().WaitAsync(cancellationToken);
+            for (var before = -1L; reached.Shared < head && reached.Shared > before;)
+                (before, reached) = (reached.Shared, await feed.WaitFor(head).WaitAsync(cancellationToken));
+            foreach (var index in reached.Lagging.Select(index => index.Name))
+            {
+                for (var before = -1L; reached.Of(index) < head && reached.Of(index) > before && !reached.IsFailing(index);)
+                    (before, reached) = (reached.Of(index), await feed.WaitForIndex(index, head).WaitAsync(cancellationToken));
+            }
         }
 
         public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;

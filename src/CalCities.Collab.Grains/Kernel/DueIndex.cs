@@ -12,7 +12,9 @@ namespace CalCities.Collab.Kernel;
 /// </summary>
 internal sealed class DueIndex(IEnumerable<DeadlineLine> rules, Kinds kinds) : IIndex
 {
-    public string Name => "due";
+    public const string IndexName = "due";
+
+    public string Name => IndexName;
     public int Version => 1;
     public IReadOnlyList<string> Tables => ["due"];
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Data.Common;
 using CalCities.Collab.Kernel.Log;
 using Dapper;
 using Microsoft.Extensions.Hosting;
@@ -9,8 +8,8 @@ using Orleans.Concurrency;
 namespace CalCities.Collab.Kernel;
 
 /// <summary>
-/// Reads the global feed for the whole cluster: all indexes together, in one transaction a page with their checkpoints;
-/// each policy by itself, so that one that can't go on holds back only itself; and sends what is due.
+/// Reads the global feed for the whole cluster. It runs the indexes (<see cref="IndexLoops"/>) and each policy, so that one that fails
+/// holds back only itself, and sends what is due.
 /// </summary>
 [GrainType("feed-runner"), Reentrant, KeepAlive]
 internal sealed class FeedRunner(
@@ -18,12 +17,6 @@ internal sealed class FeedRunner(
     IHostApplicationLifetime host, ILogger<FeedRunner> logger)
     : Grain, IFeedRunner, IDisposable
 {
-    /// <summary>A poke can be lost; looking once a second costs one small query.</summary>
-    private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(1);
-
-    /// <summary>After a page that took all there was: what comes meanwhile goes together, so that under a stream of commits the feed's transactions leave the log its turn.</summary>
-    private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(20);
-
     /// <summary>Shorter than a grain call may take (30 seconds).</summary>
     private static readonly TimeSpan WaitAtMost = TimeSpan.FromSeconds(10);
 
@@ -32,17 +25,18 @@ internal sealed class FeedRunner(
     private readonly Dictionary<IIndexFollower, long> followers = [];
     private readonly CancellationTokenSource ending = CancellationTokenSource.CreateLinkedTokenSource(host.ApplicationStopping);
     private readonly Dictionary<string, long> policyAt = new(StringComparer.Ordinal);
-    private readonly FeedPages pages = new(store, kinds);
-    private TaskCompletionSource poked = NewSignal();
     private TaskCompletionSource moved = NewSignal();
-    private long indexesAt;
+    private FeedReader feed = null!;
+    private IndexLoops indexLoops = null!;
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
         var head = await store.Head(cancellationToken);
         foreach (var policy in policies)
             policyAt[policy.Name] = await CheckpointOf(policy, head);
-        _ = Keep("indexes", RunIndexes);
+        feed = new FeedReader(new FeedPages(store, kinds), clock, ending.Token);
+        indexLoops = new IndexLoops(indexes, feed, database, IndexesAdvanced, clock, logger, ending.Token);
+        indexLoops.Start();
         foreach (var policy in policies)
             _ = Keep(policy.Name, () => RunPolicy(policy));
         _ = Keep("due", RunDue);
@@ -56,7 +50,7 @@ internal sealed class FeedRunner(
 
     public Task Poke(long position)
     {
-        Wake();
+        feed.Poke();
         return Task.CompletedTask;
     }
 
@@ -72,18 +66,26 @@ internal sealed class FeedRunner(
         return Task.CompletedTask;
     }
 
-    public async Task<FeedReached> WaitFor(long position)
+    public Task<FeedReached> WaitFor(long position) => WaitUntil(now => now.Shared >= position && now.Policies >= position);
+
+    public Task<FeedReached> WaitForIndex(string index, long position)
     {
-        Wake();
-        var late = Task.Delay(WaitAtMost, clock, ending.Token);
-        while ((Now.Indexes < position || Now.Policies < position) && !late.IsCompleted)
-            await Task.WhenAny(moved.Task, late);
-        return Now;
+        var wasFailing = Now.IsFailing(index);
+        return WaitUntil(now => now.Of(index) >= position || (now.IsFailing(index) && !wasFailing));
     }
 
     public Task<FeedReached> Reached() => Task.FromResult(Now);
 
-    private FeedReached Now => new(indexesAt, policyAt.Count == 0 ? indexesAt : policyAt.Values.Min());
+    private FeedReached Now => indexLoops.Reached(policyAt.Values.DefaultIfEmpty(long.MaxValue).Min());
+
+    private async Task<FeedReached> WaitUntil(Func<FeedReached, bool> isDone)
+    {
+        feed.Poke();
+        var late = Task.Delay(WaitAtMost, clock, ending.Token);
+        while (!isDone(Now) && !late.IsCompleted)
+            await Task.WhenAny(moved.Task, late);
+        return Now;
+    }
 
     /// <summary>Runs one line over and over; a failure (a database away, a fold that throws) is told and tried again from its checkpoint.</summary>
     private async Task Keep(string line, Func<Task> run)
@@ -99,56 +101,16 @@ internal sealed class FeedRunner(
                 if (ending.IsCancellationRequested)
                     return;
                 logger.LogError(failure, "The feed's line {Line} stopped; it goes on from its checkpoint.", line);
-                await Task.Delay(LookEvery, clock, CancellationToken.None);
+                await Task.Delay(FeedReader.LookEvery, clock, CancellationToken.None);
             }
         }
     }
 
-    private async Task RunIndexes()
+    private void IndexesAdvanced(ImmutableArray<string> topics, long before)
     {
-        var at = await IndexCheckpoints();
-        indexesAt = at.Count == 0 ? await store.Head(ending.Token) : at.Values.Min();
-        Raise(ref moved);
-        while (!ending.IsCancellationRequested)
-        {
-            var wake = poked.Task;
-            var page = await pages.After(indexesAt, wake, ending.Token);
-            if (page.IsEmpty)
-            {
-                await Wait(wake);
-                continue;
-            }
-
-            var end = page[^1].Position;
-            HashSet<string> topics = new(StringComparer.Ordinal);
-            List<(string Sql, object Parameters)> statements = [];
-            List<(string Index, string Sql, string Key)> finds = [];
-            foreach (var index in indexes)
-            {
-                var batch = new IndexBatch();
-                await index.Project([.. page.Where(recorded => recorded.Position > at[index.Name])], batch, ending.Token);
-                statements.AddRange(batch.Statements);
-                topics.UnionWith(batch.Touched.Select(key => $"{index.Name}/{key}"));
-                finds.AddRange(batch.Finds.Select(find => (index.Name, find.Sql, find.Key)));
-            }
-
-            await database.Write(async (connection, transaction) =>
-            {
-                foreach (var (sql, parameters) in statements)
-                    await connection.ExecuteAsync(sql, parameters, transaction);
-                foreach (var (index, sql, key) in finds)
-                    topics.UnionWith((await connection.QueryAsync<string>(sql, new { key }, transaction)).Select(found => $"{index}/{found}"));
-                foreach (var index in indexes.Where(index => at[index.Name] < end))
-                    await Advance(connection, transaction, $"index:{index.Name}", at[index.Name], end);
-            }, ending.Token);
-            foreach (var index in indexes)
-                at[index.Name] = Math.Max(at[index.Name], end);
-            var after = indexesAt;
-            indexesAt = end;
-            Raise(ref moved);
-            Notify(follower => follower.Changed([.. topics], after, end));
-            await RestAfter(page);
-        }
+        var now = Now;
+        Moved();
+        Notify(follower => follower.Changed(topics, before, now));
     }
 
     private async Task RunPolicy(PolicyLine policy)
@@ -157,11 +119,11 @@ internal sealed class FeedRunner(
         var savedWhen = clock.GetTimestamp();
         while (!ending.IsCancellationRequested)
         {
-            var wake = poked.Task;
-            var page = await pages.After(policyAt[policy.Name], wake, ending.Token);
+            var poked = feed.Poked;
+            var page = await feed.After(policyAt[policy.Name], poked);
             if (page.IsEmpty)
             {
-                await Wait(wake);
+                await feed.RestAfter(page, poked);
                 continue;
             }
 
@@ -181,7 +143,7 @@ internal sealed class FeedRunner(
             }
 
             await Take(commands, page[^1].Position);
-            await RestAfter(page);
+            await feed.RestAfter(page, poked);
         }
 
         async Task Take(List<PolicySend> commands, long end)
@@ -194,14 +156,16 @@ internal sealed class FeedRunner(
                         await Deliver(policy.Name, to, id, send, cancel);
                 });
             // Events that ask for nothing may be read twice: their checkpoint is written once a second.
-            if (commands.Count > 0 || clock.GetElapsedTime(savedWhen) > LookEvery)
+            if (commands.Count > 0 || clock.GetElapsedTime(savedWhen) > FeedReader.LookEvery)
             {
-                await database.Write((connection, transaction) => Advance(connection, transaction, $"policy:{policy.Name}", saved, end), ending.Token);
+                await database.Write(
+                    (connection, transaction) => Checkpoints.Advance(connection, transaction, $"policy:{policy.Name}", saved, end),
+                    ending.Token);
                 (saved, savedWhen) = (end, clock.GetTimestamp());
             }
 
             policyAt[policy.Name] = end;
-            Raise(ref moved);
+            Moved();
         }
     }
 
@@ -213,7 +177,7 @@ internal sealed class FeedRunner(
         {
             // What the log has taken back by now must have left the index.
             var head = await store.Head(ending.Token);
-            while (indexesAt < head)
+            while (Now.Of(DueIndex.IndexName) < head)
                 await moved.Task.WaitAsync(ending.Token);
             foreach (var due in await Due.At(database, clock.GetUtcNow(), ending.Token))
             {
@@ -222,7 +186,7 @@ internal sealed class FeedRunner(
                 await due.Forget(database, ending.Token);
             }
 
-            await Task.Delay(LookEvery, clock, ending.Token);
+            await Task.Delay(FeedReader.LookEvery, clock, ending.Token);
         }
     }
 
@@ -233,7 +197,7 @@ internal sealed class FeedRunner(
         while (outcome is Outcome.Unknown)
         {
             logger.LogWarning("The policy {Policy} doesn't know what became of {Command} to {Stream}; it sends it again.", policy, id, to);
-            await Task.Delay(LookEvery, clock, cancel);
+            await Task.Delay(FeedReader.LookEvery, clock, cancel);
             outcome = await send(cancel);
         }
 
@@ -247,56 +211,14 @@ internal sealed class FeedRunner(
                 transaction), cancel);
     }
 
-    /// <summary>Where each index stands; one of another version is emptied first and starts from nothing.</summary>
-    private async Task<Dictionary<string, long>> IndexCheckpoints()
-    {
-        Dictionary<string, long> at = new(StringComparer.Ordinal);
-        foreach (var index in indexes)
-        {
-            var kept = await Checkpoint($"index:{index.Name}");
-            if (kept is { } checkpoint && checkpoint.Version == index.Version)
-            {
-                at[index.Name] = checkpoint.Position;
-                continue;
-            }
-
-            await database.Write(async (connection, transaction) =>
-            {
-                foreach (var table in index.Tables)
-                    await connection.ExecuteAsync($"delete from {table}", transaction: transaction);
-                await Save(connection, transaction, $"index:{index.Name}", index.Version, 0);
-            }, ending.Token);
-            at[index.Name] = 0;
-        }
-
-        return at;
-    }
-
     /// <summary>Where a policy goes on; a new one starts at the head, since what happened before it was a rule is over.</summary>
     private async Task<long> CheckpointOf(PolicyLine policy, long head)
     {
-        if (await Checkpoint($"policy:{policy.Name}") is { } checkpoint)
+        if (await Checkpoints.Read(database, $"policy:{policy.Name}") is { } checkpoint)
             return checkpoint.Position;
-        await database.Write((connection, transaction) => Save(connection, transaction, $"policy:{policy.Name}", 1, head));
+        await database.Write((connection, transaction) => Checkpoints.Save(connection, transaction, $"policy:{policy.Name}", 1, head));
         return head;
     }
-
-    private Task<(long Version, long Position)?> Checkpoint(string name) => database.Read(async connection =>
-        await connection.QuerySingleOrDefaultAsync<(long, long)?>("select version, position from checkpoints where name = @name", new { name }));
-
-    /// <summary>Moves a checkpoint on from where this runner left it; a runner that another host has replaced meanwhile writes nothing.</summary>
-    private static async Task Advance(DbConnection connection, DbTransaction transaction, string name, long from, long to)
-    {
-        if (await connection.ExecuteAsync("update checkpoints set position = @to where name = @name and position = @from", new { name, from, to }, transaction) != 1)
-            throw new InvalidOperationException($"The checkpoint {name} was moved on by another runner.");
-    }
-
-    private static Task<int> Save(DbConnection connection, DbTransaction transaction, string name, int version, long position) =>
-        connection.ExecuteAsync(
-            """
-            insert into checkpoints (name, version, position) values (@name, @version, @position)
-            on conflict (name) do update set version = excluded.version, position = excluded.position
-            """, new { name, version, position }, transaction);
 
     private void Notify(Func<IIndexFollower, Task> notice)
     {
@@ -309,15 +231,9 @@ internal sealed class FeedRunner(
         }
     }
 
-    private void Wake() => Raise(ref poked);
-
-    private static void Raise(ref TaskCompletionSource signal) => Interlocked.Exchange(ref signal, NewSignal()).SetResult();
+    private void Moved() => Interlocked.Exchange(ref moved, NewSignal()).SetResult();
 
     private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    private Task RestAfter(ImmutableArray<Recorded<object>> page) => page.Length < IEventStore.MaxPageEvents ? Task.Delay(Rest, clock, ending.Token) : Task.CompletedTask;
-
-    private Task<Task> Wait(Task wake) => Task.WhenAny(wake, Task.Delay(LookEvery, clock, ending.Token));
 
     /// <summary>Cancelled but not disposed: a line that is under way still asks for the token.</summary>
     public void Dispose() => ending.Cancel();

@@ -24,25 +24,50 @@ public interface IFeedRunner : IGrainWithStringKey
     [AlwaysInterleave, Alias("Reached")]
     Task<FeedReached> Reached();
 
-    /// <summary>Answers when indexes and policies have both taken the feed to this position, or after ten seconds, with how far they are.</summary>
+    /// <summary>Answers when the policies and the healthy indexes have reached a position, or after ten seconds.</summary>
     [AlwaysInterleave, Alias("WaitFor")]
     Task<FeedReached> WaitFor(long position);
+
+    /// <summary>Answers when one index has reached a position or begins to fail, or after ten seconds.</summary>
+    [AlwaysInterleave, Alias("WaitForIndex")]
+    Task<FeedReached> WaitForIndex(string index, long position);
 }
 
-/// <summary>The position up to which every index is projected, and that up to which every policy has run.</summary>
+/// <summary>How far the feed has been read.</summary>
+/// <param name="Shared">The position of the healthy indexes.</param>
+/// <param name="Policies">The position up to which every policy has run.</param>
+/// <param name="Progress">The sum of all indexes' positions. It grows whenever one of them advances, so it puts notices in order.</param>
+/// <param name="Lagging">The indexes that are failing or catching up.</param>
 [GenerateSerializer, Immutable, Alias("kernel.feed-reached")]
-public sealed record FeedReached(long Indexes, long Policies);
+public sealed record FeedReached(long Shared, long Policies, long Progress, ImmutableArray<LaggingIndex> Lagging)
+{
+    /// <summary>The position that every index has reached.</summary>
+    public long Indexes => Lagging.Aggregate(Shared, (least, index) => Math.Min(least, index.Position));
+
+    /// <summary>The position of one index.</summary>
+    public long Of(string index) => Find(index)?.Position ?? Shared;
+
+    public bool IsLagging(string index) => Find(index) is not null;
+
+    public bool IsFailing(string index) => Find(index) is { IsFailing: true };
+
+    private LaggingIndex? Find(string index) => Lagging.FirstOrDefault(one => one.Name.Equals(index, StringComparison.Ordinal));
+}
+
+/// <summary>An index that isn't with the healthy ones: its last attempt failed, or it is catching up.</summary>
+[GenerateSerializer, Immutable, Alias("kernel.lagging-index")]
+public sealed record LaggingIndex(string Name, long Position, bool IsFailing);
 
 /// <summary>A host that shows lists. Every call is a hint: it may be lost, repeated, late or out of order.</summary>
 [Alias("kernel.IIndexFollower")]
 public interface IIndexFollower : IGrainObserver
 {
     /// <summary>
-    /// The indexes have gone from one position (where the notice before this one ended) to another, and these topics ("index/key") changed
-    /// on the way: none, perhaps, but it is told all the same, or a lost notice would not show. Several runs may go in one notice.
+    /// Indexes have advanced, and these topics ("index/key") changed. After is the <see cref="FeedReached.Progress"/> at which the previous
+    /// notice ended. It is sent even if no topic changed, or a lost notice would not show.
     /// </summary>
     [OneWay, Alias("Changed")]
-    Task Changed(ImmutableArray<string> topics, long after, long position);
+    Task Changed(ImmutableArray<string> topics, long after, FeedReached reached);
 
     /// <summary>This activation ends: follow again.</summary>
     [OneWay, Alias("Left")]

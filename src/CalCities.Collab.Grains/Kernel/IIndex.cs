@@ -31,7 +31,7 @@ internal interface IIndex
     /// <summary>Its tables, emptied before a rebuild.</summary>
     IReadOnlyList<string> Tables { get; }
 
-    /// <summary>Puts what one event changes into the batch. Pure: it reads nothing and waits for nothing.</summary>
+    /// <summary>Puts what one event changes into the batch. Pure; it ignores every event that it has no use for.</summary>
     void Project(Recorded<object> recorded, IndexBatch batch)
     {
     }

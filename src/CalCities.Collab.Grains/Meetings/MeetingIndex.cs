@@ -5,7 +5,7 @@ namespace CalCities.Collab.Meetings;
 /// <summary>Meetings and how far each is, and who is checked in where. Topics: <see cref="MeetingQueries"/>.</summary>
 internal sealed class MeetingIndex : IIndex
 {
-    public string Name => "meetings";
+    public string Name => MeetingQueries.Index;
 
     public int Version => 6;
 

@@ -56,6 +56,9 @@ public sealed record MeetingList(ImmutableArray<MeetingRow> Rows)
 /// <summary>Lists of meetings, from the Meetings index; every signed-in person may read them.</summary>
 public sealed class MeetingQueries : IAttendance
 {
+    /// <summary>The name of the index that these queries read.</summary>
+    public const string Index = "meetings";
+
     /// <summary>Told when any meeting is scheduled, moved, posted, called to order or ended, and when a vote opens or closes in it.</summary>
     public const string TopicOfAll = "meetings/all";
 

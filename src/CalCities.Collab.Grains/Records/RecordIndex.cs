@@ -11,7 +11,7 @@ namespace CalCities.Collab.Records;
 /// <summary>Who acted in which streams, and for a city of which name; and which city bore that name when: what an export of the record has to read.</summary>
 internal sealed class RecordIndex : IIndex
 {
-    public string Name => "records";
+    public string Name => RecordQueries.Index;
     public int Version => 5;
     public IReadOnlyList<string> Tables => ["record_streams", "record_people", "record_city_names"];
 

@@ -14,6 +14,9 @@ public sealed record KeptEvent(Recorded<object> Recorded, string Kind, string Bo
 /// <summary>Reads the log for exports of the record. It is uncut: whoever asks lets out only what is the person's or the city's own.</summary>
 public sealed class RecordQueries
 {
+    /// <summary>The name of the index that these queries read.</summary>
+    public const string Index = "records";
+
     /// <summary>Events read at once: a post of 10,000 characters is some 40 KB at most.</summary>
     private const int Batch = 100;
 

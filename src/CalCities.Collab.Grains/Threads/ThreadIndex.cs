@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Threads;
@@ -99,11 +98,8 @@ internal sealed class ThreadIndex : IIndex
                 batch.Run("update threads_list set closed = 0 where thread = @thread", new { thread });
                 break;
 
-            case ThreadEvent.Agreed or ThreadEvent.AgreementTakenBack or ThreadEvent.Pinned or ThreadEvent.Unpinned:
-                return;   // no list shows them
-
             default:
-                throw new UnreachableException($"The list of threads doesn't know {happened.GetType().Name}.");
+                return;
         }
 
         batch.Touch("all");

@@ -145,12 +145,24 @@ public sealed partial class AdminPage
 
     private async Task<Check> Lists()
     {
-        var lag = await Lags.After((await Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).Reached()).Indexes);
-        if (lag.Since is not { } since)
+        var reached = await Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).Reached();
+        var lag = await Lags.After(reached.Indexes);
+        var behind = lag.Since is { } since
+            ? $"Events not listed yet: {Number(lag.Events)}, the oldest from {Pacific.DateAndTime(since)}"
+            : null;
+        if (Names(reached.Lagging.Where(index => index.IsFailing)) is { Length: > 0 } failing)
+        {
+            return new("Lists", Tone.Red, $"Stopped by an error: {failing}. {behind}",
+                "The hub keeps retrying, and other lists aren’t held up. The error is in the program’s output.");
+        }
+
+        if (behind is null)
             return new("Lists", Tone.Green, "Up to date.");
-        var isLong = Clock.GetUtcNow() - since > LongLag;
-        return new("Lists", Due(isLong), $"Events not listed yet: {Number(lag.Events)}, the oldest from {Pacific.DateAndTime(since)}",
+        var isLong = Clock.GetUtcNow() - lag.Since > LongLag;
+        return new("Lists", Due(isLong), reached.Lagging.IsEmpty ? behind : $"Catching up: {Names(reached.Lagging)}. {behind}",
             isLong ? "Reload in a minute. If the number doesn’t fall, check the program’s output." : null);
+
+        static string Names(IEnumerable<LaggingIndex> indexes) => string.Join(", ", indexes.Select(index => index.Name));
     }
 
     private async Task<AuditEntry?> Last(string action) => (await Audit.Before(null, action: action, count: 1)).FirstOrDefault();

@@ -223,7 +223,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, BillQueries bil
         {
             reached = await feed.WaitFor(position).WaitAsync(cancel);
         }
-        while (reached.Indexes < position || reached.Policies < position);
+        while (reached.Shared < position || reached.Policies < position);
     }
 
     private static long Recorded(CommandId id, Outcome outcome) => outcome switch

@@ -14,26 +14,30 @@ internal sealed class IndexFeed(LiveTopics topics) : Topic(topics, Key), IIndexF
 
     private IIndexFollower? reference;
     private long noticed;
-    private long reached;
-
-    /// <summary>A position that the indexes are known to have reached.</summary>
-    public long Reached => Interlocked.Read(ref reached);
+    private volatile FeedReached reached = new(0, 0, 0, []);
 
     protected override bool IsWorthKeeping => State == LiveState.Live;
 
-    Task IIndexFollower.Changed(ImmutableArray<string> changed, long after, long position)
+    /// <summary>A position that a topic's index is known to have reached.</summary>
+    public long Reached(string topic) => reached.Of(IndexOf(topic));
+
+    Task IIndexFollower.Changed(ImmutableArray<string> changed, long after, FeedReached now)
     {
         bool gap;
+        FeedReached before;
         lock (Gate)
         {
-            if (position <= noticed)
+            if (now.Progress <= noticed)
                 return Task.CompletedTask;
             gap = after > noticed;
-            noticed = position;
-            reached = Math.Max(reached, position);
+            noticed = now.Progress;
+            before = reached;
+            Learn(now);
         }
 
-        QueryAgain(topic => gap || changed.Contains(topic, StringComparer.Ordinal));
+        // A list whose index has caught up stops saying that it is updating, even if none of its rows changed.
+        QueryAgain(topic => gap || changed.Contains(topic, StringComparer.Ordinal)
+            || (!before.Lagging.IsEmpty && before.IsLagging(IndexOf(topic)) && !now.IsLagging(IndexOf(topic))));
         return Task.CompletedTask;
     }
 
@@ -43,11 +47,11 @@ internal sealed class IndexFeed(LiveTopics topics) : Topic(topics, Key), IIndexF
         return Task.CompletedTask;
     }
 
-    /// <summary>Waits until the indexes have reached a position, asking the runner itself if no notice says so.</summary>
-    public async Task<bool> Reach(long position, TimeSpan atMost, CancellationToken cancel)
+    /// <summary>Waits until a topic's index has reached a position, asking the runner itself if no notice says so.</summary>
+    public async Task<bool> Reach(string topic, long position, TimeSpan atMost, CancellationToken cancel)
     {
         var since = Clock.GetTimestamp();
-        for (var pause = FirstAsk; Reached < position; pause = pause * 2 < LongestAsk ? pause * 2 : LongestAsk)
+        for (var pause = FirstAsk; Reached(topic) < position; pause = pause * 2 < LongestAsk ? pause * 2 : LongestAsk)
         {
             if (Clock.GetElapsedTime(since) >= atMost)
                 return false;
@@ -56,7 +60,7 @@ internal sealed class IndexFeed(LiveTopics topics) : Topic(topics, Key), IIndexF
             {
                 var answer = await Source.Feed.Reached().WaitAsync(atMost, Clock, cancel);
                 lock (Gate)
-                    reached = Math.Max(reached, answer.Indexes);
+                    Learn(answer);
             }
             catch (Exception failure) when (failure is not OperationCanceledException) // Asked again until the time is up.
             {
@@ -75,9 +79,9 @@ internal sealed class IndexFeed(LiveTopics topics) : Topic(topics, Key), IIndexF
         lock (Gate)
         {
             // Lower than before: the indexes are being built anew, or a notice has overtaken this answer. Both times the lists are asked again.
-            if (answer.Indexes == noticed)
+            if (answer.Progress == noticed)
                 return;
-            noticed = reached = answer.Indexes;
+            (noticed, reached) = (answer.Progress, answer);
         }
 
         QueryAgain(_ => true);
@@ -95,6 +99,15 @@ internal sealed class IndexFeed(LiveTopics topics) : Topic(topics, Key), IIndexF
         {
             Source.Release(reference);
         }
+    }
+
+    private static string IndexOf(string topic) => topic.Split('/', 2)[0];
+
+    /// <summary>Answers and notices arrive in any order. Called under the gate.</summary>
+    private void Learn(FeedReached now)
+    {
+        if (now.Progress >= reached.Progress)
+            reached = now;
     }
 
     private void QueryAgain(Func<string, bool> changed)
@@ -148,7 +161,7 @@ internal sealed class IndexTopic<T>(LiveTopics topics, (string Topic, string Nam
     public async Task<bool> Reach(long position, TimeSpan atMost, CancellationToken cancel)
     {
         var since = Clock.GetTimestamp();
-        if (!await Feed.Reach(position, atMost, cancel))
+        if (!await Feed.Reach(key.Topic, position, atMost, cancel))
             return false;
         for (; ; )
         {
@@ -187,7 +200,7 @@ internal sealed class IndexTopic<T>(LiveTopics topics, (string Topic, string Nam
                 if (lastQuery >= 0 && QueryEvery - Clock.GetElapsedTime(lastQuery) is { Ticks: > 0 } wait)
                     await Task.Delay(wait, Clock, Stopping);
                 lastQuery = Clock.GetTimestamp();
-                var at = Feed.Reached;
+                var at = Feed.Reached(key.Topic);
                 Show(new IndexNow<T>(await query(Stopping), at));
             }
             catch

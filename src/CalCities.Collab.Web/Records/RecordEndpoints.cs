@@ -1,6 +1,7 @@
 using System.Globalization;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
@@ -48,8 +49,10 @@ public static class RecordEndpoints
         var services = http.RequestServices;
         // The lists tell in which meetings a vote is open whose ballots are hidden: they must know the log as far as it is read.
         var head = await services.GetRequiredService<RecordQueries>().Head(http.RequestAborted);
-        var reached = await services.GetRequiredService<IGrainFactory>().GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(head);
-        if (reached.Indexes < head || !await Slots.WaitAsync(TimeSpan.Zero, http.RequestAborted))
+        var feed = services.GetRequiredService<IGrainFactory>().GetGrain<IFeedRunner>(IFeedRunner.Key);
+        async Task<bool> IsCurrent(string index) => (await feed.WaitForIndex(index, head)).Of(index) >= head;
+        if (!await IsCurrent(MeetingQueries.Index) || !await IsCurrent(RecordQueries.Index)
+            || !await Slots.WaitAsync(TimeSpan.Zero, http.RequestAborted))
         {
             http.Response.Headers.RetryAfter = "60";
             return Refused(RecordRefusals.Busy, StatusCodes.Status503ServiceUnavailable);

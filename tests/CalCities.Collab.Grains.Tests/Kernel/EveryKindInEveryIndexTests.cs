@@ -3,7 +3,7 @@ using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Kernel;
 
-/// <summary>An index that throws stops every list. The samples are the golden files, of which every kind has one.</summary>
+/// <summary>An index ignores the events that it has no use for. The samples are the golden files, of which every kind has one.</summary>
 [Quick]
 public sealed class EveryKindInEveryIndexTests
 {

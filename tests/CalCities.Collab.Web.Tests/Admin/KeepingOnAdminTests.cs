@@ -3,6 +3,8 @@ using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
+using Dapper;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Admin;
@@ -10,7 +12,7 @@ namespace CalCities.Collab.Admin;
 public sealed class KeepingOnAdminTests
 {
     [Fact]
-    public async Task An_admin_sees_load_lists_why_the_daily_backup_failed_until_one_is_good_and_that_the_state_file_is_gone()
+    public async Task An_admin_sees_load_a_failing_list_why_the_daily_backup_failed_until_one_is_good_and_that_the_state_file_is_gone()
     {
         // No folder can be made below a file.
         await using var host = await WholeHost.Start($"--Backups:Folder={Path.Combine(typeof(Program).Assembly.Location, "backups")}");
@@ -21,6 +23,16 @@ public sealed class KeepingOnAdminTests
         await Shows("The daily backup failed on ");
         await Shows("Open pages on this host: 2.");
         await Shows("Up to date.");
+
+        var file = host.Services.GetRequiredService<HubDatabaseSetting>().File;
+        await using (var database = new SqliteConnection($"Data Source={file};Pooling=False"))
+        {
+            await database.ExecuteAsync("create trigger broken before insert on record_people begin select raise(abort, 'Broken.'); end");
+            await host.Join("mayor", "Mayor", "Davis");
+            await Shows("Stopped by an error: records. Events not listed yet: 1,");
+            await database.ExecuteAsync("drop trigger broken");
+            await Shows("Up to date.");
+        }
 
         await host.Services.GetRequiredService<IAudit>().Note("backup", AuditActions.BackedUp, "1 events, 2 bytes.");
         Assert.DoesNotContain("backup failed", await Shows("Daily at 02:30 Pacific time. Days kept: 14."), StringComparison.Ordinal);

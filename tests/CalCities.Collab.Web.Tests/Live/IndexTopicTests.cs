@@ -106,6 +106,23 @@ public sealed class IndexTopicTests
     }
 
     [Fact]
+    public async Task A_list_waits_only_for_its_own_index_and_is_current_again_when_that_has_caught_up()
+    {
+        var (watch, cancel) = (await Watch(), TestContext.Current.CancellationToken);
+        var meetings = await log.Topics.WatchIndex<string>("meetings/all", "", Query, (_, all) => all, me, Take, cancel);
+        log.Feed.Lagging = [new("meetings", 0, IsFailing: true)];
+        Change("mine", 9, Threads);
+
+        var (healthy, failing) = (watch.CatchUp(new Outcome.Recorded(1, 9), cancel), meetings.CatchUp(new Outcome.Recorded(1, 9), cancel));
+        await Told(() => healthy.IsCompleted && failing.IsCompleted);
+        Assert.Equal((false, true), (watch.IsUpdating, meetings.IsUpdating));
+
+        log.Feed.Lagging = [];
+        log.Feed.Advance(9);
+        await Told(() => !meetings.IsUpdating);
+    }
+
+    [Fact]
     public async Task A_list_shows_each_viewer_what_they_may_see_and_asks_again_when_standing_changes()
     {
         var watch = await log.Topics.WatchIndex<string>(Threads, "", Query, (viewer, _) => viewer.Standing.Seats.IsEmpty ? "open ones" : "all", me, Take, TestContext.Current.CancellationToken);

@@ -197,17 +197,20 @@ internal sealed class MemoryStream<TEvent>(MemoryLog log, StreamId stream) : ISt
 internal sealed class MemoryFeed(MemoryLog log) : IFeedRunner
 {
     private readonly HashSet<IIndexFollower> followers = [];
-    private long position;
+    private FeedReached now = new(0, 0, 0, []);
 
     public int Followers => followers.Count;
+
+    /// <summary>The indexes that stay where they are when the others advance.</summary>
+    public ImmutableArray<LaggingIndex> Lagging { get; set; } = [];
 
     /// <summary>The indexes go on to a position; these topics have changed.</summary>
     public void Advance(long to, params ImmutableArray<string> topics)
     {
-        var after = position;
-        position = to;
+        var after = now.Progress;
+        var reached = now = new(to, to, after + 1, Lagging);
         foreach (var follower in followers.ToArray())
-            log.OnNotice(() => follower.Changed(topics, after, to));
+            log.OnNotice(() => follower.Changed(topics, after, reached));
     }
 
     public Task Poke(long position) => Task.CompletedTask;
@@ -216,7 +219,7 @@ internal sealed class MemoryFeed(MemoryLog log) : IFeedRunner
     {
         await log.BeforeCall();
         followers.Add(follower);
-        return new FeedReached(position, position);
+        return now;
     }
 
     public Task Unfollow(IIndexFollower follower)
@@ -227,9 +230,11 @@ internal sealed class MemoryFeed(MemoryLog log) : IFeedRunner
 
     public Task<FeedReached> WaitFor(long position) => Reached();
 
+    public Task<FeedReached> WaitForIndex(string index, long position) => Reached();
+
     public async Task<FeedReached> Reached()
     {
         await log.BeforeCall();
-        return new FeedReached(position, position);
+        return now;
     }
 }

@@ -1,0 +1,218 @@
+using System.Collections.Immutable;
+using System.Data.Common;
+using CalCities.Collab.Kernel.Log;
+using Dapper;
+using Microsoft.Extensions.Logging;
+
+namespace CalCities.Collab.Kernel;
+
+/// <summary>
+/// Keeps the indexes current. Healthy ones share a loop: one read of the log and one transaction per page. One that fails or is behind
+/// runs in a separate loop until it has caught up. All loops run in the feed runner's turns, so nothing here needs a lock.
+/// </summary>
+/// <param name="advanced">Called when positions have changed, with the changed topics and the progress before the change.</param>
+internal sealed class IndexLoops(
+    IEnumerable<IIndex> indexes, FeedReader feed, IHubDatabase database, Action<ImmutableArray<string>, long> advanced,
+    TimeProvider clock, ILogger logger, CancellationToken ending)
+{
+    /// <summary>A failing index waits a second longer after each attempt, up to this: its transactions take the log's writer.</summary>
+    private const int MaxPauseSeconds = 10;
+
+    /// <summary>An error that looks like an outage is the index's own when it hits that index this often, such as a slow query.</summary>
+    private const int MaxTransientErrors = 3;
+
+    private readonly ImmutableArray<Cursor> all = [.. indexes.Select(index => new Cursor(index))];
+    private readonly List<Cursor> shared = [];
+    private long sharedAt;
+
+    private long Progress => all.Sum(cursor => cursor.Position);
+
+    public FeedReached Reached(long policies) => new(sharedAt, policies, Progress,
+    [
+        .. from cursor in all
+           where cursor.Position < sharedAt || !shared.Contains(cursor)
+           select new LaggingIndex(cursor.Index.Name, cursor.Position, cursor.Failures > 0),
+    ]);
+
+    public void Start()
+    {
+        shared.AddRange(all);
+        _ = Run(shared);
+    }
+
+    /// <summary>The shared loop runs until the host stops, any other until its last index has left it.</summary>
+    private async Task Run(List<Cursor> loop)
+    {
+        var isLoaded = false;
+        while (!ending.IsCancellationRequested && (loop == shared || loop.Count > 0))
+        {
+            try
+            {
+                if (loop is [{ Failures: > 0 and var failures }])
+                    await Task.Delay(TimeSpan.FromSeconds(Math.Min(failures, MaxPauseSeconds)), clock, ending);
+                if (!isLoaded)
+                    await LoadCheckpoints(loop);
+                isLoaded = true;
+                await Step(loop);
+            }
+            catch (Exception failure) // Whatever it was, the loop continues from its checkpoints.
+            {
+                if (ending.IsCancellationRequested)
+                    return;
+                isLoaded = false;
+                if (all.FirstOrDefault(cursor => cursor.Error == failure) is { } culprit && IsOwnFault(culprit, failure))
+                {
+                    Isolate(culprit, loop, failure);
+                    continue;
+                }
+
+                logger.LogError(failure, "Lists can't be updated now; they continue from their checkpoints.");
+                await Task.Delay(FeedReader.LookEvery, clock, CancellationToken.None);
+            }
+        }
+    }
+
+    private static bool IsOwnFault(Cursor cursor, Exception failure) =>
+        !DiskRoom.IsCauseOf(failure) && (!Outage.IsSignOfOne(failure) || ++cursor.TransientErrors >= MaxTransientErrors);
+
+    private void Isolate(Cursor cursor, List<Cursor> loop, Exception failure)
+    {
+        logger.LogError(failure, "The list {Index} failed after position {Position}; it is retried by itself.",
+            cursor.Index.Name, cursor.Position);
+        cursor.Failures++;
+        if (loop == shared || loop.Count > 1)
+            Separate([cursor], loop);
+        advanced([], Progress);
+    }
+
+    private void Separate(List<Cursor> leaving, List<Cursor> loop)
+    {
+        loop.RemoveAll(leaving.Contains);
+        _ = Run(leaving);
+    }
+
+    /// <summary>Reads where the loop's indexes are. The shared loop keeps only those that are furthest ahead.</summary>
+    private async Task LoadCheckpoints(List<Cursor> loop)
+    {
+        Cursor[] cursors = [.. loop];
+        foreach (var cursor in cursors)
+            await LoadCheckpoint(cursor);
+        if (loop == shared && cursors.Length > 0)
+        {
+            sharedAt = cursors.Max(cursor => cursor.Position);
+            // Indexes that an upgrade rebuilds all start at 0, and read the log once between them.
+            foreach (var behind in cursors.Where(cursor => cursor.Position < sharedAt).GroupBy(cursor => cursor.Position))
+                Separate([.. behind], shared);
+        }
+
+        advanced([], Progress);
+    }
+
+    /// <summary>An index of another version is emptied and starts from nothing.</summary>
+    private async Task LoadCheckpoint(Cursor cursor)
+    {
+        if (await Checkpoints.Read(database, cursor.Checkpoint) is var (version, position) && version == cursor.Index.Version)
+        {
+            cursor.Position = position;
+            return;
+        }
+
+        await database.Write(async (connection, transaction) =>
+        {
+            foreach (var table in cursor.Index.Tables)
+                await cursor.Do(() => connection.ExecuteAsync($"delete from {table}", transaction: transaction));
+            await Checkpoints.Save(connection, transaction, cursor.Checkpoint, cursor.Index.Version, 0);
+        }, ending);
+        cursor.Position = 0;
+    }
+
+    /// <summary>Gives the loop's indexes the next page of the log.</summary>
+    private async Task Step(List<Cursor> loop)
+    {
+        // An index that rejoins meanwhile waits for the next step, which starts at its position.
+        Cursor[] cursors = [.. loop];
+        var (target, poked) = (sharedAt, feed.Poked);
+        var from = cursors.Select(cursor => cursor.Position).Append(loop == shared ? sharedAt : long.MaxValue).Min();
+        var page = await feed.After(from, poked);
+        var end = page.IsEmpty ? 0 : page[^1].Position;
+        var behind = Array.FindAll(cursors, cursor => cursor.Position < end);
+        var topics = behind.Length == 0 ? [] : await Write(behind, page);
+
+        var before = Progress;
+        foreach (var cursor in cursors)
+            cursor.Succeeded(end);
+        var isCurrent = loop != shared && (page.IsEmpty || end >= target);
+        if (loop == shared)
+            sharedAt = Math.Max(sharedAt, end);
+        if (isCurrent)
+            Rejoin(loop);
+        if (isCurrent || !page.IsEmpty)
+            advanced(topics, before);
+        await feed.RestAfter(page, poked);
+    }
+
+    private void Rejoin(List<Cursor> loop)
+    {
+        shared.AddRange(loop);
+        loop.Clear();
+        feed.Poke();
+    }
+
+    /// <summary>Writes what a page changes and the checkpoints in one transaction; returns the topics that changed.</summary>
+    private async Task<ImmutableArray<string>> Write(Cursor[] cursors, ImmutableArray<Recorded<object>> page)
+    {
+        List<(Cursor Cursor, IndexBatch Batch)> batches = [.. cursors.Select(cursor => (cursor, new IndexBatch()))];
+        foreach (var (cursor, batch) in batches)
+            await cursor.Do(() => cursor.Index.Project([.. page.Where(recorded => recorded.Position > cursor.Position)], batch, ending));
+
+        await database.Write(async (connection, transaction) =>
+        {
+            foreach (var (cursor, batch) in batches)
+            {
+                // The checkpoint first, so that the duplicate rows of a second runner aren't blamed on the index.
+                await Checkpoints.Advance(connection, transaction, cursor.Checkpoint, cursor.Position, page[^1].Position);
+                await cursor.Do(() => Execute(batch, connection, transaction));
+            }
+        }, ending);
+        return [.. batches.SelectMany(one => one.Batch.Touched.Select(key => $"{one.Cursor.Index.Name}/{key}"))];
+    }
+
+    private static async Task Execute(IndexBatch batch, DbConnection connection, DbTransaction transaction)
+    {
+        foreach (var (sql, parameters) in batch.Statements)
+            await connection.ExecuteAsync(sql, parameters, transaction);
+        foreach (var (sql, key) in batch.Finds)
+        {
+            foreach (var found in await connection.QueryAsync<string>(sql, new { key }, transaction))
+                batch.Touch(found);
+        }
+    }
+
+    /// <summary>An index, how far it has read the log, and what went wrong since its last success.</summary>
+    private sealed class Cursor(IIndex index)
+    {
+        public IIndex Index => index;
+        public string Checkpoint { get; } = $"index:{index.Name}";
+        public long Position { get; set; }
+        public int Failures { get; set; }
+        public int TransientErrors { get; set; }
+
+        /// <summary>The last exception from this index's own code or SQL.</summary>
+        public Exception? Error { get; private set; }
+
+        public async Task Do(Func<Task> ownWork)
+        {
+            try
+            {
+                await ownWork();
+            }
+            catch (Exception failure)
+            {
+                Error = failure;
+                throw;
+            }
+        }
+
+        public void Succeeded(long position) => (Position, Failures, TransientErrors, Error) = (Math.Max(Position, position), 0, 0, null);
+    }
+}

@@ -1,0 +1,158 @@
+using System.Threading.Channels;
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Kernel.Notebooks;
+using CalCities.Collab.Members;
+using CalCities.Collab.Testing;
+using Dapper;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace CalCities.Collab.Kernel;
+
+/// <summary>The index of members is made to fail, or held up; every other index is the hub's own.</summary>
+public sealed class FailingIndexTests
+{
+    private static readonly Actor.Program Program = new("test");
+
+    private readonly UnreliableIndex members = new(new MemberIndex());
+    private TestHub hub = null!;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private IFeedRunner Feed => hub.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key);
+
+    [Theory]
+    [InlineData("SQLite")]
+    [InlineData("PostgreSQL")]
+    public async Task An_index_that_throws_in_its_code_or_its_SQL_holds_up_no_other_and_rejoins_when_it_works_again(string kind)
+    {
+        await using var database = await KeptDatabase.New(kind);
+        await using var running = await Start(database);
+        await hub.Join("a", "Mayor", "Davis");
+
+        await Fails("b", _ => throw new InvalidOperationException("A bug."));
+        await Fails("c", batch =>
+        {
+            batch.Run("insert into no_such_table (id) values (1)", new { });
+            return Task.CompletedTask;
+        });
+
+        await hub.Join("d", "Mayor", "Davis");
+        Assert.Equal(["a", "b", "c", "d"], await Column("select member from members_list order by member"));
+
+        async Task Fails(string member, Func<IndexBatch, Task> fault)
+        {
+            var before = await hub.Services.GetRequiredService<IEventStore>().Head(Cancel);
+            members.Fault = fault;
+            var position = await Join(member);
+
+            var reached = await Feed.WaitFor(position);
+            Assert.Equal(position, reached.Shared);
+            Assert.Equal([new("members", before, IsFailing: true)], reached.Lagging);
+            Assert.Equal(["index:members"], await Column(
+                "select c.name from checkpoints c, head h where c.name like 'index:%' and c.position < h.position"));
+            Assert.Contains(member, await Column("select member from record_people"));
+            Assert.DoesNotContain(member, await Column("select member from members_list"));
+
+            members.Fault = null;
+            await hub.CaughtUp();
+            Assert.Empty((await Feed.Reached()).Lagging);
+        }
+    }
+
+    [Fact]
+    public async Task While_one_index_is_rebuilt_the_others_advance_what_is_due_is_sent_and_nobody_is_asked_to_be_the_first_admin()
+    {
+        await using var database = await KeptDatabase.New("SQLite");
+        await using (await Start(database))
+        {
+            var admin = await hub.Join("admin", "Hub administrator", null, Duty.Admin);
+            await hub.Services.GetRequiredService<IAccountBook>().Keep([(admin, "admin@league.example")]);
+        }
+
+        var rebuilt = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        members.Version++;
+        members.Fault = _ => rebuilt.Task.WaitAsync(Cancel);
+        await using var upgraded = await Start(database);
+        var needsAdmin = hub.Services.GetRequiredService<AccountDirectory>().NeedsFirstAdmin(Cancel);
+
+        var promise = new NotebookCommand.Promise("due", DateTimeOffset.UtcNow);
+        var promised = Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(Program, new NotebookId("n"), new("promise"), promise));
+        // The event after the promise is the line that was due.
+        var reached = await Feed.WaitFor(promised.Position + 1);
+        Assert.Equal(promised.Position + 1, reached.Shared);
+        Assert.Equal([new("members", 0, IsFailing: false)], reached.Lagging);
+        Assert.False(needsAdmin.IsCompleted);
+
+        rebuilt.SetResult();
+        Assert.False(await needsAdmin);
+        await hub.CaughtUp();
+        Assert.Empty((await Feed.Reached()).Lagging);
+    }
+
+    [Fact]
+    public async Task A_host_starts_although_an_index_cannot_be_rebuilt()
+    {
+        await using var database = await KeptDatabase.New("SQLite");
+        await using (await Start(database))
+            await hub.Join("a", "Mayor", "Davis");
+        members.Version++;
+        members.Fault = _ => throw new InvalidOperationException("A bug.");
+
+        await using var upgraded = await Start(database, waitsForLists: true);
+
+        Assert.Equal([new("members", 0, IsFailing: true)], (await Feed.Reached()).Lagging);
+    }
+
+    [Fact]
+    public async Task A_timeout_is_blamed_on_the_database_until_it_has_hit_one_index_three_times_in_a_row()
+    {
+        await using var database = await KeptDatabase.New("SQLite");
+        await using var running = await Start(database);
+        var attempts = Channel.CreateUnbounded<int>();
+        members.Fault = async _ =>
+        {
+            attempts.Writer.TryWrite((await Feed.Reached()).Lagging.Length);
+            throw new TimeoutException();
+        };
+
+        await Join("a");
+
+        List<int> lagging = [];
+        while (lagging.Count < 4)
+            lagging.Add(await attempts.Reader.ReadAsync(Cancel).AsTask().WaitAsync(Effort.Patience, Cancel));
+        Assert.Equal([0, 0, 0, 1], lagging);
+    }
+
+    private async Task<TestHub> Start(KeptDatabase database, bool waitsForLists = false) =>
+        hub = await TestHub.Start(database.ConnectionString, builder =>
+        {
+            var services = builder.Services;
+            services.Remove(services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(MemberIndex)));
+            services.AddSingleton<IIndex>(members);
+            if (waitsForLists)
+                builder.AddCatchingUp();
+        });
+
+    private async Task<long> Join(string member) => Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(
+        Program, new MemberId(member), new($"join-{member}"), new MemberCommand.Join("Mayor", "Davis", Duty.None))).Position;
+
+    private Task<IEnumerable<string>> Column(string sql) =>
+        hub.Services.GetRequiredService<IHubDatabase>().Read(connection => connection.QueryAsync<string>(sql), Cancel);
+
+    /// <summary>A real index with a fault that follows its own work.</summary>
+    private sealed class UnreliableIndex(IIndex real) : IIndex
+    {
+        public string Name => real.Name;
+        public int Version { get; set; } = real.Version;
+        public IReadOnlyList<string> Tables => real.Tables;
+        public Func<IndexBatch, Task>? Fault { get; set; }
+
+        public async Task Project(IReadOnlyList<Recorded<object>> events, IndexBatch batch, CancellationToken cancel)
+        {
+            await real.Project(events, batch, cancel);
+            if (Fault is { } fault)
+                await fault(batch);
+        }
+    }
+}
