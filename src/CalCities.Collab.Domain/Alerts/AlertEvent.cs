@@ -20,7 +20,7 @@ public abstract record AlertEvent
     }
 
     [GenerateSerializer, Immutable, Alias("alerts.answered.v1")]
-    public sealed record Answered(int Alert, AlertAnswer Done, Byline By) : AlertEvent;
+    public sealed record Answered(int Alert, AlertAnswer Done, Byline By) : AlertEvent, ISigned;
 
     /// <summary>By: null where the hub's own rule ended it.</summary>
     [GenerateSerializer, Immutable, Alias("alerts.ended.v1")]

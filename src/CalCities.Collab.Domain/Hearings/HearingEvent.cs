@@ -27,13 +27,13 @@ public abstract record HearingEvent
     public sealed record Listed(ListSource Source, ImmutableArray<ListedBill> Bills, Byline? By) : HearingEvent;
 
     [GenerateSerializer, Immutable, Alias("hearings.reported.v1")]
-    public sealed record Reported(int Entry, BillId Bill, Moment Moment, bool IsConfirmed, Byline By) : HearingEvent;
+    public sealed record Reported(int Entry, BillId Bill, Moment Moment, bool IsConfirmed, Byline By) : HearingEvent, ISigned;
 
     [GenerateSerializer, Immutable, Alias("hearings.confirmed.v1")]
     public sealed record Confirmed(int Entry, Byline By) : HearingEvent;
 
     [GenerateSerializer, Immutable, Alias("hearings.struck.v1")]
-    public sealed record Struck(int Entry, Byline By) : HearingEvent;
+    public sealed record Struck(int Entry, Byline By) : HearingEvent, ISigned;
 
     [GenerateSerializer, Immutable, Alias("hearings.roll-called.v1")]
     public sealed record RollCalled(BillId Bill, string Number, OfficialRoll Roll) : HearingEvent;

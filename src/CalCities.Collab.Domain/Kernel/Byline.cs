@@ -3,6 +3,12 @@ using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Kernel;
 
+/// <summary>An event that says in which office and for which city its actor acted. It belongs to that city's exported record.</summary>
+public interface ISigned
+{
+    Byline By { get; }
+}
+
 /// <summary>The office, city, seat in the group at hand and duty in which a person acted then: who becomes mayor later has not written as one.</summary>
 [GenerateSerializer, Immutable, Alias("threads.byline")]
 public sealed record Byline(string Office, string? City, Role? Role, Duty Duty)

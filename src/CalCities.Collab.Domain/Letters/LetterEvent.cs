@@ -12,14 +12,15 @@ public abstract record LetterEvent
 
     /// <summary>Print: the latest version that the hub knew of.</summary>
     [GenerateSerializer, Immutable, Alias("letters.stood-apart.v1")]
-    public sealed record StoodApart(string Number, MotionWords Words, Authority Authority, string Print, Byline By) : LetterEvent;
+    public sealed record StoodApart(string Number, MotionWords Words, Authority Authority, string Print, Byline By) : LetterEvent, ISigned;
 
     [GenerateSerializer, Immutable, Alias("letters.rejoined.v1")]
-    public sealed record Rejoined(Byline By) : LetterEvent;
+    public sealed record Rejoined(Byline By) : LetterEvent, ISigned;
 
     /// <summary>Letters of a city on a measure count from 1. IsOwn: it speaks for the city's own position, not the league's.</summary>
     [GenerateSerializer, Immutable, Alias("letters.begun.v1")]
-    public sealed record Begun(int Letter, string Number, Addressee To, MotionWords Words, bool IsOwn, string Text, string City, Byline By) : LetterEvent
+    public sealed record Begun(int Letter, string Number, Addressee To, MotionWords Words, bool IsOwn, string Text, string City, Byline By)
+        : LetterEvent, ISigned
     {
         /// <summary>The letter whose answers and authority go on in this one, 0 for none; not told before 2026-12-17: then the last one's did.</summary>
         [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -33,16 +34,16 @@ public abstract record LetterEvent
     public sealed record Authorised(int Letter, Authority Authority) : LetterEvent;
 
     [GenerateSerializer, Immutable, Alias("letters.finished.v1")]
-    public sealed record Finished(int Letter, Citation Cites, Byline By) : LetterEvent;
+    public sealed record Finished(int Letter, Citation Cites, Byline By) : LetterEvent, ISigned;
 
     [GenerateSerializer, Immutable, Alias("letters.reopened.v1")]
-    public sealed record Reopened(int Letter, Byline By) : LetterEvent;
+    public sealed record Reopened(int Letter, Byline By) : LetterEvent, ISigned;
 
     [GenerateSerializer, Immutable, Alias("letters.sent.v1")]
-    public sealed record Sent(int Letter, Addressee To, DateOnly On, Byline By) : LetterEvent;
+    public sealed record Sent(int Letter, Addressee To, DateOnly On, Byline By) : LetterEvent, ISigned;
 
     [GenerateSerializer, Immutable, Alias("letters.unsent.v1")]
-    public sealed record Unsent(int Letter, Byline By) : LetterEvent;
+    public sealed record Unsent(int Letter, Byline By) : LetterEvent, ISigned;
 }
 
 /// <summary>To whom a letter goes.</summary>

@@ -1,10 +1,6 @@
-using CalCities.Collab.Alerts;
 using CalCities.Collab.Cities;
-using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Letters;
 using CalCities.Collab.Members;
-using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Records;
 
@@ -22,7 +18,7 @@ internal sealed class RecordIndex : IIndex
         {
             batch.Run(
                 "insert into record_streams (member, stream, city) values (@member, @stream, @city) on conflict (member, stream, city) do nothing",
-                new { member = member.Value, stream = recorded.Stream.ToString(), city = SlugOf(CityOf(recorded.Event)) });
+                new { member = member.Value, stream = recorded.Stream.ToString(), city = SlugOf((recorded.Event as ISigned)?.By.City) });
         }
 
         if (recorded.Event is MemberEvent.Joined joined)
@@ -44,29 +40,4 @@ internal sealed class RecordIndex : IIndex
     }
 
     private static string SlugOf(string? city) => city is null ? "" : CityId.OfName(city).Value;
-
-    /// <summary>The city for which someone acted, where the event itself says it.</summary>
-    private static string? CityOf(object happened) => happened switch
-    {
-        ThreadEvent.Opened e => e.By.City,
-        ThreadEvent.Posted e => e.By.City,
-        ThreadEvent.Agreed e => e.By.City,
-        ThreadEvent.Closed e => e.By.City,
-        ThreadEvent.Reopened e => e.By.City,
-        ThreadEvent.Pinned e => e.By.City,
-        ThreadEvent.Unpinned e => e.By.City,
-        ThreadEvent.Hidden e => e.By.City,
-        ThreadEvent.Unhidden e => e.By.City,
-        LetterEvent.StoodApart e => e.By.City,
-        LetterEvent.Rejoined e => e.By.City,
-        LetterEvent.Begun e => e.By.City,
-        LetterEvent.Finished e => e.By.City,
-        LetterEvent.Reopened e => e.By.City,
-        LetterEvent.Sent e => e.By.City,
-        LetterEvent.Unsent e => e.By.City,
-        HearingEvent.Reported e => e.By.City,
-        HearingEvent.Struck e => e.By.City,
-        AlertEvent.Answered e => e.By.City,
-        _ => null,
-    };
 }

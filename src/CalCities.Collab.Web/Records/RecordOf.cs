@@ -1,16 +1,13 @@
 using System.Collections.Immutable;
-using CalCities.Collab.Alerts;
 using CalCities.Collab.Applications;
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Conversations;
 using CalCities.Collab.Following;
-using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Members;
 using CalCities.Collab.Roadmaps;
-using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Records;
 
@@ -69,7 +66,7 @@ internal sealed class RecordOf
             // These are of the city that their stream names, wherever the person is now, and read by its own clerk.
             if (recorded.Event is LetterEvent or ConversationEvent)
                 return record.withDrafts && record.names.Find(recorded.Stream.Key.Split('.')[0]) == record.city;
-            if (Bylines.Of(recorded.Event) is { } by)
+            if (recorded.Event is ISigned { By: var by })
                 cities[who] = by.City is null ? null : record.names.Of(by.City, recorded.Position);
             return cities.TryGetValue(who, out var known) ? known == record.city : record.ofCityNow.Contains(who);
         }
@@ -77,25 +74,4 @@ internal sealed class RecordOf
         /// <summary>Whether they know what a thread is called: a person has read it; a city's clerk may not read the threads in which its officials write.</summary>
         public bool KnowsTitle(Recorded<object> opened) => record.member is not null || IsTheirs(opened);
     }
-}
-
-/// <summary>As what someone acted, where the event itself says it.</summary>
-internal static class Bylines
-{
-    public static Byline? Of(object happened) => happened switch
-    {
-        ThreadEvent.Opened e => e.By,
-        ThreadEvent.Posted e => e.By,
-        ThreadEvent.Agreed e => e.By,
-        ThreadEvent.Closed e => e.By,
-        ThreadEvent.Reopened e => e.By,
-        ThreadEvent.Pinned e => e.By,
-        ThreadEvent.Unpinned e => e.By,
-        ThreadEvent.Hidden e => e.By,
-        ThreadEvent.Unhidden e => e.By,
-        HearingEvent.Reported e => e.By,
-        HearingEvent.Struck e => e.By,
-        AlertEvent.Answered e => e.By,
-        _ => null,
-    };
 }

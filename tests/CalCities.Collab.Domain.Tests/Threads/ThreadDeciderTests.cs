@@ -525,11 +525,5 @@ public sealed class ThreadDeciderTests
     public void Texts_that_others_shall_read_are_sent_at_the_pace_of_writing() =>
         Assert.Equal(["Edit", "Open", "Post"], EveryCommand.Where(c => ((ICommand)c).Pace == Pace.Writing).Select(c => c.GetType().Name).Order(StringComparer.Ordinal));
 
-    internal static ImmutableArray<ThreadCommand> EveryCommand =>
-    [
-        new ThreadCommand.Open(Eq, Sb54, "t", Readers.AllMembers), Say(First, "a", Stance.IfAmended, Second, new Quote(Second, 0, 0, 1), Chair.Member),
-        new ThreadCommand.Edit(First, "b", [Chair.Member]), new ThreadCommand.Withdraw(First), new ThreadCommand.Agree(First), new ThreadCommand.TakeBackAgreement(First),
-        new ThreadCommand.Close(), new ThreadCommand.Reopen(), new ThreadCommand.Pin(First), new ThreadCommand.Unpin(First),
-        new ThreadCommand.Hide(First, "why"), new ThreadCommand.Unhide(First),
-    ];
+    private static ImmutableArray<ThreadCommand> EveryCommand => Sample.OfEvery<ThreadCommand>(First);
 }

@@ -26,7 +26,17 @@ public sealed class ThreadPropertyTests
     private static readonly Gen<ImmutableArray<MemberId>> AnyMentions =
         OneOf(Everyone).Array[0, 2].Select(people => people.Select(p => p.Member).ToImmutableArray());
 
+    /// <summary>Every kind of command that writes no text, so that a new one is tried without a row of its own below.</summary>
+    private static readonly Gen<ThreadCommand> AnyOther = OneOf<ThreadCommand>(
+    [
+        .. from post in Enumerable.Range(1, 6)
+           from command in Sample.OfEvery<ThreadCommand>(new PostId($"p{post}"), "why")
+           where ((ICommand)command).Pace != Pace.Writing
+           select command,
+    ]);
+
     private static readonly Gen<ThreadCommand> AnyCommand = Gen.Frequency(
+        (2, AnyOther),
         (1, Gen.Enum<Readers>().Select(readers => (ThreadCommand)new ThreadCommand.Open(Eq, Sb54, "t", readers))),
         (8, Gen.Select(AnyPost, AnyParent, AnyQuote, AnyStance, AnyMentions, (id, parent, quote, stance, mentions) =>
             (ThreadCommand)new ThreadCommand.Post(id, parent, quote, stance, Words(id, mentions), mentions))),
@@ -125,7 +135,7 @@ public sealed class ThreadPropertyTests
             Assert.All(Everyone, person => Assert.Equal(Everything(ThreadSight.For(Viewer(person), thread.View())), Everything(ThreadSight.For(Viewer(person), late))));
         });
 
-    private static Gen<Actor.Person> OneOf(ImmutableArray<Actor.Person> people) => Gen.Int[0, people.Length - 1].Select(i => people[i]);
+    private static Gen<T> OneOf<T>(ImmutableArray<T> items) => Gen.Int[0, items.Length - 1].Select(i => items[i]);
 
     private static string Words(PostId id, ImmutableArray<MemberId> mentions) =>
         $"words-{id} {string.Join(' ', mentions.Select(m => "@" + Everyone.Single(p => p.Member == m).Standing.DisplayName))}";
@@ -143,31 +153,21 @@ public sealed class ThreadKindsTests
 {
     private static readonly Gen<string> AnyText = Gen.String.Where(text => text.EnumerateRunes().All(rune => rune.Value != 0xFFFD));
 
-    public static ImmutableArray<ThreadEvent> EveryEvent =>
+    /// <summary>Beside a sample of every kind: parts that are left out, and text that needs escaping.</summary>
+    private static ImmutableArray<object> Samples =>
     [
-        OpenedFor(Readers.GroupOnly),
-        new ThreadEvent.Opened(Line(Staff), Eq, "Environmental Quality", null, null, "Work program", Readers.AllMembers),
-        Says(Author, First, "**Rates** \"follow\" costs: \u00a742060, \ud83d\udd25\n@Mayor, Davis", Stance.IfAmended, Second, new Quote(Second, 1, 4, 20), new Mention(Chair.Member, "Mayor, Davis")),
-        Says(Chair, Second, "a"),
-        new ThreadEvent.Edited(First, "b", [new Mention(Chair.Member, "Mayor, Davis")]), new ThreadEvent.Withdrawn(First),
-        new ThreadEvent.Agreed(First, Line(ViceChair)), new ThreadEvent.AgreementTakenBack(First),
-        new ThreadEvent.Closed(Line(Chair)), new ThreadEvent.Reopened(Line(Chair)), new ThreadEvent.Pinned(First, Line(Chair)), new ThreadEvent.Unpinned(First, Line(Chair)),
-        new ThreadEvent.Hidden(First, Line(Staff), "Names a private person"), new ThreadEvent.Unhidden(First, Line(Staff)),
+        .. Sample.OfEvery<ThreadEvent>(), .. Sample.OfEvery<ThreadCommand>(),
+        new ThreadEvent.Opened(Line(Staff), Eq, "Environmental Quality", null, null, "Work program", Readers.GroupOnly),
+        Says(Chair, Second, "**Rates** \"follow\" costs: \u00a742060, \ud83d\udd25\n@Mayor, Davis"),
     ];
 
     [Fact]
-    public void Every_kind_of_event_and_command_is_tried_here()
-    {
-        Assert.Equal(KindsOf<ThreadEvent>(), EveryEvent.Select(e => e.GetType().Name).Distinct().Order());
-        Assert.Equal(KindsOf<ThreadCommand>(), ThreadDeciderTests.EveryCommand.Select(c => c.GetType().Name).Distinct().Order());
-    }
+    public void Every_event_and_command_comes_back_from_text_as_it_was() => Assert.All(Samples, sample =>
+        Assert.Equal(Kinds.Write(sample), Kinds.Write(Kinds.OfTheHub.Read<object>(Kinds.OfTheHub.NameOf(sample), Kinds.Write(sample)))));
 
     [Fact]
-    public void Every_event_and_command_comes_back_from_text_as_it_was()
-    {
-        Assert.All(EveryEvent, happened => Assert.Equal(Kinds.Write(happened), Kinds.Write(Kinds.OfTheHub.Read<ThreadEvent>(Kinds.OfTheHub.NameOf(happened), Kinds.Write(happened)))));
-        Assert.All(ThreadDeciderTests.EveryCommand, asked => Assert.Equal(Kinds.Write(asked), Kinds.Write(Kinds.OfTheHub.Read<ThreadCommand>(Kinds.OfTheHub.NameOf(asked), Kinds.Write(asked)))));
-    }
+    public void Every_event_with_a_byline_counts_for_its_city_in_the_record() =>
+        Assert.All(Sample.OfEvery<ThreadEvent>(), e => Assert.Equal(e.GetType().GetProperty("By") is not null, e is ISigned));
 
     [Fact]
     public void Any_body_comes_back_from_text_as_it_was() =>
@@ -176,6 +176,4 @@ public sealed class ThreadKindsTests
     [Fact]
     public void A_command_says_nothing_of_what_its_decision_will_read() =>
         Assert.DoesNotContain("needs", Kinds.Write(Say(First, "a", mentions: Chair.Member)), StringComparison.OrdinalIgnoreCase);
-
-    private static IEnumerable<string> KindsOf<TFamily>() => typeof(TFamily).GetNestedTypes().Select(type => type.Name).Order();
 }

@@ -25,36 +25,26 @@ public sealed class ApiRightsTests : IAsyncLifetime
         [.. EveryKind.People.Select(person => (person.Slug, person.Kinds)), ("suspended", ActorKinds.Suspended), ("nobody", ActorKinds.Suspended), ("anonymous", ActorKinds.Anonymous)];
 
     private static readonly GroupId Eq = EveryKind.Eq;
-    private static readonly MemberId Author = new("author");
 
-    private static readonly MeasureFacts Facts = new("Air Board", "", null, "");
+    /// <summary>A thread's commands on the actor's own posts, then every other kind on somebody else's post.</summary>
+    private static readonly ImmutableArray<ThreadCommand> ThreadCommands =
+    [
+        new ThreadCommand.Open(Eq, null, "Ours", Readers.GroupOnly),
+        new ThreadCommand.Post(new("own"), null, null, Stance.None, "a", []),
+        new ThreadCommand.Post(new("stance"), null, null, Stance.For, "a", []),
+        new ThreadCommand.Edit(new("own"), "b", []),
+        new ThreadCommand.Withdraw(new("own")),
+        .. Sample.OfEvery<ThreadCommand>(new PostId("p1"), "why", ImmutableArray<MemberId>.Empty)
+            .Where(command => command is not (ThreadCommand.Open or ThreadCommand.Post))
+            .OrderBy(command => command is ThreadCommand.Close or ThreadCommand.Reopen),
+    ];
 
-    /// <summary>One of each command of the families that have an address; those of a thread in an order in which each fits what stands there.</summary>
+    /// <summary>Every command of the families that have an address.</summary>
     private static readonly ImmutableArray<(string Path, ICommand Command)> Commands =
     [
-        ("threads", new ThreadCommand.Open(Eq, null, "Ours", Readers.GroupOnly)),
-        .. new ThreadCommand[]
-        {
-            new ThreadCommand.Post(new("own"), null, null, Stance.None, "a", []), new ThreadCommand.Post(new("stance"), null, null, Stance.For, "a", []),
-            new ThreadCommand.Agree(new("p1")), new ThreadCommand.TakeBackAgreement(new("p1")), new ThreadCommand.Edit(new("p1"), "b", []), new ThreadCommand.Withdraw(new("p1")),
-            new ThreadCommand.Edit(new("own"), "b", []), new ThreadCommand.Withdraw(new("own")), new ThreadCommand.Pin(new("p1")), new ThreadCommand.Unpin(new("p1")),
-            new ThreadCommand.Hide(new("p1"), "why"), new ThreadCommand.Unhide(new("p1")), new ThreadCommand.Close(), new ThreadCommand.Reopen(),
-        }.Select(command => ("threads", (ICommand)command)),
-        .. new BillCommand[]
-        {
-            new BillCommand.Observe(SomeBills.Observed), new BillCommand.Enter(SomeBills.Number, "Trees", Facts), new BillCommand.Describe("Trees", Facts),
-            new BillCommand.EndSession(null),
-            new BillCommand.AddVersion("Draft", new(2025, 3, 1), new("draft.pdf", "0")), new BillCommand.Note(new(2025, 3, 1), "Heard", null),
-        }.Select(command => ("bills", (ICommand)command)),
-        .. new GroupCommand[]
-        {
-            new GroupCommand.Found("A", GroupKind.PolicyCommittee, ""), new GroupCommand.Rename("A", ""), new GroupCommand.Empower(GroupPower.Decides), new GroupCommand.SetGuard(GuardMode.Off), new GroupCommand.SetRules(BodyRules.OfTheLeague),
-            new GroupCommand.Allot(Appointer.President, 1), new GroupCommand.FillSeat(Author, Role.Chair), new GroupCommand.Appoint(Author, Role.Member, new("sacramento-valley"), null, false),
-            new GroupCommand.SeatDelegation(new("davis"), Author, [], []), new GroupCommand.VacateSeat(Author), new GroupCommand.VacateNext(Author), new GroupCommand.PlanTerm("Next", DateTimeOffset.UnixEpoch), new GroupCommand.BeginTerm("Next"),
-            new GroupCommand.Merge(new("cs")), new GroupCommand.Retire("why"), new GroupCommand.SetOpen(true),
-            new GroupCommand.Join(new("davis")), new GroupCommand.Leave(), new GroupCommand.NoteMeeting(new("june"), true),
-            new GroupCommand.SeatApplicant(new("round"), Author, Role.Member, Appointer.President, false),
-        }.Select(command => ("groups", (ICommand)command)),
+        .. ThreadCommands.Select(command => ("threads", (ICommand)command)),
+        .. Sample.OfEvery<BillCommand>(SomeBills.Observed, SomeBills.Number).Select(command => ("bills", (ICommand)command)),
+        .. Sample.OfEvery<GroupCommand>(BodyRules.OfTheLeague).Select(command => ("groups", (ICommand)command)),
     ];
 
     private WholeHost host = null!;
@@ -86,14 +76,8 @@ public sealed class ApiRightsTests : IAsyncLifetime
         var tried = Owners.Aggregate(ActorKinds.ApiToken | ActorKinds.Oneself | ActorKinds.Program | ActorKinds.Rule | ActorKinds.Recused | ActorKinds.CityOfficial, (kinds, owner) => kinds | owner.Kinds);
         Assert.Equal(Enum.GetValues<ActorKinds>().Aggregate((all, kind) => all | kind), tried | ActorKinds.Guest);
 
-        var families = new[] { typeof(ThreadCommand), typeof(BillCommand), typeof(GroupCommand) };
         Assert.Equal(ApiRights.Rows[0].Acts.Where(act => act.StartsWith("POST ", StringComparison.Ordinal)).Order(StringComparer.Ordinal),
             Commands.Select(one => $"POST /api/v1/{one.Path}/{{id}}/commands").Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
-        Assert.Equal(families.SelectMany(family => family.GetNestedTypes()).Where(type => !type.IsAbstract).Select(type => type.Name).Order(StringComparer.Ordinal),
-            Commands.Select(one => one.Command.GetType().Name).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).Concat(Both(families)).Order(StringComparer.Ordinal));
-
-        // "Rename", say, of two families is two commands of one name.
-        static IEnumerable<string> Both(Type[] families) => families.SelectMany(family => family.GetNestedTypes()).GroupBy(type => type.Name).SelectMany(same => same.Skip(1).Select(type => type.Name));
     }
 
     [Theory]

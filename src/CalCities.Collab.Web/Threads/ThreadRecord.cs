@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Records;
 using CalCities.Collab.Shell;
-using CalCities.Collab.Threads;
 
-namespace CalCities.Collab.Records;
+namespace CalCities.Collab.Threads;
 
 /// <summary>
 /// A thread as the record has it: what these people did in it, in order, with every text that they wrote, the withdrawn and hidden ones too.
@@ -85,13 +85,23 @@ internal sealed class ThreadRecord
             await to.WriteLineAsync();
             await to.WriteLineAsync($"## {Heading(happened)}");
             await to.WriteLineAsync();
-            await to.WriteLineAsync(string.Create(CultureInfo.InvariantCulture,
-                $"- {Pacific.DateAndTime(kept.Recorded.Time)} (Pacific) · member {kept.Recorded.Actor.Member}{(Bylines.Of(happened) is { } by ? $", as {Line(by.DisplayName)}" : "")} · version {kept.Recorded.Version} of the thread{(kept.Recorded.Position <= told ? $" · position {kept.Recorded.Position} of the log" : "")}"));
+            await to.WriteLineAsync($"- {Source(kept.Recorded, told)}");
             foreach (var line in Details(happened))
                 await to.WriteLineAsync($"- {line}");
             if (Words(happened) is { } words)
                 await to.WriteLineAsync($"\n{Fenced(words)}");
         }
+    }
+
+    /// <summary>When and by whom it was done, and where the log has it.</summary>
+    private static string Source(Recorded<object> recorded, long told)
+    {
+        var office = recorded.Event is ISigned { By: var by } ? $", as {Line(by.DisplayName)}" : "";
+        var who = $"{Pacific.DateAndTime(recorded.Time)} (Pacific) · member {recorded.Actor.Member}{office}";
+        var source = string.Create(CultureInfo.InvariantCulture, $"{who} · version {recorded.Version} of the thread");
+        return recorded.Position <= told
+            ? string.Create(CultureInfo.InvariantCulture, $"{source} · position {recorded.Position} of the log")
+            : source;
     }
 
     private string Heading(ThreadEvent happened) => happened switch

@@ -4,21 +4,36 @@ using System.Reflection;
 using System.Text.Json;
 using CalCities.Collab.Kernel;
 
-namespace CalCities.Collab.Architecture;
+namespace CalCities.Collab;
 
-/// <summary>A value of any type that events are made of, with every part filled and no two parts the same, for a new golden file.</summary>
-internal static class Sample
+/// <summary>Makes up events and commands, with every part filled and no two parts the same.</summary>
+internal sealed class Sample
 {
-    public static object Of(Type type)
-    {
-        var made = 0;
-        return Make(type, "event", ref made);
-    }
+    private readonly object[] given;
+    private int made;
 
-    private static object Make(Type type, string name, ref int made)
+    private Sample(object[] given) => this.given = given;
+
+    public static object Of(Type type) => new Sample([]).Make(type, "event");
+
+    /// <summary>One of each kind of a family, in the order of its file. A given value fills every part of its type.</summary>
+    public static ImmutableArray<TFamily> OfEvery<TFamily>(params object[] given) =>
+    [
+        .. from kind in typeof(TFamily).GetNestedTypes()
+           where kind.BaseType == typeof(TFamily)
+           orderby kind.MetadataToken
+           select (TFamily)new Sample(given).Make(kind, "sample"),
+    ];
+
+    private object Make(Type type, string name)
     {
         type = Nullable.GetUnderlyingType(type) ?? type;
         made++;
+        if (Array.Find(given, type.IsInstanceOfType) is { } value)
+        {
+            return value;
+        }
+
         if (type == typeof(string))
         {
             return string.Create(CultureInfo.InvariantCulture, $"{name} {made}: “ñ” <b>&amp;</b>");
@@ -63,25 +78,25 @@ internal static class Sample
         {
             var of = type.GetGenericArguments()[0];
             var items = Array.CreateInstance(of, 2);
-            items.SetValue(Make(of, name, ref made), 0);
-            items.SetValue(Make(of, name, ref made), 1);
+            items.SetValue(Make(of, name), 0);
+            items.SetValue(Make(of, name), 1);
             return JsonSerializer.Deserialize(JsonSerializer.Serialize(items, Kinds.Json), type, Kinds.Json)!;
         }
 
         if (type.IsAbstract)
         {
-            return Make(type.GetNestedTypes().First(nested => nested.BaseType == type), name, ref made);
+            return Make(type.GetNestedTypes().First(nested => nested.BaseType == type), name);
         }
 
         var constructor = type.GetConstructors(BindingFlags.Public | BindingFlags.Instance).MaxBy(candidate => candidate.GetParameters().Length)
-            ?? throw new InvalidOperationException($"{type} can't be made up: write its golden file by hand.");
+            ?? throw new InvalidOperationException($"{type} can't be made up: give one, or write its golden file by hand.");
         var arguments = new List<object>();
         foreach (var parameter in constructor.GetParameters())
         {
             var isId = type.IsValueType && parameter.ParameterType == typeof(string);
             arguments.Add(isId
                 ? string.Create(CultureInfo.InvariantCulture, $"{type.Name.ToLowerInvariant()}-{++made}")
-                : Make(parameter.ParameterType, parameter.Name!, ref made));
+                : Make(parameter.ParameterType, parameter.Name!));
         }
 
         return constructor.Invoke([.. arguments]);
