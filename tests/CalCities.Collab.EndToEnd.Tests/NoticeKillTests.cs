@@ -88,7 +88,8 @@ public abstract class NoticeKillTests(string database)
     /// <summary>Makes the committee in this process, on the database that the host will open: its members follow the thread and want their mails at once. Gives the chair's session.</summary>
     private static async Task<HubSession> Gather(HubDatabase database, Uri host)
     {
-        await using var hub = await TestHub.Start(database.ConnectionString, builder => builder.AddInboxMail<NobodysPost>(), ("Cluster:SiloPort", HostProcess.FreePort().ToString(CultureInfo.InvariantCulture)));
+        await using var hub = await TestHub.Start(database.ConnectionString, builder => builder.AddInboxMailer<NoOutbox>(),
+            ("Cluster:SiloPort", HostProcess.FreePort().ToString(CultureInfo.InvariantCulture)));
         await hub.Found(Eq.Value, "Environmental Quality");
         await hub.Join(Chair.Value, "Mayor", "Davis", seats: (Eq, Role.Chair));
         Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(Chair, Rates, new("open"), new ThreadCommand.Open(Eq, null, "Rates", Readers.GroupOnly)));
@@ -103,7 +104,7 @@ public abstract class NoticeKillTests(string database)
         });
         await hub.CaughtUp();
         // What comes after the first look is mailed.
-        await hub.Grains.GetGrain<IInboxMailerGrain>(IInboxMailerGrain.Key).Look();
+        await hub.Grains.GetGrain<IInboxMailerGrain>(IInboxMailerGrain.Key).QueueDue();
         return HubSession.With(host, await hub.Cookies(Chair));
     }
 
@@ -133,15 +134,17 @@ public abstract class NoticeKillTests(string database)
     private static void Tell(FormattableString text) => TestContext.Current.TestOutputHelper?.WriteLine(FormattableString.Invariant(text));
 
     /// <summary>With it a hub looks after mails, and writes none.</summary>
-    private sealed class NobodysPost : IInboxPost
+    private sealed class NoOutbox : INoticeOutbox
     {
-        public bool CanWrite => true;
+        public bool IsConfigured => true;
 
-        public Task<bool> Reaches(MemberId member) => Task.FromResult(false);
+        public Task<bool> CanReach(MemberId member) => Task.FromResult(false);
 
         public Task<ImmutableArray<InboxRow>> Unread(MemberId member, InboxList list) => throw new UnreachableException();
 
-        public Task Send(MemberId member, string id, ImmutableArray<InboxRow> rows, bool isDigest) => throw new UnreachableException();
+        public Task QueueNotice(MemberId member, string id, InboxRow row) => throw new UnreachableException();
+
+        public Task QueueDigest(MemberId member, string id, ImmutableArray<InboxRow> rows) => throw new UnreachableException();
     }
 }
 

@@ -6,7 +6,10 @@ namespace CalCities.Collab.Mail;
 /// <summary>Mail's part of a host.</summary>
 public static class MailHosting
 {
-    /// <summary>The outbox and its sender. Needs AddEventLog and AddCluster.</summary>
+    /// <summary>
+    /// The outbox, its sender and the loop. A slice adds its own <see cref="IMailSource"/> and <see cref="IMailWriter"/> as singletons.
+    /// Needs AddEventLog and AddCluster.
+    /// </summary>
     public static IHostApplicationBuilder AddMail(this IHostApplicationBuilder builder)
     {
         var services = builder.Services;
@@ -15,8 +18,9 @@ public static class MailHosting
             .ValidateOnStart();
         services.AddSingleton<Outbox>();
         services.AddSingleton<IOutbox>(provider => provider.GetRequiredService<Outbox>());
+        services.AddSingleton<MailCodec>();
         services.AddSingleton<MailSender>();
-        services.AddHostedService<MailHints>();
+        services.AddHostedService<MailLoop>();
         return builder;
     }
 }

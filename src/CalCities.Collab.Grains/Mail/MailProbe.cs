@@ -11,7 +11,7 @@ public static class MailProbe
 
     /// <summary>Connects and signs in, or writes into the pickup folder; nothing is sent.</summary>
     public static Task<string?> Reach(MailSettings mail, CancellationToken cancel) => Try(mail, () =>
-        mail.Host.Length > 0 ? Connected(mail, _ => Task.CompletedTask, cancel) : MailMessages.InFolder(mail, NewId(), async path =>
+        mail.Host.Length > 0 ? Connected(mail, _ => Task.CompletedTask, cancel) : MimeMessages.InFolder(mail, NewId(), async path =>
         {
             await File.WriteAllTextAsync(path, TestText, cancel);
             File.Delete(path);
@@ -22,11 +22,11 @@ public static class MailProbe
     {
         if (!MailboxAddress.TryParse(to, out var address) || address.Domain.Length == 0)
             throw new MailSetupException("That isn’t an email address. Write it as name@city.gov.");
-        var test = new DueMail(NewId(), "", "test", to, "A test from CalCities Collab", TestText, 0, 0, null);
-        using var message = MailMessages.Of(mail, test);
+        var (id, test) = (NewId(), new WrittenMail(to, "A test from CalCities Collab", TestText));
+        using var message = MimeMessages.Of(mail, id, test);
         await (mail.Host.Length > 0
             ? Connected(mail, server => server.HandOver(message, cancel), cancel)
-            : MailMessages.PutDown(mail, test, cancel));
+            : MimeMessages.SaveToFolder(mail, id, test, cancel));
     });
 
     private static async Task<string?> Try(MailSettings mail, Func<Task> step)

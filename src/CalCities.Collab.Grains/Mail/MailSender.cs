@@ -1,5 +1,4 @@
 using CalCities.Collab.Kernel.Log;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Concurrency;
@@ -52,22 +51,9 @@ internal sealed class MailSenderGrain(MailSender sender, DiskRoom disk, ILogger<
     }
 }
 
-/// <summary>Each host pokes the sender, so that one runs whichever host is lost, and mails that wait are tried when they are due.</summary>
-internal sealed class MailHints(IGrainFactory grains, TimeProvider clock) : BackgroundService
-{
-    private static readonly TimeSpan Every = TimeSpan.FromSeconds(5);
-
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(Every, clock);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-            await grains.GetGrain<IMailSenderGrain>(IMailSenderGrain.Key).Poke();
-    }
-}
-
 /// <summary>Sends what is due, one after the other, and tries again with growing pauses what the server didn't take.</summary>
 internal sealed class MailSender(
-    Outbox outbox, IOptions<MailSettings> settings, TimeProvider clock, ILogger<MailSender> logger, IMailAuthor? author = null)
+    Outbox outbox, MailCodec codec, IOptions<MailSettings> settings, TimeProvider clock, ILogger<MailSender> logger)
 {
     /// <summary>The pauses double from the first: most servers that say "later" mean a minute or a quarter of an hour.</summary>
     public static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(15);
@@ -86,25 +72,11 @@ internal sealed class MailSender(
     public async Task SendDue()
     {
         var mail = settings.Value;
-        await outbox.Tidy(mail.IsSet ? pace.PausedFor ?? "It expired before its turn came." : "No mail server is set (Mail:Host).");
+        await outbox.Expire(mail.IsSet ? pace.PausedFor ?? "It expired before its turn came." : "No mail server is set (Mail:Host).");
         if (!mail.IsSet)
             return;
         for (var due = await outbox.Due(AtOnce); due.Length > 0 && MayGo(mail, due[0]); due = await outbox.Due(AtOnce))
             await Send(mail, due);
-    }
-
-    /// <summary>The mail with its words; null, and given up, where there is nothing left to tell.</summary>
-    private async Task<DueMail?> Written(DueMail due)
-    {
-        if (due.Subject.Length > 0 || author is null)
-            return due;
-        if (await author.Write(new(due.Member), due.Kind, due.Body) is { } mail)
-        {
-            var written = due with { Recipient = mail.To, Subject = mail.Subject, Body = mail.Text };
-            return written with { Unsubscribe = mail.Unsubscribe, Calendar = mail.Calendar };
-        }
-        await outbox.Drop(due);
-        return null;
     }
 
     public static TimeSpan PauseAfter(long tries) => tries >= 8 ? LongestPause : FirstPause * (1 << (int)tries);
@@ -118,16 +90,19 @@ internal sealed class MailSender(
         {
             try
             {
-                if (await Written(one) is not { } written)
+                if (await codec.Write(one) is not { } written)
+                {
+                    await outbox.Drop(one);
                     continue;
-                await Offer(mail, server, written);
-                await outbox.Sent(one);
+                }
+                await Offer(mail, server, one.Id, written);
+                await outbox.MarkSent(one);
             }
             catch (MailSetupException failure)
             {
                 // The others would meet the same, and a wrong password that is tried for each of them locks the mailbox.
                 pace.Pause(Why(failure));
-                await Missed([.. due.Skip(place)], failure);
+                await RecordFailure([.. due.Skip(place)], failure);
                 break;
             }
             catch (Exception failure) // Whatever is wrong with one, the others go until the pace says that it is wrong with all.
@@ -135,7 +110,7 @@ internal sealed class MailSender(
                 var isBadAddress = MailFailures.IsBadAddress(failure);
                 if (!isBadAddress && MailFailures.IsOfTheServer(failure))
                     pace.Refused(one.Id, Why(failure));
-                await Missed([one], failure);
+                await RecordFailure([one], failure);
                 if (server.IsConnected)
                     await server.DisconnectAsync(quit: isBadAddress);
             }
@@ -145,28 +120,30 @@ internal sealed class MailSender(
             await server.DisconnectAsync(quit: true);
     }
 
-    private async Task Offer(MailSettings mail, PatientSmtpClient server, DueMail written)
+    private async Task Offer(MailSettings mail, PatientSmtpClient server, string id, WrittenMail written)
     {
         if (mail.Host.Length > 0 && !server.IsConnected)
             await server.Open(mail, tokens, CancellationToken.None);
         pace.Offering();
         if (mail.Host.Length > 0)
         {
-            using var message = MailMessages.Of(mail, written);
+            using var message = MimeMessages.Of(mail, id, written);
             await server.HandOver(message);
         }
         else
         {
-            await MailMessages.PutDown(mail, written, CancellationToken.None);
+            await MimeMessages.SaveToFolder(mail, id, written, CancellationToken.None);
         }
         pace.Accepted();
     }
 
-    private async Task Missed(DueMail[] mails, Exception failure)
+    private async Task RecordFailure(DueMail[] mails, Exception failure)
     {
         logger.LogWarning("Mail did not go ({Count}, the first is {Id}): {Why}", mails.Length, mails[0].Id, Why(failure));
         foreach (var one in mails)
-            await outbox.Missed(one, Why(failure), MailFailures.IsBadAddress(failure) ? null : PauseAfter(one.Tries));
+            await (MailFailures.IsBadAddress(failure)
+                ? outbox.GiveUp(one, Why(failure))
+                : outbox.RetryAfter(one, Why(failure), PauseAfter(one.Tries)));
     }
 
     private static string Why(Exception failure) => failure.Message.Length <= MaxWhy ? failure.Message : failure.Message[..MaxWhy];

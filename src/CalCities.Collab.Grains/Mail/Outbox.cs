@@ -5,42 +5,11 @@ using Dapper;
 
 namespace CalCities.Collab.Mail;
 
-/// <summary>
-/// A mail to a member, in plain text. Kind says what it is for ("sign-in", "invitation"); after Until nobody needs it any more. Without a subject, Text says what
-/// it is about, and <see cref="IMailAuthor"/> writes it when it goes.
-/// </summary>
-public sealed record OutgoingMail(MemberId Member, string Kind, string To, string Subject, string Text, DateTimeOffset Until)
-{
-    /// <summary>Names the mail: one that is put in again under the same id is the same mail. Small letters and digits; null makes one up.</summary>
-    public string? Id { get; init; }
-
-    /// <summary>Where one press stops mails like it (RFC 8058); null for mails that one asked for.</summary>
-    public string? Unsubscribe { get; init; }
-
-    /// <summary>It waits until then; null sends it at once.</summary>
-    public DateTimeOffset? NotBefore { get; init; }
-
-    /// <summary>An entry that goes with it. The outbox keeps none: only what an <see cref="IMailAuthor"/> writes can have one.</summary>
-    public MailedEntry? Calendar { get; init; }
-}
-
-/// <summary>The kinds of mail that go ahead of all others, in this order.</summary>
-public static class MailKinds
-{
-    public const string SignIn = "sign-in", BriefingLink = "briefing-link", Invitation = "invitation";
-
-    /// <summary>Someone has just asked for it and is watching their mailbox.</summary>
-    internal static bool IsAwaited(string kind) => kind is SignIn or BriefingLink;
-}
-
-/// <summary>A mail that went, waits or failed, without its subject and text, which may tell of what only its member reads: when it was asked for, how often it was tried, and what the last try met.</summary>
-public sealed record MailRow(string Id, MemberId Member, string Kind, string To, DateTimeOffset Made, int Tries, string? Why, MailState State);
+/// <summary>What admins see of an email: when it was queued, how often it was tried and why the last try failed, but no content.</summary>
+public sealed record MailRow(string Id, string Kind, string To, DateTimeOffset Made, int Tries, string? Why, MailState State);
 
 /// <summary>How many mails wait for one reason: what their last try met, or null for those that were not tried yet.</summary>
 public sealed record WaitingMails(string? Why, int Count);
-
-/// <summary>A calendar entry in a mail (RFC 6047). Method: "REQUEST" or "CANCEL", as in its text.</summary>
-public sealed record MailedEntry(string Method, string Text);
 
 /// <summary>Where a mail is.</summary>
 public enum MailState
@@ -51,14 +20,7 @@ public enum MailState
     Failed = 2,
 }
 
-/// <summary>Writes mails each time that they are tried: what they tell may be gone by then, or not be for their reader any more.</summary>
-public interface IMailAuthor
-{
-    /// <summary>The mail as it reads now; null: there is nothing left to tell.</summary>
-    Task<OutgoingMail?> Write(MemberId member, string kind, string about);
-}
-
-/// <summary>Mails that are to be sent, kept with the accounts; one sender of the cluster takes them from there.</summary>
+/// <summary>Emails that are waiting to be sent. The cluster's one sender takes them from here.</summary>
 public interface IOutbox
 {
     /// <summary>Puts a mail in; it is sent by itself, and again until the server takes it.</summary>
@@ -74,7 +36,8 @@ public interface IOutbox
     Task<ImmutableArray<WaitingMails>> WhyWaiting(CancellationToken cancel = default);
 
     /// <summary>The newest mail of a kind to each of these members; those who got none are missing.</summary>
-    Task<ImmutableDictionary<MemberId, MailRow>> Newest(string kind, IReadOnlyCollection<MemberId> members, CancellationToken cancel = default);
+    Task<ImmutableDictionary<MemberId, MailRow>> Newest(
+        string kind, IReadOnlyCollection<MemberId> members, CancellationToken cancel = default);
 }
 
 /// <inheritdoc cref="IOutbox"/>
@@ -95,19 +58,17 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
         {
             await connection.ExecuteAsync(
                 """
-                insert into outbox (id, member, kind, recipient, subject, body, made, until, due, tries, unsubscribe)
-                values (@id, @member, @kind, @to, @subject, @text, @made, @until, @due, 0, @unsubscribe)
+                insert into outbox (id, member, kind, recipient, subject, body, made, until, due, tries)
+                values (@id, @member, @kind, @to, '', @body, @made, @until, @due, 0)
                 on conflict (id) do nothing
                 """,
                 new
                 {
                     id = mail.Id ?? Guid.NewGuid().ToString("N"),
-                    member = mail.Member.Value,
+                    member = mail.Member?.Value ?? "",
                     kind = mail.Kind,
                     to = mail.To,
-                    subject = mail.Subject,
-                    text = mail.Text,
-                    unsubscribe = mail.Unsubscribe,
+                    body = MailCodec.Encode(mail.Message),
                     made = now.ToUnixTimeMilliseconds(),
                     due = (mail.NotBefore ?? now).ToUnixTimeMilliseconds(),
                     until = (mail.Until < now + TryFor ? mail.Until : now + TryFor).ToUnixTimeMilliseconds(),
@@ -120,7 +81,9 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
     public async Task<ImmutableArray<MailRow>> Failed(int count = 200, CancellationToken cancel = default)
     {
         await using var connection = await state.Connections.OpenConnectionAsync(cancel);
-        return Rows(await connection.QueryAsync<Row>($"select {Columns} from outbox where due is null and sent is null order by made desc limit @count", new { count }));
+        var rows = await connection.QueryAsync<Row>(
+            $"select {Columns} from outbox where due is null and sent is null order by made desc limit @count", new { count });
+        return [.. rows.Select(row => row.ToMailRow())];
     }
 
     public async Task<int> Waiting(CancellationToken cancel = default)
@@ -137,12 +100,14 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
         return [.. reasons.Select(reason => new WaitingMails(reason.Why, (int)reason.Count))];
     }
 
-    public async Task<ImmutableDictionary<MemberId, MailRow>> Newest(string kind, IReadOnlyCollection<MemberId> members, CancellationToken cancel = default)
+    public async Task<ImmutableDictionary<MemberId, MailRow>> Newest(
+        string kind, IReadOnlyCollection<MemberId> members, CancellationToken cancel = default)
     {
         await using var connection = await state.Connections.OpenConnectionAsync(cancel);
-        var rows = Rows(await connection.QueryAsync<Row>(
-            $"select {Columns} from outbox where kind = @kind and {Dialect.Among(state.IsPostgres, "member", "@ids")} order by made", new { kind, ids = members.Select(member => member.Value).ToArray() }));
-        return rows.GroupBy(row => row.Member).ToImmutableDictionary(mails => mails.Key, mails => mails.Last());
+        var rows = await connection.QueryAsync<Row>(
+            $"select {Columns} from outbox where kind = @kind and {Dialect.Among(state.IsPostgres, "member", "@ids")} order by made",
+            new { kind, ids = members.Select(member => member.Value).ToArray() });
+        return rows.GroupBy(row => new MemberId(row.Member)).ToImmutableDictionary(mails => mails.Key, mails => mails.Last().ToMailRow());
     }
 
     /// <summary>Those that are due now: by <see cref="MailKinds"/>, then the least tried, then the first to expire.</summary>
@@ -152,8 +117,7 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
         await using var connection = await state.Connections.OpenConnectionAsync();
         return [.. await connection.QueryAsync<DueMail>(
             """
-            select id as Id, member as Member, kind as Kind, recipient as Recipient, subject as Subject, body as Body, until as Until,
-                tries as Tries, unsubscribe as Unsubscribe
+            select id as Id, member as Member, kind as Kind, recipient as Recipient, subject as Subject, body as Body, tries as Tries
             from outbox where due is not null and due <= @now and until > @now
             order by case kind when @SignIn then 0 when @BriefingLink then 1 when @Invitation then 2 else 3 end, tries, until, due
             limit @count
@@ -161,23 +125,28 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
             new { now, count, MailKinds.SignIn, MailKinds.BriefingLink, MailKinds.Invitation })];
     }
 
-    /// <summary>It has gone: its text, which may hold a secret, goes too.</summary>
-    internal Task Sent(DueMail mail) => Write(
-        "update outbox set due = null, body = '', sent = @now, tries = tries + 1, why = null where id = @id", new { id = mail.Id, now = clock.GetUtcNow().ToUnixTimeMilliseconds() });
+    /// <summary>Also erases the message, which may hold a secret.</summary>
+    internal Task MarkSent(DueMail mail) => Write(
+        "update outbox set due = null, body = '', sent = @now, tries = tries + 1, why = null where id = @id",
+        new { id = mail.Id, now = clock.GetUtcNow().ToUnixTimeMilliseconds() });
 
-    /// <summary>It has not gone: tried again after a pause, or given up (null) and its text blanked.</summary>
-    internal Task Missed(DueMail mail, string why, TimeSpan? pause) => pause is { } wait
-        ? Write("update outbox set due = @due, tries = tries + 1, why = @why where id = @id", new { id = mail.Id, why, due = (clock.GetUtcNow() + wait).ToUnixTimeMilliseconds() })
-        : Write("update outbox set due = null, body = '', tries = tries + 1, why = @why where id = @id", new { id = mail.Id, why });
+    internal Task RetryAfter(DueMail mail, string why, TimeSpan pause) => Write(
+        "update outbox set due = @due, tries = tries + 1, why = @why where id = @id",
+        new { id = mail.Id, why, due = (clock.GetUtcNow() + pause).ToUnixTimeMilliseconds() });
 
-    /// <summary>There is nothing left to tell: that is no failure for an admin to look into.</summary>
+    internal Task GiveUp(DueMail mail, string why) =>
+        Write("update outbox set due = null, body = '', tries = tries + 1, why = @why where id = @id", new { id = mail.Id, why });
+
+    /// <summary>For an email with nothing left to say, which is not a failure that an admin should look into.</summary>
     internal Task Drop(DueMail mail) => Write("delete from outbox where id = @id", new { id = mail.Id });
 
-    /// <summary>Gives up what nobody needs any more, and forgets what is long over.</summary>
-    internal async Task Tidy(string why)
+    /// <summary>Gives up on expired emails, and deletes old rows.</summary>
+    internal async Task Expire(string why)
     {
         var now = clock.GetUtcNow();
-        await Write("update outbox set due = null, body = '', why = coalesce(why, @why) where due is not null and until <= @now", new { why, now = now.ToUnixTimeMilliseconds() });
+        await Write(
+            "update outbox set due = null, body = '', why = coalesce(why, @why) where due is not null and until <= @now",
+            new { why, now = now.ToUnixTimeMilliseconds() });
         await Write("delete from outbox where made < @before", new { before = (now - KeepFor).ToUnixTimeMilliseconds() });
     }
 
@@ -187,22 +156,15 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
         await connection.ExecuteAsync(sql, values);
     }
 
-    private static ImmutableArray<MailRow> Rows(IEnumerable<Row> rows) =>
-    [
-        .. from row in rows
-           select new MailRow(row.Id, new MemberId(row.Member), row.Kind, row.Recipient, DateTimeOffset.FromUnixTimeMilliseconds(row.Made), (int)row.Tries, row.Why,
-               row.Sent is not null ? MailState.Sent : row.Due is not null ? MailState.Waiting : MailState.Failed),
-    ];
-
-    private sealed record Row(string Id, string Member, string Kind, string Recipient, long Made, long Tries, string? Why, long? Sent, long? Due)
+    private sealed record Row(
+        string Id, string Member, string Kind, string Recipient, long Made, long Tries, string? Why, long? Sent, long? Due)
     {
         private Row() : this("", "", "", "", 0, 0, null, null, null) { }
+
+        public MailRow ToMailRow() => new(Id, Kind, Recipient, DateTimeOffset.FromUnixTimeMilliseconds(Made), (int)Tries, Why,
+            Sent is not null ? MailState.Sent : Due is not null ? MailState.Waiting : MailState.Failed);
     }
 }
 
-/// <summary>A mail with its text, as the sender takes it; Until in milliseconds of 1970.</summary>
-internal sealed record DueMail(
-    string Id, string Member, string Kind, string Recipient, string Subject, string Body, long Until, long Tries, string? Unsubscribe)
-{
-    public MailedEntry? Calendar { get; init; }
-}
+/// <summary>A row of the outbox, as the sender takes it. Member and Subject are read only for a <see cref="LegacyMail"/>.</summary>
+internal sealed record DueMail(string Id, string Member, string Kind, string Recipient, string Subject, string Body, long Tries);

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Security;
 
 namespace CalCities.Collab.Briefings;
@@ -25,9 +26,9 @@ internal static class BriefingHosting
 {
     public static void AddBriefings(this WebApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<GuestPasses>().AddSingleton<Reception>().AddSingleton<BriefingMails>().AddSingleton<BriefingRooms>();
-        builder.Services.AddSingleton<BriefingPost>().AddHostedService(services => services.GetRequiredService<BriefingPost>());
-        builder.Services.AddSingleton<LinkLimits>().AddHostedService<SuspendedPlaces>();
+        builder.Services.AddSingleton<GuestPasses>().AddSingleton<Reception>().AddSingleton<BriefingRooms>();
+        builder.Services.AddSingleton<IMailSource, BriefingMailSource>().AddSingleton<IMailWriter, BriefingMailWriter>();
+        builder.Services.AddSingleton<LinkLimits>().AddHostedService<SuspendedRegistrations>();
         builder.Services.AddSingleton<PassPresence>().AddHostedService(services => services.GetRequiredService<PassPresence>());
     }
 

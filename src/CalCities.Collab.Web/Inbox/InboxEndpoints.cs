@@ -14,8 +14,9 @@ internal static class InboxEndpoints
     {
         builder.Services.AddSingleton<StopLinks>();
         builder.Services.AddSingleton<MailLinks>();
-        builder.AddInboxMail<InboxPost>();
-        builder.Services.AddSingleton<IMailAuthor, MailAuthors>();
+        builder.AddInboxMailer<NoticeOutbox>();
+        builder.Services.AddSingleton<IMailSource, InboxMailSource>().AddSingleton<MailedNotices>();
+        builder.Services.AddSingleton<IMailWriter, NoticeMailWriter>().AddSingleton<IMailWriter, DigestMailWriter>();
     }
 
     public static void MapInbox(this WebApplication app)

@@ -14,6 +14,9 @@ internal sealed class MailLinks(IConfiguration settings, IServer server)
     /// <summary>"https://hub.example.org"; null where it can't be known.</summary>
     public string? Origin => From(settings, server.Features.Get<IServerAddressesFeature>()?.Addresses ?? []);
 
+    /// <summary>For a writer: while the address is unknown, its email waits with the reason.</summary>
+    public string RequiredOrigin => Origin ?? throw new InvalidOperationException(Missing);
+
     /// <summary>What whoever runs the hub is told of it.</summary>
     public string Sentence =>
         Origin is { } origin ? $"Links in notices and digests begin with {origin} (Hub:Address changes that)." : Missing;

@@ -22,7 +22,8 @@ internal static class Mails
         _ => "News from their inbox",
     };
 
-    public static OutgoingMail SignIn(MemberId member, string to, string origin, IssuedEntry issued, string returnUrl) => new(member, SignInKind, to, "Your sign-in link for CalCities Collab",
+    public static OutgoingMail SignIn(MemberId member, string to, string origin, IssuedEntry issued, string returnUrl) => new(
+        member, SignInKind, to, "Your sign-in link for CalCities Collab",
         $"""
         You, or someone with your address, asked to sign in to CalCities Collab.
 
@@ -44,7 +45,8 @@ internal static class Mails
         Then press "Sign out everywhere" at {origin}/me, and tell league staff.
         """, DateTimeOffset.MaxValue);
 
-    public static OutgoingMail Invitation(MemberId member, string to, string origin, IssuedEntry issued, string displayName) => new(member, InvitationKind, to, "You are invited to CalCities Collab",
+    public static OutgoingMail Invitation(MemberId member, string to, string origin, IssuedEntry issued, string displayName) => new(
+        member, InvitationKind, to, "You are invited to CalCities Collab",
         $"""
         CalCities Collab is where city officials of California follow the Legislature's bills and debate them with each other. There is an account for you: {displayName}.
 

@@ -9,6 +9,7 @@ using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
@@ -86,7 +87,8 @@ public abstract class StoppedHub(string kind) : IAsyncLifetime
         var account = (await manager.FindByIdAsync(chair.Value))!;
         Assert.True((await manager.AddLoginAsync(account, new UserLoginInfo("https://league.example", "42", "League"))).Succeeded);
         Assert.True((await manager.AddOrUpdatePasskeyAsync(account, new([1, 0, 255], [2], DateTimeOffset.UnixEpoch, 1, ["internal"], true, true, false, [3], [4]) { Name = "A “phone”" })).Succeeded);
-        await hub.Services.GetRequiredService<IOutbox>().Send(new(chair, "sign-in", "mayor@davis.example", "Sign in", "Here:\n\tlink", DateTimeOffset.MaxValue));
+        await hub.Services.GetRequiredService<IOutbox>().Send(
+            new(chair, "sign-in", "Mayor\n\t<mayor@davis.example>", "Sign in", "Here:\n\tlink", DateTimeOffset.MaxValue));
 
         async Task Say(MemberId who, string id, ThreadCommand command) =>
             Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(who, thread, new CommandId(id), command));

@@ -1,11 +1,14 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
 using CalCities.Collab.Alerts;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
@@ -30,7 +33,7 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
     private readonly DirectoryInfo pickup = Directory.CreateTempSubdirectory("collab-pickup-");
     private KeptDatabase kept = null!;
     private TestHub hub = null!;
-    private Post post = null!;
+    private RecordingOutbox outbox = null!;
     private MailProgress progress = new();
     private GroupId eq;
     private MemberId davis, arcata, clerk;
@@ -42,15 +45,15 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
     {
         kept = await KeptDatabase.New(database);
         hub = await TestHub.Start(kept.ConnectionString);
-        post = new Post(hub.Services);
+        outbox = new RecordingOutbox(hub.Services);
         eq = await hub.Found("eq", "Environmental Quality");
         davis = await hub.Join("davis", "Mayor", "Davis", seats: (eq, Role.Chair));
         arcata = await hub.Join("arcata", "Mayor", "Arcata", seats: (eq, Role.Member));
         clerk = await hub.Join("clerk", "Clerk", null, Duty.Clerk);
         await Do(davis, Rates, new ThreadCommand.Open(eq, null, "Rates", Readers.GroupOnly));
         await Choose(MailChoices.Usual with { QuietFrom = 0, QuietUntil = 0 });
-        await Look();
-        Assert.Empty(post.Sent);
+        await QueueDue();
+        Assert.Empty(outbox.Sent);
     }
 
     public async ValueTask DisposeAsync()
@@ -65,9 +68,9 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
     public async Task A_mention_is_mailed_at_once_and_once()
     {
         await Mention("one");
-        await Look();
-        await Look();
-        Assert.Equal([("arcata", false, "Ask @Mayor, Arcata (one)")], post.Said);
+        await QueueDue();
+        await QueueDue();
+        Assert.Equal([("arcata", false, "Ask @Mayor, Arcata (one)")], outbox.Said);
     }
 
     [Fact]
@@ -87,12 +90,12 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         }
 
         await Mention("one");
-        await Look();
-        Assert.Equal([("arcata", false, "Ask @Mayor, Arcata (one)")], post.Said);
+        await QueueDue();
+        Assert.Equal([("arcata", false, "Ask @Mayor, Arcata (one)")], outbox.Said);
 
         clock.Advance(TimeSpan.FromDays(1));
-        await Look();
-        Assert.Equal(7 * 300, post.Sent[^1].Rows.Count(row => row.News == InboxNews.Bill));
+        await QueueDue();
+        Assert.Equal(7 * 300, outbox.Sent[^1].Rows.Count(row => row.News == InboxNews.Bill));
     }
 
     [Fact]
@@ -103,13 +106,13 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await Do(davis, june, new MeetingCommand.Schedule(eq, "June meeting", false, clock.GetUtcNow().AddDays(9), Hall));
         await Do(davis, june, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Bins", null, null, [])));
         await Do(davis, june, new MeetingCommand.PostAgenda());
-        await Look();
-        Assert.Equal([("arcata", false, "1 item")], post.Said);
+        await QueueDue();
+        Assert.Equal([("arcata", false, "1 item")], outbox.Said);
 
         clock.Advance(TimeSpan.FromDays(1));
-        await Look();
-        await Look();
-        Assert.Equal([("arcata", false, "1 item"), ("clerk", true, "1 item")], post.Said);
+        await QueueDue();
+        await QueueDue();
+        Assert.Equal([("arcata", false, "1 item"), ("clerk", true, "1 item")], outbox.Said);
     }
 
     [Fact]
@@ -118,17 +121,17 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await Do(arcata, FollowingId.Of(arcata), new FollowingCommand.Follow(SubjectId.Of(Rates.Stream)));
         await Say("one");
         await Say("two");
-        await Look();
-        Assert.Empty(post.Sent);
+        await QueueDue();
+        Assert.Empty(outbox.Sent);
         clock.Advance(TimeSpan.FromDays(1));
-        await Look();
-        Assert.Equal([("arcata", true, "one, two")], post.Said);
+        await QueueDue();
+        Assert.Equal([("arcata", true, "one, two")], outbox.Said);
 
         // For what comes later the next digest is due: by the clock of these tests it is already.
         await Say("three");
-        await Look();
-        await Look();
-        Assert.Equal([("arcata", true, "one, two"), ("arcata", true, "three")], post.Said);
+        await QueueDue();
+        await QueueDue();
+        Assert.Equal([("arcata", true, "one, two"), ("arcata", true, "three")], outbox.Said);
     }
 
     [Fact]
@@ -137,12 +140,12 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         var hour = TimeZoneInfo.ConvertTime(clock.GetUtcNow(), TimeZoneInfo.FindSystemTimeZoneById("America/Los_Angeles")).Hour;
         await Choose(MailChoices.Usual with { QuietFrom = hour, QuietUntil = (hour + 2) % 24 });
         await Mention("one");
-        await Look();
-        Assert.Empty(post.Sent);
+        await QueueDue();
+        Assert.Empty(outbox.Sent);
         clock.Advance(TimeSpan.FromHours(2));
-        await Look();
-        await Look();
-        Assert.Equal([("arcata", false, "Ask @Mayor, Arcata (one)")], post.Said);
+        await QueueDue();
+        await QueueDue();
+        Assert.Equal([("arcata", false, "Ask @Mayor, Arcata (one)")], outbox.Said);
     }
 
     [Fact]
@@ -150,12 +153,12 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
     {
         await Do(arcata, FollowingId.Of(arcata), new FollowingCommand.Follow(SubjectId.Of(Rates.Stream)));
         await Say("one");
-        await Look();
+        await QueueDue();
         await Choose(MailChoices.Usual with { QuietFrom = 0, QuietUntil = 0, Ways = MailChoices.Usual.Ways.SetItem(InboxKind.Threads, MailWay.AtOnce) });
         clock.Advance(TimeSpan.FromDays(1));
-        await Look();
-        await Look();
-        Assert.Equal([("arcata", false, "one")], post.Said);
+        await QueueDue();
+        await QueueDue();
+        Assert.Equal([("arcata", false, "one")], outbox.Said);
     }
 
     [Fact]
@@ -165,17 +168,17 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         var quiet = MailChoices.Usual with { QuietFrom = hour, QuietUntil = (hour + 2) % 24, DigestHour = (hour + 3) % 24 };
         await Choose(quiet);
         await Mention("one");
-        await Look();
+        await QueueDue();
         await Mention("two");
-        await Look();
+        await QueueDue();
         await Choose(quiet with { Ways = quiet.Ways.SetItem(InboxKind.Mentions, MailWay.InDigest) });
         clock.Advance(TimeSpan.FromHours(2));
-        await Look();
-        Assert.Empty(post.Sent);
+        await QueueDue();
+        Assert.Empty(outbox.Sent);
         clock.Advance(TimeSpan.FromHours(1));
-        await Look();
-        await Look();
-        Assert.Equal([("arcata", true, "Ask @Mayor, Arcata (one), Ask @Mayor, Arcata (two)")], post.Said);
+        await QueueDue();
+        await QueueDue();
+        Assert.Equal([("arcata", true, "Ask @Mayor, Arcata (one), Ask @Mayor, Arcata (two)")], outbox.Said);
     }
 
     [Fact]
@@ -187,14 +190,14 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await Say("before");
         await Mention("one");
         await Say("after");
-        await Look();
+        await QueueDue();
         clock.Advance(TimeSpan.FromHours(1));
-        await Look();
-        Assert.Equal([("arcata", true, "before")], post.Said);
+        await QueueDue();
+        Assert.Equal([("arcata", true, "before")], outbox.Said);
         clock.Advance(TimeSpan.FromHours(2));
-        await Look();
-        await Look();
-        Assert.Equal([("arcata", true, "before"), ("arcata", false, "Ask @Mayor, Arcata (one)"), ("arcata", true, "after")], post.Said);
+        await QueueDue();
+        await QueueDue();
+        Assert.Equal([("arcata", true, "before"), ("arcata", false, "Ask @Mayor, Arcata (one)"), ("arcata", true, "after")], outbox.Said);
     }
 
     [Fact]
@@ -204,17 +207,17 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await Mention("one");
         await Do(arcata, Rates, new ThreadCommand.Post(new("mine"), null, null, Stance.None, "Mine", []));
         await Do(davis, Rates, new ThreadCommand.Post(new("answer"), new("mine"), null, Stance.None, "Answer", []));
-        await Look();
+        await QueueDue();
         clock.Advance(TimeSpan.FromDays(1));
-        await Look();
-        Assert.Equal([("arcata", true, "Answer")], post.Said);
+        await QueueDue();
+        Assert.Equal([("arcata", true, "Answer")], outbox.Said);
 
         await hub.Grains.GetGrain<IInboxGrain>(arcata.Value).Stop(null);
         await Do(davis, Rates, new ThreadCommand.Post(new("again"), new("mine"), null, Stance.None, "Again", []));
-        await Look();
+        await QueueDue();
         clock.Advance(TimeSpan.FromDays(1));
-        await Look();
-        Assert.Single(post.Sent);
+        await QueueDue();
+        Assert.Single(outbox.Sent);
     }
 
     [Fact]
@@ -223,8 +226,8 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await Mention("one");
         await hub.CaughtUp();
         await hub.Grains.GetGrain<IInboxGrain>(arcata.Value).MarkAllRead(long.MaxValue);
-        await Look();
-        Assert.Empty(post.Sent);
+        await QueueDue();
+        Assert.Empty(outbox.Sent);
     }
 
     [Fact]
@@ -232,21 +235,21 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
     {
         await Mention("one");
         await Program(new GroupCommand.VacateSeat(arcata));
-        await Look();
+        await QueueDue();
         clock.Advance(TimeSpan.FromDays(1));
-        await Look();
-        Assert.Equal([("arcata", true, "")], post.Said);   // that the seat has ended
-        Assert.Equal(InboxNews.SeatEnded, Assert.Single(post.Sent[0].Rows).News);
+        await QueueDue();
+        Assert.Equal([("arcata", true, "")], outbox.Said);   // that the seat has ended
+        Assert.Equal(InboxNews.SeatEnded, Assert.Single(outbox.Sent[0].Rows).News);
     }
 
     [Fact]
     public async Task Whoever_never_came_in_or_has_no_address_is_not_written_to_and_is_waited_for_no_longer()
     {
-        post.Unreachable = arcata;
+        outbox.Unreachable = arcata;
         await Mention("one");
-        await Look();
-        Assert.Empty(post.Sent);
-        Assert.Empty(progress.Owed);
+        await QueueDue();
+        Assert.Empty(outbox.Sent);
+        Assert.Empty(progress.Pending);
     }
 
     /// <summary>Between the mail and the note that it is done the host may die: then it is made again, and is the same.</summary>
@@ -257,21 +260,22 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await Mention("two");
         await hub.CaughtUp();
         var before = progress;
-        await Look();
+        await QueueDue();
         await Deliver();
         var first = Files();
         Assert.Equal(2, first.Length);
+        Assert.Equal(ReleasedId($"now/arcata/{outbox.Sent[0].Rows[0].Position}/0"), outbox.Sent[0].Id);
 
         progress = before;
-        await Look();
+        await QueueDue();
         await Deliver();
         Assert.Equal(first, Files());
-        Assert.Equal((4, 2), (post.Sent.Count, post.Sent.Select(one => one.Id).Distinct(StringComparer.Ordinal).Count()));
+        Assert.Equal((4, 2), (outbox.Sent.Count, outbox.Sent.Select(one => one.Id).Distinct(StringComparer.Ordinal).Count()));
 
         // Even where nobody knows any more that it went.
         await Forget();
         progress = before;
-        await Look();
+        await QueueDue();
         await Deliver();
         Assert.Equal(first, Files());
 
@@ -292,17 +296,17 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await hub.CaughtUp();
         await hub.Services.GetRequiredService<IHubDatabase>().Write((connection, transaction) => connection.ExecuteAsync("update inbox_events set at = at - 172800000", transaction: transaction));   // two days
         var before = progress;
-        await Look();
+        await QueueDue();
 
         progress = before;
         await Say("two");
-        await Look();
-        Assert.Equal([("arcata", true, "one"), ("arcata", true, "one")], post.Said);
-        Assert.Equal(post.Sent[0].Id, post.Sent[1].Id);
+        await QueueDue();
+        Assert.Equal([("arcata", true, "one"), ("arcata", true, "one")], outbox.Said);
+        Assert.Equal(outbox.Sent[0].Id, outbox.Sent[1].Id);
 
         clock.Advance(TimeSpan.FromDays(1));
-        await Look();
-        Assert.Equal(("arcata", true, "two"), post.Said.Last());
+        await QueueDue();
+        Assert.Equal(("arcata", true, "two"), outbox.Said.Last());
     }
 
     [Fact]
@@ -311,17 +315,19 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await Do(arcata, FollowingId.Of(arcata), new FollowingCommand.Follow(SubjectId.Of(Rates.Stream)));
         await Say("one");
         await Say("two");
-        await Look();
+        await QueueDue();
         clock.Advance(TimeSpan.FromDays(1));
         var before = progress;
-        await Look();
+        await QueueDue();
+        var pending = before.Pending[arcata.Value];
+        Assert.Equal(ReleasedId($"digest-{pending.DigestDue:O}/arcata/{pending.DigestAfter}/0"), outbox.Sent[0].Id);
 
         progress = before;
-        var first = post.Sent[0].Rows[0];
+        var first = outbox.Sent[0].Rows[0];
         await hub.Grains.GetGrain<IInboxGrain>(arcata.Value).MarkRead(first.Thing, first.Position);
-        await Look();
-        Assert.Equal([("arcata", true, "one, two"), ("arcata", true, "two")], post.Said);
-        Assert.Equal(post.Sent[0].Id, post.Sent[1].Id);
+        await QueueDue();
+        Assert.Equal([("arcata", true, "one, two"), ("arcata", true, "two")], outbox.Said);
+        Assert.Equal(outbox.Sent[0].Id, outbox.Sent[1].Id);
     }
 
     [Fact]
@@ -329,18 +335,18 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
     {
         await Do(arcata, FollowingId.Of(arcata), new FollowingCommand.Follow(SubjectId.Of(Rates.Stream)));
         await Say("one");
-        await Look();
+        await QueueDue();
         clock.Advance(TimeSpan.FromDays(1));
 
         var reached = await hub.Services.GetRequiredService<InboxQueries>().Reached(Cancel);
         await Reach(1);
         var before = progress;
-        progress = await Mailer.Look(progress);
+        progress = await Mailer.QueueDue(progress);
         Assert.Same(before, progress);
 
         await Reach(reached!.Value);
-        progress = await Mailer.Look(progress);
-        Assert.Equal([("arcata", true, "one")], post.Said);
+        progress = await Mailer.QueueDue(progress);
+        Assert.Equal([("arcata", true, "one")], outbox.Said);
 
         Task Reach(long position) => hub.Services.GetRequiredService<IHubDatabase>().Write((connection, transaction) =>
             connection.ExecuteAsync("update checkpoints set position = @position where name = 'index:inbox'", new { position }, transaction));
@@ -356,17 +362,17 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await Do(staff, AlertId.Of(trees), new AlertCommand.Call("Call your senator.", clock.GetUtcNow().AddDays(3), ["Arcata"], [new(arcata, "Redwood Empire")]));
         await hub.CaughtUp();
         var before = progress;
-        await Look();
+        await QueueDue();
         await Deliver();
         var first = Files();
 
         progress = before;
         await Forget();
-        await Look();
+        await QueueDue();
         await Deliver();
         Assert.Equal(first, Files());
         Assert.Single(first);
-        Assert.Equal([false, false], post.Sent.Select(one => one.IsDigest));
+        Assert.Equal([false, false], outbox.Sent.Select(one => one.IsDigest));
     }
 
     [Theory, InlineData(1, false), InlineData(72, true)]
@@ -386,13 +392,13 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await Do(staff, AlertId.Of(trees), new AlertCommand.Call("Call your senator.", clock.GetUtcNow().AddHours(hours), ["Arcata"], [new(arcata, "Redwood Empire")]));
         await hub.CaughtUp();
         var before = progress;
-        await Look();
-        Assert.Equal(waits ? 0 : 1, post.Sent.Count(one => !one.IsDigest));
+        await QueueDue();
+        Assert.Equal(waits ? 0 : 1, outbox.Sent.Count(one => !one.IsDigest));
 
-        (progress, var sent) = (before, post.Sent.Count);
+        (progress, var sent) = (before, outbox.Sent.Count);
         clock.Advance(TimeSpan.FromHours(hours));
-        await Look();
-        Assert.Equal(sent, post.Sent.Count);
+        await QueueDue();
+        Assert.Equal(sent, outbox.Sent.Count);
     }
 
     [Fact]
@@ -400,29 +406,35 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
     {
         await using var host = await TestHub.Start(null, builder =>
         {
-            builder.Services.AddSingleton<IInboxPost>(services => new Post(services));
+            builder.Services.AddSingleton<INoticeOutbox>(services => new RecordingOutbox(services));
             builder.Services.AddSingleton<InboxMailer>();
         });
         var mailer = host.Grains.GetGrain<IInboxMailerGrain>(IInboxMailerGrain.Key);
         var found = await host.Found("eq", "Environmental Quality");
         await host.CaughtUp();
-        await mailer.Look();
+        await mailer.QueueDue();
         var member = await host.Join("arcata", "Mayor", "Arcata", seats: (found, Role.Member));
         await host.Grains.GetGrain<IInboxGrain>(member.Value).Choose(MailChoices.Usual with { QuietFrom = 0, QuietUntil = 0, Ways = MailChoices.Usual.Ways.SetItem(InboxKind.Seats, MailWay.AtOnce) });
-        await mailer.Look();
-        await mailer.Look();
-        Assert.Equal([("arcata", false, "Member")], ((Post)host.Services.GetRequiredService<IInboxPost>()).Said);
+        await mailer.QueueDue();
+        await mailer.QueueDue();
+        Assert.Equal([("arcata", false, "Member")], ((RecordingOutbox)host.Services.GetRequiredService<INoticeOutbox>()).Said);
     }
 
-    private InboxMailer Mailer => new(hub.Services.GetRequiredService<InboxQueries>(), hub.Grains, post, clock);
+    /// <summary>The id that both releases gave an email. An upgraded outbox knows by it what was already sent.</summary>
+    private static string ReleasedId(FormattableString key) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(FormattableString.Invariant(key))))[..32];
 
-    private async Task Look()
+    private InboxMailer Mailer => new(hub.Services.GetRequiredService<InboxQueries>(), hub.Grains, outbox, clock);
+
+    private async Task QueueDue()
     {
         await hub.CaughtUp();
-        progress = await Mailer.Look(progress);
+        progress = await Mailer.QueueDue(progress);
     }
 
-    private Task Deliver() => new MailSender(new Outbox(hub.Services.GetRequiredService<StateSource>(), hub.Grains, TimeProvider.System),
+    private Task Deliver() => new MailSender(
+        new Outbox(hub.Services.GetRequiredService<StateSource>(), hub.Grains, TimeProvider.System),
+        new([new QuoteWriter()]),
         Options.Create(new MailSettings { PickupFolder = pickup.FullName, From = "CalCities Collab <hub@league.example>" }),
         TimeProvider.System, NullLogger<MailSender>.Instance).SendDue();
 
@@ -448,33 +460,6 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
 
     private async Task Do<TCommand, TEvent>(MemberId by, IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand =>
         Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(Caller.InProcess(by), to, new CommandId($"c{++sent}"), command, Cancel));
-
-    /// <summary>Puts mails into the real outbox and remembers them; what is read it knows from the inbox alone.</summary>
-    private sealed class Post(IServiceProvider services) : IInboxPost
-    {
-        public List<(MemberId Member, string Id, ImmutableArray<InboxRow> Rows, bool IsDigest)> Sent { get; } = [];
-
-        public IEnumerable<(string, bool, string)> Said => Sent.Select(one => (one.Member.Value, one.IsDigest, string.Join(", ", one.Rows.Select(row => row.Words))));
-
-        public MemberId? Unreachable { get; set; }
-
-        public bool CanWrite => true;
-
-        public Task<bool> Reaches(MemberId member) => Task.FromResult(member != Unreachable);
-
-        public async Task<ImmutableArray<InboxRow>> Unread(MemberId member, InboxList list)
-        {
-            var marks = await services.GetRequiredService<IGrainFactory>().GetGrain<IInboxGrain>(member.Value).Marks();
-            return list.Rows.RemoveAll(row => marks.HasRead(row, ImmutableDictionary<ThreadId, Versions>.Empty));
-        }
-
-        public Task Send(MemberId member, string id, ImmutableArray<InboxRow> rows, bool isDigest)
-        {
-            Sent.Add((member, id, rows, isDigest));
-            return services.GetRequiredService<IOutbox>().Send(new(member, "inbox", $"{member}@league.example", isDigest ? "Digest" : "Mention", rows[0].Words, DateTimeOffset.MaxValue)
-            { Id = id, Unsubscribe = "https://hub.example/inbox/stop/x" });
-        }
-    }
 }
 
 public sealed class SqliteInboxMailerTests() : InboxMailerContract("SQLite");

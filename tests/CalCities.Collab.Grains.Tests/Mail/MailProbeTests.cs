@@ -153,7 +153,7 @@ public sealed class MailProbeTests : IAsyncLifetime
         (mail.Host, mail.PickupFolder) = ("", folder.FullName);
         var (subject, text) = ("La Cañada Flintridge: 市长", $"“Yes” – عمدة {new string('x', 1_200)}\n");
         Assert.Null(await MailProbe.Reach(mail, Cancel));
-        await MailMessages.PutDown(mail, new("m1", "m-1", "sign-in", Clerk, subject, text, 0, 0, null), Cancel);
+        await MimeMessages.SaveToFolder(mail, "m1", new(Clerk, subject, text), Cancel);
 
         var file = Assert.Single(folder.GetFiles()).FullName;
         Assert.True(Ascii.IsValid(await File.ReadAllBytesAsync(file, Cancel)));

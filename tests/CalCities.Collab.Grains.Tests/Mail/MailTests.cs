@@ -78,25 +78,54 @@ public abstract class MailContract(string kind) : IAsyncLifetime
         Assert.Equal((1, MailState.Waiting), (await Newest()) switch { var odd => (odd.Tries, odd.State) });
     }
 
-    /// <summary>Without a subject it is written when it goes.</summary>
     [Fact]
     public async Task A_mail_is_written_anew_at_each_try_and_given_up_once_there_is_nothing_left_to_tell()
     {
-        var author = new Author { Words = "Between us" };
+        var writer = new ReminderWriter { Text = "Between us" };
         server.Refuses = _ => "451 Later";
-        await Outbox.Send(Mail("clerk@davis.example", text: "12/0") with { Subject = "" });
-        await Sender(author: author).SendDue();
-        (server.Refuses, author.Words) = (_ => null, "Edited");
+        await Outbox.Send(Mail("old@davis.example") with { Message = new Reminder(new("m-1"), 12) });
+        await Sender(writer: writer).SendDue();
+        (server.Refuses, writer.Text) = (_ => null, "Edited");
         clock.Advance(MailSender.FirstPause);
-        await Sender(author: author).SendDue();
-        Assert.Equal(("New", "Edited\n", "sign-in 12/0"), (await server.Next(Ending)) switch { var mail => (mail.Subject, mail.Text, author.Asked) });
+        await Sender(writer: writer).SendDue();
+        var mail = await server.Next(Ending);
+        Assert.Equal(("m-1@davis.example", "Reminder 12", "Edited\n"), (mail.To, mail.Subject, mail.Text));
 
-        author.Words = null;
-        await Outbox.Send(Mail("clerk@davis.example", text: "13/0") with { Subject = "" });
-        await Sender(author: author).SendDue();
+        writer.Text = null;
+        await Outbox.Send(Mail("old@davis.example") with { Message = new Reminder(new("m-1"), 13) });
+        await Sender(writer: writer).SendDue();
         Assert.True(server.IsEmpty);
         Assert.Empty(await Outbox.Failed(cancel: Ending));
         Assert.Equal(0, await Outbox.Waiting(Ending));
+    }
+
+    [Fact]
+    public async Task A_message_that_nothing_can_write_waits_and_says_why_while_the_others_go()
+    {
+        await Outbox.Send(Mail("clerk@davis.example") with { Message = new Reminder(new("m-1"), 12) });
+        await Outbox.Send(Mail("mayor@davis.example", member: "m-2"));
+
+        await Sender().SendDue();
+
+        Assert.Equal(["mayor@davis.example"], server.Offered);
+        const string Why = "This version can’t write an email of the type test.reminder.v1.";
+        Assert.Equal([new(Why, 1)], (await Outbox.WhyWaiting(Ending)).ToArray());
+    }
+
+    [Fact]
+    public async Task A_source_that_fails_is_asked_again_and_one_that_is_slow_holds_up_no_other()
+    {
+        var slowWork = new TaskCompletionSource();
+        var slow = new Source(slowWork.Task);
+        var failing = new Source(Task.FromException(new IOException("The database is down.")));
+        var healthy = new Source(Task.CompletedTask);
+        using var loop = new MailLoop([slow, failing, healthy], hub.Grains, clock, NullLogger<MailLoop>.Instance);
+
+        await loop.Tick(Ending);
+        await loop.Tick(Ending);
+
+        Assert.Equal((1, 2, 2), (slow.Calls, failing.Calls, healthy.Calls));
+        slowWork.SetResult();
     }
 
     [Fact]
@@ -272,8 +301,9 @@ public abstract class MailContract(string kind) : IAsyncLifetime
 
     private static MailSettings Settings(int port) => new() { Host = "127.0.0.1", Port = port, UseTls = false, From = "hub@league.example" };
 
-    private MailSender Sender(MailSettings? settings = null, IMailAuthor? author = null) =>
-        new(Outbox, Options.Create(settings ?? Settings(server.Port)), clock, NullLogger<MailSender>.Instance, author);
+    private MailSender Sender(MailSettings? settings = null, IMailWriter? writer = null) => new(
+        Outbox, new(writer is null ? [] : [writer]), Options.Create(settings ?? Settings(server.Port)), clock,
+        NullLogger<MailSender>.Instance);
 
     private static OutgoingMail Mail(string to, string text = "Secret", DateTimeOffset? until = null, string member = "m-1") =>
         new(new MemberId(member), "sign-in", to, "Sign in", text, until ?? DateTimeOffset.MaxValue);
@@ -292,17 +322,26 @@ public abstract class MailContract(string kind) : IAsyncLifetime
         return await connection.ExecuteScalarAsync<string>("select body from outbox where member = 'm-1'");
     }
 
-    private sealed class Author : IMailAuthor
+    [MailType("test.reminder.v1")]
+    private sealed record Reminder(MemberId Member, int Number) : IMailMessage;
+
+    private sealed class ReminderWriter : MailWriter<Reminder>
     {
-        public string? Words { get; set; }
+        public string? Text { get; set; }
 
-        public string Asked { get; private set; } = "";
+        public override Task<WrittenMail?> Write(Reminder message) => Task.FromResult(Text is null
+            ? null
+            : new WrittenMail($"{message.Member}@davis.example", FormattableString.Invariant($"Reminder {message.Number}"), Text));
+    }
 
-        public Task<OutgoingMail?> Write(MemberId member, string kind, string about)
+    private sealed class Source(Task work) : IMailSource
+    {
+        public int Calls { get; private set; }
+
+        public Task QueueDue(CancellationToken cancel)
         {
-            Asked = $"{kind} {about}";
-            return Task.FromResult(
-                Words is null ? null : new OutgoingMail(member, kind, "clerk@davis.example", "New", Words, DateTimeOffset.MaxValue));
+            Calls++;
+            return work.WaitAsync(cancel);
         }
     }
 }

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.RegularExpressions;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Front;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using CalCities.Collab.Shell;
 using Microsoft.Extensions.DependencyInjection;
@@ -34,6 +35,29 @@ public sealed partial class BriefingPagesTests(BriefingPagesTests.MailingLeague 
         Assert.Equal((first["UID"], $"{Year}0111T220000Z"), (moved["UID"], moved["DTSTART"]));
         Assert.Equal((first["UID"], "CANCEL", "Canceled: Packaging"), (canceled["UID"], canceled["METHOD"], canceled["SUMMARY"]));
         Assert.Equal(["2", "3", "4"], new[] { first, moved, canceled }.Select(entry => entry["SEQUENCE"]));
+    }
+
+    [Fact]
+    public async Task A_guest_gets_the_link_and_the_news_that_an_earlier_release_queued()
+    {
+        await Announce(id);
+        using var browser = await Register("clerk");
+        var address = $"clerk@{id}.example";
+        var guest = AttendeeId.OfGuest(id, address).Value;
+
+        await league.Host.QueueLegacy(guest, "briefing", address, "Your old link: Packaging", "Open this link.");
+        await league.Host.QueueLegacy(guest, "briefing", address, "", $"{id} Moved");
+
+        Assert.Equal("Open this link.", (await MailTo("clerk", "Your old link")).TextBody!.TrimEnd());
+        Assert.StartsWith("The time or title of this briefing", (await MailTo("clerk", "Changed")).TextBody, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_guests_email_belongs_to_no_member_and_has_the_id_that_earlier_releases_gave_it()
+    {
+        var mail = BriefingMails.About(new(42, id, new("guest.abc"), BriefingNews.Moved), "clerk@davis.example");
+
+        Assert.Equal((null, "8f8d5a9ff00cb2028053f9fce30d512b"), (mail.Member?.Value, mail.Id));
     }
 
     [Fact]
@@ -123,8 +147,9 @@ public sealed partial class BriefingPagesTests(BriefingPagesTests.MailingLeague 
     public async Task A_suspended_member_gets_no_email_that_was_owed_and_no_new_link_and_the_page_does_not_tell()
     {
         await LinkOfMember("attorney", toGuests: true);
-        var (mails, address) = (league.Host.Services.GetRequiredService<BriefingMails>(), $"attorney@{id}.example");
-        Assert.NotNull(await mails.Write(new("attorney"), BriefingMails.Kind, $"{id} {BriefingNews.Moved}"));
+        var writer = league.Host.Services.GetServices<IMailWriter>().OfType<BriefingMailWriter>().Single();
+        var (moved, address) = (new BriefingMail(new($"{id}"), new("attorney"), BriefingNews.Moved), $"attorney@{id}.example");
+        Assert.NotNull(await writer.Write(moved));
 
         await ShutOut("attorney", "suspended");
         await Until(briefing => briefing.Confirmed == 0);
@@ -135,7 +160,7 @@ public sealed partial class BriefingPagesTests(BriefingPagesTests.MailingLeague 
 
         var sent = league.Mails.GetFiles("*.eml").Select(file => MimeMessage.Load(file.FullName)).Where(mail => $"{mail.To}" == address);
         Assert.Equal(["Registered: Packaging"], sent.Select(mail => mail.Subject));
-        Assert.Null(await mails.Write(new("attorney"), BriefingMails.Kind, $"{id} {BriefingNews.Moved}"));
+        Assert.Null(await writer.Write(moved));
         Assert.Contains($"Check your email at {address}", answer.Body!.TextContent, StringComparison.Ordinal);
         using var people = await league.Staff.Open($"/admin{Page}/people.csv");
         Assert.Contains(address, await people.Text(), StringComparison.Ordinal);
@@ -198,7 +223,7 @@ public sealed partial class BriefingPagesTests(BriefingPagesTests.MailingLeague 
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
         while (true)
         {
-            await league.Host.Services.GetRequiredService<BriefingPost>().PostOwed(limit.Token);
+            await league.Host.Services.GetServices<IMailSource>().OfType<BriefingMailSource>().Single().QueueDue(limit.Token);
             var mails = league.Mails.GetFiles("*.eml").Select(file => MimeMessage.Load(file.FullName));
             if (mails.FirstOrDefault(one => $"{one.To} {one.Subject}" == $"{office}@{id}.example {subject}: Packaging") is { } found)
                 return found;

@@ -40,7 +40,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         await host.Services.GetRequiredService<AccountDirectory>().NoteSignedIn(arcata, DateTimeOffset.UtcNow);
         await host.Grains.GetGrain<IInboxGrain>(arcata.Value).Choose(MailChoices.Usual with { QuietFrom = 0, QuietUntil = 0 });
         await Do(new ThreadCommand.Open(eq, null, "Rates", Readers.GroupOnly));
-        await Look();
+        await QueueDue();
     }
 
     public async ValueTask DisposeAsync()
@@ -77,7 +77,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         Assert.Contains(">Stopped</h1>", await (await anyone.GetAsync(pressed.Headers.Location, Cancel)).Text(), StringComparison.Ordinal);
 
         await Do(Post("two"));
-        await Look();
+        await QueueDue();
         await host.Grains.GetGrain<IMailSenderGrain>(IMailSenderGrain.Key).Poke();
         Assert.Single(pickup.GetFiles("*.eml"));
     }
@@ -88,7 +88,8 @@ public sealed class InboxMailTests : IAsyncLifetime
     {
         await Do(Post("one"));
         await Do(Post("two"));
-        var about = string.Join(' ', (await host.Services.GetRequiredService<InboxQueries>().Of(arcata, Cancel)).Rows.Where(row => row.News == InboxNews.Mentioned).Reverse().Select(row => $"{row.Position}/{row.Item}"));
+        var rows = (await host.Services.GetRequiredService<InboxQueries>().Of(arcata, Cancel)).Rows;
+        var digest = new DigestMail(arcata, [.. rows.Where(row => row.News == InboxNews.Mentioned).Reverse().Select(NoticeKey.Of)]);
         Assert.Equal((true, true), await Tells());
 
         await Do(new ThreadCommand.Hide(new("one"), "Off topic"));
@@ -105,7 +106,28 @@ public sealed class InboxMailTests : IAsyncLifetime
         Assert.Null(await Written());
 
         async Task<(bool, bool)> Tells() => await Written() is { Text: var text } ? (text.Contains("(one)", StringComparison.Ordinal), text.Contains("(two)", StringComparison.Ordinal)) : default;
-        Task<OutgoingMail?> Written() => host.Services.GetRequiredService<IMailAuthor>().Write(arcata, "digest", about);
+        Task<WrittenMail?> Written() => Writer<DigestMailWriter>().Write(digest);
+    }
+
+    [Fact]
+    public async Task A_notice_and_a_digest_that_an_earlier_release_queued_are_written_and_sent()
+    {
+        // Read notices are not queued again, so only the rows below become emails.
+        await host.Grains.GetGrain<IInboxGrain>(arcata.Value).MarkAllRead(long.MaxValue);
+        await Do(Post("one"));
+        await Do(Post("two"));
+        var rows = (await host.Services.GetRequiredService<InboxQueries>().Of(arcata, Cancel)).Rows;
+        var (one, two) = (FormattableString.Invariant($"{rows[1].Position}/0"), FormattableString.Invariant($"{rows[0].Position}/0"));
+
+        await host.QueueLegacy("arcata", "inbox-mentions", "mayor@arcata.example", "", two);
+        var file = await Written();
+        using var notice = await MimeMessage.LoadAsync(file.FullName, Cancel);
+        file.Delete();
+        await host.QueueLegacy("arcata", "digest", "mayor@arcata.example", "", $"{one} {two}");
+        using var digest = await MimeMessage.LoadAsync((await Written()).FullName, Cancel);
+
+        Assert.Matches(@"(?s)\(two\).*No more emails about “Mentions of you”", notice.TextBody);
+        Assert.Matches(@"(?s)\(two\).*\(one\).*This is your daily digest", digest.TextBody);
     }
 
     [Theory]
@@ -125,14 +147,14 @@ public sealed class InboxMailTests : IAsyncLifetime
         var settings = host.Services.GetRequiredService<IOptions<MailSettings>>().Value;
         settings.MentionWaitSeconds = new MailSettings().MentionWaitSeconds;
         await Do(Post("slip"));
-        await Look();
+        await QueueDue();
         var slip = (await host.Services.GetRequiredService<InboxQueries>().Of(arcata, Cancel)).Rows[0];
 
         settings.MentionWaitSeconds = 0;
         Assert.Contains("(meant)", (await Mentioned("meant")).TextBody, StringComparison.Ordinal);
 
         await Do(new ThreadCommand.Edit(new("slip"), "Nothing here", []));
-        Assert.Null(await host.Services.GetRequiredService<IMailAuthor>().Write(arcata, "inbox-mentions", $"{slip.Position}/0"));
+        Assert.Null(await Writer<NoticeMailWriter>().Write(new(arcata, NoticeKey.Of(slip), InboxKind.Mentions)));
     }
 
     [Fact]
@@ -156,7 +178,7 @@ public sealed class InboxMailTests : IAsyncLifetime
     private async Task<MimeMessage> Mentioned(string post)
     {
         await Do(Post(post));
-        await Look();
+        await QueueDue();
         var file = await Written();
         return await MimeMessage.LoadAsync(file.FullName, Cancel);
     }
@@ -182,6 +204,8 @@ public sealed class InboxMailTests : IAsyncLifetime
         return link["<https://hub.example".Length..^1];
     }
 
+    private T Writer<T>() => host.Services.GetServices<IMailWriter>().OfType<T>().Single();
+
     private Task<MailChoices> Choices() => host.Grains.GetGrain<IInboxGrain>(arcata.Value).Choices();
 
     private ThreadCommand.Post Post(string id) => new(new(id), null, null, Stance.None, $"Ask @Mayor, Arcata ({id})", [arcata]);
@@ -192,5 +216,5 @@ public sealed class InboxMailTests : IAsyncLifetime
         await host.CaughtUp(outcome.Position);
     }
 
-    private Task Look() => host.Grains.GetGrain<IInboxMailerGrain>(IInboxMailerGrain.Key).Look();
+    private Task QueueDue() => host.Grains.GetGrain<IInboxMailerGrain>(IInboxMailerGrain.Key).QueueDue();
 }

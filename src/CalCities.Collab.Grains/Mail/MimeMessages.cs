@@ -3,15 +3,15 @@ using MimeKit;
 namespace CalCities.Collab.Mail;
 
 /// <summary>A mail as it travels: in seven bits, which every server on its way takes.</summary>
-internal static class MailMessages
+internal static class MimeMessages
 {
     /// <exception cref="ParseException">An address is none.</exception>
-    public static MimeMessage Of(MailSettings mail, DueMail due)
+    public static MimeMessage Of(MailSettings mail, string id, WrittenMail written)
     {
         var from = MailboxAddress.Parse(mail.From);
-        var text = new TextPart("plain") { Text = due.Body };
-        var message = new MimeMessage { Subject = due.Subject, MessageId = $"{due.Id}@{from.Domain}", Body = text };
-        if (due.Calendar is { } entry)
+        var text = new TextPart("plain") { Text = written.Text };
+        var message = new MimeMessage { Subject = written.Subject, MessageId = $"{id}@{from.Domain}", Body = text };
+        if (written.Calendar is { } entry)
         {
             // Outlook takes it for an invitation only as an alternative to the text; as an attachment it is just a file.
             var calendar = new TextPart("calendar") { Text = entry.Text };
@@ -20,10 +20,10 @@ internal static class MailMessages
             message.Body = new MultipartAlternative { text, calendar };
         }
         message.From.Add(from);
-        message.To.Add(MailboxAddress.Parse(due.Recipient));
+        message.To.Add(MailboxAddress.Parse(written.To));
         // A holiday's answer to a sign-in link helps nobody.
         message.Headers.Add("Auto-Submitted", "auto-generated");
-        if (due.Unsubscribe is { } link)
+        if (written.Unsubscribe is { } link)
         {
             message.Headers.Add(HeaderId.ListUnsubscribe, $"<{link}>");
             message.Headers.Add(HeaderId.ListUnsubscribePost, "List-Unsubscribe=One-Click");
@@ -35,12 +35,12 @@ internal static class MailMessages
 
     /// <summary>Writes it as a file for another program to send; written again it is the same file, and never there in part.</summary>
     /// <exception cref="MailSetupException">The folder takes no file.</exception>
-    public static async Task PutDown(MailSettings mail, DueMail due, CancellationToken cancel)
+    public static async Task SaveToFolder(MailSettings mail, string id, WrittenMail written, CancellationToken cancel)
     {
-        using var message = Of(mail, due);
+        using var message = Of(mail, id, written);
         var asOnTheWire = FormatOptions.Default.Clone();
         asOnTheWire.NewLineFormat = NewLineFormat.Dos;
-        await InFolder(mail, due.Id, async part =>
+        await InFolder(mail, id, async part =>
         {
             await message.WriteToAsync(asOnTheWire, part, cancel);
             File.Move(part, Path.ChangeExtension(part, "eml"), overwrite: true);

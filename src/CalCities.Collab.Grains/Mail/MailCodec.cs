@@ -1,0 +1,49 @@
+using System.Reflection;
+using System.Text.Json;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Mail;
+
+/// <summary>Stores a message in the outbox's body column, and turns a stored one into an email.</summary>
+internal sealed class MailCodec(IEnumerable<IMailWriter> writers)
+{
+    private readonly Dictionary<string, IMailWriter> byType =
+        writers.ToDictionary(writer => NameOf(writer.MessageType), StringComparer.Ordinal);
+
+    public static string Encode(IMailMessage message) => JsonSerializer.Serialize(
+        new Envelope(NameOf(message.GetType()), JsonSerializer.SerializeToElement(message, message.GetType(), Kinds.Json)), Kinds.Json);
+
+    /// <summary>The email as it reads now; null if there is nothing left to say.</summary>
+    public async Task<WrittenMail?> Write(DueMail due)
+    {
+        var message = IsLegacy(due) ? Upgrade(due) : Decode(due.Body);
+        return message is TextMail text
+            ? new(due.Recipient, text.Subject, text.Text)
+            : await byType[NameOf(message.GetType())].Write(message);
+    }
+
+    private IMailMessage Decode(string body)
+    {
+        var (name, message) = JsonSerializer.Deserialize<Envelope>(body, Kinds.Json)!;
+        var type = name == NameOf(typeof(TextMail)) ? typeof(TextMail) : byType.GetValueOrDefault(name)?.MessageType;
+        return (IMailMessage)message.Deserialize(type ?? throw NoWriter(name), Kinds.Json)!;
+    }
+
+    /// <summary>No migration can convert such rows once and for all: restoring an old backup brings them back.</summary>
+    private static bool IsLegacy(DueMail due) => due.Subject.Length > 0 || !due.Body.StartsWith('{');
+
+    private IMailMessage Upgrade(DueMail due)
+    {
+        if (due.Subject.Length > 0)
+            return new TextMail(due.Subject, due.Body);
+        var mail = new LegacyMail(due.Kind, due.Member, due.Body.Split(' '));
+        return byType.Values.Select(writer => writer.Upgrade(mail)).FirstOrDefault(found => found is not null) ?? throw NoWriter(due.Kind);
+    }
+
+    private static string NameOf(Type type) =>
+        type.GetCustomAttribute<MailTypeAttribute>()?.Name ?? throw new InvalidOperationException($"{type.Name} needs a [MailType].");
+
+    private static InvalidOperationException NoWriter(string name) => new($"This version can’t write an email of the type {name}.");
+
+    private sealed record Envelope(string Type, JsonElement Message);
+}

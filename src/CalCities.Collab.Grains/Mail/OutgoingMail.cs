@@ -1,0 +1,47 @@
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Mail;
+
+/// <summary>An email to put into the outbox.</summary>
+/// <param name="Member">Whose account it belongs to; null for a guest.</param>
+/// <param name="Kind">What it is for. It sets the order of sending (<see cref="MailKinds"/>) and is all that admins learn of it.</param>
+/// <param name="To">The address when it was queued.</param>
+/// <param name="Message">What it is about.</param>
+/// <param name="Until">When it expires unsent.</param>
+public sealed record OutgoingMail(MemberId? Member, string Kind, string To, IMailMessage Message, DateTimeOffset Until)
+{
+    /// <summary>An email whose text is final.</summary>
+    public OutgoingMail(MemberId? member, string kind, string to, string subject, string text, DateTimeOffset until)
+        : this(member, kind, to, new TextMail(subject, text), until)
+    {
+    }
+
+    /// <summary>The outbox accepts each id once. Lowercase letters and digits; null gets a random id.</summary>
+    public string? Id { get; init; }
+
+    /// <summary>It waits until then; null sends it at once.</summary>
+    public DateTimeOffset? NotBefore { get; init; }
+}
+
+/// <summary>The kinds of mail that go ahead of all others, in this order.</summary>
+public static class MailKinds
+{
+    public const string SignIn = "sign-in", BriefingLink = "briefing-link", Invitation = "invitation";
+
+    /// <summary>Someone has just asked for it and is watching their mailbox.</summary>
+    internal static bool IsAwaited(string kind) => kind is SignIn or BriefingLink;
+}
+
+/// <summary>What an email is about: a record with a <see cref="MailTypeAttribute"/>, which the outbox stores as JSON.</summary>
+public interface IMailMessage;
+
+/// <summary>The name under which a message is stored. As with events, a changed shape needs a new name.</summary>
+[AttributeUsage(AttributeTargets.Class, Inherited = false)]
+public sealed class MailTypeAttribute(string name) : Attribute
+{
+    public string Name { get; } = name;
+}
+
+/// <summary>Plain text that is sent as it is, to the address it was queued for. Other messages need a writer.</summary>
+[MailType("mail.text.v1")]
+public sealed record TextMail(string Subject, string Text) : IMailMessage;

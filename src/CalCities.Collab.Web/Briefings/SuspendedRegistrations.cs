@@ -1,0 +1,25 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.SignIn;
+
+namespace CalCities.Collab.Briefings;
+
+/// <summary>
+/// Frees the places of suspended members and registers reinstated ones again. A policy can't, since a suspension names no briefing.
+/// Both commands do nothing the second time, so every host may send them.
+/// </summary>
+internal sealed class SuspendedRegistrations(
+    BriefingQueries briefings, IDoor door, IGrainFactory grains, TimeProvider clock, ILogger<SuspendedRegistrations> logger)
+    : PeriodicJob(TimeSpan.FromSeconds(3), clock, logger)
+{
+    protected override async Task RunOnce(CancellationToken cancel)
+    {
+        foreach (var (briefing, member) in await briefings.ToReleaseOrRestore(Clock.GetUtcNow()))
+        {
+            // The list may be behind, so the member's standing decides.
+            BriefingCommand command = await Presence.StandingOf(grains, member) is null
+                ? new BriefingCommand.Release(new(member.Value))
+                : new BriefingCommand.Restore(new(member.Value));
+            await door.Execute(new Actor.Program("suspension"), briefing, new(Guid.NewGuid().ToString("N")), command, cancel);
+        }
+    }
+}
