@@ -6,6 +6,7 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Positions;
+using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
@@ -17,7 +18,7 @@ public sealed partial class LetterPage : LiveComponent
     // Two fields of the form make one authority. Braces stand in no question's name.
     private const string ByField = "{authority}", DayField = "{authority-day}";
 
-    private readonly Sending sending = new();
+    private readonly Sending sending = new(), saving = new();
     private readonly SemaphoreSlim turn = new(1, 1);
 
     /// <summary>By field: what is typed and the hub doesn't have, and what this page has saved last.</summary>
@@ -119,11 +120,12 @@ public sealed partial class LetterPage : LiveComponent
             // What this page has saved is no colleague's, though the browser may not have heard of it.
             LetterCommand? command = !IsOfAuthority(field) ? new LetterCommand.Fill(letter.Id, field, text) { Was = saved.GetValueOrDefault(field)?.Trim() == letter.Answer(field) ? letter.Answer(field) : was }
                 : Typed() is { } authority ? new LetterCommand.Authorise(letter.Id, authority) : null;
-            var outcome = command is null ? null : await Execute(Id, new CommandId(Guid.CreateVersion7().ToString("N")), command);
-            var refusal = (outcome as Outcome.Refused)?.Refusal;
+            var isSaved = command is not null && await saving.Send(command, (id, asked) => Execute(Id, id, asked), "");
+            // Without an answer the browser keeps the text and says that it is not saved yet.
+            var refusal = command is null || saving.Refused == WebRefusals.NotReached ? null : saving.Refused;
             if (refusal == LetterRefusals.AnswerChanged)
                 contested.Add(field);
-            foreach (var (kept, now) in outcome is Outcome.Recorded ? sent : [])
+            foreach (var (kept, now) in isSaved ? sent : [])
             {
                 saved[kept] = now;
                 contested.Remove(kept);
@@ -132,7 +134,7 @@ public sealed partial class LetterPage : LiveComponent
             }
 
             StateHasChanged();
-            return new(outcome is Outcome.Recorded, refusal == LetterRefusals.AnswerChanged ? null : refusal?.Sentence);
+            return new(isSaved, refusal == LetterRefusals.AnswerChanged ? null : refusal?.Sentence);
         }
         finally
         {

@@ -1,25 +1,42 @@
+using CalCities.Collab.Design;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Security;
 
 namespace CalCities.Collab.Live;
 
-/// <summary>What a form has sent and what came of it. The same command keeps its id until it is recorded, so pressing twice records once; what was typed stays where it is.</summary>
+/// <summary>
+/// What a form or a button has sent and what came of it. The same command keeps its id until it is recorded, so a retry is recorded
+/// once. After that it is a new request, with a new id.
+/// </summary>
 public sealed class Sending
 {
     private byte[]? last;
     private CommandId id;
     private (byte[] Fingerprint, Task Answered) newest = ([], Task.CompletedTask);
+    private SendForm? submitting;
+
+    /// <summary>The form that showed the refusal is gone, so a <see cref="SendingState"/> has to show it.</summary>
+    internal event EventHandler? FormRemoved;
 
     public bool IsUnderWay => !newest.Answered.IsCompleted;
 
     /// <summary>For its button's aria-disabled: one that were disabled while it is under way would lose the keyboard's focus.</summary>
     public string? Waits => IsUnderWay ? "true" : null;
 
-    /// <summary>Why it was not done, in words; null when it was, or nothing was sent.</summary>
-    public string? Refusal { get; private set; }
+    /// <summary>Why it was not done; null when it was, or nothing was sent.</summary>
+    public Refusal? Refused { get; private set; }
+
+    /// <summary>The same in words.</summary>
+    public string? Refusal => Refused?.Sentence;
 
     /// <summary>What was done, in words.</summary>
     public string? Done { get; private set; }
+
+    /// <summary>The form whose submit was refused; null for a button outside a form.</summary>
+    internal SendForm? RefusedForm { get; private set; }
+
+    /// <summary>The id of the field that the form's own check named.</summary>
+    internal string? RefusedField { get; private set; }
 
     /// <summary>
     /// Sends it; true when it is recorded. The command that is under way is not sent again. Another one waits for its turn: the page
@@ -36,20 +53,22 @@ public sealed class Sending
             return false;
         var (earlier, answered) = (newest.Answered, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
         newest = (fingerprint, answered.Task);
+        var form = submitting;
         try
         {
             await earlier;
             if (!fingerprint.AsSpan().SequenceEqual(last))
                 (last, id) = (fingerprint, new CommandId(Guid.CreateVersion7().ToString("N")));
             var outcome = await execute(id, command);
-            // The refusal of a command that this one waited for stays to be read.
-            (last, Refusal, Done) = outcome switch
+            if (outcome is not Outcome.Recorded)
             {
-                Outcome.Recorded => (null, Refusal, done),
-                Outcome.Refused refused => (last, refused.Refusal.Sentence, null),
-                _ => (last, WebRefusals.NotReached.Sentence, (string?)null),
-            };
-            return outcome is Outcome.Recorded;
+                Show((outcome as Outcome.Refused)?.Refusal ?? WebRefusals.NotReached, form, field: null);
+                return false;
+            }
+
+            // The refusal of a command that this one waited for stays to be read.
+            (last, Done) = (null, done);
+            return true;
         }
         finally
         {
@@ -57,8 +76,37 @@ public sealed class Sending
         }
     }
 
-    /// <summary>Says what the form itself misses, before anything is sent.</summary>
-    public void Refuse(string sentence) => (Refusal, Done) = (sentence, null);
+    /// <summary>Says what the form itself misses, before anything is sent: at the field with this id, or else at the button.</summary>
+    public void Refuse(string sentence, string? field = null) => Show(new("NotSent", sentence), submitting, field);
 
-    public void Forget() => (Refusal, Done) = (null, null);
+    /// <summary>The same for a rule that the form checks ahead. It is shown at the field that lists it.</summary>
+    public void Refuse(Refusal refusal) => Show(refusal, submitting, field: null);
+
+    public void Forget() => Show(null, form: null, field: null);
+
+    /// <summary>Runs a form's handler, so that what is refused meanwhile is shown in that form.</summary>
+    internal async Task From(SendForm form, Func<Task> handler)
+    {
+        var outer = submitting;
+        submitting = form;
+        try
+        {
+            await handler();
+        }
+        finally
+        {
+            // A second press may end while the first is still at work.
+            if (outer != form && submitting == form)
+                submitting = null;
+        }
+    }
+
+    internal void Release(SendForm form)
+    {
+        if (RefusedForm == form)
+            FormRemoved?.Invoke(this, EventArgs.Empty);
+    }
+
+    private void Show(Refusal? refusal, SendForm? form, string? field) =>
+        (Refused, RefusedForm, RefusedField, Done) = (refusal, form, field, null);
 }

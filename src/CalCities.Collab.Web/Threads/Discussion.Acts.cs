@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using Microsoft.JSInterop;
 
 namespace CalCities.Collab.Threads;
@@ -7,11 +8,16 @@ namespace CalCities.Collab.Threads;
 // What a press on a post does, and sending what was written.
 public sealed partial class Discussion
 {
+    private readonly Sending sending = new();
     private ImmutableDictionary<PostId, OpenedRow> opened = ImmutableDictionary<PostId, OpenedRow>.Empty;
-    private (PostId? Post, string Sentence)? said;
     private Refusal? refused;
     private PostId? editing, hiding;
     private string reason = "";
+
+    /// <summary>The post that the last refused press was on; null for a press on the thread itself.</summary>
+    private PostId? pressed;
+
+    private PostId? RefusedPost => sending.Refused is null ? null : pressed;
 
     /// <summary>
     /// A press of a button in a row: what it is to do, and the post in whose row it stands. Both come from the browser:
@@ -93,24 +99,19 @@ public sealed partial class Discussion
     private Task<bool> CloseOrReopen() => Run(null, view!.Closing is null ? new ThreadCommand.Close() : new ThreadCommand.Reopen());
 
     /// <summary>A single press: a command of its own, whose refusal is shown beside the post.</summary>
-    private async Task<bool> Run(PostId? at, ThreadCommand command)
+    private Task<bool> Run(PostId? at, ThreadCommand command) => sending.Send(command, async (id, sent) =>
     {
-        said = null;
-        var outcome = await Execute(Thread, new CommandId(Guid.CreateVersion7().ToString("N")), command);
+        var outcome = await Execute(Thread, id, sent);
         refused = (outcome as Outcome.Refused)?.Refusal;
-        said = outcome switch
-        {
-            Outcome.Refused { Refusal: var refusal } => (at, refusal.Sentence),
-            Outcome.Unknown => (at, "The hub can't be reached at the moment. Check in a minute to see if it went through."),
-            _ => null,
-        };
-        return outcome is Outcome.Recorded;
-    }
+        if (outcome is not Outcome.Recorded)
+            pressed = at;
+        return outcome;
+    }, "");
 
     /// <summary>Sends what a composer holds, under the draft's own ids.</summary>
     private async Task<Outcome> Send(Draft draft, PostId? edited)
     {
-        said = null;
+        sending.Forget();
         ThreadCommand command = edited is { } post
             ? new ThreadCommand.Edit(post, draft.Text, draft.Mentions)
             : new ThreadCommand.Post(draft.Post, draft.InReplyTo, draft.Quote, draft.Stance, draft.Text, draft.Mentions);

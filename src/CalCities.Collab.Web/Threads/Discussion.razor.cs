@@ -212,7 +212,8 @@ public sealed partial class Discussion : LiveComponent
         }
     }
 
-    private bool HasSomethingBelow(SharedBlock block) => (editing ?? hiding ?? said?.Post) is not null && block.Posts.Any(HasSomethingBelow);
+    private bool HasSomethingBelow(SharedBlock block) =>
+        (editing ?? hiding ?? RefusedPost) is not null && block.Posts.Any(HasSomethingBelow);
 
     private bool HasSomethingBelow(SharedPost shared) => Below(shared.Post) is not null;
 

@@ -126,6 +126,12 @@ function hasMovedOn() {
   return focused !== focusAtPress && focused.matches(`${pressable}, ${fields}`) && focused.checkVisibility?.() !== false;
 }
 
+// A refused field may be far above the button that was pressed.
+new MutationObserver(changes => {
+  const refused = changes.map(change => change.target).find(field => field.getAttribute('aria-invalid') === 'true');
+  if (refused && !hasMovedOn()) refused.focus({ preventScroll: hasScrolled });
+}).observe(document.body, { subtree: true, attributeFilter: ['aria-invalid'] });
+
 /** Blazor and MudBlazor have no setting for this, so their own functions are wrapped. A dialog always takes the focus from behind it. */
 function guardFocus() {
   const { domWrapper } = Blazor._internal, { focus } = domWrapper;
