@@ -43,6 +43,29 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task Drafts_that_an_earlier_release_left_in_a_tab_come_back()
+    {
+        const string Bill = "202520260AB306";
+        var thread = await DemonstrationHub.OpenThread(hub.Address, "Begun before the upgrade");
+        await using var staff = await chromium.VisitThread(hub.Address, "staff", thread);
+        await staff.Page.AddInitScriptAsync(
+            $$"""
+            sessionStorage.setItem('draft staff:{{thread}}',
+                '{"key":"0123456789abcdef0123","revision":1790000000000,"said":null,"text":"A post","stance":"None","known":[]}');
+            sessionStorage.setItem('letter staff:sample.{{Bill}}', '{"text":"A sample"}');
+            sessionStorage.setItem('typed', '[["/threads/new null title","A title"]]');
+            """);
+
+        await staff.Page.ReloadAsync();
+        await Assertions.Expect(staff.WritingBox()).ToHaveValueAsync("A post");
+        await staff.Page.GotoAsync($"/letters/{Bill}/sample");
+        await Assertions.Expect(staff.Page.Locator("#live #sample")).ToHaveValueAsync("A sample");
+        await staff.Page.GotoAsync("/threads/new");
+        await Assertions.Expect(staff.Page.Locator("#live #title")).ToHaveValueAsync("A title");
+        await staff.Leave();
+    }
+
+    [Fact]
     public async Task A_paste_of_many_lines_is_kept_once_a_frame_and_what_came_last_when_the_page_goes()
     {
         var thread = await DemonstrationHub.OpenThread(hub.Address, "A long paste");

@@ -1,23 +1,24 @@
 // The browser's part of a letter's draft: what is typed is kept here until the hub has it, over lost lines and loaded pages.
+import { storedDraft } from './drafts.js';
 import { after, call, line } from './unanswered.js';
 
 /** The fields ([data-field]) in `root`; `owner` is their component on the server, `values` what the hub has. */
 export function draft(root, owner, { place, values }) {
     root.leave?.();   // the answer to a first call was lost with the line
-    const cupboard = `letter ${place}`;
+    const [waitingDraft, begunDraft] = [`letter ${place}`, `letter ${place} was`].map(storedDraft);
     const fields = new Map([...root.querySelectorAll('[data-field]')].map(field => [field.dataset.field, field]));
     const [state, say] = ['state', 'say'].map(part => root.querySelector(`[data-part="${part}"]`));
     const listening = new AbortController();
-    const stored = place => new Map(Object.entries(JSON.parse(sessionStorage.getItem(place) ?? '{}')).filter(([name]) => fields.has(name)));
-    const waiting = stored(cupboard);
-    const begun = stored(`${cupboard} was`);   // what the hub had in each field when its text was begun
+    const read = stored => new Map(Object.entries(stored.read() ?? {}).filter(([name]) => fields.has(name)));
+    const waiting = read(waitingDraft);
+    const begun = read(begunDraft);   // what the hub had in each field when its text was begun
     const untold = new Set();
     let hub = values;
 
     function store() {
-        for (const [place, texts] of [[cupboard, waiting], [`${cupboard} was`, begun]]) {
-            if (waiting.size) sessionStorage.setItem(place, JSON.stringify(Object.fromEntries([...texts].filter(([name]) => waiting.has(name)))));
-            else sessionStorage.removeItem(place);
+        for (const [stored, texts] of [[waitingDraft, waiting], [begunDraft, begun]]) {
+            if (waiting.size) stored.write(Object.fromEntries([...texts].filter(([name]) => waiting.has(name))));
+            else stored.remove();
         }
         state.textContent = waiting.size ? 'Not saved yet.' : 'Saved.';
     }

@@ -234,44 +234,9 @@ addEventListener('beforeunload', event => {
   if ([...document.querySelectorAll('[data-unsent] textarea')].some(field => field.value)) event.preventDefault();
 });
 
-// Posts and ballots that wait for an answer (unanswered.js) are not left in the tab for whoever comes next.
-document.addEventListener('submit', ({ target }) => {
-  if (target.getAttribute('action') !== '/signout') return;
-  for (const name of Object.keys(sessionStorage)) if (name.startsWith('unanswered ')) sessionStorage.removeItem(name);
-});
-
-// What was typed when the page went. A page that isn't live (someone signs out, another one signs in) forgets it.
-const typed = new Map(JSON.parse(sessionStorage.getItem('typed') ?? '[]'));
-sessionStorage.removeItem('typed');
-
 // Live pages only: account pages carry neither the panel nor Blazor.
 const panel = document.getElementById('components-reconnect-modal');
 if (panel) {
-    // Text in forms waits here while the page is loaded again, until its field is there. Posts and letters keep theirs themselves.
-    const fields = 'main[data-live] :is(textarea, input:is(:not([type]), [type="text"], [type="url"]))[id]:not([data-field], form[method] *)';
-    const nameOf = field => `${location.pathname} ${field.form?.getAttribute('aria-label')} ${field.id}`;
-    const touched = new WeakSet();
-    document.addEventListener('input', ({ target }) => touched.add(target));
-    const keep = () => {
-        const now = [...document.querySelectorAll(fields)].filter(field => touched.has(field) && field.value);
-        const all = [...typed, ...now.map(field => [nameOf(field), field.value])];
-        if (all.length) sessionStorage.setItem('typed', JSON.stringify(all));
-        else sessionStorage.removeItem('typed');
-    };
-    addEventListener('pagehide', keep);
-    document.addEventListener('visibilitychange', keep);   // a phone that sleeps may end the page without a word
-    const watching = new MutationObserver(() => {
-        for (const field of document.querySelectorAll(fields)) {
-            const name = nameOf(field);
-            if (!typed.has(name)) continue;
-            field.value = typed.get(name);
-            typed.delete(name);
-            for (const event of ['input', 'change']) field.dispatchEvent(new Event(event, { bubbles: true }));
-        }
-        if (!typed.size) watching.disconnect();
-    });
-    if (typed.size) watching.observe(document.body, { childList: true, subtree: true });
-
     const [title, text, act] = ['connection-title', 'connection-text', 'connection-act'].map(id => document.getElementById(id));
     const lost = ['Connection lost', 'Reconnecting. You can keep writing: drafts are kept, and what you posted is recorded. Buttons work again once the connection is back.'];
     const words = {

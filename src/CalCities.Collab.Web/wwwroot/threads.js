@@ -1,4 +1,5 @@
 // The browser's part of a discussion: it keeps the place while posts come and go, tells what was read, and holds what is being written.
+import { storedDraft } from './drafts.js';
 import { suggestNames } from './mentions.js';
 import { markReading } from './reading.js';
 import { after, call, keeper, line, pageIsShown, waitsBelow } from './unanswered.js';
@@ -25,7 +26,7 @@ export function compose(root, owner, { member, place, key, most, kept, text, sta
     const list = root.querySelector('[role="listbox"]');
     const part = name => root.querySelector(`[data-part="${name}"]`);
     const [count, button, say, heard] = ['count', 'post', 'say', 'heard'].map(part);
-    const cupboard = `draft ${place}`;
+    const draft = storedDraft(`draft ${place}`);
     const known = new Map();        // name -> member id, of those chosen from the list
     let carried = mentions.map(({ name, id }) => [name, id]);   // those of a kept draft, or of the post that is edited
     let sending = false, saving = false, dirty = false, stopped = false, told = -Infinity, lastSave = 0;
@@ -35,7 +36,7 @@ export function compose(root, owner, { member, place, key, most, kept, text, sta
     const [verb, done] = edits ? ['Save', 'saved'] : ['Post', 'posted'];
 
     // What was typed while there was no connection is newer than what the hub keeps; unless it was posted in that moment.
-    const own = JSON.parse(sessionStorage.getItem(cupboard));
+    const own = draft.read();
     if (own && (own.revision > revision || unanswered.kept)) {
         call(owner, 'Resume', own.key).then(isDraft => {
             if (stopped) return;
@@ -77,12 +78,7 @@ export function compose(root, owner, { member, place, key, most, kept, text, sta
     function changed() {
         revision = Math.max(Date.now(), revision + 1);
         dirty = true;
-        try {
-            const draft = { key, revision, said, citing, text: box.value, stance: choice?.value ?? 'None', known: [...known] };
-            sessionStorage.setItem(cupboard, JSON.stringify(draft));
-        } catch {
-            // The cupboard is full or closed; the hub's copy is the better one anyway.
-        }
+        draft.write({ key, revision, said, citing, text: box.value, stance: choice?.value ?? 'None', known: [...known] });
         soon();
     }
 
@@ -164,7 +160,7 @@ export function compose(root, owner, { member, place, key, most, kept, text, sta
     }
 
     function forget() {
-        sessionStorage.removeItem(cupboard);
+        draft.remove();
         unanswered.forget();
         dirty = false;
     }

@@ -1,4 +1,5 @@
 // What a page asks of the hub through its circuit. A post or a ballot is kept in the tab until it is answered, over reloads too.
+import { draftKeys, storedDraft, unansweredPrefix } from './drafts.js';
 
 // While the connection is away a call would wait for ever, and so would one whose answer was lost with it.
 export const line = { isDown: false, pending: new Set(), back: new Set() };
@@ -30,12 +31,8 @@ export const after = (delay, act) => {
 export const resendEvery = 5000;
 const resendFor = 30 * 60_000;
 
-// shell.js knows it too: signing out forgets all that is kept.
-const prefix = 'unanswered ';
-const names = () => Object.keys(sessionStorage).filter(name => name.startsWith(prefix));
-
 /** Whether something of this member's waits at a place that begins so. */
-export const waitsBelow = (member, place) => names().some(name => name.startsWith(`${prefix}${member} ${place}`));
+export const waitsBelow = (member, place) => draftKeys(`${unansweredPrefix}${member} ${place}`).length > 0;
 
 /**
  * Keeps the last command that a member pressed at one place. `send(command, moment)` resolves to true when it is answered, with yes or no.
@@ -43,10 +40,11 @@ export const waitsBelow = (member, place) => names().some(name => name.startsWit
  */
 export function keeper(member, place, send) {
     // Whoever had this tab before: nothing of theirs is sent by, or left to, another.
-    for (const other of names()) if (!other.startsWith(`${prefix}${member} `)) sessionStorage.removeItem(other);
-    const name = `${prefix}${member} ${place}`;
+    const own = `${unansweredPrefix}${member} `;
+    for (const key of draftKeys(unansweredPrefix)) if (!key.startsWith(own)) storedDraft(key).remove();
+    const stored = storedDraft(own + place);
     const later = after(resendEvery, deliver);
-    let kept = JSON.parse(sessionStorage.getItem(name)), isUntried = false, isSending = false, isStopped = false;
+    let kept = stored.read(), isUntried = false, isSending = false, isStopped = false;
 
     async function deliver() {
         if (!kept || isSending || isStopped) return;
@@ -69,18 +67,15 @@ export function keeper(member, place, send) {
 
     function forget() {
         kept = null;
-        sessionStorage.removeItem(name);
+        stored.remove();
     }
 
     return {
         get kept() { return kept?.command; },
         press(command) {
             [kept, isUntried] = [{ command, at: Date.now() }, true];
-            try {
-                sessionStorage.setItem(name, JSON.stringify(kept));
-            } catch {
-                sessionStorage.removeItem(name);   // the store is full: this one is kept as long as the page, and no earlier one for it
-            }
+            // Where the store is full, this one lasts as long as the page. An earlier one must not be sent in its place.
+            if (!stored.write(kept)) stored.remove();
             resume();
         },
         resume,
