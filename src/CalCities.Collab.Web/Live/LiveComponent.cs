@@ -1,6 +1,5 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Authorization;
@@ -12,7 +11,7 @@ namespace CalCities.Collab.Live;
 /// renders when something changes, and lets everything go when it is disposed. How to use it: <see cref="LiveTopics"/>.
 /// For a first look it reads through the same sights, but takes no step, is not "here" and sends nothing.
 /// </summary>
-public abstract class LiveComponent : ReadingComponent, IAsyncDisposable
+public abstract class LiveComponent : ScriptComponent
 {
     private Dictionary<object, IAsyncDisposable> followed = [];
     private Dictionary<object, IAsyncDisposable> before = [];
@@ -135,7 +134,7 @@ public abstract class LiveComponent : ReadingComponent, IAsyncDisposable
         }
     }
 
-    public virtual async ValueTask DisposeAsync()
+    public override async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
         if (end.IsCancellationRequested)
@@ -145,6 +144,7 @@ public abstract class LiveComponent : ReadingComponent, IAsyncDisposable
         await LetGo(before);
         await LetGo(followed);
         gone.Dispose();
+        await base.DisposeAsync();
     }
 
     private async Task FollowOnce()

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using CalCities.Collab.Members;
-using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -12,15 +12,12 @@ namespace CalCities.Collab.Meetings;
 /// Where a member's own ballot or objection comes in from the browser: at the press, and again until it is answered. A ballot names its
 /// vote and wording, and only right after the press may it take the place of another.
 /// </summary>
-public sealed partial class KeptBallot : ComponentBase, IAsyncDisposable
+public sealed partial class KeptBallot : ScriptComponent
 {
     private const string TooLate = "It waited for more than half an hour. If the vote is still open, press your choice again.";
     private const string OtherSeat = "You no longer sit in that seat.";
 
     private ElementReference root;
-    private DotNetObjectReference<KeptBallot>? self;
-    private IJSObjectReference? module, browser;
-    private bool isGone;
 
     /// <summary>The last vote in which a ballot from here was recorded: the room shows it a moment later.</summary>
     private int castIn;
@@ -32,8 +29,6 @@ public sealed partial class KeptBallot : ComponentBase, IAsyncDisposable
     private (int Vote, Refusal Why)? refusedObjection;
 
     [Parameter, EditorRequired] public required Room Room { get; set; }
-
-    [Inject] private IJSRuntime Script { get; set; } = null!;
 
     private string? Missed => refused is var (ballot, why, _)
         ? $"Your “{MeetingWords.Of(ballot.Choice)}” on vote {ballot.Vote} was not recorded. {why}"
@@ -86,28 +81,6 @@ public sealed partial class KeptBallot : ComponentBase, IAsyncDisposable
         return true;
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        isGone = true;
-        try
-        {
-            if (browser is not null)
-            {
-                await browser.InvokeVoidAsync("stop");
-                await browser.DisposeAsync();
-            }
-
-            if (module is not null)
-                await module.DisposeAsync();
-        }
-        catch (JSDisconnectedException)
-        {
-            // The browser has gone, with what it keeps.
-        }
-
-        self?.Dispose();
-    }
-
     protected override void OnParametersSet() => ForgetWhatIsSettled();
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
@@ -116,17 +89,11 @@ public sealed partial class KeptBallot : ComponentBase, IAsyncDisposable
             return;
         try
         {
-            self = DotNetObjectReference.Create(this);
-            var whose = new { member = Room.Me.Value, topic = Room.View.Meeting.Stream.ToString() };
-            if (await PageScript.Begin(Script, "./ballot.js", "keep", () => isGone, root, self, whose) is not var (begunIn, begun))
-                return;
-            (module, browser) = (begunIn, begun);
-            if (isGone)
-                await DisposeAsync();
+            await StartScript("./ballot.js", "keep", root, new { member = Room.Me.Value, topic = Room.View.Meeting.Stream.ToString() });
         }
-        catch (Exception lost) when (lost is JSException or JSDisconnectedException or ObjectDisposedException)
+        catch (JSException)
         {
-            // The page went, or the script could not be loaded: the ballot's buttons work without it.
+            // The script could not be loaded: the ballot's buttons work without it.
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -11,20 +12,18 @@ namespace CalCities.Collab.Threads;
 /// Where a post is written or edited. The browser keeps the text, counts it, and hands it over in parts; what is kept lies on the member's
 /// desk, with the ids that the post will have: sent twice, it is posted once. What comes from the browser is never trusted to be in order or in bounds.
 /// </summary>
-public sealed partial class Composer : ComponentBase, IAsyncDisposable
+public sealed partial class Composer : ScriptComponent
 {
     /// <summary>A quote without marked words is the post's first sentence or so.</summary>
     private const int QuoteLength = 200;
 
     private readonly string id = Guid.NewGuid().ToString("N")[..8];
-    private DotNetObjectReference<Composer>? self;
-    private IJSObjectReference? module, browser;
     private ElementReference root;
     private string key = "";
     private PostId? inReplyTo;
     private Quote? quote;
     private PostView? of;
-    private bool isReady, isGone, isSending;
+    private bool isReady, isSending;
 
     private CommandId Command => new($"{(Editing is null ? "post" : $"edit-{Editing.Id}")}-{key}");
     private PostId Post => Editing?.Id ?? new PostId(key);
@@ -54,7 +53,6 @@ public sealed partial class Composer : ComponentBase, IAsyncDisposable
 
     [Inject] private IGrainFactory Grains { get; set; } = null!;
     [Inject] private ThreadQueries Queries { get; set; } = null!;
-    [Inject] private IJSRuntime Script { get; set; } = null!;
     [Inject] private TimeProvider Clock { get; set; } = null!;
     [Inject] private ILogger<Composer> Logger { get; set; } = null!;
 
@@ -79,8 +77,7 @@ public sealed partial class Composer : ComponentBase, IAsyncDisposable
             inReplyTo = cited.InReplyTo ?? cited.Id;   // one level: an answer to an answer stands beside it, and quotes it
         quote = QuoteOf(cited, marked);
         StateHasChanged();
-        if (browser is not null)
-            await browser.InvokeVoidAsync("touch", Citing);
+        await CallScript("touch", Citing);
     }
 
     /// <summary>The marked words where they stand in the post's text, else its beginning up to the end of a word.</summary>
@@ -104,15 +101,13 @@ public sealed partial class Composer : ComponentBase, IAsyncDisposable
     private async Task Uncite()
     {
         (of, inReplyTo, quote) = (null, null, null);
-        if (browser is not null)
-            await browser.InvokeVoidAsync("touch", Citing);
+        await CallScript("touch", Citing);
     }
 
     private async Task GiveUp()
     {
         await Desk.PutAway(Place, Command);
-        if (browser is not null)
-            await browser.InvokeVoidAsync("forget");
+        await CallScript("forget");
         Close?.Invoke();
     }
 
@@ -129,53 +124,46 @@ public sealed partial class Composer : ComponentBase, IAsyncDisposable
     {
         if (!firstRender)
             return;
-        try
+        var kept = await Desk.Draft(Place);
+        if (kept is not null && Editing is null && Look?.Find(kept.Post) is not null)
         {
-            var kept = await Desk.Draft(Place);
-            if (kept is not null && Editing is null && Look?.Find(kept.Post) is not null)
-            {
-                // It was posted just before the page or the host went: what is on the desk is no draft any more.
-                await Desk.PutAway(Place, kept.Command);
-                kept = null;
-            }
-
-            if (kept is null)
-                Renew();
-            else
-                (key, inReplyTo, quote, of) = (kept.Command.Value[(kept.Command.Value.LastIndexOf('-') + 1)..], kept.InReplyTo, kept.Quote, Look?.Find(kept.Quote?.Of ?? kept.InReplyTo ?? default));
-            self = DotNetObjectReference.Create(this);
-            if (await PageScript.Begin(Script, PageScript.Threads, "compose", () => isGone, root, self, Written(new
-            {
-                member = Me.Value,
-                place = $"{Me}:{Place}",
-                key,
-                most = ThreadDecider.MaxBodyLength,
-                kept = IDraftsAndMarksGrain.MaxTextLength,
-                text = kept?.Text ?? Editing?.Text?.Body ?? "",
-                stance = (kept?.Stance ?? Stance.None).ToString(),
-                mentions = await Carried(kept),
-                revision = kept?.Revision ?? 0,
-                citing = Citing,
-                edits = Editing is not null,
-            })) is not var (begunIn, begun))
-                return;
-            (module, browser) = (begunIn, begun);
-            if (isGone)
-            {
-                await DisposeAsync();
-                return;
-            }
-
-            // Not before: what is written into a box without its script would be kept nowhere.
-            isReady = true;
-            StateHasChanged();
-            if (Editing is not null && browser is not null)
-                await browser.InvokeVoidAsync("focus");
+            // It was posted just before the page or the host went: what is on the desk is no draft any more.
+            await Desk.PutAway(Place, kept.Command);
+            kept = null;
         }
-        catch (Exception gone) when (gone is JSDisconnectedException or OperationCanceledException or ObjectDisposedException)
+
+        if (kept is null)
         {
-            // The page went while its script was being loaded.
+            Renew();
         }
+        else
+        {
+            key = kept.Command.Value[(kept.Command.Value.LastIndexOf('-') + 1)..];
+            (inReplyTo, quote, of) = (kept.InReplyTo, kept.Quote, Look?.Find(kept.Quote?.Of ?? kept.InReplyTo ?? default));
+        }
+
+        var settings = Written(new
+        {
+            member = Me.Value,
+            place = $"{Me}:{Place}",
+            key,
+            most = ThreadDecider.MaxBodyLength,
+            kept = IDraftsAndMarksGrain.MaxTextLength,
+            text = kept?.Text ?? Editing?.Text?.Body ?? "",
+            stance = (kept?.Stance ?? Stance.None).ToString(),
+            mentions = await Carried(kept),
+            revision = kept?.Revision ?? 0,
+            citing = Citing,
+            edits = Editing is not null,
+        });
+        if (!await StartScript("./threads.js", "compose", root, settings))
+            return;
+
+        // Not before: what is written into a box without its script would be kept nowhere.
+        isReady = true;
+        StateHasChanged();
+        if (Editing is not null)
+            await CallScript("focus");
     }
 
     /// <summary>Each circuit would else build, and keep, some 20 KiB of knowledge of these types.</summary>
@@ -197,28 +185,6 @@ public sealed partial class Composer : ComponentBase, IAsyncDisposable
 
     [JSInvokable]
     public void Types() => Writing();
-
-    public async ValueTask DisposeAsync()
-    {
-        isGone = true;
-        try
-        {
-            if (browser is not null)
-            {
-                await browser.InvokeVoidAsync("stop");
-                await browser.DisposeAsync();
-            }
-
-            if (module is not null)
-                await module.DisposeAsync();
-        }
-        catch (JSDisconnectedException)
-        {
-            // The browser has gone; it keeps the text itself until it is back.
-        }
-
-        self?.Dispose();
-    }
 
     /// <summary>The ids of a draft come from one key, so that a page can hold on to them over a reload.</summary>
     private void Renew() => key = Guid.NewGuid().ToString("N")[..20];

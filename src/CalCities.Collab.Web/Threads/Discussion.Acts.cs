@@ -70,7 +70,7 @@ public sealed partial class Discussion
     {
         if (composer is null)
             return;
-        var marked = browser is null ? null : await browser.InvokeAsync<string?>("marked", Gone, post.Id.Value);
+        var marked = await AskScript("marked", post.Id.Value);
         await composer.Cite(post, answers, marked);
     }
 

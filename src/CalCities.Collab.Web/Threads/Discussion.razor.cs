@@ -28,9 +28,6 @@ public sealed partial class Discussion : LiveComponent
     private ThreadView? view;
     private Composer? composer;
     private ElementReference room;
-    private IJSObjectReference? module;
-    private IJSObjectReference? browser;
-    private DotNetObjectReference<Discussion>? self;
     private ThreadId shown;
     private int from, to;
     private Versions? readBefore;
@@ -52,7 +49,6 @@ public sealed partial class Discussion : LiveComponent
 
     [Inject] private IGrainFactory Grains { get; set; } = null!;
     [Inject] private ThreadQueries Queries { get; set; } = null!;
-    [Inject] private IJSRuntime Script { get; set; } = null!;
     [Inject] private TimeProvider Clock { get; set; } = null!;
     [Inject] private InboxReader Inbox { get; set; } = null!;
 
@@ -78,25 +74,11 @@ public sealed partial class Discussion : LiveComponent
     {
         if (view?.Head is null || Gone.IsCancellationRequested)
             return;
-        try
+        await StartScript("./threads.js", "follow", room);
+        if (seek is { } post && IsScriptStarted)
         {
-            if (self is null)
-            {
-                self = DotNetObjectReference.Create(this);
-                if (await PageScript.Begin(Script, PageScript.Threads, "follow", () => Gone.IsCancellationRequested, room, self) is not var (begunIn, begun))
-                    return;
-                (module, browser) = (begunIn, begun);
-            }
-
-            if (seek is { } post && browser is not null)
-            {
-                seek = null;
-                await browser.InvokeVoidAsync("show", Gone, post.Value);
-            }
-        }
-        catch (Exception gone) when (gone is JSDisconnectedException or OperationCanceledException or ObjectDisposedException)
-        {
-            // The page went while its script was being loaded.
+            seek = null;
+            await CallScript("show", post.Value);
         }
     }
 
@@ -180,23 +162,6 @@ public sealed partial class Discussion : LiveComponent
     {
         if (announcing is not null)
             await announcing.DisposeAsync();
-        try
-        {
-            if (browser is not null)
-            {
-                await browser.InvokeVoidAsync("stop");
-                await browser.DisposeAsync();
-            }
-
-            if (module is not null)
-                await module.DisposeAsync();
-        }
-        catch (JSDisconnectedException)
-        {
-            // The browser has gone, and its part with it.
-        }
-
-        self?.Dispose();
         await base.DisposeAsync();
     }
 
