@@ -88,7 +88,8 @@ internal sealed class Sample
             return Make(type.GetNestedTypes().First(nested => nested.BaseType == type), name);
         }
 
-        var constructor = type.GetConstructors(BindingFlags.Public | BindingFlags.Instance).MaxBy(candidate => candidate.GetParameters().Length)
+        var constructor = type.GetConstructors(BindingFlags.Public | BindingFlags.Instance)
+            .MaxBy(candidate => candidate.GetParameters().Length)
             ?? throw new InvalidOperationException($"{type} can't be made up: give one, or write its golden file by hand.");
         var arguments = new List<object>();
         foreach (var parameter in constructor.GetParameters())
