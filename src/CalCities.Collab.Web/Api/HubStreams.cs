@@ -72,10 +72,10 @@ internal sealed class HubStream<TSight, TView, TCommand, TEvent>(Type idType) : 
     where TEvent : class
 {
     /// <summary>An event as programs read it, written once for all who follow while it is in memory.</summary>
-    private static readonly ConditionalWeakTable<Recorded<TEvent>, WrittenMessage> Told = [];
+    private static readonly Memo<Recorded<TEvent>, WrittenMessage> Told = new();
 
     /// <summary>The same for who is here and who is writing.</summary>
-    private static readonly ConditionalWeakTable<Passing[], WrittenMessage> Company = [];
+    private static readonly Memo<Passing[], WrittenMessage> Company = new();
 
     public override async IAsyncEnumerable<WrittenMessage> Follow(
         LiveTopics topics, StreamId stream, MemberId member, long after, [EnumeratorCancellation] CancellationToken cancel)
@@ -129,7 +129,7 @@ internal sealed class HubStream<TSight, TView, TCommand, TEvent>(Type idType) : 
             if (current && watch.Passing is var now && now != passing)
             {
                 if (now.Length != passing.Length || !now.ToHashSet().SetEquals(passing))
-                    yield return Company.GetValue(ImmutableCollectionsMarshal.AsArray(now)!, Tell);
+                    yield return Company.Get(ImmutableCollectionsMarshal.AsArray(now)!, Tell);
                 passing = now;
             }
         }
@@ -182,7 +182,7 @@ internal sealed class HubStream<TSight, TView, TCommand, TEvent>(Type idType) : 
     }
 
     private static WrittenMessage Message(long version, Recorded<TEvent>? recorded) =>
-        recorded is null ? new(new(TopicMessage.HiddenType, version)) : Told.GetValue(recorded, Tell);
+        recorded is null ? new(new(TopicMessage.HiddenType, version)) : Told.Get(recorded, Tell);
 
     private static WrittenMessage Tell(Recorded<TEvent> recorded) => new(new(TopicMessage.EventType, recorded.Version, new(
         Kinds.OfTheHub.NameOf(recorded.Event), JsonSerializer.SerializeToElement(recorded.Event, recorded.Event.GetType(), Kinds.Json),

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
 using System.Threading.Channels;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
@@ -39,7 +40,7 @@ internal static class Tallies
     /// <summary>A person reads no faster, and five hundred programs are told so often without keeping the ballots waiting.</summary>
     public static readonly TimeSpan Every = TimeSpan.FromMilliseconds(100);
 
-    private static readonly ConditionalWeakTable<MeetingView, TallyMessage> Known = [];
+    private static readonly Memo<MeetingView, TallyMessage> Known = new();
 
     public static async IAsyncEnumerable<TallyMessage> Follow(LiveTopics topics, MeetingId meeting, MemberId member, [EnumeratorCancellation] CancellationToken cancel)
     {
@@ -53,7 +54,7 @@ internal static class Tallies
                 yield break;
             }
 
-            var now = Known.GetValue(watch.View, Of);
+            var now = Known.Get(watch.View, Of);
             if (now == told)
                 continue;
             yield return told = now;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 
 namespace CalCities.Collab.Hearings;
@@ -11,8 +11,8 @@ internal sealed class SharedHearing
     /// <summary>The hearing's own page shows all.</summary>
     private const int MaxDone = 8;
 
-    private static readonly ConditionalWeakTable<HearingView, SharedHearing> Known = [];
-    private static readonly WorkedOutOnce<HearingView, IReadOnlyList<(BillId Bill, string Words)>> Told = new();
+    private static readonly Memo<HearingView, SharedHearing> Known = new();
+    private static readonly Memo<HearingView, IReadOnlyList<(BillId Bill, string Words)>> Told = new();
 
     private SharedHearing(HearingView view)
     {
@@ -30,10 +30,10 @@ internal sealed class SharedHearing
     /// <summary>The other bills that were spoken of last, the latest first, each with its last word.</summary>
     public ImmutableArray<(BillHeard Heard, string Words)> Done { get; }
 
-    public static SharedHearing Of(HearingView view) => Known.GetValue(view, static view => new(view));
+    public static SharedHearing Of(HearingView view) => Known.Get(view, static view => new(view));
 
     /// <summary>What was reported or taken back, the latest first: "AB 306: Passed 9–4", "AB 306: taken back: Passed 9–4".</summary>
-    public static IReadOnlyList<(BillId Bill, string Words)> Since(HearingView known, HearingView now) => Told.Of(known, now, () =>
+    public static IReadOnlyList<(BillId Bill, string Words)> Since(HearingView known, HearingView now) => Told.Get(known, now, _ =>
     [
         .. from heard in now.Bills.Except(known.Bills)
            let told = known.Find(heard.Bill)?.Entries ?? []

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using Microsoft.AspNetCore.Components;
 
@@ -18,8 +19,8 @@ internal sealed class SharedPicture
 
     private const int MostWedges = 24, FewestInAWedge = 16;
 
-    private static readonly WorkedOutOnce<object, SharedPicture> Pictures = new();
-    private static readonly WorkedOutOnce<int, Seating> Seatings = new();
+    private static readonly Memo<object, SharedPicture> Pictures = new();
+    private static readonly Memo<int, Seating> Seatings = new();
 
     private SharedPicture(Session session, ImmutableSortedDictionary<string, Choice> ballots)
     {
@@ -27,7 +28,7 @@ internal sealed class SharedPicture
             .Select(seat => ballots.TryGetValue(seat.Holder.Value, out var choice) ? choice : (Choice?)null).ToLookup(choice => choice);
         List<Choice?> fromTheLeft = [.. seats[Choice.Yes], .. seats[Choice.Abstain], .. seats[null], .. seats[Choice.No]];
         var all = fromTheLeft.Count;
-        Seating = Seatings.Of(session.Roll, all, () => new(all));
+        Seating = Seatings.Get(session.Roll, all, static all => new(all));
         var inAWedge = Math.Max(FewestInAWedge, all / MostWedges);
         Wedges = [.. fromTheLeft.Chunk(inAWedge).Select((choices, number) => WedgeOf(number * inAWedge, choices))];
         Bar = [.. BarOf(seats, all)];
@@ -46,7 +47,7 @@ internal sealed class SharedPicture
     public string Label { get; }
 
     public static SharedPicture Of(Session session, ImmutableSortedDictionary<string, Choice> ballots) =>
-        Pictures.Of(session, ballots, () => new(session, ballots));
+        Pictures.Get(session, ballots, _ => new(session, ballots));
 
     public static string ColorOf(Choice? choice) =>
         choice switch { Choice.Yes => "seat green", Choice.No => "seat red", Choice.Abstain => "seat gray", _ => "seat" };

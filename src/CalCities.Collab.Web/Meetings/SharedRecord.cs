@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 
 namespace CalCities.Collab.Meetings;
@@ -11,7 +12,7 @@ internal sealed class SharedRecord
 
     private const int LinesInABlock = 16;
 
-    private static readonly WorkedOutOnce<bool, SharedRecord> Known = new();
+    private static readonly Memo<bool, SharedRecord> Known = new();
 
     private SharedRecord(MeetingView view)
     {
@@ -27,5 +28,5 @@ internal sealed class SharedRecord
     /// <summary>The first blocks without their ballots, so that a roll call changes nothing in them.</summary>
     public ImmutableArray<Block<RecordLine>> Few { get; }
 
-    public static SharedRecord Of(MeetingView view) => Known.Of(view.Record, view.IsSitting, () => new(view));
+    public static SharedRecord Of(MeetingView view) => Known.Get(view.Record, view.IsSitting, _ => new(view));
 }

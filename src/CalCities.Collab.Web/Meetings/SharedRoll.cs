@@ -15,9 +15,9 @@ internal sealed class SharedRoll
     /// <summary>A ballot has one block drawn anew; an assembly's thirty blocks are quickly passed over.</summary>
     public const int SeatsInABlock = 16;
 
-    private static readonly WorkedOutOnce<(object Names, object Order, object Divisions), SharedRoll> Rolls = new();
-    private static readonly WorkedOutOnce<(Business, bool IsSitting, object Connected, MeetingView? Counted), Block<RollRow>> Rows = new();
-    private static readonly WorkedOutOnce<ImmutableArray<Passing>, FrozenSet<string>> Devices = new();
+    private static readonly Memo<(object Names, object Order, object Divisions), SharedRoll> Rolls = new();
+    private static readonly Memo<(Business, bool IsSitting, object Connected, MeetingView? Counted), Block<RollRow>> Rows = new();
+    private static readonly Memo<ImmutableArray<Passing>, FrozenSet<string>> Devices = new();
 
     private readonly ILookup<MemberId, MeetingSeat> byPerson;
 
@@ -50,19 +50,19 @@ internal sealed class SharedRoll
 
     /// <summary>Only of a room whose roll was opened.</summary>
     public static SharedRoll Of(Room room) =>
-        Rolls.Of(room.Session!.Roll, (room.Names, room.Order, room.Divisions), () => new(room, room.Session.Roll));
+        Rolls.Get(room.Session!.Roll, (room.Names, room.Order, room.Divisions), _ => new(room, room.Session.Roll));
 
     /// <summary>The occupants of seats whose devices are here: the same set for as long as only guests come and go.</summary>
-    public static FrozenSet<string> Connected(Roll roll, ImmutableArray<Passing> passing) => Devices.After(roll, passing, before =>
+    public static FrozenSet<string> Connected(Roll roll, ImmutableArray<Passing> passing) => Devices.GetOrReuse(roll, passing, (_, before) =>
     {
         var now = passing.Where(one => roll.SeatOf(one.Member) is not null).Select(one => one.Member.Value).ToList();
         return before is not null && before.SetEquals(now) ? before : now.ToFrozenSet(StringComparer.Ordinal);
     });
 
     /// <summary>One of <see cref="Blocks"/> in words.</summary>
-    public static Block<RollRow> RowsOf(Block<MeetingSeat> block, Room room) => Rows.Of(
+    public static Block<RollRow> RowsOf(Block<MeetingSeat> block, Room room) => Rows.Get(
         block, (room.Session!.Business, room.IsSitting, room.Connected, ShowsVotes(room) ? room.View : null),
-        () => new(block.Number, [.. block.Rows.Select(seat => RowOf(seat, room))]));
+        _ => new(block.Number, [.. block.Rows.Select(seat => RowOf(seat, room))]));
 
     public static bool ShowsVotes(Room room) => room.Session!.Vote is not null && !room.View.IsCut;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -10,7 +10,7 @@ namespace CalCities.Collab.Meetings;
 /// </summary>
 internal sealed class SharedTally
 {
-    private static readonly ConditionalWeakTable<MeetingView, SharedTally> Known = [];
+    private static readonly Memo<MeetingView, SharedTally> Known = new();
 
     private readonly Lazy<ImmutableSortedDictionary<string, Choice>> ballots;
     private readonly Lazy<ImmutableArray<MeetingSeat>> voters;
@@ -50,5 +50,5 @@ internal sealed class SharedTally
     public int Needed => needed.Value;
 
     /// <summary>Only of a view with an open vote.</summary>
-    public static SharedTally Of(MeetingView view) => Known.GetValue(view, static view => new(view, view.Session!, view.Session!.Vote!));
+    public static SharedTally Of(MeetingView view) => Known.Get(view, static view => new(view, view.Session!, view.Session!.Vote!));
 }

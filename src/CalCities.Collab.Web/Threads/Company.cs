@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -15,13 +14,13 @@ internal sealed class Company
     /// <summary>Two writers are named, and the viewer may be a third.</summary>
     private const int WritersNamed = 3;
 
-    private static readonly ConditionalWeakTable<Passing[], Company> Known = [];
+    private static readonly Memo<(ImmutableArray<Passing> Passing, ThreadQueries Queries), Company> Known = new();
 
     private readonly HashSet<MemberId> here;
     private readonly MemberId[] writers;
     private ImmutableDictionary<MemberId, string> names = ImmutableDictionary<MemberId, string>.Empty;
 
-    private Company(Passing[] passing, ThreadQueries queries)
+    private Company(ImmutableArray<Passing> passing, ThreadQueries queries)
     {
         here = [.. passing.Select(one => one.Member)];
         writers = [.. passing.Where(one => one.Kind is Passing.Writing).Select(one => one.Member)];
@@ -36,7 +35,7 @@ internal sealed class Company
 
     /// <summary>A topic's list is the same array for as long as nobody comes or goes.</summary>
     public static Company Of(ImmutableArray<Passing> passing, ThreadQueries queries) =>
-        Known.GetOrAdd(ImmutableCollectionsMarshal.AsArray(passing)!, static (passing, queries) => new(passing, queries), queries);
+        Known.Get(ImmutableCollectionsMarshal.AsArray(passing)!, (passing, queries), static key => new(key.Passing, key.Queries));
 
     /// <summary>The viewer is here, whether or not the others have heard of it.</summary>
     public int CountWith(MemberId viewer) => here.Count + (here.Contains(viewer) ? 0 : 1);

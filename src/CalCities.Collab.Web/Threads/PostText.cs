@@ -1,9 +1,9 @@
 using System.Buffers;
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using CalCities.Collab.Articles;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.SignIn;
 using Ganss.Xss;
 using Markdig;
@@ -46,18 +46,18 @@ internal static class PostText
     private static readonly SearchValues<char> Signs = SearchValues.Create("*_~[]!`<&");
 
     /// <summary>A revision is one object for all pages of a host, so each text is worked out once.</summary>
-    private static readonly ConditionalWeakTable<Revision, string> Known = [];
+    private static readonly Memo<Revision, string> Known = new();
 
     /// <summary>The same for the paragraphs of an edition.</summary>
-    private static readonly ConditionalWeakTable<string, string> KnownArticles = [];
+    private static readonly Memo<string, string> KnownArticles = new();
 
     /// <summary>The words for a page to render.</summary>
     internal static MarkupString Of(Revision text) =>
-        new(Known.GetValue(text, static text => $"<div class=\"words\">{Html(text.Body, text.Mentions)}</div>"));
+        new(Known.Get(text, static text => $"<div class=\"words\">{Html(text.Body, text.Mentions)}</div>"));
 
     /// <summary>What staff publish: as a post, and with its headings, links within the hub and the hub's own pictures.</summary>
     internal static MarkupString OfArticle(string body) =>
-        new(KnownArticles.GetValue(body, static body => Html(body, [], isArticle: true)));
+        new(KnownArticles.Get(body, static body => Html(body, [], isArticle: true)));
 
     /// <summary>Safe HTML of a post's Markdown. What can't be read as Markdown within the limits is shown as it was typed.</summary>
     internal static string Html(string body, ImmutableArray<Mention> mentions, bool isArticle = false)

@@ -1,4 +1,4 @@
-using System.Runtime.CompilerServices;
+using CalCities.Collab.Kernel;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
 
@@ -8,7 +8,7 @@ namespace CalCities.Collab.Threads;
 internal static class QuotedWords
 {
     /// <summary>A quote is one object for all pages of a host, so each is worked out once.</summary>
-    private static readonly ConditionalWeakTable<Quote, string> Known = [];
+    private static readonly Memo<Quote, string> Known = new();
 
     /// <summary>Where selected words stand in the Markdown, as much of them as a quote holds; null where they don't.</summary>
     public static (int Start, int Length)? Find(string body, string selected)
@@ -25,7 +25,7 @@ internal static class QuotedWords
     /// <summary>A quote's words on one line; null where this view doesn't show the post that they are from.</summary>
     public static string? Of(ThreadView view, Quote quote) => view.Excerpt(quote) is null
         ? null
-        : Known.GetValue(quote, _ => Within(view.Find(quote.Of)!.Revisions[quote.Revision].Body, quote));
+        : Known.Get(quote, _ => Within(view.Find(quote.Of)!.Revisions[quote.Revision].Body, quote));
 
     internal static string Within(string body, Quote quote)
     {

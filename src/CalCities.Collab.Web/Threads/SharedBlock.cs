@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
+using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Threads;
 
@@ -14,9 +14,9 @@ public sealed class SharedBlock
     public const int Length = 10;
 
     /// <summary>Viewers who may read other words have another list of posts.</summary>
-    private static readonly ConditionalWeakTable<ImmutableList<PostView>, Made> ByList = [];
+    private static readonly Memo<(ImmutableArray<PostId> Pins, DateOnly Today), ConcurrentDictionary<int, SharedBlock>> ByList = new(1);
 
-    private static readonly ConditionalWeakTable<PostView, SharedBlock> ByFirstPost = [];
+    private static readonly Memo<ImmutableArray<SharedPost>, SharedBlock> ByFirstPost = new(1);
 
     private SharedBlock(ImmutableArray<SharedPost> posts) => Posts = posts;
 
@@ -25,9 +25,8 @@ public sealed class SharedBlock
     /// <summary>The block that begins after so many tens of posts.</summary>
     public static SharedBlock Of(ThreadView view, int index, DateOnly today)
     {
-        if (!ByList.TryGetValue(view.Posts, out var made) || made.Pins != view.Pins || made.Today != today)
-            ByList.AddOrUpdate(view.Posts, made = new(view.Pins, today, new()));
-        return made.Blocks.GetOrAdd(index, static (index, of) => Make(of.view, index, of.today), (view, today));
+        var blocks = ByList.Get(view.Posts, (view.Pins, today), static _ => new());
+        return blocks.GetOrAdd(index, static (index, of) => Make(of.view, index, of.today), (view, today));
     }
 
     private static SharedBlock Make(ThreadView view, int index, DateOnly today)
@@ -39,9 +38,8 @@ public sealed class SharedBlock
                let post = view.Posts[place]
                select SharedPost.Of(view.Id, post, new(Answers(view, post), Quoted(view, post), view.Pins.Contains(post.Id), today)),
         ];
-        if (!ByFirstPost.TryGetValue(posts[0].Post, out var block) || !block.Posts.SequenceEqual(posts))
-            ByFirstPost.AddOrUpdate(posts[0].Post, block = new(posts));
-        return block;
+        return ByFirstPost.GetOrReuse(
+            posts[0].Post, posts, static (posts, block) => block is not null && block.Posts.SequenceEqual(posts) ? block : new(posts));
     }
 
     private static string? Quoted(ThreadView view, PostView post) =>
@@ -51,6 +49,4 @@ public sealed class SharedBlock
         post.Quote is { } quote && view.Find(quote.Of) is { } cited ? cited.By.DisplayName
         : post.InReplyTo is { } parent && view.Find(parent) is { } first ? first.By.DisplayName
         : null;
-
-    private sealed record Made(ImmutableArray<PostId> Pins, DateOnly Today, ConcurrentDictionary<int, SharedBlock> Blocks);
 }

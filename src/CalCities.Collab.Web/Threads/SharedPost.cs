@@ -1,5 +1,5 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Library;
 using CalCities.Collab.Members;
 using CalCities.Collab.Shell;
@@ -19,7 +19,7 @@ public sealed class SharedPost
     /// <summary>Of those who agree, so many are named until a reader asks for all.</summary>
     public const int Named = 3;
 
-    private static readonly ConditionalWeakTable<PostView, SharedPost> Known = [];
+    private static readonly Memo<(ThreadId Thread, PostView Post, PostSurroundings Around), SharedPost> Known = new(1);
     private static readonly IServiceProvider Nothing = new ServiceCollection().BuildServiceProvider();
 
     private readonly HashSet<MemberId> agreeing;
@@ -68,14 +68,8 @@ public sealed class SharedPost
     public MarkupString? Head { get; }
 
     /// <summary>A view of a post is one object for all pages of a host; with new surroundings it is worked out anew.</summary>
-    public static SharedPost Of(ThreadId thread, PostView post, PostSurroundings around)
-    {
-        if (Known.TryGetValue(post, out var known) && known.Around == around)
-            return known;
-        var made = new SharedPost(thread, post, around);
-        Known.AddOrUpdate(post, made);
-        return made;
-    }
+    public static SharedPost Of(ThreadId thread, PostView post, PostSurroundings around) =>
+        Known.Get(post, (thread, post, around), static key => new(key.Thread, key.Post, key.Around));
 
     public bool Agrees(MemberId member) => agreeing.Contains(member);
 

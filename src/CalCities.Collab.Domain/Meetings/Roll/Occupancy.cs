@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Meetings;
@@ -10,7 +10,7 @@ namespace CalCities.Collab.Meetings;
 /// </summary>
 internal sealed class Occupancy
 {
-    private static readonly ConditionalWeakTable<ImmutableSortedDictionary<string, MeetingSeat>, Occupancy> Known = [];
+    private static readonly Memo<ImmutableSortedDictionary<string, MeetingSeat>, Occupancy> Known = new();
 
     private readonly Dictionary<MemberId, MeetingSeat> byOccupant = [];
     private readonly Dictionary<MemberId, ImmutableArray<MeetingSeat>> byAlternate = [];
@@ -42,7 +42,7 @@ internal sealed class Occupancy
     public int Remote { get; }
 
     public static Occupancy Of(ImmutableSortedDictionary<string, MeetingSeat> seats) =>
-        Known.GetValue(seats, static seats => new Occupancy(seats));
+        Known.Get(seats, static seats => new Occupancy(seats));
 
     /// <summary>The seat in which someone sits, checked in or stepped out.</summary>
     public MeetingSeat? SeatOf(MemberId member) => byOccupant.GetValueOrDefault(member);

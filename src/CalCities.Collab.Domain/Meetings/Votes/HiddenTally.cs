@@ -1,4 +1,4 @@
-using System.Runtime.CompilerServices;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Meetings;
@@ -7,11 +7,11 @@ namespace CalCities.Collab.Meetings;
 internal static class HiddenTally
 {
     /// <summary>A view without its tally is made once for all who may see no more, not for each of a thousand viewers.</summary>
-    private static readonly ConditionalWeakTable<MeetingView, MeetingView> Blind = [];
+    private static readonly Memo<MeetingView, MeetingView> Blind = new();
 
     public static MeetingView Cut(MeetingView whole, MeetingSeat? own, bool keepsRoll)
     {
-        var (session, view) = (whole.Session!, Blind.GetValue(whole, WithoutTally));
+        var (session, view) = (whole.Session!, Blind.Get(whole, WithoutTally));
         if (keepsRoll && session.Vote is { } called)
         {
             // The room saw the hands, and the chair must see the count that closing will announce.
