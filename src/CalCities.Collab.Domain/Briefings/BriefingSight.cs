@@ -3,7 +3,7 @@ using CalCities.Collab.Kernel;
 namespace CalCities.Collab.Briefings;
 
 /// <summary>Staff see who comes; everyone else only themselves. The room is for those with a place, until its recap is published.</summary>
-public sealed class BriefingSight : ISight<BriefingView, BriefingEvent>
+public sealed class BriefingSight : IActorSight<BriefingView, BriefingEvent>
 {
     public static string StreamType => "briefing";
 

@@ -83,11 +83,15 @@ public sealed record GroupEnd(GroupId? Into, string? Reason);
 public sealed record GroupPast(DateTimeOffset At, string What);
 
 /// <summary>Every member may see every group and who sits in it, but not who applied.</summary>
-public sealed class GroupSight : ISight<GroupView, GroupEvent>
+public sealed class GroupSight : IActorSight<GroupView, GroupEvent>
 {
     public static string StreamType => "group";
 
     public static GroupView? For(Viewer viewer, GroupView view) => view;
+
+    /// <summary>Guests and the public get only the group's names.</summary>
+    public static GroupView For(Actor? who, GroupView view) =>
+        who is null or Actor.Guest ? GroupView.Blank(view.Group.Stream) with { Name = view.Name, Names = view.Names } : view;
 
     public static Recorded<GroupEvent>? For(Viewer viewer, GroupView view, Recorded<GroupEvent> recorded) =>
         recorded.Event is GroupEvent.ApplicantAnswered or GroupEvent.MeetingNoted or GroupEvent.SeatsChangedInMeeting ? null : recorded;

@@ -9,6 +9,9 @@ public interface IView<TView, TEvent> where TView : IView<TView, TEvent>
     static abstract TView Blank(StreamId stream);
 
     static abstract TView Fold(TView view, Recorded<TEvent> recorded);
+
+    /// <summary>How many people are listed as here or writing. A larger crowd is shown as a number anyway.</summary>
+    static virtual int MaxPassing => 1_000;
 }
 
 /// <summary>What a viewer may see of one kind of stream; pure, and the only way from the uncut view to a person or program.</summary>
@@ -37,6 +40,13 @@ public interface ISight<TView, TEvent> where TView : class, IView<TView, TEvent>
 
     /// <summary>The version of the last event that shows this viewer anything: a page is drawn anew only when it changes, since the moments of a hidden roll call's ballots would count them too.</summary>
     static virtual long SeenUpTo(Viewer viewer, TView view, long version) => version;
+}
+
+/// <summary>A sight that also serves readers who need not be members.</summary>
+public interface IActorSight<TView, TEvent> : ISight<TView, TEvent> where TView : class, IView<TView, TEvent>
+{
+    /// <summary>The view as a member, a guest, one of the hub's own programs or the public (null) may see it.</summary>
+    static abstract TView For(Actor? who, TView view);
 }
 
 /// <summary>Someone who looks: a member with their present standing.</summary>

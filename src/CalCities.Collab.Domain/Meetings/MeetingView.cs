@@ -49,6 +49,9 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
 
     internal bool IsTiedForChair { get; init; }
 
+    /// <summary>The chair is told whose device is not connected, so guests must not crowd delegates out.</summary>
+    public static int MaxPassing => 6_000;
+
     public static MeetingView Blank(StreamId stream) => new(new(stream.Key), new Meeting.Unscheduled(), 0, [], BallotsByVote.Empty);
 
     public static MeetingView Fold(MeetingView view, Recorded<MeetingEvent> recorded)

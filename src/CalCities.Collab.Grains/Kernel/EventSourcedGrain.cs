@@ -110,6 +110,8 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         return new([.. page.Select(stored => stored.Read<TEvent>(log.Kinds))], committedVersion);
     }
 
+    public Task<long> CommittedVersion() => Task.FromResult(committedVersion);
+
     public Task<long> Follow(IFollower<TEvent> follower)
     {
         followers[follower] = clock.GetTimestamp();

@@ -15,6 +15,10 @@ public interface IStreamGrain<TEvent> : IGrainWithStringKey
     [AlwaysInterleave, Alias("ReadAfter")]
     Task<StreamPage<TEvent>> ReadAfter(long version);
 
+    /// <summary>The version that holds every command acknowledged so far; 0 for a stream without events.</summary>
+    [AlwaysInterleave, Alias("CommittedVersion")]
+    Task<long> CommittedVersion();
+
     /// <summary>Follows (or, called again, goes on following) for 60 seconds; returns the committed version, so a renewal shows a gap.</summary>
     [AlwaysInterleave, Alias("Follow")]
     Task<long> Follow(IFollower<TEvent> follower);

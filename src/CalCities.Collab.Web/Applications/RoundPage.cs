@@ -1,5 +1,4 @@
 using CalCities.Collab.Groups;
-using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
@@ -28,9 +27,10 @@ public abstract class RoundPage : StaticPage
     protected override async Task Load()
     {
         Round = await Look();
-        var groups = (Round.Plan?.Groups ?? []).Select(group => Grains.Look<GroupSight, GroupView, GroupEvent>(group.Stream, Viewer!));
-        Filled = [.. (await Task.WhenAll(groups)).OfType<GroupView>().Where(group => group.End is null)];
+        var groups = (Round.Plan?.Groups ?? []).Select(group => Topics.Read<GroupSight, GroupView, GroupEvent>(group.Stream, Viewer));
+        Filled = [.. (await Task.WhenAll(groups)).Select(seen => seen.View).OfType<GroupView>().Where(group => group.End is null)];
     }
 
-    protected async Task<RoundView> Look() => (await Grains.Look<RoundSight, RoundView, RoundEvent>(RoundId.Stream, Viewer!))!;
+    protected async Task<RoundView> Look() =>
+        (await Topics.Read<RoundSight, RoundView, RoundEvent>(RoundId.Stream, Viewer)).View ?? RoundView.Blank(RoundId.Stream);
 }

@@ -5,7 +5,6 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Live;
 using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
@@ -38,7 +37,7 @@ public sealed partial class WritePage
 
     protected override async Task Load()
     {
-        known = (await Grains.Look<ArticleSight, ArticleView, ArticleEvent>(Id.Stream, Viewer!))!;
+        known = (await Topics.Read<ArticleSight, ArticleView, ArticleEvent>(Id.Stream, Viewer)).View ?? ArticleView.Blank(Id.Stream);
         standing = StandingPage.With(await Groups.All()).FirstOrDefault(page => page.Id == Id);
         before = known.Text ?? standing?.AtFirst;
         (body, shows, revision) = (Typed("body", before?.Body), Typed("shows"), Number(Typed("revision")) ?? known.Revision);

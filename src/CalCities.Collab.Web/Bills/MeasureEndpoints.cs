@@ -45,9 +45,10 @@ internal static class MeasureEndpoints
         {
             if (BillNumber.Of(new(bill)) is null)
                 return Results.NotFound();
-            await using var watch = await topics.Watch<BillSight, BillView, BillEvent>(new BillId(bill).Stream, http.User.Caller().Member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
+            var viewer = await http.Viewer();
+            var seen = await topics.Read<BillSight, BillView, BillEvent>(new BillId(bill).Stream, viewer, http.RequestAborted);
             // Only what this measure names: rosters and others' texts are kept in the same place.
-            return watch.View?.Files.Values.FirstOrDefault(file => file.Hash == hash) is { } named
+            return seen.View?.Files.Values.FirstOrDefault(file => file.Hash == hash) is { } named
                 && await files.Find(named.Hash, http.RequestAborted) is { } content
                 ? Results.File(content, Kinds.GetValueOrDefault(Path.GetExtension(named.Name)).Type ?? "application/octet-stream", named.Name) : Results.NotFound();
         });

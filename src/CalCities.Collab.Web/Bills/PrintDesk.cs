@@ -41,8 +41,9 @@ internal sealed class PrintDesk(BillQueries bills) : IDisposable
     {
         if (BillNumber.Of(new BillId(id)) is null)
             return null;
-        await using var watch = await topics.Watch<BillSight, BillView, BillEvent>(new BillId(id).Stream, http.User.Caller().Member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
-        return watch.View is { Number: not null } view ? view : null;
+        var viewer = await http.Viewer();
+        var seen = await topics.Read<BillSight, BillView, BillEvent>(new BillId(id).Stream, viewer, http.RequestAborted);
+        return seen.View is { Number: not null } view ? view : null;
     }
 
     public void Dispose()

@@ -33,13 +33,15 @@ public sealed class Reception(
     public Pass? PassOf(HttpContext http, BriefingId briefing) => passes.Read(briefing, http.Request.Cookies[GuestPasses.Cookie]);
 
     /// <summary>As it is committed now; without a plan where there is no such briefing.</summary>
-    public async Task<BriefingView> Look(BriefingId briefing, Actor? who) => StreamId.TryParse(briefing.Stream.ToString(), out _)
-        ? await Look(await grains.GetGrain<IBriefingGrain>(briefing.Value).Tell(), who)
-        : BriefingDecider.Initial;
+    public Task<BriefingView> Look(BriefingId briefing, Actor? who) =>
+        topics.ReadAs<BriefingSight, BriefingView, BriefingEvent>(briefing.Stream, who);
 
     /// <summary>With all that an index can have read of it.</summary>
-    public async Task<BriefingView> LookSettled(BriefingId briefing, Actor who) =>
-        await Look(await grains.GetGrain<IBriefingGrain>(briefing.Value).TellSettled(), who);
+    public async Task<BriefingView> LookSettled(BriefingId briefing, Actor who)
+    {
+        await grains.GetGrain<IBriefingGrain>(briefing.Value).TellSettled();
+        return await Look(briefing, who);
+    }
 
     public Task<Outcome> Execute(HttpContext http, Actor? who, BriefingId briefing, CommandId id, BriefingCommand command) => who switch
     {
@@ -64,7 +66,4 @@ public sealed class Reception(
     /// <summary>Where their emails go: nowhere for a member who is suspended.</summary>
     public async Task<string?> RecipientOf(AttendeeId attendee) =>
         attendee.IsGuest() || await Presence.StandingOf(grains, new(attendee.Value)) is not null ? await AddressOf(attendee) : null;
-
-    private Task<BriefingView> Look(KnownFact told, Actor? who) =>
-        topics.Look<BriefingView, BriefingEvent, BriefingView>(told.Stream, told.Version, view => BriefingSight.For(who, view));
 }

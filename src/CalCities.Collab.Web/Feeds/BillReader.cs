@@ -31,6 +31,7 @@ internal sealed class BillReader : IAsyncDisposable
         {
             reader.position = await topics.Open<PositionSight, PositionView, PositionEvent>(PositionId.Of(bill).Stream, member, reader.Step, present: false, cancel);
             reader.hearings = await topics.WatchIndex(HearingQueries.TopicOf(bill), "rows", stop => hearings.Of(bill, stop), static (_, all) => all, member, reader.Step, cancel);
+            await Task.WhenAll(reader.bill.CatchUp(cancel), reader.position.CatchUp(cancel));
             return reader;
         }
         catch

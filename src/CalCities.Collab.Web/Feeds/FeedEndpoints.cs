@@ -43,8 +43,8 @@ internal static class FeedEndpoints
         {
             if (await keys.Open(key) is not { } viewer)
                 return Results.NotFound();
-            await using var watch = await topics.Watch<FollowingSight, FollowingView, FollowingEvent>(FollowingId.Of(viewer.Member).Stream, viewer.Member, Still, cancel: http.RequestAborted);
-            var following = watch.View;
+            var following = (await topics.Read<FollowingSight, FollowingView, FollowingEvent>(
+                FollowingId.Of(viewer.Member).Stream, viewer, http.RequestAborted)).View;
             var mine = (await meetings.All(http.RequestAborted)).Rows.Where(row =>
                 MeetingFact.MayBeSeenBy(viewer.Standing, row.Group)
                 && (following?.Follows(SubjectId.Of(row.Group.Stream)) == true || (viewer.Standing.RoleIn(row.Group) is not null && following?.Mutes(row.Group) != true)));
@@ -52,7 +52,7 @@ internal static class FeedEndpoints
             // Only measures that staff entered have a day of their own; there are few.
             foreach (var bill in (following?.Followed.Subjects ?? []).Select(subject => new SubjectId(subject)).Where(subject => subject.Type == SubjectId.Bill).Select(subject => new BillId(subject.Key)).Where(id => BillNumber.Of(id)?.Kind is not null))
             {
-                await using var measure = await topics.Watch<BillSight, BillView, BillEvent>(bill.Stream, viewer.Member, Still, cancel: http.RequestAborted);
+                var measure = await topics.Read<BillSight, BillView, BillEvent>(bill.Stream, viewer, http.RequestAborted);
                 if (measure.View is { } view && CalendarEntry.Of(view, measure.Version) is { } due)
                     entries.Add(due);
             }
@@ -63,9 +63,9 @@ internal static class FeedEndpoints
                 var followed = row.Bills.Where(bill => following?.Follows(SubjectId.Of(bill.Bill.Stream)) == true).ToList();
                 if (followed.Count == 0)
                     continue;
-                await using var hearing = await topics.Open<HearingSight, HearingView, HearingEvent>(row.Hearing.Stream, viewer.Member, Still, present: false, http.RequestAborted);
-                if (hearing.View is { } view && await hearing.EventsAfter(hearing.Version - 1) is [.., (var version, { } last)])
-                    entries.Add(CalendarEntry.Of(row, followed, view, version, last.Time));
+                var hearing = await topics.Read<HearingSight, HearingView, HearingEvent>(row.Hearing.Stream, viewer, http.RequestAborted);
+                if (hearing is { View: { } view, ChangedAt: { } changed })
+                    entries.Add(CalendarEntry.Of(row, followed, view, hearing.Version, changed));
             }
 
             return Calendar(http, "CalCities Collab", [.. entries, .. await BriefingsOf(http, viewer, clock.GetUtcNow())]);
@@ -130,8 +130,6 @@ internal static class FeedEndpoints
         }
         return entries;
     }
-
-    private static Task Still(Action step) => Task.CompletedTask;
 
     private static IResult Calendar(HttpContext http, string name, IEnumerable<CalendarEntry> entries) =>
         Tagged(Encoding.UTF8.GetBytes(CalendarText.Of(name, entries, OriginOf(http))), "text/calendar; charset=utf-8");

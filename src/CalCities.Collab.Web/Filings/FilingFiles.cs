@@ -8,17 +8,17 @@ namespace CalCities.Collab.Filings;
 internal static class FilingFiles
 {
     public static void MapFilings(this WebApplication app) =>
-        app.MapGet("/fppc/{number}.pdf", async (int number, IGrainFactory grains, FileQueries files, CancellationToken cancel) =>
+        app.MapGet("/fppc/{number}.pdf", async (int number, LiveTopics topics, FileQueries files, CancellationToken cancel) =>
         {
-            if ((await grains.Filings()).Find(number) is not { Filing: var filing })
+            if ((await topics.Filings()).Find(number) is not { Filing: var filing })
                 return Results.NotFound();
             return await files.Find(filing.File, cancel) is { } content && IsPdf(content)
                 ? Results.File(content, "application/pdf", FormattableString.Invariant($"{Slug.Of(filing.Form)}-{filing.Filed:o}.pdf"))
                 : Results.NotFound();
         });
 
-    public static Task<FilingsView> Filings(this IGrainFactory grains) =>
-        grains.Look<FilingsView, FilingEvent, FilingsView>(FilingsId.League.Stream, FilingSight.ForAnyone);
+    public static Task<FilingsView> Filings(this LiveTopics topics) =>
+        topics.ReadAs<FilingSight, FilingsView, FilingEvent>(FilingsId.League.Stream, who: null);
 
     /// <summary>Some scanners write a few bytes before the mark, and readers allow for that.</summary>
     public static bool IsPdf(byte[] content) => content.AsSpan().IndexOf("%PDF-"u8) is >= 0 and < 1024;

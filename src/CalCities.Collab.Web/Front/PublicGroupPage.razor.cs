@@ -5,7 +5,6 @@ using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Library;
-using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
@@ -99,7 +98,8 @@ public sealed partial class PublicGroupPage
     /// <summary>The first paragraph of each. An edition is never changed, so it may name the committee as it was called then.</summary>
     private async Task<Passage[]> ChaptersOf(GroupId committee)
     {
-        var names = await Grains.Look<GroupView, GroupEvent, string[]>(committee.Stream, view => [.. view.Names.Select(SearchText.Of)]);
+        var group = await Topics.ReadAs<GroupSight, GroupView, GroupEvent>(committee.Stream, who: null);
+        string[] names = [.. group.Names.Select(SearchText.Of)];
         return
         [
             .. from edition in await Library.Current()

@@ -7,7 +7,7 @@ using CalCities.Collab.Positions;
 namespace CalCities.Collab.Front;
 
 /// <summary>The bills on which the league has spoken in public. Each is worked out once a host, and again when it has changed.</summary>
-public sealed class PublicRecord(IGrainFactory grains, HearingQueries hearings, BillQueries bills) : IDisposable
+public sealed class PublicRecord(LiveTopics topics, HearingQueries hearings, BillQueries bills) : IDisposable
 {
     private const int AtOnce = 32;
 
@@ -49,7 +49,7 @@ public sealed class PublicRecord(IGrainFactory grains, HearingQueries hearings, 
 
     private async Task<PublicBill?> Read(BillId id)
     {
-        var bill = await grains.Look<BillView, BillEvent, BillView>(id.Stream, whole => whole);
-        return await grains.Look<PositionView, PositionEvent, PublicBill?>(PositionId.Of(id).Stream, said => PublicBill.Of(bill, said));
+        var bill = await topics.ReadAs<BillSight, BillView, BillEvent>(id.Stream, who: null);
+        return PublicBill.Of(bill, await topics.ReadAs<PositionSight, PositionView, PositionEvent>(PositionId.Of(id).Stream, who: null));
     }
 }

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Live;
 
 namespace CalCities.Collab.Hearings;
 

@@ -64,14 +64,10 @@ public static class LetterFiles
     {
         if (BillNumber.Of(id.Bill) is null || !StreamId.TryParse(id.Stream.ToString(), out var stream) || !int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var letter))
             return null;
-        var member = http.User.Caller().Member;
-        await using var bill = await topics.Watch<BillSight, BillView, BillEvent>(id.Bill.Stream, member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
-        if (bill.Viewer is not { } viewer)
-            return null;
-        // From the log: the host's live views can be a moment behind the press that came just before the download.
-        var grains = http.RequestServices.GetRequiredService<IGrainFactory>();
-        var letters = await grains.Look<LetterSight, CityLetters, LetterEvent>(stream, viewer);
-        var position = await grains.Look<PositionSight, PositionView, PositionEvent>(PositionId.Of(id.Bill).Stream, viewer);
+        var (viewer, cancel) = (await http.Viewer(), http.RequestAborted);
+        var bill = await topics.Read<BillSight, BillView, BillEvent>(id.Bill.Stream, viewer, cancel);
+        var letters = (await topics.Read<LetterSight, CityLetters, LetterEvent>(stream, viewer, cancel)).View;
+        var position = (await topics.Read<PositionSight, PositionView, PositionEvent>(PositionId.Of(id.Bill).Stream, viewer, cancel)).View;
         if (letters?.Find(letter) is not { } found || bill.View is not { } view || BillDecider.Tell(view) is not BillFact measure)
             return null;
         var against = letters.Against(found, measure, PositionDecider.Tell(position ?? PositionView.Nothing) as PositionFact);

@@ -23,14 +23,12 @@ namespace CalCities.Collab.Live;
 /// then render from <c>thread?.View</c> (null: nothing that the viewer may see; tell "loading" by <c>thread?.State</c>), and send commands with
 /// <c>await Execute(new ThreadId(Id), commandId, new ThreadCommand.Post(…))</c>, which returns when the page shows what was recorded.
 /// Presence: <c>present: true</c> says "here" by itself; call <c>thread.Signal(Passing.Writing)</c> when a key is pressed; read <c>thread.Passing</c>.
-/// Everything is let go when the component is disposed. Outside components, call <see cref="Watch"/> and dispose what it returns.
+/// Everything is let go when the component is disposed. To read a view once, call <see cref="Read"/>.
 /// </summary>
-public sealed class LiveTopics
+public sealed partial class LiveTopics
 {
     /// <summary>Views kept warm without a page: at some 100 KB each, 200 MB at most.</summary>
     internal const int MaxResting = 2_000;
-
-    private static readonly TimeSpan LookWithin = TimeSpan.FromSeconds(20);
 
     private static readonly TimeSpan StopWithin = TimeSpan.FromSeconds(5);
 
@@ -99,8 +97,7 @@ public sealed class LiveTopics
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent>
     {
-        if (!string.Equals(stream.Type, TSight.StreamType, StringComparison.Ordinal))
-            throw new ArgumentException($"{typeof(TSight).Name} judges {TSight.StreamType}s, not {stream}.", nameof(stream));
+        CheckSight<TSight, TView, TEvent>(stream);
         var watch = new StreamWatch<TSight, TView, TEvent>(this, stream, member, step);
         try
         {
@@ -111,26 +108,6 @@ public sealed class LiveTopics
         {
             await watch.DisposeAsync();
             throw;
-        }
-    }
-
-    /// <summary>A stream through a sight, once the shared view has reached a version: for a reader who is no member.</summary>
-    /// <exception cref="TimeoutException">The stream can't be read now.</exception>
-    internal async Task<TSeen> Look<TView, TEvent, TSeen>(StreamId stream, long version, Func<TView, TSeen> sight)
-        where TView : class, IView<TView, TEvent>
-    {
-        var glance = new Glance();
-        var topic = Join<TView, TEvent>(stream, glance);
-        try
-        {
-            await topic.Ready.WaitAsync(LookWithin, Clock);
-            if (!await topic.Reach(version, LookWithin, CancellationToken.None))
-                throw new TimeoutException($"{stream} can't be read now.");
-            return sight(topic.Now.View);
-        }
-        finally
-        {
-            topic.Leave(glance);
         }
     }
 

@@ -1,13 +1,16 @@
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Live;
 
-/// <summary>What a stream's pages see at one moment; immutable. The uncut view: only a watch may read it, through its sight.</summary>
-internal sealed record StreamNow<TView>(TView View, long Version, ImmutableArray<Passing> Passing);
+/// <summary>What a stream's pages see at one moment; immutable. The view is uncut: it leaves here only through a sight.</summary>
+internal sealed record StreamNow<TView>(TView View, long Version, ImmutableArray<Passing> Passing)
+{
+    /// <summary>When the last event was recorded.</summary>
+    public DateTimeOffset? ChangedAt { get; init; }
+}
 
 /// <summary>
 /// One stream, followed once for all pages of this host and folded once into the one view that they share.
@@ -19,13 +22,7 @@ internal sealed class StreamTopic<TView, TEvent> : Topic, IFollower<TEvent>
     /// <summary>Programs that follow read from here; one that falls further behind reads from the grain. An assembly's ballots come in by the hundred.</summary>
     public const int TailLength = 1_024;
 
-    /// <summary>Who is here and who is writing is for a room of people; a hall of a thousand is shown as a number anyway.</summary>
-    public const int MaxPassing = 1_000;
-
-    /// <summary>A chair is told whose device is not connected, so guests must not crowd delegates out.</summary>
-    public const int MaxPassingInAMeeting = 6_000;
-
-    /// <summary>Beyond these, so that a full hall still sees who is writing.</summary>
+    /// <summary>Beyond the view's own limit, so that a full hall still sees who is writing.</summary>
     private const int RoomForWriters = 50;
 
     /// <summary>What passes is forgotten after this long without being said again.</summary>
@@ -287,7 +284,7 @@ internal sealed class StreamTopic<TView, TEvent> : Topic, IFollower<TEvent>
     /// <summary>Under the gate: puts together what pages see, and answers those who waited for it.</summary>
     private void Show()
     {
-        Now = new StreamNow<TView>(view, version, Now.Passing);
+        Now = new StreamNow<TView>(view, version, Now.Passing) { ChangedAt = tail is [.., var last] ? last.Time : null };
         foreach (var (wanted, reached) in waiting)
         {
             if (version >= wanted || State == LiveState.Broken)
@@ -344,10 +341,8 @@ internal sealed class StreamTopic<TView, TEvent> : Topic, IFollower<TEvent>
         Tell();
     }
 
-    private static int Room => typeof(TView) == typeof(MeetingView) ? MaxPassingInAMeeting : MaxPassing;
-
     private bool HasRoomFor(Passing signal) =>
-        passing.Count < Room + (signal.Kind is Passing.Writing ? RoomForWriters : 0) || passing.ContainsKey(signal);
+        passing.Count < TView.MaxPassing + (signal.Kind is Passing.Writing ? RoomForWriters : 0) || passing.ContainsKey(signal);
 
     private void Forget()
     {

@@ -116,6 +116,13 @@ internal sealed class StreamWatch<TSight, TView, TEvent> : Watch<TView>, IWatche
         return reached;
     }
 
+    /// <summary>Waits (ten seconds at most) until the view holds every command that was acknowledged before this call.</summary>
+    public async Task CatchUp(CancellationToken cancel)
+    {
+        await topic.Reach(await topics.Source.Stream<TEvent>(Stream).CommittedVersion(), CatchUpWithin, cancel);
+        Take();
+    }
+
     public override void Signal(string kind)
     {
         if (seen.View is null || topics.Clock.GetElapsedTime(lastSignal) < SignalEvery)

@@ -45,8 +45,9 @@ public static class MeetingFiles
     {
         if (!new MeetingId(id).IsAcceptable)
             return null;
-        await using var watch = await topics.Watch<MeetingSight, MeetingView, MeetingEvent>(new MeetingId(id).Stream, http.User.Caller().Member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
-        return watch.View is { Plan: not null } view ? view : null;
+        var viewer = await http.Viewer();
+        var seen = await topics.Read<MeetingSight, MeetingView, MeetingEvent>(new MeetingId(id).Stream, viewer, http.RequestAborted);
+        return seen.View is { Plan: not null } view ? view : null;
     }
 
     /// <summary>A row for each ballot of each closed or voided vote, and for each seat that stood elsewhere.</summary>

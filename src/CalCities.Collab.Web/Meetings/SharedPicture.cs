@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Live;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Meetings;

@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Meetings;
@@ -53,11 +52,12 @@ internal sealed class SharedRoll
         Rolls.Get(room.Session!.Roll, (room.Names, room.Order, room.Divisions), _ => new(room, room.Session.Roll));
 
     /// <summary>The occupants of seats whose devices are here: the same set for as long as only guests come and go.</summary>
-    public static FrozenSet<string> Connected(Roll roll, ImmutableArray<Passing> passing) => Devices.GetOrReuse(roll, passing, (_, before) =>
-    {
-        var now = passing.Where(one => roll.SeatOf(one.Member) is not null).Select(one => one.Member.Value).ToList();
-        return before is not null && before.SetEquals(now) ? before : now.ToFrozenSet(StringComparer.Ordinal);
-    });
+    public static FrozenSet<string> Connected(Roll roll, ImmutableArray<Passing> passing) =>
+        Devices.GetOrReuse(roll, passing, (_, before) =>
+        {
+            var now = passing.Where(one => roll.SeatOf(one.Member) is not null).Select(one => one.Member.Value).ToList();
+            return before is not null && before.SetEquals(now) ? before : now.ToFrozenSet(StringComparer.Ordinal);
+        });
 
     /// <summary>One of <see cref="Blocks"/> in words.</summary>
     public static Block<RollRow> RowsOf(Block<MeetingSeat> block, Room room) => Rows.Get(

@@ -1,5 +1,6 @@
 using System.Globalization;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using CalCities.Collab.Security;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Components;
@@ -17,6 +18,8 @@ public abstract class StaticPage : ComponentBase
     [CascadingParameter] protected HttpContext Http { get; set; } = null!;
 
     [Inject] protected IGrainFactory Grains { get; set; } = null!;
+
+    [Inject] protected LiveTopics Topics { get; set; } = null!;
 
     [Inject] protected NavigationManager Navigation { get; set; } = null!;
 

@@ -19,6 +19,10 @@ internal static class SignedIn
     public static Caller Caller(this ClaimsPrincipal user) =>
         new(new MemberId(user.FindFirstValue(ClaimTypes.NameIdentifier) ?? ""), user.FindFirstValue(PassClaim) ?? "");
 
+    /// <summary>Who asks, with their present standing; null for the public and for a suspended account.</summary>
+    public static Task<Viewer?> Viewer(this HttpContext http) =>
+        Presence.ViewerOf(http.RequestServices.GetRequiredService<IGrainFactory>(), http.User);
+
     /// <summary>Whether it is a program with a token, not a browser with a session.</summary>
     public static bool IsProgram(this ClaimsPrincipal user) => user.Identity?.AuthenticationType == TokenScheme;
 

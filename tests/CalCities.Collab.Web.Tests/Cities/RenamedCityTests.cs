@@ -3,6 +3,7 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Conversations;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Records;
 using CalCities.Collab.Rosters;
@@ -116,7 +117,7 @@ public sealed class RenamedCityTests : PagesOnAHub
         await Do(Later, new CityCommand.SizeBody(LocalBody.Council, 5));
         await Hub.CaughtUp();
         var taken = RosterFile.Write(await Roster.Rows(null, Cancel));
-        Assert.True((await Hub.Services.Preview(taken, true, Admin)).Plan.IsEmpty);
+        Assert.True((await Hub.Services.Preview(taken, true, Admin, Topics)).Plan.IsEmpty);
 
         await BringIn(Header + "new@alder.example,,Council Member,Alder Springs,,council,,\n");
         var (invited, refusal) = await ActivatorUtilities.CreateInstance<Invitations>(Hub.Services)
@@ -137,19 +138,21 @@ public sealed class RenamedCityTests : PagesOnAHub
 
     private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
 
-    private RosterImport Roster =>
-        ActivatorUtilities.CreateInstance<RosterImport>(Hub.Services, ActivatorUtilities.CreateInstance<RosterAddresses>(Hub.Services));
+    private LiveTopics Topics => Services.GetRequiredService<LiveTopics>();
+
+    private RosterImport Roster => ActivatorUtilities.CreateInstance<RosterImport>(
+        Hub.Services, ActivatorUtilities.CreateInstance<RosterAddresses>(Hub.Services), Topics);
 
     private IRenderedComponent<CityPage> Open(CityId city) => Render<CityPage>(p => p.Add(page => page.Slug, city.Value));
 
     private async Task BringIn(string text)
     {
-        var preview = await Hub.Services.Preview(text, false, Admin);
+        var preview = await Hub.Services.Preview(text, false, Admin, Topics);
         Assert.Equal([], preview.Problems.Select(problem => problem.ToString()));
         var file = await Hub.Services.GetRequiredService<RosterQueries>().Keep(text, Cancel);
         Assert.IsType<Outcome.Recorded>(await Roster.Begin(new RosterId(Guid.NewGuid().ToString("N")), file, preview.Plan, Caller.InProcess(Admin.Member), Cancel));
         await Hub.CaughtUp();
-        Assert.True((await Hub.Services.Preview(text, false, Admin)).Plan.IsEmpty);
+        Assert.True((await Hub.Services.Preview(text, false, Admin, Topics)).Plan.IsEmpty);
     }
 
     private async Task<Standing> StandingOf(MemberId member) =>

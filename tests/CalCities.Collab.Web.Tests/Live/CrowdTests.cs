@@ -11,8 +11,8 @@ namespace CalCities.Collab.Live;
 public sealed class CrowdTests
 {
     private const int Pages = 500;
-    private const int Full = StreamTopic<GroupView, GroupEvent>.MaxPassing;
 
+    private static readonly int Full = MaxPassing<GroupView, GroupEvent>();
     private static readonly TimeSpan Pause = Pages * StreamTopic<GroupView, GroupEvent>.CompanyForEachPage;
     private static readonly GroupId Eq = new("eq");
 

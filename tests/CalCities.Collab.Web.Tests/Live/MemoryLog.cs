@@ -78,6 +78,8 @@ internal sealed class MemoryLog : ILiveSource
         return id;
     }
 
+    public static int MaxPassing<TView, TEvent>() where TView : IView<TView, TEvent> => TView.MaxPassing;
+
     /// <summary>Waits, in real time but never for longer than a test may, until background work has come this far; the fake clock stands still.</summary>
     public static async Task Until(Func<bool> reached, string what = "what was expected")
     {
@@ -161,6 +163,12 @@ internal sealed class MemoryStream<TEvent>(MemoryLog log, StreamId stream) : ISt
             Reads++;
             return new([.. events.Skip((int)version).Take(7)], events.Count);
         }
+    }
+
+    public async Task<long> CommittedVersion()
+    {
+        await log.BeforeCall();
+        return Events.Length;
     }
 
     public async Task<long> Follow(IFollower<TEvent> follower)

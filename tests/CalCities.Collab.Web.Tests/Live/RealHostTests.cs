@@ -131,6 +131,8 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
             ThreadQueries.TopicOf(new GroupId("eq")), "of a group", cancel => queries.Of(new GroupId("eq"), cancel), ThreadList.For, vice, Take, Cancel);
 
         await Post(first, chair, "p2");
+        var read = await Live(second).Read<ThreadSight, ThreadView, ThreadEvent>(Wildfire.Stream, there.Viewer, Cancel);
+        Assert.Equal(2, read.View?.Posts.Count);
         await Until(() => there.View?.Posts.Count == 2);
         await Post(second, vice, "p3");
         await Until(() => here.View?.Posts.Count == 3);

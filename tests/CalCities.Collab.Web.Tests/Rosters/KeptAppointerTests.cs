@@ -26,6 +26,6 @@ public sealed class KeptAppointerTests(RosterLeague league) : IClassFixture<Rost
 
         await staff.Import($"member,group,role,appointer,alternate_for\n{vice},{group},{RosterWords.Of(after)},,");
 
-        Assert.Equal(new Held(after, Valley, standsIn ? mayor : null), (await league.Host.Grains.GroupNow(new(group))).Seats[vice.Value]);
+        Assert.Equal(new Held(after, Valley, standsIn ? mayor : null), (await league.ReadGroup(new(group))).Seats[vice.Value]);
     }
 }

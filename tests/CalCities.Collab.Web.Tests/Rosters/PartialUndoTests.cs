@@ -32,7 +32,7 @@ public sealed class PartialUndoTests(RosterLeague league) : IClassFixture<Roster
         var refused = $"Mayor, Davis in Public Safety: {GroupRefusals.NoAllotment.Sentence}";
         Assert.Equal([$"{Partly} {refused}"], page.Says("main p.refusal, p.notice"));
         Assert.Equal($"Taken back, except: {refused}", page.Says("#last-imports .line")[0]);
-        Assert.Equal(new Held(Role.Alternate, Valley, mayor), (await league.Host.Grains.GroupNow(eq)).Seats[vice.Value]);
+        Assert.Equal(new Held(Role.Alternate, Valley, mayor), (await league.ReadGroup(eq)).Seats[vice.Value]);
         Assert.Equal([$"{Partly} {refused}"], (await staff.Press(imported, "Undo")).Says("main p.refusal, p.notice"));
     }
 
@@ -49,7 +49,7 @@ public sealed class PartialUndoTests(RosterLeague league) : IClassFixture<Roster
 
         page = await staff.Press(page, "Undo");
 
-        Assert.Empty((await league.Host.Grains.GroupNow(new("rt"))).Seats);
+        Assert.Empty((await league.ReadGroup(new("rt"))).Seats);
         Assert.Equal(["manager@lodi.example"], (await book.EmailsOf([clerk, manager])).Values);
         Assert.Equal(
             [$"{Partly} Clerk, Lodi: The earlier email address is someone else’s now, so this account has none."],

@@ -4,6 +4,7 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Records;
 using CalCities.Collab.Rosters.Planning;
@@ -45,6 +46,8 @@ public sealed class RosterLeague : IAsyncLifetime
 
     public async Task CaughtUp() => await Host.CaughtUp(await Host.Services.GetRequiredService<RecordQueries>().Head());
 
+    public Task<GroupView> ReadGroup(GroupId group) => Host.Services.GetRequiredService<LiveTopics>().ReadGroup(group);
+
     /// <summary>Someone with a name and an address, whose id derives from it.</summary>
     public async Task<MemberId> Has(string email, string name, string office, string? city, Duty duty = Duty.None)
     {
@@ -84,7 +87,7 @@ public sealed class RosterLeague : IAsyncLifetime
 internal static class Previewing
 {
     /// <summary>What a text would change before any question is answered.</summary>
-    public static Task<RosterPreview> Preview(this IServiceProvider hub, string text, bool whole, Viewer by) =>
-        ActivatorUtilities.CreateInstance<RosterPreviews>(hub)
+    public static Task<RosterPreview> Preview(this IServiceProvider hub, string text, bool whole, Viewer by, LiveTopics? topics = null) =>
+        ActivatorUtilities.CreateInstance<RosterPreviews>(hub, topics ?? hub.GetRequiredService<LiveTopics>())
             .Of(Encoding.UTF8.GetBytes(text), whole, ImmutableDictionary<string, string>.Empty, by, TestContext.Current.CancellationToken);
 }

@@ -80,7 +80,7 @@ public sealed partial class RosterPageTests(RosterLeague league) : IClassFixture
         Assert.Equal(
             ["Late Comer, Mayor, Lodi loses the seat as member of Housing, Community, and Economic Development."],
             page.Says(".refusal li"));
-        Assert.Equal([late.Value], (await league.Host.Grains.GroupNow(new("hced"))).Seats.Keys);
+        Assert.Equal([late.Value], (await league.ReadGroup(new("hced"))).Seats.Keys);
     }
 
     [Fact]

@@ -65,20 +65,14 @@ internal static class Versioned
     /// Beside: the version of another stream that the answer tells of.
     /// </summary>
     public static async Task<IResult> Answer<TSight, TView, TEvent>(
-        HttpContext http, LiveTopics topics, StreamId stream, long? atLeast, Func<TView, long, IResult> shown, Func<TView, bool>? hides = null,
+        HttpContext http, LiveTopics topics, StreamId stream, Func<TView, long, IResult> shown, Func<TView, bool>? hides = null,
         long beside = 0)
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent>
     {
-        if (!StreamId.TryParse(stream.ToString(), out _))
-            return NotFound;
         var viewer = AskingProgram.ViewerOf(http);
-        await using var watch = await topics.Watch<TSight, TView, TEvent>(stream, viewer.Member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
-        if (watch.View is not null && atLeast > watch.Version)
-            await watch.CatchUp(new Outcome.Recorded(atLeast.Value, 0), http.RequestAborted);
-        if (watch.View is not { } view)
-            return watch.State is LiveState.Live ? NotFound : ApiProblem.Away;
-        if (watch.Version == 0)
+        var (view, version, _) = await topics.Read<TSight, TView, TEvent>(stream, viewer, http.RequestAborted);
+        if (view is null || version == 0)
             return NotFound;
 
         if (hides?.Invoke(view) == true)
@@ -86,11 +80,11 @@ internal static class Versioned
 
         // Two viewers see a thing otherwise, and one does when their standing changes.
         var seenBy = Convert.ToHexStringLower(SHA256.HashData(JsonBytes(viewer, beside)).AsSpan(0, 8));
-        var tag = new EntityTagHeaderValue(string.Create(CultureInfo.InvariantCulture, $"\"{watch.Version}-{seenBy}\""));
+        var tag = new EntityTagHeaderValue(string.Create(CultureInfo.InvariantCulture, $"\"{version}-{seenBy}\""));
         http.Response.Headers.ETag = tag.ToString();
         return http.Request.GetTypedHeaders().IfNoneMatch.Any(known => known.Compare(tag, useStrongComparison: false) || known.Equals(EntityTagHeaderValue.Any))
             ? TypedResults.StatusCode(StatusCodes.Status304NotModified)
-            : shown(view, watch.Version);
+            : shown(view, version);
     }
 
     public static IResult NotFound => ApiProblem.Of(ApiRefusals.NotFound, StatusCodes.Status404NotFound);

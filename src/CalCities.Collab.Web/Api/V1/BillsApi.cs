@@ -31,7 +31,8 @@ internal static class BillsApi
     }
 
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<BillSight, BillView, BillEvent>(http, topics, new BillId(id).Stream, null, (view, version) => view.Number is not { } number ? Versioned.NotFound : TypedResults.Ok(new BillAnswer(
+        Versioned.Answer<BillSight, BillView, BillEvent>(http, topics, new BillId(id).Stream,
+            (view, version) => view.Number is not { } number ? Versioned.NotFound : TypedResults.Ok(new BillAnswer(
             number.Id.Value, version, number.ToString(), view.Subject, view.AuthorNames, view.Whereabouts, view.Status, view.AsOf,
             [.. view.History.Select(action => new BillActionAnswer(action.Date, action.Text))],
             [.. view.Versions.Select(print => new BillVersionAnswer(print.Id, print.Date, print.Action, print.Subject))],

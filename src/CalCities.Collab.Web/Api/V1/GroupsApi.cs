@@ -26,15 +26,17 @@ internal static class GroupsApi
     }
 
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<GroupSight, GroupView, GroupEvent>(http, topics, new GroupId(id).Stream, null, (view, version) =>
+        Versioned.Answer<GroupSight, GroupView, GroupEvent>(http, topics, new GroupId(id).Stream, (view, version) =>
             TypedResults.Ok(new GroupAnswer(view.Group.Value, version, view.Name, view.Kind.ToString(), view.Scope, view.Power.ToString(), view.Seats.Count)));
 
     private static Task<IResult> Member(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<MemberSight, MemberView, MemberEvent>(http, topics, new MemberId(id).Stream, null, (view, version) => view.Standing is not { } standing ? Versioned.NotFound : TypedResults.Ok(new MemberAnswer(
+        Versioned.Answer<MemberSight, MemberView, MemberEvent>(http, topics, new MemberId(id).Stream,
+            (view, version) => view.Standing is not { } standing ? Versioned.NotFound : TypedResults.Ok(new MemberAnswer(
             view.Member.Value, version, standing.DisplayName, standing.Office, standing.City, standing.Duty.ToString(),
             [.. standing.Seats.Select(seat => new MemberSeatAnswer(seat.Group.Value, seat.Role.ToString()))])));
 
     private static Task<IResult> City(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<CitySight, CityView, CityEvent>(http, topics, new CityId(id).Stream, null, (view, version) => view.Name is not { } name ? Versioned.NotFound : TypedResults.Ok(new CityAnswer(
+        Versioned.Answer<CitySight, CityView, CityEvent>(http, topics, new CityId(id).Stream,
+            (view, version) => view.Name is not { } name ? Versioned.NotFound : TypedResults.Ok(new CityAnswer(
             view.Id.Value, version, name, view.County, view.Division.Value, view.IsMember)));
 }

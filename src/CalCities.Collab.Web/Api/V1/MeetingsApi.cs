@@ -22,7 +22,8 @@ internal static class MeetingsApi
     }
 
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<MeetingSight, MeetingView, MeetingEvent>(http, topics, new MeetingId(id).Stream, null, (view, version) => view.Plan is not { } book ? Versioned.NotFound : TypedResults.Ok(new MeetingAnswer(
+        Versioned.Answer<MeetingSight, MeetingView, MeetingEvent>(http, topics, new MeetingId(id).Stream,
+            (view, version) => view.Plan is not { } book ? Versioned.NotFound : TypedResults.Ok(new MeetingAnswer(
             view.Meeting.Value, version, book.Title, book.Group.Value, book.GroupName, book.IsSpecial, book.Starts, StageOf(view).ToString(), book.Revision, book.InTime,
             [.. book.Items.Select(item => new AgendaItemAnswer(item.Item, item.Text.Kind.ToString(), item.Text.Title, item.Text.Bill?.Value, item.BillNumber,
                 item is { Source: null, Text.Recommends: { } staff } ? MotionText.Of(staff) : null, item is { Source: not null, Text.Recommends: { } words } ? MotionText.Of(words) : null, book.Posted.Contains(item.Item), view.Session?.Item == item.Item, view.Session?.Business.Finished.Contains(item.Item) == true))],
@@ -31,7 +32,8 @@ internal static class MeetingsApi
             MinutesText.StateOf(view))), static view => view.IsCut);
 
     private static Task<IResult> Votes(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<MeetingSight, MeetingView, MeetingEvent>(http, topics, new MeetingId(id).Stream, null, (view, _) => view.Plan is null ? Versioned.NotFound : TypedResults.Ok(new PageAnswer<MeetingVoteAnswer>(
+        Versioned.Answer<MeetingSight, MeetingView, MeetingEvent>(http, topics, new MeetingId(id).Stream,
+            (view, _) => view.Plan is null ? Versioned.NotFound : TypedResults.Ok(new PageAnswer<MeetingVoteAnswer>(
             [
                 .. (view.Session?.Results ?? []).Select(done => new MeetingVoteAnswer(done.Vote.Vote, done.Voided is null ? "Closed" : "Void", done.Motion.Item, Of(done.Motion), done.Vote.Method.ToString(),
                     done.Vote.TakenOnPaper, done.Why?.Outcome.ToString(), done.Voided, [.. done.Why?.Sentences ?? []], done.IsReconsidered,

@@ -29,13 +29,12 @@ internal static class PositionsApi
         if (!ThreadsApi.TryPlace(cursor, out var place) || place > int.MaxValue)
             return ApiProblem.Of(ApiRefusals.BadCursor, StatusCodes.Status400BadRequest);
         var (all, after) = (await tracked.TrackedByLeague(http.RequestAborted), (int)(place ?? 0));
+        var viewer = AskingProgram.ViewerOf(http);
         List<PositionAnswer> items = [];
         foreach (var id in all.Skip(after).Take(size))
         {
-            await using var bill = await Watch<BillSight, BillView, BillEvent>(http, topics, id.Stream);
-            await using var said = await Watch<PositionSight, PositionView, PositionEvent>(http, topics, PositionId.Of(id).Stream);
-            if (IsAway(bill) || IsAway(said))
-                return ApiProblem.Away;
+            var bill = await topics.Read<BillSight, BillView, BillEvent>(id.Stream, viewer, http.RequestAborted);
+            var said = await topics.Read<PositionSight, PositionView, PositionEvent>(PositionId.Of(id).Stream, viewer, http.RequestAborted);
             if (said.View is { } view)
                 items.Add(Shown(id, view, said.Version, bill.View));
         }
@@ -49,22 +48,11 @@ internal static class PositionsApi
         var measure = new BillId(id);
         if (!StreamId.TryParse(measure.Stream.ToString(), out _))
             return Versioned.NotFound;
-        await using var bill = await Watch<BillSight, BillView, BillEvent>(http, topics, measure.Stream);
-        if (IsAway(bill))
-            return ApiProblem.Away;
-        var (billVersion, billView) = (bill.Version, bill.View);
+        var bill = await topics.Read<BillSight, BillView, BillEvent>(measure.Stream, AskingProgram.ViewerOf(http), http.RequestAborted);
         return await Versioned.Answer<PositionSight, PositionView, PositionEvent>(
-            http, topics, PositionId.Of(measure).Stream, null,
-            (view, version) => TypedResults.Ok(Shown(measure, view, version, billView)), beside: billVersion);
+            http, topics, PositionId.Of(measure).Stream,
+            (view, version) => TypedResults.Ok(Shown(measure, view, version, bill.View)), beside: bill.Version);
     }
-
-    private static async Task<Watch<TView>> Watch<TSight, TView, TEvent>(HttpContext http, LiveTopics topics, StreamId stream)
-        where TSight : ISight<TView, TEvent>
-        where TView : class, IView<TView, TEvent> =>
-        await topics.Watch<TSight, TView, TEvent>(
-            stream, AskingProgram.ViewerOf(http).Member, static _ => Task.CompletedTask, cancel: http.RequestAborted);
-
-    private static bool IsAway<TView>(Watch<TView> watch) where TView : class => watch is { View: null, State: not LiveState.Live };
 
     private static PositionAnswer Shown(BillId id, PositionView view, long version, BillView? bill) => new(
         id.Value, version, bill?.Number?.ToString() ?? view.Number, view.InForce is { } word ? Shown(word) : null,

@@ -14,8 +14,7 @@ namespace CalCities.Collab.Api.V1;
 /// <summary>Threads for programs, and whose token it is that asks.</summary>
 internal static class ThreadsApi
 {
-    private const string AtLeast = "The version that a command of yours was recorded at. Waits up to ten seconds for the thread to have "
-        + "it, then answers with the thread as it is, which may be an earlier version.";
+    private const string AtLeast = "Accepted for older programs and ignored: every answer holds all commands acknowledged before it.";
 
     public static void MapMe(this RouteGroupBuilder v1) =>
         v1.MapGet("/me", async (HttpContext http, IGrainFactory grains) =>
@@ -63,7 +62,8 @@ internal static class ThreadsApi
     }
 
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id, [Description(AtLeast)] long? atLeast) =>
-        Versioned.Answer<ThreadSight, ThreadView, ThreadEvent>(http, topics, new ThreadId(id).Stream, atLeast, (view, version) => view.Head is not { } head ? Versioned.NotFound : TypedResults.Ok(new ThreadAnswer(
+        Versioned.Answer<ThreadSight, ThreadView, ThreadEvent>(http, topics, new ThreadId(id).Stream,
+            (view, version) => view.Head is not { } head ? Versioned.NotFound : TypedResults.Ok(new ThreadAnswer(
             view.Id.Value, version, head.Title, head.Group.Value, head.GroupName, head.Bill?.Value, head.BillNumber, head.Readers.ToString(), view.Closing is not null,
             head.OpenedBy.Value, head.By.DisplayName, head.At, view.Posts.Count, [.. view.Pins.Select(pin => pin.Value)],
             [.. view.Stances.Select(held => new StanceAnswer(held.Key, held.Value.By.DisplayName, held.Value.Stance.ToString(), held.Value.Post.Value))])));
@@ -76,7 +76,7 @@ internal static class ThreadsApi
             return ApiProblem.Of(ApiRefusals.BadLimit, StatusCodes.Status400BadRequest);
         if (!TryPlace(cursor, out var after) || after is < 0 or > int.MaxValue)
             return ApiProblem.Of(ApiRefusals.BadCursor, StatusCodes.Status400BadRequest);
-        return await Versioned.Answer<ThreadSight, ThreadView, ThreadEvent>(http, topics, new ThreadId(id).Stream, atLeast, (view, _) =>
+        return await Versioned.Answer<ThreadSight, ThreadView, ThreadEvent>(http, topics, new ThreadId(id).Stream, (view, _) =>
         {
             var posts = view.Posts.Skip((int)(after ?? 0)).Take(size).Select(Shown).ToArray();
             return TypedResults.Ok(new PageAnswer<PostAnswer>(posts, posts is [.., var last] && last.Number < view.Posts.Count ? last.Number.ToString(CultureInfo.InvariantCulture) : null));

@@ -3,6 +3,7 @@ using System.Text.Json;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Rosters.Planning;
@@ -13,7 +14,7 @@ namespace CalCities.Collab.Rosters.Planning;
 /// </summary>
 internal sealed class RosterImport(
     IDoor door, IGrainFactory grains, IAccountBook accounts, RosterQueries imports, MemberQueries members, GroupQueries groups,
-    RosterAddresses addresses, ILogger<RosterImport> logger)
+    RosterAddresses addresses, LiveTopics topics, ILogger<RosterImport> logger)
 {
     /// <summary>What a page can say; the log has all.</summary>
     private const int MaxNamed = 10;
@@ -22,7 +23,7 @@ internal sealed class RosterImport(
 
     /// <summary>Whether an import of this id was begun, as its log has it.</summary>
     public async Task<bool> HasBegun(RosterId id) =>
-        (await grains.GetGrain<IStreamGrain<RosterEvent>>(GrainId.Create(id.Stream.Type, id.Stream.Key)).ReadAfter(0)).Committed > 0;
+        await grains.GetGrain<IStreamGrain<RosterEvent>>(GrainId.Create(id.Stream.Type, id.Stream.Key)).CommittedVersion() > 0;
 
     /// <summary>Begins an import for whoever asks, runs it to its end, and answers what became of the beginning; the same id begins it once.</summary>
     public async Task<Outcome> Begin(RosterId id, string file, RosterPlan plan, Caller caller, CancellationToken cancel)
@@ -79,7 +80,7 @@ internal sealed class RosterImport(
         List<(MemberId Member, GroupRow Group, Held Held, string Term)> seats = [];
         foreach (var group in (await groups.All()).Where(group => only is null || group.Group == only))
         {
-            var view = await grains.GroupNow(group.Group);
+            var view = await topics.ReadGroup(group.Group);
             seats.AddRange(view.Seats.Select(seat => (new MemberId(seat.Key), group, seat.Value, "")));
             if (view.Next is { } next)
                 seats.AddRange(next.Seats.Select(seat => (new MemberId(seat.Key), group, seat.Value, next.Name)));
@@ -200,7 +201,7 @@ internal sealed class RosterImport(
                 return $"{now.GetValueOrDefault(change.Member)?.DisplayName ?? change.After.Office} has been changed since. Undo takes back only what is still as the import left it; change the rest by hand.";
         foreach (var some in plan.Seats.GroupBy(seat => seat.Group))
         {
-            var view = await grains.GroupNow(some.Key);
+            var view = await topics.ReadGroup(some.Key);
             foreach (var seat in some)
             {
                 var held = (seat.Term is null ? view.Seats : view.Next?.Name == seat.Term ? view.Next.Seats : null)?.GetValueOrDefault(seat.Member.Value);

@@ -3,6 +3,7 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Records;
 
@@ -23,7 +24,8 @@ public sealed record RosterPreview(
 
 /// <summary>Reads a file and holds it against what the hub knows now: sheet, columns, rows, whom they mean, and what changes.</summary>
 internal sealed class RosterPreviews(
-    IGrainFactory grains, IAccountBook accounts, MemberQueries members, CityQueries cities, RecordQueries records, GroupQueries groups)
+    IGrainFactory grains, IAccountBook accounts, MemberQueries members, CityQueries cities, RecordQueries records, GroupQueries groups,
+    LiveTopics topics)
 {
     /// <summary>Whole: each group that it names has the seats that it lists and no others.</summary>
     public async Task<RosterPreview> Of(
@@ -82,7 +84,7 @@ internal sealed class RosterPreviews(
 
     private async Task<RosterKnown> WithSeats(RosterKnown known, ImmutableArray<MatchedLine> lines)
     {
-        var views = await Task.WhenAll(lines.Select(line => line.Group).OfType<GroupId>().Distinct().Select(grains.GroupNow));
+        var views = await Task.WhenAll(lines.Select(line => line.Group).OfType<GroupId>().Distinct().Select(topics.ReadGroup));
         var homes = from rows in lines.GroupBy(line => line.Member)
                     let person = rows.Key is { } member ? known.People.GetValueOrDefault(member) : null
                     where person?.Body is not null || rows.Any(line => line["body"] is not "")

@@ -164,13 +164,8 @@ public sealed class ApiMeetingsTests : IAsyncLifetime
 
     private async Task<string> TokenOf(MemberId owner, bool mayWrite) => (await host.Grains.GetGrain<ITokenGrain>(owner.Value).Make("A test", mayWrite, DateTimeOffset.UtcNow.AddDays(1))).Secret!;
 
-    /// <summary>Returns when the host's view, from which programs are answered, has it.</summary>
-    private async Task Do(MemberId by, MeetingCommand command)
-    {
-        var outcome = await host.Door.Execute(Caller.InProcess(by), June, new CommandId($"act-{++sent}"), command, Cancel);
-        await host.Services.GetRequiredService<Live.LiveTopics>()
-            .Look<MeetingView, MeetingEvent, MeetingView>(June.Stream, Assert.IsType<Outcome.Recorded>(outcome).Version, view => view);
-    }
+    private async Task Do(MemberId by, MeetingCommand command) => Assert.IsType<Outcome.Recorded>(
+        await host.Door.Execute(Caller.InProcess(by), June, new CommandId($"act-{++sent}"), command, Cancel));
 
     private async Task CaughtUp() => await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head(Cancel));
 }

@@ -1,0 +1,82 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Live;
+
+/// <summary>A stream as one viewer may see it.</summary>
+/// <param name="View">Null when there is no such stream, or none that the viewer may know of.</param>
+/// <param name="Version">Of the last event that the view shows anything of; 0 without a view.</param>
+/// <param name="ChangedAt">When that event was recorded; null without a view, and while later events are hidden from the viewer.</param>
+public readonly record struct Seen<TView>(TView? View, long Version, DateTimeOffset? ChangedAt) where TView : class;
+
+public sealed partial class LiveTopics
+{
+    private static readonly TimeSpan ReadWithin = TimeSpan.FromSeconds(20);
+
+    /// <summary>
+    /// Reads a stream's view once, with every command that was acknowledged before this call, on whichever host. A null viewer (signed out
+    /// or suspended) sees nothing.
+    /// </summary>
+    /// <exception cref="TimeoutException">The stream can't be read now.</exception>
+    public async Task<Seen<TView>> Read<TSight, TView, TEvent>(StreamId stream, Viewer? viewer, CancellationToken cancel = default)
+        where TSight : ISight<TView, TEvent>
+        where TView : class, IView<TView, TEvent>
+    {
+        if (viewer is null || await Current<TSight, TView, TEvent>(stream, cancel) is not { } now)
+            return default;
+        if (TSight.For(viewer, now.View) is not { } view)
+            return default;
+        var version = TSight.SeenUpTo(viewer, now.View, now.Version);
+        return new(view, version, version == now.Version ? now.ChangedAt : null);
+    }
+
+    /// <summary>The same for a reader who need not be a member; null is the public. Without such a stream the view is blank.</summary>
+    /// <exception cref="TimeoutException">The stream can't be read now.</exception>
+    public async Task<TView> ReadAs<TSight, TView, TEvent>(StreamId stream, Actor? who, CancellationToken cancel = default)
+        where TSight : IActorSight<TView, TEvent>
+        where TView : class, IView<TView, TEvent> =>
+        TSight.For(who, (await Current<TSight, TView, TEvent>(stream, cancel))?.View ?? TView.Blank(stream));
+
+    private static void CheckSight<TSight, TView, TEvent>(StreamId stream)
+        where TSight : ISight<TView, TEvent>
+        where TView : class, IView<TView, TEvent>
+    {
+        if (!string.Equals(stream.Type, TSight.StreamType, StringComparison.Ordinal))
+            throw new ArgumentException($"{typeof(TSight).Name} judges {TSight.StreamType}s, not {stream}.", nameof(stream));
+    }
+
+    /// <summary>
+    /// The view that this host's pages share, once it has reached the version that the stream's grain has committed. Null for a stream
+    /// without events, so a made-up address leaves nothing to follow.
+    /// </summary>
+    private async Task<StreamNow<TView>?> Current<TSight, TView, TEvent>(StreamId stream, CancellationToken cancel)
+        where TSight : ISight<TView, TEvent>
+        where TView : class, IView<TView, TEvent>
+    {
+        if (!StreamId.TryParse(stream.ToString(), out _))
+            return null;
+        CheckSight<TSight, TView, TEvent>(stream);
+        var committed = await Source.Stream<TEvent>(stream).CommittedVersion().WaitAsync(cancel);
+        if (committed == 0)
+            return null;
+
+        var glance = new Glance();
+        var topic = Join<TView, TEvent>(stream, glance);
+        try
+        {
+            if (!await topic.Reach(committed, ReadWithin, cancel))
+            {
+                throw topic.State == LiveState.Broken
+                    ? new InvalidOperationException($"{stream} has an event that this version of the program can't show.")
+                    : new TimeoutException($"{stream} can't be read now.");
+            }
+
+            // A topic that is left while it still counts as loading is dropped, and the next reader would fold it again.
+            await topic.Ready.WaitAsync(ReadWithin, Clock, cancel);
+            return topic.Now;
+        }
+        finally
+        {
+            topic.Leave(glance);
+        }
+    }
+}
