@@ -1,5 +1,6 @@
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Admin;
+using CalCities.Collab.Api;
 using CalCities.Collab.Api.V1;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Briefings;
@@ -41,14 +42,18 @@ internal sealed partial class Program
         builder.AddSignIn();
         builder.AddAccountPages();        // invitations, links by mail, passkeys, the league's sign-on
         builder.AddRosters();             // people and seats in and out; after accounts
-        builder.AddLive();
+        builder.AddLive();                // the views that pages and requests share
+        builder.AddLiveHub();             // for programs: /hubs/live
         builder.AddApi();                 // for programs: /api/v1 and their tokens
         builder.AddExtracts();            // the Legislature's, dropped, uploaded or downloaded
         builder.AddAdmin();               // denials noted in the audit
         builder.AddRecords();             // exports of what people wrote
         builder.AddInbox();               // mails of what stands in inboxes; after accounts and live
+        builder.Services.AddSingleton<InboxReader>();
         builder.AddBriefings();           // passes for guests, their mails, and live rooms without circuits
         builder.AddFeeds();               // calendars, Atom and events by secret addresses
+        builder.AddBills();
+        builder.AddFront();
         builder.AddPapers();              // fonts for what is written as PDF
         builder.AddPages();
         builder.AddHealth();
@@ -63,7 +68,7 @@ internal sealed partial class Program
         app.MapSetup();
         app.MapRosters();
         app.MapExtracts();
-        app.MapLive();
+        app.MapLiveHub();
         app.MapApi();
         app.MapRecords();
         app.MapMeetings();

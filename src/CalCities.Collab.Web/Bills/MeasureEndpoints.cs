@@ -17,6 +17,8 @@ internal static class MeasureEndpoints
         [".txt"] = ("text/plain; charset=utf-8", []),
     };
 
+    public static void AddBills(this IHostApplicationBuilder builder) => builder.Services.AddSingleton<PrintDesk>();
+
     public static void MapMeasures(this WebApplication app)
     {
         app.MapPost("/bills/{bill}/versions", async (HttpContext http, string bill, IDoor door, FileQueries files,

@@ -18,6 +18,8 @@ internal static class FrontEndpoints
     private static readonly string[] Lists =
         ["/member-cities", "/league", "/priorities", "/news", "/magazine", "/library", "/contact", "/apply", "/roadmap", "/briefings"];
 
+    public static void AddFront(this IHostApplicationBuilder builder) => builder.Services.AddSingleton<PublicRecord>();
+
     public static void MapFront(this WebApplication app)
     {
         app.MapGet("/pictures/{hash}.webp", Picture);

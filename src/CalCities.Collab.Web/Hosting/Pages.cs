@@ -1,5 +1,4 @@
 using CalCities.Collab.Demo;
-using CalCities.Collab.Front;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Security;
 using Microsoft.AspNetCore.Antiforgery;
@@ -43,7 +42,6 @@ public static class Pages
         builder.Services.AddSingleton<RightsGate>();
         builder.Services.AddSingleton<WaitingPage>();
         builder.Services.AddSingleton<OpenCircuits>();
-        builder.Services.AddSingleton<PublicRecord>();
         builder.Services.AddScoped<CircuitHandler, CircuitCap>();
     }
 

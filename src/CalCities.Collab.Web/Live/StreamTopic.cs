@@ -61,6 +61,8 @@ internal sealed class StreamTopic<TView, TEvent> : Topic, IFollower<TEvent>
         Now = new StreamNow<TView>(view, 0, []);
     }
 
+    public static int MaxPassing => TView.MaxPassing;
+
     public StreamNow<TView> Now { get; private set; }
 
     protected override bool IsWorthKeeping => version > 0 && State is LiveState.Live or LiveState.Behind;
@@ -342,7 +344,7 @@ internal sealed class StreamTopic<TView, TEvent> : Topic, IFollower<TEvent>
     }
 
     private bool HasRoomFor(Passing signal) =>
-        passing.Count < TView.MaxPassing + (signal.Kind is Passing.Writing ? RoomForWriters : 0) || passing.ContainsKey(signal);
+        passing.Count < MaxPassing + (signal.Kind is Passing.Writing ? RoomForWriters : 0) || passing.ContainsKey(signal);
 
     private void Forget()
     {

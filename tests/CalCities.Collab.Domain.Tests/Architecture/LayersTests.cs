@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -12,6 +13,13 @@ public sealed class LayersTests
     private static readonly Assembly Domain = typeof(Kinds).Assembly;
     private static readonly Assembly Grains = typeof(IDoor).Assembly;
     private static readonly Assembly Web = Assembly.Load("CalCities.Collab.Web");
+
+    private static readonly ImmutableHashSet<string> Infrastructure =
+        ["Design", "Desks", "Hosting", "Live", "Papers", "Security", "Shell", "Spreadsheets"];
+
+    /// <summary>Who asks, their standing as it changes, and how the hub is set up.</summary>
+    private static readonly ImmutableHashSet<string> EveryRequestNeeds =
+        ["SignedIn", "Presence", "MemberView", "MemberEvent", "MemberSight", "HubSettings", "Setting", "Demonstration"];
 
     [Fact]
     public void The_domain_rests_on_the_base_library_and_Orleans_attributes_and_serializers_alone() =>
@@ -60,6 +68,40 @@ public sealed class LayersTests
                      where SliceOf(named) is not "Kernel" && !SliceOf(named).Equals(SliceOf(type), StringComparison.Ordinal)
                      select $"{type.FullName} names {named.FullName}");
 
+    /// <summary>Like a slice, it may name ids and facts. The layout and the style guide are exempt: they show slices' parts.</summary>
+    [Fact]
+    public void The_infrastructure_of_pages_names_no_slice() =>
+        Assert.Empty(from type in Naming.TypesOf(Web)
+                     where Infrastructure.Contains(SliceOf(type)) && type.Name is not ("MainLayout" or "DesignPage")
+                     from named in Naming.NamedBy(type)
+                     where SliceOf(named) is not ("Kernel" or "") && !Infrastructure.Contains(SliceOf(named))
+                           && !Told.Contains(named) && !EveryRequestNeeds.Contains(named.Name)
+                     select $"{type.FullName} names {named.FullName}");
+
+    /// <summary>Everyone else asks LiveTopics, which hands a view out only through a sight.</summary>
+    [Fact]
+    public void In_Web_only_Live_reads_a_streams_events_and_folds_views() =>
+        Assert.Empty(from call in CallsOutsideLive
+                     let owner = call.Method.DeclaringType!
+                     let isView = owner.GetInterfaces().Append(owner).Any(face => face.Name == typeof(IView<,>).Name)
+                     where call.Method.Name is nameof(IStreamGrain<>.ReadAfter) || (isView && call.Method.Name is "Fold")
+                     select $"{call.Caller.FullName} calls {owner.Name}.{call.Method.Name}");
+
+    /// <summary>A watch may lag behind a command that was just acknowledged, so whoever answers once calls Read or ReadAs.</summary>
+    [Fact]
+    public void Beside_live_components_only_connections_that_stay_open_follow_a_stream() =>
+        Assert.Equal(["BillReader", "BriefingRooms", "HubStream`4", "Tallies"],
+            (from call in CallsOutsideLive
+             where call.Method is { DeclaringType.Name: "LiveTopics", Name: "Watch" or "Open" or "Join" }
+             select call.Caller.Name).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
+
+    [Fact]
+    public void What_is_computed_once_for_an_object_is_kept_in_a_memo() =>
+        Assert.Equal([typeof(Memo<,>)],
+            from type in new[] { Domain, Grains, Web }.SelectMany(Naming.TypesOf)
+            where Naming.CalledBy(type).Any(method => method.DeclaringType?.Name == typeof(ConditionalWeakTable<,>).Name)
+            select type);
+
     [Fact]
     public void What_a_type_names_is_read_from_its_statements_too()
     {
@@ -78,6 +120,12 @@ public sealed class LayersTests
     private static ImmutableHashSet<Type> Happened { get; } = Reached(from type in Domain.GetTypes()
                                                                       where Naming.Outermost(type).Name.EndsWith("Event", StringComparison.Ordinal)
                                                                       select type);
+
+    private static IEnumerable<(Type Caller, MethodBase Method)> CallsOutsideLive =>
+        from type in Naming.TypesOf(Web)
+        where SliceOf(type) is not "Live"
+        from method in Naming.CalledBy(type)
+        select (type, method);
 
     private static bool IsId(Type type) => type.IsValueType && type.Name.EndsWith("Id", StringComparison.Ordinal);
 

@@ -29,6 +29,11 @@ internal static class Naming
         return named;
     }
 
+    /// <summary>The methods that the statements of a type, and of those nested in it, call or make delegates of.</summary>
+    public static IEnumerable<MethodBase> CalledBy(Type type) =>
+        type.GetMethods(All).Cast<MethodBase>().Concat(type.GetConstructors(All)).SelectMany(UsedBy).OfType<MethodBase>()
+            .Concat(type.GetNestedTypes(All).SelectMany(CalledBy));
+
     public static Type Outermost(Type type) => type.DeclaringType is { } holder ? Outermost(holder) : type;
 
     private static void Collect(Type type, HashSet<Type> named)
@@ -53,17 +58,10 @@ internal static class Naming
 
     private static void AddStatements(MethodBase method, HashSet<Type> named)
     {
-        if (method.GetMethodBody() is not { } body)
+        AddAll(method.GetMethodBody()?.LocalVariables.Select(local => local.LocalType) ?? [], named);
+        foreach (var member in UsedBy(method))
         {
-            return;
-        }
-
-        AddAll(body.LocalVariables.Select(local => local.LocalType), named);
-        var typeArguments = method.DeclaringType!.GetGenericArguments();
-        var methodArguments = method.IsGenericMethod ? method.GetGenericArguments() : [];
-        foreach (var token in Tokens(body.GetILAsByteArray()!))
-        {
-            switch (method.Module.ResolveMember(token, typeArguments, methodArguments))
+            switch (member)
             {
                 case Type type:
                     Add(type, named);
@@ -77,6 +75,14 @@ internal static class Naming
                     break;
             }
         }
+    }
+
+    private static IEnumerable<MemberInfo?> UsedBy(MethodBase method)
+    {
+        var typeArguments = method.DeclaringType!.GetGenericArguments();
+        var methodArguments = method.IsGenericMethod ? method.GetGenericArguments() : [];
+        return Tokens(method.GetMethodBody()?.GetILAsByteArray() ?? [])
+            .Select(token => method.Module.ResolveMember(token, typeArguments, methodArguments));
     }
 
     /// <summary>The metadata tokens of types, methods and fields in the statements of one method.</summary>

@@ -45,7 +45,7 @@ public sealed class LiveHubTests(PassKeepers keepers) : IAsyncLifetime, IClassFi
         builder.Services.AddSingleton(log.Topics);
         builder.Services.AddSingleton<IDoor>(door);
         keepers.AddTo(builder.Services);
-        LiveHosting.AddHub(builder.Services);
+        builder.AddLiveHub();
         builder.AddSignIn();
         builder.Services.AddSingleton<Outage>();
         builder.AddPages();
@@ -53,7 +53,7 @@ public sealed class LiveHubTests(PassKeepers keepers) : IAsyncLifetime, IClassFi
         host = builder.Build();
         host.MapPages();
         host.MapSignIn();
-        host.MapLive();
+        host.MapLiveHub();
         await host.StartAsync(Cancel);
 
         var chair = log.Join("eq-chair", new Seat(Eq, Role.Chair));

@@ -12,7 +12,7 @@ public sealed class CrowdTests
 {
     private const int Pages = 500;
 
-    private static readonly int Full = MaxPassing<GroupView, GroupEvent>();
+    private static readonly int Full = StreamTopic<GroupView, GroupEvent>.MaxPassing;
     private static readonly TimeSpan Pause = Pages * StreamTopic<GroupView, GroupEvent>.CompanyForEachPage;
     private static readonly GroupId Eq = new("eq");
 
@@ -48,6 +48,19 @@ public sealed class CrowdTests
         group.Append(chair, new GroupEvent.SeatFilled(new("m0"), Role.Member));
         log.Clock.Advance(Telling.Every);
         await Until(() => pages.All(page => page.Version == 3));
+    }
+
+    [Fact]
+    public async Task A_meeting_lists_more_people_than_other_streams()
+    {
+        var assembly = new MeetingId("assembly").Stream;
+        var topic = log.Topics.Join<MeetingView, MeetingEvent>(assembly, new Glance());
+        await topic.Ready;
+
+        foreach (var number in Enumerable.Range(0, Full + 1))
+            await log.Of<MeetingEvent>(assembly).Signal(new Passing(new($"m{number}"), Passing.Here));
+
+        Assert.Equal(Full + 1, topic.Now.Passing.Length);
     }
 
     [Fact]

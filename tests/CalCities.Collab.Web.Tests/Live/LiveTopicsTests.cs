@@ -312,10 +312,10 @@ public sealed class LiveTopicsTests
         var (chair, group) = (log.Join("eq-chair"), Founded());
         var mine = await Watch(chair);
 
-        for (var i = 0; i <= MaxPassing<GroupView, GroupEvent>(); i++)
+        for (var i = 0; i <= StreamTopic<GroupView, GroupEvent>.MaxPassing; i++)
             await group.Signal(new Passing(new MemberId($"m{i}"), Passing.Here));
 
-        await Told(() => mine.Passing.Length == MaxPassing<GroupView, GroupEvent>());
+        await Told(() => mine.Passing.Length == StreamTopic<GroupView, GroupEvent>.MaxPassing);
     }
 
     /// <summary>Waits while the clock goes on in the steps in which pages are told.</summary>

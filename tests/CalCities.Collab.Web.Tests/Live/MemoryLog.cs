@@ -78,8 +78,6 @@ internal sealed class MemoryLog : ILiveSource
         return id;
     }
 
-    public static int MaxPassing<TView, TEvent>() where TView : IView<TView, TEvent> => TView.MaxPassing;
-
     /// <summary>Waits, in real time but never for longer than a test may, until background work has come this far; the fake clock stands still.</summary>
     public static async Task Until(Func<bool> reached, string what = "what was expected")
     {

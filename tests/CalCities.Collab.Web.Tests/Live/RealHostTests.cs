@@ -149,7 +149,7 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
 
     /// <summary>A host with the followed topics as the program has them.</summary>
     private static Task<TestHub> Start(string? database = null) =>
-        TestHub.Start(database, builder => LiveHosting.AddTopics(builder.Services), ("Cluster:SiloPort", $"{Ports.Reserve()}"));
+        TestHub.Start(database, builder => builder.AddLive(), ("Cluster:SiloPort", $"{Ports.Reserve()}"));
 
     private static LiveTopics Live(TestHub hub) => hub.Services.GetRequiredService<LiveTopics>();
 

@@ -1,6 +1,9 @@
 using System.Net;
 using CalCities.Collab.Accounts;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Front;
 using CalCities.Collab.Hosting;
+using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Live;
@@ -48,7 +51,10 @@ public sealed class ShellHost : IAsyncDisposable
         builder.AddSignIn();
         builder.AddMail();
         builder.AddAccountPages();
-        LiveHosting.AddTopics(builder.Services);
+        builder.AddLive();
+        builder.AddBills();
+        builder.AddFront();
+        builder.Services.AddSingleton<InboxReader>();
         builder.AddPages();
         builder.Services.AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(Pages).Assembly, typeof(ShellHost).Assembly));
         var built = builder.Build();

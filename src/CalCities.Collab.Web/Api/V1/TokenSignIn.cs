@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Security;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Options;
@@ -12,19 +13,13 @@ namespace CalCities.Collab.Api.V1;
 internal sealed class TokenSignIn(IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logs, UrlEncoder encoder, IGrainFactory grains)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, logs, encoder)
 {
-    /// <summary>SignalR's clients in browsers can set no header on a WebSocket, so they name the token in the address.</summary>
-    private const string QueryName = "access_token";
-
     private bool isAway;
 
     /// <summary>Which scheme a request is read by; null: its cookie.</summary>
     public static string? SchemeFor(HttpContext http) =>
-        http.Request.Path.StartsWithSegments("/api", StringComparison.OrdinalIgnoreCase) || IsProgramAtHub(http.Request) ? SignedIn.TokenScheme : null;
-
-    /// <summary>Whether a request to the live hub shows a token; then its cookie, if it has one, counts for nothing.</summary>
-    public static bool IsProgramAtHub(HttpRequest request) =>
-        request.Path.StartsWithSegments("/hubs/live", StringComparison.OrdinalIgnoreCase)
-        && (request.Headers.Authorization.Count > 0 || request.Query.ContainsKey(QueryName));
+        http.Request.Path.StartsWithSegments("/api", StringComparison.OrdinalIgnoreCase) || OriginCheck.IsProgramAtHub(http.Request)
+            ? SignedIn.TokenScheme
+            : null;
 
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
@@ -63,6 +58,6 @@ internal sealed class TokenSignIn(IOptionsMonitor<AuthenticationSchemeOptions> o
         const string Bearer = "Bearer ";
         if (Request.Headers.Authorization is [{ } header])
             return header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase) ? header[Bearer.Length..].Trim() : null;
-        return IsProgramAtHub(Request) && Request.Query[QueryName] is [{ } named] ? named : null;
+        return OriginCheck.IsProgramAtHub(Request) && Request.Query[OriginCheck.TokenInQuery] is [{ } named] ? named : null;
     }
 }
