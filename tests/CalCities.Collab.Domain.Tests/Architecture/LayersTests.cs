@@ -19,7 +19,10 @@ public sealed class LayersTests
 
     /// <summary>Who asks, their standing as it changes, and how the hub is set up.</summary>
     private static readonly ImmutableHashSet<string> EveryRequestNeeds =
-        ["SignedIn", "Presence", "MemberView", "MemberEvent", "MemberSight", "HubSettings", "Setting", "Demonstration"];
+    [
+        "SignIn.SignedIn", "SignIn.Presence", "Members.MemberView", "Members.MemberEvent", "Members.MemberSight",
+        "Settings.HubSettings", "Settings.Setting", "Settings.Form", "Demo.Demonstration",
+    ];
 
     [Fact]
     public void The_domain_rests_on_the_base_library_and_Orleans_attributes_and_serializers_alone() =>
@@ -75,7 +78,7 @@ public sealed class LayersTests
                      where Infrastructure.Contains(SliceOf(type)) && type.Name is not ("MainLayout" or "DesignPage")
                      from named in Naming.NamedBy(type)
                      where SliceOf(named) is not ("Kernel" or "") && !Infrastructure.Contains(SliceOf(named))
-                           && !Told.Contains(named) && !EveryRequestNeeds.Contains(named.Name)
+                           && !Told.Contains(named) && !EveryRequestNeeds.Contains($"{SliceOf(named)}.{named.Name}")
                      select $"{type.FullName} names {named.FullName}");
 
     /// <summary>Everyone else asks LiveTopics, which hands a view out only through a sight.</summary>

@@ -22,6 +22,7 @@ public sealed class RightsTableTests
     [Fact]
     public void Every_view_stands_in_the_table() =>
         Assert.Empty(from type in typeof(ICommand).Assembly.GetTypes()
+                     where type.IsClass
                      where type.GetInterfaces().Any(face => face.IsGenericType && face.GetGenericTypeDefinition() == typeof(ISight<,>))
                      let stream = (string)type.GetProperty(nameof(ThreadSight.StreamType), BindingFlags.Public | BindingFlags.Static)!.GetValue(null)!
                      where Rights.Of($"see {stream}").IsEmpty

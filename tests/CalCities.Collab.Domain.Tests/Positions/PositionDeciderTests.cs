@@ -41,18 +41,6 @@ public sealed class PositionDeciderTests
     }
 
     [Fact]
-    public void The_public_sees_the_position_in_force_but_neither_advice_nor_notes()
-    {
-        var said = Blank.Do(Staff, new PositionCommand.Recommend(Oppose, "For members only."))
-            .Do(Staff, new PositionCommand.TakeUnderPolicy(Support, "Summary of Existing Policy, p. 12")).State;
-
-        var seen = PositionSight.For(who: null, said);
-
-        Assert.Equal([said.InForce! with { Note = "" }], seen.Words);
-        Assert.Same(said, PositionSight.For(Staff, said));
-    }
-
-    [Fact]
     public void Advice_a_pending_review_a_committee_and_a_failed_motion_are_never_the_position_in_force()
     {
         var said = Blank.Do(Staff, new PositionCommand.Recommend(new(Position.PendingReview, "", ""), ""))

@@ -2,7 +2,6 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Members;
-using CalCities.Collab.Rosters.Planning;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Rosters;

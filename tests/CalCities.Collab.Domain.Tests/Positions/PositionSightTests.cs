@@ -1,0 +1,26 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Positions;
+
+public sealed class PositionSightTests
+{
+    private static readonly PositionWord InForce =
+        new(2, WordKind.UnderPolicy, new(Position.Support, "", ""), "Policy, p. 12", "99INT", By.Start, null, null, default);
+
+    private static readonly PositionWord Advice = InForce with { Said = 1, Kind = WordKind.Recommendation, Note = "For members only." };
+    private static readonly PositionView Said = new("AB 831", [Advice, InForce], [], null, default(Tier));
+
+    [Fact]
+    public void The_public_sees_the_position_without_advice_notes_or_priority()
+    {
+        var seen = PositionSight.For(who: null, Said);
+
+        Assert.Equal([InForce with { Note = "" }], seen.Words);
+        Assert.Null(seen.Tier);
+    }
+
+    [Fact]
+    public void A_member_sees_all_of_it() => Assert.Same(Said, PositionSight.For(By.Person("staff", Duty.Staff), Said));
+}
