@@ -61,7 +61,7 @@ public static class Cluster
             silo.Configure<GrainDirectoryOptions>(options => options.CacheSize = 50_000);
             silo.Configure<ClusterMembershipOptions>(options =>
             {
-                // A lost host is voted out in some five seconds instead of the default's thirty.
+                // Quick, so that a roll call goes on: a killed host is voted out in about 2 seconds, a frozen one in 12 to 13.
                 options.ProbeTimeout = TimeSpan.FromSeconds(1);
                 options.NumMissedProbesLimit = 3;
                 options.NumVotesForDeathDeclaration = 1;
