@@ -19,7 +19,10 @@ public sealed class SeatsTests(DemonstrationHub hub, Chromium chromium)
         await visitor.TabTo("#seat-by");
         await visitor.Page.Keyboard.PressAsync("T");   // one key: a list takes letters that come slowly for new words
         await Assertions.Expect(visitor.Page.Locator("#seat-by option:checked")).ToContainTextAsync("The President");
-        await visitor.TabTo("#seat-person");
+        await visitor.TabTo(FillForm + " button");
+        await visitor.Page.Keyboard.PressAsync("Enter");   // too early: the keyboard goes back to what is missing
+        await Assertions.Expect(visitor.Page.Locator("#seat-person")).ToBeFocusedAsync();
+        await Look(visitor, "seat-refused");
         await visitor.Page.Keyboard.TypeAsync("Council Member, Adelanto");
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Radio, new() { Name = "Council Member, Adelanto" })).ToBeVisibleAsync();
         await visitor.TabTo(".people input");

@@ -28,6 +28,7 @@ public abstract class ScriptComponent : ReadingComponent, IAsyncDisposable
         GC.SuppressFinalize(this);
         isDisposed = true;
         await StopScript();
+        self?.Dispose();
     }
 
     /// <summary>
@@ -37,7 +38,7 @@ public abstract class ScriptComponent : ReadingComponent, IAsyncDisposable
     /// </summary>
     protected async Task<bool> StartScript(string file, string function, ElementReference root, object? settings = null)
     {
-        if (self is not null)
+        if (self is not null || isDisposed)
             return false;
         self = DotNetObjectReference.Create(this);
         while (!isDisposed)
@@ -115,6 +116,5 @@ public abstract class ScriptComponent : ReadingComponent, IAsyncDisposable
             if (imported is not null)
                 await imported.DisposeAsync();
         });
-        self.Dispose();
     }
 }
