@@ -80,7 +80,7 @@ public sealed class BriefingKillTests
         try
         {
             var page = await browser.GetStringAsync(new Uri(host, link), cancel);
-            var held = Regex.Matches(page, "name=\"(__RequestVerificationToken|_handler|form-id|register)\" value=\"([^\"]+)")
+            var held = Regex.Matches(page, "name=\"(__RequestVerificationToken|_handler|form-id|attendee)\" value=\"([^\"]+)")
                 .Select(field => KeyValuePair.Create(field.Groups[1].Value, field.Groups[2].Value)).DistinctBy(field => field.Key);
             using var form = new FormUrlEncodedContent([.. held, new("name", email), new("organization", "Yolo County")]);
             using var answer = await browser.PostAsync(new Uri(host, $"/briefings/{Packaging}"), form, cancel);

@@ -11,6 +11,8 @@ public sealed partial class AppointingPage
     /// <summary>The group answers within moments; after these looks the page says that the seat is still being filled.</summary>
     private const int MaxLooks = 100;
 
+    private const string NoSeat = "none";
+
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(100);
 
     private readonly List<Balance> balances = [];
@@ -21,6 +23,8 @@ public sealed partial class AppointingPage
     [Inject] private CityQueries Cities { get; set; } = null!;
 
     protected override bool IsThere => base.IsThere && By.IsAcceptable && RoundRights.MayDecide(Standing, By);
+
+    protected override FormHandler[] Handlers => [On<DecisionInput>(Decide)];
 
     private Appointer By => new(Desk);
 
@@ -64,14 +68,14 @@ public sealed partial class AppointingPage
         from role in Plan.Purpose.Roles()
         select (new Offer(wish.Group, role, balance.Term is not null), balance);
 
-    private async Task Decide()
+    private async Task Decide(DecisionInput form)
     {
-        var member = new MemberId(Typed("member"));
+        var member = new MemberId(form.Member);
         var offers = Round.Find(member) is { } applicant ? Offers(applicant.Application) : [];
-        var offer = offers.Select(one => one.Offer).FirstOrDefault(one => ValueOf(one) == Typed("seat"));
-        if (offer is null && Typed("seat") != "none")
+        var offer = offers.Select(one => one.Offer).FirstOrDefault(one => ValueOf(one) == form.Seat);
+        if (offer is null && form.Seat != NoSeat)
         {
-            Problem = RoundRefusals.NotAskedFor.Sentence;
+            Refuse(RoundRefusals.NotAskedFor);
             return;
         }
         RoundCommand command = offer is null ? new RoundCommand.Pass(member, By) : new RoundCommand.Appoint(member, By, offer);
@@ -81,4 +85,6 @@ public sealed partial class AppointingPage
             await Task.Delay(BetweenLooks, Clock, Http.RequestAborted);
         Navigation.NavigateTo($"/appointments/{Id}/{Desk}?decided={member}");
     }
+
+    private sealed record DecisionInput(string Member, string Seat = "");
 }

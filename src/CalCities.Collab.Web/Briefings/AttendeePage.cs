@@ -36,7 +36,7 @@ public abstract class AttendeePage : StaticPage
     /// <summary>Sends it as whoever looks, and goes to this address once it is recorded.</summary>
     protected async Task Do(BriefingCommand command, string then)
     {
-        if (await Await(Reception.Execute(Http, Who, BriefingId, IdOf(Http.Request.Form, command), command)) is null)
+        if (await Await(Reception.Execute(Http, Who, BriefingId, IdOf(command), command)) is null)
             Navigation.NavigateTo(then);
     }
 }

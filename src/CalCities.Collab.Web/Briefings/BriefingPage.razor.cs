@@ -25,6 +25,9 @@ public sealed partial class BriefingPage
 
     [Inject] private Demonstration Demonstration { get; set; } = null!;
 
+    protected override FormHandler[] Handlers =>
+        [On<RegistrationInput>(Register), On<CancelInput>(Cancel), On<LinkRequestInput>(SendLink), On<LeaveInput>(_ => Leave())];
+
     private string Here => $"/briefings/{Id}";
 
     private Pass? Pass => Reception.PassOf(Http, BriefingId);
@@ -53,17 +56,7 @@ public sealed partial class BriefingPage
         }
     }
 
-    private Particulars Particulars
-    {
-        get
-        {
-            if (!IsChecked("register"))
-                return Own?.Particulars ?? OfAccount((Who as Actor.Person)?.Standing);
-            return new(
-                Typed("name"), Typed("organization"), Typed("partner"), Typed("license"), IsChecked("captions"), IsChecked("interpreter"),
-                Typed("needs"), [.. Plan.Admission.Questions.Select(asked => new Reply(asked, Typed(ParticularsFields.FieldOf(asked))))]);
-        }
-    }
+    private RegistrationInput Initial => RegistrationInput.Of(Own?.Particulars ?? OfAccount((Who as Actor.Person)?.Standing));
 
     private static Particulars OfAccount(Standing? standing) =>
         standing is null ? Particulars.Of("", "") : Particulars.Of(standing.Name ?? standing.Office, standing.City ?? "The league");
@@ -84,50 +77,56 @@ public sealed partial class BriefingPage
         return against.Sentence;
     }
 
-    private async Task Take()
+    private Task Leave()
     {
-        if (IsChecked("leave"))
-        {
-            Http.Response.Cookies.Delete(GuestPasses.Cookie, GuestPasses.For(Http.Request, BriefingId));
-            Navigation.NavigateTo(Here);
-        }
-        else if (IsChecked("email"))
-            await SendLink();
-        else if (AttendeeId.Of(Who) is not { } me || me.Value != Typed("cancel") + Typed("register"))
-            Problem = BriefingRefusals.WhoAreYou.Sentence;   // another person's link was opened since this page was
-        else if (IsChecked("cancel"))
-            await Do(new BriefingCommand.Cancel(me), $"{Here}?done=canceled");
-        else if (FormChanged() is { } changed)
-            Problem = changed;
-        else
-            await Register(me);
+        Http.Response.Cookies.Delete(GuestPasses.Cookie, GuestPasses.For(Http.Request, BriefingId));
+        Navigation.NavigateTo(Here);
+        return Task.CompletedTask;
     }
 
-    /// <summary>What to say when the form names a partner or answers a question that staff have changed since it was opened.</summary>
-    private string? FormChanged()
+    /// <summary>Null, and refused, if another person's link was opened after this form was.</summary>
+    private AttendeeId? Confirm(string attendee)
     {
-        var answers = Http.Request.Form.Keys.Except(Plan.Admission.Questions.Select(ParticularsFields.FieldOf), StringComparer.Ordinal)
-            .Where(name => name.StartsWith(ParticularsFields.FieldOf(""), StringComparison.Ordinal) && Typed(name) != "")
-            .Select(name => $" You had answered “{Typed(name)}”.").ToList();
-        var hasPartner = Typed("partner") == "" || Plan.Admission.Partners.Any(partner => partner.Name == Typed("partner"));
+        if (AttendeeId.Of(Who) is { } me && me.Value == attendee)
+            return me;
+        Refuse(BriefingRefusals.WhoAreYou);
+        return null;
+    }
+
+    private Task Cancel(CancelInput form) =>
+        Confirm(form.Attendee) is { } me ? Do(new BriefingCommand.Cancel(me), $"{Here}?done=canceled") : Task.CompletedTask;
+
+    /// <summary>What to say when the form names a partner or answers a question that staff have changed since it was opened.</summary>
+    private string? FormChanged(RegistrationInput form)
+    {
+        var answers = form.Reply.Where(reply => reply.Value != "" && !Plan.Admission.Questions.Contains(reply.Key, StringComparer.Ordinal))
+            .Select(reply => $" You had answered “{reply.Value}”.").ToList();
+        var hasPartner = form.Partner == "" || Plan.Admission.Partners.Any(partner => partner.Name == form.Partner);
         return hasPartner && answers.Count == 0
             ? null
             : $"Staff changed the partners or questions while this form was open. Check them and send it again.{string.Concat(answers)}";
     }
 
-    private async Task Register(AttendeeId me)
+    private async Task Register(RegistrationInput form)
     {
+        if (Confirm(form.Attendee) is not { } me)
+            return;
+        if (FormChanged(form) is { } changed)
+        {
+            Refuse(changed);
+            return;
+        }
         if (Pass is { } pass)
             await Reception.KeepAddress(me, pass.Email);
-        await Do(new BriefingCommand.Register(Particulars, IsChecked("another")), $"{Here}?done=saved");
+        await Do(new BriefingCommand.Register(form.ParticularsFor(Plan), form.Another), $"{Here}?done=saved");
     }
 
-    private async Task SendLink()
+    private async Task SendLink(LinkRequestInput form)
     {
-        if (EmailAddress.Read(Typed("email")) is not { } email)
-            Problem = "Enter a whole email address, such as clerk@example.org.";
+        if (EmailAddress.Read(form.Email) is not { } email)
+            RefuseField(nameof(form.Email), "Enter a whole email address, such as clerk@example.org.");
         else if (!Mail.Value.IsSet && !Demonstration.IsOn)
-            Problem = $"This hub can’t send email yet. Please tell {Plan.Admission.Contact}.";
+            Refuse($"This hub can’t send email yet. Please tell {Plan.Admission.Contact}.");
         else
             await SendLink(await Reception.AttendeeAt(BriefingId, email), email);
     }
@@ -144,7 +143,7 @@ public sealed partial class BriefingPage
         var mail = BriefingMails.WithLink(pass, Plan, Navigation.ToAbsoluteUri(link), Now);
         if (Limits.Take(mail.Id!, email, Http.Connection.RemoteIpAddress) is { } refusal)
         {
-            Problem = $"{refusal.Sentence} For help, ask {Plan.Admission.Contact}.";
+            Refuse($"{refusal.Sentence} For help, ask {Plan.Admission.Contact}.");
             return;
         }
         // The answer is the same either way: anyone can ask, and is not to learn who is suspended.
@@ -152,4 +151,10 @@ public sealed partial class BriefingPage
             await Outbox.Send(mail);
         linkSent = $"Check your email at {email} and open the link to continue. If that address is mistyped, correct it below.";
     }
+
+    private sealed record CancelInput(string Attendee);
+
+    private sealed record LinkRequestInput(string Email = "");
+
+    private sealed record LeaveInput;
 }

@@ -15,7 +15,7 @@ public sealed partial class PlanBriefingPage
         name.Choices.Select(choice => (RenamedTo + choice, $"It is now “{choice}”")).Append((Removed, "It was removed"));
 
     /// <summary>The answers given so far; null where there is nothing to ask.</summary>
-    private async Task<ImmutableArray<Rename>?> RenamesFor(BriefingPlan plan)
+    private async Task<ImmutableArray<Rename>?> RenamesFor(BriefingPlan plan, Dictionary<string, string> answers)
     {
         if (edited is null)
             return null;
@@ -23,15 +23,15 @@ public sealed partial class PlanBriefingPage
         if (unclear.IsEmpty)
             return null;
         return (from name in unclear
-                let answer = Typed(FieldOf(name))
+                let answer = answers.GetValueOrDefault(KeyOf(name), "")
                 where answer != ""
                 select new Rename(name.Part, name.From, answer == Removed ? "" : answer[RenamedTo.Length..])).ToImmutableArray();
     }
 
     /// <summary>By its place in the saved plan, which stays the same however the form is changed.</summary>
-    private string FieldOf(UnclearName name)
+    private string KeyOf(UnclearName name)
     {
         var place = Renaming.NamesIn(edited!, name.Part).IndexOf(name.From, 0, StringComparer.Ordinal);
-        return FormattableString.Invariant($"rename-{(name.Part == PlanPart.Partner ? 0 : edited!.Admission.Partners.Length) + place}");
+        return FormattableString.Invariant($"{(name.Part == PlanPart.Partner ? 0 : edited!.Admission.Partners.Length) + place}");
     }
 }

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Globalization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Shell;
@@ -10,8 +8,6 @@ namespace CalCities.Collab.Briefings;
 /// <summary>Staff plan a briefing from a copy (?from=) or change one (?id=). A copy has neither dates nor links.</summary>
 public sealed partial class PlanBriefingPage
 {
-    private const int DaysForNeeds = 7;
-
     private BriefingPlan? model, edited;
     private long revision;
 
@@ -19,9 +15,9 @@ public sealed partial class PlanBriefingPage
 
     [Inject] private BillQueries Bills { get; set; } = null!;
 
-    private DateOnly? OwnClosingDay => edited is null ? null : UnlessUsual(Pacific.Day(edited.Admission.Closes), daysBefore: 1);
+    protected override FormHandler[] Handlers => [On<BriefingInput>(Save)];
 
-    private DateOnly? OwnNeedsDay => edited is null ? null : UnlessUsual(edited.Admission.NeedsBy, DaysForNeeds);
+    private BriefingInput Initial => edited is null ? BriefingInput.CopyOf(model) : BriefingInput.Of(edited, revision);
 
     protected override async Task Load()
     {
@@ -31,56 +27,32 @@ public sealed partial class PlanBriefingPage
             (edited, revision) = (model, known.Changed.Version);
     }
 
-    private static string? TimeOf(DateTimeOffset? at) =>
-        at is { } known ? Pacific.TimeOf(known).ToString("HH:mm", CultureInfo.InvariantCulture) : null;
-
-    private static Partner PartnerIn(string line) =>
-        line.LastIndexOf(':') is > 0 and var at && Number(line[(at + 1)..]) is { } held ? new(line[..at], held) : new(line, 0);
-
-    /// <summary>Left empty, a day moves along when the briefing does.</summary>
-    private DateOnly? UnlessUsual(DateOnly day, int daysBefore) => day == Pacific.Day(edited!.Starts).AddDays(-daysBefore) ? null : day;
-
-    private DateTimeOffset At(DateOnly day, string field) =>
-        Pacific.At(day, TimeOnly.TryParse(Typed(field), CultureInfo.InvariantCulture, out var time) ? time : default);
-
-    private ImmutableArray<string> LinesOf(string field) =>
-        [.. Typed(field).Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];
-
-    private async Task Save()
+    private async Task Save(BriefingInput form)
     {
-        var number = Typed("bill").Trim();
+        var number = form.Bill.Trim();
         var bill = number == $"{model?.Bill?.Number}"
             ? model?.Bill
             : (await Bills.Numbered(number, Http.RequestAborted)).FirstOrDefault()?.Id;
-        if (TypedDay("day") is not { Year: > 2000 and < 3000 } day || TypedDay("closes") is { Year: < 2000 or > 3000 })
-            Problem = BriefingRefusals.BadTime.Sentence;
-        else if (bill is null && number.Length > 0)
-            Problem = $"The hub has no bill “{number}”. Check the number, or leave it empty.";
-        else if (edited is null && AdmissionOn(day).IsClosedAt(Now))
-            Problem = "Registration would already be closed. Enter a later closing date or time.";
-        else
-            await Announce(day, bill);
+        if (bill is null && number.Length > 0)
+            RefuseField(nameof(form.Bill), $"The hub has no bill “{number}”. Check the number, or leave it empty.");
+        if (form.Day.Year is <= 2000 or >= 3000)
+            Refuse(BriefingRefusals.BadTime);
+        else if (form.Closes is { Year: < 2000 or > 3000 })
+            Refuse(BriefingRefusals.BadClosing);
+        else if (edited is null && form.Admission.IsClosedAt(Now))
+            RefuseField(nameof(form.Closes), "Registration would already be closed. Enter a later closing date or time.");
+        if (!IsRefused)
+            await Announce(form, form.PlanFor(bill));
     }
 
-    private async Task Announce(DateOnly day, BillId? bill)
+    private async Task Announce(BriefingInput form, BriefingPlan plan)
     {
-        var credits = from kind in Enum.GetValues<CreditKind>()
-                      where !string.IsNullOrWhiteSpace(Typed($"{kind}"))
-                      select new Credit(kind, Typed($"{kind}"), Number(Typed($"{kind}-minutes")) ?? 0, Number(Typed($"{kind}-polls")) ?? 0);
-        var plan = new BriefingPlan(
-            Typed("title"), Typed("summary"), bill, At(day, "time"), Number(Typed("minutes")) ?? 0, LinesOf("speakers"),
-            Typed("video"), Typed("captions"), AdmissionOn(day), [.. credits], Typed("contact"));
         var choices = edited is null
-            ? Slug.Choices(plan.Title, Typed("form-id")).Select(slug => FormattableString.Invariant($"{day:o}-{slug}"))
+            ? Slug.Choices(plan.Title, FormId).Select(slug => FormattableString.Invariant($"{form.Day:o}-{slug}"))
             : [Asked("id")];
-        var announce = new BriefingCommand.Announce(plan, Number(Typed("revision")) ?? 0) { Renames = await RenamesFor(plan) };
+        var announce = new BriefingCommand.Announce(plan, form.Revision) { Renames = await RenamesFor(plan, form.Rename) };
         Refusal[] taken = [BriefingRefusals.ChangedMeanwhile, BriefingRefusals.IsCalledOff];
         if (await NewAddress.Take(choices, taken, free => Send(new BriefingId(free), announce)) is { } id)
             Navigation.NavigateTo($"/admin/briefings/{id}?done=saved");
     }
-
-    private Admission AdmissionOn(DateOnly day) => new(
-        Number(Typed("places")) ?? 0, At(TypedDay("closes") ?? day.AddDays(-1), "closes-at"), IsChecked("guests"), TypedDay("guests-from"),
-        TypedDay("needs-by") ?? day.AddDays(-DaysForNeeds), [.. LinesOf("partners").Select(PartnerIn)], LinesOf("questions"),
-        Typed("registration"));
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Shell;
@@ -20,36 +19,14 @@ internal static class RoomEndpoints
         app.MapGet("/briefings/{id}/video", Video);
     }
 
-    /// <summary>What a pressed button means; null for what no page sends.</summary>
-    public static BriefingCommand? CommandIn(IFormCollection form)
-    {
-        return Field("do").Split(' ') switch
-        {
-            ["ask"] => new BriefingCommand.Ask(Field("words")),
-            ["vote", var question] => new BriefingCommand.VoteUp(Number(question)),
-            ["answer", var poll, var choice] => new BriefingCommand.AnswerPoll(Number(poll), Number(choice)),
-            [("show" or "hide") and var verb, var question] =>
-                new BriefingCommand.Handle(Number(question), Field($"topic-{question}"), Field($"answer-{question}"), verb == "hide"),
-            ["poll"] => new BriefingCommand.AddPoll(Field("words"), [.. Field("choices").Split('\n')]),
-            [("open" or "close") and var verb, var poll] => new BriefingCommand.SetPoll(Number(poll), verb == "open"),
-            ["floor", .. var speaker] => new BriefingCommand.GiveFloor(string.Join(' ', speaker)),
-            ["share"] => new BriefingCommand.Share(new(Field("words"), Field("address"))),
-            ["unshare", .. var address] => new BriefingCommand.Unshare(string.Join(' ', address)),
-            ["end"] => new BriefingCommand.End(),
-            _ => null,
-        };
-
-        string Field(string name) => form[name].ToString();
-
-        static int Number(string text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;
-    }
-
+    /// <summary>Takes the room's forms from briefing.js, which sends them without leaving the page.</summary>
     private static async Task<IResult> Act(HttpContext http, string id, IFormCollection form, Reception reception)
     {
-        if (CommandIn(form) is not { } command)
+        var sent = new Submission(form);
+        if (sent.Read<RoomInput>().Command is not { } command)
             return Results.BadRequest();
         var who = await reception.WhoIs(http, new(id));
-        return await reception.Execute(http, who, new(id), StaticPage.IdOf(form, command), command) switch
+        return await reception.Execute(http, who, new(id), sent.IdOf(command), command) switch
         {
             Outcome.Recorded => Results.NoContent(),
             Outcome.Refused refused => Results.Text(refused.Refusal.Sentence, statusCode: StatusCodes.Status409Conflict),

@@ -44,6 +44,8 @@ public sealed partial class PublicGroupPage
 
     protected override bool IsThere => group is not null;
 
+    protected override FormHandler[] Handlers => [On<JoinInput>(_ => Join()), On<LeaveInput>(_ => Leave())];
+
     private GroupFamily Family => GroupFamily.Of(known.Kind)!;
 
     private (string Title, string[] Names) Listed { get; set; }
@@ -117,15 +119,23 @@ public sealed partial class PublicGroupPage
         _ => "Vice president",
     };
 
-    private async Task JoinOrLeave()
+    private async Task Join()
     {
-        if (Viewer is null)
-            Problem = WebRefusals.SignInFirst.Sentence;
-        else if (Typed("do") == "leave")
-            await Send(group!.Group, new GroupCommand.Leave(), $"/league/{Slug}?done=leave");
-        else if (Viewer.Standing.Home is { } city)
+        if (Viewer?.Standing.Home is { } city)
             await Send(group!.Group, new GroupCommand.Join(city), $"/league/{Slug}?done=join");
         else
-            Problem = GroupRefusals.OnlyOfficials.Sentence;
+            Refuse(Viewer is null ? WebRefusals.SignInFirst : GroupRefusals.OnlyOfficials);
     }
+
+    private async Task Leave()
+    {
+        if (Viewer is null)
+            Refuse(WebRefusals.SignInFirst);
+        else
+            await Send(group!.Group, new GroupCommand.Leave(), $"/league/{Slug}?done=leave");
+    }
+
+    private sealed record JoinInput;
+
+    private sealed record LeaveInput;
 }

@@ -8,12 +8,15 @@ using Microsoft.AspNetCore.Components;
 namespace CalCities.Collab.Shell;
 
 /// <summary>
-/// A page that is made once for each request and needs no script. Its forms (<see cref="PostForm"/>) come back to it: what is refused is
-/// shown again as it was typed, and what is recorded leads on.
+/// A page that is made once for each request and needs no script. Its forms (<see cref="PostForm{TModel}"/>) come back to it. A refused
+/// one is shown again as it was typed, and an accepted one redirects.
 /// </summary>
 public abstract class StaticPage : ComponentBase
 {
-    private IFormCollection? form;
+    private const string UnknownForm = "This form is out of date, so the hub did not take it. Fill it in again.";
+
+    /// <summary>Null unless a form came with this request.</summary>
+    internal Submission? Submission { get; private set; }
 
     [CascadingParameter] protected HttpContext Http { get; set; } = null!;
 
@@ -30,20 +33,28 @@ public abstract class StaticPage : ComponentBase
     /// <summary>Null for the public, and for a suspended account.</summary>
     protected Viewer? Viewer { get; private set; }
 
-    /// <summary>Why the form was not taken, in words.</summary>
-    protected string? Problem { get; set; }
-
     protected DateTimeOffset Now => Clock.GetUtcNow();
 
     /// <summary>False, once loaded, where the address names nothing.</summary>
     protected virtual bool IsThere => true;
+
+    /// <summary>A handler for each model type that the page's forms have, made by <see cref="On"/>.</summary>
+    protected virtual FormHandler[] Handlers => [];
+
+    /// <summary>The form's id, the same each time it is sent.</summary>
+    protected string FormId => Submission!.Id;
+
+    protected bool IsRefused => Submission is { IsRefused: true };
+
+    /// <summary>Why the form as a whole was refused.</summary>
+    protected Refusal? Refusal => Submission?.Refusal;
 
     public sealed override async Task SetParametersAsync(ParameterView parameters)
     {
         parameters.SetParameterProperties(this);
         Viewer = await Presence.ViewerOf(Grains, Http.User);
         if (HttpMethods.IsPost(Http.Request.Method))
-            form = await Http.Request.ReadFormAsync(Http.RequestAborted);
+            Http.Features.Set(Submission = new(await Http.Request.ReadFormAsync(Http.RequestAborted)));
         await Load();
         if (IsThere)
             await base.SetParametersAsync(ParameterView.Empty);
@@ -51,8 +62,13 @@ public abstract class StaticPage : ComponentBase
             Navigation.NotFound();
     }
 
-    internal static CommandId IdOf(IFormCollection form, ICommand command) =>
-        new($"{form["form-id"]}{Convert.ToHexStringLower(Kinds.OfTheHub.Fingerprint(command))[..16]}");
+    internal Task Submit()
+    {
+        if (Array.Find(Handlers, handler => handler.Name == Submission!.Name) is { } found)
+            return found.Handle();
+        Refuse(UnknownForm);
+        return Task.CompletedTask;
+    }
 
     /// <summary>Reads all that the page shows; nothing is drawn before.</summary>
     protected abstract Task Load();
@@ -65,26 +81,37 @@ public abstract class StaticPage : ComponentBase
     /// <summary>A part of the address's query; empty where it has none.</summary>
     protected string Asked(string name) => Http.Request.Query[name].ToString();
 
-    /// <summary>What was sent in a field, or else what it holds at first.</summary>
-    protected string Typed(string name, object? atFirst = null) => form is not null && form.TryGetValue(name, out var sent)
-        ? sent.ToString()
-        : string.Format(CultureInfo.InvariantCulture, atFirst is DateOnly ? "{0:o}" : "{0}", atFirst);
+    /// <summary>The handler is called only if every field could be read.</summary>
+    protected FormHandler On<TModel>(Func<TModel, Task> handle) where TModel : class => new(typeof(TModel).Name, () =>
+    {
+        var model = Submission!.Read<TModel>();
+        return IsRefused ? Task.CompletedTask : handle(model);
+    });
 
-    /// <summary>What was sent in the fields of one name, without the empty ones.</summary>
-    protected string[] Chosen(string name) => [.. (form?[name] ?? default).OfType<string>().Where(value => value.Length > 0)];
+    /// <summary>The model that was sent, if it is of this type.</summary>
+    protected TModel? Sent<TModel>() where TModel : class => Submission?.Model as TModel;
 
-    protected bool IsChecked(string name, bool atFirst = false) => form?.ContainsKey(name) ?? atFirst;
+    /// <summary>Shows the form that was sent with these values instead. Null makes it a new form.</summary>
+    protected void ShowForm(object? model) => Submission!.Model = model;
 
-    protected DateOnly? TypedDay(string name) => DateOnly.TryParse(Typed(name), CultureInfo.InvariantCulture, out var day) ? day : null;
+    /// <summary>Shown beside the field that lists it in <see cref="PostInput.Refusals"/>, or else at the top.</summary>
+    protected void Refuse(Refusal refusal) => Submission!.Refusal = refusal;
 
-    protected IFormFile? Attached(string name) => form?.Files[name];
+    /// <summary>Shown at the top.</summary>
+    protected void Refuse(string sentence) => Refuse(new Refusal("", sentence));
+
+    /// <summary>Shown beside the field of this property of the model; <paramref name="key"/> names a dictionary's entry.</summary>
+    protected void RefuseField(string property, string sentence, string? key = null) =>
+        Submission!.Refuse(FormBinder.FieldName(property, key), sentence);
+
+    protected CommandId IdOf(ICommand command) => Submission!.IdOf(command);
 
     /// <summary>
-    /// Null when it is recorded and lists show it; otherwise why not, which is also the page's <see cref="Problem"/>. The same form with
-    /// the same content is recorded once.
+    /// Null when it is recorded and lists show it; otherwise the refusal, which the page shows.
+    /// The same form with the same content is recorded once.
     /// </summary>
     protected Task<Refusal?> Send<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand =>
-        Await(Door.Execute(Http.User.Caller(), to, IdOf(form!, command), command, Http.RequestAborted));
+        Await(Door.Execute(Http.User.Caller(), to, IdOf(command), command, Http.RequestAborted));
 
     /// <summary>The same for a command that was sent another way.</summary>
     protected async Task<Refusal?> Await(Task<Outcome> sent)
@@ -96,7 +123,7 @@ public abstract class StaticPage : ComponentBase
             return null;
         }
         var refusal = (outcome as Outcome.Refused)?.Refusal ?? WebRefusals.NotReached;
-        Problem = refusal.Sentence;
+        Refuse(refusal);
         return refusal;
     }
 
@@ -107,4 +134,7 @@ public abstract class StaticPage : ComponentBase
         if (await Send(to, command) is null)
             Navigation.NavigateTo(then);
     }
+
+    /// <summary>Handles the forms whose model type has this name.</summary>
+    protected sealed record FormHandler(string Name, Func<Task> Handle);
 }

@@ -75,7 +75,7 @@ public sealed partial class BriefingPagesTests
         await league.ByStaff(id, new BriefingCommand.Announce(plan, 0));
         using var early = await league.Official("supervisor");
         using var late = await league.Official("sheriff");
-        await early.Press(await early.Read(Page), "Accept and register", ("partner", "Countys"), ("reply Your roll?", "Chair"));
+        await early.Press(await early.Read(Page), "Accept and register", ("partner", "Countys"), ("reply-Your roll?", "Chair"));
         var openForm = await late.Read(Page);
 
         var asked = await league.Staff.Press(
@@ -86,7 +86,7 @@ public sealed partial class BriefingPagesTests
 
         Assert.Equal(["Counties"], saved.Says("[aria-labelledby=partner] tbody th"));
         Assert.Equal("Chair", (await early.Read(Page)).QuerySelector("#reply-0")!.GetAttribute("value"));
-        var stale = await late.Press(openForm, "Accept and register", ("partner", "Countys"), ("reply Your roll?", "Deputy"));
+        var stale = await late.Press(openForm, "Accept and register", ("partner", "Countys"), ("reply-Your roll?", "Deputy"));
         Assert.Contains("“Deputy”", stale.Body!.TextContent, StringComparison.Ordinal);
         Assert.Empty(stale.Says("#own"));
     }

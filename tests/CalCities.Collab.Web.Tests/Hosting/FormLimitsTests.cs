@@ -54,7 +54,8 @@ public sealed class FormLimitsTests(SmallLeague league) : IClassFixture<SmallLea
     private async Task<(HttpStatusCode, IDocument)> SendEdition(string text)
     {
         using var answer = await league.Staff.Submit("/admin/library", "/admin/library",
-            [("_handler", "page"), ("number", "1"), ("title", "Bylaws"), ("shelf", "Bylaws"), ("adopted", "2025-01-01"), ("text", text)]);
+            [("_handler", "EditionInput"), ("number", "1"),
+                ("title", "Bylaws"), ("shelf", "Bylaws"), ("adopted", "2025-01-01"), ("text", text)]);
         return (answer.StatusCode, await new HtmlParser().ParseDocumentAsync(await answer.Text()));
     }
 }

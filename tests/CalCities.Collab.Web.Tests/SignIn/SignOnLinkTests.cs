@@ -52,7 +52,7 @@ public sealed class SignOnLinkTests(SignOnTests.Both shared) : IClassFixture<Sig
         }
         var offer = await ThereAndBack(clerk);
         Assert.Empty((await mayor.Read(offer)).Says("#offer"));
-        (await mayor.Submit("/me", offer, ("_handler", "page"), ("link", "yes"))).Dispose();
+        (await mayor.Submit("/me", offer, ("_handler", "LinkInput"))).Dispose();
 
         Assert.Equal(HttpStatusCode.Redirect, await visitor.StatusOf("/me"));
         Assert.Equal("/signin?problem=SignOnUnverified", await SignOnElsewhere());
