@@ -22,7 +22,6 @@ using CalCities.Collab.Rosters;
 using CalCities.Collab.Settings;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Telemetry;
-using CalCities.Collab.Today;
 
 return await ProgramCommands.Run(args, settings => HostLife.Run(exchange => Build(settings, exchange)));
 
@@ -65,7 +64,6 @@ internal sealed partial class Program
         app.MapPages();
         app.MapSignIn();
         app.MapAccounts();
-        app.MapSetup();
         app.MapRosters();
         app.MapExtracts();
         app.MapLiveHub();

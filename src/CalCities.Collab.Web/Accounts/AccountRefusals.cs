@@ -1,14 +1,13 @@
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Accounts;
 
-/// <summary>What can stand against what the account pages are asked, and what they say when it was done.</summary>
+/// <summary>What can stand against what the account pages are asked.</summary>
 internal static class AccountRefusals
 {
     public static readonly Refusal NoAddress = new("NoAddress", "That isn’t an email address. Write it as name@city.gov.");
-    public static readonly Refusal AddressTaken = new("AddressTaken", "Someone has an account with this address already. Find them below.");
+    public static readonly Refusal AddressTaken = new("AddressTaken",
+        "Someone has an account with this address already. Find them under Accounts.");
     public static readonly Refusal NoOffice = new("NoOffice", "The office is missing, or longer than 80 characters.");
     public static readonly Refusal AdminsByAdmins = new("AdminsByAdmins", "Only an admin can make another admin. Ask one, or choose another duty.");
     public static readonly Refusal NobodyThere = new("NobodyThere", "This person wasn’t found, or has no email address. Search again.");
@@ -16,9 +15,4 @@ internal static class AccountRefusals
     public static readonly Refusal NotDone = new("NotDone", "That may not have been saved. Check the list, and try again if it isn’t there.");
     public static readonly Refusal NotTheirClerk = new("NotTheirClerk", "A group’s clerk can give codes only to its members. Staff, clerks and admins sign in by email or passkey.");
     public static readonly Refusal NoCodes = new("NoCodes", "Only clerks can give out codes. Ask the clerk of the meeting.");
-
-    private static readonly RefusalCodes All = new(typeof(AccountRefusals), typeof(MemberRefusals), typeof(KernelRefusals));
-
-    /// <summary>The sentence for what stands in a page's address; null for anything else.</summary>
-    public static string? Sentence(string? code) => All.Sentence(code);
 }

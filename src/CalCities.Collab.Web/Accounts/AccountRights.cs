@@ -17,12 +17,9 @@ internal sealed class AccountRights : IRights
     public static ImmutableArray<Right> Rows { get; } =
     [
         GiveCode, GiveCodeTo,
-        new("any", Relations.Anyone, WebRefusals.NotFound, "POST /first"),
         new("any", Relations.SignedIn, WebRefusals.SignInFirst,
-            "page /me", "POST /me/passkeys/options", "POST /me/passkeys", "POST /me/passkeys/remove",
-            "POST /me/sessions/end", "POST /me/sessions/end-others", "POST /me/signout-everywhere", "page /codes"),
-        new("any", ActorKinds.Admin | ActorKinds.Staff, WebRefusals.NotFound,
-            "page /admin/accounts", "POST /admin/accounts/invite", "POST /admin/accounts/again", "POST /admin/accounts/invite-waiting", "POST /admin/accounts/end-sessions", "POST /admin/accounts/suspend", "POST /admin/accounts/reinstate"),
+            "page /me", "POST /me/passkeys/options", "POST /me/passkeys", "page /codes"),
+        new("any", ActorKinds.Admin | ActorKinds.Staff, WebRefusals.NotFound, "page /admin/accounts"),
     ];
 
     /// <summary>What stands against a clerk's handing someone a code.</summary>

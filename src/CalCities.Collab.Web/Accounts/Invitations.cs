@@ -10,8 +10,12 @@ namespace CalCities.Collab.Accounts;
 internal sealed class Invitations(IDoor door, IGrainFactory grains, IAccountBook book, IOutbox outbox, AccountDirectory accounts, RecordQueries records, IAudit audit, TimeProvider clock)
 {
     /// <summary>Makes the member whom a form names.</summary>
-    public Task<(MemberId Member, Refusal? Refusal)> Join(Actor.Program by, Invitee who) =>
-        Join(by, who.Email, who.Name is "" ? null : who.Name, who.Office, who.City is "" ? null : who.City, who.Duty);
+    public async Task<(MemberId Member, Refusal? Refusal)> Join(Actor.Program by, Invitee who)
+    {
+        var (name, city) = (who.Name is "" ? null : who.Name, who.City is "" ? null : who.City);
+        var (member, refusal) = await Join(by, who.Email, name, who.Office, city, who.Duty);
+        return (member, refusal == MemberRefusals.OfficeMissing ? AccountRefusals.NoOffice : refusal);
+    }
 
     /// <summary>Makes a member with this address; null when it is done, their id with it.</summary>
     public async Task<(MemberId Member, Refusal? Refusal)> Join(Actor.Program by, string email, string? name, string office, string? city, Duty duty)

@@ -1,12 +1,9 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
-using System.Text.Json;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Records;
 using CalCities.Collab.SignIn;
-using Microsoft.AspNetCore.DataProtection;
 
 namespace CalCities.Collab.Accounts;
 
@@ -24,12 +21,9 @@ internal sealed record InviteeReading(Invitee Invitee)
 }
 
 /// <summary>Reads the invitation form as a roster's row is read.</summary>
-internal sealed class Invitees(
-    CityQueries cities, RecordQueries records, MemberQueries members, IAccountBook book, IDataProtectionProvider protection)
+internal sealed class Invitees(CityQueries cities, RecordQueries records, MemberQueries members, IAccountBook book)
 {
-    private readonly IDataProtector seal = protection.CreateProtector("invitee");
-
-    /// <summary>Null without an address. Cut so that what is too long is still refused, and still fits into a page's address.</summary>
+    /// <summary>Null without an address. Long texts are cut to just over the limit, so that they are still refused.</summary>
     public static Invitee? Cleaned(string? email, string? name, string? office, string? city, Duty duty)
     {
         if (EmailAddress.Pasted(email) is not var (address, called))
@@ -58,20 +52,5 @@ internal sealed class Invitees(
         var own = (await book.NewMembersOf([typed.Email]))[typed.Email];
         var others = (await members.Everyone()).Values.Where(person => person.Member != own);
         return reading with { Namesakes = [.. new PersonMatcher(others).Namesakes(typed.Name, city?.City)] };
-    }
-
-    /// <summary>For a page's address, where nobody may read it or write their own.</summary>
-    public string Seal(Invitee invitee) => seal.Protect(JsonSerializer.Serialize(invitee));
-
-    public Invitee? Unseal(string? text)
-    {
-        try
-        {
-            return text is null ? null : JsonSerializer.Deserialize<Invitee>(seal.Unprotect(text));
-        }
-        catch (CryptographicException)
-        {
-            return null;
-        }
     }
 }

@@ -62,7 +62,8 @@ internal sealed record BriefingInput(
                       let key = kind.ToString()
                       where !string.IsNullOrWhiteSpace(Grants.GetValueOrDefault(key))
                       select new Credit(kind, Grants[key], MinutesNeeded.GetValueOrDefault(key), PollsNeeded.GetValueOrDefault(key));
-        return new(Title, Summary, bill, Pacific.At(Day, Time), Minutes, Lines(Speakers), Video, Captions, Admission, [.. credits], Contact);
+        return new(
+            Title, Summary, bill, Pacific.At(Day, Time), Minutes, Lines(Speakers), Video, Captions, Admission, [.. credits], Contact);
     }
 
     private static TimeOnly? TimeOf(DateTimeOffset? at) => at is { } known ? Pacific.TimeOf(known) : null;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace CalCities.Collab.Desks;
@@ -26,14 +25,9 @@ public sealed record DeskPlace(string Filter = "", string Sort = "", bool IsDesc
 
     internal static DeskPlace Of(IQueryCollection query) => Of(name => query[name].ToString());
 
-    /// <summary>Leads a form back to the rows that were shown: elsewhere, another person stands where the next press goes.</summary>
-    internal static async ValueTask<object?> Keep(EndpointFilterInvocationContext context, EndpointFilterDelegate act)
-    {
-        var answer = await act(context);
-        if (answer is not RedirectHttpResult back)
-            return answer;
-        return Results.LocalRedirect(Of(name => context.HttpContext.Request.Form[name].ToString()).At(back.Url));
-    }
+    /// <summary>From a form's <see cref="PlaceFields"/>, or from the address if no form was sent.</summary>
+    internal static DeskPlace Of(HttpRequest request) =>
+        HttpMethods.IsPost(request.Method) ? Of(name => request.Form[name].ToString()) : Of(request.Query);
 
     private static DeskPlace Of(Func<string, string> sent) => new(
         sent("q"), sent("sort"), sent("descending") is not "",

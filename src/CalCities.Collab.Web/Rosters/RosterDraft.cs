@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace CalCities.Collab.Rosters;
 
-/// <summary>A file on its way in, as the preview's address and its forms carry it. File and Answers are hashes of stored texts.</summary>
+/// <summary>A file on its way in, as the preview's address carries it. File and Answers are hashes of stored texts.</summary>
 /// <param name="IsForm">It was typed into the form for one person.</param>
 public sealed record RosterDraft(string File, bool Whole = false, string? Answers = null, bool IsForm = false)
 {
@@ -23,15 +23,13 @@ public sealed record RosterDraft(string File, bool Whole = false, string? Answer
     /// <summary>The sheet that a form answers for, where several can be read at once. It is no part of the address.</summary>
     public string Sheet { get; init; } = "";
 
-    public IEnumerable<KeyValuePair<string, string?>> Fields => new KeyValuePair<string, string?>[]
-    {
-        new("file", File), new("whole", Whole ? "true" : null), new("answers", Answers), new("form", IsForm ? "true" : null),
-        new("briefing", Briefing), new("partner", Partner), new("sheet", Sheet),
-    }.Where(part => !string.IsNullOrEmpty(part.Value));
-
     public string Address => QueryHelpers.AddQueryString(
         Briefing is null ? "/admin/rosters" : $"/admin/briefings/{Uri.EscapeDataString(Briefing)}/list",
-        (this with { Briefing = null, Sheet = "" }).Fields);
+        new KeyValuePair<string, string?>[]
+        {
+            new("file", File), new("whole", Whole ? "true" : null), new("answers", Answers), new("form", IsForm ? "true" : null),
+            new("partner", Partner),
+        }.Where(part => !string.IsNullOrEmpty(part.Value)));
 
     /// <summary>The columns that its kind of list can have.</summary>
     internal ListColumns Known => Briefing is null ? RosterColumns.Known : PartnerListColumns.Known;
@@ -39,13 +37,11 @@ public sealed record RosterDraft(string File, bool Whole = false, string? Answer
     /// <summary>An element's id, which differs between the sheets on one page.</summary>
     internal string IdOf(string part) => Sheet is "" ? part : $"{part}-{Uri.EscapeDataString(Sheet)}";
 
-    /// <summary>From the fields of a query or a form; what is missing is empty.</summary>
+    /// <summary>From the query of its address; what is missing is empty.</summary>
     internal static RosterDraft Of(Func<string, string> sent) =>
         new(sent("file"), sent("whole") is not "", sent("answers") is { Length: > 0 } answers ? answers : null, sent("form") is not "")
         {
-            Briefing = sent("briefing") is { Length: > 0 } briefing ? briefing : null,
             Partner = sent("partner"),
-            Sheet = sent("sheet"),
         };
 
     /// <summary>Those that were given with this <see cref="Sheet"/>.</summary>

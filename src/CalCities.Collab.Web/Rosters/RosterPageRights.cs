@@ -8,10 +8,8 @@ internal sealed class RosterPageRights : IRights
 {
     public static ImmutableArray<Right> Rows { get; } =
     [
-        new("any", RosterRights.Keep.May, RosterRefusals.OnlyStaff,
-            "POST /admin/rosters/answer", "POST /admin/rosters/columns", "GET /admin/rosters/template"),
+        new("any", RosterRights.Keep.May, RosterRefusals.OnlyStaff, "GET /admin/rosters/template"),
         new("any", ActorKinds.Staff | ActorKinds.Admin, RosterRefusals.OnlyStaff,
-            "page /admin/rosters", "GET /admin/rosters/export", "POST /admin/rosters/preview", "POST /admin/rosters/table",
-            "POST /admin/rosters/apply", "POST /admin/rosters/undo"),
+            "page /admin/rosters", "GET /admin/rosters/export"),
     ];
 }

@@ -9,7 +9,7 @@ internal static class FormBinder
 {
     private static readonly CultureInfo Invariant = CultureInfo.InvariantCulture;
 
-    /// <summary>The field of <c>GuestsFrom</c> is "guests-from". That of a dictionary's entry, <c>Size["davis"]</c>, is "size-davis".</summary>
+    /// <summary>The field of <c>GuestsFrom</c> is "guests-from". That of <c>Size["davis"]</c> is "size-davis".</summary>
     public static string FieldName(string property, string? key = null) =>
         JsonNamingPolicy.KebabCaseLower.ConvertName(property) + (key is null ? "" : $"-{key}");
 
@@ -77,7 +77,8 @@ internal static class FormBinder
         if (type == typeof(TimeOnly))
             return (TimeOnly.TryParse(text, Invariant, out var time) ? time : null, "Enter a time, such as 10:00 AM.");
         if (type.IsEnum)
-            return (Enum.TryParse(type, text, ignoreCase: true, out var one) && Enum.IsDefined(type, one) ? one : null, "Choose an option.");
+            return (Enum.TryParse(type, text, ignoreCase: true, out var one) && Enum.IsDefined(type, one) ? one : null,
+                "Choose an option.");
         throw new NotSupportedException($"A form can't hold a {type.Name}.");
     }
 }

@@ -42,7 +42,7 @@ public abstract class PostInput : ComponentBase
     {
         get
         {
-            var all = new Dictionary<string, object>(Attributes ?? Enumerable.Empty<KeyValuePair<string, object>>(), StringComparer.Ordinal);
+            var all = Attributes?.ToDictionary(StringComparer.Ordinal) ?? [];
             if (Error is null)
                 return all;
             all["aria-describedby"] = $"{ErrorId} {all.GetValueOrDefault("aria-describedby")}".TrimEnd();

@@ -28,7 +28,7 @@ public abstract class StaticPage : ComponentBase
 
     [Inject] protected TimeProvider Clock { get; set; } = null!;
 
-    [Inject] private IDoor Door { get; set; } = null!;
+    [Inject] protected IDoor Door { get; set; } = null!;
 
     /// <summary>Null for the public, and for a suspended account.</summary>
     protected Viewer? Viewer { get; private set; }

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Rosters;
 using CalCities.Collab.Security;
 
 namespace CalCities.Collab.Today;
@@ -13,6 +12,5 @@ internal sealed class TodayPageRights : IRights
     [
         new("any", Relations.SignedIn, WebRefusals.SignInFirst, "page /"),
         new("any", ActorKinds.Staff | ActorKinds.Admin, CityRefusals.OnlyStaff, "page /admin/setup"),
-        new("any", ActorKinds.Staff | ActorKinds.Admin, RosterRefusals.OnlyStaff, "POST /admin/league"),
     ];
 }

@@ -1,7 +1,10 @@
+using AngleSharp.Html.Parser;
 using CalCities.Collab.Front;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Rosters;
 using CalCities.Collab.Shell;
+using CalCities.Collab.SignIn;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Accounts;
@@ -11,20 +14,46 @@ public sealed class AccountsDeskTests(RosterLeague league) : IClassFixture<Roste
 {
     private const string Desk = "/admin/accounts";
 
+    private static readonly string[] Actions = ["Invite", "EndSessions", "Suspend", "Reinstate"];
+
     [Fact]
     public async Task Every_action_on_a_person_leads_back_to_the_filtered_list_also_when_it_is_refused()
     {
         var member = await Has("mayor@lodi.example", "Mayor", "Lodi");
         using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
 
-        (string Action, string Reason)[] presses =
-            [("again", ""), ("end-sessions", ""), ("suspend", ""), ("suspend", "Left"), ("reinstate", "")];
-        foreach (var (action, reason) in presses)
+        foreach (var action in Actions)
         {
-            using var answer = await staff.Submit("/me", $"{Desk}/{action}",
-                ("member", member.Value), ("reason", reason), ("q", "lodi & m"));
-            Assert.EndsWith("&q=lodi%20%26%20m", answer.Headers.Location?.OriginalString, StringComparison.Ordinal);
+            using var answer = await Send(staff, action, member, ("q", "lodi & m"));
+            Assert.EndsWith("&q=lodi%20%26%20m", answer.LeadsTo(), StringComparison.Ordinal);
         }
+
+        using var refused = await staff.Post(Desk, nameof(SuspendInput), ("member", member.Value), ("q", "lodi & m"));
+        var page = await new HtmlParser().ParseDocumentAsync(await refused.Text());
+        Assert.Equal([$"reason: {MemberRefusals.ReasonMissing.Sentence}"], page.Errors());
+        Assert.Equal("lodi & m", page.QuerySelector("[aria-labelledby=suspend] [name=q]")!.GetAttribute("value"));
+        Assert.Equal(["Mayor, Lodi"], page.Says(".mud-table-body a"));
+    }
+
+    [Fact]
+    public async Task A_suspension_or_reinstatement_that_is_sent_again_is_recorded_once_and_a_new_form_is_a_new_command()
+    {
+        var member = await league.Host.Join("chico-mayor", "Mayor", "Chico");
+        var by = await league.Host.Join("colleague", "Analyst", null, Duty.Staff);
+        using var staff = await league.Host.Browser(by);
+
+        List<(bool IsAccepted, bool IsActive)> results = [];
+        foreach (var form in (string[])["Suspend 1", "Suspend 1", "Reinstate 2", "Suspend 1", "Suspend 3", "Reinstate 2", "Reinstate 4"])
+        {
+            using var answer = await Send(staff, form.Split(' ')[0], member, ("form-id", form.Split(' ')[1]));
+            results.Add((answer.LeadsTo() is not null, await Presence.StandingOf(league.Host.Grains, member) is not null));
+        }
+
+        Assert.Equal([(true, false), (true, false), (true, true), (false, true), (true, false), (false, false), (true, true)], results);
+        var audit = await league.Host.Services.GetRequiredService<AuditQueries>().Before(null, by.Value);
+        Assert.Equal(
+            ["reinstated", "suspended", "reinstated", "suspended"],
+            audit.Where(entry => entry.Detail == member.Value).Select(entry => entry.Action));
     }
 
     [Fact]
@@ -39,7 +68,7 @@ public sealed class AccountsDeskTests(RosterLeague league) : IClassFixture<Roste
         var page = await staff.Press(await staff.Read(Desk), "Invite the 2 not yet invited");
 
         Assert.Contains("2 invitations are on their way.", page.Says("p.notice"));
-        Assert.Empty(page.Says("[action$=invite-waiting]"));
+        Assert.Empty(page.Says("#invite-waiting"));
     }
 
     [Fact]
@@ -47,13 +76,18 @@ public sealed class AccountsDeskTests(RosterLeague league) : IClassFixture<Roste
     {
         var member = await Has("mayor@danville.example", "Mayor", "Danville");
         using var admin = await league.Host.Browser(await league.Host.Join("admin", "Hub administrator", null, Duty.Admin));
-        foreach (var action in new[] { "again", "end-sessions", "suspend", "reinstate" })
-            (await admin.Submit("/me", $"{Desk}/{action}", ("member", member.Value), ("reason", "Left"))).Dispose();
+        foreach (var action in Actions)
+            (await Send(admin, action, member)).Dispose();
 
         var cells = (await admin.Read("/admin/audit?person=admin")).Says("td.wraps");
 
         Assert.Equal(["Mayor, Danville", "Mayor, Danville", "all of Mayor, Danville", "Mayor, Danville"], cells.Take(4));
     }
+
+    private static Task<HttpResponseMessage> Send(HttpClient staff, string action, MemberId member, params (string, string)[] more) =>
+        action == "Suspend"
+            ? staff.Post(Desk, nameof(SuspendInput), [("member", member.Value), ("reason", "Left"), .. more])
+            : staff.Post(Desk, nameof(AccountInput), [("member", member.Value), ("do", action), .. more]);
 
     private async Task<MemberId> Has(string email, string office, string city)
     {

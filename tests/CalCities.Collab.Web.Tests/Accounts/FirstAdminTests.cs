@@ -1,4 +1,5 @@
 using System.Net;
+using CalCities.Collab.Front;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Records;
@@ -20,10 +21,11 @@ public sealed class FirstAdminTests
         using (var guessed = await browser.Open("/first/guess"))
             Assert.Contains("This link no longer works", await guessed.Text(), StringComparison.Ordinal);
 
-        using var wrong = await browser.Submit(link, "/first", ("secret", link.Split('/')[^1]), ("email", "admin@league.example"), ("name", "A Name"), ("office", ""));
-        Assert.Equal($"{link}?problem=NoOffice", wrong.Headers.Location?.OriginalString);
-        using var made = await browser.Submit(link, "/first", ("secret", link.Split('/')[^1]), ("email", "admin@league.example"), ("name", "A Name"), ("office", "Hub administrator"));
-        Assert.Equal("/me?done=welcome", made.Headers.Location?.OriginalString);
+        var wrong = await browser.Press(await browser.Read(link), "Become the first admin",
+            ("email", "admin@league.example"), ("name", "A Name"));
+        Assert.Equal([$"office: {AccountRefusals.NoOffice.Sentence}"], wrong.Errors());
+        var made = await browser.Press(wrong, "Become the first admin", ("office", "Hub administrator"));
+        Assert.EndsWith("/me?done=welcome", made.Url, StringComparison.Ordinal);
 
         Assert.Equal(Duty.Admin, (await SignIn.Presence.StandingOf(host.Grains, MemberId.OfEmail("admin@league.example")))?.Duty);
         using (var accounts = await browser.Open("/admin/accounts"))
@@ -75,7 +77,8 @@ public sealed class FirstAdminTests
     /// <summary>Sends the form as its page would; where one ends up. The page itself shows no form once the link is no good, so another's token is used.</summary>
     private static async Task<string?> Press(HttpClient browser, string link, string email)
     {
-        using var answer = await browser.Submit("/signin", "/first", ("secret", link.Split('/')[^1]), ("email", email), ("name", "A Name"), ("office", "Hub administrator"));
-        return answer.Headers.Location?.OriginalString;
+        using var answer = await browser.Submit("/signin", link, ("_handler", "FirstAdminInput"),
+            ("email", email), ("name", "A Name"), ("office", "Hub administrator"));
+        return answer.LeadsTo();
     }
 }

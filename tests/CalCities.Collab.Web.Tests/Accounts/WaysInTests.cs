@@ -13,7 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Accounts;
 
 /// <summary>Coming in as a person does, through the pages of the whole program and a mail server.</summary>
-public sealed class WaysInTests : IAsyncLifetime
+public sealed partial class WaysInTests : IAsyncLifetime
 {
     private const string Email = "clerk@davis.example";
 
@@ -163,13 +163,13 @@ public sealed class WaysInTests : IAsyncLifetime
         using var admin = await host.Browser(new MemberId("admin"));
         using var browser = await host.Browser(null);
         using var clerk = await host.Browser(new MemberId("clerk"));
-        using var invited = await admin.Submit("/admin/accounts", "/admin/accounts/again", ("member", "m-clerk"));
+        using var invited = await admin.Post("/admin/accounts", "AccountInput", ("do", "Invite"), ("member", "m-clerk"));
         var invitation = (await mail.Next(Cancel)).Link("/invitation/").PathAndQuery;
         using var asked = await browser.Submit("/signin", "/signin/mail", ("email", Email));
         var link = (await mail.Next(Cancel)).Link("/signin/link/").PathAndQuery;
         using var again = await browser.Submit("/signin", "/signin/mail", ("email", Email));
         var code = CodeIn((await mail.Next(Cancel)).Text);
-        using var handed = await clerk.Submit("/codes?q=davis", "/codes?q=davis", ("_handler", "give"), ("member", "m-clerk"));
+        using var handed = await clerk.Post("/codes?q=davis", "CodeInput", ("member", "m-clerk"));
         var clerks = CodeIn(await handed.Text());
 
         await host.Do(new MemberId("m-clerk"), new MemberCommand.Suspend("Left the city"));
@@ -180,137 +180,8 @@ public sealed class WaysInTests : IAsyncLifetime
         using var byClerk = await browser.Submit("/signin/code", "/signin/code", ("email", Email), ("code", clerks));
         Assert.All(new[] { pressed, welcomed, typed, byClerk }, answer => Assert.Equal("/signin?problem=NoStanding", answer.Headers.Location?.OriginalString));
         Assert.Empty(await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions());
-        using var more = await clerk.Submit("/codes?q=davis", "/codes?q=davis", ("_handler", "give"), ("member", "m-clerk"));
+        using var more = await clerk.Post("/codes?q=davis", "CodeInput", ("member", "m-clerk"));
         Assert.Contains(AccountRefusals.NobodyThere.Sentence, WebUtility.HtmlDecode(await more.Text()), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task An_invitation_makes_an_account_signs_in_once_and_offers_a_passkey()
-    {
-        using var admin = await host.Browser(new MemberId("admin"));
-        using var invited = await admin.Submit("/admin/accounts", "/admin/accounts/invite",
-            ("email", "mayor@arcata.example"), ("office", "Mayor"), ("city", "Arcata"), ("duty", "None"));
-        Assert.StartsWith("/admin/accounts?done=invited&member=m-", invited.Headers.Location?.OriginalString, StringComparison.Ordinal);
-        Assert.Contains("Never", await Page(admin, invited.Headers.Location!.OriginalString), StringComparison.Ordinal);
-        var received = await mail.Next(Cancel);
-        Assert.Equal("mayor@arcata.example", received.To);
-        Assert.Contains("Mayor, Arcata", received.Text, StringComparison.Ordinal);
-        var link = received.Link("/invitation/").PathAndQuery;
-
-        using var browser = await host.Browser(null);
-        using var pressed = await Press(browser, link, "/invitation");
-        Assert.Equal("/me?done=welcome", pressed.Headers.Location?.OriginalString);
-        Assert.Contains("Create a passkey", await Page(browser, "/me?done=welcome"), StringComparison.Ordinal);
-        Assert.Contains("You have an account", await Page(browser, link), StringComparison.Ordinal);
-
-        using var twice = await admin.Submit("/admin/accounts", "/admin/accounts/invite", ("email", "MAYOR@arcata.example"), ("office", "Mayor"), ("city", "Arcata"), ("duty", "None"));
-        Assert.Equal("/admin/accounts?problem=AddressTaken", twice.Headers.Location?.OriginalString);
-        Assert.Contains("mayor@arcata.example", await Page(admin, "/admin/accounts?q=arcata"), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Who_is_invited_by_an_address_that_another_had_before_comes_in_as_themselves()
-    {
-        await Account(MemberId.OfEmail("mayor@arcata.example").Value, "former@arcata.example", "Council Member", "Arcata");
-        using var admin = await host.Browser(new MemberId("admin"));
-        using var invited = await admin.Submit("/admin/accounts", "/admin/accounts/invite", ("email", "mayor@arcata.example"), ("office", "Mayor"), ("city", "Arcata"), ("duty", "None"));
-
-        using var browser = await host.Browser(null);
-        using var pressed = await Press(browser, (await mail.Next(Cancel)).Link("/invitation/").PathAndQuery, "/invitation");
-
-        Assert.Contains("Mayor, Arcata", await Page(browser, "/me"), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task An_invitation_that_could_not_be_delivered_is_shown_with_the_reason_and_sent_again()
-    {
-        mail.Refuses = address => address == "gone@davis.example" ? "550 No such mailbox" : null;
-        await Account("m-gone", "gone@davis.example", "Mayor", "Davis");
-        using var admin = await host.Browser(new MemberId("admin"));
-        using var sent = await admin.Submit("/admin/accounts", "/admin/accounts/again", ("member", "m-gone"));
-        await Until(async () => (await host.Services.GetRequiredService<IOutbox>().Failed(cancel: Cancel)).Length == 1);
-
-        Assert.Contains("No such mailbox", await Page(admin, "/admin/accounts"), StringComparison.Ordinal);
-        mail.Refuses = _ => null;
-        using var again = await admin.Submit("/admin/accounts", "/admin/accounts/again", ("member", "m-gone"));
-        Assert.Equal("gone@davis.example", (await mail.Next(Cancel)).To);
-    }
-
-    [Fact]
-    public async Task Who_looks_after_mail_that_failed_does_not_read_what_it_was_about()
-    {
-        mail.Refuses = _ => "550 No such mailbox";
-        var outbox = host.Services.GetRequiredService<IOutbox>();
-        await outbox.Send(new(new("m-clerk"), "inbox-mention", Email, "Mayor, Davis, mentioned you in “Xylophone”", "Look.", DateTimeOffset.MaxValue));
-        await Until(async () => (await outbox.Failed(cancel: Cancel)).Length == 1);
-
-        using var admin = await host.Browser(new MemberId("admin"));
-        foreach (var path in new[] { "/admin", "/admin/accounts" })
-        {
-            var page = await Page(admin, path);
-            Assert.Contains("News from their inbox", page, StringComparison.Ordinal);
-            Assert.DoesNotContain("Xylophone", page, StringComparison.Ordinal);
-        }
-    }
-
-    [Fact]
-    public async Task Those_whom_a_roster_brought_are_invited_with_one_press_and_each_once()
-    {
-        await Account("m-one", "one@davis.example", "Mayor", "Davis");
-        await Account("m-two", "two@davis.example", "Vice Mayor", "Davis");
-        using var admin = await host.Browser(new MemberId("admin"));
-        Assert.Contains("not yet invited", await Page(admin, "/admin/accounts"), StringComparison.Ordinal);
-
-        using var sent = await admin.Submit("/admin/accounts", "/admin/accounts/invite-waiting");
-        HashSet<string> invited = [(await mail.Next(Cancel)).To, (await mail.Next(Cancel)).To, (await mail.Next(Cancel)).To, (await mail.Next(Cancel)).To];
-        using var twice = await admin.Submit("/admin/accounts", "/admin/accounts/invite-waiting");
-
-        Assert.Equal(["admin@league.example", Email, "one@davis.example", "two@davis.example"], invited.Order(StringComparer.Ordinal));
-        Assert.DoesNotContain("not yet invited", await Page(admin, "/admin/accounts"), StringComparison.Ordinal);
-        await Until(async () => await host.Services.GetRequiredService<IOutbox>().Waiting(Cancel) == 0);
-        Assert.True(mail.IsEmpty);
-    }
-
-    [Fact]
-    public async Task Only_an_admin_invites_an_admin_and_only_those_who_run_accounts_invite()
-    {
-        await Account("staff", "staff@league.example", "Policy staff", null, Duty.Staff);
-        using var staff = await host.Browser(new MemberId("staff"));
-        Assert.DoesNotContain("value=\"Admin\"", await Page(staff, "/admin/accounts"), StringComparison.Ordinal);
-        using var refused = await staff.Submit("/admin/accounts", "/admin/accounts/invite", ("email", "new@league.example"), ("office", "Hub administrator"), ("duty", "Admin"));
-        Assert.Equal("/admin/accounts?problem=AdminsByAdmins", refused.Headers.Location?.OriginalString);
-        using var suspended = await staff.Submit("/admin/accounts", "/admin/accounts/suspend", ("member", "admin"), ("reason", "A try"));
-        Assert.Equal("/admin/accounts?problem=OnlyAnAdmin&member=admin", suspended.Headers.Location?.OriginalString);
-        using var ended = await staff.Submit("/admin/accounts", "/admin/accounts/end-sessions", ("member", "admin"));
-        Assert.Equal("/admin/accounts?problem=OnlyAnAdmin", ended.Headers.Location?.OriginalString);
-        await host.Join(MemberId.OfEmail("lost@league.example").Value, "Hub administrator", null, Duty.Admin);
-        using var renamed = await staff.Submit("/admin/accounts", "/admin/accounts/invite", ("email", "lost@league.example"), ("name", "Somebody"), ("office", "Mayor"), ("duty", "None"));
-        Assert.Equal("/admin/accounts?problem=AlreadyJoined", renamed.Headers.Location?.OriginalString);
-
-        using var clerk = await host.Browser(new MemberId("m-clerk"));
-        using var outside = await clerk.Submit("/me", "/admin/accounts/invite", ("email", "new@league.example"), ("office", "Mayor"), ("duty", "None"));
-        Assert.Equal(HttpStatusCode.Forbidden, outside.StatusCode);
-        Assert.True(mail.IsEmpty);
-    }
-
-    [Fact]
-    public async Task Suspending_someone_ends_their_sessions_and_they_come_in_again_only_when_reinstated()
-    {
-        using var admin = await host.Browser(new MemberId("admin"));
-        using var theirs = await host.Browser(new MemberId("m-clerk"));
-        Assert.Contains("City Clerk, Davis", await Page(theirs, "/me"), StringComparison.Ordinal);
-
-        using var why = await admin.Submit("/admin/accounts", "/admin/accounts/suspend", ("member", "m-clerk"), ("reason", ""));
-        Assert.Equal("/admin/accounts?problem=ReasonMissing&member=m-clerk", why.Headers.Location?.OriginalString);
-        using var suspended = await admin.Submit("/admin/accounts", "/admin/accounts/suspend", ("member", "m-clerk"), ("reason", "Left the city"));
-        Assert.Contains("is suspended", await Page(admin, suspended.Headers.Location!.OriginalString), StringComparison.Ordinal);
-        using var gone = await theirs.Open("/me");
-        Assert.Equal("/signin", gone.Headers.Location?.AbsolutePath);
-
-        using var reinstated = await admin.Submit("/admin/accounts", "/admin/accounts/reinstate", ("member", "m-clerk"));
-        Assert.Contains("can sign in again", await Page(admin, reinstated.Headers.Location!.OriginalString), StringComparison.Ordinal);
-        using var asked = await theirs.Submit("/signin", "/signin/mail", ("email", Email));
-        Assert.Equal(Email, (await mail.Next(Cancel)).To);
     }
 
     [Fact]
@@ -318,7 +189,7 @@ public sealed class WaysInTests : IAsyncLifetime
     {
         await Account("clerk", "clerk@league.example", "Committee Clerk", null, Duty.Clerk);
         using var clerk = await host.Browser(new MemberId("clerk"));
-        using var given = await clerk.Submit("/codes?q=davis", "/codes?q=davis", ("_handler", "give"), ("member", "m-clerk"));
+        using var given = await clerk.Post("/codes?q=davis", "CodeInput", ("member", "m-clerk"));
         var code = CodeIn(await given.Text());
 
         using var browser = await host.Browser(null);
@@ -331,7 +202,7 @@ public sealed class WaysInTests : IAsyncLifetime
 
         using var outsider = await host.Browser(new MemberId("m-clerk"));
         Assert.Contains("Only clerks can give out codes", await Page(outsider, "/codes?q=davis"), StringComparison.Ordinal);
-        using var forced = await outsider.Submit("/me", "/codes", ("_handler", "give"), ("member", "admin"));
+        using var forced = await outsider.Post("/codes", "CodeInput", ("member", "admin"));
         Assert.DoesNotContain("class=\"code\"", await forced.Text(), StringComparison.Ordinal);
     }
 
@@ -342,13 +213,16 @@ public sealed class WaysInTests : IAsyncLifetime
         using var lent = await host.Browser(null);
         using var typed = await lent.Submit("/signin/code", "/signin/code", ("email", Email), ("code", issued.Code));
         using var own = await host.Browser(new MemberId("m-clerk"));
-        (string, string)[] token = [("_handler", "make"), ("Form.Name", "Agenda screen"), ("Form.Scope", "write"), ("Form.Ends", $"{Pacific.Day(DateTimeOffset.UtcNow).AddDays(30):yyyy-MM-dd}")];
+        (string, string)[] token = [("_handler", "TokenInput"), ("name", "Agenda screen"), ("scope", "write"),
+            ("ends", $"{Pacific.Day(DateTimeOffset.UtcNow).AddDays(30):yyyy-MM-dd}")];
         var sentence = SignInRefusals.OnlyForNow.Sentence;
 
         using var passkey = await lent.Submit("/me", "/me/passkeys", ("challenge", ""), ("credential", ""));
         Assert.Equal("/me?problem=OnlyForNow", passkey.Headers.Location?.OriginalString);
         using var refused = await lent.Submit("/me/tokens", "/me/tokens", token);
         Assert.Contains(sentence, WebUtility.HtmlDecode(await refused.Text()), StringComparison.Ordinal);
+        using var newLinks = await lent.Post("/me/feeds", "NewLinksInput");
+        Assert.Equal((HttpStatusCode.OK, null), (newLinks.StatusCode, newLinks.LeadsTo()));
         Assert.Empty(await host.Grains.GetGrain<ITokenGrain>("m-clerk").Tokens());
         foreach (var (page, offers) in new[] { ("/me", "Create a passkey"), ("/me/feeds", "/feeds/") })
         {
@@ -362,7 +236,7 @@ public sealed class WaysInTests : IAsyncLifetime
         await host.Do(new GroupId("eq"), new GroupCommand.FillSeat(new MemberId("eq-member"), Role.Member));
         await host.Do(new GroupId("eq"), new GroupCommand.FillSeat(new MemberId("m-clerk"), Role.Clerk));
         await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head(Cancel));
-        using var handed = await lent.Submit("/codes?q=woodland", "/codes?q=woodland", ("_handler", "give"), ("member", "eq-member"));
+        using var handed = await lent.Post("/codes?q=woodland", "CodeInput", ("member", "eq-member"));
         Assert.Contains(sentence, WebUtility.HtmlDecode(await handed.Text()), StringComparison.Ordinal);
 
         using var made = await own.Submit("/me/tokens", "/me/tokens", token);
@@ -395,7 +269,7 @@ public sealed class WaysInTests : IAsyncLifetime
             var (listed, given) = (await Page(browser, "/codes?q=e"), new List<string>());
             foreach (var member in everyone)
             {
-                using var answer = await browser.Submit("/codes?q=e", "/codes?q=e", ("_handler", "give"), ("member", member));
+                using var answer = await browser.Post("/codes?q=e", "CodeInput", ("member", member));
                 var text = WebUtility.HtmlDecode(await answer.Text());
                 if (CodeIn(text).Length > 0)
                     given.Add(member);
@@ -419,18 +293,19 @@ public sealed class WaysInTests : IAsyncLifetime
         Assert.All(sessions, session => Assert.DoesNotContain(session.Pass, page, StringComparison.Ordinal));
         Assert.Equal(2, page.Split("aria-label=\"End the session").Length - 1);
 
-        using var strangers = await (await host.Browser(new MemberId("admin"))).Submit("/me", "/me/sessions/end", ("session", sessions[0].Handle));
+        using var strangers = await (await host.Browser(new MemberId("admin"))).Post("/me", "EndSessionInput",
+            ("session", sessions[0].Handle));
         Assert.Equal(3, (await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions()).Length);
         var other = sessions.First(session => page.Contains($"value=\"{session.Handle}\"", StringComparison.Ordinal) && !page.Contains("nothing", StringComparison.Ordinal) && session != sessions.MinBy(one => one.Began));
-        using var ended = await here.Submit("/me", "/me/sessions/end", ("session", other.Handle));
+        using var ended = await here.Post("/me", "EndSessionInput", ("session", other.Handle));
         Assert.Equal(2, (await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions()).Length);
-        using var others = await here.Submit("/me", "/me/sessions/end-others", ("all", "others"));
+        using var others = await here.Post("/me", "EndOthersInput");
         Assert.Single(await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions());
         using var gone = await tablet.Open("/me");
         Assert.Equal("/signin", gone.Headers.Location?.AbsolutePath);
         Assert.Contains(gone.Headers.GetValues("Set-Cookie"), cookie => cookie.StartsWith("collab=;", StringComparison.Ordinal));
 
-        using var everywhere = await here.Submit("/me", "/me/signout-everywhere", ("all", "all"));
+        using var everywhere = await here.Post("/me", "SignOutEverywhereInput");
         Assert.Empty(await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions());
         using var after = await here.Open("/me");
         Assert.Equal("/signin", after.Headers.Location?.AbsolutePath);

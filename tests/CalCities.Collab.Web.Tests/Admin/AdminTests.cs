@@ -131,7 +131,8 @@ public sealed class AdminTests(ApiHub hub) : IClassFixture<ApiHub>
     {
         using var browser = await hub.BrowserOf("hced-chair");
         var lastDay = Pacific.Day(DateTimeOffset.UtcNow).AddDays(30);
-        using var made = await browser.Submit("/me/tokens", "/me/tokens", ("_handler", "make"), ("Form.Name", "Agenda <screen>"), ("Form.Scope", "write"), ("Form.Ends", lastDay.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture)));
+        using var made = await browser.Submit("/me/tokens", "/me/tokens", ("_handler", "TokenInput"), ("name", "Agenda <screen>"),
+            ("scope", "write"), ("ends", lastDay.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture)));
         var text = await made.Text();
         var secret = text[text.IndexOf("cct.", StringComparison.Ordinal)..].Split('"')[0];
         using var again = await browser.Open("/me/tokens");
@@ -144,7 +145,7 @@ public sealed class AdminTests(ApiHub hub) : IClassFixture<ApiHub>
         Assert.Contains($"ends {Pacific.Date(lastDay)}", listed, StringComparison.Ordinal);
 
         var id = Assert.Single(await hub.Grains.GetGrain<ITokenGrain>("hced-chair").Tokens()).Id;
-        using var ended = await browser.Submit("/me/tokens", "/me/tokens", ("_handler", $"end-{id}"));
+        using var ended = await browser.Submit("/me/tokens", "/me/tokens", ("_handler", "EndTokenInput"), ("id", id));
         Assert.Equal(HttpStatusCode.OK, ended.StatusCode);
         Assert.Equal(HttpStatusCode.Unauthorized, (await program.Ask("/api/v1/me")).Status);
         Assert.Equal(["token-ended", "token-made"], (await hub.Services.GetRequiredService<AuditQueries>().Before(null, "hced-chair")).Select(entry => entry.Action).Where(action => action.StartsWith("token", StringComparison.Ordinal)));
@@ -157,9 +158,10 @@ public sealed class AdminTests(ApiHub hub) : IClassFixture<ApiHub>
         await grain.Make("Mine", false, DateTimeOffset.UtcNow.AddDays(1));
         var id = (await grain.Tokens())[0].Id;
         using var other = await hub.BrowserOf("ps-vice-chair");
-        using var form = new FormUrlEncodedContent([new("_handler", "make"), new("Form.Name", "Forged"), new("Form.Scope", "write"), new("Form.Ends", "2027-01-01")]);
+        using var form = new FormUrlEncodedContent([new("_handler", "TokenInput"),
+            new("name", "Forged"), new("scope", "write"), new("ends", "2027-01-01")]);
         using var forged = await other.PostAsync(new Uri("/me/tokens", UriKind.Relative), form, TestContext.Current.CancellationToken);
-        using var stolen = await other.Submit("/me/tokens", "/me/tokens", ("_handler", $"end-{id}"));
+        using var stolen = await other.Submit("/me/tokens", "/me/tokens", ("_handler", "EndTokenInput"), ("id", id));
 
         Assert.Equal(HttpStatusCode.BadRequest, forged.StatusCode);
         Assert.NotEqual(HttpStatusCode.Redirect, stolen.StatusCode);

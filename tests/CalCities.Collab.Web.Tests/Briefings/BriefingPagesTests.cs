@@ -198,7 +198,7 @@ public sealed partial class BriefingPagesTests(BriefingPagesTests.MailingLeague 
         else if (how == "readdressed")
             await league.Host.Services.GetRequiredService<IAccountBook>().Keep([(new(office), $"corrected@{id}.example")]);
         else
-            (await league.Staff.Submit("/me", "/admin/accounts/end-sessions", ("member", office))).Dispose();
+            (await league.Staff.Post("/admin/accounts", "AccountInput", ("do", "EndSessions"), ("member", office))).Dispose();
     }
 
     private async Task<HttpClient> Register(string office)

@@ -126,7 +126,7 @@ public sealed class PartnerListTests(SmallLeague league) : IClassFixture<SmallLe
         Assert.Equal([Clerk], Taken(await league.Staff.Press(page, "Counties")));
 
         page = await league.Staff.Press(page, "All sheets");
-        var second = page.QuerySelectorAll("form[action$=columns]")[1];
+        var second = page.QuerySelectorAll("form:has([name=column])")[1];
         second.QuerySelectorAll<IHtmlSelectElement>("select").Last().Value = "name";
         page = await league.Staff.Press(second, "Save the columns");
 

@@ -1,4 +1,5 @@
 using AngleSharp.Dom;
+using CalCities.Collab.Accounts;
 using CalCities.Collab.Front;
 using CalCities.Collab.Rosters;
 using CalCities.Collab.Shell;
@@ -13,19 +14,25 @@ public sealed class DeskPlaceTests(RosterLeague league) : IClassFixture<RosterLe
     private static readonly (string, string)[] Fields = [("q", "lodi"), ("sort", "Email"), ("descending", "true"), ("page", "2")];
 
     [Theory]
-    [InlineData("again")]
-    [InlineData("end-sessions")]
-    [InlineData("suspend")]
-    [InlineData("reinstate")]
-    [InlineData("invite")]
-    [InlineData("invite-waiting")]
-    public async Task Every_form_of_the_accounts_desk_leads_back_to_its_filter_order_and_page(string action)
+    [InlineData(nameof(AccountInput), "Invite")]
+    [InlineData(nameof(AccountInput), "EndSessions")]
+    [InlineData(nameof(AccountInput), "Reinstate")]
+    [InlineData(nameof(SuspendInput), "")]
+    [InlineData(nameof(InviteInput), "")]
+    [InlineData(nameof(InviteWaitingInput), "")]
+    public async Task Every_form_of_the_accounts_desk_leads_back_to_its_filter_order_and_page(string model, string action)
     {
         using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
+        var name = $"{model}{action}".ToLowerInvariant();
+        var member = await league.Has($"{name}@x.example", name, "Mayor", "Lodi");
 
-        using var answer = await staff.Submit("/me", $"/admin/accounts/{action}", [("member", "nobody"), .. Fields]);
+        using var answer = await staff.Post(model == nameof(InviteInput) ? "/admin/accounts/question" : "/admin/accounts", model,
+        [
+            ("member", member.Value), ("do", action), ("reason", "Left"), ("email", "new@x.example"), ("office", "Mayor"), ("duty", "None"),
+            .. Fields,
+        ]);
 
-        Assert.EndsWith($"&{Place}", answer.Headers.Location?.OriginalString, StringComparison.Ordinal);
+        Assert.EndsWith($"&{Place}", answer.LeadsTo(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -53,10 +60,10 @@ public sealed class DeskPlaceTests(RosterLeague league) : IClassFixture<RosterLe
         page = await staff.Press(Form(page), "See what would change", ("city", "Carmel"));
         page = await staff.Press(page, "Carmel-by-the-Sea (proposed)");
 
-        Assert.Equal($"/admin/rosters?{InGroup}", page.QuerySelector("[action$=apply] a")!.GetAttribute("href"));
-        var refused = await staff.Press(page, "Apply these changes", ("file", "gone"));
-        Assert.EndsWith($"?problem=Gone&{InGroup}", refused.Url, StringComparison.Ordinal);
-        Assert.EndsWith($"?done=begun&{InGroup}", (await staff.Press(page, "Apply these changes")).Url, StringComparison.Ordinal);
+        Assert.Equal($"/admin/rosters?{InGroup}", page.QuerySelector("#apply a")!.GetAttribute("href"));
+        var refused = await staff.Press(page, "Apply these changes", ("plan", "another"));
+        Assert.Single(refused.Errors());
+        Assert.EndsWith($"?done=begun&{InGroup}", (await staff.Press(refused, "Apply these changes")).Url, StringComparison.Ordinal);
 
         static IElement Form(IDocument page) => page.QuerySelector("[aria-labelledby=person]")!;
     }

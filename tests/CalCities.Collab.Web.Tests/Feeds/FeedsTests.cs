@@ -126,7 +126,7 @@ public sealed class FeedsTests : IAsyncLifetime
         var before = await Key();
         using var browser = await host.Browser(davis);
         Assert.Contains($"feeds/{before}/calendar.ics", WebUtility.HtmlDecode(await (await browser.Open("/me/feeds")).Text()), StringComparison.Ordinal);
-        using var changed = await browser.Submit("/me/feeds", "/me/feeds", ("_handler", "change"));
+        using var changed = await browser.Submit("/me/feeds", "/me/feeds", ("_handler", "NewLinksInput"));
         Assert.Equal((HttpStatusCode.Redirect, "/me/feeds?done=changed"), (changed.StatusCode, changed.Headers.Location?.PathAndQuery));
         var now = await Key();
         Assert.Equal(HttpStatusCode.OK, (await anyone.Open($"/feeds/{now}/calendar.ics")).StatusCode);

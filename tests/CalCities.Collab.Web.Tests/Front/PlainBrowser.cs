@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using AngleSharp;
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
+using AngleSharp.Html.Parser;
 using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Front;
@@ -39,6 +40,17 @@ internal static class PlainBrowser
 
     public static string[] Says(this IParentNode part, string selector) =>
         [.. part.QuerySelectorAll(selector).Select(found => Regex.Replace(found.TextContent, @"\s+", " ").Trim())];
+
+    /// <summary>The errors on a page: "field: sentence" where one describes an invalid control, else the sentence alone.</summary>
+    public static string[] Errors(this IDocument page) =>
+    [
+        .. from error in page.QuerySelectorAll("main p.refusal:not([hidden])")
+           let field = page.QuerySelector($"[aria-invalid=true][aria-describedby~='{error.Id ?? "none"}']")?.GetAttribute("name")
+           select field is null ? error.TextContent : $"{field}: {error.TextContent}",
+    ];
+
+    public static async Task<string[]> Errors(this HttpResponseMessage answer) =>
+        (await new HtmlParser().ParseDocumentAsync(await answer.Text())).Errors();
 
     private static string? ValueOf(IHtmlElement field, IHtmlButtonElement pressed) => field switch
     {

@@ -141,12 +141,12 @@ public sealed partial class RosterPageTests(RosterLeague league) : IClassFixture
     }
 
     [Fact]
-    public async Task The_first_releases_form_applies_a_file_without_naming_a_plan()
+    public async Task A_refused_upload_keeps_its_checkbox_and_says_why_beside_the_file()
     {
-        var page = await Upload("email,office,city\nreleased@x.example,Mayor,Davis");
-        page.QuerySelector("[name=plan]")!.Remove();
+        var page = await Upload("", ("whole", "on"));
 
-        Assert.Equal([Started], (await Press(page, Apply)).Says("p.notice"));
+        Assert.Equal([$"file: {RosterFileRefusals.Unreadable.Sentence}"], page.Errors());
+        Assert.True(page.QuerySelector<IHtmlInputElement>("[name=whole]")!.IsChecked);
     }
 
     [Theory]

@@ -113,6 +113,14 @@ public static class Forms
         return await browser.PostAsync(new Uri(action, UriKind.Relative), content, cancel);
     }
 
+    /// <summary>Sends a form with this model to a static page, whether or not the page shows one. Needs someone signed in.</summary>
+    public static Task<HttpResponseMessage> Post(this HttpClient browser, string page, string model, params (string, string)[] fields) =>
+        browser.Submit("/me", page, [("_handler", model), .. fields]);
+
+    /// <summary>The local address that a response redirects to; null if it doesn't.</summary>
+    public static string? LeadsTo(this HttpResponseMessage response) =>
+        response.Headers.Location is { } to ? new Uri(response.RequestMessage!.RequestUri!, to).PathAndQuery : null;
+
     public static Task<HttpResponseMessage> Open(this HttpClient browser, string page) =>
         browser.GetAsync(new Uri(page, UriKind.Relative), Xunit.TestContext.Current.CancellationToken);
 

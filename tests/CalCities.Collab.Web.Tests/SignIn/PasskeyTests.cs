@@ -88,11 +88,11 @@ public sealed class PasskeyTests(OneHost shared) : IClassFixture<OneHost>, IAsyn
     {
         using var member = await Make(clerkId);
         using var another = await host.Browser(new MemberId(mayorId));
-        using var tried = await another.Submit("/me", "/me/passkeys/remove", ("id", device.Id));
+        using var tried = await another.Post("/me", "RemovePasskeyInput", ("id", device.Id));
         using var browser = await host.Browser(null);
         Assert.Equal("/", await SignIn(browser));
 
-        using var removed = await member.Submit("/me", "/me/passkeys/remove", ("id", device.Id));
+        using var removed = await member.Post("/me", "RemovePasskeyInput", ("id", device.Id));
 
         using var later = await host.Browser(null);
         Assert.Equal(Failed, await SignIn(later));

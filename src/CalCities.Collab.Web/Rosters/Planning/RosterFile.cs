@@ -17,9 +17,6 @@ internal static class RosterFile
     public static readonly ImmutableArray<string> Columns =
         ["email", "name", "office", "city", "duty", "body", "group", "role", "appointer", "term", "alternate_for", "member"];
 
-    /// <summary>Those of one group's table.</summary>
-    public static readonly ImmutableArray<string> OfOneGroup = [.. Columns.Where(column => column != "group")];
-
     /// <summary>These rows as CSV; a field that a spreadsheet would take for a formula begins with an apostrophe.</summary>
     public static string Write(IEnumerable<IReadOnlyDictionary<string, string>> rows) => Encoding.UTF8.GetString(
         Spreadsheet.Csv(rows.Select(row => Columns.Select(column => row.GetValueOrDefault(column, ""))).Prepend(Columns)));

@@ -1,5 +1,4 @@
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Rosters.Planning;
 
@@ -16,7 +15,4 @@ internal static class RosterFileRefusals
     public static readonly Refusal NotKnown = new("NotKnown", "That may not have been saved. If it doesn’t appear under Imports in a minute, upload the file again.");
     public static readonly Refusal NoSuchImport = new("NoSuchImport", "There is no such import among the last ones.");
     public static readonly Refusal NotUndone = new("NotUndone", "The import may not be undone yet. Check its status below. It is safe to press Undo again.");
-
-    /// <summary>What the page says for the code in its address.</summary>
-    public static readonly RefusalCodes All = new(typeof(RosterFileRefusals), typeof(RosterRefusals), typeof(KernelRefusals));
 }

@@ -1,0 +1,17 @@
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Accounts;
+
+/// <summary>The invitation form.</summary>
+/// <param name="Another">Staff have confirmed that an account with the same name is someone else's.</param>
+public sealed record InviteInput(
+    string Email = "", string Name = "", string Office = "", string City = "", Duty Duty = Duty.None, bool Another = false);
+
+internal sealed record InviteWaitingInput;
+
+internal sealed record SuspendInput(string Member, string Reason = "");
+
+/// <summary>A button in a person's dialog.</summary>
+internal sealed record AccountInput(string Member, AccountAction Do);
+
+internal enum AccountAction { Invite, EndSessions, Reinstate }
