@@ -22,6 +22,8 @@ namespace CalCities.Collab.Testing;
 /// <summary>A real host without its web pages, in this process: the log on SQLite in a folder of its own or on a given database, a silo, the door, indexes and policies.</summary>
 public sealed class TestHub : IAsyncDisposable
 {
+    private static readonly Kinds KindsWithNotebook = new(typeof(Kinds).Assembly, typeof(NotebookId).Assembly);
+
     private readonly IHost host;
     private readonly string? folder;
 
@@ -50,7 +52,7 @@ public sealed class TestHub : IAsyncDisposable
         builder.AddCluster();
         builder.AddAccounts();
         builder.AddMail();
-        builder.Services.Replace(ServiceDescriptor.Singleton(new Kinds(typeof(Kinds).Assembly, typeof(NotebookId).Assembly)));
+        builder.Services.Replace(ServiceDescriptor.Singleton(KindsWithNotebook));
         foreach (var policy in PolicyLine.All(typeof(NotebookId).Assembly))
             builder.Services.AddSingleton(policy);
         foreach (var deadline in DeadlineLine.All(typeof(NotebookId).Assembly))

@@ -21,7 +21,10 @@ namespace CalCities.Collab.Api.V1;
 /// <summary>The whole program as a demonstration on a free loopback port, with programs that hold tokens of its personas.</summary>
 public sealed class ApiHub : IAsyncLifetime
 {
-    private readonly string folder = Migrated.Folder();
+    private static readonly Lock Filling = new();
+    private static Task<Dictionary<string, byte[]>>? filled;
+
+    private readonly string folder = Directory.CreateTempSubdirectory("collab-test-").FullName;
     private WebApplication app = null!;
 
     public IServiceProvider Services => app.Services;
@@ -30,9 +33,9 @@ public sealed class ApiHub : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        app = Program.Build(["--Demo:Enabled=true", "--urls=http://127.0.0.1:0", $"--ConnectionStrings:Hub=Data Source={Path.Combine(folder, "collab.db")}",
-            "--Limits:WritingPerMinute=100000", "--Limits:OrdinaryPerMinute=100000", "--Logging:LogLevel:Default=None", "--Logging:LogLevel:Microsoft=None", "--Logging:LogLevel:Orleans=None", "--Logging:LogLevel:Microsoft.Hosting.Lifetime=None"]);
-        await app.StartAsync();
+        foreach (var (file, content) in await Filled())
+            await File.WriteAllBytesAsync(Path.Combine(folder, file), content);
+        app = await Start(folder);
     }
 
     /// <summary>A program with a new token of a persona.</summary>
@@ -105,6 +108,36 @@ public sealed class ApiHub : IAsyncLifetime
         await app.StopAsync();
         await app.DisposeAsync();
         Directory.Delete(folder, recursive: true);
+    }
+
+    /// <summary>The files of a demonstration that is filled once a run.</summary>
+    private static Task<Dictionary<string, byte[]>> Filled()
+    {
+        lock (Filling)
+            return filled ??= Fill();
+
+        static async Task<Dictionary<string, byte[]>> Fill()
+        {
+            var first = new DirectoryInfo(Migrated.Folder());
+            await using (var app = await Start(first.FullName))
+                await app.StopAsync();
+            var files = first.GetFiles().ToDictionary(file => file.Name, file => File.ReadAllBytes(file.FullName));
+            first.Delete(recursive: true);
+            return files;
+        }
+    }
+
+    private static async Task<WebApplication> Start(string folder)
+    {
+        string[] quiet = ["Default", "Microsoft", "Orleans", "Microsoft.Hosting.Lifetime"];
+        var app = Program.Build(
+        [
+            "--Demo:Enabled=true", "--urls=http://127.0.0.1:0", $"--ConnectionStrings:Hub=Data Source={Path.Combine(folder, "collab.db")}",
+            "--Limits:WritingPerMinute=100000", "--Limits:OrdinaryPerMinute=100000",
+            .. quiet.Select(category => $"--Logging:LogLevel:{category}=None"),
+        ], SharedByHosts.GiveTo);
+        await app.StartAsync();
+        return app;
     }
 }
 
