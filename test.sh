@@ -1,28 +1,38 @@
 #!/usr/bin/env bash
-# ./test.sh [--quick | --long] [PROJECT [RUNNER ARGUMENTS...]]
+# ./test.sh [--quick | --system | --long] [--no-build] [--no-skips] [PROJECT [RUNNER ARGUMENTS...]]
 #
-# Builds the solution and runs every test project, or those whose name has PROJECT in it (./test.sh Domain);
-# arguments after it go to the test runner as they are (./test.sh Grains -class '*Door*').
-#   --quick   only what needs neither a host nor a browser, for every save
-#   --long    random and kill tests with their full rounds, real outages, and pictures of all pages in artifacts/pages
-# Needs the .NET SDK. Chromium, PostgreSQL, LibreOffice, pdftotext and the font of PDF files come from Debian's packages: installed when run as root, else asked for.
-# PostgreSQL tests get a cluster of their own in a temporary folder, gone at the end.
-# The last line is "N passed, N failed" (", N skipped" may follow); reports and logs lie in artifacts/tests/.
-set -uo pipefail
+# Builds the solution and tests the rules, grains and components on both databases, and a few journeys in a browser.
+#   --quick      only what needs neither a host nor a browser, for every save
+#   --system     the rest of the gate: kills, released archives, sweeps of every page and the other browser tests
+#   --long       all tests, also of real outages and proxies, with their full rounds; pictures of all pages go to artifacts/pages
+#   --no-build   tests what was built last
+#   --no-skips   fails where a test is skipped, unless all that it lacks is ../shared
+#   PROJECT      only the projects with this word in their name. Arguments after it go to the xUnit runner, and choose among
+#                system tests too: ./test.sh Grains -class '*Door*'
+# Only the .NET SDK is required. Other programs are installed where that takes no password; otherwise their tests are skipped.
+# The last line is "N passed, N failed" (", N skipped" may follow). Reports and logs are in artifacts/tests.
+set -o pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit 2
 
+usage() { sed -n '2s/^# /Usage: /p' test.sh >&2; exit 2; }
+
+suite=default build=true skips=true
+while [[ $1 == -* ]]; do
+  case $1 in
+    --quick | --system | --long) [ $suite = default ] || usage; suite=${1#--} ;;
+    --no-build) build=false ;;
+    --no-skips) skips=false ;;
+    *) usage ;;
+  esac
+  shift
+done
+word=$1
+arguments=("${@:2}")
 configuration=Release   # what ships is what is tested
-quick=false
-case ${1:-} in
-  --quick) quick=true; shift ;;
-  --long) export COLLAB_TEST_LONG=1; shift ;;
-  -*) echo 'Use: ./test.sh [--quick | --long] [PROJECT [RUNNER ARGUMENTS...]]' >&2; exit 2 ;;
-esac
-word=${1:-}
-[ $# -gt 0 ] && shift
 project_limit=3000      # seconds: a runner that hangs fails instead of eating the machine's time
 slow=5                  # seconds: a test that takes longer is shown at the end
 
+[ $suite != long ] || export COLLAB_TEST_LONG=1
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 TESTINGPLATFORM_TELEMETRY_OPTOUT=1
 export DOTNET_TieredPGO=0   # hosts of a few seconds gain nothing from counting which code is hot, and pay a third more for each call
 # For programs that live some seconds, several at a time: no second mapping of compiled code, no threads that spin while others
@@ -31,81 +41,100 @@ short_lived=(DOTNET_EnableWriteXorExecute=0 DOTNET_ThreadPool_UnfairSemaphoreSpi
   DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=4000000 DOTNET_TC_CallCountThreshold=800)
 
 say() { printf '\n== %s\n' "$*"; }
+has() { PATH=$PATH:/usr/sbin command -v "$1" >/dev/null; }
+is_root() { [ "$(id -u)" = 0 ]; }
 
 # What stops the run before a test could run still ends in a line that counts.
 give_up() { printf '%s\n\n0 passed, 1 failed\n' "$*"; exit 1; }
 
-postgres_bin() { ls -d /usr/lib/postgresql/*/bin 2>/dev/null | sort -V | tail -1; }
-chromium_bin() { command -v chromium-headless-shell || command -v chromium || command -v chromium-browser || command -v google-chrome; }
+has dotnet || give_up 'The .NET SDK is missing: dotnet is not on the PATH. Install version 10 of the SDK.'
 
-command -v dotnet >/dev/null || give_up 'The .NET SDK is missing: dotnet is not on the PATH. Install version 10 of the SDK.'
+# The folder of a PostgreSQL server's programs, version 15 or later: on the PATH, or where Debian and Red Hat keep them.
+postgres_bin() {
+  local program
+  for program in "$(command -v postgres)" /usr/lib/postgresql/*/bin/postgres /usr/pgsql-*/bin/postgres; do
+    [[ $("$program" --version 2>/dev/null) =~ \ ([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 15 ] && dirname "$program" && return
+  done
+}
 
-missing=()
-[ -n "$(chromium_bin)" ] || missing+=(chromium-headless-shell fonts-liberation)
-[ -n "$(postgres_bin)" ] || missing+=(postgresql)
-[ -f /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ] || missing+=(fonts-dejavu-core)
-[ -f /usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf ] || missing+=(fonts-noto-core)
-[ -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ] || missing+=(fonts-noto-cjk)
-command -v soffice >/dev/null || missing+=(libreoffice-writer-nogui)   # letters are opened with what their readers have
-command -v pdftotext >/dev/null || missing+=(poppler-utils)
-if [ -n "${COLLAB_TEST_LONG:-}" ]; then
-  for program in nginx caddy haproxy faketime; do PATH=$PATH:/usr/sbin command -v $program >/dev/null || missing+=("$program"); done
-fi
+missing_packages() {
+  has chromium-headless-shell || has chromium || has chromium-browser || has google-chrome || echo chromium-headless-shell fonts-liberation
+  [ -n "$COLLAB_TEST_POSTGRES$(postgres_bin)" ] || echo postgresql
+  [ -f /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ] || echo fonts-dejavu-core
+  [ -f /usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf ] || echo fonts-noto-core
+  [ -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ] || echo fonts-noto-cjk
+  [ $suite != default ] || [ ${#arguments[@]} -gt 0 ] || return 0
+  has soffice || echo libreoffice-writer-nogui   # letters are opened with what their readers have
+  has pdftotext || echo poppler-utils
+  [ $suite = long ] || return 0
+  for program in nginx caddy haproxy faketime; do has $program || echo $program; done
+}
 
-# Debian starts what it installs, and a web server would listen to the world; this file tells it not to.
-install() (
+# Runs as root. Debian starts what it installs, and a web server would listen to the world; policy-rc.d tells it not to.
+install_packages() {
+  export DEBIAN_FRONTEND=noninteractive
   rule=/usr/sbin/policy-rc.d
   if [ ! -e $rule ]; then
     trap 'rm -f $rule' EXIT
     printf '#!/bin/sh\nexit 101\n' >$rule && chmod +x $rule
   fi
-  apt-get update -q && apt-get install -q -y --no-install-recommends "$@" || exit 1
-  for server in "$@"; do
-    case $server in nginx | caddy | haproxy) systemctl disable "$server" 2>/dev/null ;; esac
+  apt-get update -q
+  # Debian's relatives lack some of these packages, and one unknown name stops all.
+  apt-get install -q -y --no-install-recommends "$@" ||
+    for package in "$@"; do apt-get install -q -y --no-install-recommends "$package"; done
+  for package in "$@"; do
+    case $package in nginx | caddy | haproxy) systemctl disable "$package" 2>/dev/null ;; esac
   done
-  exit 0
-)
+}
 
-if ! $quick && [ ${#missing[@]} -gt 0 ]; then
-  if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
+missing=()
+[ $suite = quick ] || missing=($(missing_packages))
+if [ ${#missing[@]} -gt 0 ]; then
+  as_root=(bash -c)
+  is_root || as_root=(sudo -n bash -c)
+  if has apt-get && "${as_root[@]}" true 2>/dev/null; then
     say "Installing ${missing[*]}"
-    DEBIAN_FRONTEND=noninteractive install "${missing[@]}" >/dev/null </dev/null ||
-      give_up "Debian's packages could not be installed: ${missing[*]}. Install them by hand and start again."
-  else
-    give_up "The tests need these packages of Debian: ${missing[*]}. Install them (apt-get install ${missing[*]}) and start again."
+    "${as_root[@]}" "$(declare -f install_packages); install_packages ${missing[*]}" >/dev/null </dev/null
+    missing=($(missing_packages))
   fi
+fi
+if [ ${#missing[@]} -gt 0 ]; then
+  $skips || give_up "These packages are missing and could not be installed: ${missing[*]}. Install them and start again."
+  say 'Some tests will be skipped'
+  echo "These are missing (Debian's names): ${missing[*]}"
 fi
 
 # Databases lie in memory where 4 GB are free there: a killed process loses the same as on a disk, and nothing waits for one.
-room=$(df --output=avail -k /dev/shm 2>/dev/null | tail -1)
+room=$(df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 { print $4 }')
 place=/tmp
 [ "${room:-0}" -lt 4000000 ] || place=/dev/shm
 scratch=$(mktemp -d "${TMPDIR:-$place}/collab-test.XXXXXX") || give_up 'No temporary folder can be made.'
 
-# It is thrown away with the run, so nothing waits for the disk. initdb refuses root: the cluster belongs to an unprivileged user, and lies in a folder that user can reach.
-as_owner() { if [ "$(id -u)" = 0 ]; then runuser -u postgres -- "$@"; else "$@"; fi; }
+# PostgreSQL refuses to run as root. Its folder then belongs to another user, who must be able to reach it.
+owner=nobody
+postgres=$(postgres_bin)
+as_owner() (cd / && if is_root; then runuser -u $owner -- "$@"; else "$@"; fi)
 
-stop_postgres() {
-  [ -f "$scratch/pg/data/postmaster.pid" ] && (cd / && as_owner "$(postgres_bin)/pg_ctl" -D "$scratch/pg/data" -m immediate stop >/dev/null 2>&1)
+clean_up() {
+  [ ! -f "$scratch/pg/data/postmaster.pid" ] || as_owner "$postgres/pg_ctl" -D "$scratch/pg/data" -m immediate stop >/dev/null 2>&1
   rm -rf "$scratch"
 }
-trap stop_postgres EXIT
+trap clean_up EXIT
 trap 'kill $(jobs -p) 2>/dev/null; exit 130' INT TERM
 
+# The server is thrown away with the run, so nothing waits for the disk.
 thrown_away='-c fsync=off -c full_page_writes=off -c jit=off -c max_connections=300'
 thrown_away+=' -c wal_level=minimal -c max_wal_senders=0 -c shared_buffers=64MB'
 
 start_postgres() {
+  local data=$scratch/pg/data port
   mkdir "$scratch/pg" && chmod 755 "$scratch" && chmod 700 "$scratch/pg" || return 1
-  [ "$(id -u)" != 0 ] || chown postgres "$scratch/pg" || return 1
-  local bin attempt port
-  bin=$(postgres_bin)
-  (cd / && as_owner "$bin/initdb" -D "$scratch/pg/data" -U postgres -A trust -E UTF8 --locale=C >"$scratch/initdb.log" 2>&1) || { cat "$scratch/initdb.log"; return 1; }
-  for attempt in 1 2 3 4 5 6 7 8; do
+  ! is_root || chown $owner "$scratch/pg" || return 1
+  as_owner "$postgres/initdb" -D "$data" -U postgres -A trust -E UTF8 --locale=C --no-sync >/dev/null || return 1
+  for _ in 1 2 3 4 5 6 7 8; do
     port=$((20000 + RANDOM % 10000))   # below the range that outgoing connections take
-    (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null && continue
-    if (cd / && as_owner "$bin/pg_ctl" -D "$scratch/pg/data" -w -l "$scratch/pg/log" \
-        -o "-p $port $thrown_away -c listen_addresses=127.0.0.1 -k $scratch/pg" start >/dev/null 2>&1 </dev/null); then
+    if as_owner "$postgres/pg_ctl" -D "$data" -w -l "$scratch/pg/log" \
+        -o "-p $port $thrown_away -c listen_addresses=127.0.0.1 -c unix_socket_directories=" start >/dev/null 2>&1 </dev/null; then
       export COLLAB_TEST_POSTGRES="Host=127.0.0.1;Port=$port;Username=postgres;Database=postgres"
       return 0
     fi
@@ -114,90 +143,103 @@ start_postgres() {
   return 1
 }
 
-if ! $quick; then
-  say 'Starting PostgreSQL'
-  start_postgres || give_up 'A PostgreSQL cluster for the tests did not start.'
-  echo "$("$(postgres_bin)/postgres" --version), $COLLAB_TEST_POSTGRES"
+if [ $suite != quick ] && [ -z "$COLLAB_TEST_POSTGRES" ] && [ -n "$postgres" ]; then
+  say "Starting $("$postgres/postgres" --version)"
+  start_postgres || { $skips && echo 'It did not start, so its tests will be skipped.'; } || give_up 'PostgreSQL did not start.'
 fi
 
-say 'Building'
-started=$SECONDS
-dotnet build CalCities.Collab.sln -nologo -v q -c "$configuration" </dev/null || give_up 'The solution does not build.'
-echo "built in $((SECONDS - started)) s"
+if $build; then
+  say 'Building'
+  started=$SECONDS
+  dotnet build CalCities.Collab.sln -nologo -v q -c $configuration </dev/null || give_up 'The solution does not build.'
+  echo "built in $((SECONDS - started)) s"
+fi
 
-# The report's numbers are counted; the exit code must agree with them, so a runner that crashes fails even without a report.
-number() { sed -n "s/.*<assembly [^>]*[ ]$2=\"\([0-9]*\)\".*/\1/p" "$1" | head -1; }
+reports=$PWD/artifacts/tests/$suite
+rm -rf "$reports" && mkdir -p "$reports" "$scratch/tmp"
+passed=0 failed=0 skipped=0
+runners=() projects=() limit=()
+! has timeout || limit=(timeout -k 30 $project_limit)
 
-reports=$PWD/artifacts/tests
-rm -rf "$reports" && mkdir -p "$reports"
-mkdir "$scratch/tmp"
-arguments=("$@")
-passed=0 failed=0 skipped=0 ran=0
-
-runners=() names=()
+# filter PROJECT: the runner's arguments that choose this suite's tests. The default suite and --system share none and miss none.
+filter() {
+  [ $suite != long ] || return 0
+  echo -trait- run=long
+  case $suite:$1:${#arguments[@]} in
+    quick:Domain:*) ;;
+    quick:*) echo -trait run=quick ;;
+    system:EndToEnd:*) echo -trait- run=journey ;;
+    system:*) echo -trait run=system ;;
+    default:EndToEnd:0) echo -trait run=journey ;;
+    default:*:0) echo -trait- run=system ;;
+  esac
+}
 
 # start PROJECT [NICENESS]: its tests run in the background.
 start() {
-  local name=CalCities.Collab.$1.Tests only=()
+  local name=CalCities.Collab.$1.Tests
   [[ $name == *"$word"* ]] || return 0
-  if $quick && [ "$1" != Domain ]; then only=(-trait run=quick); fi
-  [ -n "${COLLAB_TEST_LONG:-}" ] || only+=(-trait- run=long)
-  env "${short_lived[@]}" TMPDIR="$scratch/tmp" nice -n "${2:-0}" timeout --kill-after=30 "$project_limit" \
-    dotnet "tests/$name/bin/$configuration/net10.0/$name.dll" -noLogo -noColor -maxThreads 3 -result-xml "$reports/$name.xml" \
-    -longRunning 300 "${only[@]}" "${arguments[@]}" </dev/null >"$reports/$name.log" 2>&1 &
-  runners+=($!) names+=("$name")
+  env "${short_lived[@]}" TMPDIR="$scratch/tmp" nice -n "${2:-0}" "${limit[@]}" \
+    dotnet "tests/$name/bin/$configuration/net10.0/$name.dll" -noLogo -noColor -maxThreads 3 -result-xml "$reports/$1.xml" \
+    -longRunning 300 $(filter "$1") "${arguments[@]}" </dev/null >"$reports/$1.log" 2>&1 &
+  runners+=($!) projects+=("$1")
   echo "$1 begins at $((SECONDS - started)) s"
 }
 
+# number PROJECT NAME: a sum from its report.
+number() { sed -n "s/.*<assembly [^>]*[ ]$2=\"\([0-9]*\)\".*/\1/p" "$reports/$1.xml" 2>/dev/null | awk '{ n += $1 } END { print n + 0 }'; }
+
+# count PROJECT EXIT-CODE: the two must agree, so a runner that crashes fails even without a report.
 count() {
-  local name=$1 code=$2 report=$reports/$1.xml total=0 bad
-  ran=$((ran + 1))
-  grep -A 25 -E '\[(FAIL|FATAL ERROR)\]' "$reports/$name.log"
-  grep ' Total: ' "$reports/$name.log" || tail -20 "$reports/$name.log"
-  if [ -s "$report" ]; then
-    total=$(number "$report" total)
-    passed=$((passed + $(number "$report" passed)))
-    skipped=$((skipped + $(number "$report" skipped)))
-    bad=$(($(number "$report" failed) + $(number "$report" errors)))
-  else
-    bad=0
+  local log=$reports/$1.log bad=$(($(number "$1" failed) + $(number "$1" errors)))
+  grep -A 25 -E '\[(FAIL|FATAL ERROR)\]' "$log"
+  grep ' Total: ' "$log" || tail -20 "$log"
+  if [ $bad = 0 ] && [ "$2" != 0 ]; then echo "$1: the runner ended with $2"; bad=1; fi
+  # Only the end-to-end project is sure to have system tests.
+  if [ $bad = 0 ] && [ "$(number "$1" total)" = 0 ] && [[ $suite != system || $1 = EndToEnd || -n $word ]]; then
+    echo "$1: no test ran"
+    bad=1
   fi
-  if [ "$bad" = 0 ] && [ "$code" != 0 ]; then echo "$name: the runner ended with $code"; bad=1; fi
-  if [ "${total:-0}" = 0 ] && [ "$bad" = 0 ]; then echo "$name: no test ran"; bad=1; fi
-  failed=$((failed + bad))
+  passed=$((passed + $(number "$1" passed))) skipped=$((skipped + $(number "$1" skipped))) failed=$((failed + bad))
 }
 
 started=$SECONDS
 say 'Testing'
 start Grains
 start Web
-# Time limits in a browser are a person's: its tests wait until one of the two has ended.
-while [ "$(jobs -r | wc -l)" -gt 1 ] && ! $quick; do sleep 1; done
-$quick || start EndToEnd
+if [ $suite != quick ]; then
+  # Time limits in a browser are a person's: its tests wait until one of the two has ended.
+  while [ "$(jobs -r | wc -l)" -gt 1 ]; do sleep 1; done
+  start EndToEnd
+fi
 start Domain 10   # the rules wait for nothing, and take the time that the others leave
-for at in "${!names[@]}"; do
+[ ${#projects[@]} -gt 0 ] || give_up "No test project has '$word' in its name."
+for at in "${!projects[@]}"; do
   wait "${runners[at]}"
-  count "${names[at]}" $?
+  count "${projects[at]}" $?
 done
 echo "tested in $((SECONDS - started)) s"
-[ "$ran" -gt 0 ] || give_up "No test project has '$word' in its name."
 
-slowest=$(cat "$reports"/*.xml 2>/dev/null | perl -0777 -ne 'print "$2 $1\n" while /<test [^>]*name="([^"]*)"[^>]*? time="([0-9.]+)"/gs' | sort -rn | awk -v slow="$slow" '$1 >= slow' | head -15)
-[ -z "$slowest" ] || { say "Slower than $slow s"; echo "$slowest"; }
+# show TITLE TEXT: a section of the summary, unless it is empty.
+show() { [ -z "$2" ] || { say "$1"; echo "$2"; }; }
+
+times=$(cat "$reports"/*.xml 2>/dev/null | tr '<' '\n' | sed -n 's/^test .* name="\([^"]*\)".* time="\([0-9.]*\)".*/\2 \1/p' | sort -rn)
+echo "$times" >"$reports/times.txt"
+show "Slower than $slow s" "$(awk -v slow=$slow '$1 >= slow && NR <= 15' <<<"$times")"
+
+reasons=$(cat "$reports"/*.xml 2>/dev/null | grep -oE '<reason>(<!\[CDATA\[)?[^]<]*' | sed -E 's/<reason>(<!\[CDATA\[)?//' | sort | uniq -c)
+show 'Skipped tests, and why' "$reasons"
+if ! $skips; then
+  forbidden=$((skipped - $(awk '/\.\.\/shared/ { n += $1 } END { print n + 0 }' <<<"$reasons")))
+  [ $forbidden = 0 ] || echo "$forbidden of them count as failed (--no-skips)."
+  failed=$((failed + forbidden)) skipped=$((skipped - forbidden))
+fi
 
 # What failed stands at the end, where it is seen: a long run's beginning is often cut off.
-failures=$(cat "$reports"/*.xml 2>/dev/null | perl -0777 -ne '
-  while (/<test [^>]*name="([^"]*)"[^>]*result="Fail"[^>]*>(.*?)<\/test>/gs) {
-    my ($name, $report) = ($1, $2);
-    my ($message) = $report =~ /<message>(?:<!\[CDATA\[)?(.{0,600})/s;
-    $message =~ s/(\]\]>)?<\/message>.*//s;
-    print "$name\n  $message\n";
-  }')
-[ -z "$failures" ] || { say 'Failed'; echo "$failures"; }
-deadlocks=$(grep -A 8 'deadlock detected' "$scratch/pg/log" 2>/dev/null | head -40)
-[ -z "$deadlocks" ] || { say 'PostgreSQL had to end a deadlock'; echo "$deadlocks"; }
+show 'Failed' "$(grep -h -A 5 '\[FAIL\]' "$reports"/*.log | cut -c 1-300)"
+show 'PostgreSQL had to end a deadlock' "$(grep -A 8 'deadlock detected' "$scratch/pg/log" 2>/dev/null | head -40)"
 
 tail=''
-[ "$skipped" = 0 ] || tail=", $skipped skipped"
-printf '\n%s passed, %s failed%s\n' "$passed" "$failed" "$tail"
-[ "$failed" = 0 ]
+[ $skipped = 0 ] || tail=", $skipped skipped"
+printf '\n%s passed, %s failed%s\n' $passed $failed "$tail"
+[ $failed = 0 ]

@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 namespace CalCities.Collab;
 
 /// <summary>The one browser of a test run: Debian's Chromium, headless, driven by Playwright; every visitor gets a profile of their own in it.</summary>
-public sealed class Chromium : IAsyncLifetime
+public sealed class Chromium : IAsyncDisposable
 {
     // Only the last --disable-features counts, so ours repeats Playwright's.
     private const string DisabledByPlaywright = "AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,DialMediaRouteProvider,"
@@ -37,21 +37,17 @@ public sealed class Chromium : IAsyncLifetime
         }).observe(document, { childList: true, subtree: true });
         """;
 
+    private readonly Lock launching = new();
     private IPlaywright? playwright;
-    private IBrowser? browser;
+    private Task<IBrowser>? browser;
 
-    public async ValueTask InitializeAsync()
-    {
-        Assertions.SetDefaultExpectTimeout((float)Effort.Patience.TotalMilliseconds);
-        playwright = await Playwright.CreateAsync();
-        browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = Executable(), Args = Flags });
-    }
+    public Chromium() => Assertions.SetDefaultExpectTimeout((float)Effort.Patience.TotalMilliseconds);
 
     /// <summary>Someone new in front of a browser of their own, at this host, with nothing remembered.</summary>
     public async Task<Visitor> Visit(Uri host, VisitorSettings? settings = null)
     {
         settings ??= new();
-        var context = await browser!.NewContextAsync(new()
+        var context = await (await Browser()).NewContextAsync(new()
         {
             BaseURL = host.ToString(),
             ViewportSize = new() { Width = settings.Width, Height = settings.Height },
@@ -70,21 +66,27 @@ public sealed class Chromium : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        if (browser is not null)
+        if (browser is { IsCompletedSuccessfully: true })
         {
-            await browser.DisposeAsync();
+            await (await Browser()).DisposeAsync();
         }
 
         playwright?.Dispose();
     }
 
-    private static string Executable() =>
-        (from name in Names
-         from folder in (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
-         let path = Path.Combine(folder, name)
-         where File.Exists(path)
-         select path).FirstOrDefault()
-        ?? throw new InvalidOperationException("Chromium is missing: apt-get install chromium-headless-shell, as ./test.sh does.");
+    /// <summary>Launched for the first visitor. Where there is no browser, the visitor's test is skipped.</summary>
+    private Task<IBrowser> Browser()
+    {
+        var executable = Needs.Program("Chromium (chromium-headless-shell)", Names);
+        lock (launching)
+            return browser ??= Launch();
+
+        async Task<IBrowser> Launch()
+        {
+            playwright = await Playwright.CreateAsync();
+            return await playwright.Chromium.LaunchAsync(new() { ExecutablePath = executable, Args = Flags });
+        }
+    }
 }
 
 /// <summary>How a visitor looks at the hub: the window in CSS pixels, and the colours that their system asks for.</summary>

@@ -116,7 +116,7 @@ public sealed class HostFaultTests
     {
         var library = Directory.GetDirectories("/usr/lib").Select(folder => Path.Combine(folder, "faketime", "libfaketimeMT.so.1"))
             .FirstOrDefault(File.Exists);
-        Assert.SkipWhen(library is null, "libfaketime is missing: apt-get install libfaketime.");
+        Assert.SkipWhen(library is null, "Install libfaketime (faketime).");
         await using var database = await HubDatabase.ForDemonstration(kind);
         await using var host = HostProcess.Prepared(database, DemonstrationHub.Settings);
         var offset = Path.Combine(host.Folder, "clock");

@@ -30,14 +30,14 @@ public sealed class HubDatabase : IAsyncDisposable
         });
     }
 
-    /// <summary>Skips the test where ./test.sh has not started a PostgreSQL.</summary>
+    /// <summary>Skips the test where there is no PostgreSQL.</summary>
     public static async Task<HubDatabase> OnPostgres(string template = "template1")
     {
-        var server = Environment.GetEnvironmentVariable("COLLAB_TEST_POSTGRES");
-        Assert.SkipWhen(string.IsNullOrEmpty(server), "COLLAB_TEST_POSTGRES names no PostgreSQL; ./test.sh starts one.");
+        var server = Needs.Postgres();
         var name = $"e2e_{Guid.NewGuid():N}";
-        await Run(server!, $"create database {name} template {template}");
-        return new(new NpgsqlConnectionStringBuilder(server) { Database = name }.ConnectionString, () => Run(server!, $"drop database {name} with (force)"));
+        await Run(server, $"create database {name} template {template}");
+        return new(new NpgsqlConnectionStringBuilder(server) { Database = name }.ConnectionString,
+            () => Run(server, $"drop database {name} with (force)"));
     }
 
     /// <summary>One of the two, by name, for tests that hold on both.</summary>

@@ -11,9 +11,10 @@ public sealed partial class LetterTests(DemonstrationHub hub, Chromium chromium)
 {
     private const string Bill = "202520260AB306", Fact = "What would your city lose? Give a fact or a number", Reasons = "Your reasons, in your own words";
 
-    [Fact]
+    [Fact, Journey]
     public async Task An_official_fills_finishes_downloads_and_sends_a_letter_and_staff_see_the_count_rise()
     {
+        Needs.Fonts();
         await using var staff = await chromium.Visit(hub.Address);
         await staff.SignIn("staff", $"/letters/{Bill}");
         var sum = staff.Page.Locator(".sum b");

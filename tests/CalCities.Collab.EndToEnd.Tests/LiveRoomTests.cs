@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace CalCities.Collab;
 
 /// <summary>Two officials of one committee, each at a browser of their own.</summary>
-[Collection(nameof(SecondLane))]
+[Collection(nameof(FirstLane))]
 public sealed class LiveRoomTests(DemonstrationHub hub, Chromium chromium)
 {
     private const string One = "eq-member-01";
@@ -13,7 +13,7 @@ public sealed class LiveRoomTests(DemonstrationHub hub, Chromium chromium)
     /// <summary>Posts whose way is timed; the middle one counts, since the first also waits for code to be compiled.</summary>
     private const int Posts = 5;
 
-    [Fact]
+    [Fact, Journey]
     public Task What_one_posts_stands_in_the_others_page_within_a_second_and_leaves_a_half_written_draft_alone() =>
         Debate(hub.Address, hub.Address);
 

@@ -16,7 +16,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
     /// <summary>The extract's bills are moved to a session that has not ended, whenever this runs.</summary>
     private const string Years = "20972098", Session = "2097–98", Bill = "AB 9001", Page = $"/bills/{Years}0AB9001";
 
-    [Fact]
+    [Fact, Journey]
     public async Task A_bill_goes_from_the_notice_of_a_meeting_to_the_notice_of_its_outcome()
     {
         await TwoMakeAQuorum(new("hced"));

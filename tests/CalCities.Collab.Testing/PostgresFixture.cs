@@ -4,12 +4,9 @@ using Xunit;
 
 namespace CalCities.Collab.Testing;
 
-/// <summary>A new PostgreSQL database on the throw-away cluster that COLLAB_TEST_POSTGRES names (a superuser's Npgsql connection string), dropped afterwards; without that setting its tests skip.</summary>
+/// <summary>A new database on the server of <see cref="Needs.Postgres"/>, dropped afterwards.</summary>
 public sealed class PostgresFixture : IAsyncLifetime
 {
-    private static readonly string? Cluster =
-        Environment.GetEnvironmentVariable("COLLAB_TEST_POSTGRES") is { Length: > 0 } given ? given : null;
-
     private static readonly Lock Making = new();
     private static Task<string>? template;
 
@@ -19,18 +16,11 @@ public sealed class PostgresFixture : IAsyncLifetime
     public bool IsBare { get; init; }
 
     /// <summary>Connects to the new database; skips the test where there is no PostgreSQL.</summary>
-    public string ConnectionString
-    {
-        get
-        {
-            Assert.SkipWhen(Cluster is null, "COLLAB_TEST_POSTGRES names no PostgreSQL cluster; test.sh starts one and sets it.");
-            return new NpgsqlConnectionStringBuilder(Cluster) { Database = name }.ConnectionString;
-        }
-    }
+    public string ConnectionString => new NpgsqlConnectionStringBuilder(Needs.Postgres()) { Database = name }.ConnectionString;
 
     public async ValueTask InitializeAsync()
     {
-        if (Cluster is not null)
+        if (Needs.HasPostgres)
             await OnCluster($"create database {name} template {(IsBare ? "template1" : await Template())} strategy file_copy");
     }
 
@@ -52,9 +42,9 @@ public sealed class PostgresFixture : IAsyncLifetime
 
     private static async Task OnCluster(string sql)
     {
-        if (Cluster is null)
+        if (!Needs.HasPostgres)
             return;
-        await using var connection = new NpgsqlConnection(Cluster);
+        await using var connection = new NpgsqlConnection(Needs.Postgres());
         await connection.OpenAsync();
         await using var command = new NpgsqlCommand(sql, connection);
         await command.ExecuteNonQueryAsync();

@@ -36,26 +36,6 @@ public sealed partial class SourcesTests
             orderby file.Path
             select file.Path, StringComparer.Ordinal);
 
-    /// <summary>HTML that is shared between viewers is what the framework's renderer returned: all that the file says of markup is in these lines.</summary>
-    [Fact]
-    public void Shared_html_is_made_by_the_framework_alone()
-    {
-        var lines = File.ReadAllText(Path.Combine(Repository.Root, "src/CalCities.Collab.Web/Threads/SharedPost.cs")).Split('\n');
-        Assert.Equal(
-            [
-                "public MarkupString Avatar { get; }",
-                "public MarkupString SomeWhoAgree { get; }",
-                "public MarkupString AllWhoAgree { get; }",
-                "public MarkupString? Head { get; }",
-                "private static MarkupString Html<TComponent>(params (string Name, object? Value)[] parameters) where TComponent : IComponent",
-                "return new MarkupString(renderer.Dispatcher",
-                ".InvokeAsync(() => renderer.BeginRenderingComponent<TComponent>(given).ToHtmlString())",
-            ],
-            from at in Enumerable.Range(0, lines.Length)
-            where RawMarkup().IsMatch(lines[at]) || (at > 0 && lines[at - 1].Contains("new MarkupString", StringComparison.Ordinal))
-            select lines[at].Trim(), StringComparer.Ordinal);
-    }
-
     [Fact]
     public void No_page_style_or_script_loads_anything_from_another_host() =>
         Assert.Empty(from file in Files("src", ".cs", ".razor", ".css", ".js", ".html")

@@ -37,6 +37,8 @@ public abstract class StoppedHub(string kind) : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        if (kind == "PostgreSQL" && !Needs.HasPostgres)
+            return;
         Database = await KeptDatabase.Bare(kind);
         await using (var hub = await TestHub.Start(Database.ConnectionString))
             await Debate(hub);
@@ -102,7 +104,7 @@ public sealed class StoppedPostgresHub() : StoppedHub("PostgreSQL");
 /// <summary>Checking, backing up and restoring, from a database of the subclass's kind.</summary>
 public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
 {
-    private static CancellationToken Ending => TestContext.Current.CancellationToken;
+    protected static CancellationToken Ending => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task A_backup_is_noted_in_the_audit_of_the_database_that_it_is_of()
@@ -457,8 +459,6 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
 
 public sealed class DatabaseMaintenanceOnSqliteTests(StoppedSqliteHub stopped) : DatabaseMaintenanceContract(stopped), IClassFixture<StoppedSqliteHub>
 {
-    private static CancellationToken Ending => TestContext.Current.CancellationToken;
-
     [Fact]
     public async Task A_command_that_is_known_otherwise_than_its_event_says_is_named()
     {
@@ -503,9 +503,15 @@ public sealed class DatabaseMaintenanceOnSqliteTests(StoppedSqliteHub stopped) :
     }
 }
 
-public sealed class DatabaseMaintenanceOnPostgresTests(StoppedPostgresHub stopped) : DatabaseMaintenanceContract(stopped), IClassFixture<StoppedPostgresHub>
+public sealed class DatabaseMaintenanceOnPostgresTests : DatabaseMaintenanceContract, IClassFixture<StoppedPostgresHub>
 {
-    private static CancellationToken Ending => TestContext.Current.CancellationToken;
+    private readonly StoppedHub stopped;
+
+    public DatabaseMaintenanceOnPostgresTests(StoppedPostgresHub stopped) : base(stopped)
+    {
+        Needs.Postgres();
+        this.stopped = stopped;
+    }
 
     [Fact]
     public async Task A_log_is_checked_and_backed_up_beside_a_running_hub_and_restored_only_where_none_runs()

@@ -374,7 +374,7 @@ public abstract class BillImportContract : IAsyncLifetime
         Assert.Empty(await Queries.Named([]));
     }
 
-    [Fact]
+    [Fact, SystemTest]
     public async Task The_Legislatures_own_extracts_come_in_whole_and_later_change_one_bill_and_add_one()
     {
         if (Repository.Shared("data", "pubinfo_20250310") is not { } early || Repository.Shared("data", "pubinfo_later_two_bills") is not { } later)

@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Api;
 
 /// <summary>What bookmarks, calendars and programs used in any release goes on working.</summary>
+[SystemTest]
 public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
 {
     private static readonly ILookup<string, string> Released =
@@ -29,6 +30,7 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
     [Fact]
     public async Task Each_page_feed_and_file_answers_somebody()
     {
+        Needs.Fonts();
         var key = await hub.Services.GetRequiredService<FeedKeys>().Of(new("staff"));
         using var program = await hub.ProgramOf("staff");
         using var staff = await hub.BrowserOf("staff");

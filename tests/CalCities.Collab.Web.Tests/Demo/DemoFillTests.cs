@@ -60,7 +60,7 @@ public sealed class DemoFillTests : IDisposable
         Assert.Equal(head, await Head(again));
     }
 
-    [Fact]
+    [Fact, SystemTest]
     public async Task A_fill_that_is_cut_off_again_and_again_ends_as_one_that_never_was()
     {
         await using var whole = await TestHub.Start(Database("whole.db"), host => host.AddDemonstration(), On);

@@ -21,7 +21,10 @@ namespace CalCities.Collab.Front;
 
 public sealed class SqliteFrontDoorTests(SmallLeague league) : FrontDoorContract(league), IClassFixture<SmallLeague>;
 
-public sealed class PostgresFrontDoorTests(SmallLeagueOnPostgres league) : FrontDoorContract(league), IClassFixture<SmallLeagueOnPostgres>;
+public sealed class PostgresFrontDoorTests : FrontDoorContract, IClassFixture<SmallLeagueOnPostgres>
+{
+    public PostgresFrontDoorTests(SmallLeagueOnPostgres league) : base(league) => Needs.Postgres();
+}
 
 /// <summary>The public pages and the forms that keep them, in a browser without scripts.</summary>
 public abstract partial class FrontDoorContract(SmallLeague league)

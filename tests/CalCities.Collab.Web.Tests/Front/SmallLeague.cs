@@ -75,12 +75,16 @@ public sealed class SmallLeagueOnPostgres : SmallLeague
 
     public override async ValueTask InitializeAsync()
     {
+        if (!Needs.HasPostgres)
+            return;
         await database.InitializeAsync();
         await base.InitializeAsync();
     }
 
     public override async ValueTask DisposeAsync()
     {
+        if (!Needs.HasPostgres)
+            return;
         await base.DisposeAsync();
         await database.DisposeAsync();
     }

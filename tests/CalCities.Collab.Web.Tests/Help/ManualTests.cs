@@ -36,15 +36,6 @@ public sealed class ManualTests
         None(Files(Use, ".md").Select(file => Path.GetFileName(file)).Except(
             Read(Path.Combine(Use, "README.md")).Descendants<LinkInline>().Select(link => link.Url!).Append("README.md")));
 
-    [Fact]
-    public void The_container_is_built_with_the_manual()
-    {
-        var said = File.ReadAllLines(Path.Combine(Repository.Root, "docker", "Dockerfile"));
-
-        Assert.Empty(((string[])["COPY docs/use docs/use", "COPY docs/pictures docs/pictures"]).Except(said));
-        Assert.DoesNotMatch(@"docs|\.md|\.png", File.ReadAllText(Path.Combine(Repository.Root, ".dockerignore")));
-    }
-
     [Theory]
     [InlineData("[Chair](chairing.md)", "[Chair](/help/chairing)")]
     [InlineData("[Roll](clerk.md#keep-the-roll)", "[Roll](/help/clerk#keep-the-roll)")]

@@ -23,6 +23,7 @@ public sealed class LetterFilesTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        Needs.Fonts();
         host = await WholeHost.Start();
         (davis, ojai, staff) = (await host.Join("davis", "Mayor", "Davis"), await host.Join("ojai", "Mayor", "Ojai"), await host.Join("staff", "=cmd|staff", null, Duty.Staff));
         await host.Do(new CityId("davis"), new CityCommand.Register("Davis", "Yolo", new GroupId("sacramento-valley")));
@@ -67,9 +68,11 @@ public sealed class LetterFilesTests : IAsyncLifetime
     }
 
     /// <summary>The programs that a committee's consultant may open it with; ./test.sh installs them.</summary>
-    [Fact]
+    [Fact, SystemTest]
     public async Task A_letter_opens_in_other_programs_with_its_words()
     {
+        Needs.Program("pdftotext (poppler-utils)", "pdftotext");
+        Needs.Program("LibreOffice (libreoffice-writer-nogui)", "soffice");
         await Finish();
         var folder = Directory.CreateTempSubdirectory("collab-letter-").FullName;
         try

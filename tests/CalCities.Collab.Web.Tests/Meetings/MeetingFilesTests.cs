@@ -85,6 +85,7 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     [Fact]
     public async Task A_roll_call_hidden_until_its_close_is_in_no_file_and_afterwards_in_each()
     {
+        Needs.Fonts();
         await Open();
         await Do(ana, new MeetingCommand.Cast(1, ana, Choice.No, 1));
         using var reads = await host.Browser(follower);
@@ -134,6 +135,7 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     [Fact]
     public async Task Minutes_say_that_they_are_a_draft_show_corrections_as_such_and_a_later_meeting_s_vote_approves_them_once()
     {
+        Needs.Fonts();
         var clerk = await host.Join("clerk", "Committee Clerk", null, Duty.Clerk);
         await Open();
         foreach (var member in new[] { chair, ana, ben })
@@ -199,6 +201,7 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     [Fact]
     public async Task A_vote_taken_on_paper_says_so_in_each_file()
     {
+        Needs.Fonts();
         var clerk = await host.Join("clerk", "Committee Clerk", null, Duty.Clerk);
         await Open(opens: false);
         await Do(clerk, new MeetingCommand.OpenVote(1, VoteMethod.RollCall) { TakenOnPaper = DateTimeOffset.UtcNow.AddMinutes(-5) });

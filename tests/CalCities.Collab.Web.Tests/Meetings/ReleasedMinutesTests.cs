@@ -12,7 +12,7 @@ public sealed class ReleasedMinutesTests : IDisposable
 {
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("collab-minutes-");
 
-    [Theory]
+    [Theory, SystemTest]
     [InlineData("c5e01fa", "meetings-sqlite.tgz")]
     [InlineData("201dec6f", "mixed-sqlite.tgz")]
     public void The_minutes_of_a_released_hub_read_word_for_word_as_they_did(string commit, string archive)

@@ -25,7 +25,7 @@ internal static class ReadPdf
 [Quick]
 public sealed class PaperTests
 {
-    private static readonly PaperFonts Fonts = PaperFonts.Find(null) ?? throw new InvalidOperationException("Install fonts-dejavu-core: ./test.sh does.");
+    private static PaperFonts Fonts => Needs.Fonts();
 
     [Fact]
     public void A_title_too_long_for_the_foot_of_a_page_is_cut_there_before_the_pages_number()

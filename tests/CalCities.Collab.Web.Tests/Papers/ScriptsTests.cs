@@ -6,7 +6,7 @@ namespace CalCities.Collab.Papers;
 [Quick]
 public sealed class ScriptsTests
 {
-    private static readonly PaperFonts Fonts = PaperFonts.Find(null) ?? throw new InvalidOperationException("Install fonts-dejavu-core.");
+    private static PaperFonts Fonts => Needs.FontsOfAllScripts();
 
     [Theory]
     [InlineData("市长 市長")]
@@ -23,7 +23,7 @@ public sealed class ScriptsTests
         foreach (var bold in (bool[])[false, true])
         {
             var glyphs = new Typesetter(Fonts).Set($"Yes: {name}, Davis", bold).SelectMany(run => run.Ids);
-            Assert.False(glyphs.Contains((ushort)0), "Install fonts-noto-core and fonts-noto-cjk: ./test.sh does.");
+            Assert.DoesNotContain((ushort)0, glyphs);
         }
     }
 

@@ -307,7 +307,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
             none.Plan.People.Select(change => change.After));
     }
 
-    [Theory]
+    [Theory, SystemTest]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Thousands_of_people_are_looked_at_and_brought_in(bool onPostgres)

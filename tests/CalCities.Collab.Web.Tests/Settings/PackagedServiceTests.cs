@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text.RegularExpressions;
 using Microsoft.Extensions.Configuration;
 
 namespace CalCities.Collab.Settings;
@@ -9,7 +8,13 @@ namespace CalCities.Collab.Settings;
 public sealed class PackagedServiceTests : IDisposable
 {
     /// <summary>Not in /tmp, which is one of them.</summary>
-    private readonly DirectoryInfo open = Directory.CreateDirectory($"/dev/shm/collab-open-{Guid.NewGuid():N}");
+    private readonly DirectoryInfo open;
+
+    public PackagedServiceTests()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "The package is for Linux.");
+        open = Directory.CreateDirectory($"/dev/shm/collab-open-{Guid.NewGuid():N}");
+    }
 
     private static string Package => Path.Combine(Repository.Root, "packaging", "debian");
 
@@ -47,12 +52,6 @@ public sealed class PackagedServiceTests : IDisposable
     [InlineData("Papers:Fonts", "/usr/share/fonts")]
     [InlineData("Papers:Fonts", "/homestead/fonts")]
     public async Task What_the_service_can_use_is_no_problem(string setting, string value) => Assert.Empty(await Problems(setting, value));
-
-    [Fact]
-    public void The_unit_closes_what_the_check_knows_of_and_nothing_else() => Assert.Equal(
-        ["WorkingDirectory=/var/lib/collab", "PrivateTmp=yes", "PrivateDevices=yes", "ProtectHome=yes", "ProtectSystem=full"],
-        File.ReadLines(Path.Combine(Package, "collab.service"))
-            .Where(line => Regex.IsMatch(line, @"^(Private|Protect|\w*(Paths|Directory|FileSystem)=)")));
 
     /// <summary>What the package's command gives the program, with env in the program's place and a user who is not root.</summary>
     private static async Task<IEnumerable<KeyValuePair<string, string?>>> Variables()

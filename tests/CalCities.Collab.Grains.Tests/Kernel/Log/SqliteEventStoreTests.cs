@@ -67,6 +67,8 @@ public sealed class SqliteEventStoreTests : EventStoreContract
     [Fact]
     public async Task Another_process_can_take_the_file_only_when_this_one_has_given_it_back()
     {
+        Needs.Program("flock (util-linux)", "flock");
+
         // flock is a program of its own: what it finds taken, a second host finds taken.
         async Task<int> Take()
         {

@@ -1,0 +1,54 @@
+using CalCities.Collab.Papers;
+using Xunit;
+
+namespace CalCities.Collab;
+
+/// <summary>
+/// What tests need from the machine. Each method skips the test where it is missing, and says what to install.
+/// A fixture can't skip: it does nothing without the thing, and its test class asks in its constructor.
+/// </summary>
+public static class Needs
+{
+    private static readonly string? Server = Environment.GetEnvironmentVariable("COLLAB_TEST_POSTGRES");
+    private static readonly Lazy<PaperFonts?> FoundFonts = new(() => HasFont("DejaVuSans.ttf") ? PaperFonts.Find(null) : null);
+
+    public static bool HasPostgres => !string.IsNullOrEmpty(Server);
+
+    /// <summary>A superuser's connection string for a throwaway PostgreSQL server.</summary>
+    public static string Postgres()
+    {
+        Assert.SkipUnless(HasPostgres, "Install PostgreSQL 15 or later (postgresql) and run ./test.sh, or set COLLAB_TEST_POSTGRES.");
+        return Server!;
+    }
+
+    /// <summary>The path of the first of these programs that is installed.</summary>
+    /// <param name="install">What to install otherwise, with Debian's package in parentheses.</param>
+    public static string Program(string install, params string[] names)
+    {
+        var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator).Append("/usr/sbin");
+        var path = names.SelectMany(name => folders.Select(folder => Path.Combine(folder, name))).FirstOrDefault(File.Exists);
+        Assert.SkipWhen(path is null, $"Install {install}.");
+        return path;
+    }
+
+    /// <summary>The fonts that PDF files are written with.</summary>
+    internal static PaperFonts Fonts()
+    {
+        Assert.SkipWhen(FoundFonts.Value is null, "Install the DejaVu fonts (fonts-dejavu-core).");
+        return FoundFonts.Value;
+    }
+
+    /// <summary>The same, with the fonts for other scripts.</summary>
+    internal static PaperFonts FontsOfAllScripts()
+    {
+        Assert.SkipUnless(
+            File.Exists("/usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf")
+            && File.Exists("/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc"),
+            "Install the Noto fonts (fonts-noto-core and fonts-noto-cjk).");
+        return Fonts();
+    }
+
+    private static bool HasFont(string file) =>
+        Directory.Exists("/usr/share/fonts")
+        && Directory.EnumerateFiles("/usr/share/fonts", file, new EnumerationOptions { RecurseSubdirectories = true }).Any();
+}
