@@ -22,7 +22,7 @@ internal sealed class ProxyProcess : IAsyncDisposable
         };
         File.WriteAllText(file, Changed(example,
             ("hub.example.org", "localhost"), ("127.0.0.1:5080", hub.Authority), ("/etc/ssl/certs", folder), ("/etc/ssl/private", folder)));
-        process = Process.Start(new ProcessStartInfo(File.Exists($"/usr/sbin/{program}") ? $"/usr/sbin/{program}" : program, arguments)
+        process = Process.Start(new ProcessStartInfo(Needs.Program(program, program), arguments)
         {
             RedirectStandardError = true,
             UseShellExecute = false,

@@ -41,7 +41,7 @@ public sealed class ProxyTests : IDisposable
 
     /// <summary>Together, since each waits out a quiet page's 90 seconds.</summary>
     [Fact]
-    public Task Behind_nginx_Caddy_and_HAProxy_forms_WebSockets_and_a_quiet_long_poll_get_through_HTTPS() =>
+    public Task Behind_nginx_Caddy_and_HAProxy_forms_WebSockets_and_a_quiet_long_poll_get_through_HTTP_2() =>
         Task.WhenAll(Behind("nginx"), Behind("caddy"), Behind("haproxy"));
 
     [Theory]
@@ -99,11 +99,13 @@ public sealed class ProxyTests : IDisposable
         await using var proxy = new ProxyProcess(program, folder, port, host.Address);
         using var handler = Trusting();
         using var browser = new HttpClient(handler) { BaseAddress = new(origin), Timeout = TimeSpan.FromSeconds(150) };
+        (browser.DefaultRequestVersion, browser.DefaultVersionPolicy) = (HttpVersion.Version20, HttpVersionPolicy.RequestVersionExact);
         browser.DefaultRequestHeaders.Add("Origin", origin);
 
         await SignIn(browser, proxy);
         Assert.Contains(handler.CookieContainer.GetAllCookies(), cookie => cookie is { Secure: true, Name: "__Host-collab" });
-        await OpenWebSocket(browser, origin);
+        await OpenWebSocket(browser, origin, HttpVersion.Version11);
+        await OpenWebSocket(browser, origin, HttpVersion.Version20);
         Assert.Matches($"ok +Address +{origin} leads to this hub, with WebSockets", await Check(host, origin));
         Assert.InRange(await QuietPoll(browser), TimeSpan.FromSeconds(85), TimeSpan.MaxValue);
     }
@@ -132,9 +134,10 @@ public sealed class ProxyTests : IDisposable
         Assert.Equal(HttpStatusCode.Redirect, answer.StatusCode);
     }
 
-    private static async Task OpenWebSocket(HttpClient browser, string origin)
+    /// <summary>Like a browser, it falls back to HTTP/1.1 where the proxy offers no WebSockets over HTTP/2.</summary>
+    private static async Task OpenWebSocket(HttpClient browser, string origin, Version version)
     {
-        using var socket = new ClientWebSocket();
+        using var socket = new ClientWebSocket { Options = { HttpVersion = version } };
         await socket.ConnectAsync(new($"wss{origin[5..]}/hubs/live"), browser, CancellationToken.None);
         await socket.SendAsync(Encoding.UTF8.GetBytes(Handshake), WebSocketMessageType.Text, endOfMessage: true, CancellationToken.None);
         var answer = new byte[100];
