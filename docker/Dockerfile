@@ -9,11 +9,13 @@ COPY docs/pictures docs/pictures
 RUN dotnet publish src/CalCities.Collab.Web -c Release -o /app
 
 FROM mcr.microsoft.com/dotnet/aspnet:10.0
-# The font of PDF files; without it pages are printed instead.
-RUN apt-get update && apt-get install -y --no-install-recommends fonts-dejavu-core && rm -rf /var/lib/apt/lists/*
+# The fonts of PDF files: DejaVu, and Noto for names in other scripts.
+RUN apt-get update && apt-get install -y --no-install-recommends fonts-dejavu-core fonts-noto-core fonts-noto-cjk \
+  && rm -rf /var/lib/apt/lists/*
 COPY --from=build /app /app
 # Without a connection string the log is data/collab.db below this folder: give it a volume.
-RUN mkdir -p /hub/data && chown -R $APP_UID /hub
+# A new volume takes its owner from the folder that it covers.
+RUN mkdir -p /hub/data /hub/backups /hub/extracts && chown -R $APP_UID /hub
 WORKDIR /hub
 USER $APP_UID
 ENV ASPNETCORE_HTTP_PORTS=8080

@@ -24,7 +24,7 @@ services:
       retries: 12
 
   host-a: &host
-    image: calcities-collab
+    # No "image": Compose gives each host its own tag, so that their builds don't collide. The layers are shared.
     build:
       context: ..
       dockerfile: docker/Dockerfile
@@ -46,9 +46,29 @@ services:
       Mail__From: ${COLLAB_MAIL_FROM:-}
       Mail__UserName: ${COLLAB_MAIL_USER:-}
       Mail__Password: ${COLLAB_MAIL_PASSWORD:-}
+      # In place of the password, as for Microsoft 365.
+      Mail__OAuth__TokenAddress: ${COLLAB_MAIL_OAUTH_TOKEN_ADDRESS:-}
+      Mail__OAuth__ClientId: ${COLLAB_MAIL_OAUTH_CLIENT_ID:-}
+      Mail__OAuth__ClientSecret: ${COLLAB_MAIL_OAUTH_CLIENT_SECRET:-}
+      Mail__OAuth__Scope: ${COLLAB_MAIL_OAUTH_SCOPE:-}
+      # The league's own sign-on.
+      SignIn__Oidc__Authority: ${COLLAB_OIDC_AUTHORITY:-}
+      SignIn__Oidc__ClientId: ${COLLAB_OIDC_CLIENT_ID:-}
+      SignIn__Oidc__ClientSecret: ${COLLAB_OIDC_CLIENT_SECRET:-}
+      SignIn__Oidc__Name: ${COLLAB_OIDC_NAME:-}
+      # Both hosts see the same two folders, since either may write the night's backup or import an extract.
+      Backups__Folder: /hub/backups
+      Backups__At: ${COLLAB_BACKUPS_AT:-02:30}
+      Backups__Keep: ${COLLAB_BACKUPS_KEEP:-14}
+      Extracts__Folder: /hub/extracts
+      Extracts__Address: ${COLLAB_EXTRACTS_ADDRESS:-}
+      Extracts__At: ${COLLAB_EXTRACTS_AT:-21:45}
       # Hosts speak to each other without passwords: on the inner network only, each on its own address, which it keeps over restarts.
       Cluster__SiloPort: "11111"
       Cluster__Address: 172.28.0.11
+    volumes:
+      - backups:/hub/backups
+      - extracts:/hub/extracts
     networks:
       cluster:
         ipv4_address: 172.28.0.11
@@ -73,7 +93,7 @@ services:
       host-b:
         condition: service_healthy
     environment:
-      # How browsers call what stands in front of the proxy: http, or https where that ends TLS.
+      # https says that another proxy in front of this one ends TLS and sends X-Forwarded-For.
       COLLAB_SCHEME: ${COLLAB_SCHEME:-http}
     ports:
       - "127.0.0.1:8080:8080"
@@ -95,3 +115,5 @@ networks:
 
 volumes:
   log:
+  backups:
+  extracts:
