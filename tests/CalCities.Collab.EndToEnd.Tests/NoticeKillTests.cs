@@ -67,7 +67,11 @@ public abstract class NoticeKillTests(string database)
         Assert.Equal(Each, await Told());
         Assert.Equal(Each, mails.GetFiles().Select(Read).Order(StringComparer.Ordinal));
 
-        Task<string[]> Told() => hub.Rows("select i.member || ' ' || e.part from inbox i join inbox_events e on e.position = i.position and e.item = i.item where e.part like 'word-%'");
+        Task<string[]> Told() => hub.Rows(
+            """
+            select i.member || ' ' || substr(n.path, length(n.subject || '/post/') + 1)
+            from inbox i join inbox_notices n on n.position = i.position and n.number = i.notice where n.path like '%/post/word-%'
+            """);
 
         async Task Until(Func<Task<bool>> isSo)
         {

@@ -38,7 +38,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         await chair.Page.GetByLabel("Link, starting with https://").FillAsync("https://example.org/trees.pdf");
         await Press(chair, "Add the item");
         await Press(chair, "Post the agenda");
-        await Notified(member, "Agenda posted: Trees meeting");
+        await Notified(member, "The agenda for “Trees meeting” is posted");
         await Assertions.Expect(Part(member, "Agenda").GetByRole(AriaRole.Link, new() { Name = "Packet" })).ToHaveAttributeAsync("href", "https://example.org/trees.pdf");
 
         // The committee recommends, and the Board finds it on its next agenda.
@@ -53,7 +53,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(Part(president, "Agenda")).ToContainTextAsync($"{Bill}: recommendation of Housing, Community, and Economic Development");
         var place = await Part(president, "Agenda").Locator("li").Filter(new() { HasText = Bill }).First.EvaluateAsync<int>("item => [...item.parentElement.children].indexOf(item) + 1");
         await Press(president, "Post the agenda");
-        await Notified(director, "Agenda posted: Board meeting");
+        await Notified(director, "The agenda for “Board meeting” is posted");
         await Decide(president, director, place);
 
         // The position is in force where the member looked, and a letter is a click away.
@@ -94,7 +94,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
 
         // Months later, the Legislature's next extract.
         await BringIn(admin, Chaptered, "0 new, 1 changed");
-        await Notified(member, $"Outcome of {Bill}: chaptered");
+        await Notified(member, $"{Bill}, which you worked on, was chaptered");
         await Assertions.Expect(member.Page.GetByRole(AriaRole.Heading, new() { Level = 1 })).ToContainTextAsync(Bill);
         foreach (var visitor in new[] { admin, chair, member, president, director, staff })
         {

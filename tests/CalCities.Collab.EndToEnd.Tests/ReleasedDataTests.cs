@@ -57,7 +57,7 @@ public sealed class ReleasedDataTests(Chromium chromium)
         await member.SignIn("hced-member-05");
 
         await Shows(member, "/groups/hced", "57 new");
-        await Shows(member, "/inbox", "New thread: SB 677: what should we tell the Board?", "SB 92: passed in committee");
+        await Shows(member, "/inbox", "opened the thread “SB 677: what should we tell the Board?”", "SB 92 passed in committee");
         await Shows(member, "/threads/092d206d9c2a46d0", "322 posts", "Summary so far: most cities are at support if amended.");
         var post = member.Posts().GetByRole(AriaRole.Article, new() { Name = "Post 263 by City Manager, Woodland" });
         await Assertions.Expect(post).ToContainTextAsync("Evacuation routes: one road out of the canyon.");
@@ -142,7 +142,8 @@ public sealed class ReleasedDataTests(Chromium chromium)
         await Shows(member, "/meetings/eq-next/record",
             "Approved as corrected on Dec 23, 2026", "Remote (1): Mayor Pro Tem, San Rafael", "Adopted: 29 Yes, 3 No.",
             "No: Council Member, Bakersfield (5C00-C544)", "Mayor, Pasadena (9F61-B751, entered by the clerk)");
-        await Shows(member, "/inbox", "4 results: Environmental Quality: next meeting", "Minutes of December 29: Adopted: 8 Yes, 0 No.");
+        await Shows(member, "/inbox", "Environmental Quality: next meeting: 4 updates",
+            "voted on “Minutes of December 29”", "Adopted: 8 Yes, 0 No.");
         await member.Leave();
     }
 

@@ -8,6 +8,10 @@ namespace CalCities.Collab.Hearings;
 [GenerateSerializer, Immutable, Alias("hearings.committee-state")]
 public sealed record CommitteeState(LetterRule? Letters);
 
+/// <summary>What a hearing may know of its committee: the letter rule that staff have set.</summary>
+[GenerateSerializer, Immutable, Alias("hearings.committee-fact")]
+public sealed record CommitteeFact(LetterRule Letters) : Fact;
+
 /// <summary>The rules of a committee of the Legislature: staff know how it takes letters, and committees change that with each session.</summary>
 public sealed class CommitteeDecider : IDecider<CommitteeState, CommitteeCommand, CommitteeEvent>
 {
@@ -41,7 +45,7 @@ public sealed class CommitteeDecider : IDecider<CommitteeState, CommitteeCommand
         _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
     };
 
-    public static Fact? Tell(CommitteeState state) => null;
+    public static Fact? Tell(CommitteeState state) => state.Letters is { } rule ? new CommitteeFact(rule) : null;
 
     private static bool IsAddress(string page) => Uri.TryCreate(page, UriKind.Absolute, out var address) && address.Scheme == Uri.UriSchemeHttps && address.UserInfo.Length == 0;
 }

@@ -12,6 +12,9 @@ public abstract record HearingCommand : ICommand
 
     public virtual ImmutableArray<StreamId> Needs => [];
 
+    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) =>
+        this is CheckLetters && new HearingId(to.Key) is { IsReal: true } hearing ? [new CommitteeId(hearing.Committee).Stream] : Needs;
+
     /// <summary>What an extract of the Legislature says: the committee's name (empty: not told), its sittings (null: not told), and the bills that are new or gone.</summary>
     [GenerateSerializer, Immutable, Alias("hearings.observe")]
     public sealed record Observe(string Committee, ImmutableArray<Sitting>? Sittings, ImmutableArray<SeenBill> Bills) : HearingCommand
@@ -28,6 +31,10 @@ public abstract record HearingCommand : ICommand
     /// <summary>The official roll call of a bill; by the hub's rule alone.</summary>
     [GenerateSerializer, Immutable, Alias("hearings.take-roll")]
     public sealed record TakeRoll(BillId Bill, OfficialRoll Roll) : HearingCommand;
+
+    /// <summary>Sets or sends the reminder that letters are due; by the hub's rule alone.</summary>
+    [GenerateSerializer, Immutable, Alias("hearings.check-letters")]
+    public sealed record CheckLetters : HearingCommand;
 
     /// <summary>Staff say when and where it is; what is left blank stays as the Legislature has it.</summary>
     [GenerateSerializer, Immutable, Alias("hearings.arrange")]

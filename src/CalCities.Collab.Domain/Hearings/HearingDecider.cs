@@ -22,7 +22,7 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
 
     public static HearingView Initial => HearingView.Nothing;
 
-    public static int FoldVersion => 6;
+    public static int FoldVersion => 7;
 
     public static Decision<HearingEvent> Decide(HearingView state, HearingCommand command, Circumstances given)
     {
@@ -32,11 +32,13 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
         {
             _ when !hearing.IsReal => HearingRefusals.NoSuchHearing,
             (HearingCommand.Observe, _) when HearingRights.Observe.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
-            (HearingCommand.Tell or HearingCommand.TakeRoll, _) when HearingRights.Tell.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
+            (HearingCommand.Tell or HearingCommand.TakeRoll or HearingCommand.CheckLetters, _)
+                when HearingRights.Tell.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
             (HearingCommand.Arrange or HearingCommand.List or HearingCommand.Confirm, _) when HearingRights.Keep.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
 
             (HearingCommand.Observe c, _) => Observe(state, c),
             (HearingCommand.Tell c, _) => List(state, ListSource.History, [c.Bill], null),
+            (HearingCommand.CheckLetters, _) => LetterReminder.Check(state, hearing, given),
             (HearingCommand.TakeRoll c, _) => c.Bill.Number is not { } number ? HearingRefusals.NoSuchBill
                 : state.Find(c.Bill)?.Official == c.Roll ? Decision<HearingEvent>.Accept()
                 : new HearingEvent.RollCalled(c.Bill, number.ToString(), c.Roll),

@@ -37,6 +37,14 @@ public abstract record HearingEvent
 
     [GenerateSerializer, Immutable, Alias("hearings.roll-called.v1")]
     public sealed record RollCalled(BillId Bill, string Number, OfficialRoll Roll) : HearingEvent;
+
+    /// <summary>Letters are due then, and cities are to be reminded at that time.</summary>
+    [GenerateSerializer, Immutable, Alias("hearings.letter-reminder-set.v1")]
+    public sealed record LetterReminderSet(DateTimeOffset Due, DateTimeOffset At) : HearingEvent;
+
+    /// <summary>IsEstimate: the hub doesn't know this committee's rule for letters.</summary>
+    [GenerateSerializer, Immutable, Alias("hearings.letters-due-soon.v1")]
+    public sealed record LettersDueSoon(DateTimeOffset Due, bool IsEstimate, ImmutableArray<BillId> Bills) : HearingEvent;
 }
 
 /// <summary>When and where a committee sits, in the Legislature's words: "Upon adjournment of Session", "State Capitol, Room 447".</summary>

@@ -14,7 +14,8 @@ public sealed class HearingRights : IRights
 
     public static readonly Right Observe = new("any", ActorKinds.Program, HearingRefusals.OnlyTheHub, "hearings.observe");
 
-    public static readonly Right Tell = new("any", ActorKinds.Rule, HearingRefusals.OnlyTheHub, "hearings.tell", "hearings.take-roll");
+    public static readonly Right Tell = new("any", ActorKinds.Rule, HearingRefusals.OnlyTheHub,
+        "hearings.tell", "hearings.take-roll", "hearings.check-letters");
 
     public static readonly Right Keep = new("any", ActorKinds.Staff, HearingRefusals.OnlyStaff, "hearings.arrange", "hearings.list", "hearings.confirm", "hearings.set-letter-rule") { Never = Apart };
 

@@ -12,6 +12,10 @@ public sealed record HearingView(string Committee, ImmutableArray<Sitting> Sitti
 {
     public static HearingView Nothing { get; } = new("", [], null, [], 0);
 
+    /// <summary>Null until a reminder of its letter deadline is set or sent.</summary>
+    [Id(5)]
+    public LetterReminder? Reminder { get; init; }
+
     /// <summary>When and where, staff's words before the Legislature's.</summary>
     public ImmutableArray<Sitting> When => ByStaff is not { } words || (words.Time.Length == 0 && words.Room.Length == 0 && words.Note.Length == 0) ? Sittings
         : Sittings is [var first, .. var more] ? [new(Or(words.Time, first.Time), Or(words.Room, first.Room), Or(words.Note, first.Note)), .. more]
@@ -42,6 +46,8 @@ public sealed record HearingView(string Committee, ImmutableArray<Sitting> Sitti
         HearingEvent.Confirmed e => view.With(e.Entry, entry => entry with { IsConfirmed = true }),
         HearingEvent.Struck e => view.With(e.Entry, entry => entry with { StruckBy = e.By }),
         HearingEvent.RollCalled e => (view.Find(e.Bill) is null ? view with { Bills = InOrder(view.Bills.Add(BillHeard.New(e.Bill, e.Number))) } : view).With(e.Bill, bill => bill with { Official = e.Roll }),
+        HearingEvent.LetterReminderSet e => view with { Reminder = new(e.Due, [], view.Reminder is { WasEverSent: true }) },
+        HearingEvent.LettersDueSoon e => view with { Reminder = LetterReminder.After(view.Reminder, e) },
         _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };
 

@@ -2,113 +2,63 @@ using System.Collections.Immutable;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Notices;
 using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Inbox;
 
-/// <summary>What an entry of the inbox tells. The numbers stand in the index's rows.</summary>
-public enum InboxNews
+/// <summary>A notice in an inbox, with the position, version and time of its event. Item numbers an event's notices.</summary>
+public sealed record InboxRow(long Position, int Item, long Version, DateTimeOffset At, Notice Notice)
 {
-    AgendaPosted = 0,
-    AgendaRevised = 1,
-    MeetingRearranged = 2,
-    MeetingCancelled = 3,
-    Result = 4,
-    Mentioned = 5,
-    Replied = 6,
-    Posted = 7,
-    ThreadOpened = 8,
-    Bill = 9,
-    SeatGiven = 10,
-    SeatEnded = 11,
-    Outcome = 12,
-    Alert = 13,
-    Application = 14,
-    ApplicationWaits = 15,
+    /// <summary>It is the oldest that was loaded of its <see cref="ReadKey"/>, and there may be older ones.</summary>
+    public bool HasEarlier { get; init; }
+
+    public NoticeType Type => Notice.Type;
+
+    public InboxKind Kind => Type.Kind;
+
+    public string Excerpt => Notice.Excerpt;
+
+    public GroupId? Group => Notice.Group;
+
+    public DateTimeOffset? Due => Notice.Due;
+
+    public string ReadKey => ReadKeyOf(Notice, Position);
+
+    /// <summary>Notices with the same key are shown and marked read together. Members' marks are stored under it.</summary>
+    public static string ReadKeyOf(Notice notice, long position) => notice.Type.StandsAlone
+        ? FormattableString.Invariant($"{notice.Subject}/{notice.Type.Kind}/{position}")
+        : $"{notice.Subject}/{notice.Type.Kind}";
 }
 
-/// <summary>What a member can choose to hear of by mail, and how.</summary>
-[GenerateSerializer, Alias("inbox.kind")]
-public enum InboxKind
-{
-    Meetings = 0,
-    Results = 1,
-    Mentions = 2,
-    Replies = 3,
-    Threads = 4,
-    Bills = 5,
-    Seats = 6,
-    Outcomes = 7,
-    Alerts = 8,
-    Applications = 9,
-}
-
-/// <summary>
-/// One event that one member is told of. Item tells several things of one event apart; By who did it (empty: the hub or the Legislature), Words what of it
-/// is shown; Post and Version place it in its thread. Thread holds who may read it, Group whose meeting or seat it is.
-/// </summary>
-public sealed record InboxRow(
-    long Position, int Item, InboxNews News, SubjectId Subject, string Title, string Detail, string By, string Words, PostId? Post, long Version, DateTimeOffset At,
-    ThreadFact? Thread, GroupId? Group, string GroupName, DateTimeOffset? Starts)
-{
-    /// <summary>What of the subject it is: a kind of change of a bill, by name; of an outcome its end and, after ":", the position that was in force.</summary>
-    public string? Part { get; init; }
-
-    /// <summary>Of an outcome, for who wrote for their city or recorded its own position: what it asked; otherwise null.</summary>
-    public Position? CityAsked { get; init; }
-
-    /// <summary>Until when it can be acted on; null where it only tells.</summary>
-    public DateTimeOffset? Due { get; init; }
-
-    /// <summary>
-    /// What of a member's inbox it belongs to, and is read with: posts of a thread or changes of a bill are one thing; a mention and a reply are answered one by one.
-    /// </summary>
-    public string Thing => News is InboxNews.Mentioned or InboxNews.Replied or InboxNews.ThreadOpened or InboxNews.SeatGiven or InboxNews.SeatEnded
-        ? FormattableString.Invariant($"{Subject.Value}/{Kind}/{Position}") : $"{Subject.Value}/{Kind}";
-
-    public InboxKind Kind => News switch
-    {
-        InboxNews.AgendaPosted or InboxNews.AgendaRevised or InboxNews.MeetingRearranged or InboxNews.MeetingCancelled => InboxKind.Meetings,
-        InboxNews.Result => InboxKind.Results,
-        InboxNews.Mentioned => InboxKind.Mentions,
-        InboxNews.Replied => InboxKind.Replies,
-        InboxNews.Posted or InboxNews.ThreadOpened => InboxKind.Threads,
-        InboxNews.Bill => InboxKind.Bills,
-        InboxNews.Outcome => InboxKind.Outcomes,
-        InboxNews.Alert => InboxKind.Alerts,
-        InboxNews.Application => InboxKind.Applications,
-        _ => InboxKind.Seats,
-    };
-
-    /// <summary>Whether a viewer may know of it now: a seat may have gone since it was written.</summary>
-    public bool MayBeSeenBy(Viewer viewer) => this switch
-    {
-        { Thread: { } thread } => thread.MayBeReadBy(viewer.Standing),
-        { Subject.Type: SubjectId.Thread } => false,
-        { Subject.Type: SubjectId.Meeting } => Group is { } group && MeetingFact.MayBeSeenBy(viewer.Standing, group),
-        _ => true,
-    };
-}
-
-/// <summary>A member's newest entries, newest first.</summary>
+/// <summary>Some of a member's notices.</summary>
 public sealed record InboxList(ImmutableArray<InboxRow> Rows)
 {
-    /// <summary>What a viewer may know of, asked each time it is handed out.</summary>
-    public static InboxList For(Viewer viewer, InboxList list) =>
-        list.Rows.All(row => row.MayBeSeenBy(viewer)) ? list : new(list.Rows.RemoveAll(row => !row.MayBeSeenBy(viewer)));
+    /// <summary>The next page has older entries.</summary>
+    public bool HasOlder { get; init; }
+
+    /// <summary>What a viewer may read now, asked each time the list is handed out.</summary>
+    public static InboxList For(Viewer viewer, InboxList list)
+    {
+        var readable = list.Rows.RemoveAll(row => !row.Type.MayRead(viewer.Standing, row.Notice));
+        return readable.Length == list.Rows.Length ? list : list with { Rows = readable };
+    }
 }
 
-/// <summary>How far a member has read: everything up to a position, single things (<see cref="InboxRow.Thing"/>) further, and threads up to a version where they were read in their own page.</summary>
+/// <summary>How far a member has read: everything up to a position, and further for some keys (<see cref="InboxRow.ReadKey"/>).</summary>
 [GenerateSerializer, Immutable, Alias("inbox.marks")]
 public sealed record InboxMarks(long UpTo, ImmutableDictionary<string, long> Things)
 {
     public static InboxMarks None { get; } = new(0, ImmutableDictionary.Create<string, long>(StringComparer.Ordinal));
 
-    public bool HasRead(InboxRow row, IReadOnlyDictionary<ThreadId, Versions> threads) =>
-        row.Position <= UpTo
-        || row.Position <= Things.GetValueOrDefault(row.Thing)
-        || row.Subject.Type == SubjectId.Thread && threads.GetValueOrDefault(new(row.Subject.Key), Versions.None).Contains(row.Version);
+    /// <summary>What was read on a thread's own page is read here too.</summary>
+    public bool HasRead(InboxRow row, IReadOnlyDictionary<ThreadId, Versions> threads)
+    {
+        if (row.Position <= UpTo || row.Position <= Things.GetValueOrDefault(row.ReadKey))
+            return true;
+        var subject = row.Notice.Subject;
+        return subject.Type == SubjectId.Thread && threads.GetValueOrDefault(new(subject.Key), Versions.None).Contains(row.Version);
+    }
 }
 
 /// <summary>What the inbox shows as one: new posts of a thread, changes of a bill. Rows are newest first.</summary>
@@ -116,15 +66,18 @@ public sealed record InboxEntry(ImmutableArray<InboxRow> Rows, bool IsUnread)
 {
     public InboxRow Newest => Rows[0];
 
-    /// <summary>Where it happened first: where one goes on reading.</summary>
+    /// <summary>Where one goes on reading.</summary>
     public InboxRow Oldest => Rows[^1];
 
-    /// <summary>Rows as the inbox shows them: what tells of one thing goes together, what is read apart from what isn't; newest first.</summary>
+    /// <summary>It shows each of its notices. Otherwise it has only one, or counts them.</summary>
+    public bool IsList => Rows.Length > 1 && Rows.Any(row => row.Type.Counted is null);
+
+    /// <summary>Groups rows by their read key, unread ones apart from the rest; newest first.</summary>
     public static ImmutableArray<InboxEntry> Of(InboxList list, InboxMarks marks, IReadOnlyDictionary<ThreadId, Versions> threads) =>
     [
         .. from row in list.Rows
            let isUnread = !marks.HasRead(row, threads)
-           group row by (isUnread, row.Thing) into rows
+           group row by (isUnread, row.ReadKey) into rows
            let entry = new InboxEntry([.. rows], rows.Key.isUnread)
            orderby entry.Newest.Position descending, entry.Newest.Item descending
            select entry,

@@ -16,6 +16,13 @@ public static class California
 
     public static DateOnly Day(DateTimeOffset instant) => DateOnly.FromDateTime(Local(instant));
 
+    /// <summary>"Nov 23, 2026, 1:30 p.m. Pacific time": for an hour that people must keep, wherever they read of it.</summary>
+    public static string Appointment(DateTimeOffset instant)
+    {
+        var local = Local(instant);
+        return FormattableString.Invariant($"{local:MMM d, yyyy, h:mm} {(local.Hour < 12 ? "a.m." : "p.m.")} Pacific time");
+    }
+
     /// <summary>The instant of a day and clock time; a time that the change to summer skips is an hour later.</summary>
     public static DateTimeOffset At(DateOnly day, TimeOnly time)
     {

@@ -36,6 +36,9 @@ public static class FreshnessOf
     /// <summary>The print that people could know of at a time: the latest that the hub knew then; empty when it knew none.</summary>
     public static string KnownAt(DateTimeOffset at, ImmutableArray<BillPrint> prints) => prints.FirstOrDefault(print => print.Since <= at)?.Id ?? "";
 
+    /// <summary>The latest print that brought a text of its own; empty when there is none.</summary>
+    internal static string LatestText(ImmutableArray<BillPrint> prints) => TextsIn(prints).FirstOrDefault()?.Id ?? "";
+
     /// <summary>An enrolled or chaptered print carries on the text of the one before it, where the hub has that: a day's news may have missed an amendment.</summary>
     private static IEnumerable<BillPrint> TextsIn(ImmutableArray<BillPrint> prints) => prints.Where(print => print.IsNewText || !prints.Any(before => before.Order == print.Order + 1));
 }

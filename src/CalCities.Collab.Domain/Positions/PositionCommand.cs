@@ -46,6 +46,10 @@ public abstract record PositionCommand : ICommand
     [GenerateSerializer, Immutable, Alias("positions.resume")]
     public sealed record Resume : PositionCommand;
 
+    /// <summary>Records whether the position in force still matches the bill's text; by the hub's rule alone.</summary>
+    [GenerateSerializer, Immutable, Alias("positions.check-freshness")]
+    public sealed record CheckFreshness : PositionCommand;
+
     /// <summary>Staff say that the position in force still applies to the latest text, why, and under which direction of the body.</summary>
     [GenerateSerializer, Immutable, Alias("positions.confirm")]
     public sealed record Confirm(string Reason, string Direction) : PositionCommand

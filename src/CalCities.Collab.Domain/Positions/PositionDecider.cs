@@ -28,20 +28,17 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
 
     public static PositionView Initial => PositionView.Nothing;
 
-    public static int FoldVersion => 9;
+    public static int FoldVersion => 10;
 
     public static Decision<PositionEvent> Decide(PositionView state, PositionCommand command, Circumstances given) =>
         command switch
         {
-            PositionCommand.Resolve when PositionRights.Resolve.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
-            PositionCommand.Conclude or PositionCommand.Resume when PositionRights.Conclude.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
-            PositionCommand.AskReaffirmation or PositionCommand.Reopen when PositionRights.Reopen.Against(To(given.Actor, command)) is { } refusal => refusal,
-            PositionCommand.EnterDecision or PositionCommand.TakeBackEntry when PositionRights.Enter.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
-            not (PositionCommand.EnterDecision or PositionCommand.TakeBackEntry or PositionCommand.Resolve or PositionCommand.Conclude or PositionCommand.Resume or PositionCommand.AskReaffirmation or PositionCommand.Reopen) when PositionRights.Advise.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
+            _ when RightFor(command).Against(RelationsOf(given.Actor, command)) is { } refusal => refusal,
             _ when BillOf(given) is null => PositionRefusals.NoSuchMeasure,
             PositionCommand.Resolve c => Resolve(state, c, BillOf(given)!),
             PositionCommand.Conclude c => Conclude(state, c, BillOf(given)!),
             PositionCommand.Resume => state.Conclusion is null ? Decision<PositionEvent>.Accept() : new PositionEvent.Resumed(),
+            PositionCommand.CheckFreshness => Staleness.Check(state, BillOf(given)!),
             _ when given.Actor is Actor.Person by => Decide(state, command, by, given, BillOf(given)!),
             _ => PositionRefusals.OnlyStaff,
         };
@@ -159,11 +156,21 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
 
     private static Byline Line(Actor.Person by) => Byline.Of(by.Standing, GroupId.Board);
 
-    private static ActorKinds To(Actor actor, PositionCommand command)
+    private static Right RightFor(PositionCommand command) => command switch
     {
-        var group = command switch { PositionCommand.AskReaffirmation c => c.Group, PositionCommand.Reopen c => c.Group, _ => GroupId.Board };
-        return actor is Actor.Person person ? person.Standing.To(group) : Relations.Of(actor);
-    }
+        PositionCommand.Resolve => PositionRights.Resolve,
+        PositionCommand.Conclude or PositionCommand.Resume or PositionCommand.CheckFreshness => PositionRights.Conclude,
+        PositionCommand.AskReaffirmation or PositionCommand.Reopen => PositionRights.Reopen,
+        PositionCommand.EnterDecision or PositionCommand.TakeBackEntry => PositionRights.Enter,
+        _ => PositionRights.Advise,
+    };
+
+    private static ActorKinds RelationsOf(Actor actor, PositionCommand command) => (actor, command) switch
+    {
+        (Actor.Person person, PositionCommand.AskReaffirmation c) => person.Standing.To(c.Group),
+        (Actor.Person person, PositionCommand.Reopen c) => person.Standing.To(c.Group),
+        _ => Relations.Of(actor),
+    };
 }
 
 /// <summary>What other slices may know: the position in force, whose decision it is (null: staff's under existing policy), and the print that it was taken or confirmed on. On the ballot there may be none.</summary>

@@ -74,6 +74,14 @@ public abstract record PositionEvent
     [GenerateSerializer, Immutable, Alias("positions.concluded.v1")]
     public sealed record Concluded(string Number, Ending End, string Words, Asked? Asked) : PositionEvent;
 
+    /// <summary>The position in force no longer matches the bill's text. IsReplaced: the bill has another subject now.</summary>
+    [GenerateSerializer, Immutable, Alias("positions.went-stale.v1")]
+    public sealed record WentStale(string Print, bool IsReplaced) : PositionEvent;
+
+    /// <summary>The print that made it stale turned out to have the same words.</summary>
+    [GenerateSerializer, Immutable, Alias("positions.fresh-again.v1")]
+    public sealed record FreshAgain : PositionEvent;
+
     /// <summary>The measure has not ended after all.</summary>
     [GenerateSerializer, Immutable, Alias("positions.resumed.v1")]
     public sealed record Resumed : PositionEvent;

@@ -21,7 +21,8 @@ public sealed class PositionRights : IRights
 
     public static readonly Right Resolve = new("any", ActorKinds.Rule, PositionRefusals.OnlyByVote, "positions.resolve");
 
-    public static readonly Right Conclude = new("any", ActorKinds.Rule, PositionRefusals.OnlyTheLegislature, "positions.conclude", "positions.resume");
+    public static readonly Right Conclude = new("any", ActorKinds.Rule, PositionRefusals.OnlyTheLegislature,
+        "positions.conclude", "positions.resume", "positions.check-freshness");
 
     /// <summary>Of the body whose decision is in force.</summary>
     public static readonly Right Reopen = new("in force", ActorKinds.Chair | ActorKinds.ViceChair, PositionRefusals.OnlyItsChair, "positions.ask-reaffirmation", "positions.reopen")

@@ -28,6 +28,12 @@ public sealed record PositionView(string Number, ImmutableArray<PositionWord> Wo
     [Id(7)]
     public PositionEvent.Summarized? Summary { get; init; }
 
+    [Id(8)]
+    public Staleness? Staleness { get; init; }
+
+    /// <summary>The hub found the position in force stale, and nobody has confirmed or replaced it since.</summary>
+    public bool NeedsReview => Staleness is { IsSettled: false } found && found.Of == InForce?.Said && Conclusion is null;
+
     /// <summary>How voters will find it, whether it became a ballot measure or always was one; empty for all others.</summary>
     public string BeforeVoters => OnBallot.Length == 0 && BillNumber.IsProposition(Number) ? Number : OnBallot;
 
@@ -93,7 +99,12 @@ public sealed record PositionView(string Number, ImmutableArray<PositionWord> Wo
             new(e.By.Group, e.By.Name, e.By.Power, new MeetingId(""), 0, 0, 0), ResolutionStanding.Adopted)
         { IsForBoard = e.ForBoard, Heard = recorded.Time }),
         PositionEvent.EntryTakenBack e => view with { Words = [.. view.Words.Select(word => word.Said == e.Said ? word with { Standing = ResolutionStanding.TakenBack, TakenBackFor = e.Reason } : word)], Reopening = e.AsksAgain ?? view.Reopening },
-        PositionEvent.Confirmed e => view with { Confirmations = view.Confirmations.Add(new(view.InForce!.Said, e.Print, recorded.Time, e.Reason, e.Direction, e.By)) },
+        PositionEvent.Confirmed e => view.Settled() with
+        {
+            Confirmations = view.Confirmations.Add(new(view.InForce!.Said, e.Print, recorded.Time, e.Reason, e.Direction, e.By)),
+        },
+        PositionEvent.WentStale e => view with { Staleness = new(view.InForce!.Said, e.Print, e.IsReplaced) },
+        PositionEvent.FreshAgain => view.Settled(),
         PositionEvent.ReaffirmationAsked e => view with { Reopening = new(e.Group, true, "", recorded.Time, e.By) { Words = e.Words } },
         PositionEvent.Reopened e => view with { Reopening = new(e.Group, false, e.Reason, recorded.Time, e.By) },
         PositionEvent.TierSet e => view with { Tier = e.Tier },
@@ -117,6 +128,8 @@ public sealed record PositionView(string Number, ImmutableArray<PositionWord> Wo
         gone is { IsForBoard: true, Standing: ResolutionStanding.Adopted or ResolutionStanding.Suspended }
         && Words.Where(word => word.Said != gone.Said && word is { IsForBoard: true, Standing: ResolutionStanding.Adopted } && word.By!.Group == gone.By!.Group).OrderBy(word => word.At).LastOrDefault() is { } last
         && last.At < gone.At && !(Decided?.At >= last.At) ? new(last.Said, last.By!, last.Words, last.Print) : null;
+
+    private PositionView Settled() => Staleness is null ? this : this with { Staleness = Staleness with { IsSettled = true } };
 
     /// <summary>A new decision of the body that was asked closes what was reopened; one that is entered, where it was taken since.</summary>
     private PositionView Say(string number, PositionWord word)

@@ -12,7 +12,7 @@ public interface IInboxGrain : IGrainWithStringKey
     [Alias("Marks")]
     Task<InboxMarks> Marks();
 
-    /// <summary>The member has read this (<see cref="InboxRow.Thing"/>) up to this position; a mark never goes back.</summary>
+    /// <summary>The member has read this (<see cref="InboxRow.ReadKey"/>) up to this position; a mark never goes back.</summary>
     [Alias("MarkRead")]
     Task MarkRead(string thing, long position);
 
@@ -38,8 +38,8 @@ internal sealed class InboxGrain(
     [PersistentState("inbox-marks", GrainLog.StorageName)] IPersistentState<KeptMarks> marks,
     [PersistentState("inbox-choices", GrainLog.StorageName)] IPersistentState<KeptChoices> choices) : Grain, IInboxGrain
 {
-    /// <summary>As many as the inbox shows rows, of bills and of all else; beyond it the one read furthest back goes.</summary>
-    public const int MaxThings = 2 * InboxQueries.MaxRows;
+    /// <summary>Ten pages of the inbox. Beyond it the oldest mark goes, unless "Mark all read" has replaced it.</summary>
+    public const int MaxThings = 10 * InboxQueries.PageSize;
 
     public Task<InboxMarks> Marks() => Task.FromResult(marks.State.Marks);
 

@@ -1,118 +1,143 @@
 using System.Collections.Immutable;
-using CalCities.Collab.Bills;
+using System.Data.Common;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Log;
-using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
-using CalCities.Collab.Threads;
+using CalCities.Collab.Notices;
 using Dapper;
 
 namespace CalCities.Collab.Inbox;
 
-/// <summary>What members are told, from the inbox index. It is uncut: pages watch it through <see cref="InboxList.For"/>.</summary>
+/// <summary>A member's notices, before rights are checked: hand them out through <see cref="InboxList.For"/>.</summary>
 public sealed class InboxQueries
 {
-    /// <summary>What one looks through, of bills and of all else; what is older stands where it happened.</summary>
-    public const int MaxRows = 300;
+    /// <summary>Entries on one page of the inbox, for bills and again for everything else.</summary>
+    public const int PageSize = 100;
+
+    /// <summary>Events loaded for one entry. A busier thread reads "500+ new posts".</summary>
+    public const int MaxEventsInEntry = 500;
 
     private const string Columns =
         """
-        i.position as Position, i.item as Item, i.news as News, e.subject as Subject, s.title as Title, s.detail as Detail, e.by_name as ByName, e.words as Words, e.part as Part,
-        e.version as Version, e.at as At, s.group_slug as GroupSlug, g.title as GroupName, s.bill as Bill, s.readers as Readers, s.starts as Starts, l.position as CityAsked, e.due as Due
+        i.position as Position, i.item as Item, n.type as Type, n.subject as Subject, n.path as Path, n.title as Title,
+        n.sentence as Sentence, n.excerpt as Excerpt, n.address as Address, n.group_slug as GroupSlug, n.group_only as GroupOnly,
+        n.due as Due, n.version as Version, n.at as At
         """;
 
-    private const string From =
-        """
-        from inbox i join inbox_events e on e.position = i.position and e.item = i.item and i.news >= 0   -- not edited out
-            join inbox_subjects s on s.subject = e.subject
-            left join inbox_subjects g on g.subject = 'group/' || s.group_slug
-            left join inbox_parts p on p.bill = substr(e.subject, 6) and p.member = i.member   -- after "bill/"
-            left join inbox_letters l on l.letters = p.letters and l.letter = p.letter
-        """;
+    private const string IsShown = "i.position = n.position and i.member = @member and i.notice = n.number and n.retracted = 0";
 
     private readonly IHubDatabase database;
 
     internal InboxQueries(IHubDatabase database) => this.database = database;
 
-    /// <summary>Told when there is something new for this member.</summary>
+    /// <summary>Changes when this member's notices do.</summary>
     public static string TopicOf(MemberId member) => $"inbox/{member.Value}";
 
-    /// <summary>A member's newest entries. A committee may act on hundreds of bills in a day: they push out nothing else.</summary>
-    public async Task<InboxList> Of(MemberId member, CancellationToken cancel = default)
+    /// <summary>The first page of a member's inbox.</summary>
+    public Task<InboxList> Of(MemberId member, CancellationToken cancel = default) => Of(member, page: 1, cancel);
+
+    /// <summary>
+    /// The notices on one page of a member's inbox, newest first. Bills are paged apart, since a committee may act on hundreds in a day.
+    /// </summary>
+    public Task<InboxList> Of(MemberId member, int page, CancellationToken cancel = default) => database.Read(async connection =>
     {
-        var (bills, others) = (await Newest("="), await Newest("<>"));
-        return new([.. bills.Rows.Concat(others.Rows).OrderByDescending(row => row.Position).ThenByDescending(row => row.Item)]);
+        var values = new
+        {
+            member = member.Value,
+            bills = (int)InboxKind.Bills,
+            size = PageSize,
+            newer = (page - 1L) * PageSize,
+            skip = MaxEventsInEntry - 1,
+        };
+        // "Cross join" keeps SQLite from reordering the tables, and "materialized" from finding an entry's cutoff once per row.
+        var rows = await Read(connection,
+            $"""
+            with entries as materialized (
+                select read_key, coalesce((
+                    select distinct position from inbox_notices n where n.read_key = e.read_key order by position desc limit 1 offset @skip
+                ), 0) as cutoff
+                from (select * from ({Entries("=")} limit @size offset @newer) bills
+                    union all select * from ({Entries("<>")} limit @size offset @newer) others) e)
+            select {Columns}, e.cutoff as Cutoff from entries e cross join inbox_notices n cross join inbox i
+            where n.read_key = e.read_key and n.position >= e.cutoff and {IsShown} order by i.position desc, i.item desc
+            """, values, cancel);
+        var hasOlder = await connection.ExecuteScalarAsync<bool>(new CommandDefinition(
+            $"select exists ({Entries("=")} limit 1 offset @newer + @size) or exists ({Entries("<>")} limit 1 offset @newer + @size)",
+            values, cancellationToken: cancel));
+        var oldest = rows.Where(row => row.HasEarlier).Reverse().DistinctBy(row => row.ReadKey, StringComparer.Ordinal).ToHashSet();
+        return new InboxList([.. rows.Select(row => row.HasEarlier && !oldest.Contains(row) ? row with { HasEarlier = false } : row)])
+        {
+            HasOlder = hasOlder,
+        };
 
-        Task<InboxList> Newest(string isOfBills) =>
-            List($"i.member = @member and e.removed = 0 and i.news {isOfBills} @bill", "i.position desc, i.item desc limit @limit", new { member = member.Value, bill = (int)InboxNews.Bill, limit = MaxRows }, cancel);
-    }
+        static string Entries(string isBills) =>
+            $"select read_key from inbox_entries where member = @member and kind {isBills} @bills order by position desc";
+    }, cancel);
 
-    /// <summary>All of a member's between two positions, oldest first, for mails: no more than a day's, since a digest takes the rest along.</summary>
+    /// <summary>A member's notices after one position and up to another, oldest first, for emails.</summary>
     internal Task<InboxList> Between(MemberId member, long after, long until, CancellationToken cancel = default) =>
-        List("i.member = @member and i.position > @after and i.position <= @until and e.removed = 0", "i.position, i.item", new { member = member.Value, after, until }, cancel);
+        database.Read(async connection => new InboxList(await Read(connection,
+            $"""
+            select {Columns} from inbox i cross join inbox_notices n
+            where {IsShown} and i.position > @after and i.position <= @until order by i.position, i.item
+            """, new { member = member.Value, after, until }, cancel)), cancel);
 
-    /// <summary>All of a member's from one position to another, oldest first; null while the inbox is being made anew and may not hold them yet.</summary>
+    /// <summary>A member's notices from one position to another, oldest first; null while a rebuild has not reached them.</summary>
     public async Task<InboxList?> Within(MemberId member, long first, long last, CancellationToken cancel = default) =>
         await Reached(cancel) >= last ? await Between(member, first - 1, last, cancel) : null;
 
-    /// <summary>Who is told anything between two positions, and of what first.</summary>
-    internal Task<ImmutableArray<(MemberId Member, long First)>> Told(long after, long until, CancellationToken cancel = default) => database.Read(async connection =>
-        (await connection.QueryAsync<(string, long)>(new CommandDefinition(
-            "select member, min(position) from inbox where position > @after and position <= @until group by member", new { after, until }, cancellationToken: cancel)))
-        .Select(row => (new MemberId(row.Item1), row.Item2)).ToImmutableArray(), cancel);
+    /// <summary>Who got a notice between two positions, and the position of their first.</summary>
+    internal Task<ImmutableArray<(MemberId Member, long First)>> Told(long after, long until, CancellationToken cancel = default) =>
+        database.Read(async connection =>
+        {
+            var rows = await connection.QueryAsync<(string Member, long First)>(new CommandDefinition(
+                "select member, min(position) from inbox where position > @after and position <= @until group by member",
+                new { after, until }, cancellationToken: cancel));
+            return rows.Select(row => (new MemberId(row.Member), row.First)).ToImmutableArray();
+        }, cancel);
 
-    /// <summary>The position up to which the inbox has been made; null before it has begun.</summary>
-    internal Task<long?> Reached(CancellationToken cancel = default) => database.Read(connection => connection.QuerySingleOrDefaultAsync<long?>(new CommandDefinition(
-        "select position from checkpoints where name = 'index:inbox' and version = @version", new { version = new InboxIndex().Version }, cancellationToken: cancel)), cancel);
+    /// <summary>The position up to which the inbox is built; null before it has begun.</summary>
+    internal Task<long?> Reached(CancellationToken cancel = default) =>
+        database.Read(connection => connection.QuerySingleOrDefaultAsync<long?>(new CommandDefinition(
+            "select position from checkpoints where name = 'index:inbox' and version = @version",
+            new { version = InboxIndex.CurrentVersion }, cancellationToken: cancel)), cancel);
 
-    /// <summary>What these are called: a thread's title, a bill's number, a group's name; those unknown are missing.</summary>
-    public Task<ImmutableDictionary<string, string>> Titles(IReadOnlyCollection<string> subjects, CancellationToken cancel = default) => database.Read(async connection =>
+    private static async Task<ImmutableArray<InboxRow>> Read(DbConnection connection, string sql, object values, CancellationToken cancel)
     {
-        var found = ImmutableDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
-        foreach (var some in subjects.Chunk(AtOnce))
-            foreach (var (subject, title) in await connection.QueryAsync<(string, string)>(new CommandDefinition(
-                $"select subject, title from inbox_subjects where {Dialect.Among(database.IsPostgres, "subject", "@some")}", new { some }, cancellationToken: cancel)))
-                found[subject] = title;
-        return found.ToImmutable();
-    }, cancel);
-
-    /// <summary>Fewer than either database takes parameters.</summary>
-    private const int AtOnce = 900;
-
-    private Task<InboxList> List(string where, string order, object parameters, CancellationToken cancel) => database.Read(async connection =>
-        new InboxList([.. (await connection.QueryAsync<Row>(new CommandDefinition($"select {Columns} {From} where {where} order by {order}", parameters, cancellationToken: cancel)))
-            .Select(row => row.ToInboxRow())]), cancel);
+        var rows = await connection.QueryAsync<Row>(new CommandDefinition(sql, values, cancellationToken: cancel));
+        return [.. rows.Select(row => row.ToInboxRow())];
+    }
 
     private sealed class Row
     {
         public long Position { get; init; }
         public int Item { get; init; }
-        public int News { get; init; }
+        public string Type { get; init; } = "";
         public string Subject { get; init; } = "";
+        public string Path { get; init; } = "";
         public string Title { get; init; } = "";
-        public string Detail { get; init; } = "";
-        public string ByName { get; init; } = "";
-        public string Words { get; init; } = "";
-        public string? Part { get; init; }
+        public string Sentence { get; init; } = "";
+        public string Excerpt { get; init; } = "";
+        public string Address { get; init; } = "";
+        public string? GroupSlug { get; init; }
+        public int GroupOnly { get; init; }
+        public long? Due { get; init; }
         public long Version { get; init; }
         public long At { get; init; }
-        public string? GroupSlug { get; init; }
-        public string? GroupName { get; init; }
-        public string? Bill { get; init; }
-        public int? Readers { get; init; }
-        public long? Starts { get; init; }
-        public string? CityAsked { get; init; }
-        public long? Due { get; init; }
+        public long Cutoff { get; init; }
 
         public InboxRow ToInboxRow()
         {
-            var subject = new SubjectId(Subject);
-            return new(Position, Item, (InboxNews)News, subject, Title, Detail, ByName, Words, subject.Type == SubjectId.Thread && Part is not null ? new PostId(Part) : null, Version,
-                DateTimeOffset.FromUnixTimeMilliseconds(At),
-                Readers is { } readers && GroupSlug is not null ? new ThreadFact(new(GroupSlug), Bill is null ? null : new BillId(Bill), Title, (Readers)readers) : null,
-                GroupSlug is null ? null : new GroupId(GroupSlug), GroupName ?? "", Starts is { } starts ? DateTimeOffset.FromUnixTimeMilliseconds(starts) : null)
-            { Part = Part, CityAsked = CityAsked is null ? null : Enum.Parse<Position>(CityAsked), Due = Due is { } due ? DateTimeOffset.FromUnixTimeMilliseconds(due) : null };
+            var notice = new Notice(NoticeTypes.ByName[Type], new SubjectId(Subject), Title, Sentence, Address)
+            {
+                Excerpt = Excerpt,
+                Key = Path[Subject.Length..].TrimStart('/'),
+                Group = GroupSlug is null ? null : new GroupId(GroupSlug),
+                IsForGroupOnly = GroupOnly == 1,
+                Due = Due is { } due ? DateTimeOffset.FromUnixTimeMilliseconds(due) : null,
+            };
+            return new(Position, Item, Version, DateTimeOffset.FromUnixTimeMilliseconds(At), notice) { HasEarlier = Cutoff > 0 };
         }
     }
 }

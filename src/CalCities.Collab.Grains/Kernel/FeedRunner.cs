@@ -34,6 +34,8 @@ internal sealed class FeedRunner(
         var head = await store.Head(cancellationToken);
         foreach (var policy in policies)
             policyAt[policy.Name] = await CheckpointOf(policy, head);
+        foreach (var index in indexes)
+            await index.Start(head, cancellationToken);
         feed = new FeedReader(new FeedPages(store, kinds), clock, ending.Token);
         indexLoops = new IndexLoops(indexes, feed, database, IndexesAdvanced, clock, logger, ending.Token);
         indexLoops.Start();

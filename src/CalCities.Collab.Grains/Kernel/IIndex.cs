@@ -31,6 +31,9 @@ internal interface IIndex
     /// <summary>Its tables, emptied before a rebuild.</summary>
     IReadOnlyList<string> Tables { get; }
 
+    /// <summary>Called when the runner starts, with the end of the log. At a hub's start that is before any new command.</summary>
+    Task Start(long head, CancellationToken cancel) => Task.CompletedTask;
+
     /// <summary>Puts what one event changes into the batch. Pure; it ignores every event that it has no use for.</summary>
     void Project(Recorded<object> recorded, IndexBatch batch)
     {

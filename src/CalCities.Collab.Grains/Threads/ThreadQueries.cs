@@ -165,6 +165,18 @@ public sealed class ThreadQueries
             return rows.Select(row => new Mentionable(new(row.Member), NameOf(row.Name, row.Office, row.City))).ToImmutableArray();
         }, cancel);
 
+    /// <summary>The titles of those of these threads that someone may read, by the threads' ids.</summary>
+    public Task<ImmutableDictionary<string, string>> Titles(Standing reader, IEnumerable<ThreadId> threads, CancellationToken cancel) =>
+        database.Read(async connection =>
+        {
+            var isAsked = Dialect.Among(database.IsPostgres, "thread", "@ids");
+            var sql = $"select thread, title, group_slug, readers from threads_list where {isAsked}";
+            var rows = await connection.QueryAsync<(string Thread, string Title, string Group, int Readers)>(
+                new CommandDefinition(sql, new { ids = threads.Select(thread => thread.Value).ToArray() }, cancellationToken: cancel));
+            return rows.Where(row => ThreadRights.MayRead(reader, new(row.Group), (Readers)row.Readers))
+                .ToImmutableDictionary(row => row.Thread, row => row.Title, StringComparer.Ordinal);
+        }, cancel);
+
     /// <summary>How these people are named now; those unknown are missing.</summary>
     public Task<ImmutableDictionary<MemberId, string>> Names(IReadOnlyCollection<MemberId> members, CancellationToken cancel = default) =>
         members.Count == 0 ? Task.FromResult(ImmutableDictionary<MemberId, string>.Empty) : database.Read(async connection =>

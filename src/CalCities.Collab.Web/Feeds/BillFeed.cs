@@ -4,7 +4,6 @@ using System.ServiceModel.Syndication;
 using System.Text.Json.Serialization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Hearings;
-using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
@@ -76,8 +75,32 @@ internal static class BillFeed
 
         // Also of prints that came before the log said so of them.
         string What(BillEvent happened, BillNewsKind kind) =>
-            InboxWords.OfBill((happened is BillEvent.Printed { Version.Id: var version } && bill.IsAnotherSince(version) ? BillNewsKind.Replaced : kind).ToString());
+            InWords(happened is BillEvent.Printed e && bill.IsAnotherSince(e.Version.Id) ? BillNewsKind.Replaced : kind);
     }
+
+    private static string InWords(BillNewsKind kind) => kind switch
+    {
+        BillNewsKind.Amended => "amended",
+        BillNewsKind.Replaced => "amended into a different bill (a “gut and amend”)",
+        BillNewsKind.HearingSet => "hearing set",
+        BillNewsKind.HearingPostponed => "hearing postponed",
+        BillNewsKind.HearingCanceled => "hearing canceled",
+        BillNewsKind.HearingMoved => "hearing moved",
+        BillNewsKind.HearingGone => "hearing no longer scheduled",
+        BillNewsKind.HearingRearranged => "hearing time or place changed",
+        BillNewsKind.PositionTaken => "the league’s position",
+        BillNewsKind.OnSuspense => "on the suspense file",
+        BillNewsKind.PassedHouse => "passed",
+        BillNewsKind.PassedCommittee => "passed in committee",
+        BillNewsKind.FailedInCommittee => "failed in committee",
+        BillNewsKind.HeldInCommittee => "held in committee",
+        BillNewsKind.Enrolled => "enrolled",
+        BillNewsKind.Chaptered => "chaptered",
+        BillNewsKind.Vetoed => "vetoed",
+        BillNewsKind.Adopted => "adopted",
+        BillNewsKind.NotAdopted => "not adopted",
+        _ => "died",
+    };
 
     /// <summary>As Atom (RFC 4287), newest first.</summary>
     public static byte[] Atom(BillView bill, IReadOnlyList<BillFeedEntry> entries, Uri self, string origin)

@@ -7,26 +7,9 @@ namespace CalCities.Collab.Hearings;
 /// <summary>Hearings in plain words, the same on every page.</summary>
 internal static class HearingWords
 {
-    public static string Of(MomentKind kind) => kind switch
-    {
-        MomentKind.ItemUp => "Item is up",
-        MomentKind.AuthorPresents => "Author presents",
-        MomentKind.AmendmentAccepted => "Amendment accepted",
-        MomentKind.LeagueTestifies => "Cal Cities testifies",
-        MomentKind.RollOpened => "Roll opened",
-        MomentKind.VotesSoFar => "Votes so far",
-        MomentKind.OnCall => "On call: roll held open",
-        MomentKind.Passed => "Passed",
-        MomentKind.Failed => "Failed",
-        MomentKind.ReconsiderationGranted => "Reconsideration granted",
-        MomentKind.TestimonyOnly => "Testimony only",
-        MomentKind.PulledByAuthor => "Pulled by the author",
-        MomentKind.Held => "Held in committee",
-        _ => "Put on the suspense file",
-    };
+    public static string Of(MomentKind kind) => kind.InWords();
 
-    /// <summary>"Passed 7–1: Do pass as amended".</summary>
-    public static string Of(Moment moment) => $"{Of(moment.Kind)}{(moment.Ayes is { } ayes ? $" {Votes(ayes, moment.Noes ?? 0)}" : "")}{(moment.Words.Length > 0 ? $": {moment.Words}" : "")}";
+    public static string Of(Moment moment) => moment.InWords();
 
     /// <summary>The same of a report; one that staff haven’t confirmed says so.</summary>
     public static string Of(HearingEntry entry) => $"{Of(entry.Moment)}{(entry.IsConfirmed ? "" : " (reported, not confirmed)")}";

@@ -18,6 +18,9 @@ public abstract class InboxComponent : LiveComponent
 
     protected IndexWatch<InboxList>? Inbox { get; private set; }
 
+    /// <summary>Which page of the inbox it shows, from 1.</summary>
+    protected virtual int PageNumber => 1;
+
     /// <summary>What stands in it, newest first; null while it isn't known yet.</summary>
     protected ImmutableArray<InboxEntry>? Entries { get; private set; }
 
@@ -27,7 +30,9 @@ public abstract class InboxComponent : LiveComponent
     protected override async Task Follow()
     {
         marks ??= Reader.Watch(Me, Moved);
-        Inbox = await WatchIndex(InboxQueries.TopicOf(Me), "rows", cancel => Queries.Of(Me, cancel), InboxList.For);
+        var (member, page) = (Me, PageNumber);
+        var name = FormattableString.Invariant($"page-{page}");
+        Inbox = await WatchIndex(InboxQueries.TopicOf(member), name, cancel => Queries.Of(member, page, cancel), InboxList.For);
         await Count();
     }
 

@@ -50,9 +50,6 @@ internal sealed class MailedNotices(InboxQueries queries, IAccountBook book, IGr
         var rows = InboxList.For(new(member, standing), list).Rows.RemoveAll(row => !keys.Contains(NoticeKey.Of(row)) || row.Due <= now);
         return rows.IsEmpty ? null : (to, rows);
     }
-
-    public static string TextOf(InboxEntry entry) =>
-        InboxWords.Line(entry.Newest) is { Length: > 0 } line ? $"{InboxWords.Title(entry)}\n{line}" : InboxWords.Title(entry);
 }
 
 internal sealed class NoticeMailWriter(MailedNotices notices, IGrainFactory grains, StopLinks stopLinks, MailLinks links)
@@ -70,7 +67,7 @@ internal sealed class NoticeMailWriter(MailedNotices notices, IGrainFactory grai
         var (origin, entry) = (links.RequiredOrigin, new InboxEntry([row], IsUnread: true));
         var stop = origin + stopLinks.Of(message.Member, row.Kind);
         var text = $"""
-            {MailedNotices.TextOf(entry)}
+            {InboxWords.Text(entry)}
 
             {origin}{InboxWords.Address(entry)}
 
@@ -79,7 +76,7 @@ internal sealed class NoticeMailWriter(MailedNotices notices, IGrainFactory grai
             No more emails about “{InboxWords.Of(row.Kind)}”: {stop}
             Email settings: {origin}/me/notices
             """;
-        return new(to, InboxWords.Title(row), text) { Unsubscribe = stop };
+        return new(to, row.Notice.Sentence, text) { Unsubscribe = stop };
     }
 
     public override IMailMessage? Upgrade(LegacyMail mail) =>
@@ -100,7 +97,7 @@ internal sealed class DigestMailWriter(MailedNotices notices, StopLinks stopLink
         var origin = links.RequiredOrigin;
         var stop = origin + stopLinks.Of(message.Member, null);
         var entries = InboxEntry.Of(new([.. rows.Reverse()]), InboxMarks.None, ImmutableDictionary<ThreadId, Versions>.Empty);
-        var paragraphs = entries.Take(MaxEntries).Select(entry => $"{MailedNotices.TextOf(entry)}\n{origin}{InboxWords.Address(entry)}");
+        var paragraphs = entries.Take(MaxEntries).Select(entry => $"{InboxWords.Text(entry)}\n{origin}{InboxWords.Address(entry)}");
         if (entries.Length > MaxEntries)
             paragraphs = paragraphs.Append(FormattableString.Invariant($"And {entries.Length - MaxEntries} more in your inbox."));
         var subject = entries is [var only]

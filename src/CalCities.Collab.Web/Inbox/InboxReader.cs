@@ -22,7 +22,8 @@ public sealed class InboxReader(IGrainFactory grains)
     /// <summary>The entries of a list, read apart from unread.</summary>
     public async Task<ImmutableArray<InboxEntry>> Read(MemberId member, InboxList list)
     {
-        ImmutableArray<ThreadId> threads = [.. list.Rows.Where(row => row.Subject.Type == SubjectId.Thread).Select(row => new ThreadId(row.Subject.Key)).Distinct()];
+        var subjects = list.Rows.Select(row => row.Notice.Subject).Distinct();
+        ImmutableArray<ThreadId> threads = [.. subjects.Where(one => one.Type == SubjectId.Thread).Select(one => new ThreadId(one.Key))];
         var marks = grains.GetGrain<IInboxGrain>(member.Value).Marks();
         var read = threads.IsEmpty
             ? ImmutableDictionary<ThreadId, Versions>.Empty
@@ -32,7 +33,7 @@ public sealed class InboxReader(IGrainFactory grains)
 
     public async Task MarkRead(MemberId member, InboxEntry entry)
     {
-        await grains.GetGrain<IInboxGrain>(member.Value).MarkRead(entry.Newest.Thing, entry.Newest.Position);
+        await grains.GetGrain<IInboxGrain>(member.Value).MarkRead(entry.Newest.ReadKey, entry.Newest.Position);
         Tell(member);
     }
 

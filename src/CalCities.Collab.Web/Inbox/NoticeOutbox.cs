@@ -35,7 +35,7 @@ internal sealed class NoticeOutbox(
         await outbox.Send(new(member, NoticeMail.MailKindOf(row.Kind), to, message, row.Due ?? DateTimeOffset.MaxValue)
         {
             Id = id,
-            NotBefore = row.News == InboxNews.Mentioned ? row.At.AddSeconds(settings.Value.MentionWaitSeconds) : null,
+            NotBefore = row.Type.WaitsForEdits ? row.At.AddSeconds(settings.Value.MentionWaitSeconds) : null,
         });
     }
 

@@ -19,8 +19,8 @@ public static class Pacific
     /// <summary>"Nov 23, 2026, 1:30 p.m.".</summary>
     public static string DateAndTime(DateTimeOffset instant) => $"{Date(instant)}, {Time(instant)}";
 
-    /// <summary>"Nov 23, 2026, 1:30 p.m. Pacific time": for an hour that people must keep, wherever they read of it.</summary>
-    public static string Appointment(DateTimeOffset instant) => $"{DateAndTime(instant)} Pacific time";
+    /// <inheritdoc cref="California.Appointment" />
+    public static string Appointment(DateTimeOffset instant) => California.Appointment(instant);
 
     /// <summary>A date without an hour, as records give it: "Nov 23, 2026".</summary>
     public static string Date(DateOnly date) => date.ToString("MMM d, yyyy", CultureInfo.InvariantCulture);

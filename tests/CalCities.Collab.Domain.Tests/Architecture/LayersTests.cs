@@ -64,6 +64,14 @@ public sealed class LayersTests
                      select $"{type.FullName} names {named.FullName}");
 
     [Fact]
+    public void The_inbox_s_index_and_queries_name_no_slice_s_events() =>
+        Assert.Empty(from type in Naming.TypesOf(Grains)
+                     where SliceOf(type) is "Inbox"
+                     from named in Naming.NamedBy(type)
+                     where Happened.Contains(named) && !Told.Contains(named) && SliceOf(named) is not "Kernel"
+                     select $"{type.FullName} names {named.FullName}");
+
+    [Fact]
     public void The_rules_of_voting_and_the_form_of_the_extract_name_no_slice() =>
         Assert.Empty(from type in new[] { Domain, Grains }.SelectMany(Naming.TypesOf)
                      where SliceOf(type) is "Voting" or "Extracts"
@@ -114,9 +122,10 @@ public sealed class LayersTests
         Assert.DoesNotContain(typeof(GroupDecider), Told.Union(Happened));
     }
 
-    /// <summary>Ids and facts, with all that is reached through their properties.</summary>
+    /// <summary>Ids, facts and what notice rules return, with all that is reached through their properties.</summary>
     private static ImmutableHashSet<Type> Told { get; } = Reached(from type in Domain.GetTypes()
                                                                   where IsId(type) || typeof(Fact).IsAssignableFrom(type)
+                                                                      || type.Namespace is "CalCities.Collab.Notices"
                                                                   select type);
 
     /// <summary>Events, with all that is reached through their properties.</summary>
@@ -134,7 +143,7 @@ public sealed class LayersTests
 
     private static bool Follows(Type type) =>
         type.Name.Contains("When", StringComparison.Ordinal)
-        || type.GetInterfaces().Any(face => face.Name is "IIndex")
+        || type.GetInterfaces().Any(face => face.Name is "IIndex" or "INoticeRules")
         || type.GetInterfaces().Any(face => face.IsGenericType && (face.GetGenericTypeDefinition() == typeof(IPolicy<,>) || face.GetGenericTypeDefinition() == typeof(IDeadline<,>)));
 
     /// <summary>CalCities.Collab.Kernel.Log is the kernel's.</summary>

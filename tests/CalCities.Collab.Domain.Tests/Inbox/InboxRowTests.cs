@@ -1,8 +1,12 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
 using CalCities.Collab.Threads;
+using static CalCities.Collab.Threads.ThreadNotices;
 
 namespace CalCities.Collab.Inbox;
 
@@ -26,7 +30,8 @@ public sealed class InboxRowTests
     public void What_one_may_not_read_is_not_in_ones_inbox(string who, Duty duty, Role? role, Readers readers, bool reads)
     {
         var viewer = new Viewer(new("davis"), new Standing("Mayor", "Davis", duty, role is { } held ? [new Seat(Eq, held)] : []));
-        foreach (var news in new[] { InboxNews.Mentioned, InboxNews.Replied, InboxNews.Posted, InboxNews.ThreadOpened })
+        InboxKind[] ofThreads = [InboxKind.Threads, InboxKind.Mentions, InboxKind.Replies];
+        foreach (var news in NoticeTypes.ByName.Values.Where(type => ofThreads.Contains(type.Kind)))
             Assert.True(reads == (InboxList.For(viewer, new([Post(1, news, readers)])).Rows.Length == 1), $"{who}: {news}");
     }
 
@@ -34,13 +39,17 @@ public sealed class InboxRowTests
     public void A_thread_of_which_nobody_knows_who_reads_it_is_nobodys()
     {
         var viewer = new Viewer(new("davis"), new Standing("Staff", null, Duty.Staff, []));
-        Assert.Empty(InboxList.For(viewer, new([Post(1, InboxNews.Posted) with { Thread = null }])).Rows);
+        var post = Post(1, Posted);
+        Assert.Empty(InboxList.For(viewer, new([post with { Notice = post.Notice with { Group = null } }])).Rows);
     }
 
     [Fact]
     public void New_posts_of_a_thread_are_one_entry_and_what_asks_for_an_answer_stands_alone()
     {
-        ImmutableArray<InboxRow> rows = [Post(9, InboxNews.Posted), Post(8, InboxNews.Mentioned), Post(7, InboxNews.Posted), Bill(6), Post(5, InboxNews.Mentioned), Bill(4), Post(3, InboxNews.Replied), Post(2, InboxNews.Posted)];
+        ImmutableArray<InboxRow> rows =
+        [
+            Post(9, Posted), Post(8, Mentioned), Post(7, Posted), Bill(6), Post(5, Mentioned), Bill(4), Post(3, Replied), Post(2, Posted),
+        ];
 
         var entries = InboxEntry.Of(new(rows), InboxMarks.None, NoThreads);
 
@@ -51,9 +60,9 @@ public sealed class InboxRowTests
     [Fact]
     public void What_is_read_goes_apart_from_what_is_not()
     {
-        ImmutableArray<InboxRow> rows = [Post(9, InboxNews.Posted), Post(7, InboxNews.Posted), Bill(6), Post(2, InboxNews.Posted)];
+        ImmutableArray<InboxRow> rows = [Post(9, Posted), Post(7, Posted), Bill(6), Post(2, Posted)];
 
-        var entries = InboxEntry.Of(new(rows), new InboxMarks(2, InboxMarks.None.Things.Add(rows[1].Thing, 7)), NoThreads);
+        var entries = InboxEntry.Of(new(rows), new InboxMarks(2, InboxMarks.None.Things.Add(rows[1].ReadKey, 7)), NoThreads);
 
         Assert.Equal([(9, 1, true), (7, 2, false), (6, 1, true)], entries.Select(entry => (entry.Newest.Position, entry.Rows.Length, entry.IsUnread)));
     }
@@ -61,8 +70,12 @@ public sealed class InboxRowTests
     [Fact]
     public void A_mark_reads_its_own_entry_and_nothing_else_of_the_thread_or_meeting()
     {
-        ImmutableArray<InboxRow> rows = [Meeting(9, InboxNews.Result), Post(8, InboxNews.Mentioned), Post(7, InboxNews.Replied), Post(6, InboxNews.Mentioned), Post(5, InboxNews.Posted), Meeting(4, InboxNews.AgendaPosted)];
-        var marks = rows[..2].Aggregate(InboxMarks.None, (read, row) => read with { Things = read.Things.Add(row.Thing, row.Position) });
+        ImmutableArray<InboxRow> rows =
+        [
+            Meeting(9, MeetingNotices.Result), Post(8, Mentioned), Post(7, Replied), Post(6, Mentioned), Post(5, Posted),
+            Meeting(4, MeetingNotices.AgendaPosted),
+        ];
+        var marks = rows[..2].Aggregate(InboxMarks.None, (read, row) => read with { Things = read.Things.Add(row.ReadKey, row.Position) });
 
         Assert.Equal([7, 6, 5, 4], InboxEntry.Of(new(rows), marks, NoThreads).Where(entry => entry.IsUnread).Select(entry => entry.Newest.Position));
     }
@@ -71,17 +84,36 @@ public sealed class InboxRowTests
     public void What_was_read_in_the_thread_itself_is_read()
     {
         var threads = NoThreads.Add(new("rates"), Versions.UpTo(70));
-        Assert.False(InboxMarks.None.HasRead(Post(9, InboxNews.Posted) with { Version = 71 }, threads));
-        Assert.True(InboxMarks.None.HasRead(Post(7, InboxNews.Posted) with { Version = 70 }, threads));
-        Assert.True(InboxMarks.None.HasRead(Post(6, InboxNews.ThreadOpened) with { Version = 1 }, threads));
-        Assert.False(InboxMarks.None.HasRead(Post(6, InboxNews.ThreadOpened) with { Version = 1 }, NoThreads));
+        Assert.False(InboxMarks.None.HasRead(Post(9, Posted) with { Version = 71 }, threads));
+        Assert.True(InboxMarks.None.HasRead(Post(7, Posted) with { Version = 70 }, threads));
+        Assert.True(InboxMarks.None.HasRead(Post(6, Opened) with { Version = 1 }, threads));
+        Assert.False(InboxMarks.None.HasRead(Post(6, Opened) with { Version = 1 }, NoThreads));
     }
 
-    private static InboxRow Post(long position, InboxNews news, Readers readers = Readers.AllMembers) =>
-        new(position, 0, news, new("thread/rates"), "Rates", "", "Mayor, Arcata", "I agree", new($"p-{position}"), position, By.Start, new ThreadFact(Eq, null, "Rates", readers), Eq, "Environmental Quality", null);
+    /// <summary>Members' marks are stored under these keys.</summary>
+    [Theory]
+    [InlineData("agenda-posted agenda-revised meeting-changed meeting-canceled", "x/Meetings")]
+    [InlineData("vote-result", "x/Results")]
+    [InlineData("mentioned", "x/Mentions/7")]
+    [InlineData("replied", "x/Replies/7")]
+    [InlineData("posted", "x/Threads")]
+    [InlineData("thread-opened", "x/Threads/7")]
+    [InlineData("bill-changed position-taken", "x/Bills")]
+    [InlineData("seat-given seat-ended", "x/Seats/7")]
+    [InlineData("application-waits", "x/Seats")]
+    [InlineData("bill-outcome", "x/Outcomes")]
+    [InlineData("action-alert", "x/Alerts")]
+    [InlineData("application-step", "x/Applications")]
+    public void Notices_that_released_versions_sent_keep_their_read_key_and_cover_the_whole_log(string types, string key) =>
+        Assert.All(types.Split(' ').Select(name => NoticeTypes.ByName[name]), type =>
+            Assert.Equal((key, true), (InboxRow.ReadKeyOf(new(type, new("x"), "", "", ""), 7), type.CoversWholeLog)));
 
-    private static InboxRow Meeting(long position, InboxNews news) => new(position, 0, news, new("meeting/june"), "June meeting", "", "", "", null, 0, By.Start, null, Eq, "Environmental Quality", null);
+    private static InboxRow Post(long position, NoticeType type, Readers readers = Readers.AllMembers) =>
+        Row(position, new(type, new("thread/rates"), "Rates", "", "") { Group = Eq, IsForGroupOnly = readers == Readers.GroupOnly });
 
-    private static InboxRow Bill(long position) =>
-        new(position, 0, InboxNews.Bill, new("bill/202520260AB831"), "AB 831", "Water", "", "Amended Assembly", null, 0, By.Start, null, null, "", null) { Part = "Amended" };
+    private static InboxRow Meeting(long position, NoticeType type) => Row(position, new(type, new("meeting/june"), "June", "", ""));
+
+    private static InboxRow Bill(long position) => Row(position, new(BillNotices.Changed, new("bill/202520260AB831"), "AB 831", "", ""));
+
+    private static InboxRow Row(long position, Notice notice) => new(position, 0, position, By.Start, notice);
 }

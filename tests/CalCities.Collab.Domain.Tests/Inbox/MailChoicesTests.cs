@@ -1,6 +1,7 @@
 using System.Globalization;
 using CalCities.Collab.Following;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
 
 namespace CalCities.Collab.Inbox;
 
@@ -31,23 +32,23 @@ public sealed class MailChoicesTests
         Assert.Equal(At(goes), MailTimes.InDigest(At(happened), MailChoices.Usual with { DigestHour = hour }));
 
     [Theory]
-    [InlineData(InboxNews.AgendaPosted, true, MailWay.AtOnce)]
-    [InlineData(InboxNews.AgendaPosted, false, MailWay.InDigest)]
-    [InlineData(InboxNews.MeetingCancelled, true, MailWay.AtOnce)]
-    [InlineData(InboxNews.Mentioned, false, MailWay.AtOnce)]
-    [InlineData(InboxNews.Replied, true, MailWay.InDigest)]
-    [InlineData(InboxNews.Posted, true, MailWay.InDigest)]
-    [InlineData(InboxNews.Result, true, MailWay.InDigest)]
-    [InlineData(InboxNews.Bill, false, MailWay.InDigest)]
-    [InlineData(InboxNews.SeatGiven, true, MailWay.InDigest)]
-    public void At_once_goes_what_needs_the_member_now_and_the_rest_once_a_day(InboxNews news, bool sits, MailWay way) =>
+    [InlineData("agenda-posted", true, MailWay.AtOnce)]
+    [InlineData("agenda-posted", false, MailWay.InDigest)]
+    [InlineData("meeting-canceled", true, MailWay.AtOnce)]
+    [InlineData("mentioned", false, MailWay.AtOnce)]
+    [InlineData("replied", true, MailWay.InDigest)]
+    [InlineData("posted", true, MailWay.InDigest)]
+    [InlineData("vote-result", true, MailWay.InDigest)]
+    [InlineData("bill-changed", false, MailWay.InDigest)]
+    [InlineData("seat-given", true, MailWay.InDigest)]
+    public void At_once_goes_what_needs_the_member_now_and_the_rest_once_a_day(string news, bool sits, MailWay way) =>
         Assert.Equal(way, MailChoices.Usual.WayOf(Row(news), sits));
 
     [Fact]
     public void One_click_stops_one_kind_and_no_other()
     {
         var choices = MailChoices.Usual.Without(InboxKind.Mentions);
-        Assert.Equal(MailWay.Never, choices.WayOf(Row(InboxNews.Mentioned), true));
+        Assert.Equal(MailWay.Never, choices.WayOf(Row("mentioned"), true));
         Assert.All(Enum.GetValues<InboxKind>().Where(kind => kind != InboxKind.Mentions), kind => Assert.Equal(MailChoices.Usual.WayOf(kind), choices.WayOf(kind)));
     }
 
@@ -55,7 +56,7 @@ public sealed class MailChoicesTests
     public void Without_a_digest_what_would_be_in_it_goes_nowhere_and_what_is_urgent_still_at_once()
     {
         var choices = MailChoices.Usual with { HasDigest = false };
-        Assert.Equal((MailWay.Never, MailWay.AtOnce), (choices.WayOf(Row(InboxNews.Posted), true), choices.WayOf(Row(InboxNews.Mentioned), true)));
+        Assert.Equal((MailWay.Never, MailWay.AtOnce), (choices.WayOf(Row("posted"), true), choices.WayOf(Row("mentioned"), true)));
     }
 
     [Theory]
@@ -68,7 +69,8 @@ public sealed class MailChoicesTests
     public void Hours_are_those_of_a_day(int digest, int from, int until, bool isAcceptable) =>
         Assert.Equal(isAcceptable, (MailChoices.Usual with { DigestHour = digest, QuietFrom = from, QuietUntil = until }).IsAcceptable);
 
-    private static InboxRow Row(InboxNews news) => new(1, 0, news, new SubjectId("meeting/june"), "June", "", "", "", null, 0, By.Start, null, new("eq"), "", null);
+    private static InboxRow Row(string type) =>
+        new(1, 0, 0, By.Start, new(NoticeTypes.ByName[type], new SubjectId("meeting/june"), "June", "", "") { Group = new("eq") });
 
     private static DateTimeOffset At(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);
 }

@@ -88,7 +88,7 @@ public abstract class LaterExtractsHub(string database) : IAsyncLifetime
 
     /// <summary>What the mayor's inbox says, the newest first.</summary>
     protected async Task<string[]> Notices() =>
-        [.. (await Hub.Services.GetRequiredService<InboxQueries>().Of(Mayor, Cancel)).Rows.Select(row => row.Words)];
+        [.. (await Hub.Services.GetRequiredService<InboxQueries>().Of(Mayor, Cancel)).Rows.Select(row => row.Excerpt)];
 
     protected async Task<TView> View<TView, TEvent>(StreamId stream) where TView : class, IView<TView, TEvent> where TEvent : class =>
         (await Hub.Grains.GetGrain<IStreamGrain<TEvent>>(GrainId.Create(stream.Type, stream.Key)).ReadAfter(0))

@@ -9,6 +9,7 @@ using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
@@ -19,7 +20,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Inbox;
 
 /// <summary>The inbox through the real door, grains, log and feed, on either database.</summary>
-public abstract class InboxContract(string database) : IAsyncLifetime
+public abstract partial class InboxContract(string database) : IAsyncLifetime
 {
     private static readonly GroupId Eq = new("eq"), Ps = new("ps");
     private static readonly MeetingId June = new("june");
@@ -27,6 +28,7 @@ public abstract class InboxContract(string database) : IAsyncLifetime
     private static readonly BillId Trees = SomeBills.Number.Id;
     private static readonly Place Hall = new("1400 K Street, Sacramento", "", "", "", true);
     private static readonly DateTimeOffset Soon = DateTimeOffset.FromUnixTimeMilliseconds(TimeProvider.System.GetUtcNow().AddDays(7).ToUnixTimeMilliseconds());
+    private readonly LaterClock clock = new();
     private KeptDatabase kept = null!;
     private TestHub? hub;
     private MemberId chair, member, oakland, follower, clerk;
@@ -71,16 +73,15 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await Do(clerk, June, new MeetingCommand.Rearrange("June meeting, later", Soon.AddDays(1), Hall));
         await Do(clerk, June, new MeetingCommand.Cancel("No quorum"));
 
-        InboxNews[] all = [InboxNews.MeetingCancelled, InboxNews.MeetingRearranged, InboxNews.AgendaRevised, InboxNews.AgendaPosted];
-        Assert.Equal([.. all, InboxNews.SeatGiven], (await Of(member)).Select(row => row.News));
-        Assert.Equal(all, (await Of(follower)).Select(row => row.News));
-        Assert.Equal([.. all.Where(news => news != InboxNews.AgendaRevised), InboxNews.SeatGiven], (await Of(chair)).Select(row => row.News));
-        Assert.Equal([InboxNews.SeatGiven], (await Of(oakland)).Select(row => row.News));
-        var cancelled = (await Of(follower))[0];
-        Assert.Equal(
-            new InboxRow(cancelled.Position, 0, InboxNews.MeetingCancelled, new("meeting/june"), "June meeting, later", "Environmental Quality", "Clerk", "No quorum", null, 0, cancelled.At, null, Eq, "Environmental Quality", Soon.AddDays(1)),
-            cancelled);
-        Assert.Equal(["No quorum", "", "2 items", "1 item"], (await Of(follower)).Select(row => row.Words));
+        NoticeType[] all = [MeetingNotices.Canceled, MeetingNotices.Changed, MeetingNotices.AgendaRevised, MeetingNotices.AgendaPosted];
+        Assert.Equal([.. all, GroupNotices.SeatGiven], (await Of(member)).Select(row => row.Type));
+        Assert.Equal(all, (await Of(follower)).Select(row => row.Type));
+        Assert.Equal([.. all.Where(news => news != MeetingNotices.AgendaRevised), GroupNotices.SeatGiven], await Seen(chair));
+        Assert.Equal([GroupNotices.SeatGiven], (await Of(oakland)).Select(row => row.Type));
+        var canceled = new Notice(MeetingNotices.Canceled, new("meeting/june"), "June meeting, later",
+            "“June meeting, later” is canceled, so take it off your calendar.", "/meetings/june");
+        var excerpt = $"Environmental Quality, {California.Appointment(Soon.AddDays(1))}: No quorum";
+        Assert.Equal(canceled with { Excerpt = excerpt, Group = Eq }, (await Of(follower))[0].Notice);
     }
 
     [Fact]
@@ -90,14 +91,14 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await Program(Eq, new GroupCommand.VacateSeat(chair));
         await Do(clerk, June, new MeetingCommand.Schedule(Eq, "June meeting", false, Soon, Hall));
         await Do(clerk, June, new MeetingCommand.Cancel("First"));
-        Assert.DoesNotContain(InboxNews.MeetingCancelled, (await Of(member)).Select(row => row.News));
-        Assert.Equal([InboxNews.SeatEnded, InboxNews.SeatGiven], (await Of(chair)).Select(row => row.News));
+        Assert.DoesNotContain(MeetingNotices.Canceled, (await Of(member)).Select(row => row.Type));
+        Assert.Equal([GroupNotices.SeatEnded, GroupNotices.SeatGiven], (await Of(chair)).Select(row => row.Type));
 
         await Do(member, FollowingId.Of(member), new FollowingCommand.Unmute(Eq));
         var july = new MeetingId("july");
         await Do(clerk, july, new MeetingCommand.Schedule(Eq, "July meeting", false, Soon, Hall));
         await Do(clerk, july, new MeetingCommand.Cancel("Second"));
-        Assert.Equal("Second", (await Of(member))[0].Words);
+        Assert.EndsWith(": Second", (await Of(member))[0].Excerpt, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -108,7 +109,7 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await Follow(member, "group/eq");
         await Do(clerk, June, new MeetingCommand.Schedule(Eq, "June meeting", false, Soon, Hall));
         await Do(clerk, June, new MeetingCommand.Cancel("No quorum"));
-        Assert.Equal("No quorum", (await Of(member))[0].Words);
+        Assert.EndsWith(": No quorum", (await Of(member))[0].Excerpt, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -127,13 +128,14 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await Do(chair, June, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
         await Do(chair, June, new MeetingCommand.Cast(1, chair, Choice.Yes, 1));
         await Do(member, June, new MeetingCommand.Cast(1, member, Choice.Yes, 1));
-        Assert.DoesNotContain(InboxNews.Result, (await Of(member)).Select(row => row.News));
+        Assert.DoesNotContain(MeetingNotices.Result, (await Of(member)).Select(row => row.Type));
         await Do(chair, June, new MeetingCommand.CloseVote(1));
         var result = (await Of(member))[0];
-        Assert.Equal((InboxNews.Result, "Bins: Adopted: 2 Yes, 0 No.", new SubjectId("meeting/june")), (result.News, result.Words, result.Subject));
+        Assert.Equal(("Environmental Quality voted on “Bins”, and you can read the record.", "Adopted: 2 Yes, 0 No."),
+            (result.Notice.Sentence, result.Excerpt));
 
         await Do(chair, June, new MeetingCommand.VoidVote(1, "Called wrongly"));
-        Assert.DoesNotContain(InboxNews.Result, (await Of(member)).Select(row => row.News));
+        Assert.DoesNotContain(MeetingNotices.Result, (await Of(member)).Select(row => row.Type));
     }
 
     [Fact]
@@ -145,30 +147,28 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await Do(member, Rates, new ThreadCommand.Post(new("one"), null, null, Stance.None, "What of\n\n bins?", []));
         await Do(chair, Rates, new ThreadCommand.Post(new("two"), new("one"), null, Stance.None, "Ask @Clerk", [clerk]));
 
-        Assert.Equal([InboxNews.Mentioned, InboxNews.Posted], (await Of(clerk)).Select(row => row.News));
-        Assert.Equal([InboxNews.Replied], (await Of(member)).Select(row => row.News).Except([InboxNews.SeatGiven]));
-        Assert.Equal([InboxNews.Posted, InboxNews.Posted, InboxNews.SeatGiven], (await Of(oakland)).Select(row => row.News));
-        Assert.Equal([InboxNews.Posted, InboxNews.SeatGiven], (await Of(chair)).Select(row => row.News));
+        Assert.Equal([ThreadNotices.Mentioned, ThreadNotices.Posted], (await Of(clerk)).Select(row => row.Type));
+        Assert.Equal([ThreadNotices.Replied], (await Of(member)).Select(row => row.Type).Except([GroupNotices.SeatGiven]));
+        Assert.Equal([ThreadNotices.Posted, ThreadNotices.Posted, GroupNotices.SeatGiven], (await Of(oakland)).Select(row => row.Type));
+        Assert.Equal([ThreadNotices.Posted, GroupNotices.SeatGiven], (await Of(chair)).Select(row => row.Type));
         var first = (await Of(oakland))[1];
-        Assert.Equal(
-            new InboxRow(first.Position, 0, InboxNews.Posted, new("thread/rates"), "Rates", "Environmental Quality", "Council Member, Arcata", "What of bins?", new("one"), 2, first.At,
-                new ThreadFact(Eq, null, "Rates", Readers.AllMembers), Eq, "Environmental Quality", null)
-            { Part = "one" },
-            first);
+        var posted = new Notice(ThreadNotices.Posted, new("thread/rates"), "Rates",
+            "Council Member, Arcata posted in “Rates”, where you can read more.", "/threads/rates#post-one");
+        Assert.Equal(new(first.Position, 0, 2, first.At, posted with { Excerpt = "What of bins?", Key = "post/one", Group = Eq }), first);
 
         // Who is mentioned again by an edit was told already; who is mentioned only now is told now.
         await Do(chair, Rates, new ThreadCommand.Edit(new("two"), "Ask @Clerk or @Mayor, Oakland", [clerk, oakland]));
-        Assert.Equal([InboxNews.Mentioned, InboxNews.Posted], (await Of(clerk)).Select(row => row.News));
-        Assert.Equal("Ask @Clerk or @Mayor, Oakland", (await Of(clerk))[0].Words);
-        var (news, by, words) = (await Of(oakland))[0] switch { var row => (row.News, row.By, row.Words) };
-        Assert.Equal((InboxNews.Mentioned, "Mayor, Davis", "Ask @Clerk or @Mayor, Oakland"), (news, by, words));
+        Assert.Equal([ThreadNotices.Mentioned, ThreadNotices.Posted], (await Of(clerk)).Select(row => row.Type));
+        Assert.Equal("Ask @Clerk or @Mayor, Oakland", (await Of(clerk))[0].Excerpt);
+        var newly = (await Of(oakland))[0];
+        Assert.Equal((ThreadNotices.Mentioned, "Ask @Clerk or @Mayor, Oakland"), (newly.Type, newly.Excerpt));
 
         // Nobody reads there what can't be read in the thread.
         await Do(chair, Rates, new ThreadCommand.Hide(new("two"), "Off topic"));
-        Assert.Equal([InboxNews.Posted], (await Of(clerk)).Select(row => row.News));
-        Assert.Equal([InboxNews.Posted, InboxNews.SeatGiven], (await Of(oakland)).Select(row => row.News));
+        Assert.Equal([ThreadNotices.Posted], (await Of(clerk)).Select(row => row.Type));
+        Assert.Equal([ThreadNotices.Posted, GroupNotices.SeatGiven], (await Of(oakland)).Select(row => row.Type));
         await Do(chair, Rates, new ThreadCommand.Unhide(new("two")));
-        Assert.Equal([InboxNews.Mentioned, InboxNews.Posted], (await Of(clerk)).Select(row => row.News));
+        Assert.Equal([ThreadNotices.Mentioned, ThreadNotices.Posted], (await Of(clerk)).Select(row => row.Type));
     }
 
     [Fact]
@@ -177,7 +177,8 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await Follow(oakland, "group/eq");
         await Follow(oakland, $"bill/{Trees}");
         await Do(chair, Rates, new ThreadCommand.Open(Eq, Trees, "Rates", Readers.AllMembers));
-        Assert.Equal([(InboxNews.ThreadOpened, 1), (InboxNews.SeatGiven, 0)], (await Of(oakland)).Select(row => (row.News, row.Version)));   // read with the thread
+        Assert.Equal([ThreadNotices.Opened, GroupNotices.SeatGiven], await Seen(oakland));
+        Assert.Equal(1, (await Of(oakland))[0].Version);   // read with the thread
     }
 
     [Fact]
@@ -206,9 +207,11 @@ public abstract class InboxContract(string database) : IAsyncLifetime
             Place = new("Secretary of State", null, null, "Chaptered", "Chaptered", new(2025, "1", false, 0), null),
         });
 
-        Assert.Equal(["Chaptered", "PassedCommittee", "PassedHouse", "HearingSet", "Amended"], (await Of(oakland)).Where(row => row.Kind == InboxKind.Bills).Select(row => row.Part));
-        Assert.Equal([("PassedCommittee", reported.Text, "AB 9001", "Street trees: grants."), ("HearingSet", set.Text, "AB 9001", "Street trees: grants.")], (await Of(follower)).Select(row => (row.Part!, row.Words, row.Title, row.Detail)));
-        Assert.Equal([InboxNews.SeatGiven], (await Of(chair)).Select(row => row.News));
+        Assert.Equal(["Chaptered", "PassedCommittee", "PassedHouse", "HearingSet", "print"],
+            (await Of(oakland)).Where(row => row.Kind == InboxKind.Bills).Select(row => row.Notice.Key.Split(':')[0]));
+        Assert.Equal([(reported.Text, "AB 9001"), (set.Text, "AB 9001")],
+            (await Of(follower)).Select(row => (row.Excerpt, row.Notice.Title)));
+        Assert.Equal([GroupNotices.SeatGiven], (await Of(chair)).Select(row => row.Type));
 
         await Do(oakland, FollowingId.Of(oakland), new FollowingCommand.Unfollow(new($"bill/{Trees}")));
         await See(later with { AsOf = later.AsOf.AddDays(3), Place = later.Place with { Status = "Died" } });
@@ -262,20 +265,6 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         Task Lists(string committee, DateOnly on, HearingStanding says) => Program(HearingId.Of(committee, on), new HearingCommand.Observe("", null, [new(Trees, null, says, null)]));
     }
 
-    [Fact]
-    public async Task However_much_happens_to_bills_it_pushes_nothing_else_out_of_the_inbox()
-    {
-        await Follow(oakland, $"bill/{Trees}");
-        var days = Enumerable.Range(1, InboxQueries.MaxRows / 2 + 1).Select(days => InWords(Today.AddDays(days)));
-        await See(SomeBills.Observed with
-        {
-            AsOf = SomeBills.Observed.AsOf.AddDays(1),
-            History = [.. days.SelectMany(day => new[] { $"Set for hearing {day}.", $"{day} hearing postponed by committee." }).Select((text, i) => On(Today, i, text, "Senate", "Floor", null, "In Floor Process"))],
-        });
-
-        Assert.Equal([(InboxNews.Bill, InboxQueries.MaxRows), (InboxNews.SeatGiven, 1)], (await Of(oakland)).CountBy(row => row.News).Select(told => (told.Key, told.Value)));
-    }
-
     /// <summary>The bill's history, the Legislature's table and staff all tell of the same hearing.</summary>
     [Fact]
     public async Task A_hearing_that_is_set_moved_or_cancelled_is_told_once_whoever_tells_it()
@@ -306,7 +295,7 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         Assert.Equal([$"Set for hearing {Day(second)}.", $"{Day(second)} hearing canceled."], (await Told())[..2]);
         Assert.Equal(4, (await Told()).Length);
 
-        async Task<string[]> Told() => [.. (await Of(oakland)).Where(row => row.Kind == InboxKind.Bills).Select(row => row.Words)];
+        async Task<string[]> Told() => [.. (await Of(oakland)).Where(row => row.Kind == InboxKind.Bills).Select(row => row.Excerpt)];
         BillAction Action(string words) => SomeBills.Action(today.Year, today.Month, today.Day, 9, string.Format(System.Globalization.CultureInfo.InvariantCulture, words, Day(first)), "Assembly", "Committee", "CX15", "In Committee Process");
         static string Day(HearingId hearing) => hearing.Day.ToString("MMMM d", System.Globalization.CultureInfo.InvariantCulture);
         static HearingCommand.Observe Table(HearingStanding says, DateOnly? movedTo) => new("Local Government", null, [new(Trees, null, says, movedTo)]);
@@ -398,14 +387,16 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await Restart();
         await See(chaptered with { AsOf = chaptered.AsOf.AddDays(1), History = chaptered.History.Value.Add(SomeBills.Action(2025, 10, 2, 5, "Printed again.", null, null, null, null)) });
 
-        foreach (var (who, asked) in new[] { (debater, null), (member, Position.Oppose), (oakland, (Position?)Position.Support) })
+        foreach (var (who, city) in new[] { (debater, ""), (member, " Your city’s was Oppose."), (oakland, " Your city’s was Support.") })
         {
-            var told = Assert.Single(await Of(who), row => row.News is InboxNews.Outcome or InboxNews.Bill);
-            Assert.Equal((InboxNews.Outcome, "AB 9001", "Chaptered:Support", "Chaptered by Secretary of State - Chapter 7, Statutes of 2025.", asked), (told.News, told.Title, told.Part, told.Words, told.CityAsked));
+            var told = Assert.Single(await Of(who), IsEnd);
+            Assert.Equal("AB 9001, which you worked on, was chaptered, and you can read its history.", told.Notice.Sentence);
+            Assert.Equal($"The league’s position was Support (under existing policy).{city} {chaptered.History!.Value[^1].Text}",
+                told.Excerpt);
         }
 
-        Assert.DoesNotContain(InboxNews.Outcome, (await Of(chair)).Select(row => row.News));
-        Assert.Equal([InboxNews.Bill, InboxNews.Bill], (await Of(follower)).Where(row => row.Kind is InboxKind.Bills or InboxKind.Outcomes).Select(row => row.News));   // the end, and before it the position
+        Assert.DoesNotContain(PositionNotices.Outcome, (await Of(chair)).Select(row => row.Type));
+        Assert.Equal([BillNotices.Changed, PositionNotices.Taken], (await Seen(follower)).Except([ThreadNotices.Opened]));
         var before = await Rows();
         await Database.Write((connection, transaction) => connection.ExecuteAsync("update checkpoints set version = version - 1 where name = 'index:inbox'", transaction: transaction));
         await Restart();
@@ -427,7 +418,8 @@ public abstract class InboxContract(string database) : IAsyncLifetime
             Place = new("Assembly", null, null, "Died", "Died", null, null),
         });
 
-        Assert.Equal([("Died:", null)], (await Of(member)).Where(row => row.News == InboxNews.Outcome).Select(row => (row.Part, row.CityAsked)));
+        Assert.Equal(["The league had taken no position on its final text. Died"],
+            (await Of(member)).Where(IsEnd).Select(row => row.Excerpt));
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -446,8 +438,8 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await Do(chair, June, new MeetingCommand.CloseVote(1));
         await See(SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(200), Place = new("Assembly", null, null, "Died", "Died", null, null) });
 
-        Assert.Contains(InboxNews.Outcome, (await Of(member)).Select(row => row.News));
-        Assert.Equal(!objects, (await Of(chair)).Any(row => row.News == InboxNews.Outcome));
+        Assert.Contains(PositionNotices.Outcome, (await Of(member)).Select(row => row.Type));
+        Assert.Equal(!objects, (await Of(chair)).Any(row => row.Type == PositionNotices.Outcome));
     }
 
     [Fact]
@@ -459,7 +451,7 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await See(SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(200), Place = new("Assembly", null, null, "Died", "Died", null, null) });
 
         foreach (var who in new[] { member, chair })
-            Assert.Contains(InboxNews.Outcome, (await Of(who)).Select(row => row.News));
+            Assert.Contains(PositionNotices.Outcome, (await Of(who)).Select(row => row.Type));
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -475,8 +467,8 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await Do(chair, June, new MeetingCommand.CloseVote(1));
         await See(SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(200), Place = new("Assembly", null, null, "Died", "Died", null, null) });
 
-        Assert.Contains(InboxNews.Outcome, (await Of(member)).Select(row => row.News));
-        Assert.DoesNotContain(InboxNews.Outcome, (await Of(third)).Select(row => row.News));
+        Assert.Contains(PositionNotices.Outcome, (await Of(member)).Select(row => row.Type));
+        Assert.DoesNotContain(PositionNotices.Outcome, (await Of(third)).Select(row => row.Type));
     }
 
     /// <summary>Bills that ended before there was a rule for it have a position that tells nothing.</summary>
@@ -490,12 +482,12 @@ public abstract class InboxContract(string database) : IAsyncLifetime
 
         await MoveRule(1_000_000);
         await See(SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(200), Place = new("Assembly", null, null, "Died", "Died", null, null) });
-        Assert.Equal([InboxNews.Bill], await Ends());
+        Assert.Equal([BillNotices.Changed], await Ends());
 
         await MoveRule(-1_000_000);
-        Assert.Equal([InboxNews.Outcome], await Ends());
+        Assert.Equal([PositionNotices.Outcome], await Ends());
 
-        async Task<IEnumerable<InboxNews>> Ends() => (await Of(member)).Select(row => row.News).Where(news => news is InboxNews.Bill or InboxNews.Outcome);
+        async Task<IEnumerable<NoticeType>> Ends() => (await Of(member)).Where(IsEnd).Select(row => row.Type);
 
         // Beyond the end of the log it follows nothing.
         async Task MoveRule(long by)
@@ -523,11 +515,11 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         {
             await Do(staff, rule.Id, new BillCommand.Note(California.Day(TimeProvider.System.GetUtcNow()), words, end));
             var (followed, tookPart) = (await Ends(follower), await Ends(member));
-            Assert.Equal(followed, tookPart);
+            Assert.Equal([.. followed.Select(end => $"The league had taken no position on its final text. {end}")], tookPart);
             return followed;
         }
 
-        async Task<string[]> Ends(MemberId who) => [.. (await Of(who)).Where(row => row.News is InboxNews.Bill or InboxNews.Outcome).Select(row => row.Words)];
+        async Task<string[]> Ends(MemberId who) => [.. (await Of(who)).Where(IsEnd).Select(row => row.Excerpt)];
     }
 
     /// <summary>With the host ended in between: nobody hears it twice, nobody misses it, and it goes when the position does.</summary>
@@ -540,9 +532,9 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await Restart();
         foreach (var who in new[] { member, oakland })
         {
-            var told = Assert.Single(await Of(who), row => row.News == InboxNews.Alert);
-            Assert.Equal(("AB 9001", InboxKind.Alerts, "Staff"), (told.Title, told.Kind, told.By));
-            Assert.EndsWith(": Call your senator.", told.Words, StringComparison.Ordinal);
+            var told = Assert.Single(await Of(who), row => row.Type == AlertNotices.Called);
+            Assert.Equal(("AB 9001", InboxKind.Alerts, Soon), (told.Notice.Title, told.Kind, told.Due));
+            Assert.EndsWith(": Call your senator.", told.Excerpt, StringComparison.Ordinal);
         }
 
         var asked = hub!.Services.GetRequiredService<AlertQueries>();
@@ -552,7 +544,7 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         Assert.Empty((await asked.Of(member, Soon, Cancel)).Rows);   // too late
 
         await Do(staff, PositionId.Of(Trees), new PositionCommand.PutOnBallot("Proposition 33"));
-        Assert.DoesNotContain(InboxNews.Alert, (await Of(member)).Select(row => row.News));
+        Assert.DoesNotContain(AlertNotices.Called, (await Of(member)).Select(row => row.Type));
         Assert.Equal(0, await Asked(member));
 
         async Task<int> Asked(MemberId who) => (await asked.Of(who, Soon.AddHours(-1), Cancel)).Rows.Length;
@@ -564,8 +556,12 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await Do(oakland, Ps, new GroupCommand.VacateSeat(oakland), Refused: true);
         await Program(Eq, new GroupCommand.FillSeat(oakland, Role.ViceChair));
         await Program(Eq, new GroupCommand.VacateSeat(oakland));
-        Assert.Equal([(InboxNews.SeatEnded, ""), (InboxNews.SeatGiven, "ViceChair"), (InboxNews.SeatGiven, "Chair")], (await Of(oakland)).Select(row => (row.News, row.Words)));
-        Assert.Equal(["Environmental Quality", "Environmental Quality", "Public Safety"], (await Of(oakland)).Select(row => row.Title));
+        Assert.Equal(
+            [
+                "Your seat in Environmental Quality has ended, but you can still follow the group.",
+                "You joined Environmental Quality as vice chair, so see what is coming up there.",
+                "You joined Public Safety as chair, so see what is coming up there.",
+            ], (await Of(oakland)).Select(row => row.Notice.Sentence));
     }
 
     [Fact]
@@ -574,13 +570,13 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await Do(chair, Rates, new ThreadCommand.Open(Eq, null, "Rates", Readers.GroupOnly));
         await Follow(member, "thread/rates");
         await Do(chair, Rates, new ThreadCommand.Post(new("one"), null, null, Stance.None, "Between us, @Council Member, Arcata", [member]));
-        Assert.Equal([InboxNews.Mentioned], (await Seen(member)).Except([InboxNews.SeatGiven]));
+        Assert.Equal([ThreadNotices.Mentioned], (await Seen(member)).Except([GroupNotices.SeatGiven]));
 
         await Program(Eq, new GroupCommand.VacateSeat(member));
         await Do(chair, Rates, new ThreadCommand.Post(new("two"), null, null, Stance.None, "More", []));
         await hub!.CaughtUp();
 
-        Assert.Equal([InboxNews.SeatEnded, InboxNews.SeatGiven], await Seen(member));
+        Assert.Equal([GroupNotices.SeatEnded, GroupNotices.SeatGiven], await Seen(member));
     }
 
     /// <summary>The feed is cut off in the midst and goes on, is read twice, and is made anew: each is told of each event once.</summary>
@@ -597,8 +593,8 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         await hub!.CaughtUp();
         var before = await Rows();
         Assert.Equal(61, (await Of(clerk)).Length);
-        Assert.Equal(6, (await Of(clerk)).Count(row => row.News == InboxNews.Mentioned));
-        Assert.Equal(30 + 1, (await Of(member)).Count(row => row.News == InboxNews.Posted));
+        Assert.Equal(6, (await Of(clerk)).Count(row => row.Type == ThreadNotices.Mentioned));
+        Assert.Equal(30 + 1, (await Of(member)).Count(row => row.Type == ThreadNotices.Posted));
 
         // A list of another version is made anew.
         await Database.Write((connection, transaction) => connection.ExecuteAsync("update checkpoints set version = version - 1 where name = 'index:inbox'", transaction: transaction));
@@ -640,10 +636,10 @@ public abstract class InboxContract(string database) : IAsyncLifetime
 
         await Do(chair, Rates, new ThreadCommand.Edit(new("two"), "@Clerk", [clerk]));
 
-        Assert.Equal([InboxNews.Replied, InboxNews.SeatGiven], await Seen(member));
-        Assert.Equal([InboxNews.Posted], await Seen(follower));
-        Assert.Equal([InboxNews.SeatGiven], await Seen(oakland));
-        Assert.Equal([InboxNews.Mentioned], await Seen(clerk));
+        Assert.Equal([ThreadNotices.Replied, GroupNotices.SeatGiven], await Seen(member));
+        Assert.Equal([ThreadNotices.Posted], await Seen(follower));
+        Assert.Equal([GroupNotices.SeatGiven], await Seen(oakland));
+        Assert.Equal([ThreadNotices.Mentioned], await Seen(clerk));
         Assert.Empty((await hub!.Services.GetRequiredService<ThreadQueries>().MentionsOf(oakland)).Rows);
         Assert.Single((await hub.Services.GetRequiredService<ThreadQueries>().MentionsOf(clerk)).Rows);
     }
@@ -661,7 +657,7 @@ public abstract class InboxContract(string database) : IAsyncLifetime
 
     private IHubDatabase Database => hub!.Services.GetRequiredService<IHubDatabase>();
 
-    private Task<TestHub> Start() => TestHub.Start(kept.ConnectionString);
+    private Task<TestHub> Start() => TestHub.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(clock));
 
     private async Task Restart()
     {
@@ -676,7 +672,10 @@ public abstract class InboxContract(string database) : IAsyncLifetime
     }
 
     /// <summary>What they are told of bills, in words.</summary>
-    private async Task<string[]> ToldOfBills(MemberId who) => [.. (await Of(who)).Where(row => row.Kind == InboxKind.Bills).Select(row => row.Words)];
+    private async Task<string[]> ToldOfBills(MemberId who) =>
+        [.. (await Of(who)).Where(row => row.Kind == InboxKind.Bills).Select(row => row.Excerpt)];
+
+    private static bool IsEnd(InboxRow row) => row.Type == BillNotices.Changed || row.Type == PositionNotices.Outcome;
 
     private static DateOnly Today => California.Day(TimeProvider.System.GetUtcNow());
 
@@ -686,15 +685,16 @@ public abstract class InboxContract(string database) : IAsyncLifetime
         SomeBills.Action(day.Year, day.Month, day.Day, sequence, text, house, secondary, location, status);
 
     /// <summary>What they are handed with the standing that they have now.</summary>
-    private async Task<IEnumerable<InboxNews>> Seen(MemberId who)
+    private async Task<IEnumerable<NoticeType>> Seen(MemberId who)
     {
         var list = new InboxList(await Of(who));
         var standing = ((MemberFact)(await hub!.Grains.GetGrain<IMemberGrain>(who.Value).Tell()).Fact!).Standing;
-        return InboxList.For(new(who, standing), list).Rows.Select(row => row.News);
+        return InboxList.For(new(who, standing), list).Rows.Select(row => row.Type);
     }
 
     private async Task<ImmutableArray<(long, int, string, int)>> Rows() => await Database.Read(async connection =>
-        (await connection.QueryAsync<(long, int, string, int)>("select position, item, member, news from inbox order by position, item, member")).ToImmutableArray());
+        (await connection.QueryAsync<(long, int, string, int)>("select position, item, member, notice from inbox order by 1, 2, 3"))
+        .ToImmutableArray());
 
     private Task Follow(MemberId who, string subject) => Do(who, FollowingId.Of(who), new FollowingCommand.Follow(new(subject)));
 

@@ -95,7 +95,7 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
 
         clock.Advance(TimeSpan.FromDays(1));
         await QueueDue();
-        Assert.Equal(7 * 300, outbox.Sent[^1].Rows.Count(row => row.News == InboxNews.Bill));
+        Assert.Equal(7 * 300, outbox.Sent[^1].Rows.Count(row => row.Type == BillNotices.Changed));
     }
 
     [Fact]
@@ -103,16 +103,17 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
     {
         await Do(clerk, FollowingId.Of(clerk), new FollowingCommand.Follow(SubjectId.Of(eq.Stream)));
         var june = new MeetingId("june");
-        await Do(davis, june, new MeetingCommand.Schedule(eq, "June meeting", false, clock.GetUtcNow().AddDays(9), Hall));
+        var starts = clock.GetUtcNow().AddDays(9);
+        var agenda = $"Environmental Quality, {California.Appointment(starts)}: 1 item";
+        await Do(davis, june, new MeetingCommand.Schedule(eq, "June meeting", false, starts, Hall));
         await Do(davis, june, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Bins", null, null, [])));
         await Do(davis, june, new MeetingCommand.PostAgenda());
         await QueueDue();
-        Assert.Equal([("arcata", false, "1 item")], outbox.Said);
-
+        Assert.Equal([("arcata", false, agenda)], outbox.Said);
         clock.Advance(TimeSpan.FromDays(1));
         await QueueDue();
         await QueueDue();
-        Assert.Equal([("arcata", false, "1 item"), ("clerk", true, "1 item")], outbox.Said);
+        Assert.Equal([("arcata", false, agenda), ("clerk", true, agenda)], outbox.Said);
     }
 
     [Fact]
@@ -210,7 +211,7 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await QueueDue();
         clock.Advance(TimeSpan.FromDays(1));
         await QueueDue();
-        Assert.Equal([("arcata", true, "Answer")], outbox.Said);
+        Assert.Equal([("arcata", true, "Answer"), ("davis", true, "Mine")], outbox.Said.Order());
 
         await hub.Grains.GetGrain<IInboxGrain>(arcata.Value).Stop(null);
         await Do(davis, Rates, new ThreadCommand.Post(new("again"), new("mine"), null, Stance.None, "Again", []));
@@ -239,7 +240,7 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         clock.Advance(TimeSpan.FromDays(1));
         await QueueDue();
         Assert.Equal([("arcata", true, "")], outbox.Said);   // that the seat has ended
-        Assert.Equal(InboxNews.SeatEnded, Assert.Single(outbox.Sent[0].Rows).News);
+        Assert.Equal(GroupNotices.SeatEnded, Assert.Single(outbox.Sent[0].Rows).Type);
     }
 
     [Fact]
@@ -294,7 +295,8 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await Do(arcata, FollowingId.Of(arcata), new FollowingCommand.Follow(SubjectId.Of(Rates.Stream)));
         await Say("one");
         await hub.CaughtUp();
-        await hub.Services.GetRequiredService<IHubDatabase>().Write((connection, transaction) => connection.ExecuteAsync("update inbox_events set at = at - 172800000", transaction: transaction));   // two days
+        await hub.Services.GetRequiredService<IHubDatabase>().Write((connection, transaction) =>
+            connection.ExecuteAsync("update inbox_notices set at = at - 172800000", transaction: transaction));   // two days
         var before = progress;
         await QueueDue();
 
@@ -324,7 +326,7 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
 
         progress = before;
         var first = outbox.Sent[0].Rows[0];
-        await hub.Grains.GetGrain<IInboxGrain>(arcata.Value).MarkRead(first.Thing, first.Position);
+        await hub.Grains.GetGrain<IInboxGrain>(arcata.Value).MarkRead(first.ReadKey, first.Position);
         await QueueDue();
         Assert.Equal([("arcata", true, "one, two"), ("arcata", true, "two")], outbox.Said);
         Assert.Equal(outbox.Sent[0].Id, outbox.Sent[1].Id);
@@ -417,7 +419,7 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await host.Grains.GetGrain<IInboxGrain>(member.Value).Choose(MailChoices.Usual with { QuietFrom = 0, QuietUntil = 0, Ways = MailChoices.Usual.Ways.SetItem(InboxKind.Seats, MailWay.AtOnce) });
         await mailer.QueueDue();
         await mailer.QueueDue();
-        Assert.Equal([("arcata", false, "Member")], ((RecordingOutbox)host.Services.GetRequiredService<INoticeOutbox>()).Said);
+        Assert.Equal([("arcata", false, "")], ((RecordingOutbox)host.Services.GetRequiredService<INoticeOutbox>()).Said);
     }
 
     /// <summary>The id that both releases gave an email. An upgraded outbox knows by it what was already sent.</summary>

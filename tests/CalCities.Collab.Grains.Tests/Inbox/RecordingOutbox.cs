@@ -13,7 +13,7 @@ internal sealed class RecordingOutbox(IServiceProvider services) : INoticeOutbox
     public List<(MemberId Member, string Id, ImmutableArray<InboxRow> Rows, bool IsDigest)> Sent { get; } = [];
 
     public IEnumerable<(string, bool, string)> Said =>
-        Sent.Select(one => (one.Member.Value, one.IsDigest, string.Join(", ", one.Rows.Select(row => row.Words))));
+        Sent.Select(one => (one.Member.Value, one.IsDigest, string.Join(", ", one.Rows.Select(row => row.Excerpt))));
 
     public MemberId? Unreachable { get; set; }
 
@@ -34,7 +34,7 @@ internal sealed class RecordingOutbox(IServiceProvider services) : INoticeOutbox
     private Task Queue(MemberId member, string id, ImmutableArray<InboxRow> rows, bool isDigest)
     {
         Sent.Add((member, id, rows, isDigest));
-        var quote = new Quote($"{member}@league.example", isDigest ? "Digest" : "Mention", rows[0].Words);
+        var quote = new Quote($"{member}@league.example", isDigest ? "Digest" : "Mention", rows[0].Excerpt);
         return services.GetRequiredService<IOutbox>().Send(new(member, "inbox", quote.To, quote, DateTimeOffset.MaxValue) { Id = id });
     }
 }

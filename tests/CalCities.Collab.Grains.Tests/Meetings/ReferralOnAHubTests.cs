@@ -56,8 +56,12 @@ public sealed class ReferralOnAHubTests : IAsyncLifetime
         Assert.Equal("", await Agenda(July));
         var told = (await hub.Services.GetRequiredService<InboxQueries>().Of(member, Cancel)).Rows;
         Assert.Equal(
-            ["Sirens: Referred to Public Safety.", "Consent calendar: Adopted: 2 Yes, 0 No."],
-            told.Where(row => row.News == InboxNews.Result).Select(row => row.Words), StringComparer.Ordinal);
+            [
+                "Environmental Quality referred “Sirens”, and you can read the record. Referred to Public Safety.",
+                "Environmental Quality voted on its consent calendar, and you can read the record. Adopted: 2 Yes, 0 No.",
+            ],
+            told.Where(row => row.Type == MeetingNotices.Result).Select(row => $"{row.Notice.Sentence} {row.Excerpt}"),
+            StringComparer.Ordinal);
     }
 
     private async Task Adopt(int item, MeetingCommand.MakeMotion motion)

@@ -33,7 +33,7 @@ public abstract partial class FrontDoorContract
         Assert.Equal(HttpStatusCode.NotFound, await mayor.StatusOf(Desk));
         Assert.Equal([2], await Waiting("President"));
         Assert.Empty(await Waiting("Mayor"));
-        Assert.Equal("2 new applications: Policy committees", await Newest("President"));
+        Assert.Equal("2 new applications for “Policy committees” are waiting for your decision.", await Newest("President"));
 
         // Both decisions come from a page that still shows the seat as open.
         var desk = await officer.Read(Desk);
@@ -67,7 +67,7 @@ public abstract partial class FrontDoorContract
     private T Service<T>() where T : notnull => league.Host.Services.GetRequiredService<T>();
 
     private async Task<IEnumerable<string>> Heard(string member) => (await Service<InboxQueries>().Of(new(member))).Rows
-        .Where(row => row.Kind == InboxKind.Applications).Reverse().Select(row => InboxWords.Line(row).Split('.')[0]);
+        .Where(row => row.Kind == InboxKind.Applications).Reverse().Select(row => row.Excerpt.Split('.')[0]);
 
     private async Task<string> Newest(string member) =>
         InboxWords.Title((await Service<InboxReader>().Read(new(member), await Service<InboxQueries>().Of(new(member))))[0]);

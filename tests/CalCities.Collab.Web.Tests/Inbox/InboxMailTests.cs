@@ -54,7 +54,8 @@ public sealed class InboxMailTests : IAsyncLifetime
     {
         var mail = await Mentioned("one");
 
-        Assert.Equal(("Mayor, Davis mentions you in Rates", "mayor@arcata.example"), (mail.Subject, mail.To.Mailboxes.Single().Address));
+        Assert.Equal(("Mayor, Davis mentioned you in “Rates”, where you can reply.", "mayor@arcata.example"),
+            (mail.Subject, mail.To.Mailboxes.Single().Address));
         Assert.Contains("\nhttps://hub.example/threads/rates#post-one\n", mail.TextBody!.ReplaceLineEndings("\n"), StringComparison.Ordinal);
         Assert.Contains("Ask @Mayor, Arcata (one)", mail.TextBody, StringComparison.Ordinal);
         var stop = StopOf(mail);
@@ -89,7 +90,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         await Do(Post("one"));
         await Do(Post("two"));
         var rows = (await host.Services.GetRequiredService<InboxQueries>().Of(arcata, Cancel)).Rows;
-        var digest = new DigestMail(arcata, [.. rows.Where(row => row.News == InboxNews.Mentioned).Reverse().Select(NoticeKey.Of)]);
+        var digest = new DigestMail(arcata, [.. rows.Where(row => row.Kind == InboxKind.Mentions).Reverse().Select(NoticeKey.Of)]);
         Assert.Equal((true, true), await Tells());
 
         await Do(new ThreadCommand.Hide(new("one"), "Off topic"));

@@ -14,6 +14,12 @@ namespace CalCities.Collab.Inbox;
 /// <summary>The inbox, its bell and what one follows, over a real hub.</summary>
 public sealed class InboxPageTests : PagesOnAHub
 {
+    private const string
+        Titles = "ul[aria-label=Notifications] b",
+        Joined = "You joined Environmental Quality as a member, so see what is coming up there.",
+        Mentioned = "Mayor, Davis mentioned you in “Rates”, where you can reply.",
+        TwoPosts = "You can catch up on 2 new posts in “Rates”.";
+
     private static readonly ThreadId Rates = new("rates");
     private GroupId eq;
     private MemberId davis, arcata, clerk;
@@ -45,14 +51,14 @@ public sealed class InboxPageTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(arcata);
         var (page, bell) = (Render<InboxPage>(), Render<Bell>());
-        await Shows(page, "ul[aria-label=Notifications] b", "New: New post in Rates", "New: You joined Environmental Quality as member");
+        await Shows(page, Titles, "New: Mayor, Davis posted in “Rates”, where you can read more.", $"New: {Joined}");
         await Shows(bell, ".bell", "2");
         Assert.Equal("", bell.Find("[role=status]").TextContent);
 
         await Post("two", "Second");
         await Post("three", "Third @Mayor, Arcata", arcata);
 
-        await Shows(page, "ul[aria-label=Notifications] b", "New: Mayor, Davis mentions you in Rates", "New: 2 new posts in Rates", "New: You joined Environmental Quality as member");
+        await Shows(page, Titles, $"New: {Mentioned}", $"New: {TwoPosts}", $"New: {Joined}");
         Assert.Equal(["/threads/rates#post-three", "/threads/rates#post-one", "/groups/eq"], page.FindAll("ul[aria-label=Notifications] a").Select(link => link.GetAttribute("href")!));
         await Shows(bell, ".bell", "4");
         Assert.Equal("Inbox, 4 new", bell.Find(".bell").GetAttribute("aria-label"));
@@ -69,7 +75,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await Shows(bell, ".bell", "");
         await Shows(page, "h1", "Inbox");
         Assert.Equal("", bell.Find("[role=status]").TextContent);
-        await Shows(page, "ul[aria-label=Notifications] b", "Mayor, Davis mentions you in Rates", "2 new posts in Rates", "You joined Environmental Quality as member");
+        await Shows(page, Titles, Mentioned, TwoPosts, Joined);
     }
 
     [Fact]
@@ -96,9 +102,10 @@ public sealed class InboxPageTests : PagesOnAHub
         var page = Render<InboxPage>();
         await Shows(page, "h1", "Inbox 3 new");
 
-        await page.InvokeAsync(() => page.Find("button[aria-label^='Mark as read: Mayor, Davis mentions']").Click());
+        await page.InvokeAsync(() => page.Find("button[aria-label^='Mark as read: Mayor, Davis mentioned']").Click());
 
-        await Shows(page, "ul[aria-label=Notifications] b", "Mayor, Davis mentions you in Rates", "New: Mayor, Davis replied to you in Rates", "New: You joined Environmental Quality as member");
+        await Shows(page, Titles,
+            Mentioned, "New: Mayor, Davis replied to you in “Rates”, where you can answer.", $"New: {Joined}");
     }
 
     [Fact]
@@ -112,7 +119,8 @@ public sealed class InboxPageTests : PagesOnAHub
 
         await Do(eq, new GroupCommand.VacateSeat(arcata));
 
-        await Shows(page, "ul[aria-label=Notifications] b", "New: Your seat in Environmental Quality has ended", "New: You joined Environmental Quality as member");
+        await Shows(page, Titles,
+            "New: Your seat in Environmental Quality has ended, but you can still follow the group.", $"New: {Joined}");
         await Shows(bell, ".bell", "2");
         Assert.DoesNotContain("Between us", page.Markup, StringComparison.Ordinal);
     }
@@ -129,7 +137,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await SignIn(arcata);
         var page = Render<InboxPage>();
 
-        await Shows(page, "li:first-child .line.clip", "Environmental Quality, Jun 3, 2036, 10:30 a.m. Pacific time: 1 item");
+        await Shows(page, "li:first-child .excerpt", "Environmental Quality, Jun 3, 2036, 10:30 a.m. Pacific time: 1 item");
         Assert.Equal("/meetings/june", page.Find("ul[aria-label=Notifications] a").GetAttribute("href"));
     }
 

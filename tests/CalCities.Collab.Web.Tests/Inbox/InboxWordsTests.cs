@@ -1,29 +1,43 @@
-using CalCities.Collab.Following;
+using Bunit;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Notices;
+using CalCities.Collab.Threads;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Inbox;
 
-/// <summary>What the inbox and its mails say of a bill.</summary>
+/// <summary>How an entry with several notices reads, on the page and in an email.</summary>
 [Quick]
-public sealed class InboxWordsTests
+public sealed class InboxWordsTests : BunitContext
 {
+    private static readonly InboxEntry Changes = new(
+        [Row(BillNotices.Changed, 3, "AB 831 passed."), Row(BillNotices.Changed, 2, "The hearing on AB 831 was canceled.", "May 1")], true);
+
     [Fact]
-    public void A_bill_that_became_another_one_is_called_so_also_among_other_changes()
+    public void Each_change_of_a_bill_stays_readable_on_the_page()
     {
-        var replaced = Row(InboxNews.Bill, 2, "Replaced", "It is now about: Sweepstakes.");
-        Assert.Equal("AB 831: amended into a different bill (a “gut and amend”)", InboxWords.Title(new InboxEntry([replaced], true)));
-        Assert.Equal("AB 831: amended into a different bill (a “gut and amend”); 3 changes in all", InboxWords.Title(new InboxEntry([Row(InboxNews.Bill, 3, "HearingSet", ""), replaced, Row(InboxNews.Bill, 1, "Amended", "")], true)));
-        Assert.Equal("2 changes of AB 831", InboxWords.Title(new InboxEntry([Row(InboxNews.Bill, 3, "HearingSet", ""), Row(InboxNews.Bill, 1, "Amended", "")], true)));
+        Services.AddSingleton(TimeProvider.System);
+        var item = Render<InboxItem>(parameters => parameters.Add(p => p.Entry, Changes).Add(p => p.OnRead, _ => { }));
+
+        Assert.Equal("New: AB 831: 2 updates", item.Find("b").TextContent);
+        Assert.Equal(["AB 831 passed.", "The hearing on AB 831 was canceled."],
+            item.FindAll("a > :first-child").Select(line => line.TextContent));
     }
 
-    [Theory]
-    [InlineData("Vetoed:Support", "Board of Directors", null, "The league’s position was Support (Board of Directors). Vetoed by Governor.")]
-    [InlineData("Vetoed:Support", "", Position.Oppose, "The league’s position was Support (under existing policy). Your city’s was Oppose. Vetoed by Governor.")]
-    [InlineData("Vetoed:", "", Position.Oppose, "The league had taken no position on its final text. Your city’s was Oppose. Vetoed by Governor.")]
-    public void An_outcome_says_what_the_league_and_ones_own_city_asked(string part, string body, Position? city, string line) =>
-        Assert.Equal(line, InboxWords.Line(Row(InboxNews.Outcome, 1, part, "Vetoed by Governor.") with { By = body, CityAsked = city }));
+    [Fact]
+    public void Each_change_of_a_bill_stays_readable_in_a_digest() => Assert.Equal(
+        "AB 831: 2 updates\n- AB 831 passed.\n- The hearing on AB 831 was canceled.\n  May 1", InboxWords.Text(Changes));
 
-    private static InboxRow Row(InboxNews news, long position, string part, string words) =>
-        new(position, 0, news, new SubjectId("bill/202520260AB831"), "AB 831", "", "", words, null, 0, By.Start, null, null, "", null) { Part = part };
+    [Theory, InlineData(false, "2"), InlineData(true, "2+")]
+    public void Posts_are_counted(bool hasEarlier, string count)
+    {
+        var oldest = Row(ThreadNotices.Posted, 2) with { HasEarlier = hasEarlier };
+        var posts = new InboxEntry([Row(ThreadNotices.PostedInOwnThread, 3), oldest], true);
+
+        Assert.Equal($"You can catch up on {count} new posts in “AB 831”.", InboxWords.Text(posts));
+    }
+
+    private static InboxRow Row(NoticeType type, long position, string sentence = "", string excerpt = "") =>
+        new(position, 0, 0, By.Start, new(type, new("bill/202520260AB831"), "AB 831", sentence, "/bills") { Excerpt = excerpt });
 }

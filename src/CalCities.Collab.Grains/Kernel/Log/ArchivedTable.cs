@@ -30,7 +30,7 @@ internal sealed record ArchivedTable(
         Events,
         new("texts", ["hash", "body"], ["body"], "hash"),
         new("audit", ["id", "at", "actor", "action", "detail"], [], "id"),
-        new("checkpoints", ["name", "version", "position"], [], "name", Rows: "name like 'policy:%'"),
+        new("checkpoints", ["name", "version", "position"], [], "name", Rows: "name not like 'index:%'"),
         new("refused_policy_commands", ["command", "policy", "stream", "code", "sentence", "at"], [], "command"),
         new("data_protection_keys", ["name", "xml"], [], "name"),
         new("grain_states", ["hash", "n0", "n1", "type_hash", "type", "extension", "service", "payload", "version"], ["payload"],

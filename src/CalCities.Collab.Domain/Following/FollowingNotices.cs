@@ -1,0 +1,26 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
+using static CalCities.Collab.Notices.NoticeAction;
+
+namespace CalCities.Collab.Following;
+
+/// <summary>Puts members into the audiences of what they follow or mute.</summary>
+public sealed class FollowingNotices : INoticeRules<FollowingEvent>
+{
+    public static int Version => 1;
+
+    public static IEnumerable<NoticeAction> When(Recorded<FollowingEvent> recorded)
+    {
+        var member = Audience.Of(new MemberId(recorded.Stream.Key));
+        return recorded.Event switch
+        {
+            FollowingEvent.Followed e => [new Join(Audiences.FollowersOf(e.Subject), member)],
+            FollowingEvent.Unfollowed e =>
+                [new Leave(Audiences.FollowersOf(e.Subject), member), new Leave(Audiences.OpenerOf(e.Subject), member)],
+            FollowingEvent.Muted e => [new Join(Audiences.WhoMuted(e.Group), member)],
+            FollowingEvent.Unmuted e => [new Leave(Audiences.WhoMuted(e.Group), member)],
+            _ => [],
+        };
+    }
+}

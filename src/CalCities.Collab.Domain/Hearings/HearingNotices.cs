@@ -1,0 +1,116 @@
+using System.Globalization;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Following;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
+using static CalCities.Collab.Notices.NoticeAction;
+
+namespace CalCities.Collab.Hearings;
+
+/// <summary>Tells of reports from the hearing room, and of letters that are due soon.</summary>
+public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
+{
+    public static readonly NoticeType Result = new("hearing-result", InboxKind.Bills, NoticeType.AnyMember);
+
+    public static readonly NoticeType ReportWaits =
+        new("report-waits", InboxKind.Reviews, (Standing standing, Notice _) => HearingRights.MayKeep(standing))
+        {
+            Counted = (count, title) => $"{count} reports from the {title} are waiting for you to confirm them.",
+        };
+
+    public static readonly NoticeType LetterDue = new("letter-due", InboxKind.Letters, NoticeType.AnyMember);
+
+    public static int Version => 1;
+
+    public static IEnumerable<NoticeAction> When(Recorded<HearingEvent> recorded, HearingView view)
+    {
+        var hearing = new HearingId(recorded.Stream.Key);
+        return recorded.Event switch
+        {
+            HearingEvent.Reported { IsConfirmed: false } e => [AskStaff(hearing, view, e)],
+            HearingEvent.Reported e => TellResult(hearing, view, e.Entry),
+            HearingEvent.Confirmed e => [StopAsking(hearing, e.Entry), .. TellResult(hearing, view, e.Entry)],
+            HearingEvent.Struck e =>
+                [StopAsking(hearing, e.Entry), new Retract(SubjectOf(BillOf(view, e.Entry).Bill), ReportKey(hearing, e.Entry))],
+            HearingEvent.LettersDueSoon e => e.Bills.SelectMany((bill, item) => Remind(hearing, view, e, view.Find(bill)!, item)),
+            // A reminder that names another deadline, or a bill that won't be heard, would mislead.
+            HearingEvent.LetterReminderSet => StopReminding(hearing, view, view.Bills.Select(bill => bill.Bill)),
+            HearingEvent.Listed e =>
+                StopReminding(hearing, view, e.Bills.Where(bill => bill.Now != HearingStanding.Set).Select(bill => bill.Bill)),
+            _ => [],
+        };
+    }
+
+    private static Tell AskStaff(HearingId hearing, HearingView view, HearingEvent.Reported e)
+    {
+        var (number, title) = (view.Find(e.Bill)!.Number, TitleOf(hearing, view));
+        var sentence = $"{e.By.DisplayName} reported on {number} from the {title}, and is waiting for you to confirm it.";
+        var notice = new Notice(ReportWaits, SubjectId.Of(hearing.Stream), title, sentence, $"/hearings/{hearing}");
+        return new(Audiences.Staff, notice with { Excerpt = $"{number}: {e.Moment.InWords()}", Key = ReportKey(hearing, e.Entry) });
+    }
+
+    private static Retract StopAsking(HearingId hearing, int entry) => new(SubjectId.Of(hearing.Stream), ReportKey(hearing, entry));
+
+    private static NoticeAction[] TellResult(HearingId hearing, HearingView view, int entry)
+    {
+        var bill = BillOf(view, entry);
+        var moment = bill.Entries.First(known => known.Entry == entry).Moment;
+        if (!BillHeard.Ends(moment.Kind))
+            return [];
+        var sentence = $"{bill.Number} {OutcomeOf(moment.Kind)} at the {TitleOf(hearing, view)}, and you can read the report.";
+        var notice = new Notice(Result, SubjectOf(bill.Bill), bill.Number, sentence, $"/hearings/{hearing}")
+        {
+            Excerpt = moment.InWords(),
+            Key = ReportKey(hearing, entry),
+        };
+        return [new Tell(Audiences.FollowersOf(bill.Bill.Stream), notice)];
+    }
+
+    private static NoticeAction[] Remind(HearingId hearing, HearingView view, HearingEvent.LettersDueSoon e, BillHeard bill, int item)
+    {
+        var interested = Audiences.FollowersOf(bill.Bill.Stream).Plus(Audiences.AskedToActOn(bill.Bill)).Among(Audiences.CityOfficials);
+        var haveSent = Audiences.SendersOn(bill.Bill).Below(hearing.Committee).Linked();
+        var sentence = $"Letters on {bill.Number} are due soon, and your city can still send one.";
+        var caution = e.IsEstimate ? " This deadline is an estimate, so check the committee’s page." : "";
+        var notice = new Notice(LetterDue, SubjectOf(bill.Bill), bill.Number, sentence, $"/letters/{bill.Bill}")
+        {
+            Excerpt = $"Due {California.Appointment(e.Due)}, for the {TitleOf(hearing, view)}.{caution}",
+            Key = ReminderKey(hearing),
+            Due = e.Due,
+        };
+        var tell = new Tell(interested.Except(haveSent), notice) { Item = item, IncludesActor = true };
+        return [new Retract(notice.Subject, notice.Key), tell];
+    }
+
+    private static IEnumerable<NoticeAction> StopReminding(HearingId hearing, HearingView view, IEnumerable<BillId> bills) =>
+        view.Reminder is { WasEverSent: true } ? bills.Select(bill => new Retract(SubjectOf(bill), ReminderKey(hearing))) : [];
+
+    private static string OutcomeOf(MomentKind kind) => kind switch
+    {
+        MomentKind.Passed => "passed",
+        MomentKind.Failed => "failed",
+        MomentKind.TestimonyOnly => "had testimony but no vote",
+        MomentKind.PulledByAuthor => "was pulled by its author",
+        MomentKind.Held => "was held",
+        _ => "went to the suspense file",
+    };
+
+    /// <summary>"January 14 Assembly Local Government hearing".</summary>
+    private static string TitleOf(HearingId hearing, HearingView view)
+    {
+        var namesHouse = view.Committee.StartsWith(hearing.House, StringComparison.Ordinal);
+        var body = namesHouse ? view.Committee : $"{hearing.House} {view.Committee}";
+        var meeting = hearing.IsFloor ? $"{hearing.House} floor session" : $"{body.TrimEnd()} hearing";
+        return string.Create(CultureInfo.InvariantCulture, $"{hearing.Day:MMMM d} {meeting}");
+    }
+
+    private static BillHeard BillOf(HearingView view, int entry) => view.Bills.First(bill => bill.Entries.Any(one => one.Entry == entry));
+
+    private static SubjectId SubjectOf(BillId bill) => SubjectId.Of(bill.Stream);
+
+    private static string ReportKey(HearingId hearing, int entry) => FormattableString.Invariant($"report/{hearing}/{entry}");
+
+    private static string ReminderKey(HearingId hearing) => $"{NoticeKeys.LetterReminders(hearing.Committee)}/{hearing}";
+}

@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Hearings;
+
+/// <summary>The letter deadline that a hearing's reminder is set for, and the bills that it has been sent for.</summary>
+[GenerateSerializer, Immutable, Alias("hearings.letter-reminder")]
+public sealed record LetterReminder(DateTimeOffset Due, ImmutableArray<BillId> SentFor, bool WasEverSent)
+{
+    /// <summary>Time enough for a city to write a letter and have it signed.</summary>
+    public const int BusinessDaysAhead = 2;
+
+    private static readonly TimeOnly Morning = new(9, 0);
+
+    /// <summary>When cities are reminded of a deadline.</summary>
+    public static DateTimeOffset TimeFor(DateTimeOffset due) =>
+        California.At(California.BusinessDaysBefore(California.Day(due), BusinessDaysAhead), Morning);
+
+    /// <summary>Sets the reminder, or sends it for the bills that have not had it. A deadline that has passed does nothing.</summary>
+    internal static Decision<HearingEvent> Check(HearingView state, HearingId hearing, Circumstances given)
+    {
+        var rule = given.Fact<CommitteeFact>(new CommitteeId(hearing.Committee).Stream)?.Letters
+            ?? LetterRules.Initial.Of(hearing.Committee);
+        var due = state.ByStaff?.LettersDue ?? rule.DueFor(hearing.Day);
+        var reminder = state.Reminder?.Due == due ? state.Reminder : null;
+        var waiting = state.Bills.Where(bill => bill.Standing == HearingStanding.Set).Select(bill => bill.Bill);
+        ImmutableArray<BillId> bills = [.. waiting.Except(reminder?.SentFor ?? [])];
+        if (hearing.IsFloor || bills.IsEmpty || due <= given.Time)
+            return Decision<HearingEvent>.Accept();
+        if (given.Time >= TimeFor(due))
+            return new HearingEvent.LettersDueSoon(due, IsEstimate: state.ByStaff?.LettersDue is null && !rule.IsKnown, bills);
+        return reminder is null ? new HearingEvent.LetterReminderSet(due, TimeFor(due)) : Decision<HearingEvent>.Accept();
+    }
+
+    internal static LetterReminder After(LetterReminder? before, HearingEvent.LettersDueSoon e) =>
+        new(e.Due, before?.Due == e.Due ? before.SentFor.AddRange(e.Bills) : e.Bills, WasEverSent: true);
+}

@@ -1,0 +1,97 @@
+using CalCities.Collab.Following;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
+using CalCities.Collab.Voting;
+using static CalCities.Collab.Notices.NoticeAction;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Tells a body of its meetings and their results, and notes who voted on a bill.</summary>
+public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
+{
+    public static readonly NoticeType AgendaPosted = new("agenda-posted", InboxKind.Meetings, MayRead) { CoversWholeLog = true };
+    public static readonly NoticeType AgendaRevised = AgendaPosted with { Name = "agenda-revised" };
+    public static readonly NoticeType Changed = AgendaPosted with { Name = "meeting-changed" };
+    public static readonly NoticeType Canceled = AgendaPosted with { Name = "meeting-canceled" };
+    public static readonly NoticeType Result = new("vote-result", InboxKind.Results, MayRead) { CoversWholeLog = true };
+
+    public static int Version => 1;
+
+    public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view) => recorded.Event switch
+    {
+        MeetingEvent.AgendaPosted e => [Agenda(view, e)],
+        MeetingEvent.Rearranged e => [TellBody(view, Changed, $"“{e.Title}” has changed, so check its time and place.", Schedule(view))],
+        MeetingEvent.Cancelled e =>
+            [TellBody(view, Canceled, $"“{view.Plan!.Title}” is canceled, so take it off your calendar.", $"{Schedule(view)}: {e.Reason}")],
+        MeetingEvent.VoteClosed e => Closed(view, e),
+        MeetingEvent.ItemSent e => [Sent(view, e)],
+        MeetingEvent.VoteVoided e => [new Retract(SubjectOf(view), KeyOf(e.Vote))],
+        MeetingEvent.Resolved e => e.On.Select(on => new Join(Audiences.ParticipantsIn(on.Bill), VotersOn(view, e.Vote, on.Item))),
+        _ => [],
+    };
+
+    private static Tell Agenda(MeetingView view, MeetingEvent.AgendaPosted e)
+    {
+        var excerpt = FormattableString.Invariant($"{Schedule(view)}: {e.Items.Length} {(e.Items.Length == 1 ? "item" : "items")}");
+        return e.Revision > 1
+            ? TellBody(view, AgendaRevised, $"The agenda for “{view.Plan!.Title}” was revised, so read it again.", excerpt)
+            : TellBody(view, AgendaPosted, $"The agenda for “{view.Plan!.Title}” is posted and ready to read.", excerpt);
+    }
+
+    /// <summary>Only a main motion or its substitute decides anything outside the meeting.</summary>
+    private static NoticeAction[] Closed(MeetingView view, MeetingEvent.VoteClosed e)
+    {
+        if (view.Session?.Votes.ResultOf(e.Vote)?.Motion is not { Kind: MotionKind.Main or MotionKind.Substitute } motion)
+            return [];
+        var matter = motion.Items switch
+        {
+            [var only] when view.Plan!.Subject(only) is { } item => $"“{TitleOf(item)}”",
+            _ => motion.Covers.IsEmpty ? "a motion" : "its consent calendar",
+        };
+        var sentence = $"{view.Plan!.GroupName} voted on {matter}, and you can read the record.";
+        return [TellBody(view, Result, sentence, e.Why.Sentences[0], KeyOf(e.Vote))];
+    }
+
+    private static Tell Sent(MeetingView view, MeetingEvent.ItemSent e)
+    {
+        var (verb, result) = e.To.Meeting is null ? ("referred", "Referred") : ("postponed", "Postponed");
+        var sentence = $"{view.Plan!.GroupName} {verb} “{TitleOf(e.Item)}”, and you can read the record.";
+        return TellBody(view, Result, sentence, $"{result} to {e.To.Name}.", KeyOf(e.Vote));
+    }
+
+    /// <summary>A show of hands and unanimous consent record no names, so everyone present counts as having voted.</summary>
+    private static Audience VotersOn(MeetingView view, int vote, int item)
+    {
+        if (view.Session is not { } session || session.Votes.ResultOf(vote) is not { Voided: null } done)
+            return Audience.Nobody;
+        var seats = done.Vote.Method is VoteMethod.HandCount or VoteMethod.UnanimousConsent
+            ? session.Roll.Seats.Values.Where(seat => seat.IsPresent)
+            : view.Ballots.GetValueOrDefault(vote)?.Values.Select(ballot => ballot.CastBy) ?? [];
+        return Audience.Of(seats.Where(seat => !session.Roll.IsRecused(seat, item)).Select(seat => seat.Occupant).OfType<MemberId>());
+    }
+
+    /// <summary>The group's seats and followers. Muting a group counts only while one has a seat in it.</summary>
+    private static Tell TellBody(MeetingView view, NoticeType type, string sentence, string excerpt, string key = "")
+    {
+        var plan = view.Plan!;
+        var seats = Audiences.SeatsOf(plan.Group);
+        var body = seats.Plus(Audiences.FollowersOf(plan.Group.Stream)).Except(Audiences.WhoMuted(plan.Group).Among(seats));
+        var notice = new Notice(type, SubjectOf(view), plan.Title, sentence, $"/meetings/{view.Meeting}");
+        return new(body, notice with { Excerpt = excerpt, Key = key, Group = plan.Group });
+    }
+
+    private static bool MayRead(Standing standing, Notice notice) => notice.Group is { } group && MeetingFact.MayBeSeenBy(standing, group);
+
+    private static string Schedule(MeetingView view) => $"{view.Plan!.GroupName}, {California.Appointment(view.Plan.Starts)}";
+
+    private static string TitleOf(AgendaItem item) =>
+        item.BillNumber is { } number && !item.Text.Title.StartsWith(number, StringComparison.OrdinalIgnoreCase)
+            ? $"{number}, {item.Text.Title}"
+            : item.Text.Title;
+
+    private static SubjectId SubjectOf(MeetingView view) => SubjectId.Of(view.Meeting.Stream);
+
+    private static string KeyOf(int vote) => FormattableString.Invariant($"vote/{vote}");
+}

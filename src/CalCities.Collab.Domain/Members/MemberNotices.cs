@@ -1,0 +1,34 @@
+using CalCities.Collab.Cities;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
+using static CalCities.Collab.Notices.NoticeAction;
+
+namespace CalCities.Collab.Members;
+
+/// <summary>Puts members into the audience of the league's staff, or of their city.</summary>
+public sealed class MemberNotices : INoticeRules<MemberEvent>
+{
+    public static int Version => 1;
+
+    public static IEnumerable<NoticeAction> When(Recorded<MemberEvent> recorded)
+    {
+        var member = Audience.Of(new MemberId(recorded.Stream.Key));
+        return recorded.Event switch
+        {
+            MemberEvent.Joined e => JoinBy(e.Duty, Standing.HomeOf(e.HomeId, e.City), member),
+            MemberEvent.Described e =>
+            [
+                new Leave(Audiences.Staff, member), new Leave(Audiences.CityOfficials, member),
+                .. JoinBy(e.Duty, Standing.HomeOf(e.HomeId, e.City), member),
+            ],
+            _ => [],
+        };
+    }
+
+    private static NoticeAction[] JoinBy(Duty duty, CityId? home, Audience member) => (duty, home) switch
+    {
+        (Duty.Staff, _) => [new Join(Audiences.Staff, member)],
+        (Duty.None or Duty.CityClerk, { } city) => [new Join(Audiences.OfficialsOf(city), member)],
+        _ => [],
+    };
+}

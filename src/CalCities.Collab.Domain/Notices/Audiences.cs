@@ -1,0 +1,45 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Following;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings;
+
+namespace CalCities.Collab.Notices;
+
+/// <summary>The audiences that one slice fills and others tell. One that a slice uses alone is named in its own rules.</summary>
+public static class Audiences
+{
+    public static Audience.Named Staff { get; } = new("staff");
+
+    /// <summary>Everyone who can write for a city.</summary>
+    public static Audience.Named CityOfficials { get; } = new("officials");
+
+    public static Audience.Named OfficialsOf(CityId city) => CityOfficials.Below(city.Value);
+
+    public static Audience.Named FollowersOf(SubjectId subject) => new($"followers/{subject}");
+
+    public static Audience.Named FollowersOf(StreamId stream) => FollowersOf(SubjectId.Of(stream));
+
+    /// <summary>Whoever opened a thread, until they stop following it.</summary>
+    public static Audience.Named OpenerOf(SubjectId thread) => new($"opener/{thread}");
+
+    public static Audience.Named SeatsOf(GroupId group) => new($"seats/{group}");
+
+    public static Audience.Named ChairsOf(GroupId group) => new($"chairs/{group}");
+
+    public static Audience.Named WhoMuted(GroupId group) => new($"muted/{group}");
+
+    /// <summary>Whoever debated, voted or wrote a letter on a bill.</summary>
+    public static Audience.Named ParticipantsIn(BillId bill) => new($"participants/{bill}");
+
+    /// <summary>Whoever an open action alert asks to act on a bill.</summary>
+    public static Audience.Named AskedToActOn(BillId bill) => new($"asked/{bill}");
+
+    /// <summary>Links to those who wrote on a bill for their city, below it by the position that the city took.</summary>
+    public static Audience.Named WritersOn(BillId bill) => new($"writers/{bill}");
+
+    public static Audience.Named WritersOn(BillId bill, Position position) => WritersOn(bill).Below(position.ToString());
+
+    /// <summary>Links to the officials of cities that sent a letter on a bill, below it by committee.</summary>
+    public static Audience.Named SendersOn(BillId bill) => new($"senders/{bill}");
+}

@@ -1,0 +1,61 @@
+using CalCities.Collab.Following;
+
+namespace CalCities.Collab.Notices;
+
+/// <summary>What a notice rule asks of the inbox. An event's actions are carried out in order.</summary>
+public abstract record NoticeAction
+{
+    private NoticeAction() { }
+
+    /// <summary>
+    /// Gives each member of the audience the notice. A member gets one notice per event and item: the first. The second takes its place
+    /// if the first is retracted from that member.
+    /// </summary>
+    public sealed record Tell(Audience To, Notice Notice) : NoticeAction
+    {
+        /// <summary>Numbers the separate things that one event tells. Emails are identified by it, so it must not change.</summary>
+        public int Item { get; init; }
+
+        /// <summary>Normally nobody is told of what they did themselves.</summary>
+        public bool IncludesActor { get; init; }
+
+        /// <summary>Set for news that later events may repeat.</summary>
+        public ToldOnce? Once { get; init; }
+    }
+
+    /// <summary>Replaces the excerpt of the notices under a key.</summary>
+    public sealed record Revise(SubjectId Subject, string Key, string Excerpt) : NoticeAction;
+
+    /// <summary>Takes back the notices under a key: from some members, or from all, and then the same news can be told again.</summary>
+    public sealed record Retract(SubjectId Subject, string Key, Audience? From = null) : NoticeAction;
+
+    /// <summary>Shows notices again that were retracted from all.</summary>
+    public sealed record Restore(SubjectId Subject, string Key) : NoticeAction;
+
+    public sealed record Join(Audience.Named Audience, Audience Who) : NoticeAction;
+
+    /// <summary>Takes some members, or all, out of an audience and those below it.</summary>
+    public sealed record Leave(Audience.Named Audience, Audience? Who = null) : NoticeAction
+    {
+        /// <summary>Does nothing if this notice was told once already: the event only repeats itself.</summary>
+        public Notice? UnlessTold { get; init; }
+    }
+}
+
+/// <summary>
+/// News is told once under its notice's key, even if nobody was in the audience. Scope separates audiences that remember different things.
+/// </summary>
+public sealed record ToldOnce(string Scope = "")
+{
+    /// <summary>For a matter that several sources report under their own keys: only a change of its state is news.</summary>
+    public NoticeTopic? Topic { get; init; }
+
+    /// <summary>Another matter that the reader learns of from this notice.</summary>
+    public NoticeTopic? Implies { get; init; }
+}
+
+/// <summary>
+/// A matter and its state: "hearing/2026-01-14/CX10" is "set". A source that doesn't know the path's last part leaves it out. Its report
+/// then matches any path below it, until one of those replaces it.
+/// </summary>
+public sealed record NoticeTopic(string Path, string State);

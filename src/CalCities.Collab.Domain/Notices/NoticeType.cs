@@ -1,0 +1,44 @@
+using System.Collections.Frozen;
+using System.Reflection;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Notices;
+
+/// <summary>One sort of notice, such as a mention.</summary>
+/// <param name="Name">Kebab case, and never changed: the hub remembers by it where in the log this type began.</param>
+/// <param name="Kind">The email setting that it falls under.</param>
+/// <param name="MayRead">Asked each time the notice is shown or emailed, since the reader may have lost a seat.</param>
+public sealed record NoticeType(string Name, InboxKind Kind, Func<Standing, Notice, bool> MayRead)
+{
+    /// <summary>Each is its own row and is read by itself. Other notices share a row with those of the same subject and kind.</summary>
+    public bool StandsAlone { get; init; }
+
+    /// <summary>The sentence for many at once, from their number and their title. Without it, each one is listed.</summary>
+    public Func<string, string, string>? Counted { get; init; }
+
+    /// <summary>Its email waits a moment, so that the author can correct a mistake first.</summary>
+    public bool WaitsForEdits { get; init; }
+
+    /// <summary>
+    /// True only for types that released versions sent, which are told from the start of the log. Any other type begins where a hub's log
+    /// ended when the hub first ran it.
+    /// </summary>
+    public bool CoversWholeLog { get; init; }
+
+    /// <summary>For a notice that holds nothing private.</summary>
+    public static bool AnyMember(Standing standing, Notice notice) => true;
+
+    public override string ToString() => Name;
+}
+
+/// <summary>Every notice type that the slices declare.</summary>
+public static class NoticeTypes
+{
+    public static FrozenDictionary<string, NoticeType> ByName { get; } =
+        (from rules in typeof(INoticeRules).Assembly.GetTypes()
+         where rules.IsAssignableTo(typeof(INoticeRules))
+         from declared in rules.GetFields(BindingFlags.Public | BindingFlags.Static)
+         select declared.GetValue(null)).OfType<NoticeType>().ToDictionary(type => type.Name, StringComparer.Ordinal)
+        .ToFrozenDictionary(StringComparer.Ordinal);
+}

@@ -1,0 +1,106 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Following;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Notices;
+using CalCities.Collab.Voting;
+using static CalCities.Collab.Notices.NoticeAction;
+
+namespace CalCities.Collab.Positions;
+
+/// <summary>Tells of the league's position on a bill, that it has gone stale, and how the bill ended.</summary>
+public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
+{
+    public static readonly NoticeType Taken = new("position-taken", InboxKind.Bills, NoticeType.AnyMember) { CoversWholeLog = true };
+    public static readonly NoticeType Stale = new("position-stale", InboxKind.Reviews, NoticeType.AnyMember);
+    public static readonly NoticeType Outcome = new("bill-outcome", InboxKind.Outcomes, NoticeType.AnyMember) { CoversWholeLog = true };
+
+    private const string PositionKey = "position", StaleKey = "stale", OutcomeKey = "outcome";
+
+    public static int Version => 1;
+
+    public static IEnumerable<NoticeAction> When(Recorded<PositionEvent> recorded, PositionView view)
+    {
+        var bill = new BillId(recorded.Stream.Key);
+        var subject = SubjectId.Of(bill.Stream);
+        // Staff may enter what was decided long ago, which is no news.
+        var oldest = BillNews.OldestOn(California.Day(recorded.Time));
+        var actions = recorded.Event switch
+        {
+            PositionEvent.TakenUnderPolicy e => ShowInForce(e.Words, "under existing policy"),
+            PositionEvent.Resolved { By.Power: GroupPower.Decides } e =>
+                ShowInForce(e.Standing == ResolutionStanding.Adopted ? e.Words : null, e.By.Name),
+            PositionEvent.DecisionEntered { By.Power: GroupPower.Decides } e => ShowInForce(e.Day >= oldest ? e.Words : null, e.By.Name),
+            PositionEvent.EntryTakenBack => ShowInForce(null, ""),
+            PositionEvent.WentStale e => [new Retract(subject, StaleKey), AskForReview(bill, view, e)],
+            PositionEvent.Concluded e => TellOutcome(bill, e),
+            // That it had ended was a mistake. A bill's own notice of its end has the ending's name as its key.
+            PositionEvent.Resumed =>
+                new[] { OutcomeKey, nameof(Ending.Adopted), nameof(Ending.NotAdopted) }.Select(key => new Retract(subject, key)),
+            _ => [],
+        };
+        return view.Staleness is not null && !view.NeedsReview ? actions.Append(new Retract(subject, StaleKey)) : actions;
+
+        // Followers see only the position in force. When that is taken back, they see the one before it again.
+        IEnumerable<NoticeAction> ShowInForce(MotionWords? words, string by)
+        {
+            if (words?.Position is not null)
+            {
+                var sentence = $"The league took a position on {view.Number}, and you can read what it asks.";
+                var excerpt = Notice.Shorten($"{words.InWords()} ({by})");
+                var notice = About(bill, view.Number, Taken, sentence) with { Excerpt = excerpt, Key = KeyOf(recorded.Version) };
+                yield return new Tell(Audiences.FollowersOf(subject), notice) { IncludesActor = true };
+            }
+
+            yield return new Retract(subject, PositionKey);
+            if (view.InForce is { } inForce)
+                yield return new Restore(subject, KeyOf(inForce.Said));
+        }
+    }
+
+    private static Tell AskForReview(BillId bill, PositionView view, PositionEvent.WentStale e)
+    {
+        var sentence = e.IsReplaced
+            ? $"{view.Number} became a different bill after the league took its position, so bring it before the body again."
+            : $"{view.Number} was amended after the league took its position, so check whether the position still applies.";
+        var word = view.InForce!;
+        var excerpt = Notice.Shorten($"{word.Words.InWords()} ({word.By?.Name ?? "under existing policy"})");
+        var notice = About(bill, view.Number, Stale, sentence) with { Excerpt = excerpt, Key = StaleKey };
+        return new(Audiences.Staff.Plus(Audiences.ChairsOf(view.Body)), notice) { IncludesActor = true };
+    }
+
+    /// <summary>To everyone who took part, in place of the bill's own notice. A city's writers also hear its position.</summary>
+    private static IEnumerable<NoticeAction> TellOutcome(BillId bill, PositionEvent.Concluded e)
+    {
+        var participants = Audiences.ParticipantsIn(bill);
+        var league = e.Asked is { Words.Position: { } asked }
+            ? $"The league’s position was {MotionText.Of(asked)} ({e.Asked.Body ?? "under existing policy"})."
+            : "The league had taken no position on its final text.";
+        var sentence = $"{e.Number}, which you worked on, {InWords(e.End)}, and you can read its history.";
+        var notice = About(bill, e.Number, Outcome, sentence) with { Key = OutcomeKey };
+        yield return new Retract(notice.Subject, e.End.ToString(), participants);
+        foreach (var position in MotionText.Adoptable)
+        {
+            var excerpt = $"{league} Your city’s was {MotionText.Of(position)}. {e.Words}";
+            yield return new Tell(Audiences.WritersOn(bill, position).Linked(), notice with { Excerpt = excerpt }) { IncludesActor = true };
+        }
+
+        yield return new Tell(participants, notice with { Excerpt = $"{league} {e.Words}" }) { IncludesActor = true };
+    }
+
+    private static string InWords(Ending end) => end switch
+    {
+        Ending.Chaptered => "was chaptered",
+        Ending.Vetoed => "was vetoed",
+        Ending.Adopted => "was adopted",
+        Ending.NotAdopted => "was not adopted",
+        _ => "died",
+    };
+
+    private static Notice About(BillId bill, string number, NoticeType type, string sentence) =>
+        new(type, SubjectId.Of(bill.Stream), number, sentence, $"/bills/{bill}");
+
+    private static string KeyOf(long version) => FormattableString.Invariant($"{PositionKey}/{version}");
+}

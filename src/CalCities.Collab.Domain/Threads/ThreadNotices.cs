@@ -1,0 +1,107 @@
+using CalCities.Collab.Following;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
+using static CalCities.Collab.Notices.NoticeAction;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>Who is told of a thread and its posts.</summary>
+public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
+{
+    public static readonly NoticeType Opened =
+        new("thread-opened", InboxKind.Threads, MayRead) { StandsAlone = true, CoversWholeLog = true };
+
+    public static readonly NoticeType Mentioned =
+        new("mentioned", InboxKind.Mentions, MayRead) { StandsAlone = true, WaitsForEdits = true, CoversWholeLog = true };
+
+    public static readonly NoticeType Replied = new("replied", InboxKind.Replies, MayRead) { StandsAlone = true, CoversWholeLog = true };
+
+    public static readonly NoticeType Posted = new("posted", InboxKind.Threads, MayRead) { Counted = NewPosts, CoversWholeLog = true };
+
+    public static readonly NoticeType PostedInOwnThread = new("posted-in-own-thread", InboxKind.Threads, MayRead) { Counted = NewPosts };
+
+    public static int Version => 1;
+
+    public static IEnumerable<NoticeAction> When(Recorded<ThreadEvent> recorded, ThreadView view) => recorded.Event switch
+    {
+        ThreadEvent.Opened => Open(view, view.Head!),
+        ThreadEvent.Posted e => Post(view, view.Find(e.Post)!),
+        ThreadEvent.Edited e => Edit(view, view.Find(e.Post)!),
+        ThreadEvent.Withdrawn e => [new Retract(SubjectOf(view), KeyOf(e.Post))],
+        ThreadEvent.Hidden e => [new Retract(SubjectOf(view), KeyOf(e.Post))],
+        ThreadEvent.Unhidden e => [new Restore(SubjectOf(view), KeyOf(e.Post))],
+        _ => [],
+    };
+
+    private static IEnumerable<NoticeAction> Open(ThreadView view, ThreadHead head)
+    {
+        Audience followers = Audiences.FollowersOf(head.Group.Stream);
+        if (head.Bill is { } bill)
+            followers = followers.Plus(Audiences.FollowersOf(bill.Stream));
+        var sentence = $"{head.By.DisplayName} opened the thread “{head.Title}”, which you can read and follow.";
+        yield return new Tell(followers, About(view, Opened, sentence) with { Excerpt = head.GroupName });
+        yield return new Join(Audiences.OpenerOf(SubjectOf(view)), Audience.Of(head.OpenedBy));
+    }
+
+    /// <summary>The most personal reason comes first, since each member is told only once.</summary>
+    private static IEnumerable<NoticeAction> Post(ThreadView view, PostView post)
+    {
+        var (by, title) = (post.By.DisplayName, view.Head!.Title);
+        var answered = new[] { post.InReplyTo, post.Quote?.Of }.OfType<PostId>().Select(view.Find).OfType<PostView>();
+        yield return Mention(view, post, MentionedIn(post.Text!));
+        yield return new Tell(Audience.Of(answered.Select(earlier => earlier.Author)),
+            About(view, post, Replied, $"{by} replied to you in “{title}”, where you can answer."));
+        yield return new Tell(Audiences.FollowersOf(view.Id.Stream),
+            About(view, post, Posted, $"{by} posted in “{title}”, where you can read more."));
+        yield return new Tell(Audiences.OpenerOf(SubjectOf(view)),
+            About(view, post, PostedInOwnThread, $"{by} posted in your thread “{title}”, where you can answer."));
+        if (view.Head.Bill is { } bill)
+            yield return new Join(Audiences.ParticipantsIn(bill), Audience.Of(post.Author));
+    }
+
+    private static IEnumerable<NoticeAction> Edit(ThreadView view, PostView post)
+    {
+        var (before, now) = (MentionedIn(post.Revisions[^2]), MentionedIn(post.Text!));
+        yield return new Revise(SubjectOf(view), KeyOf(post.Id), ExcerptOf(post));
+        yield return new Retract(SubjectOf(view), MentionKeyOf(post.Id), Audience.Of(before.Except(now)));
+        if (post.State == PostState.Standing)
+            yield return Mention(view, post, now.Except(before));
+    }
+
+    private static Tell Mention(ThreadView view, PostView post, IEnumerable<MemberId> members)
+    {
+        var sentence = $"{post.By.DisplayName} mentioned you in “{view.Head!.Title}”, where you can reply.";
+        return new(Audience.Of(members), About(view, post, Mentioned, sentence) with { Key = MentionKeyOf(post.Id) });
+    }
+
+    private static Notice About(ThreadView view, NoticeType type, string sentence) =>
+        new(type, SubjectOf(view), view.Head!.Title, sentence, $"/threads/{view.Id}")
+        {
+            Group = view.Head.Group,
+            IsForGroupOnly = view.Head.Readers != Readers.AllMembers,
+        };
+
+    private static Notice About(ThreadView view, PostView post, NoticeType type, string sentence) => About(view, type, sentence) with
+    {
+        Address = $"/threads/{view.Id}#post-{post.Id}",
+        Key = KeyOf(post.Id),
+        Excerpt = ExcerptOf(post),
+    };
+
+    private static bool MayRead(Standing standing, Notice notice) =>
+        notice.Group is { } group && ThreadRights.MayRead(standing, group, notice.IsForGroupOnly ? Readers.GroupOnly : Readers.AllMembers);
+
+    private static string NewPosts(string count, string title) => $"You can catch up on {count} new posts in “{title}”.";
+
+    private static MemberId[] MentionedIn(Revision text) => [.. text.Mentions.Select(mention => mention.Member)];
+
+    private static string ExcerptOf(PostView post) => Notice.Shorten(PostWords.Plain(post.Text!.Body));
+
+    private static SubjectId SubjectOf(ThreadView view) => SubjectId.Of(view.Id.Stream);
+
+    private static string KeyOf(PostId post) => $"post/{post}";
+
+    private static string MentionKeyOf(PostId post) => $"{KeyOf(post)}/mention";
+}

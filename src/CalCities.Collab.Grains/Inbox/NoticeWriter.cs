@@ -1,0 +1,200 @@
+using System.Diagnostics;
+using System.Globalization;
+using CalCities.Collab.Following;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
+using static CalCities.Collab.Inbox.NoticeSql;
+
+namespace CalCities.Collab.Inbox;
+
+/// <summary>Turns one event's notice actions into statements.</summary>
+internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, NoticeStarts starts)
+{
+    private const string KeyWasTold = "exists (select 1 from inbox_told where path = @path and scope = @scope)";
+
+    private const string TopicHasState = "exists (select 1 from inbox_told where path = @topic and scope = @scope and state = @state)";
+
+    private const string TopicsInState = "select 1 from inbox_told where scope = @scope and state = @state";
+
+    private static readonly string IsAtPath = IsAtOrBelow("path", "@path");
+
+    private int number;
+
+    public void Write(NoticeAction action)
+    {
+        switch (action)
+        {
+            case NoticeAction.Tell tell:
+                Tell(tell);
+                break;
+            case NoticeAction.Revise revise:
+                Change(revise.Subject, revise.Key, "excerpt = @excerpt", revise.Excerpt);
+                break;
+            case NoticeAction.Retract { From: { } members } retract:
+                RetractFrom(members, PathOf(retract.Subject, retract.Key));
+                break;
+            case NoticeAction.Retract retract:
+                Change(retract.Subject, retract.Key, "retracted = 1");
+                batch.Run($"delete from inbox_told where {IsAtPath}", new { path = PathOf(retract.Subject, retract.Key) });
+                break;
+            case NoticeAction.Restore restore:
+                Change(restore.Subject, restore.Key, "retracted = 0");
+                break;
+            case NoticeAction.Join join:
+                Join(join);
+                break;
+            case NoticeAction.Leave leave:
+                Leave(leave);
+                break;
+            default:
+                throw new UnreachableException($"No statement for {action.GetType().Name}.");
+        }
+    }
+
+    private static string PathOf(SubjectId subject, string key) => key.Length == 0 ? subject.Value : $"{subject}/{key}";
+
+    private void Tell(NoticeAction.Tell tell)
+    {
+        var notice = tell.Notice;
+        var topic = tell.Once?.Topic is { } known ? PathOf(notice.Subject, known.Path) : "";
+        var sql = new NoticeSql(new
+        {
+            position = recorded.Position,
+            number = number++,
+            item = tell.Item,
+            actor = tell.IncludesActor ? "" : recorded.Actor.Member?.Value ?? "",
+            path = PathOf(notice.Subject, notice.Key),
+            scope = tell.Once?.Scope ?? "",
+            topic,
+            vaguerTopic = topic[..Math.Max(0, topic.LastIndexOf('/'))],
+            state = tell.Once?.Topic?.State ?? "",
+        });
+        if (!tell.To.IsNobody && starts.Covers(notice.Type, recorded.Position))
+            Deliver(tell, sql);
+        if (tell.Once is not null)
+            Remember(notice, tell.Once, sql);
+    }
+
+    private void Deliver(NoticeAction.Tell tell, NoticeSql sql)
+    {
+        var notice = tell.Notice;
+        var isNews = tell.Once is not null && notice.Key.Length > 0 ? $"and not {KeyWasTold}" : "";
+        if (tell.Once?.Topic is not null)
+            isNews += $" and not exists ({TopicsInState} and ({IsAtOrBelow("path", "@topic")} or path = @vaguerTopic))";
+        batch.Run(
+            $"""
+            insert into inbox (position, member, item, notice)
+            select distinct @position, member, @item, @number from ({sql.Members(tell.To)}) audience where member <> @actor {isNews}
+            on conflict (position, member, item) do update set fallback = excluded.notice where inbox.fallback < 0
+            """, sql.Parameters);
+
+        const string Recipients = "from inbox where position = @position and @number in (notice, fallback)";
+        var values = new
+        {
+            position = recorded.Position,
+            number = number - 1,
+            type = notice.Type.Name,
+            kind = (int)notice.Type.Kind,
+            subject = notice.Subject.Value,
+            path = PathOf(notice.Subject, notice.Key),
+            readKey = InboxRow.ReadKeyOf(notice, recorded.Position),
+            title = notice.Title,
+            sentence = notice.Sentence,
+            excerpt = notice.Excerpt,
+            address = notice.Address,
+            groupSlug = notice.Group?.Value,
+            groupOnly = notice.IsForGroupOnly ? 1 : 0,
+            due = notice.Due?.ToUnixTimeMilliseconds(),
+            version = recorded.Version,
+            at = recorded.Time.ToUnixTimeMilliseconds(),
+        };
+        batch.Run(
+            $"""
+            insert into inbox_notices (position, number, type, subject, path, read_key, title, sentence, excerpt, address,
+                group_slug, group_only, due, version, at)
+            select @position, @number, @type, @subject, @path, @readKey, @title, @sentence, @excerpt, @address,
+                @groupSlug, @groupOnly, @due, @version, @at
+            where exists (select 1 {Recipients})
+            """, values);
+        batch.Run(
+            $"""
+            insert into inbox_entries (member, read_key, kind, position) select member, @readKey, @kind, @position {Recipients}
+            on conflict (member, read_key) do update set position = excluded.position
+            """, values);
+        batch.TouchFound(
+            "select member from inbox where position = cast(@key as bigint)", recorded.Position.ToString(CultureInfo.InvariantCulture));
+    }
+
+    /// <summary>A source that only repeats its key says nothing new about the topic.</summary>
+    private void Remember(Notice notice, ToldOnce once, NoticeSql sql)
+    {
+        const string SetState = "on conflict (path, scope) do update set state = excluded.state";
+        var isNewKey = notice.Key.Length > 0 ? $"not {KeyWasTold}" : "1 = 1";
+        if (once.Implies is { } implied)
+        {
+            var (path, state) = (sql.Value(PathOf(notice.Subject, implied.Path)), sql.Value(implied.State));
+            batch.Run($"insert into inbox_told select {path}, @scope, {state} where not {TopicHasState} {SetState}", sql.Parameters);
+        }
+
+        if (once.Topic is not null)
+        {
+            batch.Run($"delete from inbox_told where path = @vaguerTopic and scope = @scope and {isNewKey}", sql.Parameters);
+            batch.Run(
+                $"""
+                insert into inbox_told select @topic, @scope, @state
+                where {isNewKey} and not exists ({TopicsInState} and {IsAtOrBelow("path", "@topic")}) {SetState}
+                """, sql.Parameters);
+        }
+
+        if (notice.Key.Length > 0)
+            batch.Run("insert into inbox_told values (@path, @scope, '') on conflict (path, scope) do nothing", sql.Parameters);
+    }
+
+    private void Change(SubjectId subject, string key, string assignment, string excerpt = "")
+    {
+        var path = PathOf(subject, key);
+        batch.Run($"update inbox_notices set {assignment} where {IsAtPath}", new { path, excerpt });
+        TouchRecipientsOf(path);
+    }
+
+    private void RetractFrom(Audience members, string path)
+    {
+        if (members.IsNobody)
+            return;
+        var sql = new NoticeSql(new { path });
+        batch.Run(
+            $"""
+            update inbox set notice = fallback, fallback = -1
+            where (position, notice) in (select position, number from inbox_notices where {IsAtPath})
+                and member in ({sql.Members(members)})
+            """, sql.Parameters);
+        TouchRecipientsOf(path);
+    }
+
+    private void TouchRecipientsOf(string path) => batch.TouchFound(
+        $"select distinct member from inbox where position in (select position from inbox_notices where {IsAtOrBelow("path", "@key")})",
+        path);
+
+    private void Join(NoticeAction.Join join)
+    {
+        if (join.Who.IsNobody)
+            return;
+        var sql = new NoticeSql(new { path = join.Audience.Path });
+        batch.Run(
+            $"""
+            insert into inbox_audiences (path, member) select distinct @path, member from ({sql.Members(join.Who)}) joining where 1 = 1
+            on conflict (path, member) do nothing
+            """, sql.Parameters);
+    }
+
+    private void Leave(NoticeAction.Leave leave)
+    {
+        var sql = new NoticeSql(new { path = leave.UnlessTold is { } told ? PathOf(told.Subject, told.Key) : "", scope = "" });
+        var condition = IsAtOrBelow("path", sql.Value(leave.Audience.Path));
+        if (leave.Who is not null)
+            condition += $" and member in ({sql.Members(leave.Who)})";
+        if (leave.UnlessTold is not null)
+            condition += $" and not {KeyWasTold}";
+        batch.Run($"delete from inbox_audiences where {condition}", sql.Parameters);
+    }
+}

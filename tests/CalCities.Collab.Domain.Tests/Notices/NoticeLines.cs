@@ -1,0 +1,39 @@
+using System.Diagnostics;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Notices;
+
+/// <summary>What notice rules return for the last event of a log, as lines that a test can compare whole.</summary>
+internal static class NoticeLines
+{
+    public static NoticeAction[] ActionsFor<TRules, TEvent, TView>(IReadOnlyList<Recorded<TEvent>> log)
+        where TRules : INoticeRules<TEvent, TView>
+        where TView : IView<TView, TEvent> =>
+        [.. TRules.When(log[^1], log.Aggregate(TView.Blank(log[0].Stream), TView.Fold))];
+
+    /// <summary>Leaves out what is addressed to nobody.</summary>
+    public static string[] Lines(this IEnumerable<NoticeAction> actions) => [.. actions.Select(Line).OfType<string>()];
+
+    private static string? Line(NoticeAction action) => action switch
+    {
+        NoticeAction.Tell { To.IsNobody: true } or NoticeAction.Retract { From.IsNobody: true } => null,
+        NoticeAction.Tell tell => $"tell {Of(tell.To)}: {tell.Notice.Sentence}",
+        NoticeAction.Revise revise => $"revise {revise.Key}: {revise.Excerpt}",
+        NoticeAction.Retract retract => $"retract {retract.Key}{(retract.From is null ? "" : $" from {Of(retract.From)}")}",
+        NoticeAction.Restore restore => $"restore {restore.Key}",
+        NoticeAction.Join join => $"{Of(join.Who)} join {join.Audience.Path}",
+        NoticeAction.Leave leave => $"{(leave.Who is null ? "all" : Of(leave.Who))} leave {leave.Audience.Path}",
+        _ => throw new UnreachableException(),
+    };
+
+    private static string Of(Audience audience) => audience switch
+    {
+        Audience.Listed listed => string.Join(", ", listed.Entries),
+        Audience.Named named => named.Path,
+        Audience.Expanded linked => $"linked {linked.Path}",
+        Audience.Union both => $"({Of(both.Left)} and {Of(both.Right)})",
+        Audience.Difference both => $"{Of(both.Left)} except {Of(both.Right)}",
+        Audience.Intersection both => $"({Of(both.Left)} among {Of(both.Right)})",
+        _ => throw new UnreachableException(),
+    };
+}
