@@ -11,14 +11,14 @@ namespace CalCities.Collab.Kernel.Log;
 /// </summary>
 internal sealed class IndexRebuild : IDisposable
 {
-    private readonly WholeDatabase database;
+    private readonly DbConnection database;
     private readonly ReadOnlyLog log;
     private readonly Faults faults;
     private readonly DirectoryInfo folder;
     private readonly SqliteConnection scratch;
     private readonly Dictionary<IIndex, long> until = [];
 
-    private IndexRebuild(WholeDatabase database, Faults faults)
+    private IndexRebuild(DbConnection database, Faults faults)
     {
         (this.database, this.faults) = (database, faults);
         folder = Directory.CreateTempSubdirectory("collab-verify-");
@@ -39,13 +39,14 @@ internal sealed class IndexRebuild : IDisposable
         log = new ReadOnlyLog(database);
     }
 
-    public static async Task<IndexRebuild> Begin(WholeDatabase database, Faults faults)
+    public static async Task<IndexRebuild> Begin(DbConnection database, Faults faults)
     {
         var rebuild = new IndexRebuild(database, faults);
         foreach (var index in IIndex.CreateAll(rebuild.log, rebuild.log).Where(index => index is not DueIndex))
         {
-            if (await database.Log.QuerySingleOrDefaultAsync<(long Version, long Position)?>("select version, position from checkpoints where name = @name", new { name = $"index:{index.Name}" }) is { } reached
-                && reached.Version == index.Version)
+            var checkpoint = await database.QuerySingleOrDefaultAsync<(long Version, long Position)?>(
+                "select version, position from checkpoints where name = @name", new { name = $"index:{index.Name}" });
+            if (checkpoint is { } reached && reached.Version == index.Version)
                 rebuild.until.Add(index, reached.Position);
         }
 
@@ -105,8 +106,8 @@ internal sealed class IndexRebuild : IDisposable
 
         await using var made = scratch.CreateCommand();
         made.CommandText = Sql("collate binary");
-        await using var kept = database.Log.CreateCommand();
-        kept.CommandText = Sql(database.IsPostgres ? "collate \"C\"" : "collate binary");
+        await using var kept = database.CreateCommand();
+        kept.CommandText = Sql(log.IsPostgres ? "collate \"C\"" : "collate binary");
         await using var makes = await made.ExecuteReaderAsync(cancel);
         await using var keeps = await kept.ExecuteReaderAsync(cancel);
         while (true)

@@ -1,15 +1,16 @@
 using System.Collections.Immutable;
 using System.Data.Common;
 using Dapper;
+using Npgsql;
 
 namespace CalCities.Collab.Kernel.Log;
 
 /// <summary>A database that is being verified, as indexes read it. It has one connection, so reads take turns.</summary>
-internal sealed class ReadOnlyLog(WholeDatabase database) : IEventStore, IHubDatabase, IDisposable
+internal sealed class ReadOnlyLog(DbConnection database) : IEventStore, IHubDatabase, IDisposable
 {
     private readonly SemaphoreSlim turn = new(1, 1);
 
-    public bool IsPostgres => database.IsPostgres;
+    public bool IsPostgres => database is NpgsqlConnection;
 
     public IReadOnlyList<string> Migrated => [];
 
@@ -30,7 +31,7 @@ internal sealed class ReadOnlyLog(WholeDatabase database) : IEventStore, IHubDat
         await turn.WaitAsync(cancel);
         try
         {
-            return await work(database.Log);
+            return await work(database);
         }
         finally
         {

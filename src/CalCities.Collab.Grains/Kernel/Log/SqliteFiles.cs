@@ -12,6 +12,14 @@ internal static class SqliteFiles
 
     private const string Durable = "pragma synchronous = full;";
 
+    /// <summary>The tables that the first release had in the state file, with their columns then.</summary>
+    private static readonly (string Name, string Columns)[] AccountTables =
+    [
+        ("accounts", "id, email, normalized_email, concurrency_stamp, invited, signed_in"),
+        ("account_logins", "login_provider, provider_key, provider_display_name, user_id"),
+        ("account_passkeys", "credential_id, user_id, data"),
+    ];
+
     /// <summary>
     /// Makes what isn't there and brings both up to date; gives the migrations that it applied to an earlier version's tables.
     /// Each step is one transaction, so a start that is cut off goes on at the next. The caller holds the lock.
@@ -56,14 +64,14 @@ internal static class SqliteFiles
     private static void MoveAccounts(SqliteConnection log, SqliteConnection state)
     {
         log.Execute("attach @file as old", new { file = state.DataSource });
-        var tables = Has(state, "accounts") ? ArchivedTable.All.Where(table => table.Home is TableHome.Accounts) : [];
+        var tables = Has(state, "accounts") ? AccountTables : [];
         using var transaction = log.BeginTransaction(deferred: true);
         foreach (var table in tables)
         {
-            var rows = table.Columns.Contains("user_id", StringComparer.Ordinal) ? "user_id in (select id from main.accounts)" : "true";
+            var rows = table.Name == "accounts" ? "true" : "user_id in (select id from main.accounts)";
             log.Execute(
                 $"""
-                insert into main.{table.Name} ({table.ColumnList}) select {table.ColumnList} from old.{table.Name} where {rows}
+                insert into main.{table.Name} ({table.Columns}) select {table.Columns} from old.{table.Name} where {rows}
                 on conflict do nothing
                 """, transaction: transaction);
         }

@@ -1,8 +1,10 @@
 using System.Data.Common;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
 using Dapper;
 using Microsoft.Data.Sqlite;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>
 /// Reads a whole log once, in its global order, and looks for all that no append can have written; then at the lists that were made of it
@@ -32,7 +34,7 @@ internal sealed class LogCheck(WholeDatabase database)
     {
         try
         {
-            using var lists = await IndexRebuild.Begin(database, Faults);
+            using var lists = await IndexRebuild.Begin(database.Log, Faults);
             await TakeEvents(lists, cancel);
             Head = await database.Log.ExecuteScalarAsync<long?>("select position from head") ?? 0;
             if (Head != last)

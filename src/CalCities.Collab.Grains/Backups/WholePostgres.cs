@@ -1,8 +1,9 @@
 using System.Data.Common;
+using CalCities.Collab.Kernel.Log;
 using Dapper;
 using Npgsql;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>A hub's tables in PostgreSQL, over one connection of its own. Read beside running hosts; filled only while there are none.</summary>
 internal sealed class WholePostgres : WholeDatabase

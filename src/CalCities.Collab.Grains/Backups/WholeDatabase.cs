@@ -1,8 +1,10 @@
 using System.Data.Common;
 using System.Text;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
 using Dapper;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>
 /// A hub's database as a whole, outside any host and in one transaction: read at one moment (for a check or a backup), or filled at once.

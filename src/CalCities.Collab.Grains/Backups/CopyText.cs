@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Globalization;
 using System.Text;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>A field of PostgreSQL's text format of COPY (its manual, COPY, "Text Format"), for the database that has no COPY: tabs between fields, a line feed after a row.</summary>
 internal static class CopyText

@@ -1,9 +1,11 @@
 using System.Data.Common;
 using System.Globalization;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
 using Dapper;
 using Microsoft.Data.Sqlite;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>Both files of a SQLite database. The process owns them meanwhile, so that nobody writes between the one and the other.</summary>
 internal sealed class WholeSqlite : WholeDatabase

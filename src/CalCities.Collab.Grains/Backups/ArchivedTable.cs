@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace CalCities.Collab.Kernel.Log;
+namespace CalCities.Collab.Backups;
 
 /// <summary>Which of SQLite's two files has a table.</summary>
 internal enum TableHome
