@@ -107,7 +107,7 @@ public sealed class ImportTests : IDisposable
         await using var disturbed = await HubDatabase.On(kind);
         await using var calm = await HubDatabase.On(kind);
 
-        await KilledWhen(disturbed, "texts");
+        await KilledWhen(disturbed, "files");
         await KilledWhen(disturbed, "events");
         var (code, output, errors) = await Import(disturbed);
         Assert.Equal(("", 0), (errors, code));
@@ -147,7 +147,7 @@ public sealed class ImportTests : IDisposable
         static async Task<string[]> Held(HubDatabase database) =>
         [
             .. await database.Rows("select stream || ' ' || version || ' ' || kind || ' ' || body from events order by stream, version"),
-            .. await database.Rows("select hash from texts order by hash"),
+            .. await database.Rows("select hash from files order by hash"),
         ];
     }
 

@@ -1,6 +1,7 @@
 using Bunit;
 using Bunit.TestDoubles;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.SignIn;
@@ -73,11 +74,11 @@ public abstract class PagesOnAHub : BunitContext, IAsyncLifetime
 
 internal static class PageServices
 {
-    /// <summary>All the lists that pages ask, as the hub has them.</summary>
+    /// <summary>All the lists and the files that pages read, as the hub has them.</summary>
     public static IServiceCollection AddQueries(this IServiceCollection services, IServiceProvider hub)
     {
         foreach (var queries in typeof(ThreadQueries).Assembly.GetExportedTypes().Where(type => type.Name.EndsWith("Queries", StringComparison.Ordinal)))
             services.AddSingleton(queries, hub.GetRequiredService(queries));
-        return services;
+        return services.AddSingleton(hub.GetRequiredService<FileStore>());
     }
 }

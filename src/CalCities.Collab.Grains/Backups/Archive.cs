@@ -5,21 +5,6 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Backups;
 
-/// <summary>What an archive says of itself. Database: "SQLite" or "PostgreSQL", which it is from; Head: the position of its last event.</summary>
-internal sealed record Manifest(int Format, string Database, long Head, DateTimeOffset Made, ImmutableArray<ManifestPart> Parts)
-{
-    /// <summary>Raised when a table's columns change: an archive of another format is refused.</summary>
-    public const int CurrentFormat = 2;
-
-    public const string Name = "manifest.json";
-
-    /// <summary>It names a handful of parts.</summary>
-    public const int MaxBytes = 64 * 1024;
-}
-
-/// <summary>A table's rows: how many, how many bytes, and those bytes' SHA-256 in hexadecimal.</summary>
-internal sealed record ManifestPart(string Name, long Rows, long Bytes, string Sha256);
-
 /// <summary>A hub's database as one zip: the rows of each table, and the manifest.</summary>
 internal sealed class Archive : IDisposable
 {
@@ -76,8 +61,8 @@ internal sealed class Archive : IDisposable
         {
             zip = await ZipFile.OpenReadAsync(file, cancel);
             var archive = new Archive(file, zip, limits) { Manifest = await ReadManifest(file, zip, cancel) };
-            archive.CheckNames();
-            foreach (var table in ArchivedTable.All)
+            archive.CheckParts();
+            foreach (var table in archive.Tables())
                 await archive.Pass(table, part => part.CopyToAsync(Stream.Null, cancel), cancel);
             return archive;
         }
@@ -88,10 +73,12 @@ internal sealed class Archive : IDisposable
         }
     }
 
-    /// <summary>Fills a database with every part, checked once more on its way.</summary>
+    /// <summary>
+    /// Fills a database with every part, checked once more on its way. A later table stays empty; a later column gets its default.
+    /// </summary>
     public async Task CopyTo(WholeDatabase database, CancellationToken cancel)
     {
-        foreach (var table in ArchivedTable.All)
+        foreach (var table in Tables())
             await Pass(table, part => database.CopyIn(table, part, cancel), cancel);
     }
 
@@ -101,12 +88,12 @@ internal sealed class Archive : IDisposable
     {
         await using var zip = new ZipArchive(stream, ZipArchiveMode.Create, leaveOpen: true);
         var parts = ImmutableArray.CreateBuilder<ManifestPart>();
-        foreach (var table in ArchivedTable.All)
+        foreach (var table in await database.Tables())
         {
             await using var part = new MeasuredStream(
                 await zip.CreateEntry(table.Part, CompressionLevel.Fastest).OpenAsync(cancel), table.Part, limits.MaxBytes - parts.Sum(before => before.Bytes), limits.MaxLineBytes);
             await database.CopyOut(table, part, cancel);
-            parts.Add(new ManifestPart(table.Part, part.Lines, part.Bytes, part.Hash()));
+            parts.Add(new ManifestPart(table.Part, part.Lines, part.Bytes, part.Hash(), table.ColumnList));
         }
 
         var manifest = new Manifest(Manifest.CurrentFormat, database.IsPostgres ? "PostgreSQL" : "SQLite", head, now, parts.ToImmutable());
@@ -122,18 +109,40 @@ internal sealed class Archive : IDisposable
         await using var content = new MeasuredStream(await entry.OpenAsync(cancel), Manifest.Name, Manifest.MaxBytes, Manifest.MaxBytes);
         var told = await JsonSerializer.DeserializeAsync<JsonElement>(content, Kinds.Json, cancel);
         // Of another format, nothing else need be as it is here.
-        if (told.ValueKind == JsonValueKind.Object && told.TryGetProperty("format", out var format) && format.TryGetInt32(out var number) && number != Manifest.CurrentFormat)
-            throw new ArchiveException($"{file} has format {number}, and this version of the program restores format {Manifest.CurrentFormat}: use the version that made it.");
+        if (told.ValueKind == JsonValueKind.Object && told.TryGetProperty("format", out var format) && format.TryGetInt32(out var number)
+            && number is < Manifest.OldestFormat or > Manifest.CurrentFormat)
+        {
+            throw new ArchiveException(
+                $"{file} has format {number}, and this version of the program restores formats {Manifest.OldestFormat} to " +
+                $"{Manifest.CurrentFormat}: use the version that made it.");
+        }
+
         return told.Deserialize<Manifest>(Kinds.Json)!;
     }
 
-    private void CheckNames()
+    /// <summary>The tables that it holds, each with the columns that it had then, in the order in which they are filled.</summary>
+    private IEnumerable<ArchivedTable> Tables() =>
+        ArchivedTable.All.Join(Manifest.Parts, table => table.Part, part => part.Name,
+            (table, part) => table with { Columns = part.ColumnNames() }, StringComparer.Ordinal);
+
+    /// <summary>An archive may lack tables and columns that were added since, but has none that this program would have to drop.</summary>
+    private void CheckParts()
     {
-        var wanted = ArchivedTable.All.Select(table => table.Part);
-        if (Manifest.Parts.IsDefault
-            || !Manifest.Parts.Select(part => part.Name).SequenceEqual(wanted, StringComparer.Ordinal)
-            || !zip.Entries.Select(entry => entry.FullName).Order(StringComparer.Ordinal).SequenceEqual(wanted.Append(Manifest.Name).Order(StringComparer.Ordinal), StringComparer.Ordinal))
+        if (Manifest.Parts.IsDefault)
             throw new ArchiveException($"{file} {NotOne}");
+        var names = Manifest.Parts.Select(part => part.Name).Append(Manifest.Name).Order(StringComparer.Ordinal).ToList();
+        if (!zip.Entries.Select(entry => entry.FullName).Order(StringComparer.Ordinal).SequenceEqual(names, StringComparer.Ordinal)
+            || names.Distinct(StringComparer.Ordinal).Count() < names.Count
+            || Manifest.OldestParts.Keys.Except(names, StringComparer.Ordinal).Any()
+            || Manifest.Parts.Any(part => part.ColumnNames().IsEmpty))
+            throw new ArchiveException($"{file} {NotOne}");
+        foreach (var part in Manifest.Parts)
+        {
+            var known = ArchivedTable.All.FirstOrDefault(table => table.Part == part.Name)?.Columns ?? [];
+            if (part.ColumnNames().Except(known, StringComparer.Ordinal).Any())
+                throw new ArchiveException($"{file} was made by a later version of the program ({part.Name} differs): use that version.");
+        }
+
         if (Manifest.Parts.Any(part => part.Bytes < 0 || part.Bytes > limits.MaxBytes) || Manifest.Parts.Sum(part => part.Bytes) > limits.MaxBytes)
             throw new ArchiveException($"{file} holds more than any archive of a hub may ({limits.MaxBytes} bytes).");
     }

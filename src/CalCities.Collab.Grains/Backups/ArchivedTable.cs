@@ -29,6 +29,8 @@ internal sealed record ArchivedTable(
     [
         Events,
         new("texts", ["hash", "body"], ["body"], "hash"),
+        Files,
+        new("file_pieces", ["file", "number", "length", "body"], ["body"], "file, number"),
         new("audit", ["id", "at", "actor", "action", "detail"], [], "id"),
         new("checkpoints", ["name", "version", "position"], [], "name", Rows: "name not like 'index:%'"),
         new("refused_policy_commands", ["command", "policy", "stream", "code", "sentence", "at"], [], "command"),
@@ -45,6 +47,8 @@ internal sealed record ArchivedTable(
 
     public static ArchivedTable Events => new(
         "events", ["position", "stream", "version", "kind", "body", "command", "part", "fingerprint", "actor", "time"], ["fingerprint"], "position");
+
+    public static ArchivedTable Files => new("files", ["id", "kind", "hash", "length", "expires"], [], "id");
 
     /// <summary>Its name in the archive.</summary>
     public string Part => $"{Name}.tsv";

@@ -8,7 +8,7 @@ namespace CalCities.Collab.Backups;
 
 /// <summary>
 /// Reads a whole log once, in its global order, and looks for all that no append can have written; then at the lists that were made of it
-/// and the texts beside it. Holds one state a stream; of a stream with a fault only the order is looked at from there on.
+/// and the files beside it. Holds one state a stream; of a stream with a fault only the order is looked at from there on.
 /// </summary>
 internal sealed class LogCheck(WholeDatabase database)
 {
@@ -41,7 +41,7 @@ internal sealed class LogCheck(WholeDatabase database)
                 Faults.Add($"The head stands at position {Head}, but the last event at {last}.");
             foreach (var fault in await database.OwnFaults(cancel))
                 Faults.Add(fault);
-            await TakeTexts(cancel);
+            await FileCheck.Run(database, Faults, cancel);
             Lists = await lists.Compare(cancel);
         }
         catch (Exception failure) when (failure is SqliteException or InvalidCastException or FormatException or OverflowException)
@@ -142,19 +142,6 @@ internal sealed class LogCheck(WholeDatabase database)
         {
             Faults.Add($"{where} can't be folded: {failure.Message}");
             (tail.IsBroken, tail.Fold) = (true, null);
-        }
-    }
-
-    private async Task TakeTexts(CancellationToken cancel)
-    {
-        await using var command = database.Log.CreateCommand();
-        command.CommandText = "select hash, body from texts order by hash";
-        await using var rows = await command.ExecuteReaderAsync(cancel);
-        while (await rows.ReadAsync(cancel))
-        {
-            var hash = rows.GetString(0);
-            if (KeptText.Content(hash, await rows.GetFieldValueAsync<byte[]>(1, cancel)) is null)
-                Faults.Add($"The text {hash} is not the one that was kept under this hash.");
         }
     }
 

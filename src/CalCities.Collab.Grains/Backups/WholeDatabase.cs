@@ -50,6 +50,28 @@ internal abstract class WholeDatabase : IAsyncDisposable
 
     public abstract bool IsPostgres { get; }
 
+    /// <summary>The archived tables as this database has them. Before an upgrade, it lacks what that will add.</summary>
+    public async Task<List<ArchivedTable>> Tables()
+    {
+        List<ArchivedTable> tables = [];
+        foreach (var table in ArchivedTable.All)
+        {
+            // What every version has is asked for even if it is missing, so that a damaged database fails loudly.
+            string[] present = [.. await ColumnsOf(table), .. Manifest.OldestParts.GetValueOrDefault(table.Part)?.Split(", ") ?? []];
+            if (present.Length > 0)
+                tables.Add(table with { Columns = [.. table.Columns.Intersect(present, StringComparer.Ordinal)] });
+        }
+
+        return tables;
+    }
+
+    /// <summary>Empty if the database has no such table.</summary>
+    public async Task<string[]> ColumnsOf(ArchivedTable table) => [.. await Of(table).QueryAsync<string>(
+        IsPostgres
+            ? "select attname::text from pg_attribute where attrelid = to_regclass(@Name) and attnum > 0 and not attisdropped"
+            : "select name from pragma_table_info(@Name)",
+        new { table.Name })];
+
     /// <summary>Writes a table's rows.</summary>
     public abstract Task CopyOut(ArchivedTable table, Stream to, CancellationToken cancel);
 

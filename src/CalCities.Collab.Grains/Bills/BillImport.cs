@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using CalCities.Collab.Extracts;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Kernel.Log;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -50,6 +51,7 @@ public sealed class BillImport
     private readonly IEventStore store;
     private readonly BillQueries queries;
     private readonly IHubDatabase database;
+    private readonly FileStore files;
     private readonly ImmutableArray<IExtractPart> parts;
     private readonly IAudit audit;
     private readonly TimeProvider clock;
@@ -62,6 +64,7 @@ public sealed class BillImport
         store = services.GetRequiredService<IEventStore>();
         queries = services.GetRequiredService<BillQueries>();
         database = services.GetRequiredService<IHubDatabase>();
+        files = services.GetRequiredService<FileStore>();
         parts = [.. services.GetServices<IExtractPart>()];
         audit = services.GetRequiredService<IAudit>();
         clock = services.GetRequiredService<TimeProvider>();
@@ -200,7 +203,7 @@ public sealed class BillImport
         List<Func<CancellationToken, Task<ExtractTold>>> others = [];
         foreach (var part in IsOld(extract, observed) ? [] : parts)
             others.Add(await part.Read(source, whole, asOf, cancel));
-        var texts = new PrintTexts(database, limits);
+        var texts = new PrintTexts(database, files, limits);
         await texts.Keep(source, extract.Texts, (done, of) => progress(new("Reading texts", done, of)), cancel);
         return new(extract, texts, others);
     }

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
@@ -95,18 +94,6 @@ public sealed partial class BillQueries
         var rows = await database.Read(connection => connection.QueryAsync<Row>(new CommandDefinition(
             $"{Select} where bill in ({string.Join(", ", names)}) order by years desc, measure, session, number", parameters, cancellationToken: cancel)), cancel);
         return [.. rows.Select(row => row.ToBillRow())];
-    }
-
-    /// <summary>The words kept under a hash that a bill's print or message names; null where there are none.</summary>
-    public async Task<BillText?> Text(string hash, CancellationToken cancel = default) =>
-        await KeptText.Find(database, hash, cancel) is { } content ? JsonSerializer.Deserialize<BillText>(content, Kinds.Json) : null;
-
-    /// <summary>Keeps the words of a print that no extract brings; answers their hash.</summary>
-    public async Task<string> Keep(BillText text, CancellationToken cancel = default)
-    {
-        var kept = KeptText.Of(JsonSerializer.SerializeToUtf8Bytes(text, Kinds.Json));
-        await database.Write((connection, transaction) => KeptText.Keep(connection, transaction, [kept]), cancel);
-        return kept.Hash;
     }
 
     /// <summary>The first free number of a type that the hub itself counts.</summary>

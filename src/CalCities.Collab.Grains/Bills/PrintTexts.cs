@@ -1,8 +1,7 @@
 using System.Buffers;
 using System.Collections.Immutable;
-using System.Text.Json;
 using CalCities.Collab.Extracts;
-using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Kernel.Log;
 
 namespace CalCities.Collab.Bills;
@@ -11,16 +10,17 @@ namespace CalCities.Collab.Bills;
 /// Keeps the words of an extract's prints before any bill is told of them. What an import has read before isn't read again; an import that was cut
 /// leaves texts that nobody names yet, and the next one finds them.
 /// </summary>
-internal sealed class PrintTexts(IHubDatabase database, ExtractLimits limits)
+internal sealed class PrintTexts(IHubDatabase database, FileStore store, ExtractLimits limits)
 {
-    /// <summary>So much is read, then taken apart by all processors, then written in one transaction. More would outlive the collector's first looks at it, and cost memory.</summary>
+    /// <summary>Read, parsed by all processors, and stored together. A larger batch would survive the first garbage collections.</summary>
     private const int BatchBytes = 2 * 1024 * 1024;
 
-    /// <summary>A row of a text and one of its mark each: a transaction of some milliseconds, between which people's own come through.</summary>
+    /// <summary>Two rows a text: a transaction of some milliseconds, between which people's own come through.</summary>
     private const int BatchFiles = 50;
 
     private readonly Dictionary<string, PrintWords> words = new(StringComparer.Ordinal);
     private readonly List<RefusedRow> refused = [];
+    private readonly ExtractMarks marks = new(database);
 
     /// <summary>The words by the names of their files' rows.</summary>
     public IReadOnlyDictionary<string, PrintWords> Words => words;
@@ -61,21 +61,22 @@ internal sealed class PrintTexts(IHubDatabase database, ExtractLimits limits)
         }
 
         await Write(batch, cancel);
+        await marks.Flush(cancel);
     }
 
     private async Task Write(List<Loaded> batch, CancellationToken cancel)
     {
         if (batch.Count == 0)
             return;
-        var made = new (KeptText? Text, string? Relating, string? Wrong)[batch.Count];
+        var made = new (byte[]? Text, string? Relating, string? Wrong)[batch.Count];
         Parallel.For(0, batch.Count, new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount, CancellationToken = cancel }, i =>
         {
             var (text, wrong) = PrintReader.Read(batch[i].Content, batch[i].Length);
-            made[i] = text is null ? (null, null, wrong) : (KeptText.Of(JsonSerializer.SerializeToUtf8Bytes(text, Kinds.Json)), text.Relating, null);
+            made[i] = text is null ? (null, null, wrong) : (BillTextFiles.ContentOf(text), text.Relating, null);
             ArrayPool<byte>.Shared.Return(batch[i].Content);
         });
 
-        List<ExtractMark> marks = [];
+        var hashes = new Queue<string>(await store.SaveAll(BillTextFiles.Kind, [.. made.Select(one => one.Text).OfType<byte[]>()], cancel));
         foreach (var (loaded, (text, relating, wrong)) in batch.Zip(made))
         {
             if (text is null)
@@ -84,16 +85,10 @@ internal sealed class PrintTexts(IHubDatabase database, ExtractLimits limits)
                 continue;
             }
 
-            var mark = new ExtractMark(loaded.File.Name, loaded.Mark, $"{text.Hash} {relating}");
-            marks.Add(mark);
+            var mark = new ExtractMark(loaded.File.Name, loaded.Mark, $"{hashes.Dequeue()} {relating}");
+            await marks.Keep(mark, cancel);
             words[mark.Name] = WordsOf(mark.Name, mark.Text!);
         }
-
-        await database.Write(async (connection, transaction) =>
-        {
-            await KeptText.Keep(connection, transaction, made.Select(one => one.Text).OfType<KeptText>());
-            await ExtractMarks.Write(connection, transaction, marks);
-        }, cancel);
     }
 
     /// <summary>A mark holds the hash and, after a blank, what the relating clause names.</summary>

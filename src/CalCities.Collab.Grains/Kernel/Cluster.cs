@@ -1,5 +1,6 @@
 using System.Reflection;
 using CalCities.Collab.Extracts;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Kernel.Log;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -29,6 +30,7 @@ public static class Cluster
         services.AddSingleton<AppendChannel>();
         services.AddHostedService(provider => provider.GetRequiredService<AppendChannel>());
         services.AddSingleton<IAudit, Audit>();
+        services.AddFileStore();
         services.AddSingleton<TokenBuckets>();
         // One for the hub, found like indexes and policies.
         services.AddSingleton<IAttendance>(provider => (IAttendance)provider.GetRequiredService(typeof(Cluster).Assembly.GetTypes().Single(type => type is { IsAbstract: false } && typeof(IAttendance).IsAssignableFrom(type))));

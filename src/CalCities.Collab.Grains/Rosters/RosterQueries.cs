@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using Dapper;
@@ -16,10 +15,10 @@ public enum RosterStage
     Undone = 4,
 }
 
-/// <summary>An import in the list; File and Plan name stored texts.</summary>
+/// <summary>An import in the list; File and Plan are hashes of stored files.</summary>
 public sealed record RosterRow(RosterId Id, DateTimeOffset At, MemberId? By, string File, string Plan, int People, int Seats, RosterStage Stage, string? Reason);
 
-/// <summary>Imports of rosters and the texts that they were made of, for staff and admins.</summary>
+/// <summary>Imports of rosters, for staff and admins.</summary>
 public sealed class RosterQueries
 {
     /// <summary>What the page lists.</summary>
@@ -34,24 +33,6 @@ public sealed class RosterQueries
 
     /// <summary>Imports that a host left under way.</summary>
     public Task<ImmutableArray<RosterRow>> Unfinished(CancellationToken cancel = default) => Rows("stage in (0, 3)", int.MaxValue, cancel);
-
-    /// <summary>Keeps a text under the hash of its content, once, and gives the hash.</summary>
-    public Task<string> Keep(string text, CancellationToken cancel = default) => Keep(Encoding.UTF8.GetBytes(text), cancel);
-
-    /// <summary>The same for a file as it was uploaded.</summary>
-    public async Task<string> Keep(byte[] file, CancellationToken cancel = default)
-    {
-        var kept = KeptText.Of(file);
-        await database.Write((connection, transaction) => KeptText.Keep(connection, transaction, [kept]), cancel);
-        return kept.Hash;
-    }
-
-    /// <summary>The text of a hash; null where there is none.</summary>
-    public async Task<string?> Text(string hash, CancellationToken cancel = default) =>
-        await File(hash, cancel) is { } content ? Encoding.UTF8.GetString(content) : null;
-
-    /// <summary>The file of a hash; null where there is none.</summary>
-    public Task<byte[]?> File(string hash, CancellationToken cancel = default) => KeptText.Find(database, hash, cancel);
 
     private Task<ImmutableArray<RosterRow>> Rows(string where, int most, CancellationToken cancel) => database.Read(async connection =>
     {

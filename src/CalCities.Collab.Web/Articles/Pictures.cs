@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel.Files;
 using SkiaSharp;
 
 namespace CalCities.Collab.Articles;
@@ -7,13 +8,17 @@ internal static class Pictures
 {
     public const string Wanted = "Choose a JPEG, PNG or WebP picture of up to 20 MB and 50 megapixels. Export a HEIC photo as JPEG first.";
 
+    public const string Gone = "A picture in this text is no longer stored. Delete its line from the text and add the picture again.";
+
     /// <summary>Twice the width of an article's column, for sharp screens.</summary>
     private const int MaxSide = 1_440;
 
     /// <summary>A phone's largest; unpacked it takes 200 MB.</summary>
     private const long MaxPixels = 51_000_000;
 
-    /// <summary>Whether a kept file is one that <see cref="ForTheWeb"/> could have made.</summary>
+    public static FileKind Kind { get; } = new("picture") { HasLegacyFiles = true };
+
+    /// <summary>Whether <see cref="ForTheWeb"/> could have made it. Files of earlier releases have no kind that would say so.</summary>
     public static bool IsOne(ReadOnlySpan<byte> content) => content.Length > 12 && content[8..].StartsWith("WEBP"u8);
 
     /// <summary>As WebP; null for what is not <see cref="Wanted"/>.</summary>

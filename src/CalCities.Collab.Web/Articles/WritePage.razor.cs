@@ -5,6 +5,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
@@ -23,7 +24,7 @@ public sealed partial class WritePage
 
     [Inject] private BillQueries Bills { get; set; } = null!;
 
-    [Inject] private FileQueries Files { get; set; } = null!;
+    [Inject] private FileStore Files { get; set; } = null!;
 
     protected override bool IsThere => before is not null || Kind != ArticleKind.Page;
 
@@ -58,6 +59,8 @@ public sealed partial class WritePage
             ShowForm(form = await WithPicture(form));
         var year = form.Year ?? 0;
         var priority = new Priority(year, form.Rank ?? 0, await BillsIn(form.Bills, year));
+        if (!await RenewPictures(form.Body))
+            RefuseField(nameof(form.Body), Pictures.Gone);
         if (IsRefused || IsPreview)
             return;
 
@@ -91,10 +94,21 @@ public sealed partial class WritePage
             RefuseField(nameof(form.Picture), Pictures.Wanted);
         else
         {
-            var address = ArticleText.AddressOfPicture(await Files.Keep(small, Http.RequestAborted));
+            var address = ArticleText.AddressOfPicture(await Files.Save(Pictures.Kind, small, Http.RequestAborted));
             return form with { Body = $"{form.Body}\n\n![{described}]({address})".Trim(), Shows = "" };
         }
         return form;
+    }
+
+    /// <summary>False if a picture that the text gains is gone, as after a preview that stayed open for a month.</summary>
+    private async Task<bool> RenewPictures(string body)
+    {
+        foreach (var hash in ArticleText.PicturesIn(body).Except(ArticleText.PicturesIn(before?.Body ?? ""), StringComparer.Ordinal))
+        {
+            if (!await Files.Renew(Pictures.Kind, hash, Http.RequestAborted))
+                return false;
+        }
+        return true;
     }
 
     /// <summary>Numbers start over with each session: the priority's year says which is meant.</summary>

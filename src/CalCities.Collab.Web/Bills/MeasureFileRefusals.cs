@@ -6,7 +6,7 @@ namespace CalCities.Collab.Bills;
 /// <summary>What can stand against a text that staff send as a file.</summary>
 internal static class MeasureFileRefusals
 {
-    public static readonly Refusal NoFile = new("NoFile", $"Choose a file of up to {FileQueries.MaxBytes / 1024 / 1024} MB.");
+    public static readonly Refusal NoFile = new("NoFile", $"Choose a file of up to {Uploads.SizeOf(MeasureEndpoints.TextKind.MaxBytes)}.");
     public static readonly Refusal NotAText = new("NotAText", "A text is a PDF, a Word document (.docx) or plain text (.txt). Save it as one of these and choose it again.");
     public static readonly Refusal NotReached = new("NotReached", "The hub can’t be reached at the moment. Try again. It won’t be saved twice.");
 

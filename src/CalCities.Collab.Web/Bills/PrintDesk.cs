@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.SignIn;
 using Microsoft.Extensions.Caching.Memory;
@@ -5,7 +6,7 @@ using Microsoft.Extensions.Caching.Memory;
 namespace CalCities.Collab.Bills;
 
 /// <summary>Lays prints of a bill side by side for whoever reads them: a comparison is made once a host and kept while it is asked for.</summary>
-internal sealed class PrintDesk(BillQueries bills) : IDisposable
+internal sealed class PrintDesk(FileStore files) : IDisposable
 {
     /// <summary>Characters: some hundred comparisons of common bills, or a dozen of 200 pages; 100 MB at most.</summary>
     private const long MaxKept = 50_000_000;
@@ -25,7 +26,7 @@ internal sealed class PrintDesk(BillQueries bills) : IDisposable
         {
             if (kept.Get<PrintComparison>((before, now)) is { } meanwhile)
                 return meanwhile;
-            if (await bills.Text(before, cancel) is not { } old || await bills.Text(now, cancel) is not { } current)
+            if (await files.ReadBillText(before, cancel) is not { } old || await files.ReadBillText(now, cancel) is not { } current)
                 return null;
             var made = await Task.Run(() => PrintComparison.Of(old, current), cancel);
             return kept.Set((before, now), made, new MemoryCacheEntryOptions { Size = made.Length, SlidingExpiration = TimeSpan.FromHours(6) });

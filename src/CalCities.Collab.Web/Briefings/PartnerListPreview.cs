@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Rosters;
 using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.SignIn;
@@ -32,6 +33,9 @@ internal sealed record PartnerSheet(RosterSheet Sheet, ListPreview Preview, Immu
 /// </summary>
 internal sealed record PartnerListPreview(ListPreview File, ImmutableArray<PartnerSheet> Sheets, ImmutableArray<PartnerBooking> Bookings)
 {
+    /// <summary>No event names a list, so its addresses leave the store after the grace period.</summary>
+    public static readonly FileKind FileKind = new("partner-list", RosterFile.MaxBytes) { HasLegacyFiles = true };
+
     private const string Register = "register", Skip = "skip";
     private const string NoAddresses = "No column holds email addresses. Match the columns below, or add one.";
 

@@ -7,6 +7,7 @@ using CalCities.Collab.Briefings;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
@@ -19,7 +20,7 @@ namespace CalCities.Collab.Demo;
 /// Fills an empty demonstration hub before it answers anyone, by the commands that everybody else uses. Each command's id derives from
 /// names, so a fill that was cut off is resumed, and nothing is there twice. The follower joins last: where it is, all is.
 /// </summary>
-internal sealed class DemoFill(IDoor door, IGrainFactory grains, BillQueries bills, TimeProvider clock) : IHostedService, LeagueSeed.ISender
+internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files, TimeProvider clock) : IHostedService, LeagueSeed.ISender
 {
     /// <summary>Commands under way together: the log takes them in as one append, more would only wait in memory.</summary>
     private const int AtOnce = 64;
@@ -62,7 +63,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, BillQueries bil
         Send(new MemberId(persona.Slug), $"join-{persona.Slug}", new MemberCommand.Join(persona.Office, persona.City, persona.Duty), cancel);
 
     private Func<CancellationToken, Task<long>> Observe(BillObservation seen) => async cancel => await Send(
-        seen.Number.Id, $"observe-{seen.Number.Id}", new BillCommand.Observe(await DemoTexts.Worded(seen, bills, cancel)), cancel);
+        seen.Number.Id, $"observe-{seen.Number.Id}", new BillCommand.Observe(await DemoTexts.Worded(seen, files, cancel)), cancel);
 
     private Func<CancellationToken, Task<long>> FillSeat(PersonaSeat held) => cancel =>
         Send(held.Seat.Group, $"seat-{held.Persona.Slug}", held.By is { } by

@@ -1,4 +1,5 @@
 using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel.Files;
 
 namespace CalCities.Collab.Demo;
 
@@ -13,14 +14,14 @@ internal static class DemoTexts
         ["20250AB101894AMD"] = "A city of 50,000 or more residents shall review each sample system every three years.",
     };
 
-    /// <summary>The bill with the words that its prints have here, which are kept first.</summary>
-    public static async Task<BillObservation> Worded(BillObservation bill, BillQueries bills, CancellationToken cancel)
+    /// <summary>The bill with the words that its prints have here, which are stored first.</summary>
+    public static async Task<BillObservation> Worded(BillObservation bill, FileStore files, CancellationToken cancel)
     {
         List<PrintWords> words = [];
         foreach (var print in (bill.Versions ?? []).Where(print => ByPrint.ContainsKey(print.Id)))
         {
             var text = new BillText(MadeUp, "", [], [new("SECTION 1.", "", [$"{ByPrint[print.Id]} ({MadeUp})"])]);
-            words.Add(new(print.Id, await bills.Keep(text, cancel), text.Relating));
+            words.Add(new(print.Id, await files.SaveBillText(text, cancel), text.Relating));
         }
         return words.Count == 0 ? bill : bill with { Words = [.. words] };
     }

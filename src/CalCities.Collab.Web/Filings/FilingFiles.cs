@@ -1,4 +1,5 @@
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.Shell;
 
@@ -7,13 +8,15 @@ namespace CalCities.Collab.Filings;
 /// <summary>The league's filings, and their PDF files, for anyone.</summary>
 internal static class FilingFiles
 {
+    public static readonly FileKind Kind = new("filing") { HasLegacyFiles = true };
+
     public static void MapFilings(this WebApplication app) =>
-        app.MapGet("/fppc/{number}.pdf", async (int number, LiveTopics topics, FileQueries files, CancellationToken cancel) =>
+        app.MapGet("/fppc/{number}.pdf", async (HttpContext http, int number, LiveTopics topics, FileStore files) =>
         {
             if ((await topics.Filings()).Find(number) is not { Filing: var filing })
                 return Results.NotFound();
-            return await files.Find(filing.File, cancel) is { } content && IsPdf(content)
-                ? Results.File(content, "application/pdf", FormattableString.Invariant($"{Slug.Of(filing.Form)}-{filing.Filed:o}.pdf"))
+            return await files.Open(Kind, filing.File, http.RequestAborted) is { } file && IsPdf(file.Start.Span)
+                ? file.AsDownload(http, "application/pdf", FormattableString.Invariant($"{Slug.Of(filing.Form)}-{filing.Filed:o}.pdf"))
                 : Results.NotFound();
         });
 
@@ -21,7 +24,7 @@ internal static class FilingFiles
         topics.ReadAs<FilingSight, FilingsView, FilingEvent>(FilingsId.League.Stream, who: null);
 
     /// <summary>Some scanners write a few bytes before the mark, and readers allow for that.</summary>
-    public static bool IsPdf(byte[] content) => content.AsSpan().IndexOf("%PDF-"u8) is >= 0 and < 1024;
+    public static bool IsPdf(ReadOnlySpan<byte> start) => start.IndexOf("%PDF-"u8) is >= 0 and < 1024;
 
     public static string PeriodOf(Filing filing) => $"{Pacific.Date(filing.From)} to {Pacific.Date(filing.To)}";
 }

@@ -4,7 +4,7 @@ using CalCities.Collab.Articles;
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Help;
-using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Library;
 using CalCities.Collab.SignIn;
 
@@ -31,12 +31,12 @@ internal static class FrontEndpoints
 
     /// <summary>Staff see a picture in their preview before it is public.</summary>
     private static async Task<IResult> Picture(
-        HttpContext http, string hash, ArticleQueries articles, FileQueries files, IGrainFactory grains)
+        HttpContext http, string hash, ArticleQueries articles, FileStore files, IGrainFactory grains)
     {
         var isPublic = await articles.ShowsPicture(hash);
         if (!isPublic && !ArticleRights.MayWrite(await Presence.ViewerOf(grains, http.User)))
             return Results.NotFound();
-        if (await files.Find(hash, http.RequestAborted) is not { } content || !Pictures.IsOne(content))
+        if (await files.Read(Pictures.Kind, hash, http.RequestAborted) is not { } content || !Pictures.IsOne(content))
             return Results.NotFound();
         http.Response.Headers.CacheControl = isPublic ? "public, max-age=3600" : "no-store";
         return Results.File(content, "image/webp");

@@ -2,12 +2,13 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Desks;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Rosters.Planning;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace CalCities.Collab.Rosters;
 
-/// <summary>A file on its way in, as the preview's address carries it. File and Answers are hashes of stored texts.</summary>
+/// <summary>A file on its way in, as the preview's address carries it. File and Answers are hashes of stored files.</summary>
 /// <param name="IsForm">It was typed into the form for one person.</param>
 public sealed record RosterDraft(string File, bool Whole = false, string? Answers = null, bool IsForm = false)
 {
@@ -49,29 +50,30 @@ public sealed record RosterDraft(string File, bool Whole = false, string? Answer
         .Where(answer => answer.Key.StartsWith(PrefixOf(sheet), StringComparison.Ordinal))
         .ToDictionary(answer => answer.Key[PrefixOf(sheet).Length..], answer => answer.Value, StringComparer.Ordinal);
 
-    internal async Task<ImmutableSortedDictionary<string, string>> AnswersIn(RosterQueries texts, CancellationToken cancel)
+    internal async Task<ImmutableSortedDictionary<string, string>> AnswersIn(FileStore files, CancellationToken cancel)
     {
         var none = ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
         try
         {
-            var text = Answers is null ? null : await texts.Text(Answers, cancel);
-            var kept = JsonSerializer.Deserialize<Dictionary<string, string?>>(text ?? "{}") ?? [];
-            return none.AddRange(kept.Select(answer => KeyValuePair.Create(answer.Key, answer.Value ?? "")));
+            if (Answers is null || await files.Read(RosterFileKinds.Answers, Answers, cancel) is not { } content)
+                return none;
+            var stored = JsonSerializer.Deserialize<Dictionary<string, string?>>(content) ?? [];
+            return none.AddRange(stored.Select(answer => KeyValuePair.Create(answer.Key, answer.Value ?? "")));
         }
         catch (JsonException)
         {
-            return none;   // the address names another kind of text
+            return none;   // the address names some other file of an earlier release
         }
     }
 
     /// <summary>The draft with these answers too. Those given for one sheet don't hold for another.</summary>
-    internal async Task<RosterDraft> With(IReadOnlyList<KeyValuePair<string, string>> given, RosterQueries texts, CancellationToken cancel)
+    internal async Task<RosterDraft> With(IReadOnlyList<KeyValuePair<string, string>> given, FileStore files, CancellationToken cancel)
     {
-        var answers = await AnswersIn(texts, cancel);
+        var answers = await AnswersIn(files, cancel);
         if (given.Any(answer => answer.Key == ListReader.SheetKey))
             answers = answers.Clear();
         answers = answers.SetItems(given.Select(answer => KeyValuePair.Create(PrefixOf(Sheet) + answer.Key, answer.Value)));
-        return this with { Answers = await texts.Keep(JsonSerializer.Serialize(answers), cancel) };
+        return this with { Answers = await files.Save(RosterFileKinds.Answers, JsonSerializer.SerializeToUtf8Bytes(answers), cancel) };
     }
 
     private static string PrefixOf(string sheet) => sheet is "" ? "" : $"{sheet}/";

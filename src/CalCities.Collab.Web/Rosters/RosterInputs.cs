@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Spreadsheets;
 
@@ -6,20 +7,20 @@ namespace CalCities.Collab.Rosters;
 /// <summary>Answers to a preview's questions, in pairs. An empty answer opens its question again.</summary>
 internal sealed record AnswersInput(string Sheet, string[] Question, string[] Answer)
 {
-    public Task<RosterDraft> AddTo(RosterDraft draft, RosterQueries texts, CancellationToken cancel) =>
-        (draft with { Sheet = Sheet }).With([.. Question.Zip(Answer, KeyValuePair.Create)], texts, cancel);
+    public Task<RosterDraft> AddTo(RosterDraft draft, FileStore files, CancellationToken cancel) =>
+        (draft with { Sheet = Sheet }).With([.. Question.Zip(Answer, KeyValuePair.Create)], files, cancel);
 }
 
 /// <summary>What each column of a file holds.</summary>
 /// <param name="Headings">The hash of the file's headings, by which the choice is remembered; empty if it isn't to be.</param>
 internal sealed record ColumnsInput(string Sheet, string Headings, string[] Column)
 {
-    public async Task<RosterDraft> AddTo(RosterDraft draft, RosterQueries texts, IGrainFactory grains, CancellationToken cancel)
+    public async Task<RosterDraft> AddTo(RosterDraft draft, FileStore files, IGrainFactory grains, CancellationToken cancel)
     {
         var kinds = string.Join(',', Column.Take(Sheets.MaxColumns).Select(kind => draft.Known.IsKind(kind) ? kind : ""));
         if (Headings.Length == 64 && Headings.All(char.IsAsciiHexDigitLower))
             await grains.GetGrain<IRosterColumnsGrain>(Headings).Remember(kinds);
-        return await (draft with { Sheet = Sheet }).With([new(ListReader.ColumnsKey, kinds)], texts, cancel);
+        return await (draft with { Sheet = Sheet }).With([new(ListReader.ColumnsKey, kinds)], files, cancel);
     }
 }
 

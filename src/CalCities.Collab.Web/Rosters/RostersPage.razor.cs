@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using System.Text;
 using CalCities.Collab.Desks;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Members;
 using CalCities.Collab.Records;
 using CalCities.Collab.Rosters.Planning;
@@ -24,6 +26,8 @@ public sealed partial class RostersPage
 
     [Inject] private RosterQueries Rosters { get; set; } = null!;
 
+    [Inject] private FileStore Files { get; set; } = null!;
+
     [Inject] private RosterImport Import { get; set; } = null!;
 
     [Inject] private RosterPreviews Previews { get; set; } = null!;
@@ -35,8 +39,8 @@ public sealed partial class RostersPage
     protected override FormHandler[] Handlers =>
     [
         On<UploadInput>(Upload), On<RosterRowInput>(EditRow), On<ApplyRosterInput>(Apply), On<UndoInput>(Undo),
-        On<AnswersInput>(async form => GoTo((await form.AddTo(draft, Rosters, Cancel)).Address)),
-        On<ColumnsInput>(async form => GoTo((await form.AddTo(draft, Rosters, Grains, Cancel)).Address)),
+        On<AnswersInput>(async form => GoTo((await form.AddTo(draft, Files, Cancel)).Address)),
+        On<ColumnsInput>(async form => GoTo((await form.AddTo(draft, Files, Grains, Cancel)).Address)),
     ];
 
     private CancellationToken Cancel => Http.RequestAborted;
@@ -79,8 +83,8 @@ public sealed partial class RostersPage
     };
 
     /// <summary>Null if the draft's file is gone.</summary>
-    private async Task<RosterPreview?> Preview() => await Rosters.File(draft.File, Cancel) is { } file
-        ? await Previews.Of(file, draft.Whole, await draft.AnswersIn(Rosters, Cancel), Viewer!, Cancel)
+    private async Task<RosterPreview?> Preview() => await Files.Read(RosterFileKinds.Roster, draft.File, Cancel) is { } file
+        ? await Previews.Of(file, draft.Whole, await draft.AnswersIn(Files, Cancel), Viewer!, Cancel)
         : null;
 
     private void GoTo(string address) => Navigation.NavigateTo(draft.Place.At(address));
@@ -94,14 +98,17 @@ public sealed partial class RostersPage
         else if (await Uploads.Read(form.File, Cancel) is not { } content || Sheets.Of(content).IsEmpty)
             Refuse(RosterFileRefusals.Unreadable);
         else
-            GoTo(new RosterDraft(await Rosters.Keep(content, Cancel), form.Whole).Address);
+            GoTo(new RosterDraft(await Files.Save(RosterFileKinds.Roster, content, Cancel), form.Whole).Address);
     }
 
     /// <summary>An edit is a file of one row, or of none if it names nobody.</summary>
     private async Task EditRow(RosterRowInput form)
     {
-        var text = RosterFile.Write(string.IsNullOrWhiteSpace(form.Email + form.Member) ? [] : [form.ToRow()]);
-        GoTo(new RosterDraft(await Rosters.Keep(text, Cancel), IsForm: true).Address);
+        var content = Encoding.UTF8.GetBytes(RosterFile.Write(string.IsNullOrWhiteSpace(form.Email + form.Member) ? [] : [form.ToRow()]));
+        if (content.Length > RosterFile.MaxBytes)
+            Refuse(RosterFileRefusals.TooLarge);
+        else
+            GoTo(new RosterDraft(await Files.Save(RosterFileKinds.Roster, content, Cancel), IsForm: true).Address);
     }
 
     private async Task Apply(ApplyRosterInput form)

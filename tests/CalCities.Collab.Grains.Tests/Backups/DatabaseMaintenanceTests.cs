@@ -1,13 +1,12 @@
-using System.IO.Compression;
 using System.Runtime.Versioning;
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json.Nodes;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
@@ -23,6 +22,11 @@ namespace CalCities.Collab.Backups;
 public abstract class StoppedHub(string kind) : IAsyncLifetime
 {
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("collab-archive-");
+
+    public static FileKind FileKind { get; } = new("filing");
+
+    /// <summary>Two pieces: one that is compressed, and one with every byte that is not.</summary>
+    public static byte[] File => [.. new byte[FileStore.PieceBytes], .. Enumerable.Range(0, 256).Select(value => (byte)value)];
 
     public string Kind => kind;
 
@@ -72,7 +76,9 @@ public abstract class StoppedHub(string kind) : IAsyncLifetime
         await hub.Grains.GetGrain<IDraftsAndMarksGrain>(member.Value).Keep(new Draft("thread/bins", 1, new("d"), new("p3"), "Not sent yet", Stance.None, null, null, []));
         await hub.CaughtUp();
 
-        // What no slice writes yet.
+        await hub.Services.GetRequiredService<FileStore>().Save(FileKind, File);
+
+        // A file as earlier releases stored it, and what no slice writes yet.
         var text = Encoding.UTF8.GetBytes("The people of the State of California do enact as follows:");
         var anything = string.Concat(Enumerable.Range(1, 0x2000).Select(c => (char)c)) + "\\N \\. 🗳️";
         await hub.Services.GetRequiredService<IHubDatabase>().Write(async (connection, transaction) =>
@@ -135,6 +141,8 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
             await hub.CaughtUp();
             Assert.Equal([("bins", 2)], from row in (await hub.Services.GetRequiredService<ThreadQueries>().Of(new GroupId("eq"))).Rows select (row.Thread.Value, row.Posts));
             Assert.Equal(new MemberId("eq-chair"), (await hub.Services.GetRequiredService<IAccountBook>().MembersOf(["mayor@davis.example"], Ending))["mayor@davis.example"]);
+            var hash = Convert.ToHexStringLower(SHA256.HashData(StoppedHub.File));
+            Assert.Equal(StoppedHub.File, await hub.Services.GetRequiredService<FileStore>().Read(StoppedHub.FileKind, hash, Ending));
             await using var accounts = hub.Services.CreateAsyncScope();
             Assert.Equal("A “phone”", (await accounts.ServiceProvider.GetRequiredService<UserManager<Account>>().GetPasskeysAsync(new Account { Id = "eq-chair" })).Single().Name);
             Assert.Equal("Not sent yet", (await hub.Grains.GetGrain<IDraftsAndMarksGrain>("eq-member-01").Draft("thread/bins"))?.Text);
@@ -161,6 +169,7 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
     [InlineData("update events set fingerprint = substr(fingerprint, 1, 31) where stream = 'thread/bins' and version = 2", "thread/bins, version 2 (position {0}): part 0 of the command eq-member-01:1 has no fingerprint.", 2)]
     [InlineData("update head set position = position + 1", "The head stands at position {1}, but the last event at {2}.", 0)]
     [InlineData("update texts set hash = '0000000000000000000000000000000000000000000000000000000000000000'", "The text 0000000000000000000000000000000000000000000000000000000000000000 is not the one that was kept under this hash.", 0)]
+    [InlineData("delete from file_pieces where number = 1", "The file ", 0)]
     public async Task What_was_changed_behind_the_logs_back_is_found_and_named(string change, string named, int version)
     {
         await using var other = await KeptDatabase.Bare(stopped.Kind);
@@ -211,6 +220,9 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
     [InlineData("a part changed")]
     [InlineData("a row more than told")]
     [InlineData("a part missing")]
+    [InlineData("a part missing, well told")]
+    [InlineData("a table of a later version")]
+    [InlineData("a column of a later version")]
     [InlineData("a file more")]
     [InlineData("of a later format")]
     [InlineData("without a format")]
@@ -346,114 +358,6 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
     {
         await using var connection = await database.Connect();
         return await connection.ExecuteScalarAsync<long>("select position from events where stream = @stream and version = @version", new { stream, version });
-    }
-
-    /// <summary>A copy of an archive that something has happened to.</summary>
-    private sealed class BadArchive : IDisposable
-    {
-        private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("collab-bad-");
-
-        public BadArchive(string good, string how)
-        {
-            System.IO.File.Copy(good, File);
-            switch (how)
-            {
-                case "cut off":
-                    Bytes(bytes => bytes[..^200]);
-                    break;
-                case "a byte changed":
-                    Bytes(bytes =>
-                    {
-                        bytes[bytes.Length / 3] ^= 1;
-                        return bytes;
-                    });
-                    break;
-                case "no zip":
-                    Bytes(_ => "SQLite format 3\0"u8.ToArray());
-                    break;
-                case "not there":
-                    System.IO.File.Delete(File);
-                    break;
-                case "another zip":
-                    System.IO.File.Delete(File);
-                    using (var zip = ZipFile.Open(File, ZipArchiveMode.Create))
-                        zip.CreateEntry("BILL_TBL.dat");
-                    break;
-                case "a part missing":
-                    Zip(zip => zip.GetEntry("texts.tsv")!.Delete());
-                    break;
-                case "a file more":
-                    Zip(zip => zip.CreateEntry("../events.tsv"));
-                    break;
-                case "of a later format":
-                    Zip(zip => Manifest(zip, manifest => manifest["format"] = Backups.Manifest.CurrentFormat + 1));
-                    break;
-                case "without a format":
-                    Zip(zip => Manifest(zip, manifest => manifest.Remove("format")));
-                    break;
-                case "a part changed":
-                    Zip(zip => Part(zip, "events.tsv", text => text.Replace("Noted", "Never", StringComparison.Ordinal), told: false));
-                    break;
-                case "a row more than told":
-                    Zip(zip => Part(zip, "events.tsv", text => text + text[..(text.IndexOf('\n', StringComparison.Ordinal) + 1)], told: false));
-                    break;
-                case "a gap, well told":
-                    Zip(zip => Part(zip, "events.tsv", text => text[(text.IndexOf('\n', StringComparison.Ordinal) + 1)..], told: true));
-                    break;
-                case "a row with a field more, well told":
-                    Zip(zip => Part(zip, "data_protection_keys.tsv", text => text.Replace("\n", "\tmore\n", StringComparison.Ordinal), told: true));
-                    break;
-                case "a row with a field less, well told":
-                    Zip(zip => Part(zip, "data_protection_keys.tsv", text => text + "key-2\n", told: true));
-                    break;
-                default:
-                    throw new ArgumentOutOfRangeException(nameof(how), how, null);
-            }
-        }
-
-        public string File => Path.Combine(folder.FullName, "hub.zip");
-
-        public void Dispose() => folder.Delete(recursive: true);
-
-        private void Bytes(Func<byte[], byte[]> change) => System.IO.File.WriteAllBytes(File, change(System.IO.File.ReadAllBytes(File)));
-
-        private void Zip(Action<ZipArchive> change)
-        {
-            using var zip = ZipFile.Open(File, ZipArchiveMode.Update);
-            change(zip);
-        }
-
-        private static void Part(ZipArchive zip, string name, Func<string, string> change, bool told)
-        {
-            var changed = Encoding.UTF8.GetBytes(change(Text(zip, name)));
-            Replace(zip, name, changed);
-            if (told)
-                Manifest(zip, manifest =>
-                {
-                    var part = manifest["parts"]!.AsArray().Single(part => (string)part!["name"]! == name)!;
-                    (part["rows"], part["bytes"], part["sha256"]) = (changed.Count(b => b == '\n'), changed.Length, Convert.ToHexStringLower(SHA256.HashData(changed)));
-                });
-        }
-
-        private static void Manifest(ZipArchive zip, Action<JsonObject> change)
-        {
-            var manifest = JsonNode.Parse(Text(zip, "manifest.json"))!.AsObject();
-            change(manifest);
-            Replace(zip, "manifest.json", Encoding.UTF8.GetBytes(manifest.ToJsonString()));
-        }
-
-        private static string Text(ZipArchive zip, string name)
-        {
-            using var content = new StreamReader(zip.GetEntry(name)!.Open(), Encoding.UTF8);
-            return content.ReadToEnd();
-        }
-
-        private static void Replace(ZipArchive zip, string name, byte[] bytes)
-        {
-            zip.GetEntry(name)!.Delete();
-            using var content = zip.CreateEntry(name).Open();
-            content.Write(bytes);
-        }
     }
 }
 

@@ -181,7 +181,7 @@ public abstract class BillImportContract : IAsyncLifetime
         Assert.Equal((4, 4, 0, 0, 0), Short(await Import(zip)));
 
         var prints = (await Of("202520260SB9002")).Prints;
-        Assert.Equal(["Words of print 4.", "Words of print 2.", "Words of print 2."], await Task.WhenAll(prints.Select(async print => (await Queries.Text(print.Text))!.Sections[0].Paragraphs[0])));
+        Assert.Equal(["Words of print 4.", "Words of print 2.", "Words of print 2."], await hub.FirstParagraphs(prints));
         Assert.True(prints[1].HasWordsOf(prints[2]));
 
         // A letter of a text is damaged behind the zip's directory: whoever reads it finds out.
@@ -224,7 +224,7 @@ public abstract class BillImportContract : IAsyncLifetime
         var again = await Import(folder.WithText(2, "Words of print 2, corrected.").Path);
 
         Assert.Equal((4, 0, 1, 3, 2L, 0), Figures(again)); // worded, observed
-        Assert.Equal("Words of print 2, corrected.", (await Queries.Text((await Of("202520260SB9002")).Prints[2].Text))!.Sections[0].Paragraphs[0]);
+        Assert.Equal("Words of print 2, corrected.", (await hub.FirstSection((await Of("202520260SB9002")).Prints[2].Text))[0]);
     }
 
     [Fact]
@@ -260,7 +260,7 @@ public abstract class BillImportContract : IAsyncLifetime
 
         var bill = await Of("202520260SB9002");
         Assert.Equal(("Chaptered", new DateOnly(2025, 10, 11)), (bill.Place!.Status, bill.Message!.Date));
-        Assert.Equal(["I am signing this bill."], (await Queries.Text(bill.Message.Text))!.Sections[0].Paragraphs);
+        Assert.Equal(["I am signing this bill."], await hub.FirstSection(bill.Message.Text));
         Assert.Equal((4, 0, 0, 4, 0L, 0), Figures(await Import()));
     }
 

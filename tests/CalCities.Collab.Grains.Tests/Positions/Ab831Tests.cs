@@ -1,5 +1,6 @@
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Testing;
@@ -33,7 +34,8 @@ public sealed class Ab831Tests
         Assert.Equal(("20250AB83199INT", Freshness.Replaced), (position.InForce!.Print, position.FreshnessOn(bill.Prints)));
         Assert.Equal("Gambling: operation of a contest or sweepstakes.", bill.Prints[0].Subject);
         Assert.Equal(("gambling", ""), (bill.Prints[0].Relating, bill.Prints[^1].Text.Length == 64 ? "" : "no words"));
-        Assert.Equal("Section 17539.1 of the Business and Professions Code is amended to read:", (await hub.Services.GetRequiredService<BillQueries>().Text(bill.Prints[0].Text))!.Sections[2].Lead);
+        var latest = await hub.Services.GetRequiredService<FileStore>().ReadBillText(bill.Prints[0].Text);
+        Assert.Equal("Section 17539.1 of the Business and Professions Code is amended to read:", latest!.Sections[2].Lead);
         var refused = Assert.IsType<Outcome.Refused>(await Send(new PositionCommand.Confirm("Same aim.", "Board, March")));
         Assert.Equal(PositionRefusals.CantConfirmReplaced, refused.Refusal);
 

@@ -1,7 +1,8 @@
 using System.Net;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Members;
-using CalCities.Collab.Rosters;
+using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using Microsoft.Extensions.DependencyInjection;
@@ -37,7 +38,7 @@ public sealed class MeasureFilesTests : IAsyncLifetime
     [Fact]
     public async Task What_staff_send_is_a_version_that_everyone_opens_as_it_was()
     {
-        var text = "%PDF-1.7 The proposed text"u8.ToArray();
+        byte[] text = [.. "%PDF-1.7 "u8, .. System.Security.Cryptography.RandomNumberGenerator.GetBytes(600_000)];
         Assert.Equal($"/bills/{Rule.Id}", (await Send(staff, "proposed.pdf", text, "act-1")).Headers.Location?.OriginalString);
         Assert.Equal($"/bills/{Rule.Id}", (await Send(staff, "proposed.pdf", text, "act-1")).Headers.Location?.OriginalString);
 
@@ -57,8 +58,16 @@ public sealed class MeasureFilesTests : IAsyncLifetime
         Assert.Equal(5, (await host.Grains.GetGrain<IBillGrain>(Rule.Id.Value).ReadAfter(0)).Events.Length);
 
         // Rosters are kept in the same place.
-        var roster = await host.Services.GetRequiredService<RosterQueries>().Keep("email\nmayor@davis.example", Cancel);
+        var files = host.Services.GetRequiredService<FileStore>();
+        var roster = await files.Save(RosterFileKinds.Roster, "email\nmayor@davis.example"u8.ToArray(), Cancel);
+        var unnamed = await files.Save(MeasureEndpoints.TextKind, "The text of another measure"u8.ToArray(), Cancel);
         Assert.Equal(HttpStatusCode.NotFound, (await davis.Open($"/bills/{Rule.Id}/files/{roster}")).StatusCode);
+        Assert.Equal(HttpStatusCode.NotFound, (await davis.Open($"/bills/{Rule.Id}/files/{unnamed}")).StatusCode);
+
+        // A program of staff's can put any hash into a command.
+        var forged = new BillCommand.AddVersion("Roster", new(2026, 1, 5), new("roster.txt", roster));
+        Assert.IsType<Outcome.Recorded>(await host.Door.Execute(Caller.InProcess(new("staff")), Rule.Id, new("forged"), forged, Cancel));
+        Assert.Equal(HttpStatusCode.NotFound, (await staff.Open($"/bills/{Rule.Id}/files/{roster}")).StatusCode);
     }
 
     private static async Task<HttpResponseMessage> Send(HttpClient browser, string name, byte[] content, string act)

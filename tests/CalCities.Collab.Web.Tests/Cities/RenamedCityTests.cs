@@ -149,7 +149,7 @@ public sealed class RenamedCityTests : PagesOnAHub
     {
         var preview = await Hub.Services.Preview(text, false, Admin, Topics);
         Assert.Equal([], preview.Problems.Select(problem => problem.ToString()));
-        var file = await Hub.Services.GetRequiredService<RosterQueries>().Keep(text, Cancel);
+        var file = await Hub.Services.SaveRoster(text);
         Assert.IsType<Outcome.Recorded>(await Roster.Begin(new RosterId(Guid.NewGuid().ToString("N")), file, preview.Plan, Caller.InProcess(Admin.Member), Cancel));
         await Hub.CaughtUp();
         Assert.True((await Hub.Services.Preview(text, false, Admin, Topics)).Plan.IsEmpty);

@@ -2,6 +2,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
@@ -21,7 +22,7 @@ public sealed class DemoFillTests : IDisposable
     private string Database(string name) => $"Data Source={Path.Combine(folder, name)}";
 
     private static DemoFill Fill(TestHub hub, IDoor door) =>
-        new(door, hub.Grains, hub.Services.GetRequiredService<BillQueries>(), TimeProvider.System);
+        new(door, hub.Grains, hub.Services.GetRequiredService<FileStore>(), TimeProvider.System);
 
     [Fact]
     public async Task A_demonstration_is_full_when_its_host_has_started_and_a_second_start_adds_nothing()
@@ -50,7 +51,7 @@ public sealed class DemoFillTests : IDisposable
             Assert.NotEqual(worded.Prints[0].Text, worded.Prints[1].Text);
             foreach (var print in worded.Prints.Take(2))
             {
-                var text = await hub.Services.GetRequiredService<BillQueries>().Text(print.Text);
+                var text = await hub.Services.GetRequiredService<FileStore>().ReadBillText(print.Text);
                 Assert.Contains("made up", text?.Title, StringComparison.Ordinal);
             }
             head = await Head(hub);

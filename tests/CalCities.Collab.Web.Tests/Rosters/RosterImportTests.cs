@@ -5,6 +5,7 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Members;
 using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Testing;
@@ -44,6 +45,9 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
     private static async Task Do<TCommand, TEvent>(TestHub hub, IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand =>
         Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(Test, to, new(Guid.NewGuid().ToString("N")), command, Cancel));
 
+    private static Task<string> SavePlan(TestHub hub, RosterPlan plan) => hub.Services.GetRequiredService<FileStore>()
+        .Save(RosterFileKinds.Plan, System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(plan, Kinds.Json), Cancel);
+
     private static RosterImport Import(TestHub hub) => hub.Services.GetRequiredService<RosterImport>();
 
     private static async Task<RosterRow> BringIn(TestHub hub, string text, bool whole = false)
@@ -52,7 +56,8 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         Assert.Equal([], preview.Problems.Select(problem => problem.ToString()));
         var rosters = hub.Services.GetRequiredService<RosterQueries>();
         var id = new RosterId(Guid.NewGuid().ToString("N"));
-        Assert.IsType<Outcome.Recorded>(await Import(hub).Begin(id, await rosters.Keep(text, Cancel), preview.Plan, Caller.InProcess(Admin.Member), Cancel));
+        var file = await hub.Services.SaveRoster(text);
+        Assert.IsType<Outcome.Recorded>(await Import(hub).Begin(id, file, preview.Plan, Caller.InProcess(Admin.Member), Cancel));
         await hub.CaughtUp();
         return (await rosters.Last(Cancel)).Single(row => row.Id == id);
     }
@@ -188,7 +193,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         await using var hub = await Hub();
         var preview = await hub.Services.Preview(Two, false, Admin);
         var rosters = hub.Services.GetRequiredService<RosterQueries>();
-        var (file, plan) = (await rosters.Keep(Two, Cancel), await rosters.Keep(System.Text.Json.JsonSerializer.Serialize(preview.Plan, Kinds.Json), Cancel));
+        var (file, plan) = (await hub.Services.SaveRoster(Two), await SavePlan(hub, preview.Plan));
         // As a host leaves it that was killed: begun, one person in.
         Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(Caller.InProcess(Admin.Member), new RosterId("r1"), new("begin"), new RosterCommand.Begin(file, plan, 3, 3), Cancel));
         Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(new Actor.Program("roster"), MemberId.OfEmail("mayor@davis.example"), new("r1:do:p0:join"), new MemberCommand.Join("Mayor", "Davis", Duty.None), Cancel));
@@ -213,7 +218,8 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         await Do(hub, Eq, new GroupCommand.Allot(new Appointer("sacramento-valley"), 0));
         var rosters = hub.Services.GetRequiredService<RosterQueries>();
 
-        await Import(hub).Begin(new("r1"), await rosters.Keep(Two, Cancel), preview.Plan, Caller.InProcess(Admin.Member), Cancel);
+        var file = await hub.Services.SaveRoster(Two);
+        await Import(hub).Begin(new("r1"), file, preview.Plan, Caller.InProcess(Admin.Member), Cancel);
         await hub.CaughtUp();
 
         var import = (await rosters.Last(Cancel)).Single();
@@ -326,7 +332,8 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         Assert.Equal((people, seats, 0), (preview.Plan.People.Length, preview.Plan.Seats.Length, preview.Problems.Length));
         var rosters = hub.Services.GetRequiredService<RosterQueries>();
         watch.Restart();
-        await Import(hub).Begin(new("r1"), await rosters.Keep(text.ToString(), Cancel), preview.Plan, Caller.InProcess(Admin.Member), Cancel);
+        var file = await hub.Services.SaveRoster(text.ToString());
+        await Import(hub).Begin(new("r1"), file, preview.Plan, Caller.InProcess(Admin.Member), Cancel);
         var brought = watch.Elapsed;
         // Lists and standings follow.
         var feed = hub.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key);

@@ -3,6 +3,7 @@ using System.Text.Json;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 
@@ -14,7 +15,7 @@ namespace CalCities.Collab.Rosters.Planning;
 /// </summary>
 internal sealed class RosterImport(
     IDoor door, IGrainFactory grains, IAccountBook accounts, RosterQueries imports, MemberQueries members, GroupQueries groups,
-    RosterAddresses addresses, LiveTopics topics, ILogger<RosterImport> logger)
+    RosterAddresses addresses, LiveTopics topics, FileStore files, ILogger<RosterImport> logger)
 {
     /// <summary>What a page can say; the log has all.</summary>
     private const int MaxNamed = 10;
@@ -28,7 +29,9 @@ internal sealed class RosterImport(
     /// <summary>Begins an import for whoever asks, runs it to its end, and answers what became of the beginning; the same id begins it once.</summary>
     public async Task<Outcome> Begin(RosterId id, string file, RosterPlan plan, Caller caller, CancellationToken cancel)
     {
-        var stored = await imports.Keep(JsonSerializer.Serialize(plan, Kinds.Json), cancel);
+        if (!await files.Renew(RosterFileKinds.Roster, file, cancel))
+            return new Outcome.Refused(RosterFileRefusals.Gone);
+        var stored = await files.Save(RosterFileKinds.Plan, JsonSerializer.SerializeToUtf8Bytes(plan, Kinds.Json), cancel);
         var begun = await door.Execute(caller, id, new("begin"), new RosterCommand.Begin(file, stored, plan.People.Length, plan.Seats.Length), cancel);
         if (begun is Outcome.Recorded)
             await Run(id, plan, caller.Pass);
@@ -185,7 +188,9 @@ internal sealed class RosterImport(
         refused is null ? null : $"The import is only partly undone. Change the rest by hand. {refused}";
 
     private async Task<RosterPlan> Plan(RosterRow import, CancellationToken cancel) =>
-        JsonSerializer.Deserialize<RosterPlan>(await imports.Text(import.Plan, cancel) ?? throw new InvalidOperationException($"The plan of the import {import.Id} is gone."), Kinds.Json)!;
+        await files.Read(RosterFileKinds.Plan, import.Plan, cancel) is { } content
+            ? JsonSerializer.Deserialize<RosterPlan>(content, Kinds.Json)!
+            : throw new InvalidOperationException($"The plan of the import {import.Id} is gone.");
 
     /// <summary>What is not any more as the import left it; null when all is.</summary>
     private async Task<string?> Changed(RosterPlan plan, Viewer by, CancellationToken cancel)

@@ -65,7 +65,7 @@ internal sealed class KeptDatabase : IAsyncDisposable
     {
         await using var whole = await WholeDatabase.Read(Setting, TestContext.Current.CancellationToken);
         Dictionary<string, string> rows = new(StringComparer.Ordinal);
-        foreach (var table in ArchivedTable.All)
+        foreach (var table in await whole.Tables())
         {
             using var copied = new MemoryStream();
             await whole.CopyOut(table, copied, TestContext.Current.CancellationToken);
