@@ -76,19 +76,21 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
     {
         var participants = Audiences.ParticipantsIn(bill);
         var league = e.Asked is { Words.Position: { } asked }
-            ? $"The league’s position was {MotionText.Of(asked)} ({e.Asked.Body ?? "under existing policy"})."
+            ? $"The league’s position was {InWords(asked)} ({e.Asked.Body ?? "under existing policy"})."
             : "The league had taken no position on its final text.";
         var sentence = $"{e.Number}, which you worked on, {InWords(e.End)}, and you can read its history.";
         var notice = About(bill, e.Number, Outcome, sentence) with { Key = OutcomeKey };
         yield return new Retract(notice.Subject, e.End.ToString(), participants);
-        foreach (var position in MotionText.Adoptable)
+        foreach (var position in Enum.GetValues<Position>())
         {
-            var excerpt = $"{league} Your city’s was {MotionText.Of(position)}. {e.Words}";
+            var excerpt = $"{league} Your city’s was {InWords(position)}. {e.Words}";
             yield return new Tell(Audiences.WritersOn(bill, position).Linked(), notice with { Excerpt = excerpt }) { IncludesActor = true };
         }
 
         yield return new Tell(participants, notice with { Excerpt = $"{league} {e.Words}" }) { IncludesActor = true };
     }
+
+    private static string InWords(Position position) => new MotionWords(position, "", "").InWords();
 
     private static string InWords(Ending end) => end switch
     {
