@@ -5,6 +5,7 @@ using CalCities.Collab.Articles;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
@@ -51,6 +52,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files
             .. DemoBills.All.Select(Observe),
         ], cancellationToken);
         await CaughtUp(await AllOf([.. Personas.Seats.Select(FillSeat), .. Personas.Delegates.Select(persona => FillSeat(new PersonaSeat(persona, persona.Seats[0], Appointer.Of(CityId.OfName(persona.City!))))), .. Personas.All.Where(Personas.SitsOnCouncil).Select(Sit)], cancellationToken), cancellationToken);
+        await PlayAll(FollowingId.Of(DemoHearings.Follower), DemoHearings.Follows, cancellationToken);
         await AllOf([.. DemoThreads.All.Select(ThreadScript), .. DemoMeetings.All.Select(Prepare), Hear, .. DemoPositions.All.Select(Advise)], cancellationToken);
         await AllOf([Offer, Publish, Announce], cancellationToken);
         await AllOf([.. DemoLetters.All.Select(Write), Apply, Register, .. DemoPositions.Past.Select(Enter)], cancellationToken);

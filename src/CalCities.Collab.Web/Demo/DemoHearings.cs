@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Following;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -9,6 +10,13 @@ namespace CalCities.Collab.Demo;
 /// <summary>Hearings around the day on which the demonstration starts: one that goes on, some to come. None of them is held in truth.</summary>
 internal static class DemoHearings
 {
+    /// <summary>This member's inbox shows a hearing's result and a letter deadline.</summary>
+    public static readonly MemberId Follower = new("eq-member-09");
+
+    public static IEnumerable<(string, FollowingCommand)> Follows =>
+        from bill in new[] { Bill("SB72"), Bill("AB306") }
+        select (Follower.Value, (FollowingCommand)new FollowingCommand.Follow(SubjectId.Of(bill.Stream)));
+
     /// <summary>Who says what of which hearing, in this order; By: null for the Legislature's lists.</summary>
     public static ImmutableArray<(HearingId Hearing, HearingCommand Command, MemberId? By)> Around(DateOnly today)
     {
