@@ -26,14 +26,16 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
 
     public static IEnumerable<NoticeAction> When(Recorded<HearingEvent> recorded, HearingView view)
     {
-        var hearing = new HearingId(recorded.Stream.Key);
+        var (hearing, subject) = (new HearingId(recorded.Stream.Key), SubjectId.Of(recorded.Stream));
         return recorded.Event switch
         {
             HearingEvent.Reported { IsConfirmed: false } e => [AskStaff(hearing, view, e)],
             HearingEvent.Reported e => TellResult(hearing, view, e.Entry),
-            HearingEvent.Confirmed e => [StopAsking(hearing, e.Entry), .. TellResult(hearing, view, e.Entry)],
+            HearingEvent.Confirmed e =>
+                [new Retract(subject, ReportKey(hearing, view, e.Entry)), .. TellResult(hearing, view, e.Entry)],
             HearingEvent.Struck e =>
-                [StopAsking(hearing, e.Entry), new Retract(SubjectOf(BillOf(view, e.Entry).Bill), ReportKey(hearing, e.Entry))],
+                from about in new[] { subject, SubjectOf(BillOf(view, e.Entry).Bill) }
+                select new Retract(about, ReportKey(hearing, view, e.Entry)),
             HearingEvent.LettersDueSoon e => e.Bills.SelectMany((bill, item) => Remind(hearing, view, e, view.Find(bill)!, item)),
             // A reminder that names another deadline, or a bill that won't be heard, would mislead.
             HearingEvent.LetterReminderSet => StopReminding(hearing, view, view.Bills.Select(bill => bill.Bill)),
@@ -48,11 +50,10 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
         var (number, title) = (view.Find(e.Bill)!.Number, TitleOf(hearing, view));
         var sentence = $"{e.By.DisplayName} reported on {number} from the {title}, and is waiting for you to confirm it.";
         var notice = new Notice(ReportWaits, SubjectId.Of(hearing.Stream), title, sentence, $"/hearings/{hearing}");
-        return new(Audiences.Staff, notice with { Excerpt = $"{number}: {e.Moment.InWords()}", Key = ReportKey(hearing, e.Entry) });
+        return new(Audiences.Staff, notice with { Excerpt = $"{number}: {e.Moment.InWords()}", Key = ReportKey(hearing, view, e.Entry) });
     }
 
-    private static Retract StopAsking(HearingId hearing, int entry) => new(SubjectId.Of(hearing.Stream), ReportKey(hearing, entry));
-
+    /// <summary>Once a result is confirmed, earlier reports on the bill no longer need staff.</summary>
     private static NoticeAction[] TellResult(HearingId hearing, HearingView view, int entry)
     {
         var bill = BillOf(view, entry);
@@ -63,9 +64,10 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
         var notice = new Notice(Result, SubjectOf(bill.Bill), bill.Number, sentence, $"/hearings/{hearing}")
         {
             Excerpt = moment.InWords(),
-            Key = ReportKey(hearing, entry),
+            Key = ReportKey(hearing, view, entry),
         };
-        return [new Tell(Audiences.FollowersOf(bill.Bill.Stream), notice)];
+        var stopAsking = new Retract(SubjectId.Of(hearing.Stream), ReportsKey(hearing, bill.Bill));
+        return [stopAsking, new Tell(Audiences.FollowersOf(bill.Bill.Stream), notice)];
     }
 
     private static NoticeAction[] Remind(HearingId hearing, HearingView view, HearingEvent.LettersDueSoon e, BillHeard bill, int item)
@@ -110,7 +112,10 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
 
     private static SubjectId SubjectOf(BillId bill) => SubjectId.Of(bill.Stream);
 
-    private static string ReportKey(HearingId hearing, int entry) => FormattableString.Invariant($"report/{hearing}/{entry}");
+    private static string ReportsKey(HearingId hearing, BillId bill) => $"report/{hearing}/{bill}";
+
+    private static string ReportKey(HearingId hearing, HearingView view, int entry) =>
+        FormattableString.Invariant($"{ReportsKey(hearing, BillOf(view, entry).Bill)}/{entry}");
 
     private static string ReminderKey(HearingId hearing) => $"{NoticeKeys.LetterReminders(hearing.Committee)}/{hearing}";
 }

@@ -32,7 +32,10 @@ public sealed class HearingNoticesTests
         Assert.Equal([$"tell staff: Mayor, Davis reported on AB 9001 from the {Hearing}, and is waiting for you to confirm it."],
             Lines(reported));
         Assert.Equal(
-            [$"retract report/{Id}/1", $"tell followers/bill/{Trees}: AB 9001 passed at the {Hearing}, and you can read the report."],
+            [
+                $"retract report/{Id}/{Trees}/1", $"retract report/{Id}/{Trees}",
+                $"tell followers/bill/{Trees}: AB 9001 passed at the {Hearing}, and you can read the report.",
+            ],
             Lines(reported.Given(new HearingEvent.Confirmed(1, Mayor))));
     }
 

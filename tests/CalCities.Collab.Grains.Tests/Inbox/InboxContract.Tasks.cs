@@ -32,7 +32,7 @@ public abstract partial class InboxContract
         Assert.Empty(await Excerpts(oakland, HearingNotices.Result));
 
         await Do(staff, hearing, new HearingCommand.Confirm(2));
-        Assert.Equal(["AB 9001: Item is up"], await Excerpts(staff, HearingNotices.ReportWaits));
+        Assert.Empty(await Excerpts(staff, HearingNotices.ReportWaits));
         Assert.Equal(["Passed 7–1: Do pass"], await Excerpts(oakland, HearingNotices.Result));
 
         await Do(staff, hearing, new HearingCommand.Strike(2));
