@@ -27,7 +27,7 @@ public sealed record NoticeType(string Name, InboxKind Kind, Func<Standing, Noti
     public bool CoversWholeLog { get; init; }
 
     /// <summary>For a notice that holds nothing private.</summary>
-    public static bool AnyMember(Standing standing, Notice notice) => true;
+    public static Func<Standing, Notice, bool> AnyMember { get; } = (_, _) => true;
 
     public override string ToString() => Name;
 }
