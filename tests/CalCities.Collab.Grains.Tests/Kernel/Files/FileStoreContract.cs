@@ -249,9 +249,11 @@ public abstract class FileStoreContract(FileDatabase database)
         }
     }
 
-    /// <summary>The real database, on which someone else gets in before each write.</summary>
+    /// <summary>The real database, on which someone else gets in before the first write.</summary>
     private sealed class OvertakenDatabase(IHubDatabase real, Func<Task> other) : IHubDatabase
     {
+        private bool isOvertaken;
+
         public bool IsPostgres => real.IsPostgres;
 
         public IReadOnlyList<string> Migrated => real.Migrated;
@@ -260,7 +262,9 @@ public abstract class FileStoreContract(FileDatabase database)
 
         public async Task Write(Func<DbConnection, DbTransaction, Task> work, CancellationToken cancel = default)
         {
-            await other();
+            if (!isOvertaken)
+                await other();
+            isOvertaken = true;
             await real.Write(work, cancel);
         }
     }
