@@ -198,8 +198,8 @@ public sealed class ContainersTests : IDisposable
         {
             var (program, file) = (Needs.Program("haproxy", "haproxy"), Path.Combine(folder, "haproxy.cfg"));
             var cluster = new ProxiedHosts();
-            var text = Regex.Replace(
-                await File.ReadAllTextAsync(Docker("haproxy.cfg")), "bind :8080", $"bind {cluster.Browser.BaseAddress!.Authority}");
+            var text = (await File.ReadAllTextAsync(Docker("haproxy.cfg")))
+                .Replace("bind :8080", $"bind {cluster.Browser.BaseAddress!.Authority}", StringComparison.Ordinal);
             foreach (var host in Hosts)
                 text = text.Replace($"{host}:8080", await cluster.Serve(host), StringComparison.Ordinal);
             await File.WriteAllTextAsync(file, text.Replace("resolvers names init-addr none", "", StringComparison.Ordinal));
