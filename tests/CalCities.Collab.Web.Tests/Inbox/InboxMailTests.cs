@@ -1,5 +1,6 @@
 using System.Net;
 using CalCities.Collab.Accounts;
+using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
@@ -73,9 +74,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         Assert.Equal(MailChoices.Usual.Without(InboxKind.Mentions).Ways, (await Choices()).Ways);
 
         // A person, by the page's own button.
-        var button = System.Text.RegularExpressions.Regex.Match(await asked.Text(), "action=\"(/inbox/stop/[^\"]*)").Groups[1].Value;
-        var pressed = await anyone.PostAsync(new Uri(button, UriKind.Relative), null, Cancel);
-        Assert.Contains(">Stopped</h1>", await (await anyone.GetAsync(pressed.Headers.Location, Cancel)).Text(), StringComparison.Ordinal);
+        Assert.Equal(["Stopped"], (await anyone.Press(await anyone.Read(stop), "Stop them")).Says("h1"));
 
         await Do(Post("two"));
         await QueueDue();
@@ -162,18 +161,20 @@ public sealed class InboxMailTests : IAsyncLifetime
     public async Task A_member_chooses_mails_digest_and_quiet_hours_on_their_own_page()
     {
         using var browser = await host.Browser(arcata);
-        var kept = await browser.Submit("/me/notices", "/me/notices/keep", ("way-Mentions", "InDigest"), ("way-Bills", "Never"), ("way-Seats", "99"), ("digest-hour", "18"), ("quiet-from", "20"), ("quiet-until", "8"));
-        Assert.Equal("/me/notices?done=kept", kept.Headers.Location?.OriginalString);
+        var kept = await browser.Post("/me/notices", "NoticesInput",
+            ("way-Mentions", "InDigest"), ("way-Bills", "Never"), ("digest-hour", "18"), ("quiet-from", "20"), ("quiet-until", "8"));
+        Assert.Equal("/me/notices?done=kept", kept.LeadsTo());
         var choices = await Choices();
         Assert.Equal(new { HasDigest = false, DigestHour = 18, QuietFrom = 20, QuietUntil = 8 }, new { choices.HasDigest, choices.DigestHour, choices.QuietFrom, choices.QuietUntil });
         Assert.Equal((MailWay.InDigest, MailWay.Never, MailWay.AtOnce, 2), (choices.WayOf(InboxKind.Mentions), choices.WayOf(InboxKind.Bills), choices.WayOf(InboxKind.Meetings), choices.Ways.Count));
 
-        var refused = await browser.Submit("/me/notices", "/me/notices/keep", ("digest-hour", "24"), ("quiet-from", "x"), ("quiet-until", "8"));
-        Assert.Equal("/me/notices?problem=hours", refused.Headers.Location?.OriginalString);
-        Assert.Equal(18, (await Choices()).DigestHour);
-        var page = await (await browser.Open("/me/notices?problem=hours")).Text();
-        Assert.Contains("Nothing was changed.", page, StringComparison.Ordinal);
-        Assert.Matches("""<option value="18" selected[^>]*>6 p.m.</option>""", page);
+        var page = await browser.Read("/me/notices");
+        Assert.Equal(["6 p.m."], page.Says("#digest-hour [selected]"));
+        var unread = await browser.Press(page, "Save", ("way-Seats", "99"), ("quiet-from", "x"));
+        Assert.Equal(["Choose an option.", "quiet-from: Enter a whole number."], unread.Errors());
+        var refused = await browser.Press(page, "Save", ("digest-hour", "24"));
+        Assert.Equal(["Choose hours between midnight and 11 p.m. Nothing was changed."], refused.Errors());
+        Assert.Equal((18, 2), ((await Choices()).DigestHour, (await Choices()).Ways.Count));
     }
 
     private async Task<MimeMessage> Mentioned(string post)
