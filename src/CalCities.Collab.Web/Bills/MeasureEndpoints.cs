@@ -1,13 +1,11 @@
-using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
-using Microsoft.AspNetCore.Mvc;
 
 namespace CalCities.Collab.Bills;
 
-/// <summary>Texts of measures that staff enter, as files in and out.</summary>
+/// <summary>Texts of measures that staff enter, as files to download.</summary>
 internal static class MeasureEndpoints
 {
     public static readonly FileKind TextKind = new("measure-text") { HasLegacyFiles = true };
@@ -22,32 +20,12 @@ internal static class MeasureEndpoints
 
     public static void AddBills(this IHostApplicationBuilder builder) => builder.Services.AddSingleton<PrintDesk>();
 
+    /// <summary>Whether a file with this name and these first bytes has one of the accepted formats.</summary>
+    public static bool IsText(string name, byte[] start) =>
+        Formats.TryGetValue(Path.GetExtension(name), out var format) && start.AsSpan().StartsWith(format.Begins);
+
     public static void MapMeasures(this WebApplication app)
     {
-        app.MapPost("/bills/{bill}/versions", async (HttpContext http, string bill, IDoor door, FileStore files,
-            IFormFile? file, [FromForm] string? name, [FromForm] string? on, [FromForm] string? act) =>
-        {
-            if (BillNumber.Of(new(bill)) is null)
-                return Results.NotFound();
-            if (!Uploads.Fits(file, TextKind))
-                return Back(MeasureFileRefusals.NoFile);
-            var start = await Uploads.Start(file, http.RequestAborted);
-            if (!Formats.TryGetValue(Path.GetExtension(file.FileName), out var format) || !start.AsSpan().StartsWith(format.Begins))
-                return Back(MeasureFileRefusals.NotAText);
-            var day = DateOnly.TryParseExact(on, "yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture, System.Globalization.DateTimeStyles.None, out var given) ? given : default;
-            var hash = await files.Save(TextKind, file, http.RequestAborted);
-            var outcome = await door.Execute(http.User.Caller(), new BillId(bill), new CommandId(act is { Length: > 0 } ? act : Guid.NewGuid().ToString("N")),
-                new BillCommand.AddVersion(name ?? "", day, new(Path.GetFileName(file.FileName), hash)), http.RequestAborted);
-            return outcome switch
-            {
-                Outcome.Recorded => Results.LocalRedirect($"/bills/{bill}"),
-                Outcome.Refused refused => Back(refused.Refusal),
-                _ => Back(MeasureFileRefusals.NotReached),
-            };
-
-            IResult Back(Refusal refusal) => Results.LocalRedirect($"/bills/{bill}?problem={refusal.Code}");
-        }).WithMetadata(new RequestSizeLimitAttribute(Uploads.MaxSent));
-
         app.MapGet("/bills/{bill}/files/{hash}", async (HttpContext http, string bill, string hash, LiveTopics topics, FileStore files) =>
         {
             if (BillNumber.Of(new(bill)) is null)

@@ -8,8 +8,4 @@ internal static class MeasureFileRefusals
 {
     public static readonly Refusal NoFile = new("NoFile", $"Choose a file of up to {Uploads.SizeOf(MeasureEndpoints.TextKind.MaxBytes)}.");
     public static readonly Refusal NotAText = new("NotAText", "A text is a PDF, a Word document (.docx) or plain text (.txt). Save it as one of these and choose it again.");
-    public static readonly Refusal NotReached = new("NotReached", "The hub can’t be reached at the moment. Try again. It won’t be saved twice.");
-
-    /// <summary>What the page says for the code in its address.</summary>
-    public static readonly RefusalCodes All = new(typeof(MeasureFileRefusals), typeof(BillRefusals), typeof(KernelRefusals));
 }

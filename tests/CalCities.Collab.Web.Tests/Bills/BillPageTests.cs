@@ -54,19 +54,6 @@ public sealed class BillPageTests : BunitContext, IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("NoFile", "Choose a file of up to 20 MB.")]
-    [InlineData("Call this number", null)]
-    public async Task Its_address_makes_the_page_say_what_the_hub_says_and_nothing_else(string problem, string? said)
-    {
-        Tell(SomeBills.Observed);
-        Services.GetRequiredService<NavigationManager>().NavigateTo($"/bills/{SomeBills.Number.Id}?problem={Uri.EscapeDataString(problem)}");
-        var page = Render<BillPage>(p => p.Add(c => c.Id, SomeBills.Number.Id.Value));
-
-        await page.WaitForAssertionAsync(() => Assert.Equal("AB 9001 Primero", Text(page.Find("h1"))));
-        Assert.Equal(said, page.FindAll(".refusal[role=alert]").Select(Text).SingleOrDefault());
-    }
-
-    [Theory]
     [InlineData("202520260AB4")]
     [InlineData("hello")]
     [InlineData("..%2F")]

@@ -1,4 +1,6 @@
 using System.Net;
+using AngleSharp.Html.Parser;
+using CalCities.Collab.Front;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Members;
@@ -39,8 +41,8 @@ public sealed class MeasureFilesTests : IAsyncLifetime
     public async Task What_staff_send_is_a_version_that_everyone_opens_as_it_was()
     {
         byte[] text = [.. "%PDF-1.7 "u8, .. System.Security.Cryptography.RandomNumberGenerator.GetBytes(600_000)];
-        Assert.Equal($"/bills/{Rule.Id}", (await Send(staff, "proposed.pdf", text, "act-1")).Headers.Location?.OriginalString);
-        Assert.Equal($"/bills/{Rule.Id}", (await Send(staff, "proposed.pdf", text, "act-1")).Headers.Location?.OriginalString);
+        Assert.Equal($"/bills/{Rule.Id}", (await Send(staff, "proposed.pdf", text, "act-1")).LeadsTo());
+        Assert.Equal($"/bills/{Rule.Id}", (await Send(staff, "proposed.pdf", text, "act-1")).LeadsTo());
 
         var hash = Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(text));
         using var opened = await davis.Open($"/bills/{Rule.Id}/files/{hash}");
@@ -52,9 +54,21 @@ public sealed class MeasureFilesTests : IAsyncLifetime
     [Fact]
     public async Task What_is_no_text_or_comes_from_no_staff_is_not_taken_and_what_the_measure_does_not_name_is_not_handed_out()
     {
-        foreach (var (name, content, problem) in new[] { ("proposed.pdf", "<script>"u8.ToArray(), "NotAText"), ("proposed.html", "<script>"u8.ToArray(), "NotAText"), ("proposed.txt", [], "NoFile"), ("long.pdf", new byte[25 * 1024 * 1024], "NoFile") })
-            Assert.Equal($"/bills/{Rule.Id}?problem={problem}", (await Send(staff, name, content, problem)).Headers.Location?.OriginalString);
-        Assert.NotEqual($"/bills/{Rule.Id}", (await Send(davis, "proposed.txt", "Text"u8.ToArray(), "d")).Headers.Location?.OriginalString);
+        (string, byte[], Refusal)[] refused =
+        [
+            ("proposed.pdf", "<script>"u8.ToArray(), MeasureFileRefusals.NotAText),
+            ("proposed.html", "<script>"u8.ToArray(), MeasureFileRefusals.NotAText),
+            ("proposed.txt", [], MeasureFileRefusals.NoFile), ("long.pdf", new byte[25 * 1024 * 1024], MeasureFileRefusals.NoFile),
+        ];
+        foreach (var (name, content, refusal) in refused)
+        {
+            using var answer = await Send(staff, name, content, refusal.Code);
+            var page = await new HtmlParser().ParseDocumentAsync(await answer.Text());
+            Assert.Equal([$"file: {refusal.Sentence}"], page.Errors());
+            Assert.Equal(["Proposed text", "2026-01-05"],
+                page.QuerySelectorAll("#version-name, #version-on").Select(field => field.GetAttribute("value")), StringComparer.Ordinal);
+        }
+        Assert.NotEqual($"/bills/{Rule.Id}", (await Send(davis, "proposed.txt", "Text"u8.ToArray(), "d")).LeadsTo());
         Assert.Equal(5, (await host.Grains.GetGrain<IBillGrain>(Rule.Id.Value).ReadAfter(0)).Events.Length);
 
         // Rosters are kept in the same place.
@@ -70,7 +84,7 @@ public sealed class MeasureFilesTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.NotFound, (await staff.Open($"/bills/{Rule.Id}/files/{roster}")).StatusCode);
     }
 
-    private static async Task<HttpResponseMessage> Send(HttpClient browser, string name, byte[] content, string act)
+    private static async Task<HttpResponseMessage> Send(HttpClient browser, string name, byte[] content, string formId)
     {
         var page = await browser.GetStringAsync(new Uri("/me/notices", UriKind.Relative), Cancel);
         const string Before = "name=\"__RequestVerificationToken\" value=\"";
@@ -80,7 +94,8 @@ public sealed class MeasureFilesTests : IAsyncLifetime
             { new StringContent(page[start..page.IndexOf('"', start)]), "__RequestVerificationToken" },
             { new StringContent("Proposed text"), "name" },
             { new StringContent("2026-01-05"), "on" },
-            { new StringContent(act), "act" },
+            { new StringContent(nameof(VersionForm.VersionInput)), "_handler" },
+            { new StringContent(formId), "form-id" },
             { new ByteArrayContent(content), "file", name },
         };
         return await browser.PostAsync(new Uri($"/bills/{Rule.Id}/versions", UriKind.Relative), form, Cancel);
