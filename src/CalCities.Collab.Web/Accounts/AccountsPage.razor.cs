@@ -4,6 +4,7 @@ using CalCities.Collab.Desks;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
+using CalCities.Collab.Security;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Components;
 
@@ -179,7 +180,7 @@ public sealed partial class AccountsPage
         var wasActive = await IsActive(member);
         var refusal = await Send(member, command);
         var isActive = await IsActive(member);
-        if (isActive != wasActive && (refusal is null || refusal == Security.WebRefusals.NotReached))
+        if (isActive != wasActive && (refusal is null || refusal == WebRefusals.NotReached))
             await Audit.Note(Viewer!.Member.Value, audited, member.Value);
         return isActive;
     }

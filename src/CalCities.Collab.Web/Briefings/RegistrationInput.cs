@@ -6,7 +6,7 @@ namespace CalCities.Collab.Briefings;
 /// <param name="Another">They confirm that a registered namesake is someone else.</param>
 public sealed record RegistrationInput(
     string Name, string Organization, string Partner, string License, bool Captions, bool Interpreter, string Needs,
-    Dictionary<string, string> Reply, string Attendee = "", bool Another = false)
+    IReadOnlyDictionary<string, string> Reply, string Attendee = "", bool Another = false)
 {
     public static RegistrationInput Of(Particulars known) => new(
         known.Name, known.Organization, known.Partner, known.License, known.NeedsCaptions, known.NeedsInterpreter, known.OtherNeeds,

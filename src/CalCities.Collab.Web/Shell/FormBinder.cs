@@ -33,8 +33,8 @@ internal static class FormBinder
                 return form.Files[name];
             if (type == typeof(string[]))
                 return form[name].Select(value => value ?? "").ToArray();
-            if (type.IsAssignableTo(typeof(IDictionary)))
-                return Entries($"{name}-", type);
+            if (type.GenericTypeArguments is [_, var entryType])
+                return Entries($"{name}-", entryType);
 
             var (text, optional) = (form[name].ToString().Trim(), Nullable.GetUnderlyingType(type));
             if (text == "" && optional is not null)
@@ -45,12 +45,12 @@ internal static class FormBinder
             return value;
         }
 
-        IDictionary Entries(string prefix, Type type)
+        IDictionary Entries(string prefix, Type entryType)
         {
-            var entries = (IDictionary)Activator.CreateInstance(type)!;
+            var entries = (IDictionary)Activator.CreateInstance(typeof(Dictionary<,>).MakeGenericType(typeof(string), entryType))!;
             foreach (var name in form.Keys.Where(name => name.StartsWith(prefix, StringComparison.Ordinal)))
             {
-                if (Value(name, type.GenericTypeArguments[1]) is { } value)
+                if (Value(name, entryType) is { } value)
                     entries[name[prefix.Length..]] = value;
             }
             return entries;

@@ -19,7 +19,7 @@ public abstract class PostInput : ComponentBase
     [Parameter] public string? Id { get; set; }
 
     /// <summary>The refusals that are about this field, and so are shown beside it.</summary>
-    [Parameter] public Refusal[] Refusals { get; set; } = [];
+    [Parameter] public IReadOnlyList<Refusal> Refusals { get; set; } = [];
 
     [Parameter(CaptureUnmatchedValues = true)] public IReadOnlyDictionary<string, object>? Attributes { get; set; }
 
@@ -38,7 +38,7 @@ public abstract class PostInput : ComponentBase
     protected string? Error { get; private set; }
 
     /// <summary>The given attributes, and those that tie an error to its control. The first control with an error gets the focus.</summary>
-    protected Dictionary<string, object> ControlAttributes
+    protected IReadOnlyDictionary<string, object> ControlAttributes
     {
         get
         {
