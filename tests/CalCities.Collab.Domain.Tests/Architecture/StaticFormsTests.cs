@@ -1,0 +1,57 @@
+using System.Text.RegularExpressions;
+
+namespace CalCities.Collab.Architecture;
+
+/// <summary>A static page has one kind of form, PostForm. The exceptions are listed here, each with its reason.</summary>
+public sealed partial class StaticFormsTests
+{
+    [Fact]
+    public void Only_signing_in_files_and_programs_have_endpoints_that_take_a_post() => Assert.Equal(
+        [
+            "Accounts/AccountsEndpoints.cs 2",   // signing in: creating a passkey
+            "Api/V1/CommandsApi.cs 1",           // programs
+            "Briefings/RoomEndpoints.cs 1",      // programs: the room's script
+            "Extracts/ExtractHosting.cs 1",      // files: gigabytes, written as they arrive
+            "Inbox/InboxEndpoints.cs 1",         // programs: one-click unsubscribe
+            "Letters/LetterFiles.cs 1",          // files: a page can't answer with a zip
+            "Records/RecordEndpoints.cs 2",      // files: the same
+            "SignIn/SignInEndpoints.cs 2",
+            "SignIn/SignInForms.cs 6",
+        ],
+        Uses(PostEndpoint()));
+
+    /// <summary>Apart from the two in Shell that make up PostForm, these post to the endpoints above.</summary>
+    [Fact]
+    public void Only_the_forms_of_those_endpoints_are_written_by_hand() => Assert.Equal(
+        [
+            "Accounts/MePage.razor 1", "Demo/Guide.razor 1", "Demo/Tours.razor 1", "Extracts/ImportsPage.razor 1",
+            "Letters/BillLettersPage.razor 1", "Records/CityRecordPage.razor 1", "Records/MyRecordPage.razor 1",
+            "Shell/MainLayout.razor 1", "Shell/PostAnswer.razor 1", "Shell/PostForm.razor 1",
+            "SignIn/CodePage.razor 1", "SignIn/LinkForm.razor 1", "SignIn/SignInPage.razor 1", "SignIn/WaysToSignIn.razor 2",
+        ],
+        Uses(PostingForm()));
+
+    [Fact]
+    public void No_page_reads_a_form_by_itself() =>
+        Assert.Equal(["Desks/DeskPlace.cs 1", "Hosting/FormLimits.cs 2", "Shell/StaticPage.cs 1"], Uses(FormReading()));
+
+    /// <summary>Each file of the web project that has matches, with their number.</summary>
+    private static string[] Uses(Regex pattern)
+    {
+        const string Web = "src/CalCities.Collab.Web";
+        var uses = from file in SourcesTests.Files(Web, ".cs", ".razor")
+                   let count = pattern.Count(file.Text)
+                   where count > 0
+                   select FormattableString.Invariant($"{file.Path[(Web.Length + 1)..].Replace('\\', '/')} {count}");
+        return [.. uses.Order(StringComparer.Ordinal)];
+    }
+
+    [GeneratedRegex(@"\bMap(Post|Put|Patch|Delete|Methods)\(", RegexOptions.CultureInvariant)]
+    private static partial Regex PostEndpoint();
+
+    [GeneratedRegex(@"\b(form)?method=""post""|<EditForm\b", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    private static partial Regex PostingForm();
+
+    [GeneratedRegex(@"\b[Rr]equest\.Form\b|\bReadFormAsync\b|\bSupplyParameterFromForm\b", RegexOptions.CultureInvariant)]
+    private static partial Regex FormReading();
+}
