@@ -47,8 +47,7 @@ internal sealed partial class Program
         builder.AddExtracts();            // the Legislature's, dropped, uploaded or downloaded
         builder.AddAdmin();               // denials noted in the audit
         builder.AddRecords();             // exports of what people wrote
-        builder.AddInbox();               // mails of what stands in inboxes; after accounts and live
-        builder.Services.AddSingleton<InboxReader>();
+        builder.AddInbox();               // read marks and emails of notices; after accounts and live
         builder.AddBriefings();           // passes for guests, their mails, and live rooms without circuits
         builder.AddFeeds();               // calendars, Atom and events by secret addresses
         builder.AddBills();

@@ -4,7 +4,6 @@ using System.Text.RegularExpressions;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;

@@ -9,6 +9,7 @@ internal static class InboxEndpoints
     /// <summary>Mails what stands in inboxes, where settings say from where and with which links (Mail). After AddAccountPages and AddLive.</summary>
     public static void AddInbox(this WebApplicationBuilder builder)
     {
+        builder.Services.AddSingleton<InboxReader>();
         builder.Services.AddSingleton<StopLinks>();
         builder.Services.AddSingleton<MailLinks>();
         builder.AddInboxMailer<NoticeOutbox>();

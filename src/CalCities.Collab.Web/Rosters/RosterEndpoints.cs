@@ -1,7 +1,6 @@
 using System.Text;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Kernel;
 using CalCities.Collab.Rosters.Planning;
 
 namespace CalCities.Collab.Rosters;

@@ -1,6 +1,5 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Notices;
-using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingPast;
 
 namespace CalCities.Collab.Meetings;

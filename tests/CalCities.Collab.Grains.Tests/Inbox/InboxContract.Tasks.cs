@@ -9,7 +9,6 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Dapper;
 
