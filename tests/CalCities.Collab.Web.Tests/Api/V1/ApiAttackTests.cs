@@ -83,8 +83,7 @@ public sealed class ApiAttackTests(ApiHub hub) : IClassFixture<ApiHub>
     public async Task A_token_makes_and_ends_no_token()
     {
         using var program = await hub.ProgramOf("eq-chair");
-        using var form = new FormUrlEncodedContent([new("_handler", "TokenInput"),
-            new("name", "More"), new("scope", "write"), new("ends", "2027-01-01")]);
+        using var form = new FormUrlEncodedContent([new("_handler", "TokenInput"), new("name", "More"), new("scope", "write"), new("ends", "2027-01-01")]);
         using var answer = await program.PostAsync(new Uri("/me/tokens", UriKind.Relative), form, Cancel);
         Assert.Contains(answer.StatusCode, new[] { HttpStatusCode.Redirect, HttpStatusCode.Unauthorized });
         Assert.DoesNotContain(await hub.Grains.GetGrain<ITokenGrain>("eq-chair").Tokens(), token => token.Name == "More");
