@@ -6,6 +6,7 @@ using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
+using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Testing;
@@ -31,7 +32,11 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
 
     private static async Task<TestHub> Hub(string? database = null)
     {
-        var hub = await TestHub.Start(database, host => host.AddRosters());
+        var hub = await TestHub.Start(database, host =>
+        {
+            host.AddLive();
+            host.AddRosters();
+        });
         await hub.Found("eq", "Environmental Quality");
         await hub.Found("sacramento-valley", "Sacramento Valley", GroupKind.Division);
         await Do(hub, Eq, new GroupCommand.Allot(new Appointer("sacramento-valley"), 2));
