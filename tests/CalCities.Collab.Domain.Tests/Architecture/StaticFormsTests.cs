@@ -9,7 +9,7 @@ public sealed partial class StaticFormsTests
     public void Only_signing_in_files_and_programs_have_endpoints_that_take_a_post() => Assert.Equal(
         [
             "Accounts/AccountsEndpoints.cs 2",   // signing in: creating a passkey
-            "Api/V1/CommandsApi.cs 1",           // programs
+            "Api/V1/CommandsApi.cs 2",           // programs
             "Briefings/RoomEndpoints.cs 1",      // programs: the room's script
             "Extracts/ExtractHosting.cs 1",      // files: gigabytes, written as they arrive
             "Inbox/InboxEndpoints.cs 1",         // programs: one-click unsubscribe
