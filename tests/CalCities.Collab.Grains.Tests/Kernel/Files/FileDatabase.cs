@@ -18,6 +18,8 @@ public abstract class FileDatabase(string kind) : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        if (kind == "PostgreSQL" && !Needs.HasPostgres)
+            return;
         database = await KeptDatabase.New(kind);
         Tables = database.Setting.File is { } file
             ? new SqliteEventStore(file, database.Setting.StateFile!)
@@ -41,6 +43,7 @@ public abstract class FileDatabase(string kind) : IAsyncLifetime
             await postgres.DisposeAsync();
         else
             (Tables as SqliteEventStore)?.Dispose();
-        await database.DisposeAsync();
+        if (database is not null)
+            await database.DisposeAsync();
     }
 }

@@ -10,8 +10,10 @@ namespace CalCities.Collab.Kernel.Files;
 
 public sealed class SqliteFileStoreTests(SqliteFileDatabase database) : FileStoreContract(database), IClassFixture<SqliteFileDatabase>;
 
-public sealed class PostgresFileStoreTests(PostgresFileDatabase database)
-    : FileStoreContract(database), IClassFixture<PostgresFileDatabase>;
+public sealed class PostgresFileStoreTests : FileStoreContract, IClassFixture<PostgresFileDatabase>
+{
+    public PostgresFileStoreTests(PostgresFileDatabase database) : base(database) => Needs.Postgres();
+}
 
 /// <summary>Storing, reading and removing files. The tests share a database, and each has a kind of file of its own.</summary>
 public abstract class FileStoreContract(FileDatabase database)
