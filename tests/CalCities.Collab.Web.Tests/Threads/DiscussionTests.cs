@@ -106,10 +106,9 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         var page = await Show(member);
         var composer = page.FindComponent<Composer>();
         await Ready(page);
-        await Do(chair, new ThreadCommand.Close());
-        await Hand(composer, 1, "Too late");
-        Assert.Equal(ThreadRefusals.NotOpen.Sentence, (await Send(composer, 1, 1, "None", [])).Refusal);
-        Assert.Equal("Too late", (await Desk(member).Draft("bins"))!.Text);
+        await Hand(composer, 1, "Ask @Follower");
+        Assert.Equal(ThreadRefusals.MentionCannotRead.Sentence, (await Send(composer, 1, 1, "None", ["follower"])).Refusal);
+        Assert.Equal("Ask @Follower", (await Desk(member).Draft("bins"))!.Text);
     }
 
     [Fact]
