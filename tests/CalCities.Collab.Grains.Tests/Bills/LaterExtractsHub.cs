@@ -86,9 +86,10 @@ public abstract class LaterExtractsHub(string database) : IAsyncLifetime
     protected async Task<BillRow> Row(BillId bill) =>
         Assert.Single(await Hub.Services.GetRequiredService<BillQueries>().Named([bill], Cancel));
 
-    /// <summary>What the mayor's inbox says, the newest first.</summary>
+    /// <summary>What the mayor's inbox says of bills, the newest first, without reminders of letters.</summary>
     protected async Task<string[]> Notices() =>
-        [.. (await Hub.Services.GetRequiredService<InboxQueries>().Of(Mayor, Cancel)).Rows.Select(row => row.Excerpt)];
+        [.. (await Hub.Services.GetRequiredService<InboxQueries>().Of(Mayor, Cancel)).Rows
+            .Where(row => row.Kind != InboxKind.Letters).Select(row => row.Excerpt)];
 
     protected async Task<TView> View<TView, TEvent>(StreamId stream) where TView : class, IView<TView, TEvent> where TEvent : class =>
         (await Hub.Grains.GetGrain<IStreamGrain<TEvent>>(GrainId.Create(stream.Type, stream.Key)).ReadAfter(0))

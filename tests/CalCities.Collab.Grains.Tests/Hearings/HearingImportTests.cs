@@ -159,7 +159,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
 
         Assert.Equal(
             new[] { $"AB 9001: Set for hearing {Day(sooner)}.", $"AB 9001: {Day(sooner)} hearing moved to {Day(later)}.", $"SB 9002: Set for hearing {Day(later)}.", $"SB 9002: {Day(later)} hearing moved to {Day(sooner)}." }.Order(StringComparer.Ordinal),
-            (await Inbox(follower)).Rows.Select(told => $"{told.Notice.Title}: {told.Excerpt}").Order(StringComparer.Ordinal));
+            (await ToldOfBills(follower)).Select(told => $"{told.Notice.Title}: {told.Excerpt}").Order(StringComparer.Ordinal));
         Assert.Equal(4, result.Events);
 
         static string Day(HearingId hearing) => hearing.Day.ToString("MMMM d", CultureInfo.InvariantCulture);
@@ -374,8 +374,9 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
     }
 
     /// <summary>The newest first.</summary>
-    private async Task<IEnumerable<string>> Told(MemberId follower) => (await Inbox(follower)).Rows.Select(told => told.Excerpt);
-    private Task<InboxList> Inbox(MemberId follower) => hub!.Services.GetRequiredService<InboxQueries>().Of(follower, Cancel);
+    private async Task<IEnumerable<string>> Told(MemberId follower) => (await ToldOfBills(follower)).Select(told => told.Excerpt);
+    private async Task<IEnumerable<InboxRow>> ToldOfBills(MemberId who) =>
+        (await hub!.Services.GetRequiredService<InboxQueries>().Of(who, Cancel)).Rows.Where(row => row.Kind == InboxKind.Bills);
 
     /// <summary>The history of AB 9001 has an action more, of today.</summary>
     private void Reports(string action, int hour) => folder

@@ -218,7 +218,7 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
         await QueueDue();
         clock.Advance(TimeSpan.FromDays(1));
         await QueueDue();
-        Assert.Single(outbox.Sent);
+        Assert.Single(outbox.Sent, mail => mail.Member == arcata);
     }
 
     [Fact]

@@ -51,9 +51,9 @@ public sealed class FirstLookTests(OneHost one) : IClassFixture<OneHost>
     }
 
     [Theory]
-    [InlineData("/groups", "first-look", "_framework/blazor", "shell", "limits", "clock")]
-    [InlineData("/me", "shell", "limits", "signin")]
-    [InlineData("/welcome", "shell", "limits")]
+    [InlineData("/groups", "first-look", "_framework/blazor", "shell", "drafts", "limits", "clock")]
+    [InlineData("/me", "shell", "drafts", "limits", "signin")]
+    [InlineData("/welcome", "shell", "drafts", "limits")]
     public async Task A_page_names_only_the_scripts_that_it_uses_and_all_but_its_font_comes_compressed(string page, params string[] scripts)
     {
         using var browser = await Host.Browser(await Host.Join($"reader-of-{page[1..]}", "Mayor", "Colusa"));
