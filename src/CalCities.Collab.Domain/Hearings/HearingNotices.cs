@@ -117,5 +117,5 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
     private static string ReportKey(HearingId hearing, HearingView view, int entry) =>
         FormattableString.Invariant($"{ReportsKey(hearing, BillOf(view, entry).Bill)}/{entry}");
 
-    private static string ReminderKey(HearingId hearing) => $"{NoticeKeys.LetterReminders(hearing.Committee)}/{hearing}";
+    private static string ReminderKey(HearingId hearing) => $"{NoticeKeys.LetterRemindersFor(hearing.Committee)}/{hearing}";
 }

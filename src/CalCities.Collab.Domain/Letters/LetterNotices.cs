@@ -45,7 +45,7 @@ public sealed class LetterNotices : INoticeRules<LetterEvent, CityLetters>
     private static NoticeAction[] StopReminders(CityLetters view, int letter)
     {
         var officials = Audiences.OfficialsOf(view.Id.City);
-        var reminders = NoticeKeys.LetterReminders(view.Find(letter)!.To.Code);
+        var reminders = NoticeKeys.LetterRemindersFor(view.Find(letter)!.To.Code);
         return [new Join(SendersOf(view, letter), officials.Link()), new Retract(SubjectId.Of(view.Id.Bill.Stream), reminders, officials)];
     }
 

@@ -81,6 +81,7 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
         var sentence = $"{e.Number}, which you worked on, {InWords(e.End)}, and you can read its history.";
         var notice = About(bill, e.Number, Outcome, sentence) with { Key = OutcomeKey };
         yield return new Retract(notice.Subject, e.End.ToString(), participants);
+        yield return new Retract(notice.Subject, NoticeKeys.LetterReminders);
         foreach (var position in Enum.GetValues<Position>())
         {
             var excerpt = $"{league} Your city’s was {InWords(position)}. {e.Words}";

@@ -79,7 +79,7 @@ public sealed class PositionNoticesTests
         Assert.Equal($"{League} Vetoed by Governor.", excerpts[Audiences.ParticipantsIn(Bill)]);
         Assert.Equal($"{League} Your city’s was Oppose. Vetoed by Governor.",
             excerpts[Audiences.WritersOn(Bill, Position.Oppose).Linked()]);
-        Assert.Equal($"retract Vetoed from participants/{Bill}", actions.Lines()[0]);
+        Assert.Equal([$"retract Vetoed from participants/{Bill}", "retract letters-due"], actions.Lines()[..2]);
     }
 
     private static FakePosition With(FakePosition position, params ImmutableArray<BillPrint> prints) =>
