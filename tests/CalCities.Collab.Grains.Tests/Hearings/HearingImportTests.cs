@@ -159,7 +159,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
 
         Assert.Equal(
             new[] { $"AB 9001: Set for hearing {Day(sooner)}.", $"AB 9001: {Day(sooner)} hearing moved to {Day(later)}.", $"SB 9002: Set for hearing {Day(later)}.", $"SB 9002: {Day(later)} hearing moved to {Day(sooner)}." }.Order(StringComparer.Ordinal),
-            (await ToldOfBills(follower)).Select(told => $"{told.Notice.Title}: {told.Excerpt}").Order(StringComparer.Ordinal));
+            (await Told(follower, withBill: true)).Order(StringComparer.Ordinal));
         Assert.Equal(4, result.Events);
 
         static string Day(HearingId hearing) => hearing.Day.ToString("MMMM d", CultureInfo.InvariantCulture);
@@ -373,10 +373,9 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         return follower;
     }
 
-    /// <summary>The newest first.</summary>
-    private async Task<IEnumerable<string>> Told(MemberId follower) => (await ToldOfBills(follower)).Select(told => told.Excerpt);
-    private async Task<IEnumerable<InboxRow>> ToldOfBills(MemberId who) =>
-        (await hub!.Services.GetRequiredService<InboxQueries>().Of(who, Cancel)).Rows.Where(row => row.Kind == InboxKind.Bills);
+    private async Task<IEnumerable<string>> Told(MemberId follower, bool withBill = false) =>
+        (await hub!.Services.GetRequiredService<InboxQueries>().Of(follower, Cancel)).Rows.Where(row => row.Kind == InboxKind.Bills)
+            .Select(row => withBill ? $"{row.Notice.Title}: {row.Excerpt}" : row.Excerpt);
 
     /// <summary>The history of AB 9001 has an action more, of today.</summary>
     private void Reports(string action, int hour) => folder
