@@ -80,9 +80,10 @@ public sealed class BriefingKillTests
         try
         {
             var page = await browser.GetStringAsync(new Uri(host, link), cancel);
-            var held = Regex.Matches(page, "name=\"(__RequestVerificationToken|_handler|form-id|attendee)\" value=\"([^\"]+)")
+            var held = Regex.Matches(page, "name=\"(__RequestVerificationToken|form-id|attendee)\" value=\"([^\"]+)")
                 .Select(field => KeyValuePair.Create(field.Groups[1].Value, field.Groups[2].Value)).DistinctBy(field => field.Key);
-            using var form = new FormUrlEncodedContent([.. held, new("name", email), new("organization", "Yolo County")]);
+            using var form = new FormUrlEncodedContent(
+                [.. held, new("_handler", nameof(RegistrationInput)), new("name", email), new("organization", "Yolo County")]);
             using var answer = await browser.PostAsync(new Uri(host, $"/briefings/{Packaging}"), form, cancel);
             Assert.Matches("You have a place|You are number", await answer.Content.ReadAsStringAsync(cancel));
             return true;

@@ -63,7 +63,7 @@ public sealed class SeatsTests(DemonstrationHub hub, Chromium chromium)
             MimeType = "text/csv",
             Buffer = Encoding.UTF8.GetBytes("email,office,city\nmayor@yreka.example,Mayor,Yreka\nvice-mayor@yreka.example,Vice Mayor,Yreka\nmanager@yreka.example,City Manager,Yreka\n"),
         });
-        await visitor.Page.Locator("form[action$='/preview'] button").ClickAsync();
+        await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "See what would change" }).First.ClickAsync();
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Name = "What this file would change" })).ToBeFocusedAsync();
         await Look(visitor, "roster-preview");
         await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Apply these changes" }).ClickAsync();
