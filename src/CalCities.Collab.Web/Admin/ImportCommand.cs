@@ -73,7 +73,7 @@ internal static class ImportCommand
         if (result.Refused > Math.Min(result.Rows.Length, MaxRowsShown))
             await Console.Error.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"… and {result.Refused - Math.Min(result.Rows.Length, MaxRowsShown)} more."));
         foreach (var advice in await services.GetRequiredService<BillQueries>().UnconfirmedSessions())
-            await Console.Out.WriteLineAsync(advice);
+            await Console.Error.WriteLineAsync(advice);
         await Console.Out.WriteLineAsync(JsonSerializer.Serialize(new
         {
             bills = result.Bills,
