@@ -72,8 +72,13 @@ internal static class ImportCommand
             await Console.Error.WriteLineAsync($"Not taken: {row}.");
         if (result.Refused > Math.Min(result.Rows.Length, MaxRowsShown))
             await Console.Error.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"… and {result.Refused - Math.Min(result.Rows.Length, MaxRowsShown)} more."));
-        foreach (var advice in await services.GetRequiredService<BillQueries>().UnconfirmedSessions())
-            await Console.Error.WriteLineAsync(advice);
+        // Advice is for a person at a terminal. Scripts parse the output, and take anything on standard error for a fault.
+        if (!Console.IsErrorRedirected)
+        {
+            foreach (var advice in await services.GetRequiredService<BillQueries>().UnconfirmedSessions())
+                await Console.Error.WriteLineAsync(advice);
+        }
+
         await Console.Out.WriteLineAsync(JsonSerializer.Serialize(new
         {
             bills = result.Bills,
