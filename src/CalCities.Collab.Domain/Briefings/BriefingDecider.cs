@@ -49,7 +49,7 @@ public sealed class BriefingDecider : IDecider<BriefingView, BriefingCommand, Br
             (_, Ask c) => TakingPart.Ask(state, state.Of(given.Actor)!, PlainText.Line(c.Words)),
             (_, VoteUp c) => TakingPart.VoteUp(state, state.Of(given.Actor)!, c.Question),
             (_, Handle c) => TakingPart.Handle(state, new(c.Question, PlainText.Line(c.Topic), PlainText.Lines(c.Answer), c.IsHidden)),
-            (_, AddPoll c) => TakingPart.AddPoll(state, PlainText.Line(c.Words), Planning.Lines(c.Choices)),
+            (_, AddPoll c) => TakingPart.AddPoll(state, c.Words, c.Choices),
             (_, SetPoll c) when c.Poll < 1 || c.Poll > state.Polls.Length => BriefingRefusals.Gone,
             (_, SetPoll c) => new BriefingEvent.PollSet(c.Poll, c.IsOpen),
             (_, AnswerPoll c) => TakingPart.Answer(state, state.Of(given.Actor)!, c),

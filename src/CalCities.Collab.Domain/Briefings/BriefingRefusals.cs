@@ -1,4 +1,5 @@
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Briefings;
 
@@ -43,7 +44,7 @@ public static class BriefingRefusals
         $"The limit is {TakingPart.MaxOwnQuestions} questions each and {TakingPart.MaxQuestions} in all. Vote for one that is close.");
     public static readonly Refusal Gone = new("Gone", "That is no longer there. Reload the page.");
     public static readonly Refusal BadPoll = new("BadPoll",
-        $"A poll needs a question and 2 to {TakingPart.MaxChoices} different choices, one on each line.");
+        $"A poll needs a question and 2 to {Poll.MaxChoices} different choices, one on each line.");
     public static readonly Refusal PollClosed = new("PollClosed", "This poll is closed, so this answer wasn’t counted.");
     public static readonly Refusal BadRecap = new("BadRecap", $"Write a summary of up to {Planning.MaxRecap:N0} characters.");
     public static readonly Refusal BadMinutes = new("BadMinutes", "Enter the minutes attended, up to the briefing’s length.");

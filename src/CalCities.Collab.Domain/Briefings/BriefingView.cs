@@ -1,16 +1,13 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Briefings;
 
 /// <summary>By: who asked, for moderators.</summary>
 [GenerateSerializer, Immutable, Alias("briefings.question")]
 public sealed record Question(int Number, string Words, string By, int Votes, string Topic, string Answer, bool IsHidden);
-
-/// <summary>IsOpen is null while it is a draft. Counts: by choice.</summary>
-[GenerateSerializer, Immutable, Alias("briefings.poll")]
-public sealed record Poll(int Number, string Words, ImmutableArray<string> Choices, ImmutableArray<int> Counts, bool? IsOpen);
 
 public enum BriefingPhase
 {
@@ -100,8 +97,7 @@ public sealed record BriefingView : IView<BriefingView, BriefingEvent>
         BriefingEvent.VotedUp e => With(e.Attendee, one => one with { VotedFor = one.VotedFor.Add(e.Question) })
             .With(Questions[e.Question - 1] with { Votes = Questions[e.Question - 1].Votes + 1 }),
         BriefingEvent.Handled e => With(Questions[e.Question - 1] with { Topic = e.Topic, Answer = e.Answer, IsHidden = e.IsHidden }),
-        BriefingEvent.PollAdded e =>
-            this with { Polls = Polls.Add(new(Polls.Length + 1, e.Words, e.Choices, [.. e.Choices.Select(_ => 0)], null)) },
+        BriefingEvent.PollAdded e => this with { Polls = Polls.Add(Poll.Of(Polls.Length + 1, e.Words, e.Choices)) },
         BriefingEvent.PollSet e => With(Polls[e.Poll - 1] with { IsOpen = e.IsOpen }),
         BriefingEvent.PollAnswered e => Answer(Polls[e.Poll - 1], e),
         BriefingEvent.FloorGiven e => this with { Speaking = e.Speaker },
@@ -147,10 +143,8 @@ public sealed record BriefingView : IView<BriefingView, BriefingEvent>
 
     private BriefingView Answer(Poll poll, BriefingEvent.PollAnswered e)
     {
-        var counts = poll.Counts.SetItem(e.Choice, poll.Counts[e.Choice] + 1);
-        if (Find(e.Attendee)!.PollAnswers.TryGetValue(e.Poll, out var before))
-            counts = counts.SetItem(before, counts[before] - 1);
-        return With(poll with { Counts = counts })
+        var hasAnswered = Find(e.Attendee)!.PollAnswers.TryGetValue(e.Poll, out var before);
+        return With(poll.Recounted(hasAnswered ? [before] : [], [e.Choice]))
             .With(e.Attendee, one => one with { PollAnswers = one.PollAnswers.SetItem(e.Poll, e.Choice) });
     }
 

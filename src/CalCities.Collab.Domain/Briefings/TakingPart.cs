@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Briefings;
 
@@ -10,8 +11,6 @@ public static class TakingPart
     public const int MaxQuestions = 400;
 
     public const int MaxOwnQuestions = 5;
-
-    public const int MaxChoices = 8;
 
     internal static Decision<BriefingEvent> Ask(BriefingView state, Registration by, string words)
     {
@@ -41,9 +40,9 @@ public static class TakingPart
 
     internal static Decision<BriefingEvent> AddPoll(BriefingView state, string words, ImmutableArray<string> choices)
     {
-        if (choices.Length is < 2 or > MaxChoices || !choices.Add(words).All(line => PlainText.Fits(line, Planning.MaxLine)))
+        if (Poll.Typed(state.Polls.Length + 1, words, choices) is not { } poll)
             return BriefingRefusals.BadPoll;
-        return state.Polls.Length < Planning.MaxInList ? new BriefingEvent.PollAdded(words, choices) : BriefingRefusals.TooMany;
+        return state.Polls.Length < Planning.MaxInList ? new BriefingEvent.PollAdded(poll.Words, poll.Choices) : BriefingRefusals.TooMany;
     }
 
     internal static Decision<BriefingEvent> Answer(BriefingView state, Registration by, BriefingCommand.AnswerPoll c)
@@ -52,7 +51,7 @@ public static class TakingPart
             return BriefingDecider.Nothing;
         if (state.Polls.ElementAtOrDefault(c.Poll - 1) is not { IsOpen: true } poll)
             return BriefingRefusals.PollClosed;
-        if (c.Choice < 0 || c.Choice >= poll.Choices.Length)
+        if (!poll.Allows([c.Choice]))
             return BriefingRefusals.Gone;
         return new BriefingEvent.PollAnswered(by.Attendee, c.Poll, c.Choice);
     }

@@ -35,6 +35,10 @@ public abstract record GroupCommand : ICommand
     [GenerateSerializer, Immutable, Alias("groups.set-guard")]
     public sealed record SetGuard(GuardMode Mode) : GroupCommand;
 
+    /// <summary>Says whether its threads may ask who supports a proposed motion, and hold straw polls.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.allow-soundings")]
+    public sealed record AllowSoundings(bool Allowed) : GroupCommand;
+
     /// <summary>Says how the body meets and votes, from its next meeting on.</summary>
     [GenerateSerializer, Immutable, Alias("groups.set-rules")]
     public sealed record SetRules(BodyRules Rules) : GroupCommand;

@@ -57,6 +57,10 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
 
     [Id(9)]
     public bool HasNextTerm { get; init; }
+
+    /// <summary>Its threads count no heads: no soundings and no straw polls.</summary>
+    [Id(10)]
+    public bool SoundingsAreOff { get; init; }
 }
 
 /// <summary>A seat that someone holds: appointed by whom (null: counted by no appointer), and for an alternate whose holder's.</summary>
@@ -134,6 +138,8 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded, GroupCommand.Rename c) => Unnamed(c.Name, c.Scope) is { } refusal ? refusal : new GroupEvent.Renamed(c.Name, c.Scope),
             (Body.Founded g, GroupCommand.Empower c) => g.Power == c.Power ? Decision<GroupEvent>.Accept() : new GroupEvent.Empowered(c.Power),
             (Body.Founded g, GroupCommand.SetGuard c) => g.Known.Guard == c.Mode ? Decision<GroupEvent>.Accept() : new GroupEvent.GuardSet(c.Mode),
+            (Body.Founded g, GroupCommand.AllowSoundings c) =>
+                g.Known.SoundingsAreOff == c.Allowed ? new GroupEvent.SoundingsAllowed(c.Allowed) : Decision<GroupEvent>.Accept(),
             (Body.Founded g, GroupCommand.SetRules c) => !c.Rules.IsAcceptable ? GroupRefusals.BadRules
                 : c.Rules.LeavesOutItsChair ? GroupRefusals.ChairLeftOut
                 : g.Known.Rules == c.Rules ? Decision<GroupEvent>.Accept() : new GroupEvent.RulesSet(c.Rules),
@@ -173,6 +179,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
                 ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal), null),
             (Body.Founded g, GroupEvent.Renamed e) => g with { Known = g.Known with { Name = e.Name } },
             (Body.Founded g, GroupEvent.Empowered e) => g with { Power = e.Power },
+            (Body.Founded g, GroupEvent.SoundingsAllowed e) => g with { Known = g.Known with { SoundingsAreOff = !e.Allowed } },
             (Body.Founded g, GroupEvent.GuardSet e) => g with { Known = g.Known with { Guard = e.Mode } },
             (Body.Founded g, GroupEvent.OpenSet e) => g with { Known = g.Known with { IsOpen = e.IsOpen } },
             (Body.Founded g, GroupEvent.RulesSet e) => g with { Known = g.Known with { Rules = e.Rules } },
@@ -231,6 +238,8 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         GroupCommand.Join c => GroupRights.Join.Against(actor is Actor.Person person ? person.Standing.To(c.City) : ActorKinds.Nobody),
         GroupCommand.SeatApplicant or GroupCommand.NoteMeeting => GroupRights.ByRule.Against(Relations.Of(actor)),
         GroupCommand.Leave => GroupRights.Leave.Against(actor is Actor.Person ? ActorKinds.Oneself : ActorKinds.Nobody),
+        GroupCommand.AllowSoundings => GroupRights.AllowSoundings.Against(
+            actor is Actor.Person by && state is Body.Founded g ? by.Standing.To(g.Id) : Relations.Of(actor)),
         _ => GroupRights.Keep.Against(Relations.Of(actor)),
     };
 

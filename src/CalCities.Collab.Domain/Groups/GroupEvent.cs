@@ -24,6 +24,9 @@ public abstract record GroupEvent
     [GenerateSerializer, Immutable, Alias("groups.guard-set.v1")]
     public sealed record GuardSet(GuardMode Mode) : GroupEvent;
 
+    [GenerateSerializer, Immutable, Alias("groups.soundings-allowed.v1")]
+    public sealed record SoundingsAllowed(bool Allowed) : GroupEvent;
+
     [GenerateSerializer, Immutable, Alias("groups.rules-set.v1")]
     public sealed record RulesSet(BodyRules Rules) : GroupEvent;
 

@@ -11,6 +11,10 @@ public sealed class GroupRights : IRights
         "groups.found", "groups.rename", "groups.empower", "groups.set-guard", "groups.set-rules", "groups.allot",
         "groups.set-open", "groups.plan-term", "groups.merge", "groups.retire");
 
+    public static readonly Right AllowSoundings = new("any",
+        ActorKinds.Program | ActorKinds.Admin | ActorKinds.Staff | ActorKinds.Chair | ActorKinds.ViceChair, GroupRefusals.OnlyChairOrStaff,
+        "groups.allow-soundings");
+
     /// <summary>Also by the rule that follows who is a member city.</summary>
     public static readonly Right AllotVote = new("a member city's vote", ActorKinds.Program | ActorKinds.Rule | ActorKinds.Admin | ActorKinds.Staff, GroupRefusals.OnlyTheHub, "groups.allot");
 
@@ -31,7 +35,8 @@ public sealed class GroupRights : IRights
 
     public static readonly Right See = new("any", Relations.Everyone | ActorKinds.ApiToken, KernelRefusals.NoStanding, "see group");
 
-    public static ImmutableArray<Right> Rows { get; } = [Keep, AllotVote, Fill, Appoint, Join, Leave, ByRule, BeginTerm, See];
+    public static ImmutableArray<Right> Rows { get; } =
+        [Keep, AllowSoundings, AllotVote, Fill, Appoint, Join, Leave, ByRule, BeginTerm, See];
 
     public static bool MayKeep(Standing standing) => Keep.Allows(Relations.Of(standing));
 

@@ -15,6 +15,9 @@ public sealed record GroupView(
     /// <summary>Officials may join by themselves.</summary>
     public bool IsOpen { get; init; }
 
+    /// <inheritdoc cref="GroupFact.SoundingsAreOff"/>
+    public bool SoundingsAreOff { get; init; }
+
     /// <summary>Its present name and all earlier ones.</summary>
     public ImmutableList<string> Names { get; init; } = [];
 
@@ -52,6 +55,7 @@ public sealed record GroupView(
             },
             GroupEvent.Empowered e => view with { Power = e.Power },
             GroupEvent.GuardSet e => view with { Guard = e.Mode },
+            GroupEvent.SoundingsAllowed e => view with { SoundingsAreOff = !e.Allowed },
             GroupEvent.OpenSet e => view with { IsOpen = e.IsOpen },
             GroupEvent.RulesSet e => view with { Rules = e.Rules },
             GroupEvent.Allotted e => view with { Allotments = e.Seats == 0 ? view.Allotments.Remove(e.Appointer.Value) : view.Allotments.SetItem(e.Appointer.Value, e.Seats) },

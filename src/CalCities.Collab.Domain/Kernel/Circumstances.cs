@@ -26,7 +26,11 @@ public sealed record Circumstances(Actor Actor, DateTimeOffset Time, ImmutableAr
 
 /// <summary>What other slices may know of an aggregate when they decide (a group's kind, a member's standing); each slice derives its own.</summary>
 [GenerateSerializer, Alias("kernel.fact")]
-public abstract record Fact;
+public abstract record Fact
+{
+    /// <summary>The streams that its aggregate belongs to, such as a thread's group. See <see cref="ICommand.NeedsParents"/>.</summary>
+    public virtual ImmutableArray<StreamId> Parents() => [];
+}
 
 /// <summary>A fact, the stream that told it, and that stream's version then; no fact when nothing is there to tell.</summary>
 [GenerateSerializer, Immutable, Alias("kernel.known-fact")]
@@ -42,6 +46,9 @@ public interface ICommand
 
     /// <summary>The same where it depends on the stream that the command is sent to: a bill's position needs that bill.</summary>
     ImmutableArray<StreamId> NeedsAt(StreamId to) => Needs;
+
+    /// <summary>Whether deciding also needs the facts of its aggregate's <see cref="Fact.Parents"/>.</summary>
+    bool NeedsParents => false;
 
     Pace Pace => Pace.Ordinary;
 

@@ -1,8 +1,11 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Threads;
 
@@ -21,15 +24,23 @@ public abstract record ThreadCommand : ICommand
         _ => [],
     };
 
+    bool ICommand.NeedsParents => this is Propose or Reword or SuggestChange or Sound or OpenPoll or AnswerPoll or SendToAgenda;
+
     /// <summary>All threads on a bill are one conversation, whatever their groups; one without a bill is its own.</summary>
     ConversationTopic? ICommand.Joins(StreamId to, Fact? told) => (this, told) switch
     {
         (Open c, _) => new ConversationTopic(c.Group, c.Bill?.Value ?? to.Key),
-        (Post or Edit or Agree, ThreadFact thread) => new ConversationTopic(thread.Group, thread.Bill?.Value ?? to.Key),
+        (_, ThreadFact thread) when SpeaksToOthers => new ConversationTopic(thread.Group, thread.Bill?.Value ?? to.Key),
         _ => null,
     };
 
-    Pace ICommand.Pace => this is Open or Post or Edit ? Pace.Writing : Pace.Ordinary;
+    Pace ICommand.Pace =>
+        this is Open or Post or Edit or Summarize or Propose or Reword or SuggestChange or OpenPoll ? Pace.Writing : Pace.Ordinary;
+
+    /// <summary>It tells others something of the matter itself. Keeping order and setting the agenda don't.</summary>
+    private bool SpeaksToOthers => this is Post or Edit or Agree or Summarize or Propose or Reword or RestoreProposal
+        or SuggestChange or AcceptChange or DeclineChange or Sound { Answer: not null }
+        or OpenPoll or AnswerPoll { Picks.IsDefaultOrEmpty: false };
 
     /// <summary>Opens the thread in a group, on a bill or (no bill) on a topic of the group's own.</summary>
     [GenerateSerializer, Immutable, Alias("threads.open")]
@@ -53,7 +64,12 @@ public abstract record ThreadCommand : ICommand
     public sealed record TakeBackAgreement(PostId Id) : ThreadCommand;
 
     [GenerateSerializer, Immutable, Alias("threads.close")]
-    public sealed record Close : ThreadCommand;
+    public sealed record Close : ThreadCommand
+    {
+        /// <summary>What came of the thread. Sent to a closed thread, it corrects what was said.</summary>
+        [Id(0), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Outcome { get; init; }
+    }
 
     [GenerateSerializer, Immutable, Alias("threads.reopen")]
     public sealed record Reopen : ThreadCommand;
@@ -69,6 +85,76 @@ public abstract record ThreadCommand : ICommand
 
     [GenerateSerializer, Immutable, Alias("threads.unhide")]
     public sealed record Unhide(PostId Id) : ThreadCommand;
+
+    /// <summary>
+    /// Writes the summary, which cites a post as "#141"; an empty text removes it. Replaces is the revision that its writer started from
+    /// (0 for the first), and Covers the number of posts that there were then.
+    /// </summary>
+    [GenerateSerializer, Immutable, Alias("threads.summarize")]
+    public sealed record Summarize(string Text, int Replaces, int Covers) : ThreadCommand;
+
+    /// <summary>Says which post answers a question. Without one, the question is open again.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.mark-answer")]
+    public sealed record MarkAnswer(PostId Question, PostId? Answer) : ThreadCommand;
+
+    /// <summary>Proposes the wording of a motion, often made from a post. Proposals, their versions and suggestions count from 1.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.propose")]
+    public sealed record Propose(PostId? From, MotionWords Words) : ThreadCommand;
+
+    /// <summary>The proposer replaces this version with a new one.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.reword")]
+    public sealed record Reword(int Proposal, int Version, MotionWords Words) : ThreadCommand, IAboutProposal;
+
+    [GenerateSerializer, Immutable, Alias("threads.withdraw-proposal")]
+    public sealed record WithdrawProposal(int Proposal) : ThreadCommand, IAboutProposal;
+
+    [GenerateSerializer, Immutable, Alias("threads.restore-proposal")]
+    public sealed record RestoreProposal(int Proposal) : ThreadCommand, IAboutProposal;
+
+    /// <summary>Suggests how this version should read instead. The reason may be empty.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.suggest-change")]
+    public sealed record SuggestChange(int Proposal, int Version, MotionWords Words, string Reason) : ThreadCommand, IAboutProposal;
+
+    /// <summary>The proposer applies a suggestion to this version.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.accept-change")]
+    public sealed record AcceptChange(int Proposal, int Version, int Suggestion) : ThreadCommand, IAboutProposal;
+
+    [GenerateSerializer, Immutable, Alias("threads.decline-change")]
+    public sealed record DeclineChange(int Proposal, int Suggestion) : ThreadCommand, IAboutProposal;
+
+    [GenerateSerializer, Immutable, Alias("threads.withdraw-change")]
+    public sealed record WithdrawChange(int Proposal, int Suggestion) : ThreadCommand, IAboutProposal;
+
+    /// <summary>A member says whether they could support this version. No answer takes theirs back.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.sound")]
+    public sealed record Sound(int Proposal, int Version, Support? Answer) : ThreadCommand, IAboutProposal;
+
+    [GenerateSerializer, Immutable, Alias("threads.open-poll")]
+    public sealed record OpenPoll(string Question, PollKind Kind, ImmutableArray<string> Choices) : ThreadCommand;
+
+    /// <summary>Polls count from 1, choices from 0. No picks take one's answer back.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.answer-poll")]
+    public sealed record AnswerPoll(int Poll, ImmutableArray<int> Picks) : ThreadCommand, IAboutPoll;
+
+    [GenerateSerializer, Immutable, Alias("threads.set-poll")]
+    public sealed record SetPoll(int Poll, bool IsOpen) : ThreadCommand, IAboutPoll;
+
+    [GenerateSerializer, Immutable, Alias("threads.remove-poll")]
+    public sealed record RemovePoll(int Poll) : ThreadCommand, IAboutPoll;
+
+    /// <summary>
+    /// The chair sends this version to the group's docket, and so approves its title, its wording and the brief for the public agenda. The
+    /// brief may be empty. Cites names the posts that it was drafted from, beside those that its text cites.
+    /// </summary>
+    [GenerateSerializer, Immutable, Alias("threads.send-to-agenda")]
+    public sealed record SendToAgenda(int Proposal, int Version, string Title, string Brief, ImmutableArray<PostId> Cites) : ThreadCommand;
+
+    [GenerateSerializer, Immutable, Alias("threads.take-off-agenda")]
+    public sealed record TakeOffAgenda(int Proposal) : ThreadCommand;
+
+    /// <summary>The chair approves another brief for a motion that was sent. An empty text withdraws the brief.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.approve-brief")]
+    public sealed record ApproveBrief(int Proposal, string Text, ImmutableArray<PostId> Cites) : ThreadCommand;
 
     /// <summary>No more than a post may mention, and only what can be a stream at all: nobody makes the door read a thousand streams.</summary>
     private static ImmutableArray<StreamId> StreamsOf(ImmutableArray<MemberId> mentions) =>

@@ -7,54 +7,6 @@ using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Threads;
 
-/// <summary>What other slices may know of a thread: where it stands, what it is called and who may read it.</summary>
-[GenerateSerializer, Immutable, Alias("threads.fact")]
-public sealed record ThreadFact(GroupId Group, BillId? Bill, string Title, Readers Readers) : Fact
-{
-    /// <summary>Whether someone of this standing may read it.</summary>
-    public bool MayBeReadBy(Standing standing) => ThreadRights.MayRead(standing, Group, Readers);
-}
-
-/// <summary>A thread, as deciding needs it. Bodies aren't here; rules read only their lengths.</summary>
-[GenerateSerializer, Alias("threads.state")]
-public abstract record DiscussionThread
-{
-    private DiscussionThread() { }
-
-    [GenerateSerializer, Immutable, Alias("threads.state.unopened")]
-    public sealed record Unopened : DiscussionThread;
-
-    [GenerateSerializer, Immutable, Alias("threads.state.open")]
-    public sealed record Open(ThreadBook Book) : DiscussionThread;
-
-    [GenerateSerializer, Immutable, Alias("threads.state.closed")]
-    public sealed record Closed(ThreadBook Book) : DiscussionThread;
-}
-
-/// <summary>What an opened thread keeps, open or closed. Posts and pins by post id.</summary>
-[GenerateSerializer, Immutable, Alias("threads.state.book")]
-public sealed record ThreadBook(ThreadFact About, ImmutableDictionary<string, Entry> Posts, ImmutableHashSet<string> Pins)
-{
-    public Entry? this[PostId id] => id.Value is { } key && Posts.TryGetValue(key, out var entry) ? entry : null;
-}
-
-/// <summary>A post, as deciding needs it: the length of each revision, and who agrees.</summary>
-[GenerateSerializer, Immutable, Alias("threads.state.entry")]
-public sealed record Entry(MemberId Author, bool IsReply, ImmutableArray<int> Lengths, PostState State, ImmutableHashSet<string> Agreed)
-{
-    /// <summary>Whom its present text mentions, as they were called then.</summary>
-    [Id(5)]
-    public ImmutableArray<Mention> Mentions { get; init; } = [];
-}
-
-[GenerateSerializer, Alias("threads.state.post")]
-public enum PostState
-{
-    Standing = 0,
-    Hidden = 1,
-    Withdrawn = 2,
-}
-
 /// <summary>The rules of a thread: who reads and writes (<see cref="ThreadRights"/>), and the limits of everything that grows.</summary>
 public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, ThreadEvent>
 {
@@ -85,8 +37,11 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     /// <summary>A sentence or two, shown in the hidden post's place.</summary>
     public const int MaxReasonLength = 300;
 
+    /// <summary>A short paragraph, shown above the posts.</summary>
+    public const int MaxOutcomeLength = 600;
+
     public static DiscussionThread Initial => new DiscussionThread.Unopened();
-    public static int FoldVersion => 2;
+    public static int FoldVersion => 3;
 
     public static Decision<ThreadEvent> Decide(DiscussionThread state, ThreadCommand command, Circumstances given) =>
         given.Actor is Actor.Person person ? Decide(state, command, person, given) : ThreadRefusals.OnlyPeople;
@@ -105,8 +60,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (_, ThreadCommand.Hide or ThreadCommand.Unhide)
                 when !ThreadRights.MayHide(by.Standing, BookOf(state).About.Group) => ThreadRefusals.OnlyChairOrStaff,
 
-            (DiscussionThread.Open t, ThreadCommand.Close) => new ThreadEvent.Closed(Line(t.Book, by)),
-            (DiscussionThread.Closed, ThreadCommand.Close) => Decision<ThreadEvent>.Accept(),
+            (_, ThreadCommand.Close c) => Close(state, c, by),
             (DiscussionThread.Closed t, ThreadCommand.Reopen) => new ThreadEvent.Reopened(Line(t.Book, by)),
             (DiscussionThread.Open, ThreadCommand.Reopen) => Decision<ThreadEvent>.Accept(),
 
@@ -114,6 +68,14 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (_, ThreadCommand.Unpin c) => Unpin(BookOf(state), c, by),
             (_, ThreadCommand.Hide c) => Hide(BookOf(state), c, by),
             (_, ThreadCommand.Unhide c) => Unhide(BookOf(state), c, by),
+            (_, ThreadCommand.Summarize c) => OverviewRules.Summarize(BookOf(state), c, by),
+            (_, ThreadCommand.MarkAnswer c) => OverviewRules.MarkAnswer(BookOf(state), c, by),
+            (_, ThreadCommand.SendToAgenda c) => SubmissionRules.Send(BookOf(state), c, by, given),
+            (_, ThreadCommand.TakeOffAgenda c) => SubmissionRules.TakeOff(BookOf(state), c, by),
+            (_, ThreadCommand.ApproveBrief c) => SubmissionRules.ApproveBrief(BookOf(state), c, by),
+            (_, ThreadCommand.WithdrawProposal c) => ProposalRules.Withdraw(BookOf(state), c, by),
+            (_, ThreadCommand.WithdrawChange c) => SuggestionRules.Withdraw(BookOf(state), c, by),
+            (_, ThreadCommand.RemovePoll c) => StrawPollRules.Remove(BookOf(state), c, by),
 
             (DiscussionThread.Closed, _) => ThreadRefusals.NotOpen,
 
@@ -122,6 +84,16 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (DiscussionThread.Open t, ThreadCommand.Withdraw c) => Withdraw(t.Book, c, by),
             (DiscussionThread.Open t, ThreadCommand.Agree c) => Agree(t.Book, c, by, given),
             (DiscussionThread.Open t, ThreadCommand.TakeBackAgreement c) => TakeBackAgreement(t.Book, c, by),
+            (DiscussionThread.Open t, ThreadCommand.Propose c) => ProposalRules.Propose(t.Book, c, by, given),
+            (DiscussionThread.Open t, ThreadCommand.Reword c) => ProposalRules.Reword(t.Book, c, by, given),
+            (DiscussionThread.Open t, ThreadCommand.RestoreProposal c) => ProposalRules.Restore(t.Book, c, by),
+            (DiscussionThread.Open t, ThreadCommand.Sound c) => ProposalRules.Sound(t.Book, c, by, given),
+            (DiscussionThread.Open t, ThreadCommand.SuggestChange c) => SuggestionRules.Suggest(t.Book, c, by, given),
+            (DiscussionThread.Open t, ThreadCommand.AcceptChange c) => SuggestionRules.Accept(t.Book, c, by, given),
+            (DiscussionThread.Open t, ThreadCommand.DeclineChange c) => SuggestionRules.Decline(t.Book, c, by, given),
+            (DiscussionThread.Open t, ThreadCommand.OpenPoll c) => StrawPollRules.Open(t.Book, c, by, given),
+            (DiscussionThread.Open t, ThreadCommand.AnswerPoll c) => StrawPollRules.Answer(t.Book, c, by, given),
+            (DiscussionThread.Open t, ThreadCommand.SetPoll c) => StrawPollRules.Set(t.Book, c, by),
 
             _ => throw new UnreachableException($"No rule for {command.GetType().Name} in {state.GetType().Name}."),
         };
@@ -139,7 +111,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
                 {
                     Posts = t.Book.Posts.Add(e.Post.Value, new Entry(AuthorOf(recorded), e.InReplyTo is not null, [e.Body.Length], PostState.Standing,
                         ImmutableHashSet.Create<string>(StringComparer.Ordinal))
-                    { Mentions = e.Mentions }),
+                    { Mentions = e.Mentions, Number = t.Book.Posts.Count + 1, IsQuestion = e.Stance == Stance.Question }),
                 },
             },
             (DiscussionThread.Open t, ThreadEvent.Edited e) =>
@@ -148,13 +120,24 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (DiscussionThread.Open t, ThreadEvent.Agreed e) => With(t, e.Post, entry => entry with { Agreed = entry.Agreed.Add(AuthorOf(recorded).Value) }),
             (DiscussionThread.Open t, ThreadEvent.AgreementTakenBack e) => With(t, e.Post, entry => entry with { Agreed = entry.Agreed.Remove(AuthorOf(recorded).Value) }),
 
-            (DiscussionThread.Open t, ThreadEvent.Closed) => new DiscussionThread.Closed(t.Book),
+            (DiscussionThread.Open t, ThreadEvent.Closed) => new DiscussionThread.Closed(t.Book, ""),
+            (DiscussionThread.Closed t, ThreadEvent.OutcomeStated e) => t with { Outcome = e.Text },
             (DiscussionThread.Closed t, ThreadEvent.Reopened) => new DiscussionThread.Open(t.Book),
 
             (not DiscussionThread.Unopened, ThreadEvent.Pinned e) => WithBook(state, BookOf(state) with { Pins = BookOf(state).Pins.Add(e.Post.Value) }),
             (not DiscussionThread.Unopened, ThreadEvent.Unpinned e) => WithBook(state, BookOf(state) with { Pins = BookOf(state).Pins.Remove(e.Post.Value) }),
             (not DiscussionThread.Unopened, ThreadEvent.Hidden e) => WithState(state, e.Post, PostState.Hidden),
             (not DiscussionThread.Unopened, ThreadEvent.Unhidden e) => WithState(state, e.Post, PostState.Standing),
+            (not DiscussionThread.Unopened, ThreadEvent.AnswerMarked e) =>
+                With(state, e.Question, entry => entry with { Answer = e.Answer }),
+            (not DiscussionThread.Unopened, ThreadEvent.Summarized) =>
+                WithBook(state, BookOf(state) with { SummaryRevision = BookOf(state).SummaryRevision + 1 }),
+            (not DiscussionThread.Unopened, IAboutProposal) =>
+                WithBook(state, BookOf(state) with { Proposals = Proposal.Fold(BookOf(state).Proposals, recorded) }),
+            (not DiscussionThread.Unopened, IAboutPoll) =>
+                WithBook(state, BookOf(state) with { Polls = StrawPoll.Fold(BookOf(state).Polls, recorded) }),
+            (not DiscussionThread.Unopened, IAboutSubmission) =>
+                WithBook(state, BookOf(state) with { Submissions = Submission.Fold(BookOf(state).Submissions, recorded) }),
 
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
@@ -170,6 +153,18 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             : c.Bill is not null && bill is null ? ThreadRefusals.NoSuchBill
             : title.Length > MaxTitleLength || PlainText.IsBlank(title) ? ThreadRefusals.BadTitle
             : new ThreadEvent.Opened(Byline.Of(by.Standing, c.Group), c.Group, group.Name, c.Bill, bill?.Number, title, c.Readers);
+    }
+
+    private static Decision<ThreadEvent> Close(DiscussionThread state, ThreadCommand.Close c, Actor.Person by)
+    {
+        var (line, closed) = (Line(BookOf(state), by), state as DiscussionThread.Closed);
+        var outcome = PlainText.Line(c.Outcome);
+        if (outcome.Length > MaxOutcomeLength)
+            return ThreadRefusals.OutcomeTooLong;
+        ImmutableArray<ThreadEvent> events = closed is null ? [new ThreadEvent.Closed(line)] : [];
+        if (c.Outcome is not null && outcome != (closed?.Outcome ?? ""))
+            events = events.Add(new ThreadEvent.OutcomeStated(line, outcome));
+        return Decision<ThreadEvent>.Accept(events);
     }
 
     private static Decision<ThreadEvent> Post(ThreadBook book, ThreadCommand.Post c, Actor.Person by, Circumstances given)
@@ -210,7 +205,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     private static Decision<ThreadEvent> Withdraw(ThreadBook book, ThreadCommand.Withdraw c, Actor.Person by) =>
         book[c.Id] is { State: PostState.Withdrawn } gone && gone.Author == by.Member ? Decision<ThreadEvent>.Accept()
         : Unchangeable(book[c.Id], by) is { } refusal ? refusal
-        : new ThreadEvent.Withdrawn(c.Id);
+        : Decision<ThreadEvent>.Accept([new ThreadEvent.Withdrawn(c.Id), .. SubmissionRules.WithdrawBriefsCiting(book, c.Id)]);
 
     private static Decision<ThreadEvent> Agree(ThreadBook book, ThreadCommand.Agree c, Actor.Person by, Circumstances given) =>
         book[c.Id] switch
@@ -259,7 +254,8 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             { State: PostState.Withdrawn } => ThreadRefusals.PostWithdrawn,
             { State: PostState.Hidden } => ThreadRefusals.AlreadyHidden,
             _ when reason.Length > MaxReasonLength || PlainText.IsBlank(reason) => ThreadRefusals.BadReason,
-            _ => new ThreadEvent.Hidden(c.Id, Line(book, by), reason),
+            _ => Decision<ThreadEvent>.Accept(
+                [new ThreadEvent.Hidden(c.Id, Line(book, by), reason), .. SubmissionRules.WithdrawBriefsCiting(book, c.Id)]),
         };
     }
 
@@ -284,7 +280,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     /// <summary>
     /// What stands against answering these people, if one of them sits on the actor's own council (docs/domain/open-meetings.md).
     /// </summary>
-    private static Refusal? AnswersFellow(Circumstances given, ImmutableArray<MemberId> answered)
+    internal static Refusal? AnswersFellow(Circumstances given, ImmutableArray<MemberId> answered)
     {
         foreach (var member in answered)
         {
@@ -322,7 +318,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         && quote is { Start: >= 0, Length: >= 1 and <= MaxQuoteLength }
         && quote.Start <= post.Lengths[quote.Revision] - quote.Length;
 
-    private static Byline Line(ThreadBook book, Actor.Person by) => Byline.Of(by.Standing, book.About.Group);
+    internal static Byline Line(ThreadBook book, Actor.Person by) => Byline.Of(by.Standing, book.About.Group);
 
     private static ThreadBook BookOf(DiscussionThread state) => state switch
     {
@@ -347,6 +343,6 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     private static DiscussionThread WithState(DiscussionThread state, PostId id, PostState to) =>
         With(state, id, entry => entry with { State = to });
 
-    private static MemberId AuthorOf(Recorded<ThreadEvent> recorded) =>
+    internal static MemberId AuthorOf(Recorded<ThreadEvent> recorded) =>
         recorded.Actor.Member ?? throw new UnreachableException("A thread's events are all acts of a person.");
 }

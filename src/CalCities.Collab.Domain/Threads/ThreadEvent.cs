@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Threads;
 
@@ -45,6 +47,10 @@ public abstract record ThreadEvent
     [GenerateSerializer, Immutable, Alias("threads.closed.v1")]
     public sealed record Closed(Byline By) : ThreadEvent, ISigned;
 
+    /// <summary>What came of a closed thread. An empty text removes what was said.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.outcome-stated.v1")]
+    public sealed record OutcomeStated(Byline By, string Text) : ThreadEvent, ISigned;
+
     [GenerateSerializer, Immutable, Alias("threads.reopened.v1")]
     public sealed record Reopened(Byline By) : ThreadEvent, ISigned;
 
@@ -59,6 +65,73 @@ public abstract record ThreadEvent
 
     [GenerateSerializer, Immutable, Alias("threads.unhidden.v1")]
     public sealed record Unhidden(PostId Post, Byline By) : ThreadEvent, ISigned;
+
+    /// <summary>Covers is the number of posts that its writer had before them. An empty text removes the summary.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.summarized.v1")]
+    public sealed record Summarized(Byline By, string Text, ImmutableArray<PostId> Cites, int Covers) : ThreadEvent, ISigned;
+
+    [GenerateSerializer, Immutable, Alias("threads.answer-marked.v1")]
+    public sealed record AnswerMarked(PostId Question, PostId? Answer, Byline By) : ThreadEvent, ISigned;
+
+    [GenerateSerializer, Immutable, Alias("threads.proposed.v1")]
+    public sealed record Proposed(int Proposal, Byline By, PostId? From, MotionWords Words) : ThreadEvent, ISigned, IAboutProposal;
+
+    [GenerateSerializer, Immutable, Alias("threads.reworded.v1")]
+    public sealed record Reworded(int Proposal, Byline By, MotionWords Words) : ThreadEvent, ISigned, IAboutProposal;
+
+    [GenerateSerializer, Immutable, Alias("threads.proposal-withdrawn.v1")]
+    public sealed record ProposalWithdrawn(int Proposal, Byline By) : ThreadEvent, ISigned, IAboutProposal;
+
+    [GenerateSerializer, Immutable, Alias("threads.proposal-restored.v1")]
+    public sealed record ProposalRestored(int Proposal, Byline By) : ThreadEvent, ISigned, IAboutProposal;
+
+    [GenerateSerializer, Immutable, Alias("threads.change-suggested.v1")]
+    public sealed record ChangeSuggested(int Proposal, int Suggestion, int Version, Byline By, MotionWords Words, string Reason)
+        : ThreadEvent, ISigned, IAboutProposal;
+
+    /// <summary>Words is the new version as a whole.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.change-accepted.v1")]
+    public sealed record ChangeAccepted(int Proposal, int Suggestion, Byline By, MotionWords Words) : ThreadEvent, ISigned, IAboutProposal;
+
+    [GenerateSerializer, Immutable, Alias("threads.change-declined.v1")]
+    public sealed record ChangeDeclined(int Proposal, int Suggestion, Byline By) : ThreadEvent, ISigned, IAboutProposal;
+
+    [GenerateSerializer, Immutable, Alias("threads.change-withdrawn.v1")]
+    public sealed record ChangeWithdrawn(int Proposal, int Suggestion, Byline By) : ThreadEvent, ISigned, IAboutProposal;
+
+    [GenerateSerializer, Immutable, Alias("threads.sounded.v1")]
+    public sealed record Sounded(int Proposal, int Version, Byline By, Support? Answer) : ThreadEvent, ISigned, IAboutProposal;
+
+    [GenerateSerializer, Immutable, Alias("threads.poll-opened.v1")]
+    public sealed record PollOpened(int Poll, Byline By, string Question, PollKind Kind, ImmutableArray<string> Choices)
+        : ThreadEvent, ISigned, IAboutPoll;
+
+    [GenerateSerializer, Immutable, Alias("threads.poll-answered.v1")]
+    public sealed record PollAnswered(int Poll, Byline By, ImmutableArray<int> Picks) : ThreadEvent, ISigned, IAboutPoll;
+
+    [GenerateSerializer, Immutable, Alias("threads.poll-set.v1")]
+    public sealed record PollSet(int Poll, Byline By, bool IsOpen) : ThreadEvent, ISigned, IAboutPoll;
+
+    [GenerateSerializer, Immutable, Alias("threads.poll-removed.v1")]
+    public sealed record PollRemoved(int Poll, Byline By) : ThreadEvent, ISigned, IAboutPoll;
+
+    /// <summary>It takes the place of an earlier version that was sent. It holds nothing that the public may not read.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.sent-to-agenda.v1")]
+    public sealed record SentToAgenda(int Proposal, int Version, Byline By, GroupId Group, BillId? Bill, string Title, MotionWords Words)
+        : ThreadEvent, ISigned, IAboutSubmission;
+
+    /// <summary>Its brief goes with it. Title is the one under which it was sent.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.taken-off-agenda.v1")]
+    public sealed record TakenOffAgenda(int Proposal, Byline By, GroupId Group, BillId? Bill, string Title)
+        : ThreadEvent, ISigned, IAboutSubmission;
+
+    [GenerateSerializer, Immutable, Alias("threads.brief-approved.v1")]
+    public sealed record BriefApproved(int Proposal, Byline By, string Text, ImmutableArray<PostId> Cites)
+        : ThreadEvent, ISigned, IAboutSubmission;
+
+    /// <summary>Because names the cited post that was hidden or withdrawn; null where the chair withdrew the brief.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.brief-withdrawn.v1")]
+    public sealed record BriefWithdrawn(int Proposal, PostId? Because) : ThreadEvent, IAboutSubmission;
 }
 
 /// <summary>A person mentioned, by the name that stands behind the "@" in the text.</summary>

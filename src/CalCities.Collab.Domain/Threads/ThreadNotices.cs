@@ -22,6 +22,10 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
 
     public static readonly NoticeType PostedInOwnThread = new("posted-in-own-thread", InboxKind.Threads, MayRead) { Counted = NewPosts };
 
+    public static readonly NoticeType Answered = new("question-answered", InboxKind.Replies, MayRead) { StandsAlone = true };
+
+    public static readonly NoticeType Concluded = new("thread-concluded", InboxKind.Threads, MayRead) { StandsAlone = true };
+
     public static int Version => 1;
 
     public static IEnumerable<NoticeAction> When(Recorded<ThreadEvent> recorded, ThreadView view) => recorded.Event switch
@@ -32,6 +36,8 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
         ThreadEvent.Withdrawn e => [new Retract(SubjectOf(view), KeyOf(e.Post))],
         ThreadEvent.Hidden e => [new Retract(SubjectOf(view), KeyOf(e.Post))],
         ThreadEvent.Unhidden e => [new Restore(SubjectOf(view), KeyOf(e.Post))],
+        ThreadEvent.AnswerMarked e => Answer(view, view.Find(e.Question)!),
+        ThreadEvent.OutcomeStated e => Conclude(view, e),
         _ => [],
     };
 
@@ -70,13 +76,38 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
             yield return Mention(view, post, now.Except(before));
     }
 
+    /// <summary>It quotes nothing, since the answer may be hidden later.</summary>
+    private static IEnumerable<NoticeAction> Answer(ThreadView view, PostView question)
+    {
+        if (question.Answer is not { } answer)
+            return [];
+        var notice = About(view, Answered, $"A question of yours in “{view.Head!.Title}” has an answer that you can read.");
+        var askers = Audience.Of(question.Agreements.Select(agreement => agreement.Member).Append(question.Author));
+        return [new Tell(askers, notice with { Address = $"/threads/{view.Id}#post-{answer}", Key = $"answer/{question.Id}/{answer}" })];
+    }
+
+    private static IEnumerable<NoticeAction> Conclude(ThreadView view, ThreadEvent.OutcomeStated e)
+    {
+        var key = $"outcome/{view.Closing!.At.UtcTicks}";
+        if (e.Text.Length == 0)
+            return [new Retract(SubjectOf(view), key)];
+        var notice = About(view, Concluded, $"{e.By.DisplayName} closed “{view.Head!.Title}”, and you can read what came of it.");
+        var excerpt = Notice.Shorten(e.Text);
+        var tell = new Tell(Involved(view), notice with { Key = key, Excerpt = excerpt }) { Once = new() };
+        return [new Revise(SubjectOf(view), key, excerpt), tell];
+    }
+
+    /// <summary>Whoever follows the thread, opened it or wrote in it.</summary>
+    internal static Audience Involved(ThreadView view) => Audiences.FollowersOf(view.Id.Stream).Plus(Audiences.OpenerOf(SubjectOf(view)))
+        .Plus(Audience.Of(view.Posts.Select(post => post.Author).Distinct()));
+
     private static Tell Mention(ThreadView view, PostView post, IEnumerable<MemberId> members)
     {
         var sentence = $"{post.By.DisplayName} mentioned you in “{view.Head!.Title}”, where you can reply.";
         return new(Audience.Of(members), About(view, post, Mentioned, sentence) with { Key = MentionKeyOf(post.Id) });
     }
 
-    private static Notice About(ThreadView view, NoticeType type, string sentence) =>
+    internal static Notice About(ThreadView view, NoticeType type, string sentence) =>
         new(type, SubjectOf(view), view.Head!.Title, sentence, $"/threads/{view.Id}")
         {
             Group = view.Head.Group,
@@ -90,7 +121,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
         Excerpt = ExcerptOf(post),
     };
 
-    private static bool MayRead(Standing standing, Notice notice) =>
+    internal static bool MayRead(Standing standing, Notice notice) =>
         notice.Group is { } group && ThreadRights.MayRead(standing, group, notice.IsForGroupOnly ? Readers.GroupOnly : Readers.AllMembers);
 
     private static string NewPosts(string count, string title) => $"You can catch up on {count} new posts in “{title}”.";

@@ -43,4 +43,26 @@ public static class ThreadRefusals
     public static readonly Refusal AnswersFellowWarning = new("AnswersFellowWarning",
         "This replies to a member of your own council or commission. The open-meeting law (Gov. Code 54952.2) bars a majority from deliberating by messages. "
         + "Say it to the whole thread instead, or acknowledge this and continue.");
+
+    public static readonly Refusal OutcomeTooLong =
+        new("OutcomeTooLong", $"Say what came of it in up to {ThreadDecider.MaxOutcomeLength} characters.");
+    public static readonly Refusal OnlyChairOrStaffSummarize =
+        new("OnlyChairOrStaffSummarize", "Only the chair, the vice chair or league staff can write the summary.");
+    public static readonly Refusal SummaryTooLong =
+        new("SummaryTooLong", $"A summary can have up to {Summary.MaxLength:N0} characters. Shorten it, and cite posts for the details.");
+    public static readonly Refusal SummaryChanged = new("SummaryChanged",
+        "Someone changed the summary while you were writing. Your text is kept. Read theirs, then save again to replace it.");
+    public static readonly Refusal TooManyCitations =
+        new("TooManyCitations", $"A text can cite up to {Citations.Max} posts. Remove some of them.");
+    public static readonly Refusal NotYourQuestion =
+        new("NotYourQuestion", "Only the person who asked, the chair, the vice chair or league staff can mark the answer.");
+    public static readonly Refusal NotAQuestion =
+        new("NotAQuestion", "That post is not a question. Only a post with the stance Question can have an answer marked.");
+    public static readonly Refusal AnswersItself = new("AnswersItself", "A question can’t be its own answer. Choose another post.");
+
+    public static Refusal CitesUnknownPost(int number) =>
+        new("CitesUnknownPost", $"This thread has no post #{number}. Correct the number, or leave out the # if you don’t mean a post.");
+
+    public static Refusal CitesRemovedPost(int number, PostState state) => new("CitesRemovedPost",
+        $"Post #{number} is {(state == PostState.Hidden ? "hidden" : "withdrawn")}. Remove its number and its words from your text.");
 }

@@ -38,10 +38,53 @@ public sealed class ThreadRights : IRights
 
     public static readonly Right Hide = new("open or closed", Chairs | ActorKinds.Staff | ActorKinds.ApiToken, ThreadRefusals.OnlyChairOrStaff, "threads.hide", "threads.unhide") { Never = Apart };
 
+    public static readonly Right Summarize = new("open or closed", Chairs | ActorKinds.Staff | ActorKinds.ApiToken,
+        ThreadRefusals.OnlyChairOrStaffSummarize, "threads.summarize")
+    { Never = Apart };
+
+    public static readonly Right MarkAnswer = new("open or closed", ActorKinds.Oneself | Chairs | ActorKinds.Staff | ActorKinds.ApiToken,
+        ThreadRefusals.NotYourQuestion, "threads.mark-answer")
+    { Never = Apart };
+
+    /// <summary>Partners have no part in a group's motions.</summary>
+    public static readonly Right Propose = new("open", Voters | ActorKinds.CommitteeClerk | ActorKinds.Staff | ActorKinds.ApiToken,
+        ProposalRefusals.OnlyMembersOrStaff, "threads.propose", "threads.suggest-change", "threads.open-poll")
+    { Never = Apart };
+
+    public static readonly Right Reword = new("a proposed motion of one's own", ActorKinds.Oneself | ActorKinds.ApiToken,
+        ProposalRefusals.OnlyTheProposer, "threads.reword", "threads.accept-change", "threads.decline-change")
+    { Never = Apart };
+
+    public static readonly Right Retract = new("a proposed motion, suggestion or poll",
+        ActorKinds.Oneself | Chairs | ActorKinds.Staff | ActorKinds.ApiToken, ProposalRefusals.OnlyAuthorChairOrStaff,
+        "threads.withdraw-proposal", "threads.restore-proposal", "threads.withdraw-change", "threads.set-poll", "threads.remove-poll")
+    { Never = Apart };
+
+    public static readonly Right Sound = new("open, on the matter itself", Voters | ActorKinds.ApiToken, ProposalRefusals.OnlyMembersAnswer,
+        "threads.sound", "threads.answer-poll")
+    { Never = Apart | ActorKinds.Staff };
+
+    public static readonly Right PickDates = new("open, a poll of dates", Talkers | ActorKinds.ApiToken, ThreadRefusals.NoSeat,
+        "threads.answer-poll")
+    { Never = Apart };
+
+    /// <summary>It makes texts public, so it is the chair's own act and never a program's.</summary>
+    public static readonly Right SendToAgenda = new("open or closed", Chairs, ProposalRefusals.OnlyTheChairSends,
+        "threads.send-to-agenda", "threads.take-off-agenda", "threads.approve-brief")
+    { Never = Apart };
+
     /// <summary>Reads what is hidden or withdrawn, beside its author.</summary>
     private static readonly Right ReadRemoved = new("a hidden or withdrawn post", ActorKinds.CommitteeClerk | ActorKinds.Oneself | ActorKinds.ApiToken, ThreadRefusals.NoSuchPost, "see thread") { Never = Apart };
 
-    public static ImmutableArray<Right> Rows { get; } = [ReadGroupOnly, ReadOpen, ReadRemoved, Write, TakeStance, ChangePost, Chair, Hide];
+    public static ImmutableArray<Right> Rows { get; } =
+    [
+        ReadGroupOnly, ReadOpen, ReadRemoved, Write, TakeStance, ChangePost, Chair, Hide,
+        Summarize, MarkAnswer, Propose, Reword, Retract, Sound, PickDates, SendToAgenda,
+    ];
+
+    /// <summary>Who someone is to a thing in a group's thread that the owner wrote: the kinds to ask a row with.</summary>
+    public static ActorKinds To(MemberId member, Standing standing, GroupId group, MemberId owner) =>
+        standing.To(group) | (member == owner ? ActorKinds.Oneself : ActorKinds.Nobody);
 
     public static bool MayRead(Standing standing, GroupId group, Readers readers) =>
         (readers == Readers.AllMembers ? ReadOpen : ReadGroupOnly).Allows(standing.To(group));

@@ -4,34 +4,53 @@ namespace CalCities.Collab.Threads;
 
 /// <summary>
 /// What a viewer may see of a thread: all of it or nothing by its readers; the words of a hidden or withdrawn post (every revision of it)
-/// only its author and the clerk, who keeps the record.
+/// only its author and the clerk, who keeps the record. A summary, proposed motion or brief that rests on such a post goes only to those
+/// who can put it right: the chairs and staff.
 /// </summary>
 public sealed class ThreadSight : ISight<ThreadView, ThreadEvent>
 {
     public static string StreamType => "thread";
 
-    public static ThreadView? For(Viewer viewer, ThreadView view) =>
-        !MayRead(viewer, view) ? null
-        : ThreadRights.KeepsRecord(viewer.Standing, view.Head!.Group) ? view
-        : view.CutFor(viewer.Member);
+    public static ThreadView? For(Viewer viewer, ThreadView view)
+    {
+        if (!MayRead(viewer, view))
+            return null;
+        if (KeepsRecord(viewer, view))
+            return view;
+        var cut = view.CutFor(viewer.Member);
+        return Moderates(viewer, view) ? cut : cut.WithoutWithheld(viewer.Member);
+    }
 
     /// <summary>Judged by any view that has folded the event: what was hidden since then travels empty as well.</summary>
-    public static Recorded<ThreadEvent>? For(Viewer viewer, ThreadView view, Recorded<ThreadEvent> recorded) =>
-        !MayRead(viewer, view) ? null
-        : WordsOf(recorded.Event) is { } id && view.Find(id) is not { State: PostState.Standing } && !MayReadRemoved(viewer, view, id) ? null
-        : recorded;
+    public static Recorded<ThreadEvent>? For(Viewer viewer, ThreadView view, Recorded<ThreadEvent> recorded)
+    {
+        if (!MayRead(viewer, view))
+            return null;
+        var isOwn = recorded.Actor.Member == viewer.Member;
+        return isOwn || KeepsRecord(viewer, view) || IsShown(viewer, view, recorded) ? recorded : null;
+    }
+
+    private static bool IsShown(Viewer viewer, ThreadView view, Recorded<ThreadEvent> recorded) => recorded.Event switch
+    {
+        ThreadEvent.Posted e => view.Find(e.Post) is { State: PostState.Standing },
+        ThreadEvent.Edited e => view.Find(e.Post) is { State: PostState.Standing },
+        ThreadEvent.Summarized e => view.AllStand(e.Cites) || Moderates(viewer, view),
+        ThreadEvent.PollOpened e => view.Polls.ElementAtOrDefault(e.Poll - 1) is { IsRemoved: false },
+        ThreadEvent.ChangeSuggested e => ProposalFor(viewer, view, e.Proposal)?.Suggestions.ElementAtOrDefault(e.Suggestion - 1)
+            is { State: not SuggestionState.Withdrawn },
+        IAboutProposal e => ProposalFor(viewer, view, e.Proposal) is not null,
+        ThreadEvent.BriefApproved => Moderates(viewer, view)
+            || view.Submissions.Any(sent => sent.Brief is { IsWithdrawn: false } brief && brief.Approved == recorded.Version),
+        _ => true,
+    };
+
+    private static Proposal? ProposalFor(Viewer viewer, ThreadView view, int number) => view.Proposals.FirstOrDefault(proposal =>
+        proposal.Number == number && (view.IsShown(proposal) || proposal.Proposer == viewer.Member || Moderates(viewer, view)));
 
     private static bool MayRead(Viewer viewer, ThreadView view) =>
         view.Head is { } head && ThreadRights.MayRead(viewer.Standing, head.Group, head.Readers);
 
-    private static bool MayReadRemoved(Viewer viewer, ThreadView view, PostId id) =>
-        (view.Head is { } head && ThreadRights.KeepsRecord(viewer.Standing, head.Group)) || view.Find(id)?.Author == viewer.Member;
+    private static bool KeepsRecord(Viewer viewer, ThreadView view) => ThreadRights.KeepsRecord(viewer.Standing, view.Head!.Group);
 
-    /// <summary>The post whose words an event carries, if it carries any.</summary>
-    private static PostId? WordsOf(ThreadEvent happened) => happened switch
-    {
-        ThreadEvent.Posted e => e.Post,
-        ThreadEvent.Edited e => e.Post,
-        _ => null,
-    };
+    private static bool Moderates(Viewer viewer, ThreadView view) => ThreadRights.MayHide(viewer.Standing, view.Head!.Group);
 }

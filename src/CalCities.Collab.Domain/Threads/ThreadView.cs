@@ -37,8 +37,27 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
     /// </summary>
     public ImmutableSortedDictionary<string, MemberStance> Stances { get; private init; } = ImmutableSortedDictionary.Create<string, MemberStance>(StringComparer.Ordinal);
 
+    /// <summary>Null while there is none.</summary>
+    public Summary? Summary { get; private init; }
+
+    /// <summary>How often the summary was written or removed: a new one names the revision that it replaces.</summary>
+    public int SummaryRevision { get; private init; }
+
+    /// <summary>In the order in which they were proposed. Those that <see cref="IsShown"/> denies reach only some viewers.</summary>
+    public ImmutableArray<Proposal> Proposals { get; private init; } = [];
+
+    public ImmutableArray<StrawPoll> Polls { get; private init; } = [];
+
+    /// <summary>The proposed motions that the chair has sent to the agenda.</summary>
+    public ImmutableArray<Submission> Submissions { get; private init; } = [];
+
     /// <summary>The posts as everyone who reads the thread sees them: the same list until one is hidden or withdrawn.</summary>
     internal ImmutableList<PostView> PostsForAll { get; private init; } = [];
+
+    /// <summary>Made once, so that pages can tell by reference that these have not changed.</summary>
+    private ImmutableArray<Proposal> ProposalsForAll { get; init; } = [];
+
+    private ImmutableArray<Submission> SubmissionsForAll { get; init; } = [];
 
     private ImmutableDictionary<string, int> Places { get; init; } = ImmutableDictionary.Create<string, int>(StringComparer.Ordinal);
 
@@ -46,6 +65,14 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
 
     /// <summary>A post by id, or null.</summary>
     public PostView? Find(PostId id) => id.Value is { } key && Places.TryGetValue(key, out var place) ? Posts[place] : null;
+
+    /// <summary>The post that is marked as a question's answer; null if there is none, or it is hidden or withdrawn.</summary>
+    public PostView? AnswerTo(PostView question) =>
+        question.Answer is { } id && Find(id) is { State: PostState.Standing } answer ? answer : null;
+
+    /// <summary>Whether all readers see a proposed motion: it is not withdrawn, and not made from a post that is hidden now.</summary>
+    public bool IsShown(Proposal proposal) =>
+        proposal.WithdrawnBy is null && (proposal.From is not { } from || Find(from)!.State != PostState.Hidden);
 
     /// <summary>The words a quote names; null when the quoted post is hidden or withdrawn now (from this viewer).</summary>
     public string? Excerpt(Quote quote)
@@ -83,14 +110,56 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
             }),
             ThreadEvent.Closed e => view with { Closing = new ThreadClosing(e.By, recorded.Time) },
             ThreadEvent.Reopened => view with { Closing = null },
+            ThreadEvent.OutcomeStated e => view with { Closing = view.Closing! with { Outcome = e.Text } },
             ThreadEvent.Pinned e => view with { Pins = view.Pins.Add(e.Post) },
             ThreadEvent.Unpinned e => view with { Pins = view.Pins.Remove(e.Post) },
             ThreadEvent.Hidden e => view.With(e.Post, post => post with { State = PostState.Hidden, Removal = new Removal(e.By, recorded.Time, e.Reason) }),
             ThreadEvent.Unhidden e => view.With(e.Post, post => post with { State = PostState.Standing, Removal = null }),
+            ThreadEvent.Summarized e => view with
+            {
+                Summary = e.Text.Length == 0 ? null : new Summary(e.Text, e.Cites, e.Covers, e.By, recorded.Time),
+                SummaryRevision = view.SummaryRevision + 1,
+            },
+            ThreadEvent.AnswerMarked e => AnswerMarked(view, e),
+            IAboutProposal => view with { Proposals = Proposal.Fold(view.Proposals, recorded) },
+            IAboutPoll => view with { Polls = StrawPoll.Fold(view.Polls, recorded) },
+            IAboutSubmission => view with { Submissions = Submission.Fold(view.Submissions, recorded) },
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} is shown nowhere."),
         };
+        if (recorded.Event is ThreadEvent.Hidden or ThreadEvent.Unhidden or ThreadEvent.Withdrawn or IAboutProposal or IAboutSubmission)
+            next = next.Reviewed();
         return next with { Version = recorded.Version };
     }
+
+    /// <summary>Whether none of these posts is hidden or withdrawn.</summary>
+    internal bool AllStand(ImmutableArray<PostId> posts) => !posts.Any(post => Removed.Contains(post.Value));
+
+    /// <summary>The view without the texts that may repeat a removed post, and without others' proposals that were taken down.</summary>
+    internal ThreadView WithoutWithheld(MemberId viewer)
+    {
+        if (Summary is not { IsWithheld: true } && Proposals == ProposalsForAll && Submissions == SubmissionsForAll)
+            return this;
+        var ownsOne = Proposals.Any(proposal => proposal.Proposer == viewer && !IsShown(proposal));
+        return this with
+        {
+            Summary = Summary is { IsWithheld: true } ? Summary with { Text = "" } : Summary,
+            Proposals = ownsOne ? Proposals.RemoveAll(proposal => proposal.Proposer != viewer && !IsShown(proposal)) : ProposalsForAll,
+            Submissions = SubmissionsForAll,
+        };
+    }
+
+    /// <summary>Works out again what is withheld from most readers.</summary>
+    private ThreadView Reviewed() => this with
+    {
+        Summary = Summary is null ? null : Summary with { IsWithheld = !AllStand(Summary.Cites) },
+        ProposalsForAll = Proposals.RemoveAll(proposal => !IsShown(proposal)),
+        SubmissionsForAll = Submissions.Any(sent => sent.Brief is { IsWithdrawn: true })
+            ? [.. Submissions.Select(WithoutWithdrawnBrief)]
+            : Submissions,
+    };
+
+    private static Submission WithoutWithdrawnBrief(Submission sent) =>
+        sent.Brief is { IsWithdrawn: true } brief ? sent with { Brief = brief with { Text = "" } } : sent;
 
     /// <summary>The view with the words of hidden and withdrawn posts left to these authors alone (null: to all who wrote them).</summary>
     internal ThreadView CutFor(MemberId viewer)
@@ -130,17 +199,28 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
     private static ImmutableSortedDictionary<string, MemberStance> WithStanceOf(
         ImmutableSortedDictionary<string, MemberStance> stances, PostView post)
     {
-        var hasStated = stances.GetValueOrDefault(post.Author.Value) is { Stance: not Stance.Question };
+        var before = stances.GetValueOrDefault(post.Author.Value);
+        var hasStated = before is { Stance: not Stance.Question };
         if (post.Stance == Stance.None || (post.Stance == Stance.Question && hasStated))
             return stances;
-        return stances.SetItem(post.Author.Value, new MemberStance(post.Stance, post.By, post.Id));
+        var held = new MemberStance(post.Stance, post.By, post.Id) { First = hasStated ? before!.First : post.Stance };
+        return stances.SetItem(post.Author.Value, held);
+    }
+
+    private static ThreadView AnswerMarked(ThreadView view, ThreadEvent.AnswerMarked e)
+    {
+        if (view.Find(e.Question)!.Answer is { } earlier)
+            view = view.With(earlier, post => post with { AnswerOf = post.AnswerOf.Remove(e.Question) });
+        if (e.Answer is { } answer)
+            view = view.With(answer, post => post with { AnswerOf = post.AnswerOf.Add(e.Question) });
+        return view.With(e.Question, post => post with { Answer = e.Answer });
     }
 
     private static ThreadView Withdrawn(ThreadView view, ThreadEvent.Withdrawn e, Recorded<ThreadEvent> recorded)
     {
         var author = Author(recorded);
         var next = view.With(e.Post, post => post with { State = PostState.Withdrawn, Removal = new Removal(post.By, recorded.Time, null) });
-        if (!view.Stances.TryGetValue(author.Value, out var held) || held.Post != e.Post)
+        if (next.Find(e.Post)!.Stance == Stance.None)
         {
             return next;
         }
@@ -171,7 +251,11 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
 public sealed record ThreadHead(
     string Title, GroupId Group, string GroupName, BillId? Bill, string? BillNumber, Readers Readers, MemberId OpenedBy, Byline By, DateTimeOffset At);
 
-public sealed record ThreadClosing(Byline By, DateTimeOffset At);
+public sealed record ThreadClosing(Byline By, DateTimeOffset At)
+{
+    /// <summary>What came of the thread, in the chair's words; empty if she gave none.</summary>
+    public string Outcome { get; init; } = "";
+}
 
 /// <summary>
 /// A post. Version is the stream's when it was written (unread marks count by it). Revisions: the first text, then each edit; none when this
@@ -181,6 +265,12 @@ public sealed record PostView(
     PostId Id, int Number, long Version, MemberId Author, Byline By, DateTimeOffset At, Stance Stance, PostId? InReplyTo, Quote? Quote,
     PostState State, Removal? Removal, ImmutableArray<Revision> Revisions, ImmutableArray<Agreement> Agreements)
 {
+    /// <summary>The post that was marked as its answer. <see cref="ThreadView.AnswerTo"/> says whether that still counts.</summary>
+    public PostId? Answer { get; init; }
+
+    /// <summary>The questions that it is marked as answering.</summary>
+    public ImmutableArray<PostId> AnswerOf { get; init; } = [];
+
     /// <summary>The present text; null when this viewer may not read it.</summary>
     public Revision? Text => Revisions.IsEmpty ? null : Revisions[^1];
 
@@ -196,4 +286,8 @@ public sealed record Agreement(MemberId Member, Byline By);
 public sealed record Removal(Byline By, DateTimeOffset At, string? Reason);
 
 /// <summary>A member's latest stance and the post that says it.</summary>
-public sealed record MemberStance(Stance Stance, Byline By, PostId Post);
+public sealed record MemberStance(Stance Stance, Byline By, PostId Post)
+{
+    /// <summary>The stance that they began with.</summary>
+    public Stance First { get; init; }
+}

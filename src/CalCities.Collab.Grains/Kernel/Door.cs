@@ -138,8 +138,12 @@ internal sealed class Door(
 
     private async Task<Outcome> Deliver<TCommand>(Actor actor, StreamId to, CommandId id, TCommand command) where TCommand : class, ICommand
     {
+        var needs = command.NeedsAt(to);
+        if (command.NeedsParents && (await Ask(to)).Fact is { } own)
+            needs = needs.AddRange(own.Parents());
+
         // A policy's facts must include the event that it follows.
-        var asked = command.NeedsAt(to).Distinct()
+        var asked = needs.Distinct()
             .Select(need => actor is Actor.Policy ? Grain<ITellingGrain>(need).TellSettled() : Ask(need));
         ImmutableArray<KnownFact> facts = [.. await Task.WhenAll(asked)];
         return actor is Actor.Person { Standing.Body: not null } person && command.Joins(to, (await Ask(to)).Fact) is { } topic

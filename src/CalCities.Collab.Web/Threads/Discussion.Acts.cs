@@ -13,11 +13,17 @@ public sealed partial class Discussion
     private Refusal? refused;
     private PostId? editing, hiding;
     private string reason = "";
+    private Debater? debater;
+    private ProposalSource? proposing;
 
     /// <summary>The post that the last refused press was on; null for a press on the thread itself.</summary>
     private PostId? pressed;
 
     private PostId? RefusedPost => sending.Refused is null ? null : pressed;
+
+    private Debater Debater => debater = debater is { } known && known.Viewer == thread!.Viewer
+        ? known
+        : new(thread!.Viewer!, () => thread.View ?? view!, (id, command) => Execute(Thread, id, command));
 
     /// <summary>
     /// A press of a button in a row: what it is to do, and the post in whose row it stands. Both come from the browser:
@@ -59,6 +65,7 @@ public sealed partial class Discussion
             "pin" => (shut, Run(post.Id, view!.Pins.Contains(post.Id) ? new ThreadCommand.Unpin(post.Id) : new ThreadCommand.Pin(post.Id))),
             "hide" => (shut, Now(() => (hiding, editing, reason) = (post.Id, null, ""))),
             "unhide" => (shut, Run(post.Id, new ThreadCommand.Unhide(post.Id))),
+            "propose" => (shut, Now(() => proposing = new(post))),
             _ => (row, Task.CompletedTask),
         };
         opened = opened.SetItem(post.Id, after);

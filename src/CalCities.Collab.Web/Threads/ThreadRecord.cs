@@ -118,6 +118,11 @@ internal sealed class ThreadRecord
         ThreadEvent.Unpinned e => $"Unpinned {OfAnother(e.Post)}",
         ThreadEvent.Hidden e => $"Hid {OfAnother(e.Post)}",
         ThreadEvent.Unhidden e => $"Showed {OfAnother(e.Post)} again",
+        ThreadEvent.OutcomeStated => "Said what came of the thread",
+        ThreadEvent.Summarized e => e.Text.Length == 0 ? "Removed the summary" : "Wrote the summary",
+        ThreadEvent.AnswerMarked { Answer: { } answer } e => $"Marked {OfAnother(answer)} as the answer to {OfAnother(e.Question)}",
+        ThreadEvent.AnswerMarked e => $"Reopened the question in {OfAnother(e.Question)}",
+        IAboutProposal or IAboutPoll or IAboutSubmission => ProposalRecord.Heading(happened),
         _ => Kinds.OfTheHub.NameOf(happened),
     };
 
@@ -142,7 +147,9 @@ internal sealed class ThreadRecord
         ThreadEvent.Posted e => e.Body,
         ThreadEvent.Edited e => e.Body,
         ThreadEvent.Hidden e => e.Reason,
-        _ => null,
+        ThreadEvent.OutcomeStated e => e.Text,
+        ThreadEvent.Summarized e => e.Text,
+        _ => ProposalRecord.Words(happened),
     };
 
     private string Named(PostId id) => posts.TryGetValue(id.Value, out var post) ? string.Create(CultureInfo.InvariantCulture, $"#{post.Number}") : id.Value;

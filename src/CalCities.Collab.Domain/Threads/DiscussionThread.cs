@@ -1,0 +1,81 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>What other slices may know of a thread: where it stands, what it is called and who may read it.</summary>
+[GenerateSerializer, Immutable, Alias("threads.fact")]
+public sealed record ThreadFact(GroupId Group, BillId? Bill, string Title, Readers Readers) : Fact
+{
+    /// <summary>Whether someone of this standing may read it.</summary>
+    public bool MayBeReadBy(Standing standing) => ThreadRights.MayRead(standing, Group, Readers);
+
+    public override ImmutableArray<StreamId> Parents() => Bill is { } bill ? [Group.Stream, bill.Stream] : [Group.Stream];
+}
+
+/// <summary>A thread, as deciding needs it. Bodies aren't here; rules read only their lengths.</summary>
+[GenerateSerializer, Alias("threads.state")]
+public abstract record DiscussionThread
+{
+    private DiscussionThread() { }
+
+    [GenerateSerializer, Immutable, Alias("threads.state.unopened")]
+    public sealed record Unopened : DiscussionThread;
+
+    [GenerateSerializer, Immutable, Alias("threads.state.open")]
+    public sealed record Open(ThreadBook Book) : DiscussionThread;
+
+    [GenerateSerializer, Immutable, Alias("threads.state.closed")]
+    public sealed record Closed(ThreadBook Book, string Outcome) : DiscussionThread;
+}
+
+/// <summary>What an opened thread keeps, open or closed. Posts and pins by post id.</summary>
+[GenerateSerializer, Immutable, Alias("threads.state.book")]
+public sealed record ThreadBook(ThreadFact About, ImmutableDictionary<string, Entry> Posts, ImmutableHashSet<string> Pins)
+{
+    /// <summary>How often the summary was written.</summary>
+    [Id(3)]
+    public int SummaryRevision { get; init; }
+
+    [Id(4)]
+    public ImmutableArray<Proposal> Proposals { get; init; } = [];
+
+    [Id(5)]
+    public ImmutableArray<StrawPoll> Polls { get; init; } = [];
+
+    [Id(6)]
+    public ImmutableArray<Submission> Submissions { get; init; } = [];
+
+    public Entry? this[PostId id] => id.Value is { } key && Posts.TryGetValue(key, out var entry) ? entry : null;
+}
+
+/// <summary>A post, as deciding needs it: the length of each revision, and who agrees.</summary>
+[GenerateSerializer, Immutable, Alias("threads.state.entry")]
+public sealed record Entry(MemberId Author, bool IsReply, ImmutableArray<int> Lengths, PostState State, ImmutableHashSet<string> Agreed)
+{
+    /// <summary>Whom its present text mentions, as they were called then.</summary>
+    [Id(5)]
+    public ImmutableArray<Mention> Mentions { get; init; } = [];
+
+    /// <summary>Its place in the thread, from 1.</summary>
+    [Id(6)]
+    public int Number { get; init; }
+
+    [Id(7)]
+    public bool IsQuestion { get; init; }
+
+    /// <summary>The post that is marked as the answer to this question.</summary>
+    [Id(8)]
+    public PostId? Answer { get; init; }
+}
+
+[GenerateSerializer, Alias("threads.state.post")]
+public enum PostState
+{
+    Standing = 0,
+    Hidden = 1,
+    Withdrawn = 2,
+}

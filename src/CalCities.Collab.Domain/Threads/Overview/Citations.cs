@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>How a summary or a brief names posts: by number ("#141"), or by a pasted link to the post.</summary>
+public static partial class Citations
+{
+    /// <summary>More than a page of text can discuss.</summary>
+    public const int Max = 60;
+
+    /// <summary>The text with each "#141" replaced by what the function makes of the number, unless that is null.</summary>
+    public static string Replace(string text, Func<int, string?> with) =>
+        ByNumber().Replace(text, found => with(NumberOf(found)) ?? found.Value);
+
+    /// <summary>Finds the posts that a text cites, together with others. All must be there for everyone in the thread to read.</summary>
+    internal static Refusal? Resolve(ThreadBook book, string text, ImmutableArray<PostId> others, out ImmutableArray<PostId> cites)
+    {
+        cites = [];
+        var numbers = ByNumber().Matches(text).Select(NumberOf).ToHashSet();
+        foreach (var number in numbers.Order())
+        {
+            if (number < 1 || number > book.Posts.Count)
+                return ThreadRefusals.CitesUnknownPost(number);
+        }
+
+        others = others.IsDefault ? [] : others;
+        if (others.Any(post => book[post] is null))
+            return ThreadRefusals.NoSuchPost;
+
+        // A link to a post of another thread is an ordinary link.
+        var linked = ByLink().Matches(text).Select(found => new PostId(found.Groups["id"].Value));
+        numbers.UnionWith(others.Concat(linked).Select(post => book[post]).OfType<Entry>().Select(entry => entry.Number));
+        if (numbers.Count > Max)
+            return ThreadRefusals.TooManyCitations;
+        var cited = book.Posts.Where(post => numbers.Contains(post.Value.Number)).OrderBy(post => post.Value.Number).ToArray();
+        if (cited.Select(post => post.Value).FirstOrDefault(entry => entry.State != PostState.Standing) is { } removed)
+            return ThreadRefusals.CitesRemovedPost(removed.Number, removed.State);
+        cites = [.. cited.Select(post => new PostId(post.Key))];
+        return null;
+    }
+
+    private static int NumberOf(Match found) => int.Parse(found.Groups["number"].ValueSpan, CultureInfo.InvariantCulture);
+
+    [GeneratedRegex(@"(?<![\w&/#\[])#(?<number>[0-9]{1,5})(?!\w)", RegexOptions.CultureInvariant, Timeout.Infinite)]
+    private static partial Regex ByNumber();
+
+    [GeneratedRegex("#post-(?<id>[A-Za-z0-9-]{1,40})", RegexOptions.CultureInvariant, Timeout.Infinite)]
+    private static partial Regex ByLink();
+}

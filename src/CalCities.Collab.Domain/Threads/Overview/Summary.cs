@@ -1,0 +1,14 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>What the chair or staff make of a thread, in Markdown. Covers is the number of posts that its writer had before them.</summary>
+public sealed record Summary(string Text, ImmutableArray<PostId> Cites, int Covers, Byline By, DateTimeOffset At)
+{
+    /// <summary>What a phone shows on two screens.</summary>
+    public const int MaxLength = 2_000;
+
+    /// <summary>It cites a hidden or withdrawn post, and may repeat its words. So most readers get it without its text.</summary>
+    public bool IsWithheld { get; init; }
+}

@@ -1,0 +1,130 @@
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>The rules of proposed motions and of soundings on them.</summary>
+internal static class ProposalRules
+{
+    public static Decision<ThreadEvent> Propose(ThreadBook book, ThreadCommand.Propose c, Actor.Person by, Circumstances given)
+    {
+        if (ThreadRights.Propose.Against(by.Standing.To(book.About.Group)) is { } forbidden)
+            return forbidden;
+        if (GroupOf(book, given) is { Power: GroupPower.Shares })
+            return ProposalRefusals.NoMotionsHere;
+        if (c.From is { } from && AgainstSource(book[from], given) is { } bad)
+            return bad;
+        if (Cleaned(c.Words) is not { } words)
+            return ProposalRefusals.BadWording;
+        if (OutOfOrder(book, words, given) is { } outOfOrder)
+            return outOfOrder;
+        if (book.Proposals.Any(other => other.Words == words && IsShown(book, other)))
+            return ProposalRefusals.AlreadyProposed;
+        if (book.Proposals.Length >= Proposal.MaxInThread)
+            return ProposalRefusals.TooManyProposals;
+        return new ThreadEvent.Proposed(book.Proposals.Length + 1, ThreadDecider.Line(book, by), c.From, words);
+    }
+
+    public static Decision<ThreadEvent> Reword(ThreadBook book, ThreadCommand.Reword c, Actor.Person by, Circumstances given)
+    {
+        if (Shown(book, c.Proposal) is not { } proposal)
+            return ProposalRefusals.ProposalGone;
+        if (AgainstNewVersion(book, proposal, c.Version, by) is { } refusal)
+            return refusal;
+        if (Cleaned(c.Words) is not { } words)
+            return ProposalRefusals.BadWording;
+        if (OutOfOrder(book, words, given) is { } outOfOrder)
+            return outOfOrder;
+        if (words == proposal.Words)
+            return Decision<ThreadEvent>.Accept();
+        return new ThreadEvent.Reworded(c.Proposal, ThreadDecider.Line(book, by), words);
+    }
+
+    public static Decision<ThreadEvent> Withdraw(ThreadBook book, ThreadCommand.WithdrawProposal c, Actor.Person by)
+    {
+        if (book.Proposals.ElementAtOrDefault(c.Proposal - 1) is not { } proposal)
+            return ProposalRefusals.ProposalGone;
+        if (ThreadRights.Retract.Against(ThreadRights.To(by.Member, by.Standing, book.About.Group, proposal.Proposer)) is { } forbidden)
+            return forbidden;
+        if (proposal.WithdrawnBy is not null)
+            return Decision<ThreadEvent>.Accept();
+        if (book.Submissions.Any(sent => sent.Proposal == c.Proposal))
+            return ProposalRefusals.IsOnAgenda;
+        return new ThreadEvent.ProposalWithdrawn(c.Proposal, ThreadDecider.Line(book, by));
+    }
+
+    public static Decision<ThreadEvent> Restore(ThreadBook book, ThreadCommand.RestoreProposal c, Actor.Person by)
+    {
+        if (book.Proposals.ElementAtOrDefault(c.Proposal - 1) is not { } proposal)
+            return ProposalRefusals.ProposalGone;
+        if (ThreadRights.Retract.Against(ThreadRights.To(by.Member, by.Standing, book.About.Group, proposal.Proposer)) is { } forbidden)
+            return forbidden;
+        if (proposal.WithdrawnBy is null)
+            return Decision<ThreadEvent>.Accept();
+        if (!proposal.MayBeRestoredBy(by.Member, ThreadRights.MayHide(by.Standing, book.About.Group)))
+            return ProposalRefusals.WithdrawnByOther;
+        return new ThreadEvent.ProposalRestored(c.Proposal, ThreadDecider.Line(book, by));
+    }
+
+    public static Decision<ThreadEvent> Sound(ThreadBook book, ThreadCommand.Sound c, Actor.Person by, Circumstances given)
+    {
+        if (ThreadRights.Sound.Against(by.Standing.To(book.About.Group)) is { } forbidden)
+            return forbidden;
+        if (Shown(book, c.Proposal) is not { } proposal)
+            return ProposalRefusals.ProposalGone;
+        var (before, line) = (proposal.Soundings.GetValueOrDefault(by.Member.Value), ThreadDecider.Line(book, by));
+        if (c.Answer is not { } answer)
+            return before is null ? Decision<ThreadEvent>.Accept() : new ThreadEvent.Sounded(c.Proposal, before.Version, line, null);
+        if (GroupOf(book, given) is { SoundingsAreOff: true })
+            return ProposalRefusals.SoundingsOff;
+        if (!Enum.IsDefined(answer))
+            return ProposalRefusals.BadAnswer;
+        if (c.Version != proposal.Version)
+            return ProposalRefusals.WordingChanged;
+        if (before?.Version == c.Version && before.Answer == answer)
+            return Decision<ThreadEvent>.Accept();
+        if (ThreadDecider.AnswersFellow(given, [proposal.Proposer]) is { } held)
+            return held;
+        return new ThreadEvent.Sounded(c.Proposal, c.Version, line, answer);
+    }
+
+    /// <summary>A proposal that everyone in the thread can read: not withdrawn, and not made from a post that is hidden now.</summary>
+    public static Proposal? Shown(ThreadBook book, int number) =>
+        book.Proposals.ElementAtOrDefault(number - 1) is { } proposal && IsShown(book, proposal) ? proposal : null;
+
+    public static Refusal? AgainstNewVersion(ThreadBook book, Proposal proposal, int read, Actor.Person by)
+    {
+        if (ThreadRights.Reword.Against(ThreadRights.To(by.Member, by.Standing, book.About.Group, proposal.Proposer)) is { } forbidden)
+            return forbidden;
+        if (read != proposal.Version)
+            return ProposalRefusals.WordingChanged;
+        return proposal.Version >= Proposal.MaxVersions ? ProposalRefusals.TooManyVersions : null;
+    }
+
+    /// <summary>The words as a meeting takes them: a position with its conditions, or a text alone. Null if they are neither.</summary>
+    public static MotionWords? Cleaned(MotionWords? words)
+    {
+        if (words is null)
+            return null;
+        var clean = new MotionWords(words.Position, PlainText.Line(words.Condition), PlainText.Line(words.Text));
+        if (clean.Position is not null)
+            return clean.AsPosition(Proposal.MaxLength);
+        return clean.Condition.Length == 0 && PlainText.Fits(clean.Text, Proposal.MaxLength) ? clean : null;
+    }
+
+    /// <summary>What the group's meeting would refuse is refused here, before anyone builds on it.</summary>
+    public static Refusal? OutOfOrder(ThreadBook book, MotionWords words, Circumstances given)
+    {
+        var takesPositions = book.About.Bill is not null && GroupOf(book, given) is { Power: GroupPower.Recommends or GroupPower.Decides };
+        return words.Position is null || takesPositions ? null : ProposalRefusals.NoPositionHere;
+    }
+
+    public static GroupFact? GroupOf(ThreadBook book, Circumstances given) => given.Fact<GroupFact>(book.About.Group.Stream);
+
+    private static Refusal? AgainstSource(Entry? post, Circumstances given) =>
+        OverviewRules.Unreadable(post) ?? ThreadDecider.AnswersFellow(given, [post!.Author]);
+
+    private static bool IsShown(ThreadBook book, Proposal proposal) =>
+        proposal.WithdrawnBy is null && (proposal.From is not { } from || book[from]!.State != PostState.Hidden);
+}

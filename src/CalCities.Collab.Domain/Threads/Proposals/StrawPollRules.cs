@@ -1,0 +1,70 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>Who starts, answers and ends a thread's polls. <see cref="Poll"/> has the rules that briefings share.</summary>
+internal static class StrawPollRules
+{
+    public static Decision<ThreadEvent> Open(ThreadBook book, ThreadCommand.OpenPoll c, Actor.Person by, Circumstances given)
+    {
+        if (ThreadRights.Propose.Against(by.Standing.To(book.About.Group)) is { } forbidden)
+            return forbidden;
+        if (IsTurnedOff(book, c.Kind, given))
+            return ProposalRefusals.SoundingsOff;
+        if (Poll.Typed(book.Polls.Length + 1, c.Question, c.Choices, c.Kind) is not { } poll)
+            return ProposalRefusals.BadPoll;
+        if (book.Polls.Length >= StrawPoll.MaxInThread)
+            return ProposalRefusals.TooManyPolls;
+        return new ThreadEvent.PollOpened(poll.Number, ThreadDecider.Line(book, by), poll.Words, poll.Kind, poll.Choices);
+    }
+
+    public static Decision<ThreadEvent> Answer(ThreadBook book, ThreadCommand.AnswerPoll c, Actor.Person by, Circumstances given)
+    {
+        if (Find(book, c.Poll) is not { Poll: var poll } asked)
+            return ProposalRefusals.PollGone;
+        var right = poll.Kind == PollKind.Dates ? ThreadRights.PickDates : ThreadRights.Sound;
+        if (right.Against(by.Standing.To(book.About.Group)) is { } forbidden)
+            return forbidden;
+        ImmutableArray<int> picks = c.Picks.IsDefault ? [] : [.. c.Picks.Distinct().Order()];
+        if (picks.SequenceEqual(asked.PicksOf(by.Member)))
+            return Decision<ThreadEvent>.Accept();
+        if (poll.IsOpen is not true)
+            return ProposalRefusals.PollClosed;
+        if (!poll.Allows(picks))
+            return ProposalRefusals.BadAnswer;
+        if (!picks.IsEmpty && IsTurnedOff(book, poll.Kind, given))
+            return ProposalRefusals.SoundingsOff;
+        if (ThreadDecider.AnswersFellow(given, [asked.Asker]) is { } held)
+            return held;
+        return new ThreadEvent.PollAnswered(c.Poll, ThreadDecider.Line(book, by), picks);
+    }
+
+    public static Decision<ThreadEvent> Set(ThreadBook book, ThreadCommand.SetPoll c, Actor.Person by)
+    {
+        if (AgainstChanging(book, c.Poll, by) is { } refusal)
+            return refusal;
+        if (Find(book, c.Poll)!.Poll.IsOpen == c.IsOpen)
+            return Decision<ThreadEvent>.Accept();
+        return new ThreadEvent.PollSet(c.Poll, ThreadDecider.Line(book, by), c.IsOpen);
+    }
+
+    public static Decision<ThreadEvent> Remove(ThreadBook book, ThreadCommand.RemovePoll c, Actor.Person by)
+    {
+        if (AgainstChanging(book, c.Poll, by) is { } refusal)
+            return refusal;
+        return new ThreadEvent.PollRemoved(c.Poll, ThreadDecider.Line(book, by));
+    }
+
+    private static Refusal? AgainstChanging(ThreadBook book, int number, Actor.Person by) => Find(book, number) is { } poll
+        ? ThreadRights.Retract.Against(ThreadRights.To(by.Member, by.Standing, book.About.Group, poll.Asker))
+        : ProposalRefusals.PollGone;
+
+    /// <summary>Finding a date sounds nobody out on the matter.</summary>
+    private static bool IsTurnedOff(ThreadBook book, PollKind kind, Circumstances given) =>
+        kind != PollKind.Dates && ProposalRules.GroupOf(book, given) is { SoundingsAreOff: true };
+
+    private static StrawPoll? Find(ThreadBook book, int number) =>
+        book.Polls.ElementAtOrDefault(number - 1) is { IsRemoved: false } poll ? poll : null;
+}

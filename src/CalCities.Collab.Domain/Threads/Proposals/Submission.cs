@@ -1,0 +1,51 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>An event about a proposed motion that was sent to the agenda.</summary>
+public interface IAboutSubmission
+{
+    int Proposal { get; }
+}
+
+/// <summary>The debate in a fixed, plain text that the chair approved for the public. Approved is the version of that event.</summary>
+[GenerateSerializer, Immutable, Alias("threads.brief")]
+public sealed record Brief(long Approved, string Text, ImmutableArray<PostId> Cites, Byline By, DateTimeOffset At)
+{
+    /// <summary>Two pages of a packet.</summary>
+    public const int MaxLength = 8_000;
+
+    /// <summary>Only those who moderate the thread or keep its record still get the text.</summary>
+    [Id(5)]
+    public bool IsWithdrawn { get; init; }
+
+    /// <summary>The cited post whose removal withdrew it; null where the chair did.</summary>
+    [Id(6)]
+    public PostId? Because { get; init; }
+}
+
+/// <summary>One version of a proposed motion, as the chair sent it to the group's docket.</summary>
+[GenerateSerializer, Immutable, Alias("threads.submission")]
+public sealed record Submission(int Proposal, int Version, string Title, MotionWords Words, Byline By, DateTimeOffset At, Brief? Brief)
+{
+    public const int MaxTitleLength = MeetingLimits.MaxTitleLength;
+
+    internal static ImmutableArray<Submission> Fold(ImmutableArray<Submission> sent, Recorded<ThreadEvent> recorded)
+    {
+        var before = sent.FirstOrDefault(one => one.Proposal == ((IAboutSubmission)recorded.Event).Proposal);
+        var after = recorded.Event switch
+        {
+            ThreadEvent.SentToAgenda e => new Submission(e.Proposal, e.Version, e.Title, e.Words, e.By, recorded.Time, before?.Brief),
+            ThreadEvent.TakenOffAgenda => null,
+            ThreadEvent.BriefApproved e => before! with { Brief = new(recorded.Version, e.Text, e.Cites, e.By, recorded.Time) },
+            ThreadEvent.BriefWithdrawn e => before! with { Brief = before.Brief! with { IsWithdrawn = true, Because = e.Because } },
+            _ => throw new UnreachableException($"{recorded.Event.GetType().Name} changes no motion that was sent."),
+        };
+        if (before is null)
+            return sent.Add(after!);
+        return after is null ? sent.Remove(before) : sent.Replace(before, after);
+    }
+}

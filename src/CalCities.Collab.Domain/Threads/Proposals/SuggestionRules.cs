@@ -1,0 +1,81 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>The rules of changes that others suggest to a proposed motion.</summary>
+internal static class SuggestionRules
+{
+    public static Decision<ThreadEvent> Suggest(ThreadBook book, ThreadCommand.SuggestChange c, Actor.Person by, Circumstances given)
+    {
+        if (ThreadRights.Propose.Against(by.Standing.To(book.About.Group)) is { } forbidden)
+            return forbidden;
+        if (ProposalRules.Shown(book, c.Proposal) is not { } proposal)
+            return ProposalRefusals.ProposalGone;
+        if (proposal.Proposer == by.Member)
+            return ProposalRefusals.OwnProposal;
+        if (c.Version != proposal.Version)
+            return ProposalRefusals.WordingChanged;
+        if (ProposalRules.Cleaned(c.Words) is not { } words)
+            return ProposalRefusals.BadWording;
+        if (words == proposal.Words)
+            return ProposalRefusals.NothingChanged;
+        var reason = PlainText.Line(c.Reason);
+        if (reason.Length > ThreadDecider.MaxReasonLength)
+            return ProposalRefusals.ReasonTooLong;
+        if (proposal.Suggestions.Length >= Proposal.MaxSuggestions)
+            return ProposalRefusals.TooManySuggestions;
+        if ((ProposalRules.OutOfOrder(book, words, given) ?? ThreadDecider.AnswersFellow(given, [proposal.Proposer])) is { } refusal)
+            return refusal;
+        var number = proposal.Suggestions.Length + 1;
+        return new ThreadEvent.ChangeSuggested(c.Proposal, number, c.Version, ThreadDecider.Line(book, by), words, reason);
+    }
+
+    /// <summary>A suggestion that was declined can still be accepted.</summary>
+    public static Decision<ThreadEvent> Accept(ThreadBook book, ThreadCommand.AcceptChange c, Actor.Person by, Circumstances given)
+    {
+        if (ProposalRules.Shown(book, c.Proposal) is not { } proposal)
+            return ProposalRefusals.ProposalGone;
+        if (ProposalRules.AgainstNewVersion(book, proposal, c.Version, by) is { } refusal)
+            return refusal;
+        if (Find(proposal, c.Suggestion) is not { } suggestion)
+            return ProposalRefusals.SuggestionGone;
+        if (suggestion.State == SuggestionState.Accepted)
+            return ProposalRefusals.AlreadyAccepted;
+        if (proposal.With(suggestion) is not { } words)
+            return ProposalRefusals.SuggestionOutdated;
+        if (ThreadDecider.AnswersFellow(given, [suggestion.Author]) is { } held)
+            return held;
+        return new ThreadEvent.ChangeAccepted(c.Proposal, c.Suggestion, ThreadDecider.Line(book, by), words);
+    }
+
+    public static Decision<ThreadEvent> Decline(ThreadBook book, ThreadCommand.DeclineChange c, Actor.Person by, Circumstances given)
+    {
+        if (ProposalRules.Shown(book, c.Proposal) is not { } proposal)
+            return ProposalRefusals.ProposalGone;
+        if (ThreadRights.Reword.Against(ThreadRights.To(by.Member, by.Standing, book.About.Group, proposal.Proposer)) is { } forbidden)
+            return forbidden;
+        if (Find(proposal, c.Suggestion) is not { } suggestion)
+            return ProposalRefusals.SuggestionGone;
+        if (suggestion.State == SuggestionState.Accepted)
+            return ProposalRefusals.AlreadyAccepted;
+        if (suggestion.State == SuggestionState.Declined)
+            return Decision<ThreadEvent>.Accept();
+        if (ThreadDecider.AnswersFellow(given, [suggestion.Author]) is { } held)
+            return held;
+        return new ThreadEvent.ChangeDeclined(c.Proposal, c.Suggestion, ThreadDecider.Line(book, by));
+    }
+
+    public static Decision<ThreadEvent> Withdraw(ThreadBook book, ThreadCommand.WithdrawChange c, Actor.Person by)
+    {
+        if (book.Proposals.ElementAtOrDefault(c.Proposal - 1) is not { } proposal || Find(proposal, c.Suggestion) is not { } suggestion)
+            return ProposalRefusals.SuggestionGone;
+        if (ThreadRights.Retract.Against(ThreadRights.To(by.Member, by.Standing, book.About.Group, suggestion.Author)) is { } forbidden)
+            return forbidden;
+        if (suggestion.State == SuggestionState.Accepted)
+            return ProposalRefusals.AlreadyAccepted;
+        return new ThreadEvent.ChangeWithdrawn(c.Proposal, c.Suggestion, ThreadDecider.Line(book, by));
+    }
+
+    private static Suggestion? Find(Proposal proposal, int number) =>
+        proposal.Suggestions.ElementAtOrDefault(number - 1) is { State: not SuggestionState.Withdrawn } suggestion ? suggestion : null;
+}
