@@ -10,7 +10,12 @@ public abstract record FollowingCommand : ICommand
 {
     private FollowingCommand() { }
 
-    ImmutableArray<StreamId> ICommand.Needs => this is Follow { Subject.FactStream: { } stream } ? [stream] : [];
+    ImmutableArray<StreamId> ICommand.Needs => this switch
+    {
+        Follow { Subject.FactStream: { } stream } => [stream],
+        Unfollow { Subject.FactStream: { Type: SubjectId.Thread } stream } => [stream],
+        _ => [],
+    };
 
     [GenerateSerializer, Immutable, Alias("following.follow")]
     public sealed record Follow(SubjectId Subject) : FollowingCommand;

@@ -31,7 +31,7 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
             FollowingCommand.Follow c when !IsThere(c.Subject, given) => FollowingRefusals.NothingToFollow,
             FollowingCommand.Follow when state.Subjects.Count >= MaxSubjects => FollowingRefusals.TooMany,
             FollowingCommand.Follow c => new FollowingEvent.Followed(c.Subject),
-            FollowingCommand.Unfollow c => state.Subjects.Contains(c.Subject.Value) ? new FollowingEvent.Unfollowed(c.Subject) : Decision<FollowingEvent>.Accept(),
+            FollowingCommand.Unfollow c => Unfollow(state, c.Subject, given),
 
             FollowingCommand.Mute c when state.Muted.Contains(c.Group.Value) => Decision<FollowingEvent>.Accept(),
             FollowingCommand.Mute c => given.Actor is Actor.Person person && person.Standing.RoleIn(c.Group) is not null ? new FollowingEvent.Muted(c.Group) : FollowingRefusals.NoSeatToMute,
@@ -51,6 +51,14 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
         };
 
     public static Fact? Tell(Followed state) => null;
+
+    /// <summary>Whoever opened a thread hears of its posts without following it, and must be able to stop that too.</summary>
+    private static Decision<FollowingEvent> Unfollow(Followed state, SubjectId subject, Circumstances given)
+    {
+        if (state.Subjects.Contains(subject.Value) || (subject.FactStream is { Type: SubjectId.Thread } && IsThere(subject, given)))
+            return new FollowingEvent.Unfollowed(subject);
+        return Decision<FollowingEvent>.Accept();
+    }
 
     private static bool IsThere(SubjectId subject, Circumstances given) =>
         subject.FactStream is not { } stream ? subject.IsCommittee

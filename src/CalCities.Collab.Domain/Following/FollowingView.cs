@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -7,11 +8,20 @@ namespace CalCities.Collab.Following;
 /// <summary>What pages show of what a member follows.</summary>
 public sealed record FollowingView(FollowingId Id, Followed Followed) : IView<FollowingView, FollowingEvent>
 {
+    private ImmutableHashSet<SubjectId> Stopped { get; init; } = [];
+
     public static FollowingView Blank(StreamId stream) => new(new(stream.Key), FollowingDecider.Initial);
 
-    public static FollowingView Fold(FollowingView view, Recorded<FollowingEvent> recorded) => view with { Followed = FollowingDecider.Fold(view.Followed, recorded) };
+    public static FollowingView Fold(FollowingView view, Recorded<FollowingEvent> recorded) => view with
+    {
+        Followed = FollowingDecider.Fold(view.Followed, recorded),
+        Stopped = recorded.Event is FollowingEvent.Unfollowed e ? view.Stopped.Add(e.Subject) : view.Stopped,
+    };
 
     public bool Follows(SubjectId subject) => Followed.Subjects.Contains(subject.Value);
+
+    /// <summary>Whether they ever stopped following it. Until then, the member who opened a thread hears of its posts.</summary>
+    public bool HasStopped(SubjectId subject) => Stopped.Contains(subject);
 
     public bool Mutes(GroupId group) => Followed.Muted.Contains(group.Value);
 }

@@ -52,6 +52,13 @@ public sealed class FollowingDeciderTests
     }
 
     [Fact]
+    public void A_thread_that_one_may_read_can_be_stopped_without_following_it_first()
+    {
+        Own.When(new FollowingCommand.Unfollow(Rates), Davis).ThenRecorded(new FollowingEvent.Unfollowed(Rates));
+        Own.When(new FollowingCommand.Unfollow(new("thread/ports")), Davis).ThenNothing();
+    }
+
+    [Fact]
     public void Whoever_sits_in_a_group_may_mute_its_meetings_and_hear_of_them_again()
     {
         var muted = Own.When(new FollowingCommand.Mute(Eq), Davis).ThenRecorded(new FollowingEvent.Muted(Eq));
