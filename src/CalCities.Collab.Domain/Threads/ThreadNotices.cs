@@ -26,7 +26,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
 
     public static readonly NoticeType Concluded = new("thread-concluded", InboxKind.Threads, MayRead) { StandsAlone = true };
 
-    public static int Version => 1;
+    public static int Version => 2;
 
     public static IEnumerable<NoticeAction> When(Recorded<ThreadEvent> recorded, ThreadView view) => recorded.Event switch
     {
@@ -128,7 +128,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
 
     private static MemberId[] MentionedIn(Revision text) => [.. text.Mentions.Select(mention => mention.Member)];
 
-    private static string ExcerptOf(PostView post) => Notice.Shorten(PostWords.Plain(post.Text!.Body));
+    private static string ExcerptOf(PostView post) => PostWords.Short(post.Text!.Body, Notice.MaxExcerptLength);
 
     private static SubjectId SubjectOf(ThreadView view) => SubjectId.Of(view.Id.Stream);
 

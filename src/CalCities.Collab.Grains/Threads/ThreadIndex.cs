@@ -13,7 +13,7 @@ internal sealed class ThreadIndex : IIndex
     public const int MaxExcerptLength = 200;
 
     public string Name => "threads";
-    public int Version => 4;
+    public int Version => 5;
     public IReadOnlyList<string> Tables => ["threads_list", "thread_people", "thread_posts", "thread_mentions"];
 
     public void Project(Recorded<object> recorded, IndexBatch batch)
@@ -144,12 +144,5 @@ internal sealed class ThreadIndex : IIndex
     }
 
     /// <summary>The start of a post's words on one line.</summary>
-    internal static string ExcerptOf(string body)
-    {
-        var line = PostWords.Plain(body);
-        if (line.Length <= MaxExcerptLength)
-            return line;
-        var end = char.IsHighSurrogate(line[MaxExcerptLength - 2]) ? MaxExcerptLength - 2 : MaxExcerptLength - 1;
-        return $"{line[..end]}…";
-    }
+    internal static string ExcerptOf(string body) => PostWords.Short(body, MaxExcerptLength);
 }
