@@ -70,6 +70,10 @@ public sealed record Entry(MemberId Author, bool IsReply, ImmutableArray<int> Le
     /// <summary>The post that is marked as the answer to this question.</summary>
     [Id(8)]
     public PostId? Answer { get; init; }
+
+    /// <summary>The hashes of the files that it still carries.</summary>
+    [Id(9)]
+    public ImmutableArray<string> Attachments { get; init; } = [];
 }
 
 [GenerateSerializer, Alias("threads.state.post")]

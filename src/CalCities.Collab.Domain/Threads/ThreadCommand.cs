@@ -24,7 +24,8 @@ public abstract record ThreadCommand : ICommand
         _ => [],
     };
 
-    bool ICommand.NeedsParents => this is Propose or Reword or SuggestChange or Sound or OpenPoll or AnswerPoll or SendToAgenda;
+    bool ICommand.NeedsParents =>
+        this is Post { Passage: not null } or Propose or Reword or SuggestChange or Sound or OpenPoll or AnswerPoll or SendToAgenda;
 
     /// <summary>All threads on a bill are one conversation, whatever their groups; one without a bill is its own.</summary>
     ConversationTopic? ICommand.Joins(StreamId to, Fact? told) => (this, told) switch
@@ -48,7 +49,16 @@ public abstract record ThreadCommand : ICommand
 
     /// <summary>Writes a post. A reply answers a post that is no reply itself; a quote may be of any post. Every mention stands in the body as "@Mayor, Davis".</summary>
     [GenerateSerializer, Immutable, Alias("threads.post")]
-    public sealed record Post(PostId Id, PostId? InReplyTo, Quote? Quote, Stance Stance, string Body, ImmutableArray<MemberId> Mentions) : ThreadCommand;
+    public sealed record Post(PostId Id, PostId? InReplyTo, Quote? Quote, Stance Stance, string Body, ImmutableArray<MemberId> Mentions)
+        : ThreadCommand
+    {
+        [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<Attachment>? Attachments { get; init; }
+
+        /// <summary>The passage of the thread's bill that it quotes.</summary>
+        [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Passage? Passage { get; init; }
+    }
 
     /// <summary>Puts another text in the place of one's own; the earlier ones stay readable. Mentions are those of the new text.</summary>
     [GenerateSerializer, Immutable, Alias("threads.edit")]
@@ -56,6 +66,10 @@ public abstract record ThreadCommand : ICommand
 
     [GenerateSerializer, Immutable, Alias("threads.withdraw")]
     public sealed record Withdraw(PostId Id) : ThreadCommand;
+
+    /// <summary>Takes a file off a post of one's own. Its name stays listed.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.remove-attachment")]
+    public sealed record RemoveAttachment(PostId Id, string Hash) : ThreadCommand;
 
     [GenerateSerializer, Immutable, Alias("threads.agree")]
     public sealed record Agree(PostId Id) : ThreadCommand;

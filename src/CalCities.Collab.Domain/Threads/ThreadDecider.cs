@@ -41,7 +41,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     public const int MaxOutcomeLength = 600;
 
     public static DiscussionThread Initial => new DiscussionThread.Unopened();
-    public static int FoldVersion => 3;
+    public static int FoldVersion => 4;
 
     public static Decision<ThreadEvent> Decide(DiscussionThread state, ThreadCommand command, Circumstances given) =>
         given.Actor is Actor.Person person ? Decide(state, command, person, given) : ThreadRefusals.OnlyPeople;
@@ -76,6 +76,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (_, ThreadCommand.WithdrawProposal c) => ProposalRules.Withdraw(BookOf(state), c, by),
             (_, ThreadCommand.WithdrawChange c) => SuggestionRules.Withdraw(BookOf(state), c, by),
             (_, ThreadCommand.RemovePoll c) => StrawPollRules.Remove(BookOf(state), c, by),
+            (_, ThreadCommand.RemoveAttachment c) => AttachmentRules.Remove(BookOf(state), c, by),
 
             (DiscussionThread.Closed, _) => ThreadRefusals.NotOpen,
 
@@ -111,7 +112,12 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
                 {
                     Posts = t.Book.Posts.Add(e.Post.Value, new Entry(AuthorOf(recorded), e.InReplyTo is not null, [e.Body.Length], PostState.Standing,
                         ImmutableHashSet.Create<string>(StringComparer.Ordinal))
-                    { Mentions = e.Mentions, Number = t.Book.Posts.Count + 1, IsQuestion = e.Stance == Stance.Question }),
+                    {
+                        Mentions = e.Mentions,
+                        Number = t.Book.Posts.Count + 1,
+                        IsQuestion = e.Stance == Stance.Question,
+                        Attachments = e.Attachments is { } files ? [.. files.Select(file => file.Hash)] : [],
+                    }),
                 },
             },
             (DiscussionThread.Open t, ThreadEvent.Edited e) =>
@@ -130,6 +136,8 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (not DiscussionThread.Unopened, ThreadEvent.Unhidden e) => WithState(state, e.Post, PostState.Standing),
             (not DiscussionThread.Unopened, ThreadEvent.AnswerMarked e) =>
                 With(state, e.Question, entry => entry with { Answer = e.Answer }),
+            (not DiscussionThread.Unopened, ThreadEvent.AttachmentRemoved e) =>
+                With(state, e.Post, entry => entry with { Attachments = entry.Attachments.Remove(e.Hash, StringComparer.Ordinal) }),
             (not DiscussionThread.Unopened, ThreadEvent.Summarized) =>
                 WithBook(state, BookOf(state) with { SummaryRevision = BookOf(state).SummaryRevision + 1 }),
             (not DiscussionThread.Unopened, IAboutProposal) =>
@@ -170,16 +178,29 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     private static Decision<ThreadEvent> Post(ThreadBook book, ThreadCommand.Post c, Actor.Person by, Circumstances given)
     {
         var body = PlainText.Lines(c.Body);
-        return !c.Id.IsAcceptable ? ThreadRefusals.BadPostId
-            : book[c.Id] is not null ? ThreadRefusals.PostIdTaken
-            : book.Posts.Count >= MaxPosts ? ThreadRefusals.Full
-            : c.InReplyTo is { } parent && book[parent] is null ? ThreadRefusals.UnknownParent
-            : c.InReplyTo is { } first && book[first] is { IsReply: true } ? ThreadRefusals.ReplyToReply
-            : c.Quote is { } quote && !IsQuotable(book, quote) ? ThreadRefusals.BadQuote
-            : c.Stance != Stance.None && ThreadRights.TakeStance.Against(by.Standing.To(book.About.Group)) is { } noStance ? noStance
-            : Unacceptable(book, body, c.Mentions, given) is { } refusal ? refusal
-            : AnswersFellow(given, [.. Authors(book, c.InReplyTo, c.Quote?.Of), .. c.Mentions.IsDefault ? [] : c.Mentions]) is { } held ? held
-            : new ThreadEvent.Posted(c.Id, Line(book, by), c.Stance, c.InReplyTo, c.Quote, body, Mentioned(c.Mentions, given));
+        if (!c.Id.IsAcceptable)
+            return ThreadRefusals.BadPostId;
+        if (book[c.Id] is not null)
+            return ThreadRefusals.PostIdTaken;
+        if (book.Posts.Count >= MaxPosts)
+            return ThreadRefusals.Full;
+        if (c.InReplyTo is { } parent && book[parent] is not { IsReply: false })
+            return book[parent] is null ? ThreadRefusals.UnknownParent : ThreadRefusals.ReplyToReply;
+        if (c.Quote is { } quote && !IsQuotable(book, quote))
+            return ThreadRefusals.BadQuote;
+        if (c.Stance != Stance.None && ThreadRights.TakeStance.Against(by.Standing.To(book.About.Group)) is { } noStance)
+            return noStance;
+        var against = Unacceptable(book, body, c.Mentions, given)
+            ?? AttachmentRules.Against(c.Attachments)
+            ?? PassageRules.Against(book, c.Passage, given)
+            ?? AnswersFellow(given, [.. Authors(book, c.InReplyTo, c.Quote?.Of), .. c.Mentions.IsDefault ? [] : c.Mentions]);
+        if (against is not null)
+            return against;
+        return new ThreadEvent.Posted(c.Id, Line(book, by), c.Stance, c.InReplyTo, c.Quote, body, Mentioned(c.Mentions, given))
+        {
+            Attachments = AttachmentRules.AsRecorded(c.Attachments),
+            Passage = c.Passage,
+        };
     }
 
     private static Decision<ThreadEvent> Edit(ThreadBook book, ThreadCommand.Edit c, Actor.Person by, Circumstances given)

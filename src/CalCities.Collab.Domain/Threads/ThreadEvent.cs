@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -24,6 +25,13 @@ public abstract record ThreadEvent
         PostId Post, Byline By, Stance Stance, PostId? InReplyTo, Quote? Quote, string Body, ImmutableArray<Mention> Mentions)
         : ThreadEvent, ISigned
     {
+        [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<Attachment>? Attachments { get; init; }
+
+        /// <summary>The passage of the thread's bill that it quotes.</summary>
+        [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Passage? Passage { get; init; }
+
         /// <summary>The text as it reads on one line, without its marks.</summary>
         public string Words => PostWords.Plain(Body);
     }
@@ -37,6 +45,9 @@ public abstract record ThreadEvent
 
     [GenerateSerializer, Immutable, Alias("threads.withdrawn.v1")]
     public sealed record Withdrawn(PostId Post) : ThreadEvent;
+
+    [GenerateSerializer, Immutable, Alias("threads.attachment-removed.v1")]
+    public sealed record AttachmentRemoved(PostId Post, string Hash) : ThreadEvent;
 
     [GenerateSerializer, Immutable, Alias("threads.agreed.v1")]
     public sealed record Agreed(PostId Post, Byline By) : ThreadEvent, ISigned;

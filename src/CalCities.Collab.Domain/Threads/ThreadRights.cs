@@ -32,6 +32,10 @@ public sealed class ThreadRights : IRights
     /// <summary>Beside the right to write: it is one's own.</summary>
     public static readonly Right ChangePost = new("a post of one's own", ActorKinds.Oneself | ActorKinds.ApiToken, ThreadRefusals.NotYours, "threads.edit", "threads.withdraw") { Never = Apart };
 
+    public static readonly Right RemoveAttachment = new("a post of one's own", ActorKinds.Oneself | ActorKinds.ApiToken,
+        AttachmentRefusals.NotYourAttachment, "threads.remove-attachment")
+    { Never = Apart };
+
     public static readonly Right Chair = new("open or closed", Chairs | ActorKinds.ApiToken, ThreadRefusals.OnlyTheChair,
         "threads.close", "threads.reopen", "threads.pin", "threads.unpin")
     { Never = Apart };
@@ -78,7 +82,7 @@ public sealed class ThreadRights : IRights
 
     public static ImmutableArray<Right> Rows { get; } =
     [
-        ReadGroupOnly, ReadOpen, ReadRemoved, Write, TakeStance, ChangePost, Chair, Hide,
+        ReadGroupOnly, ReadOpen, ReadRemoved, Write, TakeStance, ChangePost, RemoveAttachment, Chair, Hide,
         Summarize, MarkAnswer, Propose, Reword, Retract, Sound, PickDates, SendToAgenda,
     ];
 

@@ -30,10 +30,18 @@ public sealed class ThreadSight : ISight<ThreadView, ThreadEvent>
         return isOwn || KeepsRecord(viewer, view) || IsShown(viewer, view, recorded) ? recorded : null;
     }
 
+    /// <summary>
+    /// Whether a viewer may download a file of a post in the view that they were handed. A removed file is like a withdrawn post: only its
+    /// author and the clerk still read it.
+    /// </summary>
+    public static bool MayDownload(Viewer viewer, ThreadView seen, PostView post, Attachment file) =>
+        !post.IsRemoved(file) || post.Author == viewer.Member || KeepsRecord(viewer, seen);
+
     private static bool IsShown(Viewer viewer, ThreadView view, Recorded<ThreadEvent> recorded) => recorded.Event switch
     {
         ThreadEvent.Posted e => view.Find(e.Post) is { State: PostState.Standing },
         ThreadEvent.Edited e => view.Find(e.Post) is { State: PostState.Standing },
+        ThreadEvent.AttachmentRemoved e => view.Find(e.Post) is { State: PostState.Standing },
         ThreadEvent.Summarized e => view.AllStand(e.Cites) || Moderates(viewer, view),
         ThreadEvent.PollOpened e => view.Polls.ElementAtOrDefault(e.Poll - 1) is { IsRemoved: false },
         ThreadEvent.ChangeSuggested e => ProposalFor(viewer, view, e.Proposal)?.Suggestions.ElementAtOrDefault(e.Suggestion - 1)

@@ -103,6 +103,8 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
             ThreadEvent.Posted e => Posted(view, e, recorded),
             ThreadEvent.Edited e => view.With(e.Post, post => post with { Revisions = post.Revisions.Add(new Revision(recorded.Time, e.Body, e.Mentions)) }),
             ThreadEvent.Withdrawn e => Withdrawn(view, e, recorded),
+            ThreadEvent.AttachmentRemoved e =>
+                view.With(e.Post, post => post with { RemovedAttachments = post.RemovedAttachments.Add(e.Hash) }),
             ThreadEvent.Agreed e => view.With(e.Post, post => post with { Agreements = post.Agreements.Add(new Agreement(Author(recorded), e.By)) }),
             ThreadEvent.AgreementTakenBack e => view.With(e.Post, post => post with
             {
@@ -184,7 +186,8 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
     private static ThreadView Posted(ThreadView view, ThreadEvent.Posted e, Recorded<ThreadEvent> recorded)
     {
         var post = new PostView(e.Post, view.Posts.Count + 1, recorded.Version, Author(recorded), e.By, recorded.Time, e.Stance, e.InReplyTo, e.Quote,
-            PostState.Standing, null, [new Revision(recorded.Time, e.Body, e.Mentions)], []);
+            PostState.Standing, null, [new Revision(recorded.Time, e.Body, e.Mentions)], [])
+        { Attachments = e.Attachments ?? [], Passage = e.Passage };
         var same = ReferenceEquals(view.Posts, view.PostsForAll);
         var posts = view.Posts.Add(post);
         return view with
@@ -271,10 +274,22 @@ public sealed record PostView(
     /// <summary>The questions that it is marked as answering.</summary>
     public ImmutableArray<PostId> AnswerOf { get; init; } = [];
 
+    /// <summary>Its files, the removed ones too; none when this viewer may not read its words.</summary>
+    public ImmutableArray<Attachment> Attachments { get; init; } = [];
+
+    /// <summary>The hashes of the files that its author has removed.</summary>
+    public ImmutableArray<string> RemovedAttachments { get; init; } = [];
+
+    /// <summary>The passage of the bill that it quotes; null too when this viewer may not read its words.</summary>
+    public Passage? Passage { get; init; }
+
     /// <summary>The present text; null when this viewer may not read it.</summary>
     public Revision? Text => Revisions.IsEmpty ? null : Revisions[^1];
 
-    internal PostView WithoutWords() => this with { Revisions = [], Quote = null };
+    public bool IsRemoved(Attachment file) => RemovedAttachments.Contains(file.Hash, StringComparer.Ordinal);
+
+    internal PostView WithoutWords() =>
+        this with { Revisions = [], Quote = null, Attachments = [], RemovedAttachments = [], Passage = null };
 }
 
 /// <summary>A text as it stood from a time on.</summary>

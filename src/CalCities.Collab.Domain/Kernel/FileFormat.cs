@@ -1,0 +1,14 @@
+namespace CalCities.Collab.Kernel;
+
+/// <summary>What an uploaded document or picture is, as its content showed.</summary>
+[GenerateSerializer, Alias("kernel.file-format")]
+public enum FileFormat
+{
+    Pdf = 0,
+    Word = 1,
+    Excel = 2,
+    Png = 3,
+    Jpeg = 4,
+    Gif = 5,
+    WebP = 6,
+}

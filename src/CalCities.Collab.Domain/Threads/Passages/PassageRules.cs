@@ -1,0 +1,20 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>Which passages a post may quote: those of any version of its thread's bill.</summary>
+internal static class PassageRules
+{
+    public static Refusal? Against(ThreadBook book, Passage? passage, Circumstances given)
+    {
+        if (passage is null)
+            return null;
+        var prints = book.About.Bill == passage.Bill ? given.Fact<BillFact>(passage.Bill.Stream)?.Prints ?? [] : [];
+        if (!prints.Any(print => print.Id == passage.Version && print.Text.Length > 0 && print.Text == passage.Text))
+            return PassageRefusals.NotThisBillsText;
+        if (passage is not { Start: >= 0 and <= int.MaxValue - Passage.MaxLength, Length: >= 1 and <= Passage.MaxLength })
+            return PassageRefusals.BadPassage;
+        return null;
+    }
+}
