@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -345,6 +346,10 @@ public abstract record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.resolved.v1")]
     public sealed record Resolved(int Vote, int Motion, GroupId Group, string GroupName, GroupPower Power, ImmutableArray<Resolution> On)
         : MeetingEvent;
+
+    /// <summary>A body that takes no positions adopted a motion on this bill, or that vote stands no more.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.advice-changed.v1")]
+    public sealed record AdviceChanged(BillId Bill) : MeetingEvent;
 
     /// <summary>A vote sent this item to another body or a later meeting. Item: as it is to read there; Group: this meeting's.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.item-sent.v1")]

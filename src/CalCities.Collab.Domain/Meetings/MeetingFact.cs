@@ -46,6 +46,10 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
     [Id(15)]
     public bool IsCancelled { get; init; }
 
+    /// <summary>The motions on bills that stand, of a body that takes no positions.</summary>
+    [Id(20)]
+    public ImmutableArray<AdoptedMotion> Adopted { get; init; } = [];
+
     internal static MeetingFact Of(Meeting meeting)
     {
         var (plan, session) = (meeting.ItsPlan, (meeting as Meeting.Sitting)?.Session);
@@ -62,6 +66,7 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
             Postings = plan.Postings,
             NoticeHours = plan.NoticeHours,
             IsCancelled = meeting is Meeting.Cancelled,
+            Adopted = (session ?? (meeting as Meeting.Adjourned)?.Session) is { } held ? Advice.Of(plan, held) : [],
         };
     }
 }

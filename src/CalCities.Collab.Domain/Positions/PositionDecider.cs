@@ -140,7 +140,9 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
 
     public static PositionView Fold(PositionView state, Recorded<PositionEvent> recorded) => PositionView.Fold(state, recorded);
 
-    public static Fact? Tell(PositionView state) => state.InForce is { } word ? new PositionFact(state.Number, word.Words, word.By?.Group, state.Bound!) { OnBallot = state.BeforeVoters, IsDeclined = state.IsDeclined, At = state.BoundAt }
+    public static Fact? Tell(PositionView state) => DecisionsFact.Of(state, PositionOf(state));
+
+    private static PositionFact? PositionOf(PositionView state) => state.InForce is { } word ? new PositionFact(state.Number, word.Words, word.By?.Group, state.Bound!) { OnBallot = state.BeforeVoters, IsDeclined = state.IsDeclined, At = state.BoundAt }
         : state.BeforeVoters.Length > 0 ? new PositionFact(state.Number, new(null, "", ""), null, "") { OnBallot = state.BeforeVoters }
         : null;
 
@@ -175,7 +177,7 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
 
 /// <summary>What other slices may know: the position in force, whose decision it is (null: staff's under existing policy), and the print that it was taken or confirmed on. On the ballot there may be none.</summary>
 [GenerateSerializer, Immutable, Alias("positions.fact")]
-public sealed record PositionFact(string Number, MotionWords Words, GroupId? Group, string Print) : Fact
+public sealed record PositionFact(string Number, MotionWords Words, GroupId? Group, string Print) : DecisionsFact
 {
     /// <summary>The ballot measure that it has become, for which the league asks nobody for letters or calls (Gov. Code 54964); empty otherwise.</summary>
     [Id(4)]

@@ -3,6 +3,7 @@ using System.Globalization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Referrals;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Threads;
 using Microsoft.AspNetCore.Components;
@@ -16,10 +17,11 @@ public sealed partial class GroupPage : LiveComponent
     private IndexWatch<ThreadList>? threads;
     private IndexWatch<MeetingList>? meetings;
     private IndexWatch<Roster>? roster;
+    private IndexWatch<ReferralList>? referred;
     private IndexWatch<GroupNames>? groups;
     private bool looked;
     private bool isCounting;
-    private ThreadList? counted;
+    private (ThreadList? Threads, ReferralList? Referred) counted;
     private ImmutableDictionary<ThreadId, int> unread = ImmutableDictionary<ThreadId, int>.Empty;
     private ImmutableArray<BillRow> bills = [];
 
@@ -28,6 +30,7 @@ public sealed partial class GroupPage : LiveComponent
     [Inject] private GroupQueries Groups { get; set; } = null!;
     [Inject] private ThreadQueries Threads { get; set; } = null!;
     [Inject] private MeetingQueries Meetings { get; set; } = null!;
+    [Inject] private ReferralQueries Referrals { get; set; } = null!;
     [Inject] private BillQueries Bills { get; set; } = null!;
     [Inject] private IGrainFactory Grains { get; set; } = null!;
     [Inject] private TimeProvider Clock { get; set; } = null!;
@@ -73,6 +76,7 @@ public sealed partial class GroupPage : LiveComponent
             return;
         threads = await WatchIndex(ThreadQueries.TopicOf(id), "rows", cancel => Threads.Of(id, cancel), ThreadList.For);
         meetings = await WatchIndex(MeetingQueries.TopicOf(id), "rows", cancel => Meetings.Of(id, cancel), (_, all) => all);
+        referred = await WatchIndex(ReferralQueries.TopicOf(id), "referred", cancel => Referrals.ReferredTo(id, cancel), (_, all) => all);
         roster = await WatchIndex($"groups/{id}", "roster", async _ => new Roster(await Groups.Roster(id)), (_, found) => found);
         groups = await WatchIndex(GroupQueries.TopicOfAll, "names", async _ => new GroupNames((await Groups.All(withEnded: true)).ToDictionary(row => row.Group.Value, StringComparer.Ordinal)), (_, all) => all);
         await Count();
@@ -80,7 +84,8 @@ public sealed partial class GroupPage : LiveComponent
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (HasAllLists && !ReferenceEquals(counted, threads?.Result) && await Count())
+        var isCounted = ReferenceEquals(counted.Threads, threads?.Result) && ReferenceEquals(counted.Referred, referred?.Result);
+        if (HasAllLists && !isCounted && await Count())
             StateHasChanged();
     }
 
@@ -111,10 +116,11 @@ public sealed partial class GroupPage : LiveComponent
 
     private async Task Count(ThreadList list)
     {
-        counted = list;
+        counted = (list, referred?.Result);
         var marks = await Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value).ReadIn([.. list.Rows.Select(row => row.Thread)]);
         unread = await Threads.Unread(Me, [.. list.Rows.Select(row => (row.Thread, marks[row.Thread]))], Gone);
-        bills = await Bills.Named([.. list.Rows.Select(row => row.Bill).OfType<BillId>().Distinct()], Gone);
+        var discussed = list.Rows.Select(row => row.Bill).OfType<BillId>();
+        bills = await Bills.Named([.. (counted.Referred?.Bills ?? []).Union(discussed)], Gone);
     }
 
     private sealed record Roster(ImmutableArray<RosterRow> Rows);

@@ -48,7 +48,7 @@ public sealed class PositionDeciderTests
             .Do(Rule, Resolved(Board, GroupPower.Decides, Oppose, ResolutionStanding.Rejected));
 
         Assert.Null(said.State.InForce);
-        Assert.Null(PositionDecider.Tell(said.State));
+        Assert.IsType<DecisionsFact>(PositionDecider.Tell(said.State));
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class PositionDeciderTests
 
         var decided = taken.Do(Rule, Resolved(Board, GroupPower.Decides, Oppose, ResolutionStanding.Adopted));
         Assert.Equal((Position.Oppose, Board), (decided.State.InForce!.Words.Position, decided.State.InForce.By!.Group));
-        Assert.Equal(new PositionFact("AB 831", Oppose, Board, Introduced.Id) { At = By.Start }, PositionDecider.Tell(decided.State));
+        Assert.Equal(new PositionFact("AB 831", Oppose, Board, Introduced.Id) { At = By.Start }, (PositionFact)PositionDecider.Tell(decided.State)! with { Decisions = [] });
         Assert.Equal(PositionRefusals.BodyDecided, decided.RefusalOf(Staff, new PositionCommand.TakeUnderPolicy(Support, "Summary, p. 12")));
     }
 

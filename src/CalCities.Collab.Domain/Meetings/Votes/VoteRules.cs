@@ -143,11 +143,12 @@ internal static class VoteRules
         .. Consequences(turn, VotesFold.Voided(turn.Session, reason)),
     ];
 
-    /// <summary>What changes outside the meeting: positions on bills, minutes of earlier meetings, and items sent elsewhere.</summary>
+    /// <summary>What changes outside the meeting: positions and advice on bills, minutes of earlier meetings, and items sent elsewhere.</summary>
     private static IEnumerable<MeetingEvent> Consequences(Turn turn, Votes votes)
     {
         var (before, after) = (turn.Session, turn.Session with { Votes = votes });
         return Resolutions.Changed(turn.Plan, before, after, votes.LastVote)
+            .Concat(Advice.Changed(turn.Plan, before, after))
             .Concat(MinutesRules.Changed(turn.Plan, before, after))
             .Concat(ReferralRules.Changed(turn, votes.Results[^1]));
     }

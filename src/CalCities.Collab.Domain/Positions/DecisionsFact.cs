@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Positions;
+
+/// <summary>What bodies have decided on a measure. Where the league has a position, the fact is a <see cref="PositionFact"/>.</summary>
+[GenerateSerializer, Immutable, Alias("positions.decisions-fact")]
+public record DecisionsFact : Fact
+{
+    /// <summary>What stands now: each committee's last vote, then the decision of the body that decides.</summary>
+    [Id(0)]
+    public ImmutableArray<BodyDecision> Decisions { get; init; } = [];
+
+    /// <summary>That body's chair has asked it to decide again.</summary>
+    [Id(1)]
+    public bool IsReopened { get; init; }
+
+    /// <summary>Null while there is neither a position nor a decision.</summary>
+    internal static DecisionsFact? Of(PositionView view, PositionFact? position)
+    {
+        ImmutableArray<BodyDecision> decisions =
+        [
+            .. from word in view.OfCommittees.Append(view.IsDeclined ? null : view.InForce).OfType<PositionWord>()
+               where word is { By: not null, Standing: ResolutionStanding.Adopted or ResolutionStanding.Rejected }
+               select new BodyDecision(word.Said, word.By!.Group, word.By.Name, word.By.Power == GroupPower.Decides, word.Words,
+                   word.Standing == ResolutionStanding.Adopted, word.At, word.Heard ?? word.At),
+        ];
+        if (decisions.IsEmpty)
+            return position;
+        return (position ?? new DecisionsFact()) with { Decisions = decisions, IsReopened = view.Reopening is not null };
+    }
+}
+
+/// <summary>
+/// A body's vote on a measure. Said: the version of the position's event. IsFinal: the body decides, rather than recommends. Heard: when
+/// the hub learned of it, which is later than At for what staff entered.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("positions.body-decision")]
+public sealed record BodyDecision(
+    long Said, GroupId Group, string Name, bool IsFinal, MotionWords Words, bool IsAdopted, DateTimeOffset At, DateTimeOffset Heard);

@@ -1,0 +1,62 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using static CalCities.Collab.Referrals.ReferralDecider;
+
+namespace CalCities.Collab.Referrals;
+
+/// <summary>The rules of a comment that a member without a seat sends to a committee.</summary>
+internal static class CommentRules
+{
+    public static Decision<ReferralEvent> Send(ReferralView state, ReferralCommand.Comment c, Circumstances given)
+    {
+        if (StageOf(state, given) is not { } stage)
+            return ReferralRefusals.NoSuchBill;
+        if (state.ReferralTo(c.Committee) is null)
+            return ReferralRefusals.NotReferred;
+        if (stage.Closed is { } closed)
+            return closed;
+        if (stage.HasVoted(c.Committee))
+            return ReferralRefusals.CommentsClosed;
+        var (text, earlier) = (PlainText.Lines(c.Text), state.CommentOf(c.Committee, AuthorOf(given)));
+        if (earlier is { HiddenFor: not null })
+            return ReferralRefusals.CommentHidden;
+        if (!PlainText.Fits(text, MaxTextLength))
+            return ReferralRefusals.BadText;
+        if (earlier is null && state.Comments.Length >= MaxComments)
+            return ReferralRefusals.TooManyComments;
+        if (string.Equals(earlier?.Text, text, StringComparison.Ordinal))
+            return Unchanged;
+        return new ReferralEvent.Commented(c.Committee, AuthorOf(given), text, Signed(given, c.Committee));
+    }
+
+    /// <summary>A hidden comment stays, or its author could withdraw it and send it again.</summary>
+    public static Decision<ReferralEvent> Withdraw(ReferralView state, ReferralCommand.WithdrawComment c, Circumstances given)
+    {
+        if (state.CommentOf(c.Committee, AuthorOf(given)) is not { } comment)
+            return Unchanged;
+        if (comment.HiddenFor is not null)
+            return ReferralRefusals.CommentHidden;
+        return new ReferralEvent.CommentWithdrawn(c.Committee, comment.Author, Signed(given, c.Committee));
+    }
+
+    public static Decision<ReferralEvent> Hide(ReferralView state, ReferralCommand.HideComment c, Circumstances given)
+    {
+        if (state.CommentOf(c.Committee, c.Author) is not { } comment)
+            return ReferralRefusals.NoSuchComment;
+        var reason = PlainText.Line(c.Reason);
+        if (!PlainText.Fits(reason, MaxReasonLength))
+            return ReferralRefusals.BadReason;
+        if (comment.HiddenFor is not null)
+            return Unchanged;
+        return new ReferralEvent.CommentHidden(c.Committee, c.Author, reason, Signed(given, c.Committee));
+    }
+
+    public static Decision<ReferralEvent> Unhide(ReferralView state, ReferralCommand.UnhideComment c, Circumstances given)
+    {
+        if (state.CommentOf(c.Committee, c.Author) is not { HiddenFor: not null })
+            return Unchanged;
+        return new ReferralEvent.CommentUnhidden(c.Committee, c.Author, Signed(given, c.Committee));
+    }
+
+    private static MemberId AuthorOf(Circumstances given) => ((Actor.Person)given.Actor).Member;
+}

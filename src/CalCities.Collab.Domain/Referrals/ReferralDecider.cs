@@ -1,0 +1,122 @@
+using System.Diagnostics;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Positions;
+
+namespace CalCities.Collab.Referrals;
+
+/// <summary>Who may ask what of a referral, and staff's part of it. Views and comments have rules of their own.</summary>
+public sealed class ReferralDecider : IDecider<ReferralView, ReferralCommand, ReferralEvent>
+{
+    /// <summary>Of a view's reasons, an answer or a comment: one page of an agenda packet.</summary>
+    public const int MaxTextLength = 3_000;
+
+    public const int MaxReasonLength = 300;
+
+    /// <summary>One from every city. Each open page holds them all.</summary>
+    public const int MaxComments = 500;
+
+    public static ReferralView Initial => ReferralView.Nothing;
+
+    public static int FoldVersion => 1;
+
+    internal static Decision<ReferralEvent> Unchanged => Decision<ReferralEvent>.Accept();
+
+    public static Decision<ReferralEvent> Decide(ReferralView state, ReferralCommand command, Circumstances given) => command switch
+    {
+        _ when Forbidden(command, given.Actor) is { } refusal => refusal,
+        ReferralCommand.Refer c => Refer(state, c, given),
+        ReferralCommand.TakeBackReferral c when state.ReferralTo(c.Committee) is null => Unchanged,
+        ReferralCommand.TakeBackReferral c => new ReferralEvent.ReferralTakenBack(c.Committee, Signed(given, c.Committee)),
+        ReferralCommand.Ask c => Ask(state, c, given),
+        ReferralCommand.TakeBackRequest c when state.RequestOf(c.Group) is null => Unchanged,
+        ReferralCommand.TakeBackRequest c => new ReferralEvent.RequestTakenBack(c.Group, Signed(given, c.Group)),
+        ReferralCommand.SendView c => ViewRules.Send(state, c, given),
+        ReferralCommand.WithdrawView c => ViewRules.Withdraw(state, c, given),
+        ReferralCommand.Answer c => ViewRules.Answer(state, c, given),
+        ReferralCommand.CheckMotions c => ViewRules.CheckMotions(state, c, given),
+        ReferralCommand.CheckOutcome => ViewRules.CheckOutcome(state, given),
+        ReferralCommand.Comment c => CommentRules.Send(state, c, given),
+        ReferralCommand.WithdrawComment c => CommentRules.Withdraw(state, c, given),
+        ReferralCommand.HideComment c => CommentRules.Hide(state, c, given),
+        ReferralCommand.UnhideComment c => CommentRules.Unhide(state, c, given),
+        _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
+    };
+
+    public static ReferralView Fold(ReferralView state, Recorded<ReferralEvent> recorded) => ReferralView.Fold(state, recorded);
+
+    public static Fact? Tell(ReferralView state) => null;
+
+    /// <summary>Null where the hub doesn't have the bill.</summary>
+    internal static ReferralStage? StageOf(ReferralView state, Circumstances given) =>
+        given.Fact<BillFact>(new BillId(given.To.Key).Stream) is { } bill ? new(state, bill, DecisionsOf(given)) : null;
+
+    internal static DecisionsFact? DecisionsOf(Circumstances given) => given.Fact<DecisionsFact>(new PositionId(given.To.Key).Stream);
+
+    /// <summary>Null for a group that sends no views.</summary>
+    internal static GroupFact? Adviser(Circumstances given, GroupId group) =>
+        given.Fact<GroupFact>(group.Stream) is { HasEnded: false } fact && ReferralRights.SendsViews(fact.Kind, fact.Power) ? fact : null;
+
+    /// <summary>Only for commands that the rights leave to people.</summary>
+    internal static Byline Signed(Circumstances given, GroupId group) => Byline.Of(((Actor.Person)given.Actor).Standing, group);
+
+    private static Decision<ReferralEvent> Refer(ReferralView state, ReferralCommand.Refer c, Circumstances given)
+    {
+        if (StageOf(state, given) is not { } stage)
+            return ReferralRefusals.NoSuchBill;
+        if (given.Fact<GroupFact>(c.Committee.Stream) is not { HasEnded: false } committee
+            || !ReferralRights.TakesReferrals(committee.Kind, committee.Power))
+            return ReferralRefusals.NotACommittee;
+        if (state.ReferralTo(c.Committee) is not null)
+            return Unchanged;
+        if (stage.Closed is { } closed)
+            return closed;
+        return new ReferralEvent.Referred(stage.Bill.Number, c.Committee, committee.Name, Signed(given, c.Committee));
+    }
+
+    private static Decision<ReferralEvent> Ask(ReferralView state, ReferralCommand.Ask c, Circumstances given)
+    {
+        if (StageOf(state, given) is not { } stage)
+            return ReferralRefusals.NoSuchBill;
+        if (stage.Closed is { } closed)
+            return closed;
+        if (c.Groups.IsDefaultOrEmpty)
+            return ReferralRefusals.NoGroupChosen;
+        if (c.Groups.Any(id => Adviser(given, id) is null))
+            return ReferralRefusals.SendsNoViews;
+        var today = California.Day(given.Time);
+        if (c.Due < today || c.Due > today.AddYears(1))
+            return ReferralRefusals.BadDue;
+        return Decision<ReferralEvent>.Accept(
+        [
+            .. from id in c.Groups.Distinct()
+               where state.RequestOf(id)?.Due != c.Due
+               let asked = Adviser(given, id)!
+               let name = ViewWords.NameOf(asked.Name, asked.Kind)
+               select new ReferralEvent.Asked(stage.Bill.Number, id, name, c.Due, [.. OfficersOf(asked)], Signed(given, id)),
+        ]);
+    }
+
+    private static IEnumerable<MemberId> OfficersOf(GroupFact group) =>
+        group.Seats.Where(seat => seat.Value.Role is Role.Chair or Role.ViceChair).Select(seat => new MemberId(seat.Key));
+
+    private static Refusal? Forbidden(ReferralCommand command, Actor actor)
+    {
+        return command switch
+        {
+            ReferralCommand.SendView c => ReferralRights.SendView.Against(In(c.Group)),
+            ReferralCommand.WithdrawView c => ReferralRights.SendView.Against(In(c.Group)),
+            ReferralCommand.Answer c => ReferralRights.Answer.Against(In(c.Committee)),
+            ReferralCommand.Comment c => ReferralRights.Comment.Against(In(c.Committee)),
+            ReferralCommand.WithdrawComment c => ReferralRights.WithdrawComment.Against(In(c.Committee)),
+            ReferralCommand.HideComment c => ReferralRights.Hide.Against(In(c.Committee)),
+            ReferralCommand.UnhideComment c => ReferralRights.Hide.Against(In(c.Committee)),
+            ReferralCommand.CheckMotions or ReferralCommand.CheckOutcome => ReferralRights.Check.Against(Relations.Of(actor)),
+            _ => ReferralRights.Refer.Against(Relations.Of(actor)),
+        };
+
+        ActorKinds In(GroupId group) => actor is Actor.Person person ? person.Standing.To(group) : Relations.Of(actor);
+    }
+}

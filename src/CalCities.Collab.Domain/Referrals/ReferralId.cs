@@ -1,0 +1,15 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Referrals;
+
+/// <summary>Where a bill is referred, and what groups and members tell the committees about it. Its key is the bill's id.</summary>
+[GenerateSerializer, Immutable, Alias("referrals.id")]
+public readonly record struct ReferralId(string Value) : IAggregateId<ReferralCommand, ReferralEvent>
+{
+    public StreamId Stream => new("referral", Value);
+
+    public static ReferralId Of(BillId bill) => new(bill.Value);
+
+    public override string ToString() => Value;
+}

@@ -1,0 +1,147 @@
+using System.Globalization;
+using CalCities.Collab.Following;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
+using CalCities.Collab.Positions;
+using static CalCities.Collab.Notices.NoticeAction;
+
+namespace CalCities.Collab.Referrals;
+
+/// <summary>Tells officers what is asked, chairs and staff what was sent, and groups what came of it. No notice quotes a comment.</summary>
+public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
+{
+    public static readonly NoticeType Referred = new("bill-referred", InboxKind.Reviews, NoticeType.AnyMember);
+    public static readonly NoticeType Asked = new("view-asked", InboxKind.Reviews, NoticeType.AnyMember) { StandsAlone = true };
+    public static readonly NoticeType Sent = new("view-sent", InboxKind.Reviews, NoticeType.AnyMember);
+    public static readonly NoticeType MotionFell = new("view-motion-fell", InboxKind.Reviews, NoticeType.AnyMember);
+    public static readonly NoticeType Answered = new("view-answered", InboxKind.Outcomes, NoticeType.AnyMember);
+    public static readonly NoticeType Outcome = new("view-outcome", InboxKind.Outcomes, NoticeType.AnyMember);
+    public static readonly NoticeType Commented = new("committee-comment", InboxKind.Reviews, MayReadComments);
+    public static readonly NoticeType Hidden = new("committee-comment-hidden", InboxKind.Replies, NoticeType.AnyMember);
+
+    public static int Version => 1;
+
+    public static IEnumerable<NoticeAction> When(Recorded<ReferralEvent> recorded, ReferralView view)
+    {
+        var on = new About(recorded.Stream, view.Number);
+        return recorded.Event switch
+        {
+            ReferralEvent.Referred e =>
+            [
+                new Tell(Audiences.ChairsOf(e.Committee), on.Notice(Referred, $"referred/{e.Committee}",
+                    $"{e.Number} was referred to {e.Name}, so you can start the debate.")),
+            ],
+            ReferralEvent.ReferralTakenBack e => [on.Retract($"referred/{e.Committee}")],
+            ReferralEvent.Asked e => Ask(on, e, view),
+            ReferralEvent.RequestTakenBack e => [on.Retract($"asked/{e.Group}")],
+            ReferralEvent.ViewSent e => Send(on, view, view.ViewOf(e.Group)!),
+            ReferralEvent.ViewWithdrawn e =>
+                [on.Retract($"view/{e.Group}"), on.Retract($"answer/{e.Group}"), .. ReviseOutcomes(on, view, e.Group)],
+            ReferralEvent.MotionChecked e => CheckMotion(on, view.ViewOf(e.Group)!),
+            ReferralEvent.Answered e => [.. Answer(on, e, view.ViewOf(e.Group)!), .. ReviseOutcomes(on, view, e.Group)],
+            ReferralEvent.Commented e when view.CommentOf(e.Committee, e.Author)!.IsCorrected => [],
+            ReferralEvent.Commented e => [new Tell(Audiences.ChairsOf(e.Committee), Comment(on, e) with { Group = e.Committee })],
+            ReferralEvent.CommentWithdrawn e => [on.Retract(CommentKey(e.Committee, e.Author))],
+            ReferralEvent.CommentHidden e =>
+            [
+                on.Retract(CommentKey(e.Committee, e.Author)),
+                new Tell(Audience.Of(e.Author), on.Notice(Hidden, $"hidden/{e.Committee}/{e.Author}",
+                    $"Your comment on {view.Number} was hidden, and you can read why.")),
+            ],
+            ReferralEvent.CommentUnhidden e => [on.Retract($"hidden/{e.Committee}/{e.Author}")],
+            ReferralEvent.OutcomeTold e => view.Views.Select((sent, item) => TellOutcome(on, sent, e.Decision) with { Item = item }),
+            ReferralEvent.OutcomeRetracted e => [on.Retract(OutcomeKey(e.Said))],
+            _ => [],
+        };
+    }
+
+    private static IEnumerable<NoticeAction> Ask(About on, ReferralEvent.Asked e, ReferralView view)
+    {
+        var due = e.Due.ToString("MMM d, yyyy", CultureInfo.InvariantCulture);
+        var notice = on.Notice(Asked, $"asked/{e.Group}", $"League staff ask the {e.Name} for its view on {e.Number} by {due}.");
+        yield return on.Retract(notice.Key);
+        if (view.ViewOf(e.Group) is not null)
+            notice = notice with { Excerpt = "The group has already sent a view. You can replace it or leave it as it is." };
+        yield return new Tell(Audience.Of(e.Officers), notice with { Due = California.At(e.Due.AddDays(1), TimeOnly.MinValue) });
+    }
+
+    /// <summary>The notice doesn't say how the view was adopted, since that can change.</summary>
+    private static NoticeAction[] Send(About on, ReferralView view, SentView sent)
+    {
+        var bodies = sent.ForBoard ? [GroupId.Board] : Array.Empty<GroupId>();
+        var told = view.Committees.Select(referred => referred.Committee).Concat(bodies)
+            .Aggregate((Audience)Audiences.Staff, (all, body) => all.Plus(Audiences.ChairsOf(body)));
+        var sentence = $"The {sent.Name} sent its view on {view.Number}, and you can read it.";
+        var excerpt = Notice.Shorten($"{ViewWords.Of(sent.Stance)}. {PlainText.Line(sent.Reasons)}".TrimEnd());
+        return
+        [
+            on.Retract($"asked/{sent.Group}"),
+            on.Retract($"view/{sent.Group}"),
+            new Tell(told, on.Notice(Sent, $"view/{sent.Group}", sentence) with { Excerpt = excerpt }),
+        ];
+    }
+
+    private static NoticeAction[] CheckMotion(About on, SentView sent)
+    {
+        var key = $"view/{sent.Group}/motion";
+        if (sent.MotionStands)
+            return [on.Retract(key)];
+        var sentence = $"The motion behind the view of the {sent.Name} on {on.Number} no longer stands, so replace or withdraw the view.";
+        return [new Tell(Audiences.ChairsOf(sent.Group), on.Notice(MotionFell, key, sentence)) { IncludesActor = true }];
+    }
+
+    /// <summary>Correcting an answer changes its notice, and tells nobody twice.</summary>
+    private static NoticeAction[] Answer(About on, ReferralEvent.Answered e, SentView sent)
+    {
+        var (key, excerpt) = ($"answer/{e.Group}/{e.Committee}", Notice.Shorten(PlainText.Line(e.Text)));
+        if (sent.AnswerOf(e.Committee) is null)
+            return [on.Retract(key)];
+        var sentence = $"The chair of {e.Name} answered the view of the {sent.Name} on {on.Number}, and you can read the answer.";
+        var notice = on.Notice(Answered, FormattableString.Invariant($"{key}/{sent.Number}"), sentence) with { Excerpt = excerpt };
+        return [new Revise(on.Subject, key, excerpt), new Tell(MembersOf(sent.Group), notice) { Once = new() }];
+    }
+
+    private static Tell TellOutcome(About on, SentView sent, BodyDecision decision)
+    {
+        var result = ViewWords.Of(decision with { Words = decision.Words with { Condition = "", Text = "" } });
+        var sentence = $"{result} on {on.Number}, and you can compare that with the view of the {sent.Name}.";
+        var notice = on.Notice(Outcome, $"{OutcomeKey(decision.Said)}/{sent.Group}", sentence);
+        return new(MembersOf(sent.Group), notice with { Excerpt = AnswersTo(sent), Address = $"/groups/{sent.Group}#views" })
+        {
+            IncludesActor = true,
+        };
+    }
+
+    /// <summary>An outcome's notice quotes the answer as it reads now.</summary>
+    private static IEnumerable<NoticeAction> ReviseOutcomes(About on, ReferralView view, GroupId group) =>
+        view.OutcomesTold.Select(said => new Revise(on.Subject, $"{OutcomeKey(said)}/{group}", AnswersTo(view.ViewOf(group))));
+
+    private static string AnswersTo(SentView? sent) => Notice.Shorten(PlainText.Line(
+        string.Join(' ', (sent?.Answers ?? []).Select(answer => $"The chair of {answer.Name} answered: {answer.Text}"))));
+
+    private static Notice Comment(About on, ReferralEvent.Commented e) => on.Notice(Commented, CommentKey(e.Committee, e.Author),
+        $"{e.By.DisplayName} sent your committee a comment on {on.Number}, and you can read it.");
+
+    private static Audience MembersOf(GroupId group) =>
+        Audiences.SeatsOf(group).Except(Audiences.WhoMuted(group)).Plus(Audiences.ChairsOf(group));
+
+    private static bool MayReadComments(Standing standing, Notice notice) =>
+        notice.Group is { } committee && ReferralRights.ReadComment.Allows(standing.To(committee));
+
+    private static string CommentKey(GroupId committee, MemberId author) => $"comment/{committee}/{author}";
+
+    private static string OutcomeKey(long said) => FormattableString.Invariant($"outcome/{said}");
+
+    private sealed record About(StreamId Stream, string Number)
+    {
+        public SubjectId Subject => SubjectId.Of(Stream);
+
+        public Notice Notice(NoticeType type, string key, string sentence) =>
+            new(type, Subject, Number, sentence, $"/bills/{Stream.Key}#our-groups") { Key = key };
+
+        public Retract Retract(string key) => new(Subject, key);
+    }
+}

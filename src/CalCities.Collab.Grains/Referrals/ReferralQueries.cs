@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Meetings;
+using Dapper;
+
+namespace CalCities.Collab.Referrals;
+
+/// <summary>Some bills of a group, the latest first.</summary>
+public sealed record ReferralList(ImmutableArray<BillId> Bills);
+
+/// <summary>Lists from the Referrals index; every signed-in person may read them.</summary>
+public sealed class ReferralQueries
+{
+    /// <summary>More than a committee takes up in a session.</summary>
+    private const int MaxRows = 200;
+
+    private readonly IHubDatabase database;
+
+    internal ReferralQueries(IHubDatabase database) => this.database = database;
+
+    public static string TopicOf(GroupId group) => $"referrals/group/{group}";
+
+    /// <summary>Told when a group's motion on the bill is adopted, voided or reconsidered.</summary>
+    public static string TopicOf(BillId bill) => $"referrals/bill/{bill}";
+
+    public Task<ReferralList> ReferredTo(GroupId committee, CancellationToken cancel = default) =>
+        List(committee, ReferralIndex.Referred, ReferralIndex.Referred, cancel);
+
+    /// <summary>The bills on which a group is asked or has sent a view. Those that are still due come first.</summary>
+    public Task<ReferralList> ViewsOf(GroupId group, CancellationToken cancel = default) =>
+        List(group, ReferralIndex.Asked, ReferralIndex.Sent, cancel);
+
+    /// <summary>The meetings in which groups adopted a motion on the bill, whether or not it still stands.</summary>
+    public Task<ImmutableArray<MeetingId>> MeetingsOn(BillId bill, CancellationToken cancel = default) => database.Read(async connection =>
+        (await connection.QueryAsync<string>(new CommandDefinition(
+            "select meeting from referral_meetings where bill = @bill order by meeting limit @limit",
+            new { bill = bill.Value, limit = MaxRows }, cancellationToken: cancel)))
+        .Select(meeting => new MeetingId(meeting)).ToImmutableArray(), cancel);
+
+    /// <summary>A view is mostly sent before it is due, so the earlier time of a bill is its view's, if it has one.</summary>
+    private Task<ReferralList> List(GroupId group, int first, int last, CancellationToken cancel) => database.Read(async connection =>
+    {
+        var bills = await connection.QueryAsync<string>(new CommandDefinition(
+            """
+            select bill from referral_groups where group_slug = @slug and part between @first and @last
+            group by bill order by min(at) desc, bill limit @limit
+            """, new { slug = group.Value, first, last, limit = MaxRows }, cancellationToken: cancel));
+        return new ReferralList([.. bills.Select(bill => new BillId(bill))]);
+    }, cancel);
+}

@@ -1,0 +1,13 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+
+namespace CalCities.Collab.Referrals;
+
+/// <summary>One bill's referral as one person sees it now, for the parts of <see cref="GroupViewsCard"/>.</summary>
+public sealed record ReferredBill(BillId Id, ReferralStage Stage, Viewer Viewer, Func<CommandId, ReferralCommand, Task<Outcome>> Execute)
+{
+    public ReferralView Referral => Stage.Referral;
+
+    public Task<bool> Send(Sending sending, ReferralCommand command, string done) => sending.Send(command, Execute, done);
+}
