@@ -20,7 +20,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
     public static readonly NoticeType Answered = new("view-answered", InboxKind.Outcomes, NoticeType.AnyMember);
     public static readonly NoticeType Outcome = new("view-outcome", InboxKind.Outcomes, NoticeType.AnyMember);
     public static readonly NoticeType Commented = new("committee-comment", InboxKind.Reviews, MayReadComments);
-    public static readonly NoticeType Hidden = new("committee-comment-hidden", InboxKind.Replies, NoticeType.AnyMember);
+    public static readonly NoticeType Hidden = new("committee-comment-hidden", InboxKind.Reviews, NoticeType.AnyMember);
 
     public static int Version => 1;
 

@@ -4,7 +4,7 @@ using CalCities.Collab.Meetings;
 
 namespace CalCities.Collab.Referrals;
 
-/// <summary>Which bills each group has to do with, and where motions on a bill were adopted. Topics: <see cref="ReferralQueries"/>.</summary>
+/// <summary>The bills of each group, and where motions on a bill were adopted. Topics: <see cref="ReferralQueries"/>.</summary>
 internal sealed class ReferralIndex : IIndex
 {
     public const int Referred = 0, Asked = 1, Sent = 2;

@@ -13,6 +13,7 @@ using CalCities.Collab.Letters;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
+using CalCities.Collab.Referrals;
 using CalCities.Collab.Security;
 
 namespace CalCities.Collab.Demo;
@@ -54,7 +55,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files
         await CaughtUp(await AllOf([.. Personas.Seats.Select(FillSeat), .. Personas.Delegates.Select(persona => FillSeat(new PersonaSeat(persona, persona.Seats[0], Appointer.Of(CityId.OfName(persona.City!))))), .. Personas.All.Where(Personas.SitsOnCouncil).Select(Sit)], cancellationToken), cancellationToken);
         await PlayAll(FollowingId.Of(DemoHearings.Follower), DemoHearings.Follows, cancellationToken);
         await AllOf([.. DemoThreads.All.Select(ThreadScript), .. DemoMeetings.All.Select(Prepare), Hear, .. DemoPositions.All.Select(Advise)], cancellationToken);
-        await AllOf([Offer, Publish, Announce], cancellationToken);
+        await AllOf([Offer, Publish, Announce, Refer, .. DemoReferrals.Threads.Select(ThreadScript)], cancellationToken);
         await AllOf([.. DemoLetters.All.Select(Write), Apply, Register, .. DemoPositions.Past.Select(Enter)], cancellationToken);
         await CaughtUp(await Join(follower)(cancellationToken), cancellationToken);
     }
@@ -117,6 +118,15 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files
             if (await grains.GetGrain<IBriefingGrain>(briefing.Value).Tell() is { Version: 0 })
                 position = await Play("staff", briefing, "announce", new BriefingCommand.Announce(plan, 0), cancel);
         }
+        return position;
+    }
+
+    private async Task<long> Refer(CancellationToken cancel)
+    {
+        var bill = (BillFact)(await grains.GetGrain<IBillGrain>(DemoReferrals.Bill.Value).Tell()).Fact!;
+        var position = 0L;
+        foreach (var (part, by, command) in DemoReferrals.Acts(California.Day(clock.GetUtcNow()), bill.Prints.FirstOrDefault()?.Id ?? ""))
+            position = await Play(by, ReferralId.Of(DemoReferrals.Bill), part, command, cancel);
         return position;
     }
 

@@ -56,10 +56,10 @@ public sealed class PositionDeciderTests
     {
         var taken = Blank.Do(Staff, new PositionCommand.TakeUnderPolicy(Support, "Summary of Existing Policy, p. 12"));
         Assert.Equal(WordKind.UnderPolicy, taken.State.InForce!.Kind);
-
         var decided = taken.Do(Rule, Resolved(Board, GroupPower.Decides, Oppose, ResolutionStanding.Adopted));
+        var told = (PositionFact)PositionDecider.Tell(decided.State)!;
         Assert.Equal((Position.Oppose, Board), (decided.State.InForce!.Words.Position, decided.State.InForce.By!.Group));
-        Assert.Equal(new PositionFact("AB 831", Oppose, Board, Introduced.Id) { At = By.Start }, (PositionFact)PositionDecider.Tell(decided.State)! with { Decisions = [] });
+        Assert.Equal(new("AB 831", Oppose, Board, Introduced.Id) { At = By.Start }, told with { Decisions = [] });
         Assert.Equal(PositionRefusals.BodyDecided, decided.RefusalOf(Staff, new PositionCommand.TakeUnderPolicy(Support, "Summary, p. 12")));
     }
 

@@ -9,7 +9,7 @@ namespace CalCities.Collab.Referrals;
 
 public sealed class ReferralDeciderTests
 {
-    private static readonly Ask Asking = new([Latino], Today.AddDays(10));
+    private static readonly Ask Asking = new([Latino], Day.AddDays(10));
     private static readonly Answer Answering = new(Eq, Latino, 2, "We will ask for that.");
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class ReferralDeciderTests
             new ReferralEvent.Asked("SB 54", Latino, "Latino Caucus", Asking.Due, [new("president"), new("vice")], Line(Staff, Latino)));
 
         asked.When(Asking, Staff).ThenNothing();
-        Assert.Equal([new(Latino, "Latino Caucus", Today)], asked.Do(Staff, Asking with { Due = Today }).State.Awaited);
+        Assert.Equal([new(Latino, "Latino Caucus", Day)], asked.Do(Staff, Asking with { Due = Day }).State.Awaited);
         Assert.Empty(asked.Do(President, View).State.Awaited);
         Assert.True(asked.Do(Staff, new TakeBackRequest(Latino)).State.IsEmpty);
     }
@@ -69,8 +69,8 @@ public sealed class ReferralDeciderTests
         Nothing.When(Asking with { Groups = [] }, Staff).ThenRefused(ReferralRefusals.NoGroupChosen);
         Nothing.When(Asking with { Groups = [Latino, Eq] }, Staff).ThenRefused(ReferralRefusals.SendsNoViews);
         Nothing.When(Asking with { Groups = [Rural] }, Staff).ThenRefused(ReferralRefusals.SendsNoViews);
-        Nothing.When(Asking with { Due = Today.AddDays(-1) }, Staff).ThenRefused(ReferralRefusals.BadDue);
-        Nothing.When(Asking with { Due = Today.AddYears(1).AddDays(1) }, Staff).ThenRefused(ReferralRefusals.BadDue);
+        Nothing.When(Asking with { Due = Day.AddDays(-1) }, Staff).ThenRefused(ReferralRefusals.BadDue);
+        Nothing.When(Asking with { Due = Day.AddYears(1).AddDays(1) }, Staff).ThenRefused(ReferralRefusals.BadDue);
     }
 
     [Fact]

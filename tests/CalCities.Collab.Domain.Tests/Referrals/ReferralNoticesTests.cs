@@ -18,7 +18,7 @@ public sealed class ReferralNoticesTests
     [Fact]
     public void The_officers_of_an_asked_group_are_told_the_latest_date() => Assert.Equal(
         ["retract asked/latino", "tell president, vice: League staff ask the Latino Caucus for its view on SB 54 by Mar 11, 2025."],
-        Actions(Nothing.Do(Staff, new ReferralCommand.Ask([Latino], Today))).Lines());
+        Actions(Nothing.Do(Staff, new ReferralCommand.Ask([Latino], Day))).Lines());
 
     [Fact]
     public void Staff_and_the_committees_chair_are_told_of_a_view_and_the_Boards_president_of_a_late_one()

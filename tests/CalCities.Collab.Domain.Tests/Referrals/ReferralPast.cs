@@ -16,7 +16,7 @@ internal static class ReferralPast
 {
     public static readonly BillId Bill = MeetingPast.Sb54;
     public static readonly GroupId Eq = new("eq"), Latino = new("latino"), Rural = new("rural");
-    public static readonly DateOnly Today = California.Day(By.Start);
+    public static readonly DateOnly Day = California.Day(By.Start);
 
     public static readonly Actor
         Staff = By.Person("staff", Duty.Staff),
@@ -32,8 +32,8 @@ internal static class ReferralPast
     public static readonly ImmutableArray<Actor> Everyone = [Staff, Clerk, HubAdmin, Follower, Chair, Seated, President, Vice, Outsider];
 
     public static readonly BillPrint
-        Introduced = new("99INT", 99, Today.AddDays(-20), "Introduced", "Solid waste.", By.Start.AddDays(-20)),
-        Amended = new("98AMD", 98, Today.AddDays(30), "Amended", "Solid waste.", By.Start.AddDays(30));
+        Introduced = new("99INT", 99, Day.AddDays(-20), "Introduced", "Solid waste.", By.Start.AddDays(-20)),
+        Amended = new("98AMD", 98, Day.AddDays(30), "Amended", "Solid waste.", By.Start.AddDays(30));
 
     public static readonly BillFact Known = new("SB 54", "Solid waste.") { Prints = [Introduced] };
 

@@ -20,7 +20,8 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
 
     public IEnumerable<RecordLine> Lines() => recorded.Event switch
     {
-        ItemAdded or ItemChanged or ItemMoved or ItemRemoved or Resolved or AdviceChanged or StageOpened or WindowRanOn or ReminderSet => [],
+        ItemAdded or ItemChanged or ItemMoved or ItemRemoved or StageOpened or WindowRanOn or ReminderSet => [],
+        Resolved or AdviceChanged => [],
         AskedToSpeak or TakenOffList or SpeakerSkipped or TimeExtended or SpeechEnded => [],
 
         Scheduled e => Line($"Scheduled by {e.By.DisplayName}"),

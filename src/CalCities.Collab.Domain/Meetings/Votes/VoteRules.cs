@@ -143,7 +143,7 @@ internal static class VoteRules
         .. Consequences(turn, VotesFold.Voided(turn.Session, reason)),
     ];
 
-    /// <summary>What changes outside the meeting: positions and advice on bills, minutes of earlier meetings, and items sent elsewhere.</summary>
+    /// <summary>What changes outside the meeting: positions and advice, minutes of earlier meetings, and items sent elsewhere.</summary>
     private static IEnumerable<MeetingEvent> Consequences(Turn turn, Votes votes)
     {
         var (before, after) = (turn.Session, turn.Session with { Votes = votes });

@@ -55,6 +55,7 @@ public static class ApiHosting
         v1.MapMe();
         v1.MapThreads();
         v1.MapBills();
+        v1.MapReferralsOfApi();
         v1.MapGroups();
         v1.MapMeetingsOfApi();
         v1.MapHearingsOfApi();
