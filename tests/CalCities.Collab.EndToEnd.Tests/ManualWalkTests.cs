@@ -87,7 +87,7 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await chair.Page.GetByLabel("Why is it hidden?").FillAsync("Off the subject.");
         await chair.Press("Hide this post");
         await chair.Finds("Hidden by");
-        await chair.Press("More", "Show again", "Close thread", "Reopen thread");
+        await chair.Press("More", "Show again", "Close thread", "Close this thread", "Reopen thread");
         await member.Press("More", "Withdraw", "Yes, withdraw it");
         await chair.Finds("Withdrawn by its author");
     }

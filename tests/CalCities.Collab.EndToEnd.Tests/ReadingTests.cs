@@ -42,8 +42,8 @@ public sealed class ReadingTests(DemonstrationHub hub, Chromium chromium)
                 const owner = { invokeMethodAsync: async (_, numbers) => { told.push(numbers); } };
                 const marks = markReading({ dataset: { here: '1000' } }, document.body.appendChild(posts), owner);
                 window.setTimeout = (act, after) => after < 1000 ? looks.push(act) : -1;
-                for (const words of ['one', 'two', 'three']) {
-                    posts.append(Object.assign(document.createElement('li'), { textContent: words }));
+                for (const number of [1, 2, 3]) {
+                    posts.append(Object.assign(document.createElement('li'), { innerHTML: `<a data-number="${number}">Words</a>` }));
                     marks.look();
                     while (looks.length) looks.shift()();
                 }

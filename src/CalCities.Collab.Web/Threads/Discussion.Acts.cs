@@ -16,14 +16,22 @@ public sealed partial class Discussion
     private Debater? debater;
     private ProposalSource? proposing;
 
-    /// <summary>The post that the last refused press was on; null for a press on the thread itself.</summary>
+    /// <summary>The post that the last refused press was on.</summary>
     private PostId? pressed;
 
     private PostId? RefusedPost => sending.Refused is null ? null : pressed;
 
     private Debater Debater => debater = debater is { } known && known.Viewer == thread!.Viewer
         ? known
-        : new(thread!.Viewer!, () => thread.View ?? view!, (id, command) => Execute(Thread, id, command));
+        : new(thread!.Viewer!, () => thread.View ?? view!, ExecuteForPart);
+
+    /// <summary>In a part's event only that part would render, and it would still have the view from before its command.</summary>
+    private async Task<Outcome> ExecuteForPart(CommandId id, ThreadCommand command)
+    {
+        var outcome = await Execute(Thread, id, command);
+        StateHasChanged();
+        return outcome;
+    }
 
     /// <summary>
     /// A press of a button in a row: what it is to do, and the post in whose row it stands. Both come from the browser:
@@ -53,18 +61,22 @@ public sealed partial class Discussion
         var shut = row with { More = false, Sure = false };
         var (after, done) = act switch
         {
-            "more" => (shut with { More = !row.More }, Task.CompletedTask),
+            "more" => (shut with { More = !row.More, FollowsQuestion = QuestionsBefore(post).Any() }, Task.CompletedTask),
             "history" => (row with { History = !row.History }, Task.CompletedTask),
             "everyone" => (row with { Everyone = true }, Task.CompletedTask),
             "reply" => (shut, Cite(post, answers: true)),
             "quote" => (shut, Cite(post, answers: false)),
             "agree" => (shut, Run(post.Id, Agrees(post) ? new ThreadCommand.TakeBackAgreement(post.Id) : new ThreadCommand.Agree(post.Id))),
-            "edit" => (shut, Now(() => (editing, hiding) = (post.Id, null))),
+            "edit" => (shut, Now(() => (editing, hiding, answering) = (post.Id, null, null))),
             "withdraw" when !row.Sure => (row with { Sure = true }, Task.CompletedTask),
             "withdraw" => (shut, Run(post.Id, new ThreadCommand.Withdraw(post.Id))),
             "pin" => (shut, Run(post.Id, view!.Pins.Contains(post.Id) ? new ThreadCommand.Unpin(post.Id) : new ThreadCommand.Pin(post.Id))),
-            "hide" => (shut, Now(() => (hiding, editing, reason) = (post.Id, null, ""))),
+            "hide" => (shut, Now(() => (hiding, editing, answering, reason) = (post.Id, null, null, ""))),
             "unhide" => (shut, Run(post.Id, new ThreadCommand.Unhide(post.Id))),
+            "answer" => (shut, MarkReplyAsAnswer(post)),
+            "choose-question" => (shut, Now(() => ChooseQuestion(post))),
+            "unanswer" => (shut, UnmarkAnswer(post)),
+            "reopen-question" => (shut, Run(post.Id, new ThreadCommand.MarkAnswer(post.Id, null))),
             "propose" => (shut, Now(() => proposing = new(post))),
             _ => (row, Task.CompletedTask),
         };
@@ -103,10 +115,8 @@ public sealed partial class Discussion
         hiding = null;
     }
 
-    private Task<bool> CloseOrReopen() => Run(null, view!.Closing is null ? new ThreadCommand.Close() : new ThreadCommand.Reopen());
-
     /// <summary>A single press: a command of its own, whose refusal is shown beside the post.</summary>
-    private Task<bool> Run(PostId? at, ThreadCommand command) => sending.Send(command, async (id, sent) =>
+    private Task<bool> Run(PostId at, ThreadCommand command) => sending.Send(command, async (id, sent) =>
     {
         var outcome = await Execute(Thread, id, sent);
         refused = (outcome as Outcome.Refused)?.Refusal;
@@ -115,13 +125,17 @@ public sealed partial class Discussion
         return outcome;
     }, "");
 
+    /// <summary>The command that makes a new post of a draft.</summary>
+    internal static ThreadCommand PostOf(Draft draft) =>
+        new ThreadCommand.Post(draft.Post, draft.InReplyTo, draft.Quote, draft.Stance, draft.Text, draft.Mentions);
+
     /// <summary>Sends what a composer holds, under the draft's own ids.</summary>
     private async Task<Outcome> Send(Draft draft, PostId? edited)
     {
         sending.Forget();
         ThreadCommand command = edited is { } post
             ? new ThreadCommand.Edit(post, draft.Text, draft.Mentions)
-            : new ThreadCommand.Post(draft.Post, draft.InReplyTo, draft.Quote, draft.Stance, draft.Text, draft.Mentions);
+            : PostOf(draft);
         var outcome = await Execute(Thread, draft.Command, command);
         if (refused != (outcome as Outcome.Refused)?.Refusal)
         {
@@ -131,13 +145,10 @@ public sealed partial class Discussion
 
         if (outcome is Outcome.Recorded)
         {
-            editing = edited is null ? editing : null;
-            atEnd |= edited is null;
-            if (edited is null && view is not null)
-            {
-                var count = thread!.View!.Posts.Count;
-                (from, to, LastShown) = (Math.Max(0, count - Math.Max(to - from, Latest)), count, count);
-            }
+            if (edited is not null)
+                editing = null;
+            else if (view is not null)
+                ShowLatest();
             StateHasChanged();
         }
 

@@ -36,17 +36,9 @@ public sealed class SharedBlock
         [
             .. from place in Enumerable.Range(first, Math.Min(Length, view.Posts.Count - first))
                let post = view.Posts[place]
-               select SharedPost.Of(view.Id, post, new(Answers(view, post), Quoted(view, post), view.Pins.Contains(post.Id), today)),
+               select SharedPost.Of(view.Id, post, PostSurroundings.Of(view, post, today)),
         ];
         return ByFirstPost.GetOrReuse(
             posts[0].Post, posts, static (posts, block) => block is not null && block.Posts.SequenceEqual(posts) ? block : new(posts));
     }
-
-    private static string? Quoted(ThreadView view, PostView post) =>
-        post.Quote is { } quote ? QuotedWords.Of(view, quote) ?? "(no longer shown)" : null;
-
-    private static string? Answers(ThreadView view, PostView post) =>
-        post.Quote is { } quote && view.Find(quote.Of) is { } cited ? cited.By.DisplayName
-        : post.InReplyTo is { } parent && view.Find(parent) is { } first ? first.By.DisplayName
-        : null;
 }

@@ -28,7 +28,8 @@ public sealed class SharedPost
     {
         (Thread, Post, Around) = (thread, post, around);
         agreeing = [.. post.Agreements.Select(agreement => agreement.Member)];
-        Agree = post.Agreements.IsEmpty ? "Agree" : string.Create(CultureInfo.InvariantCulture, $"Agree {post.Agreements.Length}");
+        var agree = post.Stance == Stance.Question ? "I’d like to know" : "Agree";
+        Agree = post.Agreements.IsEmpty ? agree : string.Create(CultureInfo.InvariantCulture, $"{agree} {post.Agreements.Length}");
         CitesParagraphs = post.Text is { } text && ParagraphAddress.IsIn(text.Body);
         Anchor = $"post-{post.Id}";
         More = string.Create(CultureInfo.InvariantCulture, $"More for post {post.Number}");
@@ -83,9 +84,3 @@ public sealed class SharedPost
             .GetAwaiter().GetResult());
     }
 }
-
-/// <summary>
-/// What a row shows that isn't in its post: whom it answers or quotes, the words quoted, whether it is pinned, and the day in California (a time of
-/// today is written without its date).
-/// </summary>
-public sealed record PostSurroundings(string? Answers, string? Quoted, bool IsPinned, DateOnly Today);

@@ -14,7 +14,19 @@ public sealed record ShownBlock(SharedBlock Shared, Range Shown, PostReader Read
 
 /// <summary>Who reads the posts, what they may do, and what they have opened.</summary>
 public sealed record PostReader(
-    MemberId Me, bool MayWrite, bool MayChair, bool MayHide, PostId? FirstUnread, ImmutableDictionary<PostId, OpenedRow> Opened);
+    MemberId Me, bool MayWrite, bool MayChair, bool MayHide, PostId? FirstUnread, ImmutableDictionary<PostId, OpenedRow> Opened)
+{
+    /// <summary>Marks the answer to anyone's question, not only to their own.</summary>
+    public bool MayMarkAnswers { get; init; }
+
+    public bool MayPropose { get; init; }
+
+    public bool MayMarkAnswerFor(MemberId asker) => MayWrite && (MayMarkAnswers || asker == Me);
+}
 
 /// <summary>What a viewer has opened in a row; withdrawing is asked twice, and they are sure after the first time.</summary>
-public readonly record struct OpenedRow(bool More, bool History, bool Everyone, bool Sure);
+public readonly record struct OpenedRow(bool More, bool History, bool Everyone, bool Sure)
+{
+    /// <summary>Whether an earlier post is a question for which the viewer may mark the answer, as of when More was pressed.</summary>
+    public bool FollowsQuestion { get; init; }
+}

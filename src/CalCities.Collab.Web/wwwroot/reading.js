@@ -6,6 +6,8 @@ const lookEvery = 600;
 // Each telling is a write. In a crowd it waits this long for each who is here, which is ten seconds at most, or until the page goes.
 const waitForEachHere = 10;
 
+const numberOf = post => Number(post.querySelector('[data-number]').dataset.number);
+
 export function markReading(room, posts, owner) {
     const read = new Set(), untold = [];
     let glimpsed = [], looking = 0, telling = 0, toldAt = -Infinity;
@@ -37,9 +39,9 @@ export function markReading(room, posts, owner) {
 
     /** The numbers of the posts of which half, or some lines, can be seen. */
     function onScreen() {
-        return [...posts.children].flatMap((post, index) => {
+        return [...posts.children].flatMap(post => {
             const { top, bottom, height } = post.getBoundingClientRect();
-            return Math.min(bottom, innerHeight) - Math.max(top, 0) > Math.min(height / 2, 150) ? [posts.start + index] : [];
+            return Math.min(bottom, innerHeight) - Math.max(top, 0) > Math.min(height / 2, 150) ? [numberOf(post)] : [];
         });
     }
 

@@ -283,7 +283,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         await page.InvokeAsync(() => page.Find("form.reason").SubmitAsync());
         Assert.Contains(": Privacy", Words(page.Find("#post-p1 .removed")), StringComparison.Ordinal);
         Assert.Empty(page.FindAll("#post-p1 .words"));
-        await Button(page, "Close thread").ClickAsync(new());
+        await StateOutcome(page, "Close thread", "");
         Assert.StartsWith("Closed by Mayor, Davis", Words(page.Find(".closed-note")), StringComparison.Ordinal);
         Assert.Empty(page.FindAll("textarea"));
     }
@@ -294,7 +294,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         await Say(chair, "p1", "one");
         var page = await Show(member);
         await Press(page, "More");
-        Assert.Equal(["Reply", "Agree", "More", "Quote"], page.FindAll("#post-p1 .actions button").Select(Words));
+        Assert.Equal(["Reply", "Agree", "More", "Quote", "Propose a motion"], page.FindAll("#post-p1 .actions button").Select(Words));
         Assert.DoesNotContain(page.FindAll("button"), button => Words(button).Contains("thread", StringComparison.Ordinal));
 
         var stranger = await Show(new MemberId("follower"), "h1");

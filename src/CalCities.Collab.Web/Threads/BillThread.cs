@@ -1,0 +1,78 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>Where a post about a bill goes: a group's open thread on it, or (no <see cref="Thread"/>) one that the post opens.</summary>
+public sealed record BillThread(BillId Bill, GroupId Group, string GroupName, string Title, Readers Readers, ThreadId? Thread)
+{
+    /// <summary>What to tell the writer before they post.</summary>
+    public string Sentence =>
+        (Thread is null ? $"Your post opens the thread “{Title}” in {GroupName}. " : $"Your post goes to “{Title}” in {GroupName}. ")
+        + (Readers == Readers.AllMembers ? "All members can read it." : "Only that group and league staff can read it.");
+
+    /// <summary>
+    /// One for each group in which someone may write and either has a seat or finds an open thread. The default is first: open threads
+    /// come before new ones, then the groups in the order given.
+    /// </summary>
+    public static ImmutableArray<BillThread> Choices(Standing standing, BillRow bill, IEnumerable<GroupRow> groups, ThreadList threads) =>
+    [
+        .. from one in groups
+           where ThreadRights.MayWrite(standing, one.Group)
+           let open = threads.Rows.FirstOrDefault(row => row.Group == one.Group && !row.IsClosed)
+           where open is not null || standing.RoleIn(one.Group) is not null
+           orderby open is null
+           select open is null
+               ? new BillThread(bill.Id, one.Group, one.Name, TitleFor(bill), Readers.GroupOnly, null)
+               : new BillThread(bill.Id, one.Group, one.Name, open.Title, open.Readers, open.Thread),
+    ];
+
+    /// <summary>
+    /// The thread to post in, or why none could be opened. It never has other readers than <see cref="Sentence"/> says. Two people who
+    /// open it at once get the same one.
+    /// </summary>
+    /// <param name="execute">Sends the writer's command to a thread.</param>
+    public async Task<(ThreadId Thread, Outcome? Failure)> FindOrOpen(
+        IGrainFactory grains, ThreadQueries queries, Func<ThreadId, CommandId, ThreadCommand, Task<Outcome>> execute)
+    {
+        if (Thread is { } known)
+            return (known, null);
+        var listed = (await queries.On(Bill)).Rows;
+        if (listed.FirstOrDefault(row => row.Group == Group && row.Readers == Readers && !row.IsClosed) is { } opened)
+            return (opened.Thread, null);
+
+        // Each further round needs another thread that exists, so this ends.
+        for (var number = 1; ; number++)
+        {
+            var thread = IdOf(number);
+            if (listed.Any(row => row.Thread == thread))
+                continue;
+            var outcome = await execute(thread, new(Guid.NewGuid().ToString("N")), new ThreadCommand.Open(Group, Bill, Title, Readers));
+            if (outcome is Outcome.Recorded)
+                return (thread, null);
+
+            // Programs choose their own ids, so a thread under this one may be anyone's.
+            var told = await grains.GetGrain<ITellingGrain>(GrainId.Create(thread.Stream.Type, thread.Stream.Key)).TellSettled();
+            if (told.Fact is not ThreadFact there)
+                return (thread, outcome);
+            if (there.Group == Group && there.Bill == Bill && there.Readers == Readers)
+                return (thread, null);
+        }
+    }
+
+    /// <summary>The id of the group's first, second or later thread that is opened this way: everyone arrives at the same.</summary>
+    internal ThreadId IdOf(int number)
+    {
+        var name = string.Create(CultureInfo.InvariantCulture, $"{Bill}/{Group}/{number}");
+        return new(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(name)))[..20]);
+    }
+
+    private static string TitleFor(BillRow bill) =>
+        PostWords.Short($"{bill.Number}: {bill.Subject}".TrimEnd('.', ' ', ':'), ThreadDecider.MaxTitleLength);
+}

@@ -1,0 +1,62 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>
+/// What a row shows that isn't in its post: whom it answers or quotes, the words quoted, whether it is pinned, and the day in California
+/// (a time of today is written without its date). It is the same for all viewers.
+/// </summary>
+public sealed record PostSurroundings(string? Answers, string? Quoted, bool IsPinned, DateOnly Today)
+{
+    /// <summary>The same array for the same post, so that equal surroundings compare as equal.</summary>
+    private static readonly Memo<PostView, PostLink[]> QuestionsOf = new();
+
+    /// <summary>For a question, the post that is marked as its answer.</summary>
+    public PostLink? Answer { get; init; }
+
+    /// <summary>The question that the post replies to, while that has no answer.</summary>
+    public PostLink? OpenQuestion { get; init; }
+
+    /// <summary>The questions that the post is marked as answering.</summary>
+    public IReadOnlyList<PostLink> AnswerOf { get; init; } = Array.Empty<PostLink>();
+
+    public static PostSurroundings Of(ThreadView view, PostView post, DateOnly today)
+    {
+        var cited = (post.Quote?.Of ?? post.InReplyTo) is { } id ? view.Find(id) : null;
+        var around = new PostSurroundings(cited?.By.DisplayName, WordsOf(view, post, cited), view.Pins.Contains(post.Id), today);
+        if (post.State != PostState.Standing)
+            return around;
+        return around with
+        {
+            Answer = PostLink.To(view.AnswerTo(post)),
+            OpenQuestion = PostLink.To(OpenQuestionOf(view, post)),
+            AnswerOf = post.AnswerOf.IsEmpty ? around.AnswerOf : Links(view, post),
+        };
+    }
+
+    /// <summary>A reply to a reply names that one in its quote, and the first post of the exchange as its parent.</summary>
+    internal static PostView? OpenQuestionOf(ThreadView view, PostView reply)
+    {
+        if (reply.InReplyTo is not { } parent)
+            return null;
+        var question = reply.Quote is { } quote && view.Find(quote.Of) is { Stance: Stance.Question } quoted ? quoted : view.Find(parent);
+        return question is { Stance: Stance.Question, State: PostState.Standing } && view.AnswerTo(question) is null ? question : null;
+    }
+
+    private static PostLink[] Links(ThreadView view, PostView answer) =>
+        QuestionsOf.Get(answer, known => [.. known.AnswerOf.Select(question => PostLink.To(view.Find(question))!)]);
+
+    private static string? WordsOf(ThreadView view, PostView post, PostView? cited)
+    {
+        if (cited is null)
+            return null;
+        return (post.Quote is { } quote ? QuotedWords.Of(view, quote) : PostPreview.Of(cited)) ?? "(no longer shown)";
+    }
+}
+
+/// <summary>Another post of the thread, without its words.</summary>
+public sealed record PostLink(PostId Id, int Number, MemberId Author)
+{
+    public static PostLink? To(PostView? post) => post is null ? null : new(post.Id, post.Number, post.Author);
+}

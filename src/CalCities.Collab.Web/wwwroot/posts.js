@@ -1,0 +1,172 @@
+// The browser's part of reading a thread: it keeps the place while posts come and go, and leads to a post or to the writing box.
+import { markReading } from './reading.js';
+import { call, pageIsShown } from './unanswered.js';
+
+/** The posts in `room`: keeps the place, follows permalinks, tells the server what was read and whether the end is in sight. */
+export async function follow(room, owner) {
+    await pageIsShown;
+    room.leave?.();   // the answer to a first call was lost with the line
+    const posts = room.querySelector('ol.posts');
+    const [section, card] = [room.closest('section'), room.parentElement];
+    const writingBox = () => card.querySelector(':scope > .composer');
+    const listening = new AbortController();
+    const on = (target, name, act, more) => target.addEventListener(name, act, { signal: listening.signal, ...more });
+    let kept = null, sought = null, focused = null, pressed = null, wasAtEnd = true;
+    // We keep the place ourselves: browsers differ, and one of them doesn't.
+    document.documentElement.style.overflowAnchor = 'none';
+
+    const top = element => element.getBoundingClientRect().top;
+
+    function pick() {
+        const chosen = beforeTheEyes();
+        kept = chosen ? { element: chosen, top: top(chosen), at: scrollY } : null;
+    }
+
+    /** What the reader is working in, else the box if they can see it, else the first post in sight. */
+    function beforeTheEyes() {
+        const [box, active] = [writingBox(), document.activeElement];
+        const isOutside = section.contains(active) && !card.contains(active);
+        const used = isOutside ? active : active?.closest('li.post, .post-filters');
+        if (used && inSight(used)) return used;
+        // They read the overview: what is posted below it moves nothing.
+        if (section.matches('.debate') && top(card) > innerHeight / 2 && !(card.contains(active) && inSight(active))) return null;
+        if (box && top(box) > 0 && top(box) < innerHeight) return box;
+        return [...posts.children].find(inSight) ?? box;
+    }
+
+    const idOf = row => row.id.slice('post-'.length);
+
+    const inSight = element => {
+        const { top, bottom } = element.getBoundingClientRect();
+        return bottom > 8 && top < innerHeight;
+    };
+
+    const marks = markReading(room, posts, owner);
+
+    function end() {
+        const last = posts.lastElementChild;
+        const isAtEnd = !last || last.getBoundingClientRect().top < innerHeight;
+        if (isAtEnd === wasAtEnd) return;
+        wasAtEnd = isAtEnd;
+        call(owner, 'AtEnd', isAtEnd).catch(() => { });
+    }
+
+    let moved = false;
+    on(window, 'scroll', () => {
+        if (moved) return;
+        moved = true;
+        requestAnimationFrame(() => { moved = false; pick(); end(); marks.look(); });
+    }, { passive: true });
+    on(window, 'resize', pick);
+    for (const name of ['focusin', 'input']) on(section, name, pick);
+    on(section, 'click', pick, { capture: true });
+    on(document, 'visibilitychange', () => { marks.tell(); marks.look(); });
+
+    const watching = new MutationObserver(() => {
+        // Who has neither scrolled nor touched the discussion is reading what stands above it, and that may still be loading.
+        const readsAbove = scrollY === 0 && !section.contains(document.activeElement) && !document.querySelector('.talk-page');
+        if (kept?.element.isConnected && !readsAbove) {
+            // Measured in the page, not the window: one may have scrolled in this frame. Unless the page is now too short for that place.
+            const scrolled = kept.at > document.documentElement.scrollHeight - innerHeight ? 0 : scrollY - kept.at;
+            const shift = kept.element.getBoundingClientRect().top - kept.top + scrolled;
+            if (Math.abs(shift) >= 1) scrollBy({ top: shift, behavior: 'instant' });
+        }
+        refocus();
+        if (sought) show(sought);
+        pick();
+        end();
+        marks.look();
+    });
+    watching.observe(section, { childList: true, subtree: true, characterData: true });
+
+    function show(id) {
+        const post = document.getElementById(`post-${id}`);
+        if (!post) {
+            sought = id;
+            return;
+        }
+        sought = null;
+        post.scrollIntoView({ block: 'center', behavior: 'instant' });
+        post.focus({ preventScroll: true });
+        post.classList.remove('found');
+        void post.offsetWidth;   // begins the highlight anew
+        post.classList.add('found');
+        pick();
+    }
+
+    async function seek(id) {
+        if (document.getElementById(`post-${id}`)) return show(id);
+        await call(owner, 'Seek', id).catch(() => { });
+    }
+
+    // Links to posts of this thread lead there without a page being loaded, wherever the post stands.
+    on(section, 'click', event => {
+        const link = event.target.closest?.('a[data-post]');
+        if (!link || event.ctrlKey || event.metaKey || event.shiftKey || event.button) return;
+        event.preventDefault();
+        event.stopPropagation();
+        if (new URL(link.href).pathname === location.pathname) history.replaceState(history.state, '', link.href);
+        seek(link.dataset.post);
+    }, { capture: true });
+
+    function write() {
+        writingBox()?.scrollIntoView({ block: 'center', behavior: 'instant' });
+        writingBox()?.querySelector('textarea').focus({ preventScroll: true });
+    }
+
+    on(section, 'click', ({ target }) => { if (target.closest('[data-write]')) write(); });
+    // With Alt, so that speech input can't press it by accident (WCAG 2.1.4). On a Mac the same keys type a sign, which a field keeps.
+    on(document, 'keydown', event => {
+        if (!event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !writingBox()) return;
+        if (event.key !== 'w' && (event.code !== 'KeyW' || event.target.matches('input, textarea'))) return;
+        event.preventDefault();
+        write();
+    });
+
+    // Buttons of rows have no handlers of their own: what they are to do is handed over from here.
+    on(posts, 'click', event => {
+        const button = event.target.closest('button[data-act]');
+        if (!button) return;
+        pressed = button.dataset.act;
+        call(owner, 'Press', pressed, idOf(button.closest('li.post'))).catch(() => { });
+    });
+
+    // What has the focus in a row may go with a press: an editor is put away, the rarer acts are. The row keeps the focus then, at the
+    // button that was pressed if it still stands.
+    on(posts, 'focusin', ({ target }) => { focused = { element: target, row: target.closest('li.post') }; });
+    for (const name of ['focusin', 'pointerdown']) on(document, name, ({ target }) => { if (!posts.contains(target)) focused = null; });
+
+    function refocus() {
+        if (!focused || focused.element.isConnected || !focused.row.isConnected || document.activeElement !== document.body) return;
+        const button = act => focused.row.querySelector(`[data-act="${act}"]`);
+        (button(pressed) ?? button('more') ?? focused.row).focus({ preventScroll: true });
+    }
+    on(window, 'hashchange', hash);
+
+    function hash() {
+        const id = /^#post-([A-Za-z0-9-]{1,40})$/.exec(location.hash)?.[1];
+        if (id) seek(id);
+    }
+
+    pick();
+    hash();
+    marks.look();
+    room.leave = () => {
+        watching.disconnect();
+        marks.stop();
+        listening.abort();
+        document.documentElement.style.overflowAnchor = '';
+    };
+
+    return {
+        show,
+        /** The words that the reader has marked in a post, as far as a quote holds them. */
+        marked(id) {
+            const words = getSelection();
+            const post = document.getElementById(`post-${id}`)?.querySelector('.words');
+            const text = words.rangeCount && post?.contains(words.getRangeAt(0).commonAncestorContainer) ? words.toString().trim() : '';
+            return [...text].slice(0, 300).join('');
+        },
+        stop: room.leave,
+    };
+}
