@@ -32,13 +32,14 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
             // An open agenda is told again: its keepers may have taken it off there.
             case DocketCommand.Enter c when state.Entries.Any(entry => entry.Source == c.Source && !entry.IsWithdrawn && IsSame(entry.Item, c.Item) && !(entry.Meeting is { } on && state.Agendas.ContainsKey(on.Value))):
                 return Decision<DocketEvent>.Accept();
-            case DocketCommand.Enter c when state.OnAgenda(c.Source) is { Meeting: { } at } placed:
+            case DocketCommand.Enter c when state.OnAgenda(c.Source) is { Meeting: { } at } placed && !IsTakenOff(placed, c):
                 return Decision<DocketEvent>.Accept([.. Replaced(state, c), new DocketEvent.Placed(placed.Entry, at, c.Item) { Source = c.Source }]);
             case DocketCommand.Enter when state.Waiting.Count() >= MaxWaiting:
                 return DocketRefusals.Full;
             case DocketCommand.Enter c:
                 var entered = new DocketEvent.Entered(state.LastEntry + 1, c.Source, c.Item) { From = c.From };
-                return Place(state, given, [.. Replaced(state, c), entered]);
+                DocketEvent[] forgotten = state.OnAgenda(c.Source) is { } old ? [new DocketEvent.Struck(old.Entry, null)] : [];
+                return Place(state, given, [.. forgotten, .. Replaced(state, c), entered]);
             case DocketCommand.Withdraw c:
                 return Decision<DocketEvent>.Accept(
                 [
@@ -68,6 +69,9 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
 
     public static Fact? Tell(DocketView state) => null;
 
+    /// <summary>A proposed motion that is sent again starts over: the agenda that it left may have been posted since.</summary>
+    private static bool IsTakenOff(DocketEntry entry, DocketCommand.Enter c) => entry.IsWithdrawn && c.Item.Proposed is not null;
+
     /// <summary>The body is asked only for a committee's last recommendation on a bill.</summary>
     private static IEnumerable<DocketEvent> Replaced(DocketView state, DocketCommand.Enter c) =>
         from entry in state.Entries
@@ -75,10 +79,14 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
         select entry.Meeting is not { } at ? (DocketEvent)new DocketEvent.Struck(entry.Entry, null)
             : new DocketEvent.Withdrawn(entry.Entry, entry.Source, at, entry.Item.ReplacedBy(c.Item));
 
-    /// <summary>Entries of released hubs name no committee, and can be told only by their title. A referral replaces nothing.</summary>
+    /// <summary>
+    /// Entries of released hubs name no committee, and can be told only by their title. Referrals and proposed motions replace nothing.
+    /// </summary>
     private static bool IsOfSameCommittee(DocketEntry entry, DocketCommand.Enter c)
     {
         if (entry.Item.Referral is not null || c.Item.Referral is not null)
+            return false;
+        if (entry.Item.Proposed is not null || c.Item.Proposed is not null)
             return false;
         return entry.From is { } committee ? committee == c.From : entry.Item.Title == c.Item.Title;
     }

@@ -18,16 +18,17 @@ public sealed class KeepAgendasWhenMeetingsMove : IPolicy<MeetingEvent, DocketCo
             MeetingEvent.Scheduled e => To(e.Group, new DocketCommand.OpenAgenda(meeting, e.Starts)),
             MeetingEvent.Rearranged { Group: { } group } e => To(group, new DocketCommand.MoveAgenda(meeting, e.Starts)),
             MeetingEvent.AgendaPosted { Group: { } group } => To(group, new DocketCommand.CloseAgenda(meeting)),
-            MeetingEvent.ItemTabled { Group: { } group, Item.Source: { } source } e => To(group, new DocketCommand.MoveItem(source, e.To)),
-            MeetingEvent.ItemSent { To.Meeting: { } later, Item.Source: { } source } e =>
-                To(e.Group, new DocketCommand.MoveItem(source, later)),
-            MeetingEvent.ItemRecalled { From.Meeting: not null, Item.Source: { } source } e =>
-                To(e.Group, new DocketCommand.MoveItem(source, meeting)),
+            MeetingEvent.ItemTabled { Group: { } group } e => Move(group, e.Item, e.To),
+            MeetingEvent.ItemSent { To.Meeting: { } later } e => Move(e.Group, e.Item, later),
+            MeetingEvent.ItemRecalled { From.Meeting: not null } e => Move(e.Group, e.Item, meeting),
             MeetingEvent.Cancelled { Group: { } group } e => To(group, new DocketCommand.EndMeeting(meeting, true, e.Unfinished ?? [])),
             MeetingEvent.Adjourned { Group: { } group } e => To(group, new DocketCommand.EndMeeting(meeting, false, e.Unfinished ?? [])),
             _ => [],
         };
     }
+
+    private static ImmutableArray<PolicyCommand<DocketCommand>> Move(GroupId group, AgendaItem item, MeetingId to) =>
+        [.. item.Sources().SelectMany(source => To(group, new DocketCommand.MoveItem(source, to)))];
 
     private static ImmutableArray<PolicyCommand<DocketCommand>> To(GroupId group, DocketCommand command) => [new(DocketId.Of(group).Stream, command)];
 }

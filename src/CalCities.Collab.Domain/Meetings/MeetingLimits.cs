@@ -17,6 +17,9 @@ public static class MeetingLimits
 
     public const int MaxAttachments = 12;
 
+    /// <summary>Proposed motions on one item: each is a button in the room. Further ones get another item.</summary>
+    public const int MaxProposedMotions = 8;
+
     /// <summary>Postings that are kept to lay side by side; all are in the log.</summary>
     public const int MaxPostings = 12;
 

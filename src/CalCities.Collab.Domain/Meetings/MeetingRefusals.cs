@@ -32,6 +32,10 @@ public static class MeetingRefusals
     public static readonly Refusal TooManyItems = new("TooManyItems", $"An agenda has {MeetingLimits.MaxItems} items at most.");
     public static readonly Refusal BadAttachment = new("BadAttachment",
         $"Give each attachment a name and an https:// link. An item can have up to {MeetingLimits.MaxAttachments}.");
+    public static readonly Refusal HasProposedMotion = new("HasProposedMotion",
+        "This item has a proposed motion, so it stays an action item on the same subject until the chair takes the motion off.");
+    public static readonly Refusal BillHasProposedMotion = new("BillHasProposedMotion",
+        "This agenda has a proposed motion on this bill, so the bill can’t be on the consent calendar. Change that item instead.");
     public static readonly Refusal ItemDone = new("ItemDone", "That item has been called already and can't be changed anymore.");
     public static readonly Refusal NamesNeeded = new("NamesNeeded",
         "Someone is recused from or recorded separately on one item of the calendar, so the vote needs names: "

@@ -7,7 +7,7 @@ namespace CalCities.Collab.Meetings;
 /// What a viewer may see of a meeting: all that has happened, but how a vote stands only as the body's rule has it. While it is hidden,
 /// pages still show all else and one's own seat's ballot; of events, nothing that came after it was opened is told.
 /// </summary>
-public sealed class MeetingSight : ISight<MeetingView, MeetingEvent>
+public sealed class MeetingSight : IActorSight<MeetingView, MeetingEvent>
 {
     public static string StreamType => "meeting";
 
@@ -18,6 +18,14 @@ public sealed class MeetingSight : ISight<MeetingView, MeetingEvent>
         if (!MaySee(viewer, view))
             return null;
         return MaySeeTally(viewer, view) ? view : HiddenTally.Cut(view, SeatOf(viewer, view), SeesWhomToCall(viewer, view));
+    }
+
+    /// <summary>The hub's own programs see what every member without a seat does. The public reads only posted agendas.</summary>
+    public static MeetingView For(Actor? who, MeetingView view)
+    {
+        if (who is not Actor.Program)
+            return MeetingView.Blank(view.Meeting.Stream);
+        return HiddenIn(view.State).Any() ? HiddenTally.Cut(view, own: null, keepsRoll: false) : view;
     }
 
     public static Recorded<MeetingEvent>? For(Viewer viewer, MeetingView view, Recorded<MeetingEvent> recorded) =>

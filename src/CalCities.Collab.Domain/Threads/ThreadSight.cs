@@ -1,4 +1,5 @@
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Threads;
 
@@ -7,8 +8,10 @@ namespace CalCities.Collab.Threads;
 /// only its author and the clerk, who keeps the record. A summary, proposed motion or brief that rests on such a post goes only to those
 /// who can put it right: the chairs and staff.
 /// </summary>
-public sealed class ThreadSight : ISight<ThreadView, ThreadEvent>
+public sealed class ThreadSight : IActorSight<ThreadView, ThreadEvent>
 {
+    private static readonly MemberId Nobody = new("");
+
     public static string StreamType => "thread";
 
     public static ThreadView? For(Viewer viewer, ThreadView view)
@@ -20,6 +23,10 @@ public sealed class ThreadSight : ISight<ThreadView, ThreadEvent>
         var cut = view.CutFor(viewer.Member);
         return Moderates(viewer, view) ? cut : cut.WithoutWithheld(viewer.Member);
     }
+
+    /// <summary>The hub's own programs, which put briefs on agendas, get no withdrawn brief or removed post. Others get nothing.</summary>
+    public static ThreadView For(Actor? who, ThreadView view) =>
+        who is Actor.Program ? view.CutFor(Nobody).WithoutWithheld(Nobody) : ThreadView.Blank(view.Id.Stream);
 
     /// <summary>Judged by any view that has folded the event: what was hidden since then travels empty as well.</summary>
     public static Recorded<ThreadEvent>? For(Viewer viewer, ThreadView view, Recorded<ThreadEvent> recorded)

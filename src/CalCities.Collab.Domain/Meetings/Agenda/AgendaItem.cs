@@ -26,6 +26,13 @@ public sealed record ItemText(ItemKind Kind, string Title, BillId? Bill, MotionW
     [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Referral? Referral { get; init; }
 
+    /// <summary>The motions that were sent to it from threads; null where there are none.</summary>
+    [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<DebatedMotion>? Proposed { get; init; }
+
+    /// <inheritdoc cref="Proposed" />
+    public ImmutableArray<DebatedMotion> Motions() => Proposed ?? [];
+
     /// <summary>
     /// How it reads once the same is recommended anew: an agenda that is posted doesn't get the later one any more, so the title says
     /// what is recommended now.
@@ -61,4 +68,14 @@ public sealed record AgendaItem(int Item, ItemText Text, string? BillNumber)
     /// <summary>What brought it here by the body's docket; null for what someone wrote, and left away in the log.</summary>
     [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Source { get; init; }
+
+    /// <summary>The hub added it for a proposed motion, and nobody has edited it since.</summary>
+    [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsForMotions { get; init; }
+
+    /// <summary>The sources of all the docket's entries that it holds: its own, and each proposed motion's.</summary>
+    public ImmutableArray<string> Sources() => [.. Text.Motions().Select(motion => motion.Source()).Prepend(Source).OfType<string>()];
+
+    /// <summary>The proposed motion with this source, if the item has it.</summary>
+    public DebatedMotion? MotionOf(string source) => Text.Motions().FirstOrDefault(motion => motion.Source() == source);
 }

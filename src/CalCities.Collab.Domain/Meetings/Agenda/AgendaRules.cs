@@ -11,7 +11,9 @@ internal static class AgendaRules
     {
         if (turn.LacksInGroup(MeetingRights.Keep) is { } refusal)
             return refusal;
-        return Add(turn.Plan, c.Item with { Print = null, Referral = null }, source: null, turn.Byline, turn.Given);
+        if (DebatedMotionRules.AgainstWriting(turn.Plan, was: null, c.Item) is { } debated)
+            return debated;
+        return Add(turn.Plan, c.Item with { Print = null, Referral = null, Proposed = null }, source: null, turn.Byline, turn.Given);
     }
 
     public static Decision<MeetingEvent> ChangeItem(Turn turn, MeetingCommand.ChangeItem c)
@@ -23,11 +25,19 @@ internal static class AgendaRules
         if (AgainstText(turn.Plan, c.To, turn.Given) is { } unacceptable)
             return unacceptable;
         var (was, now) = (turn.Plan.Find(c.Item)!, ItemOf(c.Item, c.To, turn.Given));
+        if (DebatedMotionRules.AgainstWriting(turn.Plan, was, now.Text) is { } debated)
+            return debated;
         var recommendsTheSame = now.Text.Recommends == was.Text.Recommends;
         // Typed again on another keyboard it is still the title that was posted, so the item keeps its notice.
         var posted = turn.Plan.Published.Where(item => item.Item == c.Item).Select(item => item.Text.Title);
         var title = posted.FirstOrDefault(known => TypedName.AreSame(known, now.Text.Title)) ?? now.Text.Title;
-        var text = now.Text with { Title = title, Print = recommendsTheSame ? was.Text.Print : null, Referral = was.Text.Referral };
+        var text = now.Text with
+        {
+            Title = title,
+            Print = recommendsTheSame ? was.Text.Print : null,
+            Referral = was.Text.Referral,
+            Proposed = was.Text.Proposed,
+        };
         return new MeetingEvent.ItemChanged(now with { Source = was.Source, Text = text }, turn.Byline);
     }
 

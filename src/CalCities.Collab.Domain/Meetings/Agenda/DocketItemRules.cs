@@ -13,7 +13,7 @@ namespace CalCities.Collab.Meetings;
 /// </summary>
 internal static class DocketItemRules
 {
-    private static readonly Byline ByTheHub = new("The hub", null, null, Duty.None);
+    public static readonly Byline ByTheHub = new("The hub", null, null, Duty.None);
 
     public static Decision<MeetingEvent> PlaceItem(Meeting meeting, MeetingCommand.AddItem c, Circumstances given)
     {
@@ -21,6 +21,8 @@ internal static class DocketItemRules
             return MeetingRefusals.NoSuchMeeting;
         if (meeting.HasEnded)
             return MeetingRefusals.HasEnded;
+        if (c.Item.Proposed is [var motion])
+            return DebatedMotionRules.Place(meeting, c.Item, motion, given);
         if (Placed(meeting, c.Source) is { } there)
             return Revise(meeting, there, c.Item);
         return AgendaRules.Add(meeting.ItsPlan, c.Item, c.Source, ByTheHub, given);
@@ -28,15 +30,18 @@ internal static class DocketItemRules
 
     public static Decision<MeetingEvent> ReviseItem(Meeting meeting, MeetingCommand.ReviseItem c)
     {
-        if (meeting is Meeting.Unscheduled || meeting.HasEnded || Placed(meeting, c.Source) is not { } there)
+        if (meeting is Meeting.Unscheduled || meeting.HasEnded)
             return Decision<MeetingEvent>.Accept();
-        return Revise(meeting, there, c.To);
+        if (DebatedMotionRules.Holding(meeting.ItsPlan, c.Source) is { } holding)
+            return DebatedMotionRules.TakeOff(meeting, holding, c.Source);
+        return Placed(meeting, c.Source) is { } there ? Revise(meeting, there, c.To) : Decision<MeetingEvent>.Accept();
     }
 
     /// <summary>What came from the docket and was not dealt with, or null. Session: null for a meeting that is not held.</summary>
     public static ImmutableArray<AgendaItem>? Unfinished(MeetingPlan plan, Session? session)
     {
-        var left = plan.Items.RemoveAll(item => item.Source is null || (session is not null && IsSettled(plan, session, item)));
+        ImmutableArray<AgendaItem> left =
+            [.. plan.Items.Where(item => session is null || !IsSettled(plan, session, item)).SelectMany(DebatedMotionRules.Entries)];
         return left.IsEmpty ? null : left;
     }
 
@@ -60,7 +65,7 @@ internal static class DocketItemRules
     private static AgendaItem? Placed(Meeting meeting, string? source) =>
         source is null ? null : meeting.ItsPlan.Items.FirstOrDefault(item => item.Source == source);
 
-    private static bool IsSettled(MeetingPlan plan, Session session, AgendaItem item) =>
+    public static bool IsSettled(MeetingPlan plan, Session session, AgendaItem item) =>
         (IsDealtWith(session, item.Item) && !IsPassedOver(session, item)) || HasDecidedOn(plan, session, item.Text.Bill);
 
     /// <summary>The body took a position on the bill, under whichever item: what else was drafted on it is settled with that.</summary>
@@ -72,6 +77,6 @@ internal static class DocketItemRules
         item.Text is { Bill: not null, Recommends: null } && !Decisions.IsDecided(session, item.Item)
         && session.Results.Any(done => done is { Stands: true, IsAdopted: true } && done.Motion.Covers.Contains(item.Item));
 
-    private static bool IsDealtWith(Session session, int item) =>
+    public static bool IsDealtWith(Session session, int item) =>
         (session.Business.IsFinished(item) && !session.IsPutOff(item)) || Decisions.IsDecided(session, item);
 }

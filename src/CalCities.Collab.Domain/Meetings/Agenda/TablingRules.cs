@@ -20,7 +20,7 @@ internal static class TablingRules
             return MeetingRefusals.NoSuchLaterMeeting;
         return new MeetingEvent.ItemTabled(item, c.To, to.Title, to.Starts, turn.Byline)
         {
-            Group = item.Source is null ? null : plan.Group,
+            Group = item.Sources().IsEmpty ? null : plan.Group,
         };
     }
 

@@ -4,7 +4,11 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>A main motion in ready words, as it is named on its button.</summary>
-public sealed record ReadyMotion(string Name, MotionWords Words);
+public sealed record ReadyMotion(string Name, MotionWords Words)
+{
+    /// <summary>Its words were prepared in a thread.</summary>
+    public bool IsProposed { get; init; }
+}
 
 /// <summary>The main motions that are made again and again on what is up: to enter one while it is spoken takes a press.</summary>
 public static class ReadyWords
@@ -12,21 +16,35 @@ public static class ReadyWords
     private static readonly ImmutableArray<Position> Plain = [Position.Support, Position.Oppose, Position.Watch, Position.NoPosition];
 
     /// <summary>Those that are in order: no position where the body takes none, or has decided one.</summary>
-    public static IEnumerable<ReadyMotion> Of(MeetingPlan plan, Session session) =>
-        All(plan, session).Where(ready => Parliamentarian.AgainstPosition(session, Move.Make(MotionKind.Main), ready.Words) is null);
+    /// <param name="waiting">Proposed motions on the bill that is up, which are on no item of this agenda.</param>
+    public static IEnumerable<ReadyMotion> Of(MeetingPlan plan, Session session, params IEnumerable<MotionWords> waiting) =>
+        All(plan, session, waiting)
+            .Where(ready => Parliamentarian.AgainstPosition(session, Move.Make(MotionKind.Main), ready.Words) is null);
 
-    private static List<ReadyMotion> All(MeetingPlan plan, Session session)
+    /// <summary>The proposed motions that compete with the pending ones.</summary>
+    public static IEnumerable<ReadyMotion> Substitutes(MeetingPlan plan, Session session, params IEnumerable<MotionWords> waiting) =>
+        from ready in All(plan, session, waiting)
+        where ready.IsProposed && session.Business.Motions.All(pending => pending.Words != ready.Words)
+        where Parliamentarian.AgainstPosition(session, Move.Make(MotionKind.Substitute), ready.Words) is null
+        select ready with { Name = $"Move the proposed motion as a substitute: {MotionText.Of(ready.Words)}" };
+
+    private static List<ReadyMotion> All(MeetingPlan plan, Session session, IEnumerable<MotionWords> waiting)
     {
         if (session.Item is not { } number || plan.Find(number) is not { } item)
             return [];
         if (!session.Business.IsOnCalendar)
-            return On(item, session);
+            return On(item, session, waiting);
         return plan.OnCalendar(session).Any() ? [Said("Adopt the consent calendar")] : [];
     }
 
-    private static List<ReadyMotion> On(AgendaItem item, Session session)
+    private static List<ReadyMotion> On(AgendaItem item, Session session, IEnumerable<MotionWords> waiting)
     {
-        List<ReadyMotion> ready = [];
+        List<ReadyMotion> ready =
+        [
+            .. from words in item.Text.Motions().Select(motion => motion.Words).Concat(waiting).Distinct()
+               where words.Position is null || Parliamentarian.TakesPositions(session)
+               select new ReadyMotion($"Move the proposed motion: {MotionText.Of(words)}", words) { IsProposed = true },
+        ];
         var (recommended, whose) = (item.Text.Recommends, item.Source is null ? "staff " : "");
         if (recommended is not null && (recommended.Position is null || Parliamentarian.TakesPositions(session)))
             ready.Add(new($"Move the {whose}recommendation: {MotionText.Of(recommended)}", recommended));

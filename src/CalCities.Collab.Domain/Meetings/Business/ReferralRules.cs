@@ -40,9 +40,9 @@ internal static class ReferralRules
         return [new MeetingEvent.ItemSent(done.Vote.Vote, item, to, plan.Group, turn.Byline)];
     }
 
-    /// <summary>What was recommended to this body is not recommended to the other.</summary>
+    /// <summary>What was recommended or proposed to this body is not put to the other.</summary>
     private static ItemText Referred(ItemText text, Referral referral) =>
-        text with { Kind = ItemKind.Action, Recommends = null, Print = null, Referral = referral };
+        text with { Kind = ItemKind.Action, Recommends = null, Print = null, Proposed = null, Referral = referral };
 
     private static Destination? OtherBody(Turn turn, GroupId group)
     {

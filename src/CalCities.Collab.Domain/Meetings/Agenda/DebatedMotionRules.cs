@@ -1,0 +1,83 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// A proposed motion joins the agenda's item on its bill and takes that off the consent calendar. Without such an item it gets its own.
+/// </summary>
+internal static class DebatedMotionRules
+{
+    public static Decision<MeetingEvent> Place(Meeting meeting, ItemText text, DebatedMotion motion, Circumstances given)
+    {
+        var plan = meeting.ItsPlan;
+        if (Holding(plan, motion.Source()) is { } there)
+            return Change(meeting, there, there.Text.Motions().Replace(there.MotionOf(motion.Source())!, motion));
+        if (plan.Items.FirstOrDefault(item => MayJoin(meeting, item, text)) is { } onBill)
+            return Change(meeting, onBill, onBill.Text.Motions().Add(motion));
+        var added = AgendaRules.Add(plan, text, source: null, DocketItemRules.ByTheHub, given);
+        if (added.Refusal is not null || added.Events is not [MeetingEvent.ItemAdded e])
+            return added;
+        return e with { Item = e.Item with { IsForMotions = true } };
+    }
+
+    /// <summary>An item that was there only for this motion goes with it, unless it was posted or is taken up.</summary>
+    public static Decision<MeetingEvent> TakeOff(Meeting meeting, AgendaItem there, string source)
+    {
+        var others = there.Text.Motions().Remove(there.MotionOf(source)!);
+        if (others.IsEmpty && IsDraft(meeting, there))
+            return new MeetingEvent.ItemRemoved(there.Item);
+        return Change(meeting, there, others);
+    }
+
+    public static AgendaItem? Holding(MeetingPlan plan, string source) =>
+        plan.Items.FirstOrDefault(item => item.MotionOf(source) is not null);
+
+    /// <summary>What stands against a text that a person writes. Was: the item that it changes; null for a new one.</summary>
+    public static Refusal? AgainstWriting(MeetingPlan plan, AgendaItem? was, ItemText text)
+    {
+        if (was?.Text.Proposed is not null && (text.Kind != ItemKind.Action || text.Bill != was.Text.Bill))
+            return MeetingRefusals.HasProposedMotion;
+        var becomesConsent = text is { Kind: ItemKind.Consent, Bill: not null }
+            && (was?.Text.Kind != ItemKind.Consent || was.Text.Bill != text.Bill);
+        if (becomesConsent && plan.Items.Any(item => item.Text.Bill == text.Bill && item.Text.Proposed is not null))
+            return MeetingRefusals.BillHasProposedMotion;
+        return null;
+    }
+
+    /// <summary>An unfinished item as the docket's entries that it holds, each as it was entered.</summary>
+    public static IEnumerable<AgendaItem> Entries(AgendaItem item)
+    {
+        if (item.Source is not null)
+            yield return item with { Text = item.Text with { Proposed = null } };
+        foreach (var motion in item.Text.Motions())
+            yield return new(item.Item, motion.AsItem(item.Text.Bill), item.BillNumber) { Source = motion.Source() };
+    }
+
+    private static Decision<MeetingEvent> Change(Meeting meeting, AgendaItem there, ImmutableArray<DebatedMotion> motions)
+    {
+        if (meeting is Meeting.Sitting sitting && DocketItemRules.IsDealtWith(sitting.Session, there.Item))
+            return Decision<MeetingEvent>.Accept();
+        if (motions.SequenceEqual(there.Text.Motions()))
+            return Decision<MeetingEvent>.Accept();
+        var text = there.Text with
+        {
+            Kind = ItemKind.Action,
+            Title = IsDraft(meeting, there) ? motions[0].Title : there.Text.Title,
+            Proposed = motions.IsEmpty ? null : motions,
+        };
+        return new MeetingEvent.ItemChanged(there with { Text = text }, DocketItemRules.ByTheHub);
+    }
+
+    private static bool MayJoin(Meeting meeting, AgendaItem item, ItemText text) =>
+        text.Bill is not null && item.Text.Bill == text.Bill && item.Text.Kind is ItemKind.Action or ItemKind.Consent
+        && item.Text.Motions().Length < MeetingLimits.MaxProposedMotions && !IsTakenUp(meeting, item);
+
+    /// <summary>The item is still the hub's to retitle or remove. A posted one keeps its title, on which its notice may hang.</summary>
+    private static bool IsDraft(Meeting meeting, AgendaItem item) =>
+        item.IsForMotions && !IsTakenUp(meeting, item) && meeting.ItsPlan.Published.All(posted => posted.Item != item.Item);
+
+    private static bool IsTakenUp(Meeting meeting, AgendaItem item) =>
+        meeting is Meeting.Sitting sitting && sitting.Session.Business.HasTakenUp(item.Item);
+}

@@ -1,0 +1,45 @@
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+public enum ItemResultKind
+{
+    Adopted,
+    Failed,
+    /// <summary>The body has taken its decision up again, and has not made another yet.</summary>
+    Reconsidered,
+    /// <summary>It was referred or postponed, as the words say.</summary>
+    SentOn,
+}
+
+/// <summary>What a vote did with an item. Count is null where it was adopted without objection.</summary>
+public sealed record ItemResult(int Vote, ItemResultKind Kind, MotionWords Words, Count? Count);
+
+/// <summary>What a meeting has done with an item, for pages outside the room. Only closed votes that were not voided count.</summary>
+public static class ItemResults
+{
+    public static IEnumerable<ItemResult> Of(Session session, AgendaItem item) =>
+        from done in session.Results
+        where done.Motion.Items.Contains(item.Item)
+        let words = done.Motion.Covers.IsEmpty ? done.Motion.Words : item.Text.Recommends
+        let kind = KindOf(session, done, item.Item)
+        where words is not null && kind is not null
+        let why = done.Apart.FirstOrDefault(apart => apart.Item == item.Item)?.Why ?? done.Why!
+        select new ItemResult(done.Vote.Vote, kind.Value, words, why.IsByConsent ? null : why.Count);
+
+    /// <summary>Whether the body has dealt with the item, so that it doesn't go back to the docket.</summary>
+    public static bool IsSettled(MeetingPlan plan, Session session, AgendaItem item) => DocketItemRules.IsSettled(plan, session, item);
+
+    private static ItemResultKind? KindOf(Session session, VoteDone done, int item)
+    {
+        if (done is { Stands: true, IsAdopted: true, Motion.To: not null })
+            return ItemResultKind.SentOn;
+        if (!Decisions.Decides(session, done) || done.LeavesUndecided(item))
+            return null;
+        if (!done.IsReconsidered)
+            return done.OutcomeOn(item) == VoteOutcome.Adopted ? ItemResultKind.Adopted : ItemResultKind.Failed;
+        var isDecidedAgain =
+            Decisions.Since(session, done).Any(later => later.Motion.Items.Contains(item) && Decisions.Decides(session, later));
+        return isDecidedAgain ? null : ItemResultKind.Reconsidered;
+    }
+}
