@@ -86,7 +86,8 @@ public sealed partial record PrintComparison(ImmutableArray<ComparedSection> Sec
         return new(paragraphs.All(paragraph => paragraph.Change == PrintChange.Same) ? PrintChange.Same : PrintChange.Changed, now.Heading, paragraphs);
     }
 
-    private static ComparedParagraph Compared(string old, string now)
+    /// <summary>Two paragraphs word by word.</summary>
+    internal static ComparedParagraph Compared(string old, string now)
     {
         if (old == now)
             return new(PrintChange.Same, [new(PrintChange.Same, now)]);

@@ -218,6 +218,23 @@ document.addEventListener('click', ({ target }) => {
     target.dataset.pressed = '';
 });
 
+// A link to something in a folded card unfolds it, also if the page draws that thing only later.
+let revealed;
+function reveal() {
+    const target = location.hash && revealed !== location.href && document.getElementById(location.hash.slice(1));
+    if (!target) return;
+    revealed = location.href;
+    const unfold = target.closest('.card')?.querySelector(':scope > .unfold');
+    if (!unfold) return;
+    unfold.setAttribute('aria-expanded', 'true');
+    target.scrollIntoView();
+}
+const revealAgain = () => { revealed = null; setTimeout(reveal); };
+new MutationObserver(reveal).observe(document.body, { childList: true, subtree: true });
+on('hashchange', revealAgain);
+on('click', ({ target }) => { if (target.closest('a[href*="#"]')?.hash) revealAgain(); });
+reveal();
+
 // A part of a page that says it changes by itself (an import) is fetched again while it says so.
 setInterval(async () => {
     const part = document.querySelector('[data-renews]');

@@ -71,7 +71,8 @@ public sealed record GroupRowAnswer(string Id, string Name, string Kind, string 
 /// <summary>A group; version counts what has happened to it.</summary>
 public sealed record GroupAnswer(
     string Id, long Version, string Name, string Kind, string Scope,
-    [property: Description("What it does with positions: \"Discusses\", \"Recommends\", \"Decides\" or \"Shares\".")] string Power, int Seats);
+    [property: Description("What it does with positions: \"Discusses\", \"Recommends\", \"Decides\" or \"Shares\".")] string Power, int Seats,
+    [property: Description("Its threads take no soundings, and no straw polls except of dates.")] bool SoundingsAreOff);
 
 /// <summary>Who sits in a group, and as what.</summary>
 public sealed record SeatAnswer(string Member, string Name, string Role);

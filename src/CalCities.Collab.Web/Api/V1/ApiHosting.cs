@@ -54,6 +54,7 @@ public static class ApiHosting
             .ProducesProblem(StatusCodes.Status429TooManyRequests).ProducesProblem(StatusCodes.Status503ServiceUnavailable);
         v1.MapMe();
         v1.MapThreads();
+        v1.MapDebates();
         v1.MapBills();
         v1.MapReferralsOfApi();
         v1.MapGroups();

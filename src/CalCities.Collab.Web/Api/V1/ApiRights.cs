@@ -11,6 +11,7 @@ internal sealed class ApiRights : IRights
     [
         new("any", ActorKinds.ApiToken, ApiRefusals.NoToken,
             "GET /api/v1/me", "GET /api/v1/threads", "GET /api/v1/threads/{id}", "GET /api/v1/threads/{id}/posts", "POST /api/v1/threads/{id}/commands",
+            "GET /api/v1/threads/{id}/summary", "GET /api/v1/threads/{id}/motions", "GET /api/v1/threads/{id}/polls",
             "GET /api/v1/bills", "GET /api/v1/bills/{id}", "GET /api/v1/bills/{id}/views", "POST /api/v1/bills/{id}/commands",
             "GET /api/v1/groups", "GET /api/v1/groups/{id}", "GET /api/v1/groups/{id}/roster", "POST /api/v1/groups/{id}/commands",
             "GET /api/v1/members/{id}", "GET /api/v1/cities/{id}",

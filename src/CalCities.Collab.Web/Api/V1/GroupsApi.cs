@@ -27,7 +27,9 @@ internal static class GroupsApi
 
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id) =>
         Versioned.Answer<GroupSight, GroupView, GroupEvent>(http, topics, new GroupId(id).Stream, (view, version) =>
-            TypedResults.Ok(new GroupAnswer(view.Group.Value, version, view.Name, view.Kind.ToString(), view.Scope, view.Power.ToString(), view.Seats.Count)));
+            TypedResults.Ok(new GroupAnswer(
+                view.Group.Value, version, view.Name, view.Kind.ToString(), view.Scope, view.Power.ToString(), view.Seats.Count,
+                view.SoundingsAreOff)));
 
     private static Task<IResult> Member(HttpContext http, LiveTopics topics, string id) =>
         Versioned.Answer<MemberSight, MemberView, MemberEvent>(http, topics, new MemberId(id).Stream,

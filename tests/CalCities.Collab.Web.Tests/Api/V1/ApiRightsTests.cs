@@ -182,6 +182,8 @@ public sealed class ApiRightsTests : IAsyncLifetime
     {
         "/api/v1/threads/{id}" => ["/api/v1/threads/private", "/api/v1/threads/open"],
         "/api/v1/threads/{id}/posts" => ["/api/v1/threads/private/posts", "/api/v1/threads/private/posts?limit=1&cursor=1", "/api/v1/threads/open/posts"],
+        "/api/v1/threads/{id}/summary" or "/api/v1/threads/{id}/motions" or "/api/v1/threads/{id}/polls" =>
+            [route.Replace("{id}", "private", StringComparison.Ordinal), route.Replace("{id}", "open", StringComparison.Ordinal)],
         "/api/v1/bills/{id}" => [$"/api/v1/bills/{SomeBills.Number.Id}"],
         "/api/v1/groups/{id}" => ["/api/v1/groups/eq"],
         "/api/v1/groups/{id}/roster" => ["/api/v1/groups/eq/roster"],

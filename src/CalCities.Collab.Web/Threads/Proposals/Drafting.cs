@@ -1,0 +1,24 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>What the parts of "Proposed motions" need to know beside their own motion or poll.</summary>
+/// <param name="TakesPositions">The thread is on a bill, and its group recommends or decides.</param>
+public sealed record Drafting(Debater Debater, ThreadId Thread, ThreadHead Head, bool IsOpen, bool TakesPositions, bool SoundingsAreOff)
+{
+    public MemberId Me => Debater.Viewer.Member;
+
+    public bool MayPropose => IsOpen && May(ThreadRights.Propose);
+
+    /// <summary>The polls to show: where soundings are off, only those of dates.</summary>
+    public static IEnumerable<StrawPoll> PollsOf(ThreadView view, bool soundingsAreOff) =>
+        view.Polls.Where(poll => !poll.IsRemoved && (poll.Poll.Kind == PollKind.Dates || !soundingsAreOff));
+
+    public bool May(Right right) => right.Allows(Debater.Viewer.Standing.To(Head.Group));
+
+    /// <summary>The same for something that the owner wrote.</summary>
+    public bool May(Right right, MemberId owner) => May(ThreadRights.Write)
+        && right.Allows(ThreadRights.To(Me, Debater.Viewer.Standing, Head.Group, owner));
+}

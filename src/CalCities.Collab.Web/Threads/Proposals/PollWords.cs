@@ -1,0 +1,24 @@
+using System.Globalization;
+using CalCities.Collab.Shell;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Threads;
+
+internal static class PollWords
+{
+    /// <summary>A choice as it was typed, or a date as people say it: "Tuesday, Jan 12, 2027, 2:30 p.m."</summary>
+    public static string Choice(Poll poll, int place)
+    {
+        if (poll.Kind != PollKind.Dates || Poll.DateOf(poll.Choices[place]) is not var (day, time))
+            return poll.Choices[place];
+        var date = $"{day.DayOfWeek}, {Pacific.Date(day)}";
+        return time is { } at ? $"{date}, {at.ToString("h:mm", CultureInfo.InvariantCulture)} {(at.Hour < 12 ? "a.m." : "p.m.")}" : date;
+    }
+
+    public static string HowToAnswer(PollKind kind) => kind switch
+    {
+        PollKind.OneChoice => "Pick one.",
+        PollKind.SeveralChoices => "Pick all that apply.",
+        _ => "Pick all that work for you. Times are Pacific.",
+    };
+}

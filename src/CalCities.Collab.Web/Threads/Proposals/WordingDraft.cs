@@ -1,0 +1,78 @@
+using System.Globalization;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.Meetings;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>The wording of a proposed motion while it is written or changed.</summary>
+public sealed class WordingDraft
+{
+    public const string WordsOnly = "words";
+
+    private MotionWords filledIn = new(null, "", "");
+
+    /// <summary>A position's name or <see cref="WordsOnly"/>; empty until it is chosen.</summary>
+    public string Effect { get; set; } = "";
+
+    public string Condition { get; set; } = "";
+
+    public string Text { get; set; } = "";
+
+    public Position? Position => Enum.TryParse<Position>(Effect, out var position) ? position : null;
+
+    public MotionWords Words => new(Position, PlainText.Line(Condition), PlainText.Line(Text));
+
+    /// <summary>The person has written something that filling it in again would lose.</summary>
+    public bool IsTyped => (Words.Condition, Words.Text) != (filledIn.Condition, filledIn.Text);
+
+    public bool NeedsConditions => Position is Meetings.Position.SupportIfAmended or Meetings.Position.OpposeUnlessAmended;
+
+    public void Fill(MotionWords words) =>
+        (filledIn, Effect, Condition, Text) = (words, words.Position?.ToString() ?? WordsOnly, words.Condition, words.Text);
+
+    /// <summary>Starts from a post's words and stance. False if only their beginning fits.</summary>
+    public bool Fill(PostView post, bool takesPositions)
+    {
+        var all = PlainText.Line(PostWords.Plain(post.Text?.Body ?? ""));
+        var words = all.Length <= Proposal.MaxLength ? all : all[..Math.Max(0, all.LastIndexOf(' ', Proposal.MaxLength))];
+        Fill((takesPositions ? post.Stance : Stance.None) switch
+        {
+            Stance.For => new(Meetings.Position.Support, "", words),
+            Stance.IfAmended => new(Meetings.Position.SupportIfAmended, words, ""),
+            Stance.Against => new(Meetings.Position.Oppose, "", words),
+            _ => new MotionWords(null, "", words),
+        });
+        if (Position is null)
+            Effect = "";
+        return words.Length == all.Length;
+    }
+
+    /// <summary>Whether it can be sent. If not, the field of <see cref="WordingFields"/> that is wrong says why.</summary>
+    public bool Check(Sending sending, string id, bool takesPositions)
+    {
+        if (Fault(takesPositions) is not var (sentence, field))
+            return true;
+        sending.Refuse(sentence, $"{id}-{field}");
+        return false;
+    }
+
+    private (string Sentence, string Field)? Fault(bool takesPositions)
+    {
+        var words = Words;
+        if (takesPositions && Effect.Length == 0)
+            return ("Choose the position that this motion takes, or “Words only”.", "position");
+        if (words.Position is null && words.Condition.Length > 0)
+            return ("Conditions go with a position. Choose one, or move these words to the wording.", "conditions");
+        if (NeedsConditions && PlainText.IsBlank(words.Condition))
+            return ("Say how the bill should be amended.", "conditions");
+        if (words.Condition.Length > Proposal.MaxLength)
+            return (TooLong(words.Condition), "conditions");
+        if (words.Position is null && PlainText.IsBlank(words.Text))
+            return ("Write the motion as it would be moved.", "wording");
+        return words.Text.Length > Proposal.MaxLength ? (TooLong(words.Text), "wording") : null;
+    }
+
+    private static string TooLong(string text) =>
+        string.Create(CultureInfo.InvariantCulture, $"This has {text.Length:N0} characters. Shorten it to {Proposal.MaxLength:N0}.");
+}
