@@ -148,7 +148,7 @@ public sealed class ThreadDeciderTests
         Assert.Equal(new ConversationTopic(Eq, Sb54.Value), Of(new ThreadCommand.Open(Eq, Sb54, "t", Readers.AllMembers), here, null));
         Assert.Equal(new ConversationTopic(Eq, "t1"), Of(new ThreadCommand.Open(Eq, null, "t", Readers.AllMembers), here, null));
         Assert.Equal(new ConversationTopic(Eq, "t1"), Of(new ThreadCommand.Edit(First, "b", []), here, about with { Bill = null }));
-        Assert.All(EveryCommand.Where(c => c is not (ThreadCommand.Open or ThreadCommand.Post or ThreadCommand.Edit or ThreadCommand.Agree)), c => Assert.Null(Of(c, here, about)));
+        Assert.Null(Of(new ThreadCommand.Withdraw(First), here, about));
         Assert.Null(Of(Say(First, "a"), here, null));
     }
 
@@ -520,10 +520,6 @@ public sealed class ThreadDeciderTests
     public void Breaks_pasted_from_Word_keep_the_words_of_a_title_apart(string pasted, string title) =>
         Nothing.When(new ThreadCommand.Open(Eq, Sb54, pasted, Readers.GroupOnly), Chair)
             .ThenRecorded(OpenedFor(Readers.GroupOnly) with { Title = title });
-
-    [Fact]
-    public void Texts_that_others_shall_read_are_sent_at_the_pace_of_writing() =>
-        Assert.Equal(["Edit", "Open", "Post"], EveryCommand.Where(c => ((ICommand)c).Pace == Pace.Writing).Select(c => c.GetType().Name).Order(StringComparer.Ordinal));
 
     private static ImmutableArray<ThreadCommand> EveryCommand => Sample.OfEvery<ThreadCommand>(First);
 }

@@ -1,0 +1,52 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
+using static CalCities.Collab.Threads.DebatePast;
+using static CalCities.Collab.Threads.ThreadCommand;
+using static CalCities.Collab.Threads.ThreadPast;
+
+namespace CalCities.Collab.Threads;
+
+using FakeThread = FakeAggregate<ThreadDecider, DiscussionThread, ThreadCommand, ThreadEvent>;
+
+public sealed class ProposalNoticesTests
+{
+    private const string Title = "“Who pays for the bins?”";
+    private const string Involved = "((followers/thread/t1 and opener/thread/t1) and eq-member-01)";
+
+    private static readonly FakeThread Suggested =
+        Proposed.After(Chair, new Sound(1, 1, Support.Can)).After(Neighbour, new SuggestChange(1, 1, IfAmended("a deadline is set"), ""));
+
+    [Fact]
+    public void A_proposed_motion_is_told_to_all_who_are_in_the_debate() => Assert.Equal(
+        [$"tell {Involved}: Council Member, Arcata proposed a motion in {Title}, which you can read and suggest changes to."],
+            Lines(Proposed));
+
+    [Fact]
+    public void A_suggestion_is_told_to_the_proposer() => Assert.Equal(
+        [$"tell eq-member-01: Council Member, Ojai suggested a change to your motion in {Title}, which you can accept or decline."],
+        Lines(Suggested));
+
+    [Fact]
+    public void An_accepted_change_is_told_to_its_author_and_to_those_whose_answer_it_outdates() => Assert.Equal(
+        [
+            $"tell eq-member-02: Council Member, Arcata accepted your change to a motion in {Title}, where you can read the wording.",
+            $"tell eq-chair: A motion that you answered in {Title} has new wording. You can say whether you support it now.",
+        ], Lines(Suggested.After(Author, new AcceptChange(1, 1, 1))));
+
+    [Fact]
+    public void The_chairs_are_told_when_a_removed_post_takes_the_brief_with_it() => Assert.Equal(
+        [$"tell chairs/eq: The agenda’s brief on {Title} cited a removed post and was withdrawn. You can correct it and approve it again."],
+        Lines(Proposed.After(Chair, new ThreadCommand.SendToAgenda(1, 1, "SB 54", "See #1.", [])).After(Author, new Withdraw(First))));
+
+    [Fact]
+    public void An_answer_is_told_to_the_asker_and_to_those_who_would_like_to_know()
+    {
+        var answered = Posted.After(Neighbour, Say(Second, "Who pays?", Stance.Question)).After(ViceChair, new Agree(Second))
+            .After(Chair, new MarkAnswer(Second, First));
+        Assert.Equal([$"tell eq-vice-chair, eq-member-02: A question of yours in {Title} has an answer that you can read."],
+            NoticeLines.ActionsFor<ThreadNotices, ThreadEvent, ThreadView>(answered.Log).Lines());
+    }
+
+    private static string[] Lines(FakeThread thread) =>
+        NoticeLines.ActionsFor<ProposalNotices, ThreadEvent, ThreadView>(thread.Log).Lines();
+}

@@ -1,0 +1,90 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
+using static CalCities.Collab.Threads.DebatePast;
+using static CalCities.Collab.Threads.ThreadCommand;
+using static CalCities.Collab.Threads.ThreadPast;
+
+namespace CalCities.Collab.Threads;
+
+public sealed class StrawPollTests
+{
+    private static readonly OpenPoll OfOne = new("Which deadline?", PollKind.OneChoice, ["60 days", "90 days", "180 days"]);
+    private static readonly OpenPoll OfDates = new("When can you meet?", PollKind.Dates, ["2027-01-14T09:30", "2027-01-12"]);
+
+    [Fact]
+    public void Blank_and_repeated_choices_are_left_out_and_dates_are_put_in_order()
+    {
+        Debated.When(new OpenPoll(" Which? ", PollKind.SeveralChoices, ["b", "", " a ", "b"]), Staff)
+            .ThenRecorded(new ThreadEvent.PollOpened(1, Line(Staff), "Which?", PollKind.SeveralChoices, ["b", "a"]));
+        Debated.When(OfDates, Author)
+            .ThenRecorded(
+                new ThreadEvent.PollOpened(1, Line(Author), OfDates.Question, PollKind.Dates, ["2027-01-12", "2027-01-14T09:30"]));
+    }
+
+    [Theory]
+    [InlineData("", PollKind.OneChoice, "a|b")]
+    [InlineData("Which?", PollKind.OneChoice, "a|a")]
+    [InlineData("Which?", PollKind.OneChoice, "1|2|3|4|5|6|7|8|9")]
+    [InlineData("Which?", (PollKind)7, "a|b")]
+    [InlineData("When?", PollKind.Dates, "2027-01-12|Tuesday")]
+    [InlineData("When?", PollKind.Dates, "2027-01-12|2027-02-30")]
+    [InlineData("When?", PollKind.Dates, "2027-01-12|2027-01-13T25:00")]
+    public void What_is_no_poll_is_refused(string question, PollKind kind, string choices) =>
+        Debated.When(new OpenPoll(question, kind, [.. choices.Split('|')]), Author).ThenRefused(ProposalRefusals.BadPoll);
+
+    [Fact]
+    public void A_thread_holds_only_so_many_polls() =>
+        Enumerable.Range(0, StrawPoll.MaxInThread).Aggregate(Debated, (thread, _) => thread.After(Author, OfOne))
+            .When(OfOne, Author).ThenRefused(ProposalRefusals.TooManyPolls);
+
+    [Fact]
+    public void A_new_answer_replaces_the_earlier_one_and_none_takes_it_back()
+    {
+        var asked = Debated.After(Author, OfOne with { Kind = PollKind.SeveralChoices })
+            .After(Chair, new AnswerPoll(1, [2, 0, 2])).After(Neighbour, new AnswerPoll(1, [0]));
+        Assert.Equal([2, 0, 1], asked.View().Polls[0].Poll.Counts);
+        asked.When(new AnswerPoll(1, [0, 2]), Chair).ThenNothing();
+        Assert.Equal([1, 1, 0], asked.After(Chair, new AnswerPoll(1, [1])).View().Polls[0].Poll.Counts);
+        Assert.Equal([Neighbour.Member.Value], asked.After(Chair, new AnswerPoll(1, [])).View().Polls[0].Answers.Keys);
+    }
+
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(3)]
+    [InlineData(-1)]
+    public void A_poll_of_one_choice_takes_one_of_its_choices(params int[] picks) =>
+        Debated.After(Author, OfOne).When(new AnswerPoll(1, [.. picks]), Chair).ThenRefused(ProposalRefusals.BadAnswer);
+
+    [Fact]
+    public void Staff_pick_dates_but_take_no_side()
+    {
+        var asked = Debated.After(Author, OfOne).After(Author, OfDates);
+        asked.When(new AnswerPoll(1, [0]), Staff).ThenRefused(ProposalRefusals.OnlyMembersAnswer);
+        asked.When(new AnswerPoll(2, [0, 1]), Staff).ThenRecorded(new ThreadEvent.PollAnswered(2, Line(Staff), [0, 1]));
+        asked.WithFellow(Author).When(new AnswerPoll(1, [0]), Neighbour).ThenRefused(ThreadRefusals.AnswersFellow);
+    }
+
+    [Fact]
+    public void With_soundings_off_only_dates_are_polled()
+    {
+        var off = Debated.After(Author, OfOne).KnowingNow(Eq.Stream, Committee with { SoundingsAreOff = true });
+        off.When(OfOne, Author).ThenRefused(ProposalRefusals.SoundingsOff);
+        off.When(new AnswerPoll(1, [0]), Chair).ThenRefused(ProposalRefusals.SoundingsOff);
+        off.After(Author, OfDates).After(Chair, new AnswerPoll(2, [0]));
+    }
+
+    [Fact]
+    public void Its_asker_the_chair_or_staff_close_reopen_and_remove_a_poll()
+    {
+        var asked = Debated.After(Author, OfOne);
+        asked.When(new SetPoll(1, IsOpen: false), Neighbour).ThenRefused(ProposalRefusals.OnlyAuthorChairOrStaff);
+        var closed = asked.After(Author, new SetPoll(1, IsOpen: false));
+        closed.When(new AnswerPoll(1, [0]), Neighbour).ThenRefused(ProposalRefusals.PollClosed);
+        closed.After(Chair, new SetPoll(1, IsOpen: true)).After(Neighbour, new AnswerPoll(1, [0]));
+
+        var removed = asked.After(Staff, new RemovePoll(1));
+        removed.When(new AnswerPoll(1, [0]), Neighbour).ThenRefused(ProposalRefusals.PollGone);
+        Assert.Equal("", removed.View().Polls[0].Poll.Words);
+        Assert.Null(ThreadSight.For(Viewer(Neighbour), removed.View(), removed.Log[^2]));
+    }
+}
