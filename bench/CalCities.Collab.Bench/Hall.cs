@@ -16,13 +16,20 @@ internal sealed class Hall : IAsyncDisposable
 
     private static readonly ParallelOptions Together = new() { MaxDegreeOfParallelism = 64 };
 
+    /// <summary>Posts take these in turn.</summary>
+    private static readonly Stance[] Stances =
+        [Stance.None, Stance.Question, Stance.For, Stance.None, Stance.Against, Stance.None, Stance.IfAmended, Stance.None];
+
     private readonly DirectoryInfo folder;
     private readonly HttpClient http = new(new SocketsHttpHandler { UseCookies = false });
     private readonly Dictionary<ThreadId, int> counts;
-    private readonly HubClient writer;
+    private readonly HubClient writer, reader;
 
-    private Hall(DirectoryInfo folder, MeasuredHost host, CookieContainer[] cookies, HubClient writer, int[] threads) =>
-        (this.folder, Host, Cookies, this.writer, counts) = (folder, host, cookies, writer, threads.ToDictionary(ThreadOf));
+    private Hall(DirectoryInfo folder, MeasuredHost host, CookieContainer[] cookies, HubClient writer, HubClient reader, int[] threads)
+    {
+        (this.folder, Host, Cookies, counts) = (folder, host, cookies, threads.ToDictionary(ThreadOf));
+        (this.writer, this.reader) = (writer, reader);
+    }
 
     public MeasuredHost Host { get; }
 
@@ -51,7 +58,8 @@ internal sealed class Hall : IAsyncDisposable
         var database = $"Data Source={Path.Combine(folder.FullName, "collab.db")}";
         var cookies = await Assemble(database, members, threads);
         var host = await MeasuredHost.Start($"--ConnectionStrings:Hub={database}", $"--Cluster:SiloPort={Ports.Reserve()}");
-        return new(folder, host, cookies, await HubSession.With(host.Address, cookies[^1]).Connect(), threads);
+        var writer = await HubSession.With(host.Address, cookies[^1]).Connect();
+        return new(folder, host, cookies, writer, await HubSession.With(host.Address, cookies[2]).Connect(), threads);
     }
 
     public int PostsIn(ThreadId thread) => counts[thread];
@@ -61,6 +69,15 @@ internal sealed class Hall : IAsyncDisposable
     {
         var post = PostOf(++counts[thread]);
         if (await writer.Execute(thread.Stream, post.Id.Value, post) is { Outcome: not ExecuteAnswer.Recorded } answer)
+            throw new InvalidOperationException($"The hub answered {answer}.");
+    }
+
+    /// <summary>Another member agrees with one of the last member's posts; returns when it is recorded.</summary>
+    public async Task Agree(ThreadId thread, int number)
+    {
+        var post = PostOf(number).Id;
+        var answer = await reader.Execute(thread.Stream, $"agree-{post}", new ThreadCommand.Agree(post));
+        if (answer.Outcome != ExecuteAnswer.Recorded)
             throw new InvalidOperationException($"The hub answered {answer}.");
     }
 
@@ -82,6 +99,7 @@ internal sealed class Hall : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await writer.DisposeAsync();
+        await reader.DisposeAsync();
         await Host.DisposeAsync();
         foreach (var page in Pages)
             await page.DisposeAsync();
@@ -99,7 +117,7 @@ internal sealed class Hall : IAsyncDisposable
         {
             var joins = new MemberCommand.Join("Mayor", $"City {members[i].Value[^4..]}", Duty.None);
             Recorded(await hub.Door.Execute(program, members[i], new($"join-{members[i]}"), joins, cancel));
-            var sits = new GroupCommand.FillSeat(members[i], Role.Member);
+            var sits = new GroupCommand.FillSeat(members[i], i == 0 ? Role.Chair : Role.Member);
             Recorded(await hub.Door.Execute(program, group, new($"seat-{members[i]}"), sits, cancel));
             cookies[i] = await hub.Cookies(members[i]);
         });
@@ -110,6 +128,9 @@ internal sealed class Hall : IAsyncDisposable
             Recorded(await hub.Door.Execute(members[0], ThreadOf(posts), new("open"), opens));
             await Parallel.ForAsync(1, posts, Together, (number, _) => Write(posts, number));
             await Write(posts, posts);
+            await Parallel.ForAsync(1, posts, Together, (number, _) => Agree(posts, number));
+            var summary = new ThreadCommand.Summarize("Most of us want a hearing before the permit (#1).", 0, posts);
+            Recorded(await hub.Door.Execute(members[0], ThreadOf(posts), new("summary"), summary));
         }
 
         await hub.CaughtUp();
@@ -117,12 +138,15 @@ internal sealed class Hall : IAsyncDisposable
 
         async ValueTask Write(int thread, int number) =>
             Recorded(await hub.Door.Execute(members[number % count], ThreadOf(thread), new(PostOf(number).Id.Value), PostOf(number)));
+
+        async ValueTask Agree(int thread, int number) => Recorded(await hub.Door.Execute(
+            members[(number + Stances.Length) % count], ThreadOf(thread), new($"agree-{number}"),
+            new ThreadCommand.Agree(PostOf(number).Id)));
     }
 
-    /// <summary>Every other post takes a stance.</summary>
     private static ThreadCommand.Post PostOf(int number) => new(
         new PostId(string.Create(CultureInfo.InvariantCulture, $"bench{number:000000000000000}")), null, null,
-        number % 2 == 0 ? Stance.For : Stance.None, Body(number), []);
+        Stances[number % Stances.Length], Body(number), []);
 
     private static void Recorded(Outcome outcome)
     {

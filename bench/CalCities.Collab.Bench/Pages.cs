@@ -27,7 +27,7 @@ internal static class Pages
     {
         var table = new Table("Open pages", "posts before", "heap, KiB a page", "working set, KiB a page",
             "host's working set at work, MiB", "to a page, p50 ms", "p95 ms", "renderings a post and page", "host's processor, ms a post",
-            "ms a post and page", "the same with read marks");
+            "ms a post and page", "the same with read marks", "ms an agreement and page");
         foreach (var (pages, posts) in sizes)
             table.Row(await Row(pages, posts));
     }
@@ -38,7 +38,11 @@ internal static class Pages
         var thread = Hall.ThreadOf(posts);
         await hall.Fill(thread, WarmPages);
         for (var i = 0; i < WarmPosts; i++)
+        {
             await Reach(hall, thread);
+            await hall.Agree(thread, hall.PostsIn(thread));
+        }
+
         var before = await hall.Host.Memory();
         await hall.Fill(thread, pages);
         var after = await hall.Host.Memory();
@@ -49,11 +53,12 @@ internal static class Pages
         var renderings = (hall.Pages.Sum(page => page.Batches) - batches) / (double)LivePosts / pages;
         var atWork = hall.Host.WorkingSet;
         var (_, withMarks) = await Live(hall, thread, marksRead: true);
+        var agreement = await Agreements(hall, thread);
         return
         [
             ((double)pages).Whole(), ((double)posts).Whole(), PerPage(after.Heap - before.Heap),
             PerPage(after.WorkingSet - before.WorkingSet), (atWork / 1048576.0).Whole(), lags.At(50).Whole(), lags.At(95).Whole(),
-            renderings.Ratio(), processor.Whole(), (processor / pages).Ratio(), (withMarks / pages).Ratio(),
+            renderings.Ratio(), processor.Whole(), (processor / pages).Ratio(), (withMarks / pages).Ratio(), (agreement / pages).Ratio(),
         ];
 
         string PerPage(long bytes) => (bytes / 1024.0 / (pages - WarmPages)).Whole();
@@ -81,6 +86,20 @@ internal static class Pages
         }
 
         return (lags, (hall.Host.ProcessorTime - spent).TotalMilliseconds / LivePosts);
+    }
+
+    /// <summary>All that the host's processor spent in the time of one agreement with a post that every page shows; milliseconds.</summary>
+    private static async Task<double> Agreements(Hall hall, ThreadId thread)
+    {
+        using var beat = new PeriodicTimer(PostEvery);
+        var spent = hall.Host.ProcessorTime;
+        for (var i = 0; i < LivePosts; i++)
+        {
+            await hall.Agree(thread, hall.PostsIn(thread) - i);
+            await beat.WaitForNextTickAsync();
+        }
+
+        return (hall.Host.ProcessorTime - spent).TotalMilliseconds / LivePosts;
     }
 
     private static async Task<IEnumerable<double>> Reach(Hall hall, ThreadId thread)
