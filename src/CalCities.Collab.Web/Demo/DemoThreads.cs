@@ -57,6 +57,7 @@ internal static class DemoThreads
             .Agrees(9, "eq-chair", "eq-member-07", "eq-member-17")
             .Pins(9, "eq-chair")
             .Edits(11, "I can live with staff's points. Let us put them in this order: the measure, the deadline, the fee. With the first two I am at support if amended.")
+            .Then(DemoDebate.OnLandfills)
             .Made(),
 
         new ThreadScript("sb79-clean-up", "hced", "hced-chair", "SB 79: what should a clean-up bill say?", Readers.AllMembers, "SB79")
@@ -240,6 +241,14 @@ internal sealed partial class ThreadScript
         return this;
     }
 
+    public ThreadScript Does(string by, ThreadCommand command)
+    {
+        acts.Add(new(new(by), command));
+        return this;
+    }
+
+    public ThreadScript Then(Func<ThreadScript, ThreadScript> more) => more(this);
+
     public DemoThread Made() => new(new ThreadId(thread), [.. acts]);
 
     private ThreadScript Add(string by, Stance stance, string text, PostId? inReplyTo, Quote? quote)
@@ -258,7 +267,7 @@ internal sealed partial class ThreadScript
 
     private static Persona PersonaOf(string slug) => Personas.Find(slug) ?? throw new ArgumentException($"There is no persona '{slug}'.", nameof(slug));
 
-    private static PostId PostOf(int number) => new(string.Create(CultureInfo.InvariantCulture, $"p{number}"));
+    public static PostId PostOf(int number) => new(string.Create(CultureInfo.InvariantCulture, $"p{number}"));
 
     private static int StartOf(string words, string body) => body.IndexOf(words, StringComparison.Ordinal) is >= 0 and var start
         ? start

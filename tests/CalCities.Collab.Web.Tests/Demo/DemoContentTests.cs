@@ -119,7 +119,7 @@ public sealed class DemoContentTests
         Assert.Contains(acts, act => act is ThreadCommand.Agree);
         Assert.Contains(acts, act => act is ThreadCommand.Pin);
         Assert.Contains(acts, act => act is ThreadCommand.Edit);
-        Assert.All(DemoThreads.All, thread => Assert.InRange(thread.Acts.Count(act => act.Command is ThreadCommand.Post), 4, 12));
+        Assert.All(DemoThreads.All, thread => Assert.InRange(thread.Acts.Count(act => act.Command is ThreadCommand.Post), 4, 25));
     }
 
     [Fact]
