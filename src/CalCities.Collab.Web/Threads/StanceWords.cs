@@ -15,6 +15,9 @@ internal static class StanceWords
         _ => throw new UnreachableException($"No words for {stance}."),
     };
 
+    /// <summary>Without its sign, for a sentence.</summary>
+    public static string Name(Stance stance) => stance == Stance.None ? Of(stance) : Of(stance)[2..];
+
     /// <summary>The chip's class in hub.css.</summary>
     public static string Chip(Stance stance) => stance switch
     {

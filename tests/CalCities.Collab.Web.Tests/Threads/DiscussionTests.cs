@@ -64,7 +64,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
             ["Post 1 by Council Member, Arcata: Rates follow costs.", "Post 2 by Mayor, Davis: Noted."],
             page.FindAll("ol[aria-label=Posts] > li article").Select(post => $"{post.GetAttribute("aria-label")}: {post.QuerySelector(".words")!.TextContent.Trim()}"));
         Assert.Equal(("Replying to Council Member, Arcata", "Rates"), (Words(page.Find("#post-p2 .cited a")), Words(page.Find("#post-p2 .cited p"))));
-        Assert.Equal("▲ For 1", Words(page.Find(".stances")));
+        Assert.Equal("1 ▲ For", Words(page.Find(".sides li")));
         Assert.Equal("Chair", page.Find("#post-p2 .chip").TextContent);
     }
 

@@ -5,6 +5,9 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Threads;
 
+/// <summary>A piece of a text, as it was typed. It cites a post if it has a number or an id.</summary>
+public readonly record struct TextPart(string Text, int? Number = null, PostId? Post = null);
+
 /// <summary>How a summary or a brief names posts: by number ("#141"), or by a pasted link to the post.</summary>
 public static partial class Citations
 {
@@ -13,13 +16,32 @@ public static partial class Citations
 
     /// <summary>The text with each "#141" replaced by what the function makes of the number, unless that is null.</summary>
     public static string Replace(string text, Func<int, string?> with) =>
-        ByNumber().Replace(text, found => with(NumberOf(found)) ?? found.Value);
+        string.Concat(Parts(text).Select(part => part.Number is { } number ? with(number) ?? part.Text : part.Text));
+
+    /// <summary>The whole text, cut before and after each citation.</summary>
+    public static IEnumerable<TextPart> Parts(string text)
+    {
+        var done = 0;
+        foreach (Match found in Citation().Matches(text))
+        {
+            if (found.Index > done)
+                yield return new(text[done..found.Index]);
+            yield return found.Groups["id"] is { Success: true } id
+                ? new(found.Value, Post: new PostId(id.Value))
+                : new(found.Value, int.Parse(found.Groups["number"].ValueSpan, CultureInfo.InvariantCulture));
+            done = found.Index + found.Length;
+        }
+
+        if (done < text.Length)
+            yield return new(text[done..]);
+    }
 
     /// <summary>Finds the posts that a text cites, together with others. All must be there for everyone in the thread to read.</summary>
     internal static Refusal? Resolve(ThreadBook book, string text, ImmutableArray<PostId> others, out ImmutableArray<PostId> cites)
     {
         cites = [];
-        var numbers = ByNumber().Matches(text).Select(NumberOf).ToHashSet();
+        var parts = Parts(text).ToArray();
+        var numbers = parts.Select(part => part.Number).OfType<int>().ToHashSet();
         foreach (var number in numbers.Order())
         {
             if (number < 1 || number > book.Posts.Count)
@@ -31,7 +53,7 @@ public static partial class Citations
             return ThreadRefusals.NoSuchPost;
 
         // A link to a post of another thread is an ordinary link.
-        var linked = ByLink().Matches(text).Select(found => new PostId(found.Groups["id"].Value));
+        var linked = parts.Select(part => part.Post).OfType<PostId>();
         numbers.UnionWith(others.Concat(linked).Select(post => book[post]).OfType<Entry>().Select(entry => entry.Number));
         if (numbers.Count > Max)
             return ThreadRefusals.TooManyCitations;
@@ -42,11 +64,7 @@ public static partial class Citations
         return null;
     }
 
-    private static int NumberOf(Match found) => int.Parse(found.Groups["number"].ValueSpan, CultureInfo.InvariantCulture);
-
-    [GeneratedRegex(@"(?<![\w&/#\[])#(?<number>[0-9]{1,5})(?!\w)", RegexOptions.CultureInvariant, Timeout.Infinite)]
-    private static partial Regex ByNumber();
-
-    [GeneratedRegex("#post-(?<id>[A-Za-z0-9-]{1,40})", RegexOptions.CultureInvariant, Timeout.Infinite)]
-    private static partial Regex ByLink();
+    [GeneratedRegex(@"(?<![\w&/#])#(?<number>[0-9]{1,5})(?!\w)|(https?://|/threads/)\S{1,200}?#post-(?<id>[A-Za-z0-9-]{1,40})",
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex Citation();
 }

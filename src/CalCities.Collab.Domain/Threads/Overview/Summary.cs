@@ -3,7 +3,7 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Threads;
 
-/// <summary>What the chair or staff make of a thread, in Markdown. Covers is the number of posts that its writer had before them.</summary>
+/// <summary>A thread in a few plain sentences. Covers is the number of posts that its writer had before them.</summary>
 public sealed record Summary(string Text, ImmutableArray<PostId> Cites, int Covers, Byline By, DateTimeOffset At)
 {
     /// <summary>What a phone shows on two screens.</summary>

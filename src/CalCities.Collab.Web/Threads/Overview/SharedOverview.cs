@@ -1,0 +1,81 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>A post as the overview names it.</summary>
+public sealed record PostLine(PostId Id, int Number, string By, string Words, bool IsEdited);
+
+/// <summary>How many people hold a stance.</summary>
+public readonly record struct SideCount(Stance Stance, int People);
+
+/// <summary>How many people began with one stance and hold another now.</summary>
+public readonly record struct StanceMove(Stance From, Stance To, int People);
+
+/// <summary>A post with the shares of the sides that agree with it. A side that nobody holds, or that isn't meant, has none.</summary>
+public sealed record PointLine(PostLine Post, SideShare? For, SideShare? IfAmended, SideShare? Against)
+{
+    public IEnumerable<SideShare> Shares => new[] { For, IfAmended, Against }.OfType<SideShare>();
+}
+
+/// <summary>An open question, and how many others would like to know.</summary>
+public sealed record QuestionLine(PostLine Post, int Others);
+
+/// <summary>
+/// What every page shows above a thread's posts, worked out once for each version. It holds only posts that all readers see. A list that
+/// has not changed stays the same array, so a page can pass over it.
+/// </summary>
+internal sealed record SharedOverview(
+    ImmutableArray<SideCount> Sides, ImmutableArray<StanceMove> Moves, bool HasSides, ImmutableArray<PointLine> Common, int MoreCommon,
+    ImmutableArray<PointLine> OfSides, ImmutableArray<QuestionLine> Questions, int OpenQuestions, int AnsweredQuestions)
+{
+    /// <summary>Enough to grasp in a minute; the filter "Most agreed" has the rest.</summary>
+    public const int MaxCommon = 3;
+
+    /// <summary>The filter "Questions" has all of them.</summary>
+    public const int MaxQuestions = 30;
+
+    /// <summary>Two or three sentences.</summary>
+    private const int MaxWords = 220;
+
+    private static readonly Memo<long, SharedOverview> Known = new();
+    private static readonly Memo<Revision, string> KnownWords = new();
+
+    /// <summary>A thread's head is one object for all its versions and viewers.</summary>
+    public static SharedOverview Of(ThreadView view) => Known.GetOrReuse(view.Head!, view.Version, (_, before) => Make(view, before));
+
+    private static SharedOverview Make(ThreadView view, SharedOverview? before)
+    {
+        var (ground, questions) = (CommonGround.Of(view), Threads.OpenQuestions.Of(view));
+        var moves = view.Stances.Values.Where(held => held.First != held.Stance).CountBy(held => (held.First, held.Stance))
+            .Select(move => new StanceMove(move.Key.First, move.Key.Stance, move.Value))
+            .OrderByDescending(move => move.People).ThenBy(move => move.From).ThenBy(move => move.To);
+        return new(
+            Reuse(before?.Sides, CommonGround.Sides.Select(stance => new SideCount(stance, view.Count(stance)))),
+            Reuse(before?.Moves, moves),
+            ground.HasSides,
+            Reuse(before?.Common, ground.Points.Take(MaxCommon).Select(point => Point(point.Post, point.Shares))),
+            Math.Max(0, ground.Points.Length - MaxCommon),
+            Reuse(before?.OfSides, ground.OfSides.Select(point => Point(point.Post, [point.Share]))),
+            Reuse(before?.Questions,
+                questions.Open.Take(MaxQuestions).Select(post => new QuestionLine(Line(post), post.Agreements.Length))),
+            questions.Open.Length,
+            questions.Answered);
+    }
+
+    private static PointLine Point(PostView post, ImmutableArray<SideShare> shares)
+    {
+        return new(Line(post), ShareOf(Stance.For), ShareOf(Stance.IfAmended), ShareOf(Stance.Against));
+
+        SideShare? ShareOf(Stance stance) => shares.Where(share => share.Stance == stance).Cast<SideShare?>().FirstOrDefault();
+    }
+
+    private static PostLine Line(PostView post) => new(post.Id, post.Number, post.By.DisplayName,
+        KnownWords.Get(post.Text!, static text => PostWords.Short(text.Body, MaxWords)), post.Revisions.Length > 1);
+
+    private static ImmutableArray<T> Reuse<T>(ImmutableArray<T>? before, IEnumerable<T> items)
+    {
+        var now = items.ToImmutableArray();
+        return before is { } known && known.SequenceEqual(now) ? known : now;
+    }
+}

@@ -1,0 +1,76 @@
+using AngleSharp.Dom;
+using Bunit;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Testing;
+using Microsoft.AspNetCore.Components;
+
+namespace CalCities.Collab.Threads;
+
+// What stands above the posts.
+public sealed partial class DiscussionTests
+{
+    [Fact]
+    public async Task The_overview_tells_the_sides_what_they_share_and_what_is_open_as_the_debate_goes_on()
+    {
+        await hub.Found("north", "Redwood Empire");
+        await hub.Door.Execute(new Actor.Program("test"), CityId.OfName("Arcata"), new("city"),
+            new CityCommand.Register("Arcata", "Humboldt", new("north")), Xunit.TestContext.Current.CancellationToken);
+        await Say(chair, "p1", "Should **rates** follow costs?");
+        MemberId[] people = [member, .. await Task.WhenAll("bcdef".Select(Seat))];
+        foreach (var (place, person) in people.Index())
+            await Say(person, $"s{place}", $"Point {place}", place < 4 ? Stance.For : Stance.Against);
+        await Say(member, "q", "Who pays?", Stance.Question);
+        await hub.CaughtUp();
+        var page = await Show(chair);
+        Assert.Equal("Should rates follow costs?", Words(Region(page, "The question").QuerySelector(".words")!));
+        Assert.Contains("That takes two stances with 3 or more people each.", Words(Region(page, "Common ground")),
+            StringComparison.Ordinal);
+        Assert.Contains("Who pays? #8, Council Member, Arcata", Words(Region(page, "Open questions")), StringComparison.Ordinal);
+
+        await Say(member, "turn", "I was wrong.", Stance.Against);
+        foreach (var person in new[] { people[0], people[2], people[4] })
+            await Do(person, new ThreadCommand.Agree(new("s1")));
+        await Do(member, new ThreadCommand.MarkAnswer(new("q"), new("s1")));
+        await page.WaitForAssertionAsync(
+            () => Assert.Equal("Open questions The one question has an answer.", Words(Region(page, "Open questions"))), Long);
+        Assert.Equal("3 ▲ For|0 ◆ If amended|3 ▼ Against", string.Join('|', page.FindAll(".sides li").Select(Words)));
+        Assert.Contains("1 moved from For to Against.", Words(Region(page, "Where we stand")), StringComparison.Ordinal);
+        Assert.Equal("“Point 1” #3, Mayor, City b ▲ For 2 of 3 ▼ Against 2 of 3", Words(page.Find(".points.common")));
+
+        await Button(page, "By division and name").ClickAsync(new());
+        await page.WaitForAssertionAsync(() => Assert.Equal(["Redwood Empire 0 0 1", "No division 3 0 2"],
+            page.FindAll("table[aria-label='Stances by division'] tbody tr").Select(row => string.Join(' ', row.Children.Select(Words)))),
+                Long);
+
+        await Do(chair, new ThreadCommand.Hide(new("s1"), "Names a resident"));
+        await page.WaitForAssertionAsync(() => Assert.DoesNotContain("Point 1", page.Markup, StringComparison.Ordinal), Long);
+
+        Task<MemberId> Seat(char name) => hub.Join($"eq-{name}", "Mayor", $"City {name}", Duty.None, (Eq, Role.Member));
+    }
+
+    [Fact]
+    public async Task A_summary_links_its_posts_counts_those_since_and_keeps_a_text_that_was_refused()
+    {
+        var staff = await hub.Join("staff", "Legislative Advocate", null, Duty.Staff);
+        await Say(member, "p1", "Rates follow costs.");
+        var page = await Show(chair);
+        await Button(page, "Write a summary").ClickAsync(new());
+        await page.Find("#summary-text").ChangeAsync(new ChangeEventArgs { Value = "Costs <b>lead</b> (#1)." });
+        await Say(member, "p2", "Written meanwhile.");
+        await Do(staff, new ThreadCommand.Summarize("Staff’s words", 0, 2));
+        await page.WaitForAssertionAsync(() => Assert.Equal("Staff’s words", Words(page.Find(".summary"))), Long);
+
+        await page.Find("form[aria-label=Summary]").SubmitAsync();
+        Assert.Equal(ThreadRefusals.SummaryChanged.Sentence, Words(page.Find("form[aria-label=Summary] .refusal")));
+        await page.Find("form[aria-label=Summary]").SubmitAsync();
+        await page.WaitForAssertionAsync(() => Assert.Equal("Costs <b>lead</b> (#1).", Words(page.Find(".summary"))), Long);
+        Assert.Equal(["#1 p1", "1 post since p2"],
+            Region(page, "Summary").QuerySelectorAll("a").Select(link => $"{Words(link)} {link.GetAttribute("data-post")}"));
+    }
+
+    private static IElement Region(IRenderedComponent<ThreadPage> page, string name) =>
+        page.FindAll("[role=region]").Single(region => string.Equals(Words(region.QuerySelector("h2")!), name, StringComparison.Ordinal));
+}
