@@ -35,7 +35,7 @@ public sealed partial class DiscussionTests
             await Do(person, new ThreadCommand.Agree(new("s1")));
         await Do(member, new ThreadCommand.MarkAnswer(new("q"), new("s1")));
         await page.WaitForAssertionAsync(
-            () => Assert.Equal("Open questions The one question has an answer.", Words(Region(page, "Open questions"))), Long);
+            () => Assert.Equal("The one question has an answer.", Words(Region(page, "Open questions").QuerySelector("p")!)), Long);
         Assert.Equal("3 ▲ For|0 ◆ If amended|3 ▼ Against", string.Join('|', page.FindAll(".sides li").Select(Words)));
         Assert.Contains("1 moved from For to Against.", Words(Region(page, "Where we stand")), StringComparison.Ordinal);
         Assert.Equal("“Point 1” #3, Mayor, City b ▲ For 2 of 3 ▼ Against 2 of 3", Words(page.Find(".points.common")));

@@ -36,7 +36,7 @@ internal sealed record SharedOverview(
     public const int MaxQuestions = 30;
 
     /// <summary>Two or three sentences.</summary>
-    private const int MaxWords = 220;
+    private const int MaxWords = 200;
 
     private static readonly Memo<long, SharedOverview> Known = new();
     private static readonly Memo<Revision, string> KnownWords = new();
