@@ -128,6 +128,7 @@ export async function follow(room, owner) {
         const button = event.target.closest('button[data-act]');
         if (!button) return;
         pressed = button.dataset.act;
+        if (pressed === 'propose') focused = null;   // its form takes the focus
         call(owner, 'Press', pressed, idOf(button.closest('li.post'))).catch(() => { });
     });
 
