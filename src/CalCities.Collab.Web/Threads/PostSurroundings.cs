@@ -10,16 +10,16 @@ namespace CalCities.Collab.Threads;
 public sealed record PostSurroundings(string? Answers, string? Quoted, bool IsPinned, DateOnly Today)
 {
     /// <summary>The same array for the same post, so that equal surroundings compare as equal.</summary>
-    private static readonly Memo<PostView, PostLink[]> QuestionsOf = new();
+    private static readonly Memo<PostView, LinkedPost[]> QuestionsOf = new();
 
     /// <summary>For a question, the post that is marked as its answer.</summary>
-    public PostLink? Answer { get; init; }
+    public LinkedPost? Answer { get; init; }
 
     /// <summary>The question that the post replies to, while that has no answer.</summary>
-    public PostLink? OpenQuestion { get; init; }
+    public LinkedPost? OpenQuestion { get; init; }
 
     /// <summary>The questions that the post is marked as answering.</summary>
-    public IReadOnlyList<PostLink> AnswerOf { get; init; } = Array.Empty<PostLink>();
+    public IReadOnlyList<LinkedPost> AnswerOf { get; init; } = Array.Empty<LinkedPost>();
 
     public static PostSurroundings Of(ThreadView view, PostView post, DateOnly today)
     {
@@ -29,8 +29,8 @@ public sealed record PostSurroundings(string? Answers, string? Quoted, bool IsPi
             return around;
         return around with
         {
-            Answer = PostLink.To(view.AnswerTo(post)),
-            OpenQuestion = PostLink.To(OpenQuestionOf(view, post)),
+            Answer = LinkedPost.To(view.AnswerTo(post)),
+            OpenQuestion = LinkedPost.To(OpenQuestionOf(view, post)),
             AnswerOf = post.AnswerOf.IsEmpty ? around.AnswerOf : Links(view, post),
         };
     }
@@ -44,8 +44,8 @@ public sealed record PostSurroundings(string? Answers, string? Quoted, bool IsPi
         return question is { Stance: Stance.Question, State: PostState.Standing } && view.AnswerTo(question) is null ? question : null;
     }
 
-    private static PostLink[] Links(ThreadView view, PostView answer) =>
-        QuestionsOf.Get(answer, known => [.. known.AnswerOf.Select(question => PostLink.To(view.Find(question))!)]);
+    private static LinkedPost[] Links(ThreadView view, PostView answer) =>
+        QuestionsOf.Get(answer, known => [.. known.AnswerOf.Select(question => LinkedPost.To(view.Find(question))!)]);
 
     private static string? WordsOf(ThreadView view, PostView post, PostView? cited)
     {
@@ -56,7 +56,7 @@ public sealed record PostSurroundings(string? Answers, string? Quoted, bool IsPi
 }
 
 /// <summary>Another post of the thread, without its words.</summary>
-public sealed record PostLink(PostId Id, int Number, MemberId Author)
+public sealed record LinkedPost(PostId Id, int Number, MemberId Author)
 {
-    public static PostLink? To(PostView? post) => post is null ? null : new(post.Id, post.Number, post.Author);
+    public static LinkedPost? To(PostView? post) => post is null ? null : new(post.Id, post.Number, post.Author);
 }
