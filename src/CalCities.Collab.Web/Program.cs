@@ -22,6 +22,7 @@ using CalCities.Collab.Rosters;
 using CalCities.Collab.Settings;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Telemetry;
+using CalCities.Collab.Threads;
 
 return await ProgramCommands.Run(args, settings => HostLife.Run(exchange => Build(settings, exchange)));
 
@@ -73,6 +74,7 @@ internal sealed partial class Program
         app.MapInbox();
         app.MapFeeds();
         app.MapMeasures();
+        app.MapAttachments();
         app.MapBriefings();
         app.MapFront();
         app.MapFilings();

@@ -22,6 +22,14 @@ public interface IDraftsAndMarksGrain : IGrainWithStringKey
     [Alias("Keep")]
     Task<bool> Keep(Draft draft);
 
+    /// <summary>Gives the draft at this one's place its attachments, and leaves the text that is kept there as it is.</summary>
+    [Alias("KeepAttachments")]
+    Task KeepAttachments(Draft draft);
+
+    /// <summary>Counts a file that the member is about to upload; false if there have been too many in the last ten minutes.</summary>
+    [Alias("CountUpload")]
+    Task<bool> CountUpload();
+
     /// <summary>Puts a draft away, if the one at that place is still of this command.</summary>
     [Alias("PutAway")]
     Task PutAway(string place, CommandId command);
@@ -41,13 +49,20 @@ public interface IDraftsAndMarksGrain : IGrainWithStringKey
 /// </summary>
 [GenerateSerializer, Immutable, Alias("threads.draft")]
 public sealed record Draft(
-    string Place, long Revision, CommandId Command, PostId Post, string Text, Stance Stance, PostId? InReplyTo, Quote? Quote, ImmutableArray<MemberId> Mentions);
+    string Place, long Revision, CommandId Command, PostId Post, string Text, Stance Stance, PostId? InReplyTo, Quote? Quote,
+    ImmutableArray<MemberId> Mentions)
+{
+    /// <summary>Files that are stored already; null for none.</summary>
+    [Id(9)]
+    public ImmutableArray<Attachment>? Attachments { get; init; }
+}
 
 /// <inheritdoc />
 [GrainType("desk")]
 internal sealed class DraftsAndMarksGrain(
     [PersistentState("drafts", GrainLog.StorageName)] IPersistentState<DeskDrafts> drafts,
-    [PersistentState("marks", GrainLog.StorageName)] IPersistentState<DeskMarks> marks) : Grain, IDraftsAndMarksGrain
+    [PersistentState("marks", GrainLog.StorageName)] IPersistentState<DeskMarks> marks,
+    TimeProvider clock) : Grain, IDraftsAndMarksGrain
 {
     /// <summary>Someone who begins more forgets the first; the oldest goes.</summary>
     public const int MaxDrafts = 20;
@@ -56,6 +71,13 @@ internal sealed class DraftsAndMarksGrain(
     public const int MaxMarks = 500;
 
     public const int MaxPlaceLength = 120;
+
+    /// <summary>In ten minutes: six posts full of files. A file that is never posted takes room for 30 days.</summary>
+    public const int MaxUploads = 30;
+
+    private static readonly TimeSpan UploadWindow = TimeSpan.FromMinutes(10);
+
+    private readonly Queue<long> uploads = new();
 
     public Task<Draft?> Draft(string place) => Task.FromResult(drafts.State.Drafts.Find(draft => string.Equals(draft.Place, place, StringComparison.Ordinal)));
 
@@ -66,12 +88,24 @@ internal sealed class DraftsAndMarksGrain(
         var before = await Draft(draft.Place);
         if (before is not null && (before.Revision >= draft.Revision))
             return true;
-        var kept = drafts.State.Drafts.RemoveAll(other => string.Equals(other.Place, draft.Place, StringComparison.Ordinal));
-        if (draft is not { Text: "", InReplyTo: null, Quote: null, Stance: Stance.None })
-            kept = kept.Add(draft);
-        drafts.State = new DeskDrafts(kept.Count > MaxDrafts ? kept.RemoveAt(0) : kept);
-        await drafts.WriteStateAsync();
+        await Store(draft);
         return true;
+    }
+
+    public async Task KeepAttachments(Draft draft)
+    {
+        if (draft.Place is { Length: > 0 and <= MaxPlaceLength })
+            await Store((await Draft(draft.Place) ?? draft) with { Attachments = draft.Attachments is [] ? null : draft.Attachments });
+    }
+
+    public Task<bool> CountUpload()
+    {
+        while (uploads.TryPeek(out var oldest) && clock.GetElapsedTime(oldest) >= UploadWindow)
+            uploads.Dequeue();
+        if (uploads.Count >= MaxUploads)
+            return Task.FromResult(false);
+        uploads.Enqueue(clock.GetTimestamp());
+        return Task.FromResult(true);
     }
 
     public async Task PutAway(string place, CommandId command)
@@ -95,6 +129,15 @@ internal sealed class DraftsAndMarksGrain(
         var kept = marks.State.Marks.RemoveAll(mark => mark.Thread == thread).Add(new DeskMark(thread, 0) { Read = read });
         marks.State = new DeskMarks(kept.Count > MaxMarks ? kept.RemoveAt(0) : kept);
         await marks.WriteStateAsync();
+    }
+
+    private Task Store(Draft draft)
+    {
+        var kept = drafts.State.Drafts.RemoveAll(other => string.Equals(other.Place, draft.Place, StringComparison.Ordinal));
+        if (draft is not { Text: "", InReplyTo: null, Quote: null, Stance: Stance.None, Attachments: null })
+            kept = kept.Add(draft);
+        drafts.State = new DeskDrafts(kept.Count > MaxDrafts ? kept.RemoveAt(0) : kept);
+        return drafts.WriteStateAsync();
     }
 
     private Versions ReadOf(ThreadId thread) =>

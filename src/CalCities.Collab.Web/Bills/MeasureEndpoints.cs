@@ -2,6 +2,7 @@ using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
+using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Bills;
 
@@ -18,7 +19,8 @@ internal static class MeasureEndpoints
         [".txt"] = ("text/plain; charset=utf-8", []),
     };
 
-    public static void AddBills(this IHostApplicationBuilder builder) => builder.Services.AddSingleton<PrintDesk>();
+    public static void AddBills(this IHostApplicationBuilder builder) =>
+        builder.Services.AddSingleton<PrintDesk>().AddSingleton<PassageReader>().AddSingleton<DiscussedPassages>();
 
     /// <summary>Whether a file with this name and these first bytes has one of the accepted formats.</summary>
     public static bool IsText(string name, byte[] start) =>

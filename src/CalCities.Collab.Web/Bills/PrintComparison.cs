@@ -162,7 +162,7 @@ public sealed partial record PrintComparison(ImmutableArray<ComparedSection> Sec
         static string Joined(IReadOnlyList<string> lines) => string.Concat(lines.Select(line => $"{line}\n"));
     }
 
-    private static bool AreAlike(string a, string b)
+    internal static bool AreAlike(string a, string b)
     {
         var (left, right) = (WordsOf(a), WordsOf(b));
         return left.Count(right.Contains) >= Alike * Math.Max(left.Count, right.Count);

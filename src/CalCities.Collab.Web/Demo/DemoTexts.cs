@@ -6,13 +6,26 @@ namespace CalCities.Collab.Demo;
 /// <summary>Made-up words for the last two prints of AB 1018, so that “What changed” can be tried. An extract replaces them.</summary>
 internal static class DemoTexts
 {
+    public const string Earlier = "20250AB101895AMD";
+
+    /// <summary>Passages of the earlier print. The later one keeps the first, changes the second and drops the third.</summary>
+    public const string
+        Appeal = "A person whom a sample system turns down may ask that an employee of the city decide again.",
+        Yearly = "A city shall review each sample system every year and publish its findings.",
+        Maker = "The maker of a sample system shall give its test results to each customer free of charge.";
+
+    private const string Triennial =
+        "A city of 50,000 or more residents shall review each sample system every three years and publish its findings.";
+
     private const string MadeUp = "This text is made up for the demonstration. It is not the Legislature’s.";
 
-    private static readonly Dictionary<string, string> ByPrint = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, string[]> ByPrint = new(StringComparer.Ordinal)
     {
-        ["20250AB101895AMD"] = "A city shall review each sample system every year and publish its findings.",
-        ["20250AB101894AMD"] = "A city of 50,000 or more residents shall review each sample system every three years.",
+        [Earlier] = [Appeal, Yearly, Maker],
+        ["20250AB101894AMD"] = [Appeal, Triennial],
     };
+
+    public static BillText TextOf(string print) => new(MadeUp, "", [], [new("SECTION 1.", "", [.. ByPrint[print], $"({MadeUp})"])]);
 
     /// <summary>The bill with the words that its prints have here, which are stored first.</summary>
     public static async Task<BillObservation> Worded(BillObservation bill, FileStore files, CancellationToken cancel)
@@ -20,7 +33,7 @@ internal static class DemoTexts
         List<PrintWords> words = [];
         foreach (var print in (bill.Versions ?? []).Where(print => ByPrint.ContainsKey(print.Id)))
         {
-            var text = new BillText(MadeUp, "", [], [new("SECTION 1.", "", [$"{ByPrint[print.Id]} ({MadeUp})"])]);
+            var text = TextOf(print.Id);
             words.Add(new(print.Id, await files.SaveBillText(text, cancel), text.Relating));
         }
         return words.Count == 0 ? bill : bill with { Words = [.. words] };

@@ -4,6 +4,7 @@ using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Threads;
@@ -11,7 +12,7 @@ using CalCities.Collab.Threads;
 namespace CalCities.Collab.Records;
 
 /// <summary>Writes a record as a ZIP: threads to read (Markdown), the events themselves (JSON), and a note on what it is. Read from the log as it stood at one position, which the indexes have reached; a page of events is held at a time.</summary>
-internal sealed class RecordExport(RecordQueries records, MeetingQueries meetings, TimeProvider clock)
+internal sealed class RecordExport(RecordQueries records, MeetingQueries meetings, FileStore files, TimeProvider clock)
 {
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
 
@@ -32,7 +33,7 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
         var threads = 0;
         foreach (var stream in streams.Where(stream => stream.Type == "thread"))
         {
-            var thread = new ThreadRecord();
+            var thread = new ThreadRecord(new(stream.Key), files);
             if (!await thread.Survey(records.Events(stream, head, cancel), whose.Begin()))
                 continue;
             threads++;

@@ -85,6 +85,8 @@ public sealed partial class Composer
         try
         {
             await AtTheDesk(Desk.Keep(draft));
+            if (await AgainstAttachments(draft) is { } against)
+                return new(against, key);
             var outcome = await Send(draft, Editing?.Id);
             switch (outcome)
             {
@@ -93,6 +95,7 @@ public sealed partial class Composer
                     await AtTheDesk(Desk.PutAway(Place, draft.Command));
                     Renew();
                     (of, inReplyTo, quote) = (null, null, null);
+                    await ForgetAttachmentsOf(draft);
                     StateHasChanged();
                     return new(null, key);
                 case Outcome.Refused { Refusal: var refusal }:
@@ -128,5 +131,6 @@ public sealed partial class Composer
         && (mentions ?? []).All(mention => mention is { Length: <= StreamId.MaxKeyLength })
             ? new Draft(Place, revision, Command, Post, parts.ToString(), said, inReplyTo, quote,
                 [.. (mentions ?? []).Select(mention => new MemberId(mention))])
+            { Attachments = attachments.IsEmpty ? null : attachments }
             : null;
 }

@@ -139,6 +139,7 @@ public sealed partial class Composer : ScriptComponent
         else
         {
             key = kept.Command.Value[(kept.Command.Value.LastIndexOf('-') + 1)..];
+            attachments = kept.Attachments ?? [];
             (inReplyTo, quote, of) = (kept.InReplyTo, kept.Quote, Look?.Find(kept.Quote?.Of ?? kept.InReplyTo ?? default));
         }
 

@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Records;
 using CalCities.Collab.Shell;
 
@@ -10,7 +12,7 @@ namespace CalCities.Collab.Threads;
 /// A thread as the record has it: what these people did in it, in order, with every text that they wrote, the withdrawn and hidden ones too.
 /// Of others' posts only the office and the date stand in it. The stream is read twice, so that no more than a page of it is held.
 /// </summary>
-internal sealed class ThreadRecord
+internal sealed class ThreadRecord(ThreadId thread, FileStore files)
 {
     private readonly Dictionary<string, Written> posts = new(StringComparer.Ordinal);
     private ThreadEvent.Opened? about;
@@ -48,7 +50,7 @@ internal sealed class ThreadRecord
                     (about, opened, title) = (e, recorded.Time, judge.KnowsTitle(recorded) ? e.Title : "Thread");
                     break;
                 case ThreadEvent.Posted e:
-                    posts[e.Post.Value] = new Written(posts.Count + 1, e.By.DisplayName, recorded.Time, null);
+                    posts[e.Post.Value] = new Written(posts.Count + 1, e.By.DisplayName, recorded.Time, null) { Files = e.Attachments ?? [] };
                     break;
                 case ThreadEvent.Withdrawn e:
                     Mark(e.Post, $"withdrawn by its author on {Pacific.DateAndTime(recorded.Time)}");
@@ -90,7 +92,15 @@ internal sealed class ThreadRecord
                 await to.WriteLineAsync($"- {line}");
             if (Words(happened) is { } words)
                 await to.WriteLineAsync($"\n{Fenced(words)}");
+            if (happened is ThreadEvent.Posted { Passage: { } passage })
+                await to.WriteLineAsync($"\nIt quotes version {Line(passage.Version)} of the bill:\n\n{Fenced(await WordsOf(passage))}");
         }
+    }
+
+    private async Task<string> WordsOf(Passage passage)
+    {
+        var text = await files.ReadBillText(passage.Text, CancellationToken.None) is { } stored ? new BillParagraphs(stored) : null;
+        return text?.WholeWords(passage.Start, passage.Length) is { } stretch ? text.Quote(stretch) : "(not found in the bill's text)";
     }
 
     /// <summary>When and by whom it was done, and where the log has it.</summary>
@@ -110,6 +120,8 @@ internal sealed class ThreadRecord
         ThreadEvent.Posted e => $"Post {Named(e.Post)}{(posts[e.Post.Value].Became is { } became ? $" ({became})" : "")}",
         ThreadEvent.Edited e => $"Edited post {Named(e.Post)}",
         ThreadEvent.Withdrawn e => $"Withdrew post {Named(e.Post)}",
+        ThreadEvent.AttachmentRemoved e =>
+            $"Removed {Line(posts[e.Post.Value].Files.First(file => file.Hash == e.Hash).Name)} from post {Named(e.Post)}",
         ThreadEvent.Agreed e => $"Agreed with {OfAnother(e.Post)}",
         ThreadEvent.AgreementTakenBack e => $"Took back the agreement with {OfAnother(e.Post)}",
         ThreadEvent.Closed => "Closed the thread",
@@ -134,6 +146,12 @@ internal sealed class ThreadRecord
                 yield return $"Replying to {OfAnother(parent)}";
             if (posted.Quote is { } quote)
                 yield return string.Create(CultureInfo.InvariantCulture, $"Quotes {quote.Length} characters of {OfAnother(quote.Of)}");
+            foreach (var file in posted.Attachments ?? [])
+            {
+                var address = AttachmentFiles.AddressOf(thread, posted.Post, file);
+                yield return $"Attached {Line(file.Name)} ({FileFormats.Describe(file.Format, file.Length)}), in the hub at {address}";
+            }
+
             if (posted.Stance is not Stance.None)
                 yield return $"Stance: {posted.Stance switch { Stance.For => "for", Stance.Against => "against", Stance.IfAmended => "if amended", _ => "a question" }}";
         }
@@ -193,5 +211,8 @@ internal sealed class ThreadRecord
         return line.ToString();
     }
 
-    private sealed record Written(int Number, string By, DateTimeOffset At, string? Became);
+    private sealed record Written(int Number, string By, DateTimeOffset At, string? Became)
+    {
+        public IReadOnlyList<Attachment> Files { get; init; } = [];
+    }
 }

@@ -31,7 +31,7 @@ public sealed class PrintPagesTests : IAsyncLifetime
         folder.WithTexts().WithText(2, "Housing is for people, who need roofs, walls and windows.").WithText(3, "Housing is for all people, who need roofs, walls and windows.\n&lt;script&gt;alert(1)&lt;/script&gt;", "housing and coast");
         await Import(folder.Path);
 
-        Assert.Contains("<p>Housing is for people, who need roofs, walls and windows.</p>", await Page("/bills/202520260SB9002/text/99"), StringComparison.Ordinal);
+        Assert.Contains(">Housing is for people, who need roofs, walls and windows.</p>", await Page("/bills/202520260SB9002/text/99"), StringComparison.Ordinal);
         var compared = await Page("/bills/202520260SB9002/compare/98/99"); // asked backwards
         Assert.Contains("Housing is for [added: all] people, who need roofs", Words(compared), StringComparison.Ordinal);
         Assert.Contains("&lt;script&gt;alert(1)&lt;/script&gt;", compared, StringComparison.Ordinal);

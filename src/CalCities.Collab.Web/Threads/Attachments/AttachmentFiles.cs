@@ -1,0 +1,47 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
+using CalCities.Collab.Live;
+using CalCities.Collab.Members;
+using CalCities.Collab.Shell;
+using CalCities.Collab.SignIn;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>The files of posts: where they are stored, and who may download them.</summary>
+internal static class AttachmentFiles
+{
+    public static string AddressOf(ThreadId thread, PostId post, Attachment file) => $"/threads/{thread}/posts/{post}/files/{file.Hash}";
+
+    /// <summary>Stores a file whose content was recognized as this format, for a post that this member is writing in this thread.</summary>
+    public static async Task<Attachment> SaveAttachment(
+        this FileStore files, ThreadId thread, MemberId author, string name, FileFormat format, byte[] content, CancellationToken cancel) =>
+        new(await files.Save(KindOf(thread, author, format), content, cancel), FileNames.Safe(name, format), format, content.Length);
+
+    /// <summary>False if a draft has waited so long that its file is gone.</summary>
+    public static Task<bool> RenewAttachment(this FileStore files, ThreadId thread, MemberId author, Attachment file) =>
+        files.Renew(KindOf(thread, author, file.Format), file.Hash, CancellationToken.None);
+
+    public static void MapAttachments(this WebApplication app) => app.MapGet("/threads/{thread}/posts/{post}/files/{hash}", Download);
+
+    /// <summary>
+    /// A program can name any hash in a post. With a kind for each thread, author and format, it finds only what its own member
+    /// uploaded to that thread, and only as what it is.
+    /// </summary>
+    private static FileKind KindOf(ThreadId thread, MemberId author, FileFormat format) =>
+        new($"attachment/{thread}/{author}/{FileNames.ExtensionsOf(format)[0][1..]}", Attachment.MaxBytes);
+
+    private static async Task<IResult> Download(
+        HttpContext http, string thread, string post, string hash, LiveTopics topics, FileStore files)
+    {
+        var (id, viewer) = (new ThreadId(thread), await http.Viewer());
+        var seen = await topics.Read<ThreadSight, ThreadView, ThreadEvent>(id.Stream, viewer, http.RequestAborted);
+        if (seen.View?.Find(new PostId(post)) is not { } found
+            || found.Attachments.FirstOrDefault(file => string.Equals(file.Hash, hash, StringComparison.Ordinal)) is not { } named
+            || !ThreadSight.MayDownload(viewer!, seen.View, found, named))
+            return Results.NotFound();
+        var stored = await files.Open(KindOf(id, found.Author, named.Format), named.Hash, http.RequestAborted);
+        if (stored is null || stored.Length != named.Length)
+            return Results.NotFound();
+        return stored.AsDownload(http, FileFormats.ContentType(named.Format), named.Name);
+    }
+}

@@ -1,0 +1,129 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
+using CalCities.Collab.Security;
+using CalCities.Collab.Shell;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Forms;
+
+namespace CalCities.Collab.Threads;
+
+// The files of a new post. Each is checked and stored when it is chosen, and then saved with the draft.
+public sealed partial class Composer
+{
+    private const string NotArrived = "It did not arrive. Check your connection, then attach it again.";
+
+    private static readonly string FileLimits =
+        $"{FileFormats.Wanted}. Up to {Attachment.MaxPerPost} files of {Uploads.SizeOf(Attachment.MaxBytes)} each.";
+
+    private ImmutableArray<Attachment> attachments = [];
+    private ImmutableArray<string> notAttached = [];
+    private InputFile? chooser;
+    private string fileNews = "";
+    private int uploads;
+
+    [Inject] private FileStore Files { get; set; } = null!;
+
+    private async Task Attach(InputFileChangeEventArgs chosen)
+    {
+        (notAttached, fileNews) = ([], "");
+        if (attachments.Length + chosen.FileCount > Attachment.MaxPerPost)
+        {
+            notAttached = [$"Nothing was attached. {AttachmentRefusals.TooManyAttachments.Sentence}"];
+            return;
+        }
+
+        uploads++;
+        try
+        {
+            foreach (var file in chosen.GetMultipleFiles(Attachment.MaxPerPost))
+            {
+                var name = PlainText.Line(file.Name);
+                fileNews = $"Attaching {name} …";
+                var why = await Upload(file);
+                fileNews = why is null ? $"Attached {name}." : "";
+                if (why is not null)
+                    notAttached = notAttached.Add($"“{name}” was not attached. {why}");
+            }
+        }
+        finally
+        {
+            uploads--;
+        }
+    }
+
+    /// <summary>Why it was not attached; null if it was.</summary>
+    private async Task<string?> Upload(IBrowserFile file)
+    {
+        if (file.Size > Attachment.MaxBytes)
+            return FileFormatRefusals.TooLarge(file.Size, Attachment.MaxBytes).Sentence;
+        if (file.Size <= 0)
+            return FileFormatRefusals.Empty.Sentence;
+        StateHasChanged();
+        try
+        {
+            if (!await Desk.CountUpload())
+                return "You have attached many files just now. Wait ten minutes, then attach it again.";
+            var content = new byte[file.Size];
+            await using (var stream = file.OpenReadStream(Attachment.MaxBytes, CancellationToken.None))
+                await stream.ReadExactlyAsync(content, CancellationToken.None);
+            var (format, refusal) = FileFormats.Recognize(content);
+            if (format is null)
+                return refusal!.Sentence;
+            var stored = await Files.SaveAttachment(Thread, Me, file.Name, format.Value, content, CancellationToken.None);
+            var others = attachments.RemoveAll(other => string.Equals(other.Hash, stored.Hash, StringComparison.Ordinal));
+            if (others.Length >= Attachment.MaxPerPost)
+                return AttachmentRefusals.TooManyAttachments.Sentence;
+            await SetAttachments(others.Add(stored));
+            return null;
+        }
+        catch (Exception failure) // A lost connection, an unreadable file or a full disk must not end the page on which someone writes.
+        {
+            Logger.LogWarning(failure, "A file could not be attached.");
+            return NotArrived;
+        }
+    }
+
+    private async Task Detach(Attachment file)
+    {
+        (notAttached, fileNews) = ([], $"Removed {file.Name}.");
+        await SetAttachments(attachments.Remove(file));
+        if (chooser?.Element is { } field)
+            await field.FocusAsync(preventScroll: true);
+    }
+
+    private Task SetAttachments(ImmutableArray<Attachment> files)
+    {
+        attachments = files;
+        return AtTheDesk(Desk.KeepAttachments(new Draft(Place, 0, Command, Post, "", Stance.None, null, null, []) { Attachments = files }));
+    }
+
+    /// <summary>Why the post can't go out with its files now; null if it can.</summary>
+    private async Task<string?> AgainstAttachments(Draft draft)
+    {
+        if (uploads > 0)
+            return "A file is still being attached. When it is listed, press Post again.";
+        foreach (var file in draft.Attachments ?? [])
+        {
+            try
+            {
+                if (!await Files.RenewAttachment(Thread, Me, file))
+                    return $"“{file.Name}” has waited too long and is no longer stored. Remove it and attach it again.";
+            }
+            catch (Exception failure) // The database is away; the text stays in the box.
+            {
+                Logger.LogWarning(failure, "An attached file could not be looked up.");
+                return WebRefusals.NotReached.Sentence;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>A file that was chosen while the post was on its way stays for the next one.</summary>
+    private Task ForgetAttachmentsOf(Draft posted)
+    {
+        (attachments, notAttached, fileNews) = (attachments.RemoveRange(posted.Attachments ?? []), [], "");
+        return attachments.IsEmpty ? Task.CompletedTask : SetAttachments(attachments);
+    }
+}
