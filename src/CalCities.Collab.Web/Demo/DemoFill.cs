@@ -55,7 +55,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files
         await CaughtUp(await AllOf([.. Personas.Seats.Select(FillSeat), .. Personas.Delegates.Select(persona => FillSeat(new PersonaSeat(persona, persona.Seats[0], Appointer.Of(CityId.OfName(persona.City!))))), .. Personas.All.Where(Personas.SitsOnCouncil).Select(Sit)], cancellationToken), cancellationToken);
         await PlayAll(FollowingId.Of(DemoHearings.Follower), DemoHearings.Follows, cancellationToken);
         await AllOf([.. DemoThreads.All.Select(ThreadScript), .. DemoMeetings.All.Select(Prepare), Hear, .. DemoPositions.All.Select(Advise)], cancellationToken);
-        await AllOf([Offer, Publish, Announce, Refer, .. DemoReferrals.Threads.Select(ThreadScript)], cancellationToken);
+        await AllOf([Offer, Publish, Announce, Quote, Refer, .. DemoReferrals.Threads.Select(ThreadScript)], cancellationToken);
         await AllOf([.. DemoLetters.All.Select(Write), Apply, Register, .. DemoPositions.Past.Select(Enter)], cancellationToken);
         await CaughtUp(await Join(follower)(cancellationToken), cancellationToken);
     }
@@ -142,6 +142,14 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files
         Play("staff", PositionId.Of(past.Bill), past.Decision.Group.Value, past.Decision, cancel);
 
     private Task<long> Apply(CancellationToken cancel) => PlayAll(DemoRounds.Committees, DemoRounds.Acts, cancel);
+
+    private async Task<long> Quote(CancellationToken cancel)
+    {
+        var position = 0L;
+        foreach (var (index, (by, command)) in (await DemoPassages.Acts(files, cancel)).Index())
+            position = await Play(by, DemoPassages.Thread, $"passage-{index}", command, cancel);
+        return position;
+    }
 
     private Task<long> Register(CancellationToken cancel) => PlayAll(DemoBriefings.Coming, DemoBriefings.Acts, cancel);
 

@@ -76,7 +76,7 @@ public sealed class PrintPagesTests : IAsyncLifetime
         Assert.Contains("It related to gaming and now relates to gambling.", page, StringComparison.Ordinal);
         Assert.Contains("− Removed</span> SECTION 1. Section 12012.25 of the Government Code is amended to read:", page, StringComparison.Ordinal);
         Assert.Contains("+ Added</span> SECTION 1. Section 17539.1 of the Business and Professions Code is amended to read:", page, StringComparison.Ordinal);
-        Assert.Contains("<h1>Gaming: Tribal-state gaming compacts.</h1>", await Page("/bills/202520260AB831/text/99"), StringComparison.Ordinal);
+        Assert.Contains(">Gaming: Tribal-state gaming compacts.</h1>", await Page("/bills/202520260AB831/text/99"), StringComparison.Ordinal);
     }
 
     private async Task Import(string path) => Assert.Null((await BillImport.Of(host.Services).Run(path)).NotAnExtract);

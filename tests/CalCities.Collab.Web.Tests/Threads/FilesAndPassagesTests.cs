@@ -81,7 +81,26 @@ public sealed class FilesAndPassagesTests(OneHost one) : IClassFixture<OneHost>
         Assert.Empty(await Shown(outsider, $"/bills/{bill}/text/99", "mark, #discussed, .posts, .discuss"));
         Assert.Equal(["… is for people, …"], await Shown(reader, $"/threads/{thread}", ".passage blockquote"), StringComparer.Ordinal);
         var fate = Assert.Single(await Shown(reader, $"/threads/{thread}", ".passage .fate"));
-        Assert.StartsWith("This passage changed on ", fate, StringComparison.Ordinal);
+        Assert.StartsWith("This passage was removed on ", fate, StringComparison.Ordinal);
+    }
+
+    /// <summary>The real texts (../shared/data), each paragraph of each version followed into the next.</summary>
+    [Theory]
+    [InlineData("pubinfo_later_two_bills", "202520260AB831")]
+    [InlineData("pubinfo_later_sb275", "202520260SB275")]
+    public async Task A_real_paragraph_is_called_unchanged_exactly_if_the_next_version_has_it(string folder, string bill)
+    {
+        var path = Repository.Shared("data", folder);
+        Assert.SkipWhen(path is null, "../shared/data is absent.");
+        Assert.Null((await BillImport.Of(Host.Services).Run(path)).NotAnExtract);
+        var prints = ((BillFact)(await Host.Grains.GetGrain<IBillGrain>(bill).Tell()).Fact!).Prints;
+        var texts = await Task.WhenAll(prints.Select(async print => new BillParagraphs((await Files.ReadBillText(print.Text, Cancel))!)));
+        foreach (var (now, before) in texts.Zip(texts.Skip(1)))
+        {
+            var (tracker, words) = (new PassageTracker(before, now), now.All.Select(it => it.Text).ToHashSet(StringComparer.Ordinal));
+            Assert.All(before.All.Where(it => it.Text.Length >= 40), paragraph =>
+                Assert.Equal(words.Contains(paragraph.Text), tracker.Follow(paragraph.Stretch).Fate == PassageFate.Stayed));
+        }
     }
 
     private static ThreadCommand.Post Post(string id) => new(new(id), null, null, Stance.None, "See this.", []);

@@ -21,6 +21,17 @@ internal static class AttachmentFiles
     public static Task<bool> RenewAttachment(this FileStore files, ThreadId thread, MemberId author, Attachment file) =>
         files.Renew(KindOf(thread, author, file.Format), file.Hash, CancellationToken.None);
 
+    /// <summary>Stores the files of a draft that was begun before its thread was known again, for that thread.</summary>
+    public static async Task CopyAttachments(this FileStore files, Draft draft, MemberId author, ThreadId from, ThreadId to)
+    {
+        foreach (var file in draft.Attachments ?? [])
+        {
+            var content = await files.Read(KindOf(from, author, file.Format), file.Hash, CancellationToken.None)
+                ?? throw new InvalidDataException($"The attachment {file.Hash} of a draft is gone.");
+            await files.Save(KindOf(to, author, file.Format), content, CancellationToken.None);
+        }
+    }
+
     public static void MapAttachments(this WebApplication app) => app.MapGet("/threads/{thread}/posts/{post}/files/{hash}", Download);
 
     /// <summary>
