@@ -126,8 +126,8 @@ public sealed partial class Discussion
     }, "");
 
     /// <summary>The command that makes a new post of a draft.</summary>
-    internal static ThreadCommand PostOf(Draft draft) =>
-        new ThreadCommand.Post(draft.Post, draft.InReplyTo, draft.Quote, draft.Stance, draft.Text, draft.Mentions);
+    internal static ThreadCommand.Post PostOf(Draft draft) =>
+        new(draft.Post, draft.InReplyTo, draft.Quote, draft.Stance, draft.Text, draft.Mentions) { Attachments = draft.Attachments };
 
     /// <summary>Sends what a composer holds, under the draft's own ids.</summary>
     private async Task<Outcome> Send(Draft draft, PostId? edited)
