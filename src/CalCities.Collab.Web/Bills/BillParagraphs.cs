@@ -12,7 +12,7 @@ public readonly record struct Stretch(int Start, int End)
     public bool Overlaps(Stretch other) => Start < other.End && other.Start < End;
 }
 
-/// <summary>A paragraph and where it starts. Section is its section's index, or one of the constants; a lead is a section's heading.</summary>
+/// <summary>A paragraph and where it starts. Section is an index or one of the constants; a lead is a section's heading.</summary>
 public sealed record BillParagraph(int Start, string Text, int Section, bool IsLead)
 {
     public const int OfTitle = -2, OfDigest = -1;

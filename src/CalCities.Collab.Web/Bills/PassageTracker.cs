@@ -14,7 +14,7 @@ public enum PassageFate
     Removed = 3,
 }
 
-/// <summary>A passage in another text: where it stands there (null if removed), and the redline of the paragraphs that it touches.</summary>
+/// <summary>A passage in another text: where it stands there (null if removed), and the redline of its paragraphs.</summary>
 public sealed record PassageChange(PassageFate Fate, Stretch? Now, ImmutableArray<ComparedParagraph> Redline)
 {
     /// <summary>What must be equal, beside the fate, for two texts to have done the same to the passage.</summary>
@@ -98,7 +98,7 @@ public sealed class PassageTracker
         Sections = [.. text.Sections.Select(one => one.Lead.Length > 0 ? one with { Paragraphs = [one.Lead, .. one.Paragraphs] } : one)],
     };
 
-    /// <summary>The comparison keeps to the order of the text, so what was moved, split off or joined is looked for among the new.</summary>
+    /// <summary>The comparison keeps the text's order, so what was moved, split or joined is looked for in the new words.</summary>
     private int? PartnerOf(int index, string words)
     {
         var (old, paired) = (before.All[index].Text, partners[index]);
@@ -112,9 +112,10 @@ public sealed class PassageTracker
     }
 
     private int? FirstNew(Func<int, bool> matches) =>
-        Enumerable.Range(0, changes.Count).Where(at => changes[at] != PrintChange.Same && matches(at)).Select(at => (int?)at).FirstOrDefault();
+        Enumerable.Range(0, changes.Count).Where(at => changes[at] != PrintChange.Same && matches(at))
+            .Select(at => (int?)at).FirstOrDefault();
 
-    /// <summary>Where the quoted words of a paragraph, or what replaced them, stand in its partner; null if they were only struck.</summary>
+    /// <summary>Where a paragraph's quoted words, or what replaced them, stand in its partner; null if only struck.</summary>
     private static Stretch? Locate(Stretch quoted, string words, string current, ComparedParagraph compared)
     {
         if (compared.Change == PrintChange.Same)

@@ -61,7 +61,7 @@ internal static class FileFormats
         try
         {
             using var zip = new ZipArchive(new MemoryStream(content, writable: false));
-            var list = zip.Entries.FirstOrDefault(entry => entry.FullName.Equals("[Content_Types].xml", StringComparison.OrdinalIgnoreCase));
+            var list = zip.Entries.FirstOrDefault(part => part.FullName.Equals("[Content_Types].xml", StringComparison.OrdinalIgnoreCase));
             if (list is null)
                 return (null, FileFormatRefusals.OtherFormat);
             using var reader = new StreamReader(list.Open());

@@ -33,7 +33,14 @@ public sealed record PostAnswer(
     [property: Description("\"None\", \"For\", \"Against\", \"IfAmended\" or \"Question\".")] string Stance,
     string? InReplyTo, QuoteAnswer? Quote,
     [property: Description("\"Standing\", \"Hidden\" or \"Withdrawn\".")] string State,
-    RemovalAnswer? Removal, IReadOnlyList<RevisionAnswer> Revisions, IReadOnlyList<AgreementAnswer> Agreements);
+    RemovalAnswer? Removal, IReadOnlyList<RevisionAnswer> Revisions, IReadOnlyList<AgreementAnswer> Agreements)
+{
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<AttachmentAnswer>? Attachments { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PassageAnswer? Passage { get; init; }
+}
 
 /// <summary>Words of another post: so many characters (UTF-16 units) from a start in one of its revisions.</summary>
 public sealed record QuoteAnswer(string Of, int Revision, int Start, int Length);

@@ -78,17 +78,21 @@ internal static class ThreadsApi
             return ApiProblem.Of(ApiRefusals.BadCursor, StatusCodes.Status400BadRequest);
         return await Versioned.Answer<ThreadSight, ThreadView, ThreadEvent>(http, topics, new ThreadId(id).Stream, (view, _) =>
         {
-            var posts = view.Posts.Skip((int)(after ?? 0)).Take(size).Select(Shown).ToArray();
+            var posts = view.Posts.Skip((int)(after ?? 0)).Take(size).Select(post => Shown(view.Id, post)).ToArray();
             return TypedResults.Ok(new PageAnswer<PostAnswer>(posts, posts is [.., var last] && last.Number < view.Posts.Count ? last.Number.ToString(CultureInfo.InvariantCulture) : null));
         });
     }
 
-    private static PostAnswer Shown(PostView post) => new(
+    private static PostAnswer Shown(ThreadId thread, PostView post) => new(
         post.Id.Value, post.Number, post.Version, post.Author.Value, post.By.DisplayName, post.At, post.Stance.ToString(), post.InReplyTo?.Value,
         post.Quote is { } quote ? new QuoteAnswer(quote.Of.Value, quote.Revision, quote.Start, quote.Length) : null,
         post.State.ToString(), post.Removal is { } removal ? new RemovalAnswer(removal.By.DisplayName, removal.At, removal.Reason) : null,
         [.. post.Revisions.Select(revision => new RevisionAnswer(revision.At, revision.Body))],
-        [.. post.Agreements.Select(agreement => new AgreementAnswer(agreement.Member.Value, agreement.By.DisplayName))]);
+        [.. post.Agreements.Select(agreement => new AgreementAnswer(agreement.Member.Value, agreement.By.DisplayName))])
+    {
+        Attachments = AttachmentAnswer.Of(thread, post),
+        Passage = post.Passage is { } at ? new(at.Bill.Value, at.Version, at.Start, at.Length) : null,
+    };
 
     /// <summary>A place in a list; false for a cursor that no page of ours gave.</summary>
     internal static bool TryPlace(string? cursor, out long? place)

@@ -13,7 +13,7 @@ internal sealed class DiscussedPassages(ThreadQueries threads, LiveTopics topics
 {
     private static readonly Memo<ImmutableList<PostView>, PostView[]> Quoting = new(1);
 
-    /// <summary>The posts that quote this version or an earlier one, in the order of the text. Hidden and withdrawn ones are left out.</summary>
+    /// <summary>The posts that quote this version or an earlier one, in the text's order, without hidden and withdrawn ones.</summary>
     public async Task<ImmutableArray<PassagePost>> In(BillView bill, BillPrint print, Viewer viewer, CancellationToken cancel)
     {
         var versions = bill.Prints.Where(other => other.Order >= print.Order).Select(other => other.Id).ToHashSet(StringComparer.Ordinal);

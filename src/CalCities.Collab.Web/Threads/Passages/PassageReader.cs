@@ -4,10 +4,10 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace CalCities.Collab.Threads;
 
-/// <summary>A passage as a post shows it: its words, the part of the bill and the address where they stand, and what became of them.</summary>
+/// <summary>A passage as a post shows it: its words, where they stand in the bill, and what became of them.</summary>
 public sealed record QuotedPassage(string Words, string Source, string Address, PassageStatus Status);
 
-/// <summary>Reads quoted passages out of their bills' texts. Each is worked out once a host, and again when its bill has new texts.</summary>
+/// <summary>Reads quoted passages from their bills' texts: once a host, and again when the bill has new texts.</summary>
 internal sealed class PassageReader(FileStore files) : IDisposable
 {
     /// <summary>Characters: some hundred common bills, or twenty of 200 pages.</summary>

@@ -12,8 +12,9 @@ namespace CalCities.Collab.Threads;
 public sealed record PassageStatus(PassageChange? Change, BillPrint? Latest, BillPrint? Since, bool IsDateExact, BillPrint? Awaited)
 {
     /// <param name="prints">The latest first.</param>
-    /// <param name="changeIn">The passage in the text with this hash; null if that can't be read. Only texts that matter are asked for.</param>
-    public static async Task<PassageStatus> Of(Passage passage, ImmutableArray<BillPrint> prints, Func<string, Task<PassageChange?>> changeIn)
+    /// <param name="changeIn">The passage in the text with this hash; null if that can't be read.</param>
+    public static async Task<PassageStatus> Of(
+        Passage passage, ImmutableArray<BillPrint> prints, Func<string, Task<PassageChange?>> changeIn)
     {
         // An enrolled or chaptered version only carries on the last text, so nothing is missing where it has none.
         var later = LaterThan(passage, prints).Where(print => print.Text.Length > 0 || print.IsNewText).ToArray();
@@ -36,7 +37,7 @@ public sealed record PassageStatus(PassageChange? Change, BillPrint? Latest, Bil
     }
 
     /// <summary>The versions after the quoted one, the latest first, and that one too if its text has been corrected since.</summary>
-    public static IEnumerable<BillPrint> LaterThan(Passage passage, ImmutableArray<BillPrint> prints)
+    private static IEnumerable<BillPrint> LaterThan(Passage passage, ImmutableArray<BillPrint> prints)
     {
         foreach (var print in prints)
         {
