@@ -50,7 +50,8 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
                     (about, opened, title) = (e, recorded.Time, judge.KnowsTitle(recorded) ? e.Title : "Thread");
                     break;
                 case ThreadEvent.Posted e:
-                    posts[e.Post.Value] = new Written(posts.Count + 1, e.By.DisplayName, recorded.Time, null) { Files = e.Attachments ?? [] };
+                    posts[e.Post.Value] = new Written(posts.Count + 1, e.By.DisplayName, recorded.Time, null)
+                    { Files = e.Attachments ?? [] };
                     break;
                 case ThreadEvent.Withdrawn e:
                     Mark(e.Post, $"withdrawn by its author on {Pacific.DateAndTime(recorded.Time)}");
