@@ -1,9 +1,12 @@
 using CalCities.Collab.Alerts;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Letters;
+using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
+using CalCities.Collab.Referrals;
 using CalCities.Collab.Security;
 
 namespace CalCities.Collab.Api.V1;
@@ -34,6 +37,13 @@ internal static class Advocacy
         foreach (var command in writing)
             await Do("member", davis, command);
         await Do("author", CityLettersId.Of(new("woodland"), Bill), writing[0]);
+        var caucus = new GroupId("latino");
+        await host.Do(caucus, new GroupCommand.Found("Latino", GroupKind.Caucus, ""));
+        await host.Join("caucus-president", "Mayor", "Ojai", Duty.None, (caucus, Role.Chair));
+        await host.CaughtUp(await Do("staff", ReferralId.Of(Bill), new ReferralCommand.Refer(EveryKind.Eq)));
+        await Do("caucus-president", ReferralId.Of(Bill), new ReferralCommand.Comment(EveryKind.Eq, Draft));
+        await Do("caucus-president", ReferralId.Of(Bill),
+            new ReferralCommand.SendView(caucus, ViewStance.Against, Sent, "20250AB900199INT", null, 0, false));
         AskedMember[] asked = [new(new("member"), ""), new(new("chair"), "")];
         var due = DateTimeOffset.UtcNow.AddDays(3);
         await Do("staff", AlertId.Of(Bill), new AlertCommand.Call("Call your senator", due, ["Davis"], [.. asked]));
@@ -51,6 +61,7 @@ internal static class Advocacy
     {
         "/api/v1/hearings" => [route, $"{route}?bill={Bill}"],
         "/api/v1/hearings/{id}" => [$"/api/v1/hearings/{Hearing}"],
+        "/api/v1/bills/{id}/views" => [$"/api/v1/bills/{Bill}/views"],
         "/api/v1/positions/{id}" => [$"/api/v1/positions/{Bill}"],
         "/api/v1/letters" => [route, $"{route}?bill={Bill}", $"{route}?city=davis&bill={Bill}", $"{route}?city=woodland"],
         "/api/v1/letters/{id}" => [$"/api/v1/letters/davis.{Bill}", $"/api/v1/letters/woodland.{Bill}"],
@@ -75,6 +86,7 @@ internal static class Advocacy
             "letters?bill=B" => [("Assembly", true), ("Senate", false), ("woodland", false)],
             "letters?city=woodland" => [("woodland", false)],
             "letters/davis.B" => [(Sent, true), (Draft, isOfficial), ("Senate", isOfficial), ("\"version\":0", !isOfficial)],
+            "bills/B/views" => [($"\"stance\":\"Against\",\"reasons\":\"{Sent}\",\"motion\":null", true), (Draft, false)],
             "alerts" => [("Call your senator", slug == "member")],
             "alerts/B" => [("Cannot", slug != "member"), ("\"member\":\"member\"", slug != "chair"), ("\"version\":0", slug != "staff")],
             _ => [],
