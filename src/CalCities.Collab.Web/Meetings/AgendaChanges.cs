@@ -78,6 +78,7 @@ internal sealed record AgendaChange(string What, ImmutableArray<PaperRun> Before
         string[] parts =
         [
             MeetingWords.TitleOf(item), MeetingWords.Of(item.Text.Kind), MeetingWords.Recommended(item) ?? "",
+            .. item.Text.Motions().Select(MeetingWords.Of),
             .. item.Text.Attachments.Select(paper => $"{paper.Name} ({paper.Address})"),
         ];
         return string.Join(" · ", parts.Where(part => part.Length > 0));

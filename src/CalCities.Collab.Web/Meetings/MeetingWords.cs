@@ -35,6 +35,8 @@ internal static class MeetingWords
 
     public static string Of(Referral referral) => $"Referred by {referral.By}: “{referral.Motion}”";
 
+    public static string Of(DebatedMotion motion) => $"Proposed motion: {MotionText.Of(motion.Words)}";
+
     public static string Of(CountedHands hands) => $"{hands.Yes} yes, {hands.No} no, {hands.Abstain} abstaining";
 
     /// <summary>The posting by which the meeting is noticed: "posted Nov 23, 2026, 1:30 p.m., 115 hours before the start (72 needed), revised Nov 25, 2026, 9 a.m."</summary>

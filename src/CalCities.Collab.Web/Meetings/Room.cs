@@ -21,6 +21,9 @@ public sealed record Room(
     /// <summary>What was said on this page that motions need, wherever a vote is opened on it.</summary>
     public MotionNeeds Needs { get; init; } = new();
 
+    /// <summary>Known only inside <see cref="WithDebates"/>.</summary>
+    public AgendaDebates Debates { get; init; } = AgendaDebates.None;
+
     public MeetingPlan Plan => View.Plan!;
 
     /// <summary>Null before the roll is opened.</summary>

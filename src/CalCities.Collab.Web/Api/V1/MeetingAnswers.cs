@@ -18,7 +18,18 @@ public sealed record MeetingAnswer(
 
 /// <summary>An item of the agenda as it stands now; isPosted: it was on an agenda that was posted in time.</summary>
 public sealed record AgendaItemAnswer(int Item, string Kind, string Title, string? Bill, string? BillNumber, string? StaffRecommends,
-    [property: Description("What a committee recommends, or the body had decided before, where the item came from that; staffRecommends is null then.")] string? Recommended, bool IsPosted, bool IsUp, bool IsDone);
+    [property: Description("What a committee recommends, or the body had decided before, where the item came from that; "
+        + "staffRecommends is null then.")]
+    string? Recommended, bool IsPosted, bool IsUp, bool IsDone,
+    [property: Description("Its proposed motions and, on the Board's agenda, those that committees debated on its bill.")]
+    IReadOnlyList<ItemDebateAnswer> Debates);
+
+/// <summary>A motion that was sent to an agenda from a thread.</summary>
+public sealed record ItemDebateAnswer(
+    [property: Description("The group that debated it.")] string Group, string Words,
+    [property: Description("Null unless you may read the thread.")] string? Thread,
+    [property: Description("The proposed motion's number in that thread; null with it.")] int? Proposal,
+    [property: Description("The plain text that the chair approved; null if there is none or it was withdrawn.")] string? Brief);
 
 /// <summary>Who is there, and the quorum.</summary>
 public sealed record RollAnswer(int Seats, int Vacancies, int Attending, int QuorumNeeded, bool HasQuorum);

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text.Json;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
@@ -21,15 +23,45 @@ internal static class MeetingsApi
             .WithSummary("A meeting's votes").WithDescription("In the order in which they were put, the open one last. How an open roll call stands is told when the body's rule lets you see it. All on one page.");
     }
 
-    private static Task<IResult> One(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<MeetingSight, MeetingView, MeetingEvent>(http, topics, new MeetingId(id).Stream,
-            (view, version) => view.Plan is not { } book ? Versioned.NotFound : TypedResults.Ok(new MeetingAnswer(
-            view.Meeting.Value, version, book.Title, book.Group.Value, book.GroupName, book.IsSpecial, book.Starts, StageOf(view).ToString(), book.Revision, book.InTime,
-            [.. book.Items.Select(item => new AgendaItemAnswer(item.Item, item.Text.Kind.ToString(), item.Text.Title, item.Text.Bill?.Value, item.BillNumber,
-                item is { Source: null, Text.Recommends: { } staff } ? MotionText.Of(staff) : null, item is { Source: not null, Text.Recommends: { } words } ? MotionText.Of(words) : null, book.Posted.Contains(item.Item), view.Session?.Item == item.Item, view.Session?.Business.Finished.Contains(item.Item) == true))],
-            view.Session is { } session ? new RollAnswer(session.Roll.Seats.Count, session.Roll.Vacancies, session.Attending, session.QuorumNeeded, session.HasQuorum) : null,
-            [.. (view.Session?.Business.Motions ?? []).Select(Of)],
-            MinutesText.StateOf(view))), static view => view.IsCut);
+    private static async Task<IResult> One(HttpContext http, LiveTopics topics, DebateQueries queries, string id)
+    {
+        var (meeting, standing) = (new MeetingId(id), AskingProgram.ViewerOf(http).Standing);
+        var debates = await AgendaDebates.Read(topics, queries, meeting, http.RequestAborted);
+        return await Versioned.Answer<MeetingSight, MeetingView, MeetingEvent>(
+            http, topics, meeting.Stream, Answer, static view => view.IsCut, beside: Fingerprint(debates));
+
+        IResult Answer(MeetingView view, long version) => view.Plan is not { } plan ? Versioned.NotFound : TypedResults.Ok(
+            new MeetingAnswer(
+                view.Meeting.Value, version, plan.Title, plan.Group.Value, plan.GroupName, plan.IsSpecial, plan.Starts,
+                StageOf(view).ToString(), plan.Revision, plan.InTime, [.. plan.Items.Select(item => Of(view, item, debates, standing))],
+                view.Session is { } session ? Of(session) : null, [.. (view.Session?.Business.Motions ?? []).Select(Of)],
+                MinutesText.StateOf(view)));
+    }
+
+    /// <summary>The ETag changes when a brief does, and not with the posts of a thread that the reader may not know of.</summary>
+    private static long Fingerprint(AgendaDebates debates) => BitConverter.ToInt64(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(
+        debates.All.Select(debate => new { debate.Address, debate.Words, debate.Brief?.Text, debate.IsOfCommittee }))));
+
+    private static AgendaItemAnswer Of(MeetingView view, AgendaItem item, AgendaDebates debates, Standing standing)
+    {
+        var recommends = item.Text.Recommends?.InWords();
+        return new(item.Item, item.Text.Kind.ToString(), item.Text.Title, item.Text.Bill?.Value, item.BillNumber,
+            item.Source is null ? recommends : null, item.Source is null ? null : recommends, view.Plan!.Posted.Contains(item.Item),
+            view.Session?.Item == item.Item, view.Session?.Business.IsFinished(item.Item) == true,
+            [
+                .. item.Text.Motions().Select(motion => Debated(view.Plan.Group, motion.Words, debates.Of(motion))),
+                .. debates.OfCommittees(item).Select(debate => Debated(debate.Group, debate.Words, debate)),
+            ]);
+
+        ItemDebateAnswer Debated(GroupId group, MotionWords words, AgendaDebate? debate)
+        {
+            var readable = debate?.MayBeReadBy(standing) == true ? debate : null;
+            return new(group.Value, words.InWords(), readable?.Thread.Value, readable?.Proposal, debate?.Brief?.Text);
+        }
+    }
+
+    private static RollAnswer Of(Session session) =>
+        new(session.Roll.Seats.Count, session.Roll.Vacancies, session.Attending, session.QuorumNeeded, session.HasQuorum);
 
     private static Task<IResult> Votes(HttpContext http, LiveTopics topics, string id) =>
         Versioned.Answer<MeetingSight, MeetingView, MeetingEvent>(http, topics, new MeetingId(id).Stream,

@@ -1,0 +1,77 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Live;
+using CalCities.Collab.Members;
+using CalCities.Collab.Threads;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>A motion that a chair has sent from a thread, with only what she approved for the public. Brief is null without one.</summary>
+public sealed record AgendaDebate(
+    ThreadId Thread, int Proposal, GroupId Group, string GroupName, Readers Readers, BillId? Bill, MotionWords Words, Brief? Brief)
+{
+    /// <summary>It is on the docket of the group whose agenda this is.</summary>
+    public bool IsOnDocket { get; init; }
+
+    /// <summary>This is the Board's agenda, and its committee has voted on the bill.</summary>
+    public bool IsOfCommittee { get; init; }
+
+    public string Address => FormattableString.Invariant($"/threads/{Thread}#motion-{Proposal}");
+
+    /// <summary>Whether the thread is open to someone of this standing; null is the public.</summary>
+    public bool MayBeReadBy(Standing? standing) => standing is not null && ThreadRights.MayRead(standing, Group, Readers);
+}
+
+/// <summary>The debates behind one meeting's agenda, as their threads have them now.</summary>
+public sealed record AgendaDebates(ImmutableArray<AgendaDebate> All)
+{
+    public static AgendaDebates None { get; } = new([]);
+
+    /// <summary>Null once the chair has taken the motion off.</summary>
+    public AgendaDebate? Of(DebatedMotion motion) =>
+        All.FirstOrDefault(debate => debate.Thread == motion.Thread && debate.Proposal == motion.Proposal);
+
+    /// <summary>The committees' debates on the bill of a Board's item.</summary>
+    public IEnumerable<AgendaDebate> OfCommittees(AgendaItem item) =>
+        All.Where(debate => debate.IsOfCommittee && debate.Bill == item.Text.Bill);
+
+    /// <summary>The group's motions on the item's bill that are not part of it, as when they came after the agenda was posted.</summary>
+    public IEnumerable<AgendaDebate> WaitingOn(AgendaItem item) => All.Where(debate =>
+        debate is { IsOnDocket: true, Bill: not null } && debate.Bill == item.Text.Bill
+        && item.MotionOf(DebatedMotion.SourceOf(debate.Thread, debate.Proposal)) is null);
+
+    /// <summary>Briefs come from the threads themselves, so one that was withdrawn is gone even while an index lags.</summary>
+    internal static async Task<AgendaDebates> Read(LiveTopics topics, DebateQueries queries, MeetingId meeting, CancellationToken cancel)
+    {
+        var reading = new DebateReading(topics, cancel);
+        if ((await reading.Meeting(meeting)).Plan is not { } plan)
+            return None;
+        var items = plan.Items.Concat(plan.Postings.SelectMany(posting => posting.Items));
+        var named = items.SelectMany(item => item.Text.Motions()).Select(motion => motion.Thread);
+        var threads = named.Union(await queries.ThreadsFor(meeting, cancel)).ToArray();
+        if (threads.Length == 0)
+            return None;
+
+        var docket = await reading.Docket(plan.Group);
+        List<AgendaDebate> all = [];
+        foreach (var id in threads)
+        {
+            if (await reading.Thread(id) is not { Head: { } head } thread)
+                continue;
+            var isOfCommittee = plan.Group == GroupId.Board
+                && (await reading.Position(head.Bill)).OfCommittees.Any(word => word.By!.Group == head.Group);
+            all.AddRange(
+                from sent in thread.Submissions
+                let source = DebatedMotion.SourceOf(id, sent.Proposal)
+                let brief = sent.Brief is { IsWithdrawn: false } ? sent.Brief : null
+                select new AgendaDebate(id, sent.Proposal, head.Group, head.GroupName, head.Readers, head.Bill, sent.Words, brief)
+                {
+                    IsOnDocket = docket.Entries.Any(entry => entry.Source == source && !entry.IsWithdrawn),
+                    IsOfCommittee = isOfCommittee,
+                });
+        }
+
+        return new([.. all]);
+    }
+}

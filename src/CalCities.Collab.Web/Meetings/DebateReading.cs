@@ -1,0 +1,29 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Dockets;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Threads;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// Reads the streams on a motion's way, once for all who look. It reads as the hub itself, so a caller passes on only what every one of
+/// its readers may see.
+/// </summary>
+internal sealed class DebateReading(LiveTopics topics, CancellationToken cancel)
+{
+    private static readonly Actor TheHub = new Actor.Program("debates");
+
+    public Task<ThreadView> Thread(ThreadId id) => topics.ReadAs<ThreadSight, ThreadView, ThreadEvent>(id.Stream, TheHub, cancel);
+
+    public Task<MeetingView> Meeting(MeetingId id) => topics.ReadAs<MeetingSight, MeetingView, MeetingEvent>(id.Stream, TheHub, cancel);
+
+    public Task<DocketView> Docket(GroupId group) =>
+        topics.ReadAs<DocketSight, DocketView, DocketEvent>(DocketId.Of(group).Stream, TheHub, cancel);
+
+    public async Task<PositionView> Position(BillId? bill) => bill is { } id
+        ? await topics.ReadAs<PositionSight, PositionView, PositionEvent>(PositionId.Of(id).Stream, who: null, cancel)
+        : PositionView.Nothing;
+}

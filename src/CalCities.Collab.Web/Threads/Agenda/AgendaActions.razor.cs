@@ -1,0 +1,88 @@
+using CalCities.Collab.Live;
+using CalCities.Collab.Referrals;
+using Microsoft.AspNetCore.Components;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>The chair sends a proposed motion to the agenda, approves its brief, and takes it off.</summary>
+public sealed partial class AgendaActions
+{
+    private readonly Sending sending = new();
+    private ElementReference root;
+    private bool takesFocus;
+
+    /// <summary>The open form, and the last one that was canceled or whose motion was taken off: opening it again loses no text.</summary>
+    private BriefForm? form, putAside;
+
+    [Parameter, EditorRequired] public required ThreadView View { get; set; }
+    [Parameter, EditorRequired] public required Proposal Proposal { get; set; }
+    [Parameter, EditorRequired] public required Submission? Sent { get; set; }
+    [Parameter, EditorRequired] public required Debater Debater { get; set; }
+
+    [Inject] private LiveTopics Topics { get; set; } = null!;
+
+    private string BriefButton => Sent?.Brief switch
+    {
+        { IsWithdrawn: false } => "Correct the brief",
+        { Because: not null } => "Review the withdrawn brief",
+        _ => "Add a brief",
+    };
+
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (!takesFocus)
+            return;
+        takesFocus = false;
+        await root.FocusAsync();
+    }
+
+    private string IdOf(string field) => FormattableString.Invariant($"agenda-{field}-{Proposal.Number}");
+
+    private async Task Open(int? version)
+    {
+        sending.Forget();
+        var opened = putAside ?? new BriefForm(Sent?.Title ?? BriefDraft.TitleOf(View.Head!), Approved() ?? await Draft());
+        opened.Version = version;
+        (form, putAside, takesFocus) = (opened, null, true);
+    }
+
+    private void Close()
+    {
+        sending.Forget();
+        (putAside, form, takesFocus) = (form is { IsEdited: true } ? form : null, null, true);
+    }
+
+    /// <summary>The brief that was approved last, to start from. A removed post is no longer among its sources.</summary>
+    private BriefDraft? Approved() => Sent?.Brief is { } brief and ({ IsWithdrawn: false } or { Because: not null })
+        ? new BriefDraft(brief.Text, brief.Cites).WithoutRemoved(Debater.Latest())
+        : null;
+
+    private async Task<BriefDraft> Draft()
+    {
+        var referral = View.Head!.Bill is { } bill
+            ? (await Topics.Read<ReferralSight, ReferralView, ReferralEvent>(ReferralId.Of(bill).Stream, Debater.Viewer)).View
+            : null;
+        return BriefDraft.Of(Debater.Latest(), referral?.ViewsInWords() ?? []);
+    }
+
+    private async Task DraftAgain(BriefForm open) => open.Replace(await Draft());
+
+    private async Task Submit(BriefForm open, int number, int? version)
+    {
+        var cites = open.CitesFor(Debater.Latest());
+        ThreadCommand command = version is { } read
+            ? new ThreadCommand.SendToAgenda(number, read, open.Title, open.Text, cites)
+            : new ThreadCommand.ApproveBrief(number, open.Text, cites);
+        if (await sending.Send(command, Debater.Execute, version is null ? "The brief is saved." : "Sent to the agenda."))
+            (form, takesFocus) = (null, true);
+        else if (sending.Refused is not null)
+            open.Refused(Debater.Latest(), number);
+    }
+
+    private async Task TakeOff(int number)
+    {
+        var before = Approved() is { } brief ? new BriefForm(Sent!.Title, brief) : null;
+        if (await sending.Send<ThreadCommand>(new ThreadCommand.TakeOffAgenda(number), Debater.Execute, "Taken off the agenda."))
+            (putAside, takesFocus) = (putAside ?? before, true);
+    }
+}

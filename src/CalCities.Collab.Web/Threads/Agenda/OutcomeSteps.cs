@@ -1,0 +1,111 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Shell;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>One thing that happened: who did what, in which words, and the day and the count, which link to the record.</summary>
+internal sealed record OutcomeStep(string Heading, string Words, string Source, string Address, ImmutableArray<string> Notes);
+
+/// <summary>What came of a thread's subject: its group's votes, then the Board's, then the bill's end.</summary>
+internal static class OutcomeSteps
+{
+    public static ImmutableArray<OutcomeStep> Of(ThreadView thread, IReadOnlyList<MeetingView> meetings, PositionView position)
+    {
+        var head = thread.Head!;
+        List<OutcomeStep> steps =
+        [
+            .. from body in new[] { head.Group, GroupId.Board }.Distinct()
+               from dated in Voted(thread, meetings, position, body).Concat(Entered(head, position, body)).OrderBy(one => one.At)
+               select dated.Step,
+        ];
+        if (position.Conclusion is { } end)
+            steps.Add(new($"{head.BillNumber} {Of(end.End)}", end.Words, "The bill’s history", $"/bills/{head.Bill}", []));
+        return [.. steps];
+    }
+
+    /// <summary>The items on the thread's bill or, without one, those with its motions.</summary>
+    public static IEnumerable<AgendaItem> ItemsOf(ThreadView thread, MeetingPlan plan) =>
+        plan.Items.Concat(plan.Tabled.Select(tabled => tabled.Item))
+            .Where(item => thread.Head!.Bill is { } bill ? item.Text.Bill == bill : MotionsOf(thread, item).Any());
+
+    private static IEnumerable<DebatedMotion> MotionsOf(ThreadView thread, AgendaItem item) =>
+        item.Text.Motions().Where(motion => motion.Thread == thread.Id);
+
+    private static IEnumerable<(DateTimeOffset At, OutcomeStep Step)> Voted(
+        ThreadView thread, IReadOnlyList<MeetingView> meetings, PositionView position, GroupId body) =>
+        from meeting in meetings
+        where meeting.Plan?.Group == body && meeting.Session is not null
+        from item in ItemsOf(thread, meeting.Plan!)
+        from result in ItemResults.Of(meeting.Session!, item)
+        orderby result.Vote
+        select (meeting.Plan!.Starts, StepOf(thread, meeting, item, result, position));
+
+    private static OutcomeStep StepOf(ThreadView thread, MeetingView meeting, AgendaItem item, ItemResult result, PositionView position)
+    {
+        var plan = meeting.Plan!;
+        var heading = result.Kind switch
+        {
+            ItemResultKind.Failed => $"{plan.GroupName} voted down",
+            ItemResultKind.Reconsidered => $"{plan.GroupName} reopened its vote on",
+            _ => Adopted(plan.GroupName, meeting.Session!.Power, result.Words),
+        };
+        var isInForce = result.Kind == ItemResultKind.Adopted && position.InForce is { By: { } by } word
+            && by.Meeting == meeting.Meeting && by.Item == item.Item && word.Words == result.Words;
+        string?[] notes = [plan.Group == thread.Head!.Group ? Compared(thread, item, result) : null, InForce(position, isInForce)];
+        return new(heading, $"“{result.Words.InWords()}”", $"{Pacific.Date(plan.Starts)}: {CountOf(result)}",
+            $"/meetings/{meeting.Meeting}/record", [.. notes.OfType<string>()]);
+    }
+
+    /// <summary>Decisions that were made outside the hub, which staff entered on the bill.</summary>
+    private static IEnumerable<(DateTimeOffset At, OutcomeStep Step)> Entered(ThreadHead head, PositionView position, GroupId body) =>
+        from word in position.Words
+        where word is { IsEntered: true, Standing: ResolutionStanding.Adopted } && word.By!.Group == body
+        let note = InForce(position, position.InForce?.Said == word.Said)
+        select (word.At, new OutcomeStep(Adopted(word.By!.Name, word.By.Power, word.Words), $"“{word.Words.InWords()}”",
+            $"{Pacific.Date(word.At)}: entered by staff", $"/bills/{head.Bill}", note is null ? [] : [note]));
+
+    private static string? Compared(ThreadView thread, AgendaItem item, ItemResult result)
+    {
+        var proposed = MotionsOf(thread, item).Select(motion => motion.Words).ToArray();
+        if (result.Kind is not (ItemResultKind.Adopted or ItemResultKind.Failed))
+            return null;
+        if (proposed.Contains(result.Words) || thread.Submissions.Any(sent => sent.Words == result.Words))
+            return "This is the wording that was proposed here.";
+        if (proposed.Length == 0)
+            return null;
+        return $"This differs from what was proposed here: {string.Join("; ", proposed.Select(words => $"“{words.InWords()}”"))}";
+    }
+
+    private static string? InForce(PositionView position, bool isInForce) =>
+        isInForce && !position.IsDeclined ? "This is the league’s position." : null;
+
+    private static string Adopted(string body, GroupPower power, MotionWords words) => (words.Position, power) switch
+    {
+        (null, _) => $"{body} adopted",
+        (_, GroupPower.Decides) => $"{body} took the position",
+        _ => $"{body} recommended",
+    };
+
+    private static string CountOf(ItemResult result)
+    {
+        if (result.Kind == ItemResultKind.Reconsidered)
+            return "no result stands";
+        if (result.Count is not { } count)
+            return "without objection";
+        var abstaining = count.Abstain > 0 ? FormattableString.Invariant($", {count.Abstain} abstaining") : "";
+        return FormattableString.Invariant($"{count.Yes} Yes, {count.No} No{abstaining}");
+    }
+
+    private static string Of(Ending end) => end switch
+    {
+        Ending.Chaptered => "was chaptered",
+        Ending.Vetoed => "was vetoed",
+        Ending.Died => "died",
+        Ending.Adopted => "was adopted",
+        _ => "was not adopted",
+    };
+}

@@ -1,0 +1,108 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Referrals;
+
+namespace CalCities.Collab.Threads;
+
+using FakeThread = FakeAggregate<ThreadDecider, DiscussionThread, ThreadCommand, ThreadEvent>;
+
+/// <summary>The brief that is drafted for the chair.</summary>
+[Quick]
+public sealed class BriefDraftTests
+{
+    private const string Stances = "Stances in the discussion, which are not a vote\nFor: 3. If amended: 0. Against: 3.";
+    private const string Common =
+        "Common ground: at least half of the people of every stance agreed\n- “As [a member] says, cost is No. 1.”";
+
+    private static readonly GroupId Eq = new("eq");
+    private static readonly PostId Shared = new("shared");
+    private static readonly Actor.Person Chair = Person("Davis", Role.Chair);
+    private static readonly Actor.Person[] Members = [.. "Arcata Biggs Colusa Galt Ione Ojai".Split(' ').Select(city => Person(city))];
+
+    private static readonly FakeThread Empty = new FakeThread(new ThreadId("t1").Stream)
+        .Knowing(Eq.Stream, new GroupFact("Environmental Quality", GroupKind.PolicyCommittee))
+        .When(new ThreadCommand.Open(Eq, null, "Our quarrel with the hauler", Readers.GroupOnly), Chair).After;
+
+    private static readonly FakeThread Sides = Members.Index().Aggregate(Empty, (thread, at) => Do(thread, at.Item,
+        new ThreadCommand.Post(new(at.Item.Member.Value), null, null, at.Index < 3 ? Stance.For : Stance.Against, "My view.", [])));
+
+    private static readonly FakeThread Agreed = Members.Aggregate(
+        Do(Sides, Chair, new ThreadCommand.Post(Shared, null, null, Stance.None, "As Mayor, Galt says, **cost** is #1.", [])),
+        (thread, member) => Do(thread, member, new ThreadCommand.Agree(Shared)));
+
+    private static readonly FakeThread Summarized =
+        Do(Agreed, Chair, new ThreadCommand.Summarize("Mayor, Biggs wants **a deadline** (#2).\n\nOthers don’t.", 0, 7));
+
+    private static readonly Dictionary<string, (FakeThread Thread, string Text, string Cites)> Cases = new(StringComparer.Ordinal)
+    {
+        ["nothing said"] = (Empty, "", ""),
+        ["only stances"] = (Sides, Stances, ""),
+        ["common ground"] = (Agreed, $"{Stances}\n\n{Common}", "shared"),
+        ["a summary"] =
+            (Summarized, $"Summary\n[a member] wants a deadline (post 2).\nOthers don’t.\n\n{Stances}\n\n{Common}", "biggs shared"),
+        ["a withheld summary"] = (Hide(Summarized, "biggs"), $"{Stances}\n\n{Common}", "shared"),
+        ["hidden common ground"] = (Hide(Agreed, "shared"), Stances, ""),
+    };
+
+    public static TheoryData<string> Names => [.. Cases.Keys];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void The_draft_names_nobody_and_cites_what_it_draws_from(string name)
+    {
+        var draft = BriefDraft.Of(View(Cases[name].Thread), []);
+
+        Assert.Equal((Cases[name].Text, Cases[name].Cites), (draft.Text, string.Join(' ', draft.Cites)));
+    }
+
+    [Fact]
+    public void The_views_of_groups_follow_and_however_many_there_are_the_draft_fits()
+    {
+        ViewInWords caucus = new("Latino Caucus", "If amended", "By its officers", "Hold hearings at night.");
+        ImmutableArray<ViewInWords> all = [.. Enumerable.Repeat(caucus with { Reasons = new('x', 2_000) }, 40)];
+
+        Assert.Equal("What our groups say, as advice\n- Latino Caucus: If amended. By its officers. Hold hearings at night.",
+            BriefDraft.Of(View(Empty), [caucus]).Text);
+        Assert.InRange(BriefDraft.Of(View(Summarized), all).Text.Length, Brief.MaxLength - 100, Brief.MaxLength);
+    }
+
+    [Fact]
+    public void The_title_of_a_thread_that_only_its_group_reads_is_not_offered()
+    {
+        var head = View(Empty).Head!;
+
+        Assert.Equal(["Proposed motion", "SB 594: proposed motion", "Our quarrel with the hauler"],
+            new[] { head, head with { BillNumber = "SB 594" }, head with { Readers = Readers.AllMembers } }.Select(BriefDraft.TitleOf),
+            StringComparer.Ordinal);
+    }
+
+    [Fact]
+    public void A_post_that_is_hidden_meanwhile_blocks_the_brief_until_the_chair_has_heard_of_it_and_changed_her_text()
+    {
+        var (form, hidden) = (new BriefForm("Title", BriefDraft.Of(View(Agreed), [])), View(Hide(Agreed, "shared")));
+        form.Text += " More.";
+        Assert.Equal([Shared], form.CitesFor(hidden));
+
+        form.Refused(hidden, 1);
+        Assert.Equal([Shared], form.CitesFor(hidden));
+        form.Text = Stances;
+        Assert.Empty(form.CitesFor(hidden));
+    }
+
+    private static Actor.Person Person(string city, Role role = Role.Member) =>
+        new(new MemberId(city.ToLowerInvariant()), new Standing("Mayor", city, Duty.None, [new Seat(Eq, role)]));
+
+    private static FakeThread Hide(FakeThread thread, string post) =>
+        Do(thread, Chair, new ThreadCommand.Hide(new(post), "Off the subject"));
+
+    private static FakeThread Do(FakeThread thread, Actor by, ThreadCommand command)
+    {
+        var decided = thread.When(command, by);
+        Assert.Null(decided.Decision.Refusal);
+        return decided.After;
+    }
+
+    private static ThreadView View(FakeThread thread) => thread.Log.Aggregate(ThreadView.Blank(thread.Stream), ThreadView.Fold);
+}

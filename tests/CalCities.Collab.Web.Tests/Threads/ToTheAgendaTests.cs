@@ -1,0 +1,196 @@
+using Bunit;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Shell;
+using CalCities.Collab.SignIn;
+using CalCities.Collab.Testing;
+using CalCities.Collab.Voting;
+using Microsoft.AspNetCore.Components;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>A proposed motion's way from its thread to the vote and back, on a real hub.</summary>
+public sealed class ToTheAgendaTests : PagesOnAHub
+{
+    private static readonly BillId Bill = SomeBills.Number.Id;
+    private static readonly ThreadId Trees = new("trees");
+    private static readonly MeetingId June = new("june"), July = new("july"), OfBoard = new("board-july");
+    private static readonly MotionWords Proposed = new(Position.SupportIfAmended, "the state pays", "");
+    private static readonly DateTimeOffset Soon = TimeProvider.System.GetUtcNow().AddDays(7), Later = Soon.AddDays(30);
+    private GroupId eq;
+    private MemberId chair, vice, clerk;
+    private int sent;
+
+    protected override async Task Begin()
+    {
+        JSInterop.Mode = JSRuntimeMode.Loose;
+        eq = await Hub.Found("eq", "Environmental Quality");
+        await Hub.Found("board", "Board of Directors", GroupKind.Board);
+        chair = await Hub.Join("chair", "Mayor", "Davis", Duty.None, (eq, Role.Chair), (GroupId.Board, Role.Chair));
+        vice = await Hub.Join("vice", "Mayor", "Ojai", Duty.None, (eq, Role.ViceChair), (GroupId.Board, Role.Member));
+        clerk = await Hub.Join("clerk", "Clerk", null, Duty.Clerk);
+        await Do(Bill, new BillCommand.Observe(SomeBills.Observed));
+        await Act(chair, Trees, new ThreadCommand.Open(eq, Bill, "Who waters them?", Readers.GroupOnly));
+        await Act(vice, Trees, new ThreadCommand.Post(new("p1"), null, null, Stance.For, "We would.", []));
+        await Act(chair, Trees, new ThreadCommand.Summarize("Ojai would water them (#1).", 0, 1));
+        await Act(vice, Trees, new ThreadCommand.Propose(null, Proposed));
+    }
+
+    [Fact]
+    public async Task A_motion_goes_from_its_thread_to_the_vote_and_the_outcome_comes_back()
+    {
+        await Schedule(June, eq, Soon, withBill: true);
+        await SignIn(chair);
+        var motion = Render<SendToAgenda>(await Parts(chair));
+        await Press(motion, "Send to the agenda");
+        Assert.Equal("AB 9001: proposed motion", (await motion.WaitForElementAsync("#agenda-title-1", Patience)).GetAttribute("value"));
+        await motion.Find("form").SubmitAsync();
+        motion.Render(await Parts(chair));
+        await Shows(motion, ".sent a", $"On the agenda of {Pacific.Date(Soon)}, item 1");
+
+        var (view, debater) = await Look(chair);
+        var outcome = Render<DebateOutcome>(p => p.Add(c => c.View, view).Add(c => c.Debater, debater));
+        await CallFirstItem(June, eq);
+        await SignIn(vice);
+        var room = Render<MeetingPage>(p => p.Add(c => c.Id, June.Value));
+        await Shows(room, ".agenda a[href^='/threads/trees']", "Read the debate in Environmental Quality");
+        await Press(room, "Move the proposed motion: Support if amended: the state pays");
+        await Act(chair, June, new MeetingCommand.SecondMotion(1, chair));
+        Assert.Empty(outcome.FindAll("section"));
+        await Vote(June, 1);
+        var recommended = "Environmental Quality recommended “Support if amended: the state pays” "
+            + $"This is the wording that was proposed here. {Pacific.Date(Soon)}: 2 Yes, 0 No";
+        await Shows(outcome, "li", recommended);
+
+        await Act(chair, June, new MeetingCommand.VoidVote(1, "Miscounted"));
+        await Shows(outcome, "li");
+        await Vote(June, 2);
+        await Schedule(OfBoard, GroupId.Board, Later, withBill: false);
+        await CallFirstItem(OfBoard, GroupId.Board);
+        await Shows(Render<MeetingPage>(p => p.Add(c => c.Id, OfBoard.Value)), ".agenda .brief-text",
+            "Summary Ojai would water them (post 1). Stances in the discussion, which are not a vote For: 1. If amended: 0. Against: 0.");
+        await Act(clerk, OfBoard, new MeetingCommand.MakeMotion(vice, MotionKind.Main, new(Position.Watch, "", "")) { SecondedBy = chair });
+        await Vote(OfBoard, 1);
+        await Hub.ByRule("conclude-position-when-ended", PositionId.Of(Bill), "end",
+            new PositionCommand.Conclude(Ending.Vetoed, "Vetoed."));
+        await Shows(outcome, "li", recommended,
+            $"Board of Directors took the position “Watch” This is the league’s position. {Pacific.Date(Later)}: 2 Yes, 0 No",
+            "AB 9001 was vetoed Vetoed. The bill’s history");
+    }
+
+    [Fact]
+    public async Task A_motion_that_misses_a_posted_agenda_says_where_it_waits_and_its_bill_is_marked_there()
+    {
+        await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, "AB 9001: proposed motion", "They would (#1).", []));
+        await SignIn(vice);
+        var motion = Render<SendToAgenda>(await Parts(clerk));
+        await Shows(motion, ".sent b", "No meeting is scheduled, so it waits on the docket.");
+
+        await Act(chair, Trees, new ThreadCommand.TakeOffAgenda(1));
+        await Schedule(June, eq, Soon, withBill: true);
+        await Act(clerk, June, new MeetingCommand.PostAgenda());
+        await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, "AB 9001: proposed motion", "They would (#1).", []));
+        await Shows(motion, ".sent b",
+            $"The agenda of {Pacific.Date(Soon)} is already posted, so it waits on the docket for the next meeting.");
+        var room = Render<MeetingPage>(p => p.Add(c => c.Id, June.Value));
+        await Shows(room, ".agenda [role=note] > p", "A proposed motion on AB 9001 is waiting: “Support if amended: the state pays” "
+            + "To move it at this meeting, pull the item from the consent calendar.");
+        await Shows(room, ".brief-text", "They would (#1).");
+        await Act(chair, Trees, new ThreadCommand.Hide(new("p1"), "Private"));
+        await Shows(room, ".brief-text");
+
+        await Schedule(July, eq, Later, withBill: false);
+        await Shows(motion, ".sent b", $"On the agenda of {Pacific.Date(Later)}, item 1");
+        await Act(clerk, July, new MeetingCommand.RemoveItem(1));
+        await Shows(motion, ".sent b", $"Its item was removed from the agenda of {Pacific.Date(Later)}.");
+    }
+
+    [Fact]
+    public async Task The_second_chair_to_send_a_motion_is_told_so_and_can_approve_her_text_as_its_brief()
+    {
+        await SignIn(vice);
+        var motion = Render<SendToAgenda>(await Parts(vice));
+        await Press(motion, "Send to the agenda");
+        await (await motion.WaitForElementAsync("#agenda-brief-1", Patience)).ChangeAsync(new ChangeEventArgs { Value = "My own brief." });
+        await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, "AB 9001: proposed motion", "The chair’s brief.", []));
+        motion.Render(await Parts(vice));
+
+        await motion.Find("form").SubmitAsync();
+        await Shows(motion, "[role=alert]", ProposalRefusals.AlreadySent(new("Mayor", "Davis", Role.Chair, Duty.None)).Sentence);
+        await Shows(motion, "button[type=submit]", "Approve the brief");
+        await motion.Find("form").SubmitAsync();
+        Assert.Equal("My own brief.", (await Look(vice)).View.Submissions.Single().Brief!.Text);
+    }
+
+    private static async Task Press<T>(IRenderedComponent<T> page, string name) where T : IComponent
+    {
+        await page.WaitForAssertionAsync(
+            () => Assert.Contains(name, page.FindAll("button").Select(Words), StringComparer.Ordinal), Patience);
+        await page.InvokeAsync(() => page.FindAll("button").Single(button => Words(button) == name).ClickAsync(new()));
+    }
+
+    private async Task<(ThreadView View, Debater Debater)> Look(MemberId member)
+    {
+        var viewer = new Viewer(member, (await Presence.StandingOf(Hub.Grains, member))!);
+        var view = await Read();
+        return (view, new(viewer, () => view, async (id, command) =>
+        {
+            var outcome = await Hub.Door.Execute(member, Trees, id, command, Xunit.TestContext.Current.CancellationToken);
+            view = await Read();
+            return outcome;
+        }));
+
+        async Task<ThreadView> Read() =>
+            (await Services.GetRequiredService<LiveTopics>().Read<ThreadSight, ThreadView, ThreadEvent>(Trees.Stream, viewer)).View!;
+    }
+
+    private async Task<Action<ComponentParameterCollectionBuilder<SendToAgenda>>> Parts(MemberId member)
+    {
+        var (view, debater) = await Look(member);
+        return parts => parts.Add(c => c.View, view).Add(c => c.Proposal, view.Proposals[0]).Add(c => c.Debater, debater);
+    }
+
+    private async Task Schedule(MeetingId meeting, GroupId group, DateTimeOffset starts, bool withBill)
+    {
+        await Act(clerk, meeting, new MeetingCommand.Schedule(group, "Meeting", false, starts, new("City hall", "", "", "", true)));
+        if (withBill)
+            await Act(clerk, meeting, new MeetingCommand.AddItem(new(ItemKind.Consent, "Trees", Bill, new(Position.Watch, "", ""), [])));
+    }
+
+    private async Task CallFirstItem(MeetingId meeting, GroupId group)
+    {
+        await Act(clerk, meeting, new MeetingCommand.PostAgenda());
+        await Act(clerk, meeting, new MeetingCommand.OpenRoll(group));
+        await Act(chair, meeting, new MeetingCommand.CheckIn(chair, chair, false));
+        await Act(vice, meeting, new MeetingCommand.CheckIn(vice, vice, false));
+        await Act(chair, meeting, new MeetingCommand.CallToOrder());
+        await Act(chair, meeting, new MeetingCommand.CallItem(1));
+    }
+
+    private async Task Vote(MeetingId meeting, int vote)
+    {
+        await Act(chair, meeting, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
+        await Act(chair, meeting, new MeetingCommand.Cast(vote, chair, Choice.Yes, 1));
+        await Act(vice, meeting, new MeetingCommand.Cast(vote, vice, Choice.Yes, 1));
+        await Act(chair, meeting, new MeetingCommand.CloseVote(vote));
+    }
+
+    private Task Act(MemberId by, ThreadId thread, ThreadCommand command) => Settle(Hub.Door.Execute(by, thread, NextId(), command));
+
+    private Task Act(MemberId by, MeetingId meeting, MeetingCommand command) => Settle(Hub.Door.Execute(by, meeting, NextId(), command));
+
+    private CommandId NextId() => new($"act-{++sent}");
+
+    private async Task Settle(Task<Outcome> sending)
+    {
+        var outcome = await sending;
+        Assert.True(outcome is Outcome.Recorded, outcome.ToString());
+        await Hub.CaughtUp();
+    }
+}
