@@ -5,7 +5,9 @@ namespace CalCities.Collab.Api.V1;
 
 /// <summary>Where a thread stands. Posts are named by id and number; their words are at /threads/{id}/posts.</summary>
 public sealed record DebateAnswer(
-    string Id, long Version, ThreadSummaryAnswer? Summary, StanceCountsAnswer Stances,
+    string Id, long Version, ThreadSummaryAnswer? Summary,
+    [property: Description("Send it as \"replaces\" with threads.summarize.")] int SummaryRevision,
+    StanceCountsAnswer Stances,
     [property: Description("Posts that at least half of the people of every stance agree with, the best first.")]
     IReadOnlyList<AgreedPointAnswer> CommonGround,
     [property: Description("For each stance, its most agreed post that is not common ground.")] IReadOnlyList<AgreedPointAnswer> Sides,
@@ -16,7 +18,6 @@ public sealed record DebateAnswer(
 public sealed record ThreadSummaryAnswer(
     [property: Description("Markdown. Null while it is withheld from you.")] string? Text,
     [property: Description("It cites a hidden or withdrawn post.")] bool IsWithheld,
-    [property: Description("Send it as \"replaces\" with threads.summarize.")] int Revision,
     string By, DateTimeOffset At, IReadOnlyList<string> Cites, int PostsSince);
 
 /// <summary>How many members hold each stance now.</summary>

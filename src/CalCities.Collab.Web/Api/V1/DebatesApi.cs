@@ -24,7 +24,7 @@ internal static class DebatesApi
         {
             var (ground, questions) = (CommonGround.Of(view), OpenQuestions.Of(view));
             return TypedResults.Ok(new DebateAnswer(
-                view.Id.Value, version, view.Summary is { } summary ? Shown(summary, view) : null,
+                view.Id.Value, version, view.Summary is { } summary ? Shown(summary, view) : null, view.SummaryRevision,
                 new(view.Count(Stance.For), view.Count(Stance.IfAmended), view.Count(Stance.Against)),
                 [.. ground.Points.Select(point => Shown(point.Post, point.Shares))],
                 [.. ground.OfSides.Select(point => Shown(point.Post, [point.Share]))],
@@ -51,7 +51,7 @@ internal static class DebatesApi
     }
 
     private static ThreadSummaryAnswer Shown(Summary summary, ThreadView view) => new(
-        summary.Text.Length == 0 ? null : summary.Text, summary.IsWithheld, view.SummaryRevision, summary.By.DisplayName, summary.At,
+        summary.Text.Length == 0 ? null : summary.Text, summary.IsWithheld, summary.By.DisplayName, summary.At,
         [.. summary.Cites.Select(post => post.Value)], view.Posts.Count - summary.Covers);
 
     private static AgreedPointAnswer Shown(PostView post, IEnumerable<SideShare> shares) => new(
