@@ -54,6 +54,8 @@ public sealed class GroupViewsTests : PagesOnAHub
 
         await page.WaitForElementAsync("label:has(.line) [name=source-latino]", Patience);
         await Change(page, "label:has(.line) [name=source-latino]", true);
+        await Submit(page, ViewForm);
+        await Shows(page, $"{ViewForm} .refusal", ReferralRefusals.NoStance.Sentence);
         await Change(page, "[name=stance-latino]", true);
         await Submit(page, ViewForm);
         await Shows(page, ".facts > :first-child", "By an adopted motion");
