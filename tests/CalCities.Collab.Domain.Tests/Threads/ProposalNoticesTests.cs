@@ -34,9 +34,12 @@ public sealed class ProposalNoticesTests
         ], Lines(Suggested.After(Author, new AcceptChange(1, 1, 1))));
 
     [Fact]
-    public void The_chairs_are_told_when_a_removed_post_takes_the_brief_with_it() => Assert.Equal(
-        [$"tell chairs/eq: The agenda’s brief on {Title} cited a removed post and was withdrawn. You can correct it and approve it again."],
-        Lines(Proposed.After(Chair, new ThreadCommand.SendToAgenda(1, 1, "SB 54", "See #1.", [])).After(Author, new Withdraw(First))));
+    public void The_chair_and_its_approver_are_told_when_a_removed_post_takes_the_brief_with_it() => Assert.Equal(
+        [
+            $"tell (chairs/eq and eq-vice-chair): The agenda’s brief on {Title} cited a removed post and was withdrawn. "
+            + "You can correct it and approve it again.",
+        ],
+        Lines(Proposed.After(ViceChair, new ThreadCommand.SendToAgenda(1, 1, "SB 54", "See #1.", [])).After(Author, new Withdraw(First))));
 
     [Fact]
     public void An_answer_is_told_to_the_asker_and_to_those_who_would_like_to_know()

@@ -14,7 +14,7 @@ public sealed class BriefDraftTests
 {
     private const string Stances = "Stances in the discussion, which are not a vote\nFor: 3. If amended: 0. Against: 3.";
     private const string Common =
-        "Common ground: at least half of the people of every stance agreed\n- “As [a member] says, cost is No. 1.”";
+        "Common ground: at least half of the people of every stance agreed\n- “As [a member] says, cost is No. 1.” (post #7)";
 
     private static readonly GroupId Eq = new("eq");
     private static readonly PostId Shared = new("shared");
@@ -41,7 +41,7 @@ public sealed class BriefDraftTests
         ["only stances"] = (Sides, Stances, ""),
         ["common ground"] = (Agreed, $"{Stances}\n\n{Common}", "shared"),
         ["a summary"] =
-            (Summarized, $"Summary\n[a member] wants a deadline (post 2).\nOthers don’t.\n\n{Stances}\n\n{Common}", "biggs shared"),
+            (Summarized, $"Summary\n[a member] wants a deadline (post #2).\nOthers don’t.\n\n{Stances}\n\n{Common}", "biggs shared"),
         ["a withheld summary"] = (Hide(Summarized, "biggs"), $"{Stances}\n\n{Common}", "shared"),
         ["hidden common ground"] = (Hide(Agreed, "shared"), Stances, ""),
     };
@@ -55,6 +55,19 @@ public sealed class BriefDraftTests
         var draft = BriefDraft.Of(View(Cases[name].Thread), []);
 
         Assert.Equal((Cases[name].Text, Cases[name].Cites), (draft.Text, string.Join(' ', draft.Cites)));
+    }
+
+    [Theory]
+    [InlineData("biggs", 2)]
+    [InlineData("shared", 7)]
+    public void A_draft_is_not_approved_unchanged_once_a_post_of_it_is_hidden(string post, int number)
+    {
+        var draft = BriefDraft.Of(View(Summarized), []);
+        var proposed = Do(Summarized, Chair, new ThreadCommand.Propose(null, new(null, "", "Write to the hauler")));
+        var sent = Do(proposed, Chair, new ThreadCommand.SendToAgenda(1, 1, "Hauling", draft.Text, draft.Cites));
+
+        Hide(sent, post).When(new ThreadCommand.ApproveBrief(1, draft.Text, []), Chair)
+            .ThenRefused(ThreadRefusals.CitesRemovedPost(number, PostState.Hidden));
     }
 
     [Fact]

@@ -74,7 +74,8 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         await Schedule(OfBoard, GroupId.Board, Later, withBill: false);
         await CallFirstItem(OfBoard, GroupId.Board);
         await Shows(Render<MeetingPage>(p => p.Add(c => c.Id, OfBoard.Value)), ".agenda .brief-text",
-            "Summary Ojai would water them (post 1). Stances in the discussion, which are not a vote For: 1. If amended: 0. Against: 0.");
+            "Summary Ojai would water them (post #1). Stances in the discussion, which are not a vote "
+            + "For: 1. If amended: 0. Against: 0.");
         await Act(clerk, OfBoard, new MeetingCommand.MakeMotion(vice, MotionKind.Main, new(Position.Watch, "", "")) { SecondedBy = chair });
         await Vote(OfBoard, 1);
         await Hub.ByRule("conclude-position-when-ended", PositionId.Of(Bill), "end",

@@ -43,7 +43,7 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
                 $"{e.By.DisplayName} sent a motion from “{title}” to the agenda, and you can see where it is.")],
             ThreadEvent.TakenOffAgenda e => [Say(Behind(e.Proposal), Sent, e.Proposal,
                 $"{e.By.DisplayName} took a motion from “{title}” off the agenda, and you can go on discussing it.")],
-            ThreadEvent.BriefWithdrawn { Because: not null } e => [Say(Audiences.ChairsOf(view.Head!.Group), BriefWithdrawn, e.Proposal,
+            ThreadEvent.BriefWithdrawn { Because: not null } e => [Say(Approvers(e.Proposal), BriefWithdrawn, e.Proposal,
                 $"The agenda’s brief on “{title}” cited a removed post and was withdrawn. You can correct it and approve it again.")],
             _ => [],
         };
@@ -51,6 +51,10 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
         Proposal Find(int number) => view.Proposals[number - 1];
 
         Audience Behind(int number) => ThreadNotices.Involved(view).Plus(Audience.Of(Find(number).Proposer));
+
+        Audience Approvers(int number) =>
+            Audiences.ChairsOf(view.Head!.Group)
+                .Plus(Audience.Of(view.Submissions.Single(sent => sent.Proposal == number).Brief!.Approver));
 
         Tell Say(Audience to, NoticeType type, int number, string sentence) =>
             new(to, ThreadNotices.About(view, type, sentence) with { Address = $"/threads/{view.Id}#motion-{number}" });

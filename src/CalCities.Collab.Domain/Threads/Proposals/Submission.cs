@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Threads;
 
@@ -25,6 +26,9 @@ public sealed record Brief(long Approved, string Text, ImmutableArray<PostId> Ci
     /// <summary>The cited post whose removal withdrew it; null where the chair did.</summary>
     [Id(6)]
     public PostId? Because { get; init; }
+
+    [Id(7)]
+    public MemberId Approver { get; init; }
 }
 
 /// <summary>One version of a proposed motion, as the chair sent it to the group's docket.</summary>
@@ -40,7 +44,10 @@ public sealed record Submission(int Proposal, int Version, string Title, MotionW
         {
             ThreadEvent.SentToAgenda e => new Submission(e.Proposal, e.Version, e.Title, e.Words, e.By, recorded.Time, before?.Brief),
             ThreadEvent.TakenOffAgenda => null,
-            ThreadEvent.BriefApproved e => before! with { Brief = new(recorded.Version, e.Text, e.Cites, e.By, recorded.Time) },
+            ThreadEvent.BriefApproved e => before! with
+            {
+                Brief = new(recorded.Version, e.Text, e.Cites, e.By, recorded.Time) { Approver = ThreadDecider.AuthorOf(recorded) },
+            },
             ThreadEvent.BriefWithdrawn e => before! with { Brief = before.Brief! with { IsWithdrawn = true, Because = e.Because } },
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} changes no motion that was sent."),
         };

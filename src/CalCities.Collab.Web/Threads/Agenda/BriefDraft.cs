@@ -22,6 +22,7 @@ internal sealed record BriefDraft(string Text, ImmutableArray<PostId> Cites)
         return head.Readers == Readers.AllMembers ? head.Title : "Proposed motion";
     }
 
+    /// <summary>Each post keeps its number in the text, so the brief is refused until a removed post is taken out.</summary>
     public static BriefDraft Of(ThreadView view, ImmutableArray<ViewInWords> views)
     {
         var (names, summary) = (NamesIn(view), view.Summary is { IsWithheld: false } shown ? shown : null);
@@ -33,7 +34,7 @@ internal sealed record BriefDraft(string Text, ImmutableArray<PostId> Cites)
             Section("Summary", summary is null ? [] : Paragraphs(summary.Text, names)),
             Section("Stances in the discussion, which are not a vote", Stances(view)),
             Section("Common ground: at least half of the people of every stance agreed",
-                points.Select(post => $"- “{Quoted(Unnamed(post.Text!.Body, names), MaxQuoteLength)}”")),
+                points.Select(post => $"- “{Quoted(Unnamed(post.Text!.Body, names), MaxQuoteLength)}” (post #{post.Number})")),
         ];
         var room = Brief.MaxLength - parts.Sum(part => part.Length + 2);
         var text = string.Join("\n\n", parts.Append(Views(views, room)).Where(part => part.Length > 0));
@@ -48,7 +49,7 @@ internal sealed record BriefDraft(string Text, ImmutableArray<PostId> Cites)
 
     private static IEnumerable<string> Paragraphs(string markdown, string[] names) =>
         from paragraph in Unnamed(markdown, names).Split("\n\n")
-        let words = Citations.Replace(PostWords.Plain(paragraph), number => FormattableString.Invariant($"post {number}"))
+        let words = Citations.Replace(PostWords.Plain(paragraph), number => FormattableString.Invariant($"post #{number}"))
         where words.Length > 0
         select words;
 
