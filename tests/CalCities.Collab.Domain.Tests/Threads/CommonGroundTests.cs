@@ -59,7 +59,8 @@ public sealed class CommonGroundTests
         thread = Write(Write(thread, "weak", "f1", "f2 n1 n2 n3", Stance.For), "strong", "f1", "f2 f3", Stance.For);
         thread = Write(Write(thread, "borrowed", "f2", "a1 a2 a3", Stance.For), "own", "a1", "a2");
         thread = Write(thread, "alone", "i1", "n1", Stance.IfAmended);
-        Assert.Equal([("strong", new SideShare(Stance.For, 3, 3)), ("own", new SideShare(Stance.Against, 2, 3))],
+        Assert.Equal<(string, SideShare)>(
+            [("strong", new(Stance.For, 3, 3)), ("alone", new(Stance.IfAmended, 1, 1)), ("own", new(Stance.Against, 2, 3))],
             CommonGround.Of(thread.View()).OfSides.Select(point => (point.Post.Id.Value, point.Share)));
     }
 

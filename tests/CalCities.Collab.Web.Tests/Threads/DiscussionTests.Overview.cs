@@ -1,10 +1,8 @@
 using AngleSharp.Dom;
 using Bunit;
 using CalCities.Collab.Cities;
-using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
-using CalCities.Collab.Testing;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Threads;

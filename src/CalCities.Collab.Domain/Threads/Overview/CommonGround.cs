@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using System.Runtime.InteropServices;
 
 namespace CalCities.Collab.Threads;
 
 /// <summary>How many of the people who hold a stance agree with a post.</summary>
+[StructLayout(LayoutKind.Auto)]
 public readonly record struct SideShare(Stance Stance, int Agree, int People);
 
 /// <summary>A post with a share for each stance that anyone holds. Its author counts as agreeing.</summary>
@@ -31,7 +33,8 @@ public sealed record CommonGround(bool HasSides, ImmutableArray<AgreedPoint> Poi
         var (points, best, agree) = (new List<AgreedPoint>(), new SidePoint?[Sides.Length], new int[Sides.Length]);
         foreach (var post in view.Posts)
         {
-            if (post.Agreements.IsEmpty || post.State != PostState.Standing || post.Stance == Stance.Question)
+            if (post.State != PostState.Standing || post.Stance == Stance.Question
+                || post is { Stance: Stance.None, Agreements.IsEmpty: true })
                 continue;
             Count(post, sideOf, agree);
             if (hasSides && IsShared(agree, people))
@@ -70,16 +73,24 @@ public sealed record CommonGround(bool HasSides, ImmutableArray<AgreedPoint> Poi
     private static ImmutableArray<SideShare> SharesOf(int[] agree, int[] people) =>
         [.. Sides.Select((stance, side) => new SideShare(stance, agree[side], people[side])).Where(share => share.People > 0)];
 
-    /// <summary>A side's point has no other stance, and someone of that side beside its author agrees. The earlier wins a tie.</summary>
+    /// <summary>
+    /// A side's point is marked with its stance, or has none and the agreement of someone of that side beside its author. So every side is
+    /// heard, even one whose people have agreed with nothing. A tie goes to the post with more agreement overall, then to the earlier one.
+    /// </summary>
     private static void KeepIfBest(PostView post, int authorsSide, int[] agree, int[] people, SidePoint?[] best)
     {
         for (var side = 0; side < best.Length; side++)
         {
-            var toBeat = Math.Max(best[side]?.Share.Agree ?? 0, side == authorsSide ? 1 : 0);
-            if (agree[side] > toBeat && (post.Stance == Stance.None || post.Stance == Sides[side]))
+            var isMarked = post.Stance == Sides[side];
+            var least = isMarked || side != authorsSide ? 1 : 2;
+            if ((!isMarked && post.Stance != Stance.None) || agree[side] < least)
+                continue;
+            if (best[side] is not { } before || (agree[side], post.Agreements.Length).CompareTo(RankOf(before)) > 0)
                 best[side] = new(post, new(Sides[side], agree[side], people[side]));
         }
     }
+
+    private static (int, int) RankOf(SidePoint point) => (point.Share.Agree, point.Post.Agreements.Length);
 
     private static int BestFirst(AgreedPoint one, AgreedPoint other)
     {

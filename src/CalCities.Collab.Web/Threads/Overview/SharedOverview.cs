@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.InteropServices;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Threads;
@@ -7,9 +8,11 @@ namespace CalCities.Collab.Threads;
 public sealed record PostLine(PostId Id, int Number, string By, string Words, bool IsEdited);
 
 /// <summary>How many people hold a stance.</summary>
+[StructLayout(LayoutKind.Auto)]
 public readonly record struct SideCount(Stance Stance, int People);
 
 /// <summary>How many people began with one stance and hold another now.</summary>
+[StructLayout(LayoutKind.Auto)]
 public readonly record struct StanceMove(Stance From, Stance To, int People);
 
 /// <summary>A post with the shares of the sides that agree with it. A side that nobody holds, or that isn't meant, has none.</summary>
@@ -18,8 +21,8 @@ public sealed record PointLine(PostLine Post, SideShare? For, SideShare? IfAmend
     public IEnumerable<SideShare> Shares => new[] { For, IfAmended, Against }.OfType<SideShare>();
 }
 
-/// <summary>An open question, and how many others would like to know.</summary>
-public sealed record QuestionLine(PostLine Post, int Others);
+/// <summary>An open question, how many others would like to know, and how many replies might be its answer.</summary>
+public sealed record QuestionLine(PostLine Post, int Others, int Replies);
 
 /// <summary>
 /// What every page shows above a thread's posts, worked out once for each version. It holds only posts that all readers see. A list that
@@ -57,10 +60,21 @@ internal sealed record SharedOverview(
             Reuse(before?.Common, ground.Points.Take(MaxCommon).Select(point => Point(point.Post, point.Shares))),
             Math.Max(0, ground.Points.Length - MaxCommon),
             Reuse(before?.OfSides, ground.OfSides.Select(point => Point(point.Post, [point.Share]))),
-            Reuse(before?.Questions,
-                questions.Open.Take(MaxQuestions).Select(post => new QuestionLine(Line(post), post.Agreements.Length))),
+            Reuse(before?.Questions, Lines(view, [.. questions.Open.Take(MaxQuestions)])),
             questions.Open.Length,
             questions.Answered);
+    }
+
+    private static IEnumerable<QuestionLine> Lines(ThreadView view, PostView[] questions)
+    {
+        var replies = questions.ToDictionary(question => question.Id, _ => 0);
+        foreach (var post in questions.Length == 0 ? [] : view.Posts)
+        {
+            if (post is { InReplyTo: { } question, State: PostState.Standing } && replies.TryGetValue(question, out var count))
+                replies[question] = count + 1;
+        }
+
+        return questions.Select(question => new QuestionLine(Line(question), question.Agreements.Length, replies[question.Id]));
     }
 
     private static PointLine Point(PostView post, ImmutableArray<SideShare> shares)
