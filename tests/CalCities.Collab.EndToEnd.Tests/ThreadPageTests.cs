@@ -86,7 +86,7 @@ public sealed class ThreadPageTests(DemonstrationHub hub, Chromium chromium)
         await using (var reader = await chromium.VisitThread(hub.Address, "eq-vice-chair", thread))
         {
             await Assertions.Expect(reader.Page.Locator(".unread-mark")).ToHaveCountAsync(0);
-            await reader.See(new(Height: 6_000));
+            await reader.See(new(Height: 8_000));
             await WaitUntilRead(thread, "30 posts");
             await reader.Leave();
         }

@@ -17,10 +17,11 @@ export async function follow(room, owner) {
 
     const top = element => element.getBoundingClientRect().top;
 
-    function pick() {
-        const chosen = beforeTheEyes();
-        kept = chosen ? { element: chosen, top: top(chosen), at: scrollY } : null;
+    function keep(element) {
+        kept = element ? { element, top: top(element), at: scrollY } : null;
     }
+
+    const pick = () => keep(beforeTheEyes());
 
     /** What the reader is working in, else the box if they can see it, else the first post in sight. */
     function beforeTheEyes() {
@@ -57,9 +58,10 @@ export async function follow(room, owner) {
         moved = true;
         requestAnimationFrame(() => { moved = false; pick(); end(); marks.look(); });
     }, { passive: true });
-    on(window, 'resize', pick);
+    on(window, 'resize', () => { pick(); marks.look(); });
     for (const name of ['focusin', 'input']) on(section, name, pick);
-    on(section, 'click', pick, { capture: true });
+    // A press above the posts may unfold something and push them down. Not every browser gives the pressed button the focus.
+    on(section, 'click', ({ target }) => keep(card.contains(target) ? beforeTheEyes() : target), { capture: true });
     on(document, 'visibilitychange', () => { marks.tell(); marks.look(); });
 
     const watching = new MutationObserver(() => {
