@@ -9,6 +9,9 @@ namespace CalCities.Collab.Demo;
 /// <summary>How the demonstration's debates go on toward a decision.</summary>
 internal static class DemoDebate
 {
+    /// <summary>The meeting whose agenda is posted once the motion on landlines has reached it.</summary>
+    public static readonly MeetingId Meeting = new("tcpw-next");
+
     private const string Conditions = "the state names the map and the measure for an overburdened community, "
         + "the hearing is held within 180 days, and the applicant pays for the hearing";
 
@@ -49,6 +52,15 @@ internal static class DemoDebate
         .Does("eq-member-30", new AnswerPoll(1, [0]))
         .Does("eq-member-25", new AnswerPoll(1, [1]))
         .Posts("eq-member-17", Stance.None, "The proposed motion says what we have been saying. I can support it with either deadline.");
+
+    /// <summary>Its motion is on the committee's next agenda, with a brief.</summary>
+    public static ThreadScript OnLandlines(ThreadScript script) => script
+        .Does("tcpw-vice-chair", new Propose(PostOf(6), new(Position.OpposeUnlessAmended,
+            "cities may contest the map, backup power lasts as long as the old line’s, and carriers pay to change public alarm lines", "")))
+        .Does("tcpw-chair", new ThreadCommand.SendToAgenda(1, 1, "AB 2443: carriers of last resort",
+            "Rural members rely on copper lines when the power is out. Urban members could accept a change where networks overlap. "
+            + "The three conditions of the motion drew the most agreement. This was a discussion, not a vote.",
+            [PostOf(2), PostOf(3), PostOf(6)]));
 
     private static MotionWords IfAmended(string conditions) => new(Position.SupportIfAmended, conditions, "");
 

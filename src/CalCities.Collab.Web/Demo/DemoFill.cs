@@ -54,9 +54,14 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files
         ], cancellationToken);
         await CaughtUp(await AllOf([.. Personas.Seats.Select(FillSeat), .. Personas.Delegates.Select(persona => FillSeat(new PersonaSeat(persona, persona.Seats[0], Appointer.Of(CityId.OfName(persona.City!))))), .. Personas.All.Where(Personas.SitsOnCouncil).Select(Sit)], cancellationToken), cancellationToken);
         await PlayAll(FollowingId.Of(DemoHearings.Follower), DemoHearings.Follows, cancellationToken);
-        await AllOf([.. DemoThreads.All.Select(ThreadScript), .. DemoMeetings.All.Select(Prepare), Hear, .. DemoPositions.All.Select(Advise)], cancellationToken);
+        await AllOf([.. DemoMeetings.All.Select(Prepare), Hear, .. DemoPositions.All.Select(Advise)], cancellationToken);
+        await CaughtUp(await AllOf(DemoThreads.All.Select(ThreadScript), cancellationToken), cancellationToken);
         await AllOf([Offer, Publish, Announce, Quote, Refer, .. DemoReferrals.Threads.Select(ThreadScript)], cancellationToken);
-        await AllOf([.. DemoLetters.All.Select(Write), Apply, Register, .. DemoPositions.Past.Select(Enter)], cancellationToken);
+        var last = await AllOf([.. DemoLetters.All.Select(Write), Apply, Register, .. DemoPositions.Past.Select(Enter)], cancellationToken);
+
+        // One rule took a thread's motion to its docket, and another takes it on to the agenda.
+        await CaughtUp(last, cancellationToken);
+        await Play("tcpw-chair", DemoDebate.Meeting, "post", new MeetingCommand.PostAgenda(), cancellationToken);
         await CaughtUp(await Join(follower)(cancellationToken), cancellationToken);
     }
 

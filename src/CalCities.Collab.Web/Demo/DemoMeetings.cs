@@ -13,7 +13,7 @@ internal sealed record DemoMeeting(MeetingId Meeting, GroupId Group, string By, 
     public MeetingCommand.Schedule Scheduled(DateTimeOffset now) => new(Group, Title, false, Pacific.At(Pacific.Day(now).AddDays(InDays), new TimeOnly(10, 0)), Place);
 }
 
-/// <summary>A committee's next meeting, a later one to postpone items to, and a General Assembly of all member cities.</summary>
+/// <summary>Two committees' next meetings, a later one to postpone items to, and a General Assembly of all member cities.</summary>
 internal static class DemoMeetings
 {
     public static ImmutableArray<DemoMeeting> All { get; } =
@@ -28,6 +28,9 @@ internal static class DemoMeetings
             new MeetingCommand.PostAgenda(),
         ]),
         new(new("eq-later"), new("eq"), "eq-chair", "Environmental Quality: later meeting", 70,
+            new("1400 K Street, Sacramento", "First floor meeting room", "", "", true),
+            [Item(ItemKind.PublicComment, "Public comment", null, null)]),
+        new(DemoDebate.Meeting, new("tcpw"), "tcpw-chair", "Transportation, Communications, and Public Works: next meeting", 14,
             new("1400 K Street, Sacramento", "First floor meeting room", "", "", true),
             [Item(ItemKind.PublicComment, "Public comment", null, null)]),
         new(new("assembly-next"), GroupId.Assembly, "board-president", "General Assembly", 21, new("1400 K Street, Sacramento", "Assembly hall", "", "", true),

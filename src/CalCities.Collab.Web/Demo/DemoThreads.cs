@@ -150,6 +150,7 @@ internal static class DemoThreads
             .Agrees(5, "tcpw-member-07", "tcpw-member-17")
             .Agrees(6, "tcpw-chair", "tcpw-member-10", "tcpw-member-16", "tcpw-member-25", "tcpw-member-30")
             .Pins(6, "tcpw-chair")
+            .Then(DemoDebate.OnLandlines)
             .Made(),
 
         new ThreadScript("sb569-caltrans", "cs", "cs-chair", "SB 569: agreements with Caltrans on encampments", Readers.GroupOnly, "SB569")

@@ -43,7 +43,8 @@ public sealed class DemoFillTests : IDisposable
                 await Task.WhenAll(DemoBills.All.Select(async bill => await Fact<BillFact>(hub, bill.Number.Id.Stream) is { } fact ? (fact.Number, fact.Subject) : default)));
             Assert.Equal(Position.Watch, (await Fact<PositionFact>(hub, PositionId.Of(new("202520260SB72")).Stream))?.Words.Position);
             Assert.Equal(
-                DemoThreads.All.Select(thread => thread.Acts.Length + (thread.Thread == DemoPassages.Thread ? DemoPassages.Posts : 0)),
+                DemoThreads.All.Select(thread => thread.Acts.Length + (thread.Thread == DemoPassages.Thread ? DemoPassages.Posts : 0)
+                    + thread.Acts.Count(act => act.Command is ThreadCommand.SendToAgenda { Brief.Length: > 0 })),
                 await Task.WhenAll(DemoThreads.All.Select(async thread => (await Events<ThreadEvent>(hub, thread.Thread.Stream)).Length)));
             Assert.Equal(483, (await hub.Services.GetRequiredService<CityQueries>().All(TestContext.Current.CancellationToken)).Length);
             var worded = (await hub.Grains.GetGrain<IBillGrain>("202520260AB1018").ReadAfter(0)).Events
