@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 
 namespace CalCities.Collab;
@@ -10,6 +11,14 @@ internal static class OnPage
     public static ILocator Button(Visitor visitor, string name) => visitor.Page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
 
     public static Task Press(Visitor visitor, string button) => Button(visitor, button).ClickAsync();
+
+    /// <summary>The bell has it, and a click leads to where it happened.</summary>
+    public static async Task Notified(Visitor visitor, string of)
+    {
+        await Assertions.Expect(visitor.Page.Locator("a.bell")).ToHaveAccessibleNameAsync(new Regex("new$"));
+        await visitor.Page.Locator("a.bell").ClickAsync();
+        await visitor.Page.GetByRole(AriaRole.Link, new() { Name = of }).First.ClickAsync();
+    }
 
     public static async Task Open(Visitor visitor, string summary)
     {

@@ -1,10 +1,7 @@
 using System.Globalization;
-using CalCities.Collab.Api;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Groups;
-using CalCities.Collab.Testing;
-using CalCities.Collab.Voting;
 using Microsoft.Playwright;
+using static CalCities.Collab.MeetingSteps;
 using static CalCities.Collab.OnPage;
 
 namespace CalCities.Collab;
@@ -19,8 +16,8 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
     [Fact, Journey]
     public async Task A_bill_goes_from_the_notice_of_a_meeting_to_the_notice_of_its_outcome()
     {
-        await TwoMakeAQuorum(new("hced"));
-        await TwoMakeAQuorum(new("board"));
+        await TwoMakeAQuorum(hub.Address, new("hced"));
+        await TwoMakeAQuorum(hub.Address, new("board"));
         await using var admin = await Enter("admin", "/admin/imports");
         await BringIn(admin, extract => extract, "4 new, 0 changed");
         await using var reader = await Enter("eq-member-23", $"/bills/{Years}0SB9002/compare/99/98");
@@ -51,7 +48,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(Part(president, "Waiting for an agenda")).ToContainTextAsync(Bill);
         await Schedule(president, "Board meeting");
         await Assertions.Expect(Part(president, "Agenda")).ToContainTextAsync($"{Bill}: recommendation of Housing, Community, and Economic Development");
-        var place = await Part(president, "Agenda").Locator("li").Filter(new() { HasText = Bill }).First.EvaluateAsync<int>("item => [...item.parentElement.children].indexOf(item) + 1");
+        var place = await PlaceOf(president, Bill);
         await Press(president, "Post the agenda");
         await Notified(director, "The agenda for “Board meeting” is posted");
         await Decide(president, director, place);
@@ -103,51 +100,6 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         }
     }
 
-    /// <summary>The bell has it, and a click leads to where it happened.</summary>
-    private static async Task Notified(Visitor visitor, string of)
-    {
-        await Assertions.Expect(visitor.Page.Locator("a.bell")).ToHaveAccessibleNameAsync(new System.Text.RegularExpressions.Regex("new$"));
-        await visitor.Page.Locator("a.bell").ClickAsync();
-        await visitor.Page.GetByRole(AriaRole.Link, new() { Name = of }).First.ClickAsync();
-    }
-
-    /// <summary>From the group's page to a meeting in a week.</summary>
-    private static async Task Schedule(Visitor visitor, string title)
-    {
-        await visitor.Page.GetByRole(AriaRole.Link, new() { Name = "Schedule a meeting" }).ClickAsync();
-        await visitor.Page.GetByLabel("Title", new() { Exact = true }).FillAsync(title);
-        await visitor.Page.GetByLabel("Date", new() { Exact = true }).FillAsync(TimeProvider.System.GetUtcNow().AddDays(7).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
-        await visitor.Page.GetByLabel("Time (Pacific)").FillAsync("10:00");
-        await visitor.Page.GetByLabel("Address", new() { Exact = true }).FillAsync("1400 K Street, Sacramento");
-        await Press(visitor, "Schedule the meeting");
-        await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = title })).ToBeVisibleAsync();
-    }
-
-    /// <summary>From the roll to the result of a roll call, with two who say yes.</summary>
-    private static async Task Decide(Visitor chair, Visitor member, int item)
-    {
-        await Press(chair, "Open the roll");
-        await Press(chair, "Yes, open the roll now");
-        await Press(chair, "I am in the room");
-        await Press(member, "I am in the room");
-        await Press(chair, "Call to order");
-        await Press(chair, "Yes, call to order now");
-        await Press(chair, $"Call item {item}");
-        await Press(chair, "Nobody else: continue to the report");
-        await Open(member, "Make a motion");
-        await member.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Move the (staff )?recommendation") }).ClickAsync();
-        await Press(chair, "Second");
-        await Press(chair, "Open the roll call");
-        await Press(chair, "Vote without it");
-        await Press(member, "Yes");
-        await Part(chair, "Vote").GetByRole(AriaRole.Button, new() { Name = "Yes", Exact = true }).ClickAsync();
-        await Press(chair, "Close the vote");
-        await Assertions.Expect(member.Page.Locator(".result summary").First).ToContainTextAsync("Vote 1: adopted");
-        await Press(chair, "Finish the item");
-        await Press(chair, "Adjourn …");
-        await Press(chair, "Yes, adjourn");
-    }
-
     private static async Task BringIn(Visitor admin, Func<ExtractFolder, ExtractFolder> change, string came)
     {
         using var extract = new ExtractFolder();
@@ -161,14 +113,6 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
             .Replace("9001\t`Introduced`\tNULL\tNULL\tNULL\tNULL", "9001\t`Chaptered`\t`2025`\t`CHP`\t`0`\t`700`", StringComparison.Ordinal)
             .Replace("2025-03-03 14:05:22\t`CX15`\t`Committee`\t`Assembly`\t`In Committee Process`", "2025-10-12 14:05:22\tNULL\tNULL\t`Secretary of State`\t`Chaptered`", StringComparison.Ordinal))
         .With("BILL_HISTORY_TBL", text => text + "`202520260AB9001`\t790\t2025-10-12 00:00:00\t`Chaptered by Secretary of State - Chapter 700, Statutes of 2025.`\t`LEG_ESI`\t2025-10-12 16:06:50\t4\t`94`\t`Applied`\t`Secretary of State`\tNULL\tNULL\t`Chaptered`\n");
-
-    private async Task TwoMakeAQuorum(GroupId group)
-    {
-        var staff = await HubSession.SignIn(hub.Address, "staff");
-        await using var program = await staff.Connect(TestContext.Current.CancellationToken);
-        var answer = await program.Execute(group.Stream, $"one-day-{group}", new GroupCommand.SetRules(BodyRules.OfTheLeague with { Quorum = QuorumRule.Fixed(2), ObjectionSeconds = 0 }), TestContext.Current.CancellationToken);
-        Assert.True(answer.Outcome is ExecuteAnswer.Recorded, answer.ToString());
-    }
 
     private async Task<Visitor> Enter(string persona, string at)
     {

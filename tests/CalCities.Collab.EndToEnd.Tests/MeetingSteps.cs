@@ -1,0 +1,69 @@
+using System.Globalization;
+using CalCities.Collab.Api;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Testing;
+using CalCities.Collab.Voting;
+using Microsoft.Playwright;
+using static CalCities.Collab.OnPage;
+
+namespace CalCities.Collab;
+
+/// <summary>The shortest way through a meeting of two people, for journeys that pass through one.</summary>
+internal static class MeetingSteps
+{
+    public static Task TwoMakeAQuorum(Uri host, GroupId group) => AsStaff(host, group.Stream,
+        new GroupCommand.SetRules(BodyRules.OfTheLeague with { Quorum = QuorumRule.Fixed(2), ObjectionSeconds = 0 }));
+
+    public static async Task AsStaff(Uri host, StreamId to, ICommand command)
+    {
+        var staff = await HubSession.SignIn(host, "staff");
+        await using var program = await staff.Connect(TestContext.Current.CancellationToken);
+        var answer = await program.Execute(to, Guid.NewGuid().ToString("N"), command, TestContext.Current.CancellationToken);
+        Assert.True(answer.Outcome is ExecuteAnswer.Recorded, answer.ToString());
+    }
+
+    /// <summary>From the group's page to a meeting in a week.</summary>
+    public static async Task Schedule(Visitor visitor, string title)
+    {
+        var day = TimeProvider.System.GetUtcNow().AddDays(7).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        await visitor.Page.GetByRole(AriaRole.Link, new() { Name = "Schedule a meeting" }).ClickAsync();
+        await visitor.Page.GetByLabel("Title", new() { Exact = true }).FillAsync(title);
+        await visitor.Page.GetByLabel("Date", new() { Exact = true }).FillAsync(day);
+        await visitor.Page.GetByLabel("Time (Pacific)").FillAsync("10:00");
+        await visitor.Page.GetByLabel("Address", new() { Exact = true }).FillAsync("1400 K Street, Sacramento");
+        await Press(visitor, "Schedule the meeting");
+        await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = title })).ToBeVisibleAsync();
+    }
+
+    /// <summary>The place on the agenda of the first item that has these words.</summary>
+    public static Task<int> PlaceOf(Visitor visitor, string words) =>
+        Part(visitor, "Agenda").Locator("li").Filter(new() { HasText = words })
+        .First.EvaluateAsync<int>("item => [...item.parentElement.children].indexOf(item) + 1");
+
+    /// <summary>From the roll to the result of a roll call, with two who say yes to the motion that is ready.</summary>
+    public static async Task Decide(Visitor chair, Visitor member, int item)
+    {
+        await Press(chair, "Open the roll");
+        await Press(chair, "Yes, open the roll now");
+        await Press(chair, "I am in the room");
+        await Press(member, "I am in the room");
+        await Press(chair, "Call to order");
+        await Press(chair, "Yes, call to order now");
+        await Press(chair, $"Call item {item}");
+        await Press(chair, "Nobody else: continue to the report");
+        await Open(member, "Make a motion");
+        await member.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Move the ((staff )?recommendation|proposed motion)") })
+            .First.ClickAsync();
+        await Press(chair, "Second");
+        await Press(chair, "Open the roll call");
+        await Press(chair, "Vote without it");
+        await Press(member, "Yes");
+        await Part(chair, "Vote").GetByRole(AriaRole.Button, new() { Name = "Yes", Exact = true }).ClickAsync();
+        await Press(chair, "Close the vote");
+        await Assertions.Expect(member.Page.Locator(".result summary").First).ToContainTextAsync("Vote 1: adopted");
+        await Press(chair, "Finish the item");
+        await Press(chair, "Adjourn …");
+        await Press(chair, "Yes, adjourn");
+    }
+}
