@@ -23,7 +23,7 @@ public sealed class BillPageTests : BunitContext, IAsyncLifetime
         me = log.Join("eq-chair");
         Services.AddSingleton(log.Topics).AddScoped<CircuitLine>();
         Services.AddQueries(hub.Services);
-        Services.AddSingleton(hub.Door);
+        Services.AddSingleton(hub.Door).AddSingleton(hub.Grains);
         Services.AddSingleton(TimeProvider.System);
         this.AddAuthorization().SetAuthorized(me.Value).SetClaims(new Claim(ClaimTypes.NameIdentifier, me.Value));
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));

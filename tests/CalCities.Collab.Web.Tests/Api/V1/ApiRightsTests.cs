@@ -26,7 +26,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
 
     private static readonly GroupId Eq = EveryKind.Eq;
 
-    /// <summary>A thread's commands on the actor's own posts, then every other kind on somebody else's post.</summary>
+    /// <summary>A thread's commands on the actor's own posts, then every other kind on somebody else's post, motion or poll.</summary>
     private static readonly ImmutableArray<ThreadCommand> ThreadCommands =
     [
         new ThreadCommand.Open(Eq, null, "Ours", Readers.GroupOnly),
@@ -34,7 +34,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
         new ThreadCommand.Post(new("stance"), null, null, Stance.For, "a", []),
         new ThreadCommand.Edit(new("own"), "b", []),
         new ThreadCommand.Withdraw(new("own")),
-        .. Sample.OfEvery<ThreadCommand>(new PostId("p1"), "why", ImmutableArray<MemberId>.Empty)
+        .. Sample.OfEvery<ThreadCommand>(new PostId("p1"), "why", ImmutableArray<MemberId>.Empty, 1)
             .Where(command => command is not (ThreadCommand.Open or ThreadCommand.Post))
             .OrderBy(command => command is ThreadCommand.Close or ThreadCommand.Reopen),
     ];
@@ -54,6 +54,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
         host = await WholeHost.Start();
         await EveryKind.Join(host);
         await host.Join("author", "Council Member", "Woodland", Duty.None, (Eq, Role.Member));
+        await host.Join("second", "Council Member", "Winters", Duty.None, (Eq, Role.Member));
         await host.Do(await host.Join("suspended", "Mayor", "Davis", Duty.None, (Eq, Role.Chair)), new MemberCommand.Suspend("Left"));
         await host.Do(SomeBills.Number.Id, new BillCommand.Observe(SomeBills.Observed));
         await host.Do(new CityId("davis"), new CityCommand.Register("Davis", "Yolo", new GroupId("sacramento-valley")));
@@ -92,11 +93,15 @@ public sealed class ApiRightsTests : IAsyncLifetime
             using var program = await Program(slug, mayWrite);
             var thread = $"of-{slug}";
             await Open(thread, readers);
+            await Say("author", thread, new ThreadCommand.Propose(null, new(null, "", "Clear the brush")));
+            await Say("second", thread, new ThreadCommand.SuggestChange(1, 1, new(null, "", "Clear the brush in May"), ""));
+            await Say("author", thread, new ThreadCommand.OpenPoll("When?", Voting.PollKind.OneChoice, ["May", "June"]));
             foreach (var (path, command) in Commands)
             {
                 var id = path switch { "threads" => command is ThreadCommand.Open ? $"new-{slug}" : thread, "bills" => SomeBills.Number.Id.Value, _ => "eq" };
                 var (status, body) = await program.Command($"/api/v1/{path}/{id}/commands", Guid.NewGuid().ToString("N"), command);
-                var came = status == HttpStatusCode.OK ? "done" : $"{(int)status} {body.Text("code")}";
+                var isAllowed = status == HttpStatusCode.OK || (status == HttpStatusCode.Conflict && MayMisfit(command));
+                var came = isAllowed ? "done" : $"{(int)status} {body.Text("code")}";
                 var due = Due(command, kinds, readers, mayWrite);
                 if (came != due)
                     wrong.Add($"{slug}, {Kinds.OfTheHub.NameOf(command)}: {came}, not {due}");
@@ -149,6 +154,11 @@ public sealed class ApiRightsTests : IAsyncLifetime
 
     private static Right Row(string act, string state) => RightsTable.OfTheDomain.Of(act).Single(row => row.State == state);
 
+    /// <summary>Their samples need not fit the thread. A conflict then shows that the right was there.</summary>
+    private static bool MayMisfit(ICommand command) =>
+        command is IAboutProposal or IAboutPoll or ThreadCommand.Summarize or ThreadCommand.MarkAnswer or ThreadCommand.Propose
+            or ThreadCommand.OpenPoll;
+
     /// <summary>What stands against someone whatever they ask; null for who has standing.</summary>
     private static string? Closed(ActorKinds kinds) => kinds switch
     {
@@ -173,7 +183,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
         if (Row("threads.open", "open").Against(kinds) is { } noSeat)
             return $"403 {noSeat.Code}";
         var own = command is ThreadCommand.Edit { Id.Value: "own" } or ThreadCommand.Withdraw { Id.Value: "own" };
-        var row = rows.Single(row => row.State == "open, with a stance" == command is ThreadCommand.Post { Stance: not Stance.None });
+        var row = rows.First(row => row.State == "open, with a stance" == command is ThreadCommand.Post { Stance: not Stance.None });
         return row.Against(own ? kinds | ActorKinds.Oneself : kinds) is { } refusal ? $"403 {refusal.Code}" : "done";
     }
 

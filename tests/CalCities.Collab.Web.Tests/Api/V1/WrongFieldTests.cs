@@ -19,7 +19,8 @@ public sealed class WrongFieldTests
     [InlineData("[]", "\"a\"", "\"body.mentions\" must be a list.")]
     [InlineData("\"quote\":null", "\"quote\":{\"of\":\"p\",\"start\":1.5}", "\"body.quote.start\" must be a whole number.")]
     [InlineData("\"inReplyTo\":null,", "", "\"body.inReplyTo\" is missing. Send a string or null.")]
-    [InlineData("\"id\"", "\"post\"", "\"body.post\" is no field here. The fields: id, inReplyTo, quote, stance, body, mentions.")]
+    [InlineData("\"id\"", "\"post\"",
+        "\"body.post\" is no field here. The fields: id, inReplyTo, quote, stance, body, mentions, attachments, passage.")]
     [InlineData("\"id\":\"p\"", "\"id\":\"p\",\"ID\":\"q\"", "\"body.id\" is there twice. Send it once.")]
     [InlineData("\"commandId\":\"c\",", "", "\"commandId\" is missing. Send a string.")]
     [InlineData("\"id\"", "\"\\ud800\"", null)]
