@@ -142,9 +142,22 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
 
     public static Fact? Tell(PositionView state) => DecisionsFact.Of(state, PositionOf(state));
 
-    private static PositionFact? PositionOf(PositionView state) => state.InForce is { } word ? new PositionFact(state.Number, word.Words, word.By?.Group, state.Bound!) { OnBallot = state.BeforeVoters, IsDeclined = state.IsDeclined, At = state.BoundAt }
-        : state.BeforeVoters.Length > 0 ? new PositionFact(state.Number, new(null, "", ""), null, "") { OnBallot = state.BeforeVoters }
-        : null;
+    private static PositionFact? PositionOf(PositionView state)
+    {
+        if (state.InForce is { } word)
+        {
+            return new PositionFact(state.Number, word.Words, word.By?.Group, state.Bound!)
+            {
+                OnBallot = state.BeforeVoters,
+                IsDeclined = state.IsDeclined,
+                At = state.BoundAt,
+            };
+        }
+
+        if (state.BeforeVoters.Length == 0)
+            return null;
+        return new PositionFact(state.Number, new(null, "", ""), null, "") { OnBallot = state.BeforeVoters };
+    }
 
     /// <summary>The bill of this stream, as the command asked for it.</summary>
     private static BillFact? BillOf(Circumstances given) => given.Fact<BillFact>(new BillId(given.To.Key).Stream);

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 
 namespace CalCities.Collab.Threads;
@@ -5,6 +6,8 @@ namespace CalCities.Collab.Threads;
 /// <summary>Takes Markdown's emphasis, code marks, escapes and link targets out of one line. A sign that marks nothing stays.</summary>
 internal sealed class InlineMarks
 {
+    private static readonly SearchValues<char> Signs = SearchValues.Create("\\`*_~[<");
+
     private readonly string line;
 
     /// <summary>By place in the line.</summary>
@@ -17,7 +20,7 @@ internal sealed class InlineMarks
 
     public static string Remove(string line)
     {
-        if (!line.AsSpan().ContainsAny("\\`*_~[<"))
+        if (!line.AsSpan().ContainsAny(Signs))
             return line;
         var marks = new InlineMarks(line);
         for (var at = 0; at < line.Length;)

@@ -39,7 +39,7 @@ internal static class WordingMerge
     {
         public static Change Between(string[] before, string[] after)
         {
-            var start = before.AsSpan().CommonPrefixLength(after);
+            var start = before.AsSpan().CommonPrefixLength(after, StringComparer.Ordinal);
             var kept = 0;
             while (kept < Math.Min(before.Length, after.Length) - start && before[^(kept + 1)] == after[^(kept + 1)])
                 kept++;
