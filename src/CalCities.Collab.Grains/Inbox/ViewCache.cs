@@ -18,6 +18,10 @@ internal sealed class ViewCache(IEventStore store, Kinds kinds, long maxEvents =
         where TEvent : class
     {
         var key = (recorded.Stream, typeof(TView));
+        // A slice can have several classes of rules, and each asks for the same event's view.
+        if (byStream.GetValueOrDefault(key)?.Value is { } same && same.Version == recorded.Version)
+            return (TView)same.View;
+
         // A run of events is given again after a failed write, and then the cached view is too new.
         var (view, version) = Take(key) is { } cached && cached.Version < recorded.Version
             ? ((TView)cached.View, cached.Version)
