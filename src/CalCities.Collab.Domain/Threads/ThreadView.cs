@@ -20,6 +20,9 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
     /// <summary>The stream's version that this view has folded.</summary>
     public long Version { get; private init; }
 
+    /// <summary>The version of the last event that was neither a new post nor an agreement.</summary>
+    public long LastOtherChange { get; private init; }
+
     /// <summary>Null before the thread is opened.</summary>
     public ThreadHead? Head { get; private init; }
 
@@ -130,7 +133,8 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
         };
         if (recorded.Event is ThreadEvent.Hidden or ThreadEvent.Unhidden or ThreadEvent.Withdrawn or IAboutProposal or IAboutSubmission)
             next = next.Reviewed();
-        return next with { Version = recorded.Version };
+        var isRoutine = recorded.Event is ThreadEvent.Posted or ThreadEvent.Agreed or ThreadEvent.AgreementTakenBack;
+        return next with { Version = recorded.Version, LastOtherChange = isRoutine ? view.LastOtherChange : recorded.Version };
     }
 
     /// <summary>Whether none of these posts is hidden or withdrawn.</summary>

@@ -18,6 +18,7 @@ public sealed partial class Discussion : LiveComponent
     private Watch<ThreadView>? thread;
     private ThreadView? view;
     private Composer? composer;
+    private OverviewPace? pace;
     private ElementReference room;
     private ThreadId shown;
     private Versions? read;
@@ -91,6 +92,9 @@ public sealed partial class Discussion : LiveComponent
         Present();
     }
 
+    private ThreadView OverviewOf(ThreadView latest) =>
+        (pace ??= new(Clock, () => _ = InvokeAsync(StateHasChanged))).Follow(latest, thread!.Viewer!, here);
+
     private void Writes() => thread?.Signal(Kernel.Passing.Writing);
 
     /// <summary>The browser has had the posts of these numbers on the screen.</summary>
@@ -108,6 +112,7 @@ public sealed partial class Discussion : LiveComponent
 
     public override async ValueTask DisposeAsync()
     {
+        pace?.Dispose();
         if (announcing is not null)
             await announcing.DisposeAsync();
         await base.DisposeAsync();
