@@ -67,7 +67,9 @@ public sealed class PassageTrackerTests
     {
         var texts = new Dictionary<string, string>(StringComparer.Ordinal)
         {
-            ["s"] = Hearing, ["a"] = Hearing.Replace("180", "90", StringComparison.Ordinal), ["r"] = Fee,
+            ["s"] = Hearing,
+            ["a"] = Hearing.Replace("180", "90", StringComparison.Ordinal),
+            ["r"] = Fee,
             ["b"] = Hearing.Replace("180", "60", StringComparison.Ordinal),
         };
         ImmutableArray<BillPrint> prints = [.. $"s{later}".Select(Print).Reverse()];

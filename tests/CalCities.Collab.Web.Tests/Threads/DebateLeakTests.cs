@@ -193,8 +193,14 @@ public sealed partial class DebateLeakTests(ApiHub hub) : IClassFixture<ApiHub>
 
     private HashSet<string> Approved() => [.. InBriefs(), .. inSentWording];
 
+    /// <summary>An approval ends when a cited post is hidden, whatever the hub says of the brief.</summary>
     private HashSet<string> InBriefs() =>
-        [.. view.Submissions.Where(sent => sent.Brief is { IsWithdrawn: false }).SelectMany(sent => Secrets(sent.Brief!.Text))];
+    [
+        .. from sent in view.Submissions
+           where sent.Brief is { IsWithdrawn: false } && sent.Brief.Cites.All(post => view.Find(post)!.State == PostState.Standing)
+           from secret in Secrets(sent.Brief!.Text)
+           select secret,
+    ];
 
     /// <summary>Only this debate's: earlier ones have left theirs on the hub.</summary>
     private HashSet<string> Secrets(string text) =>
