@@ -12,7 +12,7 @@ namespace CalCities.Collab.Meetings;
 /// they came. A seat is named by its holder: who acts for themselves names their seat, the clerk names whose entry it is.
 /// </summary>
 [GenerateSerializer, Alias("meetings.command")]
-public abstract record MeetingCommand : ICommand
+public abstract partial record MeetingCommand : ICommand
 {
     private MeetingCommand() { }
 

@@ -13,7 +13,7 @@ namespace CalCities.Collab.Meetings;
 /// Where an act is another's than the seat's, Recorded says who entered it.
 /// </summary>
 [GenerateSerializer, Alias("meetings.event")]
-public abstract record MeetingEvent
+public abstract partial record MeetingEvent
 {
     private MeetingEvent() { }
 
