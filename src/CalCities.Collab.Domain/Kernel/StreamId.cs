@@ -9,6 +9,9 @@ public readonly partial record struct StreamId(string Type, string Key)
     /// <summary>The longest key: ids are short names and codes, and a key is part of every row of the log.</summary>
     public const int MaxKeyLength = 120;
 
+    /// <summary>The type of streams in which nothing really happens: no index, policy or deadline is given their events.</summary>
+    public const string PracticeType = "practice";
+
     public override string ToString() => $"{Type}/{Key}";
 
     /// <summary>Reads "type/key"; false for anything that no stream can be called.</summary>
