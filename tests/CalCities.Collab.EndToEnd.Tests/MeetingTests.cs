@@ -80,7 +80,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(Part(chair, "Chair").GetByRole(AriaRole.Alertdialog)).ToContainTextAsync("Public comment on this item has not been heard yet.");
         await Look("warned", chair);
         await Press(chair, "Vote without it");
-        await Assertions.Expect(Part(phone, "Vote")).ToContainTextAsync("the one item of the consent calendar is adopted.");
+        await Assertions.Expect(Part(phone, "Vote")).ToContainTextAsync("the item on the consent calendar is adopted.");
         await Press(chair, "Close the vote");
         await Results(keyboard, "Vote 1: adopted");
         await Press(chair, "Finish the item");
@@ -297,7 +297,8 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(president, "Close the vote");
 
         await Results(one, "Vote 1: adopted");
-        await Assertions.Expect(one.Page.Locator(".result").First).ToContainTextAsync("The General Assembly adopts “The cities ask the Legislature for a lasting fund for local roads and bridges”.");
+        await Assertions.Expect(one.Page.Locator(".result").First).ToContainTextAsync(
+            "The General Assembly adopts the motion: “The cities ask the Legislature for a lasting fund for local roads and bridges”.");
         await Assertions.Expect(one.Page.Locator(".result tr.mine")).ToContainTextAsync(first);
         await Look("assembly-result", president, one);
         foreach (var visitor in new[] { clerk, president, one, other })

@@ -4,7 +4,7 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Voting;
 
-/// <summary>A derivation in plain words.</summary>
+/// <summary>A derivation in plain words. What <see cref="FormerDerivationWords"/> calls here is in approved minutes.</summary>
 internal static class DerivationWords
 {
     public static string Text(VotingRule rule) => $"{rule.Threshold.Words} ({rule.Cite})";
@@ -12,11 +12,15 @@ internal static class DerivationWords
     public static ImmutableArray<string> Of(Derivation why) => why.IsByConsent ? OfConsent(why) :
     [
         $"{Result(why.Outcome)}: {Votes(why.Count)}.",
-        $"Needed: {why.RuleText}. {Arithmetic(why)}",
+        Arithmetic(why),
         .. from portion in why.Portions select Place(portion),
         Quorum(why),
         Turn(why),
     ];
+
+    public static ImmutableArray<string> OfVoided(Derivation why) => why.IsByConsent
+        ? ["The chair had asked for unanimous consent, so no vote was taken."]
+        : [$"Before it was voided, the count was {Votes(why.Count)}.", .. why.Portions.Select(Place)];
 
     /// <summary>Nobody votes in unanimous consent. A No or an abstention is one that a member asked to have recorded.</summary>
     public static Portion ByConsent(Portion portion) => portion.Vote switch
@@ -63,7 +67,7 @@ internal static class DerivationWords
     [
         ConsentResult(why),
         why.Outcome is VoteOutcome.Rejected
-            ? $"Needed: {why.RuleText}. It needed {why.Needed} of {why.Denominator} members to agree."
+            ? $"It needed {why.Needed} of {why.Denominator} members to agree. The rule is {why.RuleText}."
             : "The chair asked for unanimous consent, so no vote was taken.",
         .. from portion in why.Portions
            where portion.Vote is SeatVote.No or SeatVote.Abstain or SeatVote.Recused
@@ -71,7 +75,7 @@ internal static class DerivationWords
         Quorum(why),
     ];
 
-    private static string ConsentResult(Derivation why)
+    public static string ConsentResult(Derivation why)
     {
         var apart = string.Join(" and ",
             from portion in why.Portions
@@ -90,32 +94,39 @@ internal static class DerivationWords
     private static string Quorum(Derivation why)
     {
         if (why.QuorumNeeded == 0)
-            return "No quorum is asked for this.";
-        var rule = $"Quorum: {why.Rule.Quorum.Words}. That is {why.QuorumNeeded}";
-        if (why.LeftBeforeClose == 0)
-            return $"{rule}; {Number(why.QuorumPresent)} present for this item.";
-        return $"{rule}; {Number(why.QuorumPresent - why.LeftBeforeClose)} present at the close, "
-            + $"and {why.LeftBeforeClose} more had voted before leaving.";
+            return "This motion needs no quorum.";
+        var quorum = $"A quorum is {why.QuorumNeeded}, and {Were(why.QuorumPresent - why.LeftBeforeClose)} present";
+        return why.LeftBeforeClose == 0 ? $"{quorum}." : $"{quorum} at the close. Another {why.LeftBeforeClose} had voted before leaving.";
     }
 
-    private static string Votes(Count count) =>
+    public static string Votes(Count count) =>
         $"{count.Yes} Yes, {count.No} No" + (count.Abstain > 0 ? $", {count.Abstain} abstained" : "");
 
-    private static string Arithmetic(Derivation why) =>
-        why.Denominator == 0
-            ? "Nobody is counted, so nothing is adopted."
-            : $"That is {why.Needed} of {why.Denominator}; {Number(why.Given)} Yes.";
+    private static string Arithmetic(Derivation why) => why.Denominator == 0
+        ? $"No votes were cast for or against it. The rule is {why.RuleText}."
+        : $"It needed {why.Needed} of {why.Denominator} votes and got {why.Given}. The rule is {why.RuleText}.";
 
-    private static string Place(Portion portion) =>
-        $"{(portion.Counted == portion.Seats ? "Counted" : portion.Counted == 0 ? "Not counted" : $"{portion.Counted} counted of")}: {portion.Seats} {portion.Why}"
-        + Named(portion);
+    private static string Place(Portion portion)
+    {
+        if (portion.Vote is SeatVote.Yes or SeatVote.No or SeatVote.Abstain)
+            return $"{portion.Seats} {portion.Why}{Named(portion)}";
+        var where = portion.Vote switch
+        {
+            SeatVote.NotVoting => $"{portion.Seats} did not vote",
+            SeatVote.Unreachable => $"{portion.Seats} could not be reached",
+            SeatVote.Recused => $"{Were(portion.Seats)} recused",
+            SeatVote.Absent => $"{Were(portion.Seats)} absent",
+            _ => portion.Seats == 1 ? "1 seat was vacant" : $"{portion.Seats} seats were vacant",
+        };
+        return $"{where}{(portion.Counted > 0 ? ", which has the effect of a No under this rule" : "")}{Named(portion)}";
+    }
 
-    private static string Named(Portion portion) =>
+    public static string Named(Portion portion) =>
         portion.Names.IsEmpty ? "." : $" ({string.Join("; ", portion.Names.Order(SearchText.Alphabetical))}).";
 
-    private static string Turn(Derivation why) => (why.Outcome, why.Flip) switch
+    public static string Turn(Derivation why) => (why.Outcome, why.Flip) switch
     {
-        (_, []) => "No change of votes would have turned it.",
+        (_, []) => "No change of votes would have changed the result.",
         (VoteOutcome.NoQuorum, var shifts) when shifts.Sum(shift => shift.Seats) is var more => $"{more} more {(more == 1 ? "member" : "members")} present would make a quorum.",
         (var outcome, var shifts) =>
             $"It would have {(outcome is VoteOutcome.Adopted ? "failed" : "passed")} if {string.Join(" and ", shifts.Select(Other))} had voted {(shifts[0].To is SeatVote.Yes ? "Yes" : "No")}.",
@@ -132,5 +143,5 @@ internal static class DerivationWords
         _ => throw new UnreachableException($"Nobody at {shift.From} could have voted otherwise."),
     }}";
 
-    private static string Number(int number) => number switch { 1 => "1 was", _ => $"{number} were" };
+    public static string Were(int number) => number switch { 1 => "1 was", _ => $"{number} were" };
 }

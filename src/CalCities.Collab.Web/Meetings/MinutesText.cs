@@ -103,10 +103,13 @@ internal static class MinutesText
             yield return PaperPart.Plain($"Voided: {reason} Its ballots count nowhere.");
         if (done.Voided is null)
             yield return PaperPart.Plain(MotionText.Meaning(plan, session, done));
-        foreach (var sentence in ResultWords.WhyOf(done))
+        foreach (var sentence in ResultWords.WhyOf(session, done))
             yield return PaperPart.Plain(sentence);
-        foreach (var apart in done.Apart)
-            yield return PaperPart.Plain($"“{(plan.Subject(apart.Item) is { } item ? MeetingWords.TitleOf(item) : "")}” apart from the rest: {string.Join(" ", apart.Why.Sentences.Take(2))}");
+        foreach (var apart in ResultWords.ApartOf(session, done))
+        {
+            var title = plan.Subject(apart.Item) is { } item ? MeetingWords.TitleOf(item) : "";
+            yield return PaperPart.Plain($"“{title}” apart from the rest: {string.Join(" ", ResultText.Why(session, apart.Why).Take(2))}");
+        }
     }
 
     internal static string NameOf(Session session, MemberId seat) => session.Roll.FindEver(seat)?.Called ?? seat.Value;

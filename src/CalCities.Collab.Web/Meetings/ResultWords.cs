@@ -23,12 +23,18 @@ internal static class ResultWords
     public static Count? CountOf(VoteDone done) => done.Why is { IsByConsent: false } why ? why.Count : null;
 
     /// <summary>Why it came out so; without the names of those whose ballots stand on a roll beside it.</summary>
-    public static IEnumerable<string> WhyOf(VoteDone done)
+    public static IEnumerable<string> WhyOf(Session session, VoteDone done)
     {
         if (done.Why is not { } why)
             return [];
-        return done.Vote.Ballots.IsEmpty ? why.Sentences : (why with { Portions = [.. why.Portions.Select(WithoutVoters)] }).Sentences;
+        if (!done.Vote.Ballots.IsEmpty)
+            why = why with { Portions = [.. why.Portions.Select(WithoutVoters)] };
+        return done.Voided is null ? ResultText.Why(session, why) : ResultText.OfVoided(session, why);
     }
+
+    /// <summary>Items of a consent calendar with a result of their own. A void vote has none.</summary>
+    public static IEnumerable<ItemOutcome> ApartOf(Session session, VoteDone done) =>
+        done.Voided is null || session.MinutesForm < MinutesForm.Third ? done.Apart : [];
 
     private static Portion WithoutVoters(Portion portion) =>
         portion.Vote is SeatVote.Yes or SeatVote.No or SeatVote.Abstain ? portion with { Names = [] } : portion;

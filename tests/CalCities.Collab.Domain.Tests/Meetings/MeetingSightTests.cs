@@ -228,7 +228,10 @@ public sealed class MeetingSightTests
         var twoThirdsOfPresent = Threshold.TwoThirds with { Base = VoteBase.Present };
         MeetingCommand.OpenVote Needs(Threshold threshold) => new(1, VoteMethod.RollCall) { Needs = threshold };
         var open = Debated.Do(Chair, Needs(twoThirdsOfPresent)).AllVote(1, 1, (Chair, Choice.Yes), (ViceChair, Choice.Yes), (Ana, Choice.Yes), (Ben, Choice.Abstain), (Cal, Choice.Abstain)).Do(Chair, new MeetingCommand.CloseVote(1));
-        Assert.Equal("Needed: at least two thirds of the members present (as stated by the chair for this motion). That is 4 of 5; 3 were Yes.", open.Now().Results[^1].Why!.Sentences[1]);
+        Assert.Equal(
+            "It needed 4 of 5 votes and got 3. "
+            + "The rule is at least two thirds of the members present (as stated by the chair for this motion).",
+            open.Now().Results[^1].Why!.Sentences[1]);
         foreach (var less in new[] { Threshold.Majority with { Exceed = false }, Threshold.Majority with { Share = new(1, 3) }, Threshold.Majority with { Share = new(3, 2) }, Threshold.TwoThirds with { Abstentions = Abstentions.AsYes } })
             Assert.Equal(MeetingRefusals.NeedsLess, Debated.RefusalOf(Chair, Needs(less)));
         Assert.All(Threshold.Usual, threshold => Assert.True(threshold.AsksAtLeast(threshold) && threshold.AsksAtLeast(Threshold.Majority)));

@@ -45,7 +45,7 @@ public sealed class MotionEffectTests
 
         Assert.Equal(approves ? [May] : [], adopted.Decision.Events.OfType<MeetingEvent.MinutesAdopted>().Select(minutes => minutes.Of));
         Assert.Equal(
-            $"The committee adopts “{words.Text}”. This {(approves ? "approves" : "does not approve")} the minutes.",
+            $"The committee adopts the motion: “{words.Text}”. This {(approves ? "approves" : "does not approve")} the minutes.",
             adopted.After.Meaning());
     }
 
@@ -65,7 +65,8 @@ public sealed class MotionEffectTests
         var adopted = Debated.WithMotion(Moves(Cal, MotionKind.Substitute, new(null, "", "Write to the author"))).VotedBy(Choice.Yes);
 
         Assert.Empty(adopted.Decision.Events.OfType<MeetingEvent.Resolved>());
-        Assert.Equal("The committee adopts “Write to the author”. This takes no position on the bill.", adopted.After.Meaning());
+        Assert.Equal(
+            "The committee adopts the motion: “Write to the author”. This takes no position on the bill.", adopted.After.Meaning());
     }
 
     [Fact]

@@ -144,7 +144,7 @@ public sealed class RecusalTests
         var closed = open.Do(Alternate, Votes(Ana, Choice.Yes)).Do(Chair, new MeetingCommand.CloseVote(1));
         var why = closed.Now().Results[^1].Why!;
         Assert.Equal((VoteOutcome.Adopted, 3, 0, 6), (why.Outcome, why.Count.Yes, why.Count.Recused, why.Count.Seats));
-        Assert.Contains("Counted: 3 voted Yes (City Manager, Arcata; Mayor, Davis; Vice Mayor, Ojai).", why.Sentences);
+        Assert.Contains("3 voted Yes (City Manager, Arcata; Mayor, Davis; Vice Mayor, Ojai).", why.Sentences);
 
         var back = closed.Do(Chair, new MeetingCommand.FinishItem()).Do(Ana, AnaSits);
         Assert.Equal((5, "City Manager, Arcata"), (back.Now().Attending, back.View().BallotOf(1, Ana.Member)!.Name));

@@ -10,8 +10,6 @@ using FakeMeeting = FakeAggregate<MeetingDecider, Meeting, MeetingCommand, Meeti
 /// <summary>The minutes say no more than happened. A meeting whose roll names no form of minutes keeps its words.</summary>
 public sealed class TrueRecordTests
 {
-    private const string Quorum = "Quorum: more than half of the seats. That is 4;";
-
     private static readonly FakeMeeting OfFirstForm =
         Opened(Posted.GivenBy(Clerk, (MeetingEvent.RollOpened)RollOpen.Log[^1].Event with { MinutesForm = MinutesForm.First }));
 
@@ -24,7 +22,7 @@ public sealed class TrueRecordTests
         Assert.Equal(
             [
                 "Adopted without objection.", "The chair asked for unanimous consent, so no vote was taken.",
-                $"{Quorum} 5 were present for this item.",
+                "A quorum is 4, and 5 were present.",
             ],
             why.Sentences);
         Assert.Empty(why.Portions.SelectMany(portion => portion.Names));
@@ -48,7 +46,7 @@ public sealed class TrueRecordTests
 
     [Fact]
     public void Who_voted_and_left_is_not_counted_as_present_beside_who_came_later() =>
-        Assert.Contains($"{Quorum} 4 were present at the close, and 1 more had voted before leaving.", OneLeavesOneComes(InSession));
+        Assert.Contains("A quorum is 4, and 4 were present at the close. Another 1 had voted before leaving.", OneLeavesOneComes(InSession));
 
     [Fact]
     public void A_consent_calendar_is_named_by_all_its_items()
@@ -62,6 +60,24 @@ public sealed class TrueRecordTests
                 .Where(text => text.StartsWith("Consent", StringComparison.Ordinal)));
     }
 
+    [Theory]
+    [InlineData("Elect Mayor, Davis", "The committee elects Mayor, Davis.")]
+    [InlineData("Write to the author.", "The committee adopts the motion: “Write to the author”.")]
+    public void A_result_is_worded_as_a_chair_announces_it(string words, string meaning) => Assert.StartsWith(
+        meaning, OnSb54.WithMotion(Moves(Ana, MotionKind.Main, new(null, "", words))).VotedBy(Choice.Yes).After.Meaning(),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void The_details_of_a_void_vote_give_its_count_and_no_outcome()
+    {
+        var session = Debated.VotedBy(Choice.Yes).After.Do(Chair, new MeetingCommand.VoidVote(1, "Wrong motion")).Now();
+
+        var details = ResultText.OfVoided(session, session.Results[0].Why!);
+
+        Assert.Equal("Before it was voided, the count was 5 Yes, 0 No.", details[0]);
+        Assert.DoesNotContain(details, sentence => sentence.Contains("adopted", StringComparison.OrdinalIgnoreCase));
+    }
+
     [Fact]
     public void A_meeting_that_was_sitting_at_the_upgrade_keeps_its_form_to_the_end()
     {
@@ -69,7 +85,8 @@ public sealed class TrueRecordTests
 
         Assert.Equal("Adopted: 5 Yes, 0 No.", ByConsent(moved).Now().Results[0].Why!.Sentences[0]);
         Assert.Equal("The committee adopts “so ordered”.", ByConsent(moved).Meaning());
-        Assert.Contains($"{Quorum} 5 were present for this item.", OneLeavesOneComes(OfFirstForm));
+        Assert.Contains("A quorum is 4, and 5 were present.", OneLeavesOneComes(OfFirstForm));
+        Assert.EndsWith("That is 3 of 5; 5 were Yes.", moved.VotedBy(Choice.Yes).After.View().Record[^1].Text, StringComparison.Ordinal);
         Assert.Equal("Item 2 called: Minutes of May", OfFirstForm.Do(Chair, new MeetingCommand.CallItem(2)).View().Record[^1].Text);
     }
 

@@ -20,14 +20,14 @@ public sealed class DerivationTests
         Assert.Equal(
             [
                 "Adopted: 3 Yes, 1 No, 1 abstained.",
-                "Needed: more Yes than No of the votes cast (Rosenberg's Rules, Counting Votes). That is 3 of 4; 3 were Yes.",
-                "Counted: 3 voted Yes (Alpine; Brea; Chico).",
-                "Counted: 1 voted No (Davis).",
-                "Not counted: 1 abstained, which is not a vote cast (Eureka).",
-                "Not counted: 1 could not be reached (Goleta).",
-                "Not counted: 1 recused, so not present for this item (Fresno).",
-                "Not counted: 1 vacant (seat 8).",
-                "Quorum: more than half of the seats. That is 5; 5 were present for this item.",
+                "It needed 3 of 4 votes and got 3. The rule is a majority of the votes cast (Rosenberg's Rules, Counting Votes).",
+                "3 voted Yes (Alpine; Brea; Chico).",
+                "1 voted No (Davis).",
+                "1 abstained, which is not a vote cast (Eureka).",
+                "1 could not be reached (Goleta).",
+                "1 was recused (Fresno).",
+                "1 seat was vacant (seat 8).",
+                "A quorum is 5, and 5 were present.",
                 "It would have failed if 1 who voted Yes had voted No.",
             ],
             why.Sentences);

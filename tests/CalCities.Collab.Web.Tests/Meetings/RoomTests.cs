@@ -120,7 +120,7 @@ public sealed partial class RoomTests : BunitContext
         said.Add(spoken.Sentence);
         said.Add(Spoken.After(spoken, RoomOf(Do(open, people[0], new MeetingCommand.CloseVote(1)), people[7])).Sentence);
         Assert.Equal(["Vote 1 is open. Roll call.", "2 of 8 in; 5 needed; quorum holds.", "4 of 8 in; 5 needed; quorum holds.", "6 of 8 in; 5 needed; quorum holds.", "8 of 8 in; 5 needed; quorum holds.",
-            "Vote 1: adopted. The committee adopts “to write”."], said.Distinct(StringComparer.Ordinal));
+            "Vote 1: adopted. The committee adopts the motion: “to write”."], said.Distinct(StringComparer.Ordinal));
     }
 
     [Fact]

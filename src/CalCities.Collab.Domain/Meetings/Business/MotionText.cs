@@ -135,8 +135,27 @@ public static class MotionText
         if (motion.Kind == MotionKind.Substitute && !Parliamentarian.Disposes(session, MotionKind.Substitute))
             motion = motion with { Kind = MotionKind.Amend };
         var below = motions.Length > 1 ? motions[^2] : null;
-        var (yes, no) = Effects(motion, below, SubjectOf(plan, motion), session.Power, BodyOf(plan, session.Power));
+        var (yes, no) = Effects(motion, below, SubjectOf(plan, motion), session.Power, BodyOf(plan, session));
+        if (session.MinutesForm >= MinutesForm.Third)
+            yes = AsAnnounced(motion, BodyOf(plan, session)) ?? yes;
         return (yes + BeyondItsWords(plan, session, motion), no);
+    }
+
+    /// <summary>What a Yes does, where a chair says it otherwise than the first two forms of minutes; null elsewhere.</summary>
+    private static string? AsAnnounced(StatedMotion motion, string body)
+    {
+        const string Elect = "Elect ";
+        if (motion is not { Kind: MotionKind.Main or MotionKind.Substitute, Words.Position: null })
+            return null;
+        var said = Said(motion.Words);
+        return motion.Covers.Length switch
+        {
+            0 when said.StartsWith(Elect, StringComparison.Ordinal) => $"{body} elects {said[Elect.Length..]}.",
+            0 => $"{body} adopts the motion: “{said}”.",
+            1 => "the item on the consent calendar is adopted.",
+            2 => "both items on the consent calendar are adopted.",
+            var items => $"all {items} items on the consent calendar are adopted.",
+        };
     }
 
     /// <summary>Where an item can approve minutes or take a position, a motion's words alone don't show whether it does.</summary>
@@ -160,7 +179,7 @@ public static class MotionText
         var (yes, no) = Effects(plan, session, session.Business.Motions);
         if (session.Top is not { Kind: MotionKind.Main, Covers.IsEmpty: true } motion)
             return (yes, no);
-        var body = BodyOf(plan, session.Power);
+        var body = BodyOf(plan, session);
         if (motion.Words.Position is null)
             return ($"{body} adopts this motion.{BeyondItsWords(plan, session, motion)}", no);
         return ($"{body} {(session.Power == GroupPower.Decides ? "takes" : "recommends")} this position on {SubjectOf(plan, motion)}.", no);
@@ -170,11 +189,11 @@ public static class MotionText
         motion.Item is { } item && plan.Subject(item) is { } about ? about.BillNumber ?? about.Text.Title : "this";
 
     /// <summary>How a body is called where it acts.</summary>
-    private static string BodyOf(MeetingPlan plan, GroupPower power) => power switch
+    private static string BodyOf(MeetingPlan plan, Session session) => session.Power switch
     {
         GroupPower.Recommends => "The committee",
         GroupPower.Decides => $"The {plan.GroupName}",
-        _ => "The group",
+        _ => session.MinutesForm < MinutesForm.Third ? "The group" : $"The {plan.GroupName}",
     };
 
     internal static string Sentence(string effect) => char.ToUpperInvariant(effect[0]) + effect[1..];

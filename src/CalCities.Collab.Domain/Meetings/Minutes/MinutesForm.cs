@@ -15,4 +15,7 @@ public enum MinutesForm
     /// and a motion on minutes says whether it approves them.
     /// </summary>
     Second = 1,
+
+    /// <summary>Results are worded as a chair would announce them.</summary>
+    Third = 2,
 }

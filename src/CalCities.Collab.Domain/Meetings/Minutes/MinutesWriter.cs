@@ -163,10 +163,10 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
 
     private IEnumerable<string> Result(VoteClosed e)
     {
-        var done = Session.Results[^1];
-        yield return $"Vote {e.Vote} closed. {e.Why.Sentences[0]} {MotionText.Meaning(Plan, Session, done)} {e.Why.Sentences[1]}";
+        var (done, why) = (Session.Results[^1], ResultText.Why(Session, e.Why));
+        yield return $"Vote {e.Vote} closed. {why[0]} {MotionText.Meaning(Plan, Session, done)} {why[1]}";
         foreach (var apart in done.Apart)
-            yield return $"Item {Number(apart.Item)}, {Title(apart.Item)}: {string.Join(" ", apart.Why.Sentences.Take(2))}";
+            yield return $"Item {Number(apart.Item)}, {Title(apart.Item)}: {string.Join(" ", ResultText.Why(Session, apart.Why).Take(2))}";
     }
 
     /// <summary>Who leaves before the call to order, or was never there, is named on no roll afterwards.</summary>
