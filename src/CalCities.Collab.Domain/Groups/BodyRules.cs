@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Groups;
@@ -25,6 +26,10 @@ public sealed record BodyRules(
 {
     public const int MaxObjectionSeconds = 600;
     public const int MaxNoticeHours = 24 * 60;
+
+    /// <summary>The chair may decide a simple majority by voice vote, which records no member's vote.</summary>
+    [Id(140), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AllowsVoiceVote { get; init; }
 
     /// <summary>The league's own rules: Rosenberg's, a majority of the seats present, more Yes than No, notice as the Brown Act has it.</summary>
     public static BodyRules OfTheLeague { get; } = new(

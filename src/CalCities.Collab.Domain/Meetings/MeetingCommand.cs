@@ -316,7 +316,7 @@ public abstract partial record MeetingCommand : ICommand
         public bool OnlyIfFirst { get; init; }
     }
 
-    /// <summary>Objects to unanimous consent: the roll is called.</summary>
+    /// <summary>Objects to unanimous consent or to a voice vote: the roll is called.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.object")]
     public sealed record Object(int Vote, MemberId Seat) : MeetingCommand;
 

@@ -96,6 +96,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.RuleInOrder c => PointOfOrderRules.RuleInOrder(turn, c),
         MeetingCommand.OpenVote c => VoteRules.OpenVote(turn, c),
         MeetingCommand.CloseVote c => VoteRules.CloseVote(turn, c),
+        MeetingCommand.DeclareVoiceVote c => VoiceVoteRules.Declare(turn, c),
+        MeetingCommand.OrderRollCall c => VoiceVoteRules.OrderRollCall(turn, c),
         MeetingCommand.VoidVote c => VoteRules.VoidVote(turn, c),
         MeetingCommand.AbandonVote c => VoteRules.AbandonVote(turn, c),
         MeetingCommand.Cast c => BallotRules.Cast(turn, c),
@@ -132,7 +134,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         VoteOpened => Parts.Business | Parts.Speakers | Parts.Votes,
         PointRuledOn or VoteClosed or VoteVoided => Parts.Business | Parts.Votes,
         Voted or BallotTakenOut or HandsEntered or DidNotAnswer or MarkedSilent or AllMarkedSilent or SilenceTakenBack => Parts.Votes,
-        Objected or MoreTimeAsked or WindowRanOn or ReminderSet => Parts.Votes,
+        Objected or RollCallDemanded or MoreTimeAsked or WindowRanOn or ReminderSet => Parts.Votes,
         LineCorrected or MinutesApproved or CorrectionsFinished or ApprovalUndone => Parts.Minutes,
         Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,   // news for other streams
         _ => throw new UnreachableException($"No part for {happened.GetType().Name}."),

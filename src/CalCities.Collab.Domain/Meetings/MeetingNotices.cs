@@ -61,12 +61,12 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
         return TellBody(view, Result, sentence, $"{result} to {e.To.Name}.", KeyOf(e.Vote));
     }
 
-    /// <summary>A show of hands and unanimous consent record no names, so everyone present counts as having voted.</summary>
+    /// <summary>Only a roll call records names, so in any other vote everyone present counts as having voted.</summary>
     private static Audience VotersOn(MeetingView view, int vote, int item)
     {
         if (view.Session is not { } session || session.Votes.ResultOf(vote) is not { Voided: null } done)
             return Audience.Nobody;
-        var seats = done.Vote.Method is VoteMethod.HandCount or VoteMethod.UnanimousConsent
+        var seats = done.Vote.Method is not VoteMethod.RollCall
             ? session.Roll.Seats.Values.Where(seat => seat.IsPresent)
             : view.Ballots.GetValueOrDefault(vote)?.Values.Select(ballot => ballot.CastBy) ?? [];
         return Audience.Of(seats.Where(seat => !session.Roll.IsRecused(seat, item)).Select(seat => seat.Occupant).OfType<MemberId>());

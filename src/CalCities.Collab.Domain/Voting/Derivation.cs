@@ -41,13 +41,21 @@ public sealed record Derivation(
     [Id(13), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int LeftBeforeClose { get; init; }
 
+    /// <summary>The chair declared the result of a voice vote. <see cref="Count"/> has only the seats that took no part.</summary>
+    [Id(140), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsByVoice { get; init; }
+
+    /// <summary>There are numbers of Yes and No votes to tell.</summary>
+    [JsonIgnore]
+    public bool IsCounted => !IsByConsent && !IsByVoice;
+
     /// <summary>Adopted or rejected; otherwise nothing was decided.</summary>
     [JsonIgnore]
     public bool IsDecided => Outcome is VoteOutcome.Adopted or VoteOutcome.Rejected;
 
     /// <summary>Why it passed or failed, for people: one short sentence a line.</summary>
     [JsonIgnore]
-    public ImmutableArray<string> Sentences => DerivationWords.Of(this);
+    public ImmutableArray<string> Sentences => IsByVoice ? VoiceWords.Of(this) : DerivationWords.Of(this);
 
     /// <summary>How many Yes it needs if so many more vote, of those who have not yet.</summary>
     public int NeededWith(int more) => Tally.Of(Rule, Count.With(SeatVote.NotVoting, SeatVote.No, more)).Needed;
@@ -58,6 +66,15 @@ public sealed record Derivation(
         IsByConsent = true,
         Portions = [.. Portions.Select(DerivationWords.ByConsent)],
         Flip = [],
+    };
+
+    /// <summary>The result that the chair declared, with so many present. Of those, nobody is counted or named.</summary>
+    public Derivation ByVoice(VoteOutcome declared, int present) => new(
+        declared, Rule, RuleText, new(0, 0, 0, 0, 0, Count.Recused, Count.Absent, Count.Vacant),
+        [.. Portions.Where(portion => portion.Vote is SeatVote.Recused or SeatVote.Absent or SeatVote.Vacant)],
+        Denominator: 0, Needed: 0, Given: 0, GivenShare: null, QuorumNeeded, present, Flip: [])
+    {
+        IsByVoice = true,
     };
 
     /// <summary>Counted by hand, or not to be named.</summary>

@@ -18,9 +18,12 @@ internal static class DerivationWords
         Turn(why),
     ];
 
-    public static ImmutableArray<string> OfVoided(Derivation why) => why.IsByConsent
-        ? ["The chair had asked for unanimous consent, so no vote was taken."]
-        : [$"Before it was voided, the count was {Votes(why.Count)}.", .. why.Portions.Select(Place)];
+    public static ImmutableArray<string> OfVoided(Derivation why) => why switch
+    {
+        { IsByConsent: true } => ["The chair had asked for unanimous consent, so no vote was taken."],
+        { IsByVoice: true } => ["It was a voice vote, so votes were not counted."],
+        _ => [$"Before it was voided, the count was {Votes(why.Count)}.", .. why.Portions.Select(Place)],
+    };
 
     /// <summary>Nobody votes in unanimous consent. A No or an abstention is one that a member asked to have recorded.</summary>
     public static Portion ByConsent(Portion portion) => portion.Vote switch

@@ -24,7 +24,7 @@ public static class Moves
 
     /// <summary>What the chair should know before a move that is lawful; null when there is nothing.</summary>
     public static string? Warning(Situation floor, Move move) =>
-        move.Act is Act.OpenRollCall or Act.OpenHandCount or Act.AskConsent
+        move.Act is Act.OpenRollCall or Act.OpenHandCount or Act.AskConsent or Act.OpenVoiceVote
         && floor is { Item: { CommentHeard: false, Kind: ItemKind.Action or ItemKind.Consent }, Top.IsOfSubstance: true }
             ? CommentNotHeard
             : null;
@@ -41,7 +41,7 @@ public static class Moves
             (SessionPhase.NotCalled, _) => Never("NotCalled", "the meeting has not been called to order."),
             (SessionPhase.InRecess, Act.Resume or Act.Adjourn) => null,
             (SessionPhase.InRecess, _) => Never("InRecess", "the body is in recess. The chair resumes the meeting."),
-            (SessionPhase.InSession, Act.CallToOrder) => Never("Called", "the meeting is called to order already."),
+            (SessionPhase.InSession, Act.CallToOrder) => Never("Called", "the meeting has already been called to order."),
             (SessionPhase.InSession, Act.Resume) => Never("NotInRecess", "the body is not in recess."),
             _ => null,
         };
@@ -58,7 +58,7 @@ public static class Moves
                 ? "you are recused from this item. Ask the vice chair to take the chair for it."
                 : "you are recused from this item, and take no part in it.", Yields: false),
             Act.CallToOrder or Act.CallItem or Act.FinishItem or Act.GoOnWithoutSecond or Act.DeclareNoSecond or Act.OpenRollCall
-                or Act.OpenHandCount
+                or Act.OpenHandCount or Act.OpenVoiceVote
                 or Act.AskConsent or Act.CloseVote or Act.VoidVote or Act.RuleOnPoint or Act.ObtainQuorum or Act.Recess or Act.Resume
                     or Act.Adjourn
                 or Act.Recognise or Act.OpenStage or Act.OpenNominations or Act.CloseNominations =>
@@ -79,10 +79,10 @@ public static class Moves
             Act.Motion when rules[move.Motion!.Value].WithoutQuorum => null,
             // What such a motion needs to be seconded, put and voted.
             Act.Second or Act.GoOnWithoutSecond or Act.DeclareNoSecond or Act.Withdraw or Act.OpenRollCall or Act.OpenHandCount
-                or Act.AskConsent or Act.ObjectToConsent or Act.Vote
+                or Act.AskConsent or Act.OpenVoiceVote or Act.ObjectToConsent or Act.Vote
                 when top?.WithoutQuorum == true => null,
             _ when floor.LacksOnlyRecused => Never("NoQuorum",
-                "without those who are recused there is no quorum for this item. The chair finishes it, and it is put off."),
+                "without the recused members there is no quorum for this item. The chair finishes it, and it is postponed."),
             _ => floor.Quorum ? null
                 : Never("NoQuorum", "without a quorum the body may only adjourn, recess, fix the time to meet again, or call the absent."),
         };
@@ -91,8 +91,8 @@ public static class Moves
         {
             (true, Act.RuleOnPoint or Act.AskToSpeak) => null,
             (true, _) when floor.Session is SessionPhase.InSession =>
-                Never("PointOfOrder", "a point of order halts everything until the chair rules on it."),
-            (false, Act.RuleOnPoint) => Never("NoPoint", "no point of order is raised."),
+                Never("PointOfOrder", "business waits until the chair rules on the point of order."),
+            (false, Act.RuleOnPoint) => Never("NoPoint", "no point of order has been raised."),
             _ => null,
         };
 
@@ -102,16 +102,19 @@ public static class Moves
             (null, Act.VoidVote) when !floor.MayVoid =>
                 Never("NothingToVoid", "only an open vote, or the last one before other business, can be voided."),
             (null, _) => null,
+            (VoteMethod.Voice, Act.CloseVote) when floor.RollCallOnly =>
+                new("RollCallOnly", "Gov. Code 54953", "someone has since joined remotely. Call the roll.", Yields: false),
             (not VoteMethod.RollCall, Act.CloseVote) when floor.RollCallOnly =>
                 new("RollCallOnly", "Gov. Code 54953",
                     "someone has since joined remotely, so this vote is a roll call. Void it, and open the roll call.", Yields: false),
             (_, Act.CloseVote or Act.VoidVote or Act.RaisePointOfOrder or Act.RuleOnPoint or Act.ObtainQuorum or Act.AskToSpeak) => null,
             (VoteMethod.RollCall, Act.Vote) => null,
             (VoteMethod.HandCount, Act.Vote) => Never("HandsCounted", "hands are counted in the room. The clerk enters the numbers."),
-            (VoteMethod.UnanimousConsent, Act.ObjectToConsent) => null,
+            (VoteMethod.Voice, Act.Vote) => Never("VoiceVote", "this is a voice vote. Answer aloud, or demand a roll call."),
+            (VoteMethod.UnanimousConsent or VoteMethod.Voice, Act.ObjectToConsent) => null,
             (VoteMethod.UnanimousConsent, Act.Vote) =>
-                Never("ConsentAsked", "the chair asks for unanimous consent. Object, and the roll is called."),
-            (_, Act.ObjectToConsent) => Never("NoConsentAsked", "the chair has not asked for unanimous consent."),
+                Never("ConsentAsked", "the chair has asked for unanimous consent. Object if you want a roll call."),
+            (_, Act.ObjectToConsent) => Never("NoConsentAsked", "this vote is already being counted."),
             _ => Never("VoteOpen", "a vote is open. This has to wait until the chair closes it."),
         };
 
@@ -126,11 +129,11 @@ public static class Moves
                 // What can't be decided any more lapses.
                 !floor.LacksOnlyRecused ? OnTheFloor() : HiddenBallots(
                     "a vote was voided, and its ballots are hidden while its motion is pending. "
-                    + "What is on the floor is withdrawn by its movers, or the clerk enters that; then finish the item.")),
+                    + "The movers must first withdraw their motions, or the clerk can enter that for them.")),
             Act.OpenStage => Some(NoItem()),
             Act.OpenNominations => Some(
                 NoItem(),
-                floor.Nominations ? Never("NominationsOpen", "nominations are open already.") : null,
+                floor.Nominations ? Never("NominationsOpen", "nominations are already open.") : null,
                 OnTheFloor()),
             Act.Nominate or Act.CloseNominations => Some(NamesTaken()),
             // A recused chair can't put to the vote what is on the floor, and must not be held by it.
@@ -159,17 +162,20 @@ public static class Moves
                 who.Made ? null : Never("NotYours", "only the mover can accept a friendly amendment. Ask them, or move to amend."),
                 floor is { Item.Kind: ItemKind.Consent, Top.Kind: MotionKind.Main } ? OnCalendar() : null,
                 rules.FriendlyAmendments ? null
-                    : Order("NotFriendly", "a friendly amendment is an amendment like any other. Move to amend."),
+                    : Order("NotFriendly", "a friendly amendment still needs a vote. Move to amend."),
                 top is { Kind: MotionKind.Refer or MotionKind.Postpone }
                     ? Never("NotAmendable", $"{top.Name} can't be reworded. Withdraw it, and move it again.") : null,
                 top is { Amendable: false } ? Order("NotAmendable", $"{top.Name} can't be amended.") : null,
                 WaitsFor(),
                 DebateClosed()),
             Act.OpenRollCall => Some(NothingMoved(), WaitsFor()),
-            Act.OpenHandCount or Act.AskConsent => Some(
+            Act.OpenHandCount or Act.AskConsent => Some(NothingMoved(), RollCallOnly(), WaitsFor()),
+            Act.OpenVoiceVote => Some(
+                floor.IsVoiceVoteBarred
+                    ? new("NoVoiceVotes", "This body's rule", "voice votes are not allowed. Open a roll call.", Yields: false) : null,
                 NothingMoved(),
-                floor.RollCallOnly ? new("RollCallOnly", "Gov. Code 54953", "someone is attending remotely, so every vote is a roll call.",
-                    Yields: false) : null,
+                RollCallOnly(),
+                floor.NeedsCount ? Never("NeedsCount", "the votes on this motion must be counted. Open a roll call.") : null,
                 WaitsFor()),
             Act.AskToSpeak => Some(floor.IsListClosed
                 ? Order("ListIsClosed", "the list of speakers is closed. Points of order can still be raised.") : null),
@@ -184,7 +190,7 @@ public static class Moves
                 floor.Item is { Kind: ItemKind.Consent } && row.Kind is MotionKind.Amend or MotionKind.Substitute or MotionKind.Table
                     or MotionKind.ObjectToConsideration or MotionKind.Refer or MotionKind.Postpone ? OnCalendar() : null,
                 row.When is not MotionTime.OnAMotion && floor.Motions.Any(motion => motion.Kind == row.Kind)
-                    ? Never("OnTheFloor", $"{row.Name} is on the floor already.") : null,
+                    ? Never("OnTheFloor", $"{row.Name} is already on the floor.") : null,
                 // A ruling is appealed from at once, whatever else waits.
                 row.When is MotionTime.AfterARuling ? null : DecidedFirst(row),
                 By(row)));
@@ -195,27 +201,27 @@ public static class Moves
             ?? (rules.VoteAtOnce && top is { Debatable: false }
                 ? Order("VotedAtOnce", $"{top.Name} is not debatable, and goes straight to a vote.") : null)
             ?? (row.When is not MotionTime.OnAMotion && top is not null && row.Rank <= top.Rank
-                ? Order("Outranked", $"{top.Name} is decided before {row.Name}.") : null);
+                ? Order("Outranked", $"{top.Name} must be decided before {row.Name}.") : null);
 
         private Reason? Time(MotionRule row) => row.When switch
         {
             MotionTime.NothingPending => MainMotion(),
             MotionTime.OnAMotion when OfSubstance >= rules.MostMotions => Full(),
             MotionTime.OnAMotion when floor.Top is not { IsOfSubstance: true } =>
-                Never("NothingToChange", "there is no motion here that could be changed."),
+                Never("NothingToChange", "there is no pending motion that can be amended or replaced."),
             MotionTime.InDebate when top is { Debatable: false } => Never("NotDebatable", $"{top.Name} is not debatable."),
             MotionTime.InDebate => NothingMoved(),
             MotionTime.ItemOpen => NoItem(),
             MotionTime.BeforeDebate => NoItem() ?? Debated(row),
             MotionTime.AnyTime when row.Kind is MotionKind.SuspendRules && floor.RulesSuspended =>
-                Never("Suspended", "the rules are suspended already."),
+                Never("Suspended", "the rules are already suspended."),
             MotionTime.NominationsOpen => NamesTaken(),
             MotionTime.AfterADecision when floor is not { Decided: true, Item: not null } => Never("NothingDecided",
-                "nothing was decided on this item that could be taken up again. To take up another, the chair calls its item first."),
+                "there is no decision on this item to reconsider. To reconsider another item, the chair calls it first."),
             MotionTime.AfterARuling when !floor.Ruled =>
                 Never("NoRuling", "an appeal must directly follow a ruling of the chair, and there is none."),
             MotionTime.OffTheAgenda when floor.Item is not { Posted: false, Found: false } =>
-                Never("NoFindingNeeded", "the body may act on what is before it without a finding."),
+                Never("NoFindingNeeded", "no finding is needed at this point."),
             MotionTime.AfterADecision or MotionTime.OffTheAgenda => OnTheFloor(),
             MotionTime.OnAMotion or MotionTime.AnyTime or MotionTime.AfterARuling => null,
             _ => throw new System.Diagnostics.UnreachableException($"No time for {row.When}."),
@@ -226,7 +232,7 @@ public static class Moves
         private Reason? MainMotion()
         {
             if (floor.Item is null)
-                return Never("NoItem", "a motion is made on an item. The chair calls one first.");
+                return Never("NoItem", "the chair must call an item before a motion is made.");
             if (floor.Item is { Posted: false, Found: false })
                 return new("NotPosted", "Gov. Code 54954.2", "this item is not on the posted agenda. Move a finding first.", Yields: false);
             if (OfSubstance >= rules.MostMotions)
@@ -237,13 +243,17 @@ public static class Moves
                 return pending;
             if (floor.Nominations)
                 return Order("NominationsOpen", "nominations are open. Close them first.");
-            return floor.Item.Kind is ItemKind.Action or ItemKind.Consent ? null : Order("NotForAction", "this item is not for action.");
+            return floor.Item.Kind is ItemKind.Action or ItemKind.Consent ? null : Order("NotForAction", "this is not an action item.");
         }
 
         private Reason? Debated(MotionRule row) =>
             floor.Item!.Debated || floor.Motions.Any(motion => motion.Debated || motion.Kind is not MotionKind.Main)
-                ? Order("Debated", $"{row.Name} comes before any debate.")
+                ? Order("Debated", $"{row.Name} is in order only before debate.")
                 : null;
+
+        private Reason? RollCallOnly() => floor.RollCallOnly
+            ? new("RollCallOnly", "Gov. Code 54953", "someone is attending remotely, so every vote is a roll call.", Yields: false)
+            : null;
 
         private Reason? NoItem() => floor.Item is null ? Never("NoItem", "no item is open.") : null;
 
@@ -253,16 +263,16 @@ public static class Moves
         private Reason? By(MotionRule row) => (row.Mover, who.LastVote) switch
         {
             (MayMove.AnyMember, _) or (_, VotedSide.Prevailing) or (MayMove.NotTheLosingSide, VotedSide.DidNotVote) => null,
-            (MayMove.PrevailingSide, _) => Order("NotPrevailing", $"{row.Name} is made by a member who voted on the side that won."),
-            (MayMove.NotTheLosingSide, _) => Order("NotPrevailing", $"{row.Name} is not made by a member who voted on the side that lost."),
+            (MayMove.PrevailingSide, _) => Order("NotPrevailing", $"{row.Name} must come from a member on the prevailing side."),
+            (MayMove.NotTheLosingSide, _) => Order("NotPrevailing", $"{row.Name} can't come from a member on the losing side."),
             _ => throw new System.Diagnostics.UnreachableException($"Nobody may make {row.Kind}."),
         };
 
         private Reason OnCalendar() =>
-            Never("OnCalendar", "the consent calendar is adopted as it is. Pull the item, and move it by itself.");
+            Never("OnCalendar", "the consent calendar is voted on as a whole. Pull the item to take it up separately.");
 
         private Reason Full() =>
-            Never("ThreeMotions", $"{rules.MostMotions} motions are on the floor, which is the limit. The last one is decided first.");
+            Never("ThreeMotions", $"{rules.MostMotions} motions are on the floor, which is the limit. Vote on the last one first.");
 
         private Reason? DebateIsShut(MotionRule row) => row.When is MotionTime.OnAMotion or MotionTime.InDebate ? DebateClosed() : null;
 
@@ -273,7 +283,7 @@ public static class Moves
 
         private Reason? NothingMoved() => floor.Top is null ? Never("NothingMoved", "no motion is on the floor.") : null;
 
-        private Reason? OnTheFloor() => top is null ? null : Never("OnTheFloor", $"{top.Name} is on the floor. It is decided first.");
+        private Reason? OnTheFloor() => top is null ? null : Never("OnTheFloor", $"{top.Name} is on the floor and must be decided first.");
 
         private Reason? NothingToSecond() => Waits() ? null : Never("NothingToSecond", "no motion is waiting for a second.");
 

@@ -111,6 +111,7 @@ public sealed record RuleSet(
         Act.GoOnWithoutSecond => "a motion without a second",
         Act.OpenRollCall => "a roll call",
         Act.OpenHandCount => "a show of hands",
+        Act.OpenVoiceVote => "a voice vote",
         Act.AskConsent => "a vote by unanimous consent",
         Act.Recess => "a recess",
         Act.Adjourn => "the adjournment",

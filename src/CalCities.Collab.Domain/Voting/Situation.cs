@@ -27,6 +27,8 @@ public enum VoteMethod
     HandCount = 1,
     /// <summary>The chair asks whether anyone objects.</summary>
     UnanimousConsent = 2,
+    /// <summary>Members answer aloud together, and the chair declares which side has it.</summary>
+    Voice = 3,
 }
 
 /// <summary>
@@ -75,6 +77,14 @@ public sealed record Situation(
     [Id(15)]
     public bool LacksOnlyRecused { get; init; }
 
+    /// <summary>The body's own rules have no voice vote.</summary>
+    [Id(140)]
+    public bool IsVoiceVoteBarred { get; init; }
+
+    /// <summary>The motion that is taken next needs more than a simple majority, or someone's vote on it must be recorded.</summary>
+    [Id(141)]
+    public bool NeedsCount { get; init; }
+
     /// <summary>The motion that is taken next.</summary>
     public PendingMotion? Top => Motions is [.., var top] ? top : null;
 }
@@ -108,6 +118,7 @@ public enum Act
     OpenRollCall = 9,
     OpenHandCount = 10,
     AskConsent = 11,
+    /// <summary>Object to unanimous consent or to a voice vote: the roll is called instead.</summary>
     ObjectToConsent = 12,
     Vote = 13,
     CloseVote = 14,
@@ -128,6 +139,7 @@ public enum Act
     CloseNominations = 26,
     /// <summary>Ask to be on the list of speakers.</summary>
     AskToSpeak = 27,
+    OpenVoiceVote = 28,
 }
 
 /// <summary>Something that can be done on the floor; Motion names which, where the act is to make one.</summary>

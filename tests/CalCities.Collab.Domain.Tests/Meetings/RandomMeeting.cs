@@ -34,6 +34,7 @@ internal sealed class RandomMeeting
             Quorum = OneIn(2) ? QuorumRule.MajorityOfSeats : QuorumRule.Fixed(3),
             ChairBreaksTies = OneIn(4),
             RemoteMakesRollCall = OneIn(3),
+            AllowsVoiceVote = !OneIn(4),
         };
         group = EqGroup with { Rules = rules, Power = OneIn(8) ? Any<GroupPower>() : Pick(GroupPower.Decides, GroupPower.Recommends) };
         prepared.Enqueue((Clerk, new MeetingCommand.Schedule(Eq, "June meeting", false, Starts, Hall)));
@@ -99,6 +100,8 @@ internal sealed class RandomMeeting
         { Phase: Phase.InRecess } => (Chair, new MeetingCommand.Resume()),
         { Vote.Method: VoteMethod.RollCall } when View.Awaited is [var seat, ..] => Casts(seat),
         { Vote: { Method: VoteMethod.HandCount, Hands: null } } => (Clerk, new MeetingCommand.EnterHands(Vote, random.Next(4), 1, 0)),
+        { Vote.Method: VoteMethod.Voice } =>
+            (Chair, OneIn(4) ? new MeetingCommand.OrderRollCall(Vote) : new MeetingCommand.DeclareVoiceVote(Vote, !OneIn(3))),
         { Vote: not null } => (Chair, new MeetingCommand.CloseVote(Vote)),
         { Results: [_, ..] } when OneIn(6) => (Chair, new MeetingCommand.VoidVote(Vote, Text)),
         { Top: not null } when OneIn(3) => Makes(Pick(MotionKind.Amend, MotionKind.Substitute, MotionKind.Appeal, Any<MotionKind>())),

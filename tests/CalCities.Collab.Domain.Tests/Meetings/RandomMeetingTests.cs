@@ -24,7 +24,7 @@ public sealed class RandomMeetingTests
                 closed++;
                 var voters = why.Portions.Where(portion => portion.Vote is SeatVote.Yes or SeatVote.No or SeatVote.Abstain);
                 Assert.Distinct(voters.SelectMany(portion => portion.Names), StringComparer.Ordinal);
-                Assert.Equal((seed, before!.Roll.AllSeats), (seed, why.Count.Seats));
+                Assert.Equal((seed, before!.Roll.AllSeats), (seed, why.Count.Seats + (why.IsByVoice ? why.QuorumPresent : 0)));
                 var expected = Course.Closed(Parliamentarian.RulesOf(before), SituationOf(before), why.Outcome);
                 Assert.Equal((seed, Pending(expected)), (seed, Pending(SituationOf(meeting.View.Session!))));
             }

@@ -21,7 +21,7 @@ public sealed class RecusalTests
     public void When_recusals_take_the_quorum_of_one_item_the_chair_puts_it_off_and_the_meeting_goes_on()
     {
         var few = Debated.Do(Ana, AnaRecuses).Do(Ben, new MeetingCommand.Recuse(Ben.Member, 4, "Owns a landfill too"));
-        Assert.Equal("Rosenberg's Rules: without those who are recused there is no quorum for this item. The chair finishes it, and it is put off.", few.RefusalOf(Cal, Moves(Cal, MotionKind.Table))?.Sentence);
+        Assert.Equal("Rosenberg's Rules: without the recused members there is no quorum for this item. The chair finishes it, and it is postponed.", few.RefusalOf(Cal, Moves(Cal, MotionKind.Table))?.Sentence);
 
         var next = few.When(new MeetingCommand.CallItem(1), Chair).ThenRecorded(new MeetingEvent.ItemFinished(4), new MeetingEvent.ItemCalled(1));
         Assert.Equal((true, true, true), (next.Now().HasQuorum, next.Now().Business.Motions.IsEmpty, next.Now().IsPutOff(4)));

@@ -25,44 +25,44 @@ public sealed class MovesTests
     private static readonly ImmutableArray<(RulesOfOrder Rules, MotionKind Kind, Situation InOrder, Mover By, Situation NotInOrder, string Reason)> Cases =
     [
         (RulesOfOrder.Rosenberg, MotionKind.Main, OnItem, Member, OnMain, Rosenberg + "a basic motion is on the floor. Move to amend it, or move a substitute."),
-        (RulesOfOrder.Rosenberg, MotionKind.Amend, OnMain, Member, OnItem, Rosenberg + "there is no motion here that could be changed."),
-        (RulesOfOrder.Rosenberg, MotionKind.Substitute, OnAmendment, Member, OnSubstitute, Rosenberg + "3 motions are on the floor, which is the limit. The last one is decided first."),
+        (RulesOfOrder.Rosenberg, MotionKind.Amend, OnMain, Member, OnItem, Rosenberg + "there is no pending motion that can be amended or replaced."),
+        (RulesOfOrder.Rosenberg, MotionKind.Substitute, OnAmendment, Member, OnSubstitute, Rosenberg + "3 motions are on the floor, which is the limit. Vote on the last one first."),
         (RulesOfOrder.Rosenberg, MotionKind.LimitDebate, OnMain, Member, With(OnMain, MotionKind.Adjourn), Rosenberg + "a motion to adjourn is not debatable."),
         (RulesOfOrder.Rosenberg, MotionKind.CallTheQuestion, OnSubstitute, Member, Top(OnMain, motion => motion with { DebateClosed = true }), Rosenberg + "debate on a basic motion is closed. The vote follows."),
         (RulesOfOrder.Rosenberg, MotionKind.Refer, OnSubstitute, Member, InSession, Rosenberg + "no item is open."),
         (RulesOfOrder.Rosenberg, MotionKind.Postpone, OnItem, Member, With(OnMain, MotionKind.Refer),
-            Rosenberg + "a motion to refer is decided before a motion to postpone."),
+            Rosenberg + "a motion to refer must be decided before a motion to postpone."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.Refer, OnAmendment, Member, With(OnMain, MotionKind.Postpone),
-            Robert + "a motion to postpone is decided before a motion to refer."),
+            Robert + "a motion to postpone must be decided before a motion to refer."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.Postpone, With(OnMain, MotionKind.Refer), Member, With(OnMain, MotionKind.LimitDebate),
-            Robert + "a motion to limit debate is decided before a motion to postpone."),
+            Robert + "a motion to limit debate must be decided before a motion to postpone."),
         (RulesOfOrder.Rosenberg, MotionKind.Table, OnSubstitute, Member, InSession, Rosenberg + "no item is open."),
-        (RulesOfOrder.Rosenberg, MotionKind.ObjectToConsideration, OnMain, Member, Course.Spoken(OnMain), Rosenberg + "an objection to consideration comes before any debate."),
+        (RulesOfOrder.Rosenberg, MotionKind.ObjectToConsideration, OnMain, Member, Course.Spoken(OnMain), Rosenberg + "an objection to consideration is in order only before debate."),
         (RulesOfOrder.Rosenberg, MotionKind.CloseNominations, OnItem with { Nominations = true }, Member, OnItem, Rosenberg + "no nominations are open."),
-        (RulesOfOrder.Rosenberg, MotionKind.OffAgenda, OffTheAgenda, Member, OnItem, Rosenberg + "the body may act on what is before it without a finding."),
-        (RulesOfOrder.Rosenberg, MotionKind.Emergency, OffTheAgenda, Member, With(OffTheAgenda, MotionKind.OffAgenda), Rosenberg + "a finding that an item must be added to the agenda is on the floor. It is decided first."),
-        (RulesOfOrder.Rosenberg, MotionKind.Reconsider, AfterADecision, Member with { LastVote = VotedSide.Prevailing }, OnItem, Rosenberg + "nothing was decided on this item that could be taken up again. To take up another, the chair calls its item first."),
-        (RulesOfOrder.Rosenberg, MotionKind.SuspendRules, OnMain, Member, OnMain with { RulesSuspended = true }, Rosenberg + "the rules are suspended already."),
+        (RulesOfOrder.Rosenberg, MotionKind.OffAgenda, OffTheAgenda, Member, OnItem, Rosenberg + "no finding is needed at this point."),
+        (RulesOfOrder.Rosenberg, MotionKind.Emergency, OffTheAgenda, Member, With(OffTheAgenda, MotionKind.OffAgenda), Rosenberg + "a finding that an item must be added to the agenda is on the floor and must be decided first."),
+        (RulesOfOrder.Rosenberg, MotionKind.Reconsider, AfterADecision, Member with { LastVote = VotedSide.Prevailing }, OnItem, Rosenberg + "there is no decision on this item to reconsider. To reconsider another item, the chair calls it first."),
+        (RulesOfOrder.Rosenberg, MotionKind.SuspendRules, OnMain, Member, OnMain with { RulesSuspended = true }, Rosenberg + "the rules are already suspended."),
         (RulesOfOrder.Rosenberg, MotionKind.Appeal, OnMain with { Ruled = true }, Member, OnMain, Rosenberg + "an appeal must directly follow a ruling of the chair, and there is none."),
         (RulesOfOrder.Rosenberg, MotionKind.Recess, OnSubstitute, Member, With(OnMain, MotionKind.Table), Rosenberg + "a motion to table is not debatable, and goes straight to a vote."),
-        (RulesOfOrder.Rosenberg, MotionKind.Adjourn, OnSubstitute, Member, With(OnMain, MotionKind.Adjourn), Rosenberg + "a motion to adjourn is on the floor already."),
+        (RulesOfOrder.Rosenberg, MotionKind.Adjourn, OnSubstitute, Member, With(OnMain, MotionKind.Adjourn), Rosenberg + "a motion to adjourn is already on the floor."),
         (RulesOfOrder.Rosenberg, MotionKind.FixTimeToAdjourn, OnSubstitute, Member, Situation.Before, Rosenberg + "the meeting has not been called to order."),
 
         (RulesOfOrder.RobertSmallBoard, MotionKind.Main, OnItem, Member, OnMain, Robert + "a main motion is on the floor. Move to amend it, or move a substitute."),
-        (RulesOfOrder.RobertSmallBoard, MotionKind.Amend, OnAmendment, Member, With(OnAmendment, MotionKind.Amend), Robert + "3 motions are on the floor, which is the limit. The last one is decided first."),
-        (RulesOfOrder.RobertSmallBoard, MotionKind.Substitute, OnMain, Member, OnItem, Robert + "there is no motion here that could be changed."),
+        (RulesOfOrder.RobertSmallBoard, MotionKind.Amend, OnAmendment, Member, With(OnAmendment, MotionKind.Amend), Robert + "3 motions are on the floor, which is the limit. Vote on the last one first."),
+        (RulesOfOrder.RobertSmallBoard, MotionKind.Substitute, OnMain, Member, OnItem, Robert + "there is no pending motion that can be amended or replaced."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.LimitDebate, OnMain, Member, With(OnMain, MotionKind.Recess), Robert + "a motion to recess is not debatable."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.CallTheQuestion, OnMain, Member, OnItem, Robert + "no motion is on the floor."),
-        (RulesOfOrder.RobertSmallBoard, MotionKind.Table, With(OnMain, MotionKind.CallTheQuestion), Member, With(OnMain, MotionKind.Recess), Robert + "a motion to recess is decided before a motion to lay on the table."),
-        (RulesOfOrder.RobertSmallBoard, MotionKind.ObjectToConsideration, OnMain, Member, OnAmendment, Robert + "an objection to consideration comes before any debate."),
+        (RulesOfOrder.RobertSmallBoard, MotionKind.Table, With(OnMain, MotionKind.CallTheQuestion), Member, With(OnMain, MotionKind.Recess), Robert + "a motion to recess must be decided before a motion to lay on the table."),
+        (RulesOfOrder.RobertSmallBoard, MotionKind.ObjectToConsideration, OnMain, Member, OnAmendment, Robert + "an objection to consideration is in order only before debate."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.CloseNominations, OnItem with { Nominations = true }, Member, OnItem, Robert + "no nominations are open."),
-        (RulesOfOrder.RobertSmallBoard, MotionKind.OffAgenda, OffTheAgenda, Member, InSession, Robert + "the body may act on what is before it without a finding."),
-        (RulesOfOrder.RobertSmallBoard, MotionKind.Emergency, OffTheAgenda, Member, OffTheAgenda with { Item = Action with { Posted = false, Found = true } }, Robert + "the body may act on what is before it without a finding."),
-        (RulesOfOrder.RobertSmallBoard, MotionKind.Reconsider, AfterADecision, Member, With(AfterADecision, MotionKind.Main), Robert + "a main motion is on the floor. It is decided first."),
-        (RulesOfOrder.RobertSmallBoard, MotionKind.SuspendRules, OnMain, Member, With(OnMain, MotionKind.Recess), Robert + "a motion to recess is decided before a motion to suspend the rules."),
+        (RulesOfOrder.RobertSmallBoard, MotionKind.OffAgenda, OffTheAgenda, Member, InSession, Robert + "no finding is needed at this point."),
+        (RulesOfOrder.RobertSmallBoard, MotionKind.Emergency, OffTheAgenda, Member, OffTheAgenda with { Item = Action with { Posted = false, Found = true } }, Robert + "no finding is needed at this point."),
+        (RulesOfOrder.RobertSmallBoard, MotionKind.Reconsider, AfterADecision, Member, With(AfterADecision, MotionKind.Main), Robert + "a main motion is on the floor and must be decided first."),
+        (RulesOfOrder.RobertSmallBoard, MotionKind.SuspendRules, OnMain, Member, With(OnMain, MotionKind.Recess), Robert + "a motion to recess must be decided before a motion to suspend the rules."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.Appeal, OnMain with { Ruled = true }, Member, OnMain, Robert + "an appeal must directly follow a ruling of the chair, and there is none."),
-        (RulesOfOrder.RobertSmallBoard, MotionKind.Recess, With(OnMain, MotionKind.Table), Member, With(OnMain, MotionKind.Adjourn), Robert + "a motion to adjourn is decided before a motion to recess."),
-        (RulesOfOrder.RobertSmallBoard, MotionKind.Adjourn, With(OnMain, MotionKind.Recess), Member, With(OnMain, MotionKind.FixTimeToAdjourn), Robert + "a motion to fix the time to adjourn is decided before a motion to adjourn."),
+        (RulesOfOrder.RobertSmallBoard, MotionKind.Recess, With(OnMain, MotionKind.Table), Member, With(OnMain, MotionKind.Adjourn), Robert + "a motion to adjourn must be decided before a motion to recess."),
+        (RulesOfOrder.RobertSmallBoard, MotionKind.Adjourn, With(OnMain, MotionKind.Recess), Member, With(OnMain, MotionKind.FixTimeToAdjourn), Robert + "a motion to fix the time to adjourn must be decided before a motion to adjourn."),
         (RulesOfOrder.RobertSmallBoard, MotionKind.FixTimeToAdjourn, With(OnMain, MotionKind.Adjourn), Member, OnMain with { Session = SessionPhase.InRecess }, Robert + "the body is in recess. The chair resumes the meeting."),
     ];
 
@@ -107,7 +107,7 @@ public sealed class MovesTests
         foreach (var kind in new[] { MotionKind.Main, MotionKind.Amend, MotionKind.Substitute })
         {
             var lifted = OnSubstitute with { RulesSuspended = true, RuledInOrder = [Move.Make(kind)] };
-            Assert.Equal(Rosenberg + "3 motions are on the floor, which is the limit. The last one is decided first.", Why(lifted, Member, Move.Make(kind)));
+            Assert.Equal(Rosenberg + "3 motions are on the floor, which is the limit. Vote on the last one first.", Why(lifted, Member, Move.Make(kind)));
         }
     }
 
@@ -116,10 +116,10 @@ public sealed class MovesTests
     {
         Reason? Against(RuleSet rules, VotedSide side) => Moves.Against(rules, AfterADecision, Member with { LastVote = side }, Move.Make(MotionKind.Reconsider));
 
-        Assert.Equal(Rosenberg + "a motion to reconsider is made by a member who voted on the side that won.", Against(RuleSet.Rosenberg, VotedSide.Losing)?.Sentence);
+        Assert.Equal(Rosenberg + "a motion to reconsider must come from a member on the prevailing side.", Against(RuleSet.Rosenberg, VotedSide.Losing)?.Sentence);
         Assert.Equal("NotPrevailing", Against(RuleSet.Rosenberg, VotedSide.DidNotVote)?.Code);
         Assert.Null(Against(RuleSet.Rosenberg, VotedSide.Prevailing));
-        Assert.Equal(Robert + "a motion to reconsider is not made by a member who voted on the side that lost.", Against(RuleSet.RobertSmallBoard, VotedSide.Losing)?.Sentence);
+        Assert.Equal(Robert + "a motion to reconsider can't come from a member on the losing side.", Against(RuleSet.RobertSmallBoard, VotedSide.Losing)?.Sentence);
         Assert.Null(Against(RuleSet.RobertSmallBoard, VotedSide.DidNotVote));
         Assert.Null(Against(RuleSet.RobertSmallBoard, VotedSide.Prevailing));
     }
@@ -155,8 +155,8 @@ public sealed class MovesTests
     public void An_item_for_information_takes_no_motion_unless_the_chair_rules_so()
     {
         var informed = InSession with { Item = Action with { Kind = ItemKind.Informational } };
-        Assert.Equal(Rosenberg + "this item is not for action.", Why(informed, Member, Move.Make(MotionKind.Main)));
-        Assert.Equal(Rosenberg + "this item is not for action.", Why(InSession with { Item = Action with { Kind = ItemKind.PublicComment } }, Member, Move.Make(MotionKind.Main)));
+        Assert.Equal(Rosenberg + "this is not an action item.", Why(informed, Member, Move.Make(MotionKind.Main)));
+        Assert.Equal(Rosenberg + "this is not an action item.", Why(InSession with { Item = Action with { Kind = ItemKind.PublicComment } }, Member, Move.Make(MotionKind.Main)));
         Assert.Null(Why(informed with { RuledInOrder = [Move.Make(MotionKind.Main)] }, Member, Move.Make(MotionKind.Main)));
     }
 
@@ -186,8 +186,8 @@ public sealed class MovesTests
         var raised = Course.After(RuleSet.Rosenberg, OnSubstitute, Move.Of(Act.RaisePointOfOrder));
         Assert.Equal([Move.Of(Act.RuleOnPoint)], InOrder(raised, Chair));
         Assert.Empty(InOrder(raised, Member));
-        Assert.Equal(Rosenberg + "a point of order halts everything until the chair rules on it.", Why(raised, Chair, Move.Of(Act.OpenRollCall)));
-        Assert.Equal(Rosenberg + "no point of order is raised.", Why(OnMain, Chair, Move.Of(Act.RuleOnPoint)));
+        Assert.Equal(Rosenberg + "business waits until the chair rules on the point of order.", Why(raised, Chair, Move.Of(Act.OpenRollCall)));
+        Assert.Equal(Rosenberg + "no point of order has been raised.", Why(OnMain, Chair, Move.Of(Act.RuleOnPoint)));
 
         var ruled = Course.After(RuleSet.Rosenberg, raised, Move.Of(Act.RuleOnPoint));
         Assert.Contains(Move.Make(MotionKind.Appeal), InOrder(ruled, Member));
@@ -238,7 +238,7 @@ public sealed class MovesTests
         Assert.Equal(Rosenberg + "only the mover can accept a friendly amendment. Ask them, or move to amend.", Why(OnMain, Member, Move.Of(Act.OfferFriendlyAmendment)));
         Assert.Equal(Rosenberg + "no motion is on the floor.", Why(OnItem, Member, Move.Of(Act.OfferFriendlyAmendment)));
         Assert.Equal(Rosenberg + "a motion to table can't be amended.", Why(With(OnMain, MotionKind.Table), Maker, Move.Of(Act.OfferFriendlyAmendment)));
-        Assert.Equal(Robert + "a friendly amendment is an amendment like any other. Move to amend.", Moves.Against(RuleSet.RobertSmallBoard, OnMain, Maker, Move.Of(Act.OfferFriendlyAmendment))?.Sentence);
+        Assert.Equal(Robert + "a friendly amendment still needs a vote. Move to amend.", Moves.Against(RuleSet.RobertSmallBoard, OnMain, Maker, Move.Of(Act.OfferFriendlyAmendment))?.Sentence);
     }
 
     [Fact]
@@ -269,7 +269,7 @@ public sealed class MovesTests
         var asked = Course.After(RuleSet.Rosenberg, OnMain, Move.Of(Act.AskConsent));
         Assert.Equal([Move.Of(Act.ObjectToConsent), Move.Of(Act.RaisePointOfOrder)], InOrder(asked, Member));
         Assert.Equal(VoteMethod.RollCall, Course.After(RuleSet.Rosenberg, asked, Move.Of(Act.ObjectToConsent)).Vote);
-        Assert.Equal(Rosenberg + "the chair has not asked for unanimous consent.", Why(open, Member, Move.Of(Act.ObjectToConsent)));
+        Assert.Equal(Rosenberg + "this vote is already being counted.", Why(open, Member, Move.Of(Act.ObjectToConsent)));
     }
 
     [Fact]
@@ -347,13 +347,13 @@ public sealed class MovesTests
         Assert.Equal(Rosenberg + "only the chair can do this.", Why(OnMain, Member, Move.Of(Act.OpenRollCall)));
         Assert.Equal(Rosenberg + "only a voting member who is present can do this.", Why(OnItem, Chair with { Votes = false }, Move.Make(MotionKind.Main)));
         Assert.Null(Why(Situation.Before, Chair, Move.Of(Act.CallToOrder)));
-        Assert.Equal(Rosenberg + "the meeting is called to order already.", Why(InSession, Chair, Move.Of(Act.CallToOrder)));
+        Assert.Equal(Rosenberg + "the meeting has already been called to order.", Why(InSession, Chair, Move.Of(Act.CallToOrder)));
         Assert.Null(Why(InSession with { Session = SessionPhase.InRecess }, Chair, Move.Of(Act.Resume)));
         Assert.Equal(Rosenberg + "the body is not in recess.", Why(InSession, Chair, Move.Of(Act.Resume)));
         Assert.Equal(Rosenberg + "an item is open. Finish it first.", Why(OnItem, Chair, Move.Of(Act.CallItem)));
         Assert.Null(Why(InSession, Chair, Move.Of(Act.CallItem)));
-        Assert.Equal(Rosenberg + "a basic motion is on the floor. It is decided first.", Why(OnMain, Chair, Move.Of(Act.FinishItem)));
-        Assert.Equal(Rosenberg + "a basic motion is on the floor. It is decided first.", Why(OnMain, Chair, Move.Of(Act.Adjourn)));
+        Assert.Equal(Rosenberg + "a basic motion is on the floor and must be decided first.", Why(OnMain, Chair, Move.Of(Act.FinishItem)));
+        Assert.Equal(Rosenberg + "a basic motion is on the floor and must be decided first.", Why(OnMain, Chair, Move.Of(Act.Adjourn)));
         Assert.Null(Why(OnMain with { RuledInOrder = [Move.Of(Act.Adjourn)] }, Chair, Move.Of(Act.Adjourn)));
         Assert.Equal(Rosenberg + "the meeting is adjourned.", Why(Course.After(RuleSet.Rosenberg, OnItem, Move.Of(Act.Adjourn)), Chair, Move.Of(Act.Resume)));
         Assert.Throws<ArgumentException>(() => Course.After(RuleSet.Rosenberg, InSession, Move.Of(Act.CallItem)));

@@ -42,7 +42,7 @@ internal static class CalendarRules
             return Decision<MeetingEvent>.Accept();
         if (c.Choice != Choice.Yes && Teller.IsTieBreaker(session, turn.Roll.Find(c.Seat)!))
             return MeetingRefusals.OnlyToBreakATie;
-        if (session.Vote is { Method: VoteMethod.HandCount })
+        if (session.Vote is { Method: VoteMethod.HandCount or VoteMethod.Voice })
             return MeetingRefusals.NamesNeeded;
         if (session.Vote is not null && session.Rules.Tally != TallyPolicy.Live)
             return MeetingRefusals.HiddenVote;

@@ -31,6 +31,7 @@ public static class Parliamentarian
     {
         VoteMethod.RollCall => Act.OpenRollCall,
         VoteMethod.HandCount => Act.OpenHandCount,
+        VoteMethod.Voice => Act.OpenVoiceVote,
         _ => Act.AskConsent,
     };
 
@@ -134,10 +135,15 @@ public static class Parliamentarian
             RuledInOrder: business.Leeway.RuledInOrder)
         {
             LacksOnlyRecused = session.LacksOnlyRecused,
+            IsVoiceVoteBarred = !session.Rules.AllowsVoiceVote,
+            NeedsCount = move.Act is Act.OpenVoiceVote && NeedsCount(session),
             IsListClosed = session.Speakers.IsListClosed,
             HidesBallots = wouldGo.Any(motion => MeetingSight.HidesBallots(session, motion)),
         };
     }
+
+    private static bool NeedsCount(Session session) =>
+        session.Top is { } top && (!VoiceVoteRules.CanDecide(RuleOf(session, top.Kind).Threshold) || Teller.ItemsApart(session).Any());
 
     private static SessionPhase PhaseOf(Phase phase) => phase switch
     {

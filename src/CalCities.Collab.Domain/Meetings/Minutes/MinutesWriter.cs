@@ -88,6 +88,8 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         Voted e => Line(Ballot(e), e.Vote),
         BallotTakenOut e => Line($"{Name(e.Seat)}: {before!.Vote!.Ballots[e.Seat.Value]}, entered by mistake, is taken out", e.Vote),
         Objected e => Line($"{Who(e.Seat)} objected: the roll is called", e.Vote),
+        RollCallDemanded { Seat: { } seat } e => Line($"{Who(seat)} demanded a roll call", e.Vote),
+        RollCallDemanded e => Line("The chair ordered a roll call", e.Vote),
         MoreTimeAsked e => Line($"{Who(e.Seat)} asked for more time before unanimous consent", e.Vote),
         DidNotAnswer e => Line($"{Name(e.Seat)}: called, did not answer", e.Vote),
         MarkedSilent { Silence: Silence.Unreachable } e => Line($"{Name(e.Seat)}: could not be reached", e.Vote),
@@ -192,6 +194,7 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
     {
         VoteMethod.RollCall => "roll call",
         VoteMethod.UnanimousConsent => "unanimous consent",
+        VoteMethod.Voice => "voice vote",
         _ => "show of hands",
     };
 }

@@ -7,6 +7,9 @@ namespace CalCities.Collab.Meetings;
 [GenerateSerializer, Immutable, Alias("meetings.state.speakers")]
 public sealed record Speakers
 {
+    /// <summary>Twice what the room offers, since some may have left.</summary>
+    private const int MaxRecent = 6;
+
     [Id(0)]
     public ImmutableArray<ListedSpeaker> Waiting { get; init; } = [];
 
@@ -27,7 +30,14 @@ public sealed record Speakers
     [Id(5)]
     public ImmutableArray<SpeakingTime> Spoken { get; init; } = [];
 
+    /// <summary>The last few seats that have had the floor, the latest first.</summary>
+    [Id(140)]
+    public ImmutableArray<MemberId> Recent { get; init; } = [];
+
     internal ListedSpeaker? Find(int number) => Waiting.FirstOrDefault(speaker => speaker.Speaker == number);
+
+    internal Speakers WithRecent(MemberId? spoke) =>
+        spoke is { } seat ? this with { Recent = [seat, .. Recent.Remove(seat).Take(MaxRecent - 1)] } : this;
 
     /// <summary>With this one at the end of the list; a point of order goes before all that is none.</summary>
     internal Speakers WithLast(ListedSpeaker last)

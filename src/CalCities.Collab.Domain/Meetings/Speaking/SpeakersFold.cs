@@ -48,8 +48,9 @@ internal static class SpeakersFold
     private static Speakers Extended(Speakers speakers, int more) =>
         speakers.Speech is { } speech ? speakers with { Speech = speech with { Seconds = speech.Seconds + more } } : speakers;
 
-    private static Speakers Ended(Speakers speakers, int seconds) =>
-        speakers.Speech is { } speech ? speakers with { Speech = null, Spoken = Sum(speakers.Spoken, speech.Speaker, seconds) } : speakers;
+    private static Speakers Ended(Speakers speakers, int seconds) => speakers.Speech is { Speaker: var speaker }
+        ? speakers.WithRecent(speaker.Seat) with { Speech = null, Spoken = Sum(speakers.Spoken, speaker, seconds) }
+        : speakers;
 
     private static ImmutableArray<SpeakingTime> Sum(ImmutableArray<SpeakingTime> spoken, ListedSpeaker by, int seconds)
     {

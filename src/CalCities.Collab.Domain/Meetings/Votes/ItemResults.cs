@@ -12,8 +12,11 @@ public enum ItemResultKind
     SentOn,
 }
 
-/// <summary>What a vote did with an item. Count is null where it was adopted without objection.</summary>
-public sealed record ItemResult(int Vote, ItemResultKind Kind, MotionWords Words, Count? Count);
+/// <summary>What a vote did with an item. Count is null where nothing was counted.</summary>
+public sealed record ItemResult(int Vote, ItemResultKind Kind, MotionWords Words, Count? Count)
+{
+    public bool IsByVoice { get; init; }
+}
 
 /// <summary>What a meeting has done with an item, for pages outside the room. Only closed votes that were not voided count.</summary>
 public static class ItemResults
@@ -25,7 +28,7 @@ public static class ItemResults
         let kind = KindOf(session, done, item.Item)
         where words is not null && kind is not null
         let why = done.Apart.FirstOrDefault(apart => apart.Item == item.Item)?.Why ?? done.Why!
-        select new ItemResult(done.Vote.Vote, kind.Value, words, why.IsByConsent ? null : why.Count);
+        select new ItemResult(done.Vote.Vote, kind.Value, words, why.IsCounted ? why.Count : null) { IsByVoice = why.IsByVoice };
 
     /// <summary>Whether the body has dealt with the item, so that it doesn't go back to the docket.</summary>
     public static bool IsSettled(MeetingPlan plan, Session session, AgendaItem item) => DocketItemRules.IsSettled(plan, session, item);

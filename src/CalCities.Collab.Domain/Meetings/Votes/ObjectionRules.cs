@@ -11,6 +11,8 @@ internal static class ObjectionRules
     {
         if (MayNotObject(turn, c.Vote, c.Seat) is { } refusal)
             return refusal;
+        if (turn.Session.Vote!.Method == VoteMethod.Voice)
+            return new MeetingEvent.RollCallDemanded(c.Vote, c.Seat);
         return new MeetingEvent.Objected(c.Vote, c.Seat);
     }
 
@@ -19,7 +21,9 @@ internal static class ObjectionRules
     {
         if (MayNotObject(turn, c.Vote, c.Seat) is { } refusal)
             return refusal;
-        if (turn.Session.Vote!.AskedForTime.Contains(c.Seat))
+        if (turn.Session.Vote!.Method != VoteMethod.UnanimousConsent)
+            return MeetingRefusals.NoSuchVote;
+        if (turn.Session.Vote.AskedForTime.Contains(c.Seat))
             return MeetingRefusals.AskedForTimeAlready;
         return new MeetingEvent.MoreTimeAsked(c.Vote, c.Seat);
     }

@@ -31,6 +31,8 @@ internal static class VoteRules
             return MeetingRefusals.VotedSince;
         if (c.Needs is not null && !MayNeed(session, motion.Kind, c.Needs))
             return MeetingRefusals.NeedsLess;
+        if (c is { Method: VoteMethod.Voice, Needs: { } needs } && !VoiceVoteRules.CanDecide(needs))
+            return VoiceVoteRefusals.MustBeCounted;
 
         var rule = Parliamentarian.RuleOf(session, motion.Kind);
         if (c.Needs is not null)
@@ -56,9 +58,14 @@ internal static class VoteRules
         var hasQuorumOnlyByThoseWhoLeft = why.IsDecided && why.QuorumNeeded > 0 && !session.HasQuorum;
         if (hasQuorumOnlyByThoseWhoLeft)
             return MeetingRefusals.QuorumGone;
+        return Closed(turn, vote, why);
+    }
 
-        var isAdopted = why.Outcome == VoteOutcome.Adopted;
-        var closed = isAdopted ? Adoption(turn, vote, why) : new(c.Vote, why);
+    /// <summary>The result, with all that follows from it.</summary>
+    public static Decision<MeetingEvent> Closed(Turn turn, BallotBox vote, Derivation why)
+    {
+        var (session, isAdopted) = (turn.Session, why.Outcome == VoteOutcome.Adopted);
+        var closed = isAdopted ? Adoption(turn, vote, why) : new(vote.Vote, why);
         var follows = isAdopted ? CarriedOut(turn) : [];
         return Decision<MeetingEvent>.Accept([closed, .. Consequences(turn, VotesFold.Closed(session, closed)), .. follows]);
     }
@@ -111,6 +118,7 @@ internal static class VoteRules
     {
         VoteMethod.RollCall => RollCallRules.Incomplete(turn.Session, vote),
         VoteMethod.HandCount => BallotRules.HandsIncomplete(turn.Session, vote),
+        VoteMethod.Voice => VoiceVoteRefusals.DeclareIt,
         _ => ObjectionRules.StillPossible(turn, vote),
     };
 

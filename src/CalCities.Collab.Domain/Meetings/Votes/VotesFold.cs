@@ -56,7 +56,7 @@ internal static class VotesFold
             vote with { Silent = vote.Silent.Remove(e.Seat.Value) },
         MeetingEvent.SilenceTakenBack e => vote with { Unanswered = vote.Unanswered.Remove(e.Seat) },
 
-        MeetingEvent.Objected => vote with { Method = VoteMethod.RollCall, WaitsSince = null },
+        MeetingEvent.Objected or MeetingEvent.RollCallDemanded => vote with { Method = VoteMethod.RollCall, WaitsSince = null },
         MeetingEvent.MoreTimeAsked e =>
             vote with { WaitsSince = vote.WaitsSince ?? recorded.Time, AskedForTime = vote.AskedForTime.Add(e.Seat) },
         MeetingEvent.WindowRanOn => vote with { Waited = vote.Waited + (recorded.Time - vote.WaitsSince!.Value), WaitsSince = null },

@@ -25,6 +25,7 @@ public static class Course
         Act.OfferFriendlyAmendment => Business(floor),
         Act.OpenRollCall or Act.ObjectToConsent => floor with { Vote = VoteMethod.RollCall },
         Act.OpenHandCount => floor with { Vote = VoteMethod.HandCount },
+        Act.OpenVoiceVote => floor with { Vote = VoteMethod.Voice },
         Act.AskConsent => floor with { Vote = VoteMethod.UnanimousConsent },
         Act.VoidVote => floor with { Vote = null, MayVoid = floor is { Vote: not null, MayVoid: true } },
         Act.RaisePointOfOrder => floor with { PointOfOrder = true },
