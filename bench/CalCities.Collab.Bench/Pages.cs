@@ -18,7 +18,7 @@ internal static class Pages
     private const int WarmPages = 20;
 
     private const int WarmPosts = 100;
-    private const int LivePosts = 10;
+    private const int LivePosts = 30;
 
     private static readonly TimeSpan PostEvery = TimeSpan.FromSeconds(2);
 

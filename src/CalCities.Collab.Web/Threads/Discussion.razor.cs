@@ -49,6 +49,10 @@ public sealed partial class Discussion : LiveComponent
     private int Unread => reading?.Left ?? 0;
     private IDraftsAndMarksGrain Desk => Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
 
+    /// <summary>An agreement changes none of this. On a bill's page the header also counts the stances.</summary>
+    private object HeaderShows =>
+        (IsPage ? view!.Posts.Count : view!.Version, reading?.Next, (here, hereNames), Debater, view.Head, view.Closing, thread!.State);
+
     protected override async Task Follow()
     {
         thread = await Watch<ThreadSight, ThreadView, ThreadEvent>(Thread.Stream, present: true);
