@@ -77,6 +77,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.AddSpeaker c => SpeakingRules.AddSpeaker(turn, c),
         MeetingCommand.TakeOffList c => SpeakingRules.TakeOffList(turn, c),
         MeetingCommand.Recognise c => SpeakingRules.Recognise(turn, c),
+        MeetingCommand.RecognizeMember c => SpeakingRules.RecognizeMember(turn, c),
         MeetingCommand.SkipSpeaker c => SpeakingRules.SkipSpeaker(turn, c),
         MeetingCommand.LimitSpeeches c => SpeakingRules.LimitSpeeches(turn, c),
         MeetingCommand.ExtendTime c => SpeakingRules.ExtendTime(turn, c),

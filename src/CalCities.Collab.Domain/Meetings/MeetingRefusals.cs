@@ -19,7 +19,7 @@ public static class MeetingRefusals
     public static readonly Refusal AnotherPresides = new("AnotherPresides", "Someone else is presiding. Take the chair first.");
     public static readonly Refusal OnlyChairOrClerk = new("OnlyChairOrClerk", "Only the chair, vice chair or clerk can do this.");
     public static readonly Refusal NotYourSeat = new("NotYourSeat",
-        "You can act for the seat in which you are checked in. The clerk can enter it for anyone in the room or on the telephone.");
+        "You can act only for yourself, once you are checked in. The clerk can enter it for anyone in the room or on the phone.");
     public static readonly Refusal BadTitle = new("BadTitle", $"Enter a title of 1 to {MeetingLimits.MaxTitleLength} characters.");
     public static readonly Refusal BadPlace = new("BadPlace",
         $"Say where the meeting is: an address, a video link (https://…) or a telephone number, each up to {MeetingLimits.MaxPlaceLength} "
@@ -44,10 +44,10 @@ public static class MeetingRefusals
         "A separate vote can be recorded only on an item of the consent calendar that nobody has pulled, before the calendar is decided.");
     public static readonly Refusal NothingToPost = new("NothingToPost", "The agenda has no items yet. Add one first.");
     public static readonly Refusal CalendarDecided = new("CalendarDecided",
-        "The consent calendar is decided. The chair finishes this item first; then a motion is made on the next one.");
+        "The consent calendar has been voted on. Wait for the chair to call the next item.");
     public static readonly Refusal CalendarAsItIs = new("CalendarAsItIs",
-        "The consent calendar is adopted as it is recommended, with no position of its own. "
-        + "Pull the item, and move the position on it by itself.");
+        "The consent calendar is adopted as recommended. "
+        + "To move a different position, pull the item first.");
     public static readonly Refusal GoneSince = new("GoneSince",
         "That item has gone to a later meeting since, so the vote stands. It is taken up there.");
     public static readonly Refusal HiddenVote = new("HiddenVote",
@@ -67,32 +67,33 @@ public static class MeetingRefusals
     public static readonly Refusal HasEnded = new("HasEnded", "This meeting has ended. Its record stays as it is.");
     public static readonly Refusal OfAnotherGroup = new("OfAnotherGroup", "Open the roll for the meeting's own group.");
     public static readonly Refusal NotNow = new("NotNow",
-        "This is not in order at this moment of the meeting: it must be in session, with an item up and nothing before the chair.");
-    public static readonly Refusal SeatRecused = new("SeatRecused", "That member is recused from this item, and takes no part in it.");
-    public static readonly Refusal NoSuchSeat = new("NoSuchSeat", "That seat is not on this meeting's roll.");
+        "The meeting is not in session. This has to wait until the chair calls it to order or ends the recess.");
+    public static readonly Refusal SeatRecused = new("SeatRecused", "You are recused from this item and can't take part in it.");
+    public static readonly Refusal NoSuchSeat = new("NoSuchSeat",
+        "That person is not on this meeting's roll. Choose a member from the roll.");
     public static readonly Refusal NotItsAlternate = new("NotItsAlternate",
-        "A seat is taken by its holder or by an alternate named for it.");
+        "Only the member or their named alternate can check in for this seat.");
     public static readonly Refusal HolderSits = new("HolderSits",
-        "The seat's holder is present. An alternate sits when the holder has stepped out, has left or is recused from the item.");
+        "The member is present. An alternate can take the seat when the member steps out, leaves or is recused from the item.");
     public static readonly Refusal AlternateSits = new("AlternateSits",
-        "Another alternate sits there. Take the seat when they have stepped out or left, or ask the chair or the clerk to seat you.");
+        "Another alternate has the seat. Check in when they step out or leave, or ask the chair or clerk to seat you.");
     public static readonly Refusal RecusedMeanwhile = new("RecusedMeanwhile",
         "A member recused from the current item can't take the seat during it. Take the seat when the item has ended.");
     public static readonly Refusal RecusalStands = new("RecusalStands",
         "The item has ended, or a vote on it was closed since, so the recusal stands. "
         + "If that vote was the last one, the chair can void it; then the recusal can be taken back.");
     public static readonly Refusal SeatedElsewhere = new("SeatedElsewhere",
-        "You sit in another seat of this meeting. Leave that one first.");
-    public static readonly Refusal NotPresent = new("NotPresent", "That seat is not present. Check in first.");
+        "Nobody can be checked in for two seats at once. Leave the other seat first.");
+    public static readonly Refusal NotPresent = new("NotPresent", "You are not marked present. Check in first.");
+    public static readonly Refusal NotSteppedOut = new("NotPresent", "The roll already shows this member as present.");
     public static readonly Refusal VotedElsewhere = new("VotedElsewhere",
-        "They have voted for another seat in the vote that is open. They can sit here once it is closed.");
+        "A person who has voted for one seat can't move to another during that vote. Check in once it is closed.");
     public static readonly Refusal QuorumGone = new("QuorumGone",
-        "Too few are present now, so those who are left could not vote. Wait until enough have returned, or void the vote with a reason: "
-        + "it is taken again when there is a quorum.");
+        "The quorum is lost, so the vote can't be closed. Wait for members to return, or void it and vote again when there is a quorum.");
     public static readonly Refusal TookPart = new("TookPart",
-        "That seat has voted, moved or seconded in this meeting, and the record names who sat there. Mark them as having left.");
+        "This member has already voted, moved or seconded, so the check-in stays in the record. Mark them as having left instead.");
     public static readonly Refusal ListFull = new("ListFull", $"The list holds {MeetingLimits.MaxSpeakers} speakers at most.");
-    public static readonly Refusal OnTheListAlready = new("OnTheListAlready", "That seat is on the list already.");
+    public static readonly Refusal OnTheListAlready = new("OnTheListAlready", "You are already on the speakers list.");
     public static readonly Refusal NoSuchSpeaker = new("NoSuchSpeaker", "That speaker is no longer on the list.");
     public static readonly Refusal NobodySpeaks = new("NobodySpeaks", "Nobody has the floor now.");
     public static readonly Refusal BadSeconds = new("BadSeconds",
@@ -108,14 +109,14 @@ public static class MeetingRefusals
     public static readonly Refusal TakesNoPositions = new("TakesNoPositions",
         "This group takes no positions on bills. Write out the motion instead.");
     public static readonly Refusal NoSuchMotion = new("NoSuchMotion", "That motion is no longer pending.");
-    public static readonly Refusal NoSuchVote = new("NoSuchVote", "That vote is no longer open. Look at what is open now.");
+    public static readonly Refusal NoSuchVote = new("NoSuchVote", "That vote is no longer open. Check what is on the floor now.");
     public static readonly Refusal WordingChanged = new("WordingChanged",
         "The wording changed after this ballot was opened. Read the new words, then vote.");
     public static readonly Refusal BallotStands = new("BallotStands",
-        "Your seat already has a ballot, and that one stands. To change it, press your choice again.");
+        "Your vote was already recorded, and it stands. To change it, press your choice again.");
     public static readonly Refusal NotByHands = new("NotByHands", "Only a show of hands is entered as a count.");
     public static readonly Refusal HandsDontFit = new("HandsDontFit", "The count must be between zero and the number of members present.");
-    public static readonly Refusal HandsMissing = new("HandsMissing", "Enter the hands that were counted first.");
+    public static readonly Refusal HandsMissing = new("HandsMissing", "Enter the count of hands first.");
     public static readonly Refusal CalledOnce = new("CalledOnce",
         "A member is recorded as not voting only after two calls. "
         + "First mark that they did not answer, and call them again after the others.");
@@ -123,20 +124,21 @@ public static class MeetingRefusals
         "That member has voted, so the ballot stands. "
         + "They can change it until the vote is closed, or the clerk enters the vote that they call out.");
 
-    public static readonly Refusal NotLastMotion = new("NotLastMotion", "The last motion made is voted on first.");
+    public static readonly Refusal NotLastMotion = new("NotLastMotion",
+        "Another motion was made after that one. The latest motion is taken up first.");
     public static readonly Refusal OnlyToBreakATie = new("OnlyToBreakATie",
         "By this body's rule the presiding officer votes only to break a tie.");
 
     public static readonly Refusal NeedsLess = new("NeedsLess",
-        "A motion may need more than the body's rule asks, never less. Choose the body's rule, or a larger share.");
+        "A motion can't need fewer votes than the body's rule requires. Choose that rule or a larger majority.");
     public static readonly Refusal VotedSince = new("VotedSince",
-        "Another vote was closed since this was shown. Look at its result, then put the motion to the vote.");
+        "Another vote has just closed. Check its result, then put the motion to a vote.");
     public static readonly Refusal NotConsidered = new("NotConsidered",
         "The body voted not to take up this item. To take it up after all, it first suspends the rules, while no item is up.");
-    public static readonly Refusal AnotherItemIsUp = new("AnotherItemIsUp", "Another item is up now. Look at the agenda.");
+    public static readonly Refusal AnotherItemIsUp = new("AnotherItemIsUp", "The meeting has moved to another item. Check the agenda.");
     public static readonly Refusal WindowWaits = new("WindowWaits", "A member asked for more time. Resume the time for objections first.");
     public static readonly Refusal AskedForTimeAlready = new("AskedForTimeAlready",
-        "That seat has had more time in this vote. Object, and the roll is called.");
+        "A member can ask for more time only once in a vote. Object instead, and the roll will be called.");
     public static readonly Refusal BadReminder = new("BadReminder",
         $"A reminder comes in {MeetingLimits.MinSpeechSeconds} seconds to {MeetingLimits.MaxSpeechSeconds / 60} minutes from now.");
     public static readonly Refusal NoSuchLaterMeeting = new("NoSuchLaterMeeting",
@@ -153,7 +155,7 @@ public static class MeetingRefusals
     public static readonly Refusal PaperByClerk = new("PaperByClerk",
         "A vote taken on paper is entered from the sheet by the clerk, the chair or the vice chair.");
     public static readonly Refusal PaperIsARollCall = new("PaperIsARollCall",
-        "On paper the roll is called by name. Enter it as a roll call.");
+        "A vote taken on paper is recorded by name. Enter it as a roll call.");
     public static readonly Refusal BadPaperTime = new("BadPaperTime",
         $"Say when it was taken on paper: not in the future, and {MeetingLimits.MaxPaperDays} days ago at most.");
     public static readonly Refusal OnlyTheClerkCorrects = new("OnlyTheClerkCorrects",
@@ -185,6 +187,15 @@ public static class MeetingRefusals
         "There are no such minutes to approve. Choose a meeting of this group that has ended.");
     public static readonly Refusal NotTheseMinutes = new("NotTheseMinutes",
         "A motion approves the minutes that its item is about. Call the item of those minutes first.");
+
+    /// <summary><see cref="NotPresent"/>, said to someone who acts for that member.</summary>
+    public static Refusal NotPresentFor(string name) => new(NotPresent.Code, $"{name} is not present. Check them in on the roll first.");
+
+    /// <summary><see cref="SeatRecused"/>, said to someone who acts for that member.</summary>
+    public static Refusal RecusedFor(string name) => new(SeatRecused.Code, $"{name} is recused from this item and can't take part in it.");
+
+    /// <summary><see cref="OnTheListAlready"/>, said to someone who acts for that member.</summary>
+    public static Refusal OnTheListFor(string name) => new(OnTheListAlready.Code, $"{name} is already on the speakers list.");
 
     /// <summary>The window for objections is still open.</summary>
     public static Refusal ConsentStillOpen(int seconds) => new("ConsentStillOpen",

@@ -38,7 +38,8 @@ public sealed class MeetingRights : IRights
         "meetings.extend-time", "meetings.end-speech", "meetings.close-list", "meetings.open-list", "meetings.skip-speaker",
         "meetings.limit-speeches", "meetings.rule-on-point", "meetings.rule-in-order", "meetings.settle-second", "meetings.open-vote",
         "meetings.close-vote", "meetings.void-vote", "meetings.abandon-vote", "meetings.let-window-run", "meetings.remind-in",
-        "meetings.open-nominations", "meetings.close-nominations", "meetings.declare-voice-vote", "meetings.order-roll-call")
+        "meetings.open-nominations", "meetings.close-nominations",
+        "meetings.recognize-member", "meetings.declare-voice-vote", "meetings.order-roll-call")
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>They only enter whom the body named.</summary>

@@ -87,6 +87,7 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
         MeetingCommand.SecondMotion or MeetingCommand.AmendFriendly => Shown.Wording,
         MeetingCommand.CloseVote => Shown.Hands,
         MeetingCommand.Recognise or MeetingCommand.ExtendTime or MeetingCommand.EndSpeech => Shown.Speaker,
+        MeetingCommand.RecognizeMember => Shown.Item | Shown.Speaker,
         MeetingCommand.Cast or MeetingCommand.CallAgain or MeetingCommand.MarkSilent => Shown.Called,
         _ => Shown.Nothing,
     };

@@ -73,9 +73,17 @@ internal sealed record Turn(Meeting Meeting, Actor.Person By, Circumstances Give
         if (seat is null)
             return MeetingRefusals.NoSuchSeat;
         if (Session.IsOut(seat))
-            return MeetingRefusals.SeatRecused;
-        return seat.IsPresent ? null : MeetingRefusals.NotPresent;
+            return Recused(seat);
+        return seat.IsPresent ? null : NotPresent(seat);
     }
+
+    public Refusal NotPresent(MeetingSeat seat) => Naming(seat, MeetingRefusals.NotPresent, MeetingRefusals.NotPresentFor);
+
+    public Refusal Recused(MeetingSeat seat) => Naming(seat, MeetingRefusals.SeatRecused, MeetingRefusals.RecusedFor);
+
+    /// <summary>One refusal for the seat's own member, and one that names them for whoever acts in their place.</summary>
+    public Refusal Naming(MeetingSeat seat, Refusal own, Func<string, Refusal> named) =>
+        (seat.Occupant ?? seat.Holder) == By.Member ? own : named(seat.Called ?? "That member");
 
     /// <summary>The seat takes no part, or the move is not in order.</summary>
     public Refusal? SeatMayNot(MemberId at, Right right, Move move) => NotTakingPart(at, right) ?? OutOfOrder(Roll.Find(at), move);

@@ -388,7 +388,7 @@ public sealed class ItemTests
     public void A_spoken_motion_is_seconded_by_who_is_there_and_only_where_the_rules_ask_for_it()
     {
         var spoken = Moves(Ana, MotionKind.Main, SupportIt) with { SecondedBy = Ben.Member };
-        OnSb54.Do(Ben, new MeetingCommand.StepOut(Ben.Member)).When(spoken, Clerk).ThenRefused(MeetingRefusals.NotPresent);
+        OnSb54.Do(Ben, new MeetingCommand.StepOut(Ben.Member)).When(spoken, Clerk).ThenRefused(NotPresent(Ben));
         var robert = Opened(RollOf(EqGroup with { Rules = EqGroup.Rules with { Order = RulesOfOrder.RobertSmallBoard } })).Do(Chair, CallSb54);
         Assert.IsType<MeetingEvent.Moved>(Assert.Single(robert.When(spoken, Clerk).Decision.Events));
     }

@@ -222,7 +222,7 @@ public sealed class MeetingDeciderTests
         InSession.When(new MeetingCommand.CheckIn(Ana.Member, Ana.Member, false), Ana).ThenNothing();
         InSession.When(new MeetingCommand.Leave(Alternate.Member), Ana).ThenRefused(MeetingRefusals.NotYourSeat);
         InSession.Do(Clerk, new MeetingCommand.Leave(Ana.Member)).When(new MeetingCommand.StepOut(Ana.Member), Ana).ThenRefused(MeetingRefusals.NotPresent);
-        InSession.When(new MeetingCommand.Return(Ana.Member), Ana).ThenRefused(MeetingRefusals.NotPresent);
+        InSession.When(new MeetingCommand.Return(Ana.Member), Ana).ThenRefused(MeetingRefusals.NotSteppedOut);
         InSession.When(new MeetingCommand.StepOut(new MemberId("nobody")), Clerk).ThenRefused(MeetingRefusals.NoSuchSeat);
     }
 
@@ -298,15 +298,15 @@ public sealed class MeetingDeciderTests
         OnSb54.When(new MeetingCommand.Recuse(Ana.Member, 9, "Owns a landfill"), Ana).ThenRefused(MeetingRefusals.NoSuchItem);
         OnSb54.When(new MeetingCommand.Recuse(Ana.Member, 4, "Owns a landfill"), Ana).ThenRecorded(new MeetingEvent.Recused(Ana.Member, 4, "Owns a landfill", IsLate: false));
         VoteOpen.When(new MeetingCommand.Recuse(Ana.Member, 4, "Owns a landfill"), Ana).ThenRecorded(new MeetingEvent.Recused(Ana.Member, 4, "Owns a landfill", IsLate: true));
-        InSession.Do(Ana, new MeetingCommand.Leave(Ana.Member)).When(new MeetingCommand.Recuse(Ana.Member, 4, "Owns a landfill"), Clerk).ThenRefused(MeetingRefusals.NotPresent);
+        InSession.Do(Ana, new MeetingCommand.Leave(Ana.Member)).When(new MeetingCommand.Recuse(Ana.Member, 4, "Owns a landfill"), Clerk).ThenRefused(NotPresent(Ana));
         var recused = OnSb54.Do(Ana, new MeetingCommand.Recuse(Ana.Member, 4, "Owns a landfill"));
         recused.When(new MeetingCommand.Recuse(Ana.Member, 4, "Owns a landfill"), Ana).ThenNothing();
         Assert.Equal(4, recused.Now().Taking.Count());
         recused.When(new MeetingCommand.AskToSpeak(Ana.Member, Side.For), Ana).ThenRefused(MeetingRefusals.SeatRecused);
-        recused.When(Moves(Ana, MotionKind.Main, SupportIt), Clerk).ThenRefused(MeetingRefusals.SeatRecused);
+        recused.When(Moves(Ana, MotionKind.Main, SupportIt), Clerk).ThenRefused(RecusedFromIt(Ana));
         var voting = recused.Do(Ben, Moves(Ben, MotionKind.Main, SupportIt)).Do(Cal, new MeetingCommand.SecondMotion(1, Cal.Member)).Do(Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
         voting.When(Votes(Ana, Choice.Yes), Ana).ThenRefused(MeetingRefusals.SeatRecused);
-        voting.When(Votes(Ana, Choice.Yes), Clerk).ThenRefused(MeetingRefusals.SeatRecused);
+        voting.When(Votes(Ana, Choice.Yes), Clerk).ThenRefused(RecusedFromIt(Ana));
         // On the next item it is a member like any other.
         Assert.Equal(5, InSession.Do(Ana, new MeetingCommand.Recuse(Ana.Member, 4, "Owns a landfill")).Do(Chair, new MeetingCommand.CallItem(1)).Now().Taking.Count());
         OnSb54.Do(Chair, new MeetingCommand.FinishItem()).When(new MeetingCommand.Recuse(Ana.Member, 4, "Owns a landfill"), Ana).ThenRefused(MeetingRefusals.ItemDone);
@@ -339,7 +339,7 @@ public sealed class MeetingDeciderTests
         few.When(new MeetingCommand.CallToOrder(), Ana).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
         foreach (var person in Everyone.Where(person => person != Clerk && person != Staff))
             few.When(ana, person).ThenRefused(MeetingRefusals.ProTemByClerk);
-        few.When(new MeetingCommand.NameProTem(Chair.Member), Clerk).ThenRefused(MeetingRefusals.NotPresent);
+        few.When(new MeetingCommand.NameProTem(Chair.Member), Clerk).ThenRefused(NotPresent(Chair));
         few.When(new MeetingCommand.NameProTem(Partner.Member), Clerk).ThenRefused(MeetingRefusals.NoSuchSeat);
         few.Do(Staff, ana).When(ana, Clerk).ThenNothing();
 
@@ -395,7 +395,7 @@ public sealed class MeetingDeciderTests
         var recused = moved.Do(Chair, new MeetingCommand.Recuse(Chair.Member, 4, "Owns a landfill"));
         recused.When(ana, Clerk).ThenRefused(MeetingRefusals.ChairIsHere);   // the vice chair leads it
         var alone = recused.Do(ViceChair, new MeetingCommand.Leave(ViceChair.Member));
-        alone.When(new MeetingCommand.NameProTem(Chair.Member), Clerk).ThenRefused(MeetingRefusals.SeatRecused);
+        alone.When(new MeetingCommand.NameProTem(Chair.Member), Clerk).ThenRefused(RecusedFromIt(Chair));
 
         var decided = alone.Do(Clerk, ana).Do(Ana, new MeetingCommand.OpenVote(1, VoteMethod.RollCall)).AllVote(1, 1, (Ana, Choice.Yes), (Ben, Choice.Yes), (Cal, Choice.Yes)).Do(Ana, new MeetingCommand.CloseVote(1));
         var next = decided.Do(Ana, new MeetingCommand.CallItem(1));
@@ -680,7 +680,7 @@ public sealed class MeetingDeciderTests
         var marked = called.Do(Clerk, new MeetingCommand.MarkSilent(1, Ben.Member, Silence.NotVoting)).Do(Chair, new MeetingCommand.MarkSilent(1, Cal.Member, Silence.Unreachable));
         marked.When(new MeetingCommand.MarkSilent(1, Ben.Member, Silence.NotVoting), Clerk).ThenNothing();
         Assert.Empty(marked.Do(Ben, Votes(Ben, Choice.No)).Now().Vote!.Silent.Keys.Except(["m3"], StringComparer.Ordinal));
-        two.Do(Cal, new MeetingCommand.Leave(Cal.Member)).When(new MeetingCommand.MarkSilent(1, Cal.Member, Silence.NotVoting), Clerk).ThenRefused(MeetingRefusals.NotPresent);
+        two.Do(Cal, new MeetingCommand.Leave(Cal.Member)).When(new MeetingCommand.MarkSilent(1, Cal.Member, Silence.NotVoting), Clerk).ThenRefused(NotPresent(Cal));
         // Cal can't be reached and so is not present by this body's rule; four are.
         var closed = marked.Do(Chair, new MeetingCommand.CloseVote(1)).Now().Results[^1].Why!;
         Assert.Equal((VoteOutcome.Adopted, 2, 1, 1, 1), (closed.Outcome, closed.Count.Yes, closed.Count.No, closed.Count.NotVoting, closed.Count.Unreachable));
@@ -695,7 +695,7 @@ public sealed class MeetingDeciderTests
         VoteOpen.When(again, Ana).ThenRefused(MeetingRefusals.OnlyChairOrClerk);
         VoteOpen.When(again with { Vote = 2 }, Clerk).ThenRefused(MeetingRefusals.NoSuchVote);
         VoteOpen.Do(Ben, Votes(Ben, Choice.No)).When(again, Clerk).ThenRefused(MeetingRefusals.VotedAlready);
-        VoteOpen.Do(Ben, new MeetingCommand.StepOut(Ben.Member)).When(again, Clerk).ThenRefused(MeetingRefusals.NotPresent);
+        VoteOpen.Do(Ben, new MeetingCommand.StepOut(Ben.Member)).When(again, Clerk).ThenRefused(NotPresent(Ben));
         var called = VoteOpen.When(again, Chair).ThenRecorded(new MeetingEvent.DidNotAnswer(1, Ben.Member));
         called.When(again, Clerk).ThenNothing();
         called.When(silent with { Seat = Ana.Member }, Clerk).ThenRefused(MeetingRefusals.CalledOnce);

@@ -108,6 +108,10 @@ internal static class MeetingPast
 
     public static Refusal? RefusalOf(this FakeMeeting meeting, Actor actor, MeetingCommand command) => meeting.When(command, actor).Decision.Refusal;
 
+    public static Refusal NotPresent(Actor.Person person) => MeetingRefusals.NotPresentFor(Byline.Of(person.Standing, Eq).DisplayName);
+
+    public static Refusal RecusedFromIt(Actor.Person person) => MeetingRefusals.RecusedFor(Byline.Of(person.Standing, Eq).DisplayName);
+
     public static Session Now(this FakeMeeting meeting) => meeting.State switch
     {
         Meeting.Sitting m => m.Session,

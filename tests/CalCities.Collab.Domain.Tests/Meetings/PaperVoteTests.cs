@@ -94,7 +94,7 @@ public sealed class PaperVoteTests
         Assert.NotNull(VoteOpen.RefusalOf(Clerk, Sheet));
         Assert.NotNull(InSession.RefusalOf(Clerk, Sheet));
         var recused = Debated.Do(Ana, new MeetingCommand.Recuse(Ana.Member, 4, "An interest")).Do(Clerk, Sheet);
-        recused.When(Votes(Ana, Choice.Yes), Clerk).ThenRefused(MeetingRefusals.SeatRecused);
+        recused.When(Votes(Ana, Choice.Yes), Clerk).ThenRefused(RecusedFromIt(Ana));
     }
 
     private static FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent> Enter(FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent> open) =>

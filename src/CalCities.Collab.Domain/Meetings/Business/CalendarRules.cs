@@ -37,7 +37,7 @@ internal static class CalendarRules
         if (!IsOpenConsent(turn, item) || turn.Plan.Pulled.Contains(c.Item) || !Enum.IsDefined(c.Choice))
             return MeetingRefusals.NotExcepted;
         if (turn.Roll.IsRecused(c.Seat, c.Item))
-            return MeetingRefusals.SeatRecused;
+            return turn.Recused(turn.Roll.Find(c.Seat)!);
         if (turn.Business.ExceptionOf(c.Item, c.Seat) == c.Choice)
             return Decision<MeetingEvent>.Accept();
         if (c.Choice != Choice.Yes && Teller.IsTieBreaker(session, turn.Roll.Find(c.Seat)!))

@@ -27,9 +27,9 @@ internal static class ChairRules
         if (turn.Roll.Find(c.Seat) is not { } seat)
             return MeetingRefusals.NoSuchSeat;
         if (seat is not { IsPresent: true, Occupant: { } named })
-            return MeetingRefusals.NotPresent;
+            return turn.NotPresent(seat);
         if (turn.Session.IsOut(seat))
-            return MeetingRefusals.SeatRecused;
+            return turn.Recused(seat);
         if (turn.Roll.ProTem == named)
             return Decision<MeetingEvent>.Accept();
         return new MeetingEvent.ProTemNamed(c.Seat, named, turn.Byline);

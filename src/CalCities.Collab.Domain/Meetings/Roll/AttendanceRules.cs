@@ -34,8 +34,8 @@ internal static class AttendanceRules
     {
         if (NotSeated(turn, c.Seat) is { } refusal)
             return refusal;
-        if (!turn.Roll.Find(c.Seat)!.IsPresent)
-            return MeetingRefusals.NotPresent;
+        if (turn.Roll.Find(c.Seat) is { IsPresent: false } away)
+            return turn.NotPresent(away);
         return new MeetingEvent.SteppedOut(c.Seat);
     }
 
@@ -44,7 +44,7 @@ internal static class AttendanceRules
         if (NotSeated(turn, c.Seat) is { } refusal)
             return refusal;
         if (turn.Roll.Find(c.Seat)!.Attendance != Attendance.SteppedOut)
-            return MeetingRefusals.NotPresent;
+            return MeetingRefusals.NotSteppedOut;
         return new MeetingEvent.Returned(c.Seat);
     }
 
@@ -65,7 +65,7 @@ internal static class AttendanceRules
             return refusal;
         if (seat is null)
             return MeetingRefusals.NoSuchSeat;
-        return seat.IsOccupied ? null : MeetingRefusals.NotPresent;
+        return seat.IsOccupied ? null : turn.NotPresent(seat);
     }
 
     private static bool MaySit(Turn turn, MeetingSeat seat, MemberId occupant)

@@ -76,6 +76,6 @@ public enum Side
     Against = 1,
     Question = 2,
     PointOfOrder = 3,
-    /// <summary>Presents, or comments from the public.</summary>
+    /// <summary>Presents, comments from the public, or was recognized without naming a side.</summary>
     Comment = 4,
 }

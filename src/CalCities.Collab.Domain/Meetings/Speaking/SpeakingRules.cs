@@ -14,7 +14,7 @@ internal static class SpeakingRules
         if (!isHeardAnyTime && turn.OutOfOrder(seat, Move.Of(Act.AskToSpeak)) is { } outOfOrder)
             return outOfOrder;
         if (turn.Speakers.Waiting.Any(speaker => speaker.Seat == c.Seat))
-            return MeetingRefusals.OnTheListAlready;
+            return turn.Naming(seat!, MeetingRefusals.OnTheListAlready, MeetingRefusals.OnTheListFor);
         if (turn.Speakers.Waiting.Length >= MeetingLimits.MaxSpeakers)
             return MeetingRefusals.ListFull;
         return new MeetingEvent.AskedToSpeak(turn.Speakers.LastSpeaker + 1, c.Seat, seat!.Called!, "", c.Side);
@@ -57,6 +57,32 @@ internal static class SpeakingRules
             return MeetingRefusals.BadSeconds;
         var recognized = new MeetingEvent.Recognised(c.Speaker, c.Seconds);
         return turn.Speakers.Speech is { } before ? Decision<MeetingEvent>.Accept(Ended(before, turn.Time), recognized) : recognized;
+    }
+
+    /// <summary>A closed list doesn't stop the chair, who closed it. Closed debate does.</summary>
+    public static Decision<MeetingEvent> RecognizeMember(Turn turn, MeetingCommand.RecognizeMember c)
+    {
+        var speakers = turn.Speakers;
+        if (turn.NotPresiding() is { } refusal)
+            return refusal;
+        if (turn.Roll.Find(c.Seat) is not { } seat)
+            return MeetingRefusals.NoSuchSeat;
+        if (turn.Session.IsOut(seat))
+            return turn.Recused(seat);
+        if (!seat.IsPresent)
+            return turn.NotPresent(seat);
+        if (speakers.Waiting.FirstOrDefault(speaker => speaker.Seat == c.Seat) is { } listed)
+            return Recognise(turn, new(listed.Speaker, listed.Seconds ?? speakers.SpeechSeconds));
+        if (speakers.Speech?.Speaker.Seat == c.Seat)
+            return Decision<MeetingEvent>.Accept();
+
+        var hand = new ListedSpeaker(speakers.LastSpeaker + 1, c.Seat, seat.Called!, "", Side.Comment, Seconds: null);
+        // The hand's side is unknown, and it counts as debate: only the public may still comment once debate is closed.
+        if (Parliamentarian.Against(turn.Session, turn.By.Member, hand with { Side = Side.Question }) is { } reason)
+            return reason.Refusal;
+        MeetingEvent[] ended = speakers.Speech is { } before ? [Ended(before, turn.Time)] : [];
+        var asked = new MeetingEvent.AskedToSpeak(hand.Speaker, hand.Seat, hand.Name, hand.Affiliation, hand.Side);
+        return Decision<MeetingEvent>.Accept([asked, .. ended, new MeetingEvent.Recognised(hand.Speaker, speakers.SpeechSeconds)]);
     }
 
     public static Decision<MeetingEvent> SkipSpeaker(Turn turn, MeetingCommand.SkipSpeaker c)

@@ -88,7 +88,7 @@ internal static class RollCallRules
         if (turn.Roll.Find(at) is not { } seat)
             return MeetingRefusals.NoSuchSeat;
         if (!turn.Session.TakesPart(seat))
-            return MeetingRefusals.NotPresent;
+            return seat.IsPresent ? turn.Recused(seat) with { Code = MeetingRefusals.NotPresent.Code } : turn.NotPresent(seat);
         return turn.Session.Vote is { TakenOnPaper: null } vote && vote.HasBallot(at) ? MeetingRefusals.VotedAlready : null;
     }
 }
