@@ -26,11 +26,14 @@ public abstract partial record MeetingCommand : ICommand
         OpenRoll c => [c.Group.Stream],
         ReviseRoll c => [c.Group.Stream],
         AddItem c => [.. NeedsOf(c.Item)],
+        AddItems c => [.. c.All().Take(MeetingLimits.MaxItems).SelectMany(NeedsOf).Distinct()],
+        Excuse c => [.. NeedsOf(c.Seat)],
+        UndoExcuse c => [.. NeedsOf(c.Seat)],
         ChangeItem c => [.. NeedsOf(c.To)],
         ReviseItem c => [.. NeedsOf(c.To)],
         TableItem { To.IsAcceptable: true } c => [c.To.Stream],
         MakeMotion c => [.. ReferralRules.NeedsOf(c)],
-        CheckIn c => [.. new[] { c.Seat.Stream, c.Occupant.Stream }.Where(stream => StreamId.TryParse(stream.ToString(), out _))],
+        CheckIn c => [.. NeedsOf(c.Seat), .. NeedsOf(c.Occupant)],
         _ => [],
     };
 

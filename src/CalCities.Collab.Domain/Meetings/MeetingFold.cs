@@ -17,6 +17,7 @@ internal enum Parts
 
     /// <summary>The meeting as a whole is planned, sits or ends.</summary>
     Whole = 64,
+    Absences = 128,
 }
 
 /// <summary>
@@ -28,6 +29,8 @@ internal static class MeetingFold
     {
         if (parts.HasFlag(Parts.Agenda))
             meeting = With(meeting, AgendaFold.After(meeting.ItsPlan, recorded));
+        if (parts.HasFlag(Parts.Absences))
+            meeting = With(meeting, meeting.ItsPlan with { Absences = meeting.ItsPlan.Absences.After(recorded) });
         if ((parts & (Parts.Roll | Parts.Business | Parts.Speakers | Parts.Votes)) != Parts.None)
             meeting = InSession(meeting, recorded, parts);
         if (parts.HasFlag(Parts.Whole))

@@ -35,6 +35,9 @@ public sealed record MeetingPlan(
     [Id(16)]
     public ImmutableArray<PostedAgenda> Postings { get; init; } = [];
 
+    [Id(120)]
+    public Absences Absences { get; init; } = Absences.None;
+
     /// <summary>
     /// What comes up next, as the agenda has it: the first item that is not done; but right after the consent calendar what was pulled
     /// from it.

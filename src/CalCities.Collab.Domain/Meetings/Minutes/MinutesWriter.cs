@@ -42,6 +42,9 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         SteppedOut e => Line($"{Name(e.Seat)} stepped out{Entry(e.Seat)}"),
         Returned e => Line($"{Name(e.Seat)} returned{Entry(e.Seat)}"),
         Left e => Line($"{Name(e.Seat)} {(e.WasMistaken ? "had been checked in by mistake" : "left")}{Entry(e.Seat)}"),
+        Excused e => Line($"{e.Name} was excused by {e.By.DisplayName}"),
+        ExcuseUndone e => Line($"The excuse for {e.Name} was withdrawn by {e.By.DisplayName}"),
+        RegretsSent or RegretsTakenBack => [],
         Recused e => Line(Recusal(e)),
         RecusalTakenBack e => Line(NoRecusal(e)),
 

@@ -1,0 +1,43 @@
+using CalCities.Collab.Following;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
+using static CalCities.Collab.Notices.NoticeAction;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Tells the chair of a member's regrets, and the member that they are excused.</summary>
+public sealed class AbsenceNotices : INoticeRules<MeetingEvent, MeetingView>
+{
+    public static readonly NoticeType Regrets = new("regrets-sent", InboxKind.Meetings, NoticeType.AnyMember);
+    public static readonly NoticeType Excused = new("absence-excused", InboxKind.Meetings, NoticeType.AnyMember);
+
+    public static int Version => 1;
+
+    public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view) => recorded.Event switch
+    {
+        MeetingEvent.RegretsSent e =>
+        [
+            new Tell(Audiences.ChairsOf(view.Plan!.Group),
+                About(view, Regrets, e.Seat, $"{e.By.DisplayName} can’t attend “{view.Plan.Title}”, and you can excuse the absence.")),
+        ],
+        MeetingEvent.Excused e =>
+            [new Tell(Audience.Of(e.Seat), About(view, Excused, e.Seat, $"Your absence from “{view.Plan!.Title}” is excused."))],
+        MeetingEvent.RegretsTakenBack e => [new Retract(SubjectOf(view), KeyOf(Regrets, e.Seat))],
+        MeetingEvent.ExcuseUndone e => [new Retract(SubjectOf(view), KeyOf(Excused, e.Seat))],
+        _ => [],
+    };
+
+    private static Notice About(MeetingView view, NoticeType type, MemberId seat, string sentence) =>
+        new(type, SubjectOf(view), view.Plan!.Title, sentence, $"/meetings/{view.Meeting}")
+        {
+            Excerpt = $"{view.Plan.GroupName}, {California.Appointment(view.Plan.Starts)}",
+            Key = KeyOf(type, seat),
+            Group = view.Plan.Group,
+        };
+
+    private static SubjectId SubjectOf(MeetingView view) => SubjectId.Of(view.Meeting.Stream);
+
+    private static string KeyOf(NoticeType type, MemberId seat) => $"{type.Name}/{seat.Value}";
+}

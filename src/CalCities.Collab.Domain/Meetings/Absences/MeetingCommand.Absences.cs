@@ -1,0 +1,22 @@
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Meetings;
+
+public abstract partial record MeetingCommand
+{
+    private static StreamId[] NeedsOf(MemberId member) => StreamId.TryParse(member.Stream.ToString(), out _) ? [member.Stream] : [];
+
+    /// <summary>Excuses a seat's holder from this meeting, until its minutes are approved. It changes no quorum.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.excuse")]
+    public sealed record Excuse(MemberId Seat) : MeetingCommand;
+
+    [GenerateSerializer, Immutable, Alias("meetings.undo-excuse")]
+    public sealed record UndoExcuse(MemberId Seat) : MeetingCommand;
+
+    /// <summary>A seat's holder says ahead that they can't come. It excuses nobody by itself.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.send-regrets")]
+    public sealed record SendRegrets : MeetingCommand;
+
+    [GenerateSerializer, Immutable, Alias("meetings.take-back-regrets")]
+    public sealed record TakeBackRegrets : MeetingCommand;
+}

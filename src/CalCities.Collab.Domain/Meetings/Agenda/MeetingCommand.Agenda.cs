@@ -1,0 +1,16 @@
+using System.Collections.Immutable;
+
+namespace CalCities.Collab.Meetings;
+
+public abstract partial record MeetingCommand
+{
+    /// <summary>
+    /// Adds the items that the agenda doesn't have yet, all or none: Opening before the business that is there, and Closing after it.
+    /// </summary>
+    [GenerateSerializer, Immutable, Alias("meetings.add-items")]
+    public sealed record AddItems(ImmutableArray<ItemText> Opening, ImmutableArray<ItemText> Closing) : MeetingCommand
+    {
+        /// <summary>Both lists in order. A program may leave either out.</summary>
+        public ImmutableArray<ItemText> All() => [.. Opening.IsDefault ? [] : Opening, .. Closing.IsDefault ? [] : Closing];
+    }
+}

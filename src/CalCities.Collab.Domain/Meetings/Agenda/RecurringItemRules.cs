@@ -1,0 +1,42 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Adds several items at once around the business that an agenda has already, and none of them twice.</summary>
+internal static class RecurringItemRules
+{
+    public static Decision<MeetingEvent> AddItems(Turn turn, MeetingCommand.AddItems c)
+    {
+        var (plan, wanted, events) = (turn.Plan, c.All(), new List<MeetingEvent>());
+        if (turn.LacksInGroup(MeetingRights.Keep) is { } refusal)
+            return refusal;
+        if (turn.Meeting.HasBegun)
+            return AgendaRefusals.OneItemAtATime;
+        if (wanted.Length > MeetingLimits.MaxItems)
+            return MeetingRefusals.TooManyItems;
+
+        var (opening, next) = (c.Opening.IsDefault ? 0 : c.Opening.Length, 0);
+        foreach (var (index, text) in wanted.Index())
+        {
+            if (PlaceOf(text) is { } there)
+            {
+                next = there + 1;
+                continue;
+            }
+
+            var decision = AgendaRules.AddItem(turn with { Meeting = new Meeting.Planned(plan) }, new(text));
+            if (decision.Events is not [MeetingEvent.ItemAdded added])
+                return decision;
+            var place = index < opening ? next : wanted.Skip(index).Min(PlaceOf) ?? plan.Items.Length;
+            events.Add(added);
+            if (place < plan.Items.Length)
+                events.Add(new MeetingEvent.ItemMoved(added.Item.Item, place + 1));
+            (plan, next) = (plan with { Items = plan.Items.Insert(place, added.Item), LastItem = added.Item.Item }, place + 1);
+        }
+
+        return Decision<MeetingEvent>.Accept([.. events]);
+
+        // Only items from before this command count, so an agenda with two breaks is copied with both.
+        int? PlaceOf(ItemText text) => RecurringItems.Find(turn.Plan, text) is { } item ? plan.Items.IndexOf(item) : null;
+    }
+}
