@@ -36,6 +36,17 @@ internal static class MeetingSteps
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = title })).ToBeVisibleAsync();
     }
 
+    /// <summary>Types a whole name into the picker with this label, and takes it with Enter.</summary>
+    public static async Task ChooseSeat(Visitor visitor, string label, string name)
+    {
+        await visitor.Page.GetByLabel(label).FillAsync(name);
+        await visitor.Page.GetByLabel(label).PressAsync("Enter");
+        await Assertions.Expect(ChosenSeat(visitor, label)).ToHaveTextAsync(name);
+    }
+
+    public static ILocator ChosenSeat(Visitor visitor, string label) =>
+        visitor.Page.GetByLabel(label).Locator("..").GetByRole(AriaRole.Button, new() { Pressed = true });
+
     /// <summary>The place on the agenda of the first item that has these words.</summary>
     public static Task<int> PlaceOf(Visitor visitor, string words) =>
         Part(visitor, "Agenda").Locator("li").Filter(new() { HasText = words })

@@ -120,7 +120,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(chair, $"Next speaker: {Name(AtKeyboard)}");
         await Assertions.Expect(Part(phone, "Speakers")).ToContainTextAsync($"{Name(AtKeyboard)} has the floor");
         await Press(chair, "Done");
-        await clerk.Page.GetByLabel("Act for a member without a device").SelectOptionAsync(Name(WithoutDevice));
+        await MeetingSteps.ChooseSeat(clerk, "Act for a member without a device", Name(WithoutDevice));
         await Press(clerk, "Against");
         await Look("entered", clerk);
         await Part(clerk, "Enter for a member").GetByRole(AriaRole.Button, new() { Name = "Done" }).ClickAsync();
@@ -128,7 +128,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(chair, "Done");
 
         // Who has no device asks the clerk, who enters it where the member would press it.
-        await clerk.Page.GetByLabel("Act for a member without a device").SelectOptionAsync(Name(WithoutDevice));
+        await MeetingSteps.ChooseSeat(clerk, "Act for a member without a device", Name(WithoutDevice));
         await Press(clerk, "Question");
         await Assertions.Expect(Part(phone, "Speakers")).ToContainTextAsync($"{Name(WithoutDevice)} (entered by the clerk) Question");
         await Look("entering", clerk);
@@ -280,8 +280,8 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(president, "Yes, call to order now");
         await QuorumAndDelegateReadTheSameEverywhere(one, first);
         await Press(president, "Call item 3");
-        await clerk.Page.GetByLabel("Moved by").SelectOptionAsync($"{first} (Voting Delegate)");
-        await clerk.Page.GetByLabel("Seconded by (optional)").SelectOptionAsync($"{last} (Voting Delegate)");
+        await MeetingSteps.ChooseSeat(clerk, "Moved by", $"{first} (Voting Delegate)");
+        await MeetingSteps.ChooseSeat(clerk, "Seconded by (optional)", $"{last} (Voting Delegate)");
         await clerk.Page.GetByRole(AriaRole.Button, new() { Name = "Move the staff recommendation" }).ClickAsync();
         await Press(president, "Open the roll call");
         await Press(president, "Vote without it");
@@ -411,22 +411,22 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
     /// <summary>Mover: whom the one who presides names, be it themselves.</summary>
     private static async Task Write(Visitor visitor, MotionKind kind, string words, string? mover = null)
     {
-        await Open(visitor, "Make a motion");
-        if (mover is not null)
-            await visitor.Page.GetByLabel("Moved by").SelectOptionAsync(Name(mover));
-        await visitor.Page.Locator($"button[data-kind={kind}]").ClickAsync();
+        await visitor.Page.Locator($"button[data-kind={kind}]:not([aria-disabled])").ClickAsync();
         await visitor.Page.GetByLabel("What it does").SelectOptionAsync(kind == MotionKind.Amend ? "SupportIfAmended" : "Watch");
         await visitor.Page.GetByLabel("Exact words").FillAsync(words);
+        if (mover is not null)
+            await MeetingSteps.ChooseSeat(visitor, "Moved by", Name(mover));
         await Press(visitor, "Move it");
     }
 
     /// <summary>The clerk enters a motion that a member speaks, in three presses: who moved it, who seconded it, and the ready words.</summary>
     private static async Task Move(Visitor clerk, string mover, string seconder, string button)
     {
-        await clerk.Page.GetByLabel("Moved by").GetByRole(AriaRole.Option, new() { Name = Name(mover), Exact = true }).ClickAsync();
-        await clerk.Page.GetByLabel("Seconded by (optional)").GetByRole(AriaRole.Option, new() { Name = Name(seconder), Exact = true }).ClickAsync();
+        await MeetingSteps.ChooseSeat(clerk, "Moved by", Name(mover));
+        await MeetingSteps.ChooseSeat(clerk, "Seconded by (optional)", Name(seconder));
         await Press(clerk, button);
-        await Assertions.Expect(Part(clerk, "On the floor")).ToContainTextAsync($"{Name(mover)} (entered by the clerk) · seconded {Name(seconder)} (entered by the clerk)");
+        await Assertions.Expect(Part(clerk, "On the floor"))
+            .ToContainTextAsync($"{Name(mover)} (entered by the clerk) · seconded by {Name(seconder)} (entered by the clerk)");
     }
 
     private static Task CheckInByTheClerk(Visitor clerk, string persona) => ChangeOnTheRoll(clerk, persona, "In the room");

@@ -29,11 +29,11 @@ public sealed class TrueRecordTests(DemonstrationHub hub, Chromium chromium)
         await chair.SignIn(Chair, $"/meetings/{committee.Meeting}");
         await phone.SignIn(seconder.Value, $"/meetings/{committee.Meeting}");
 
-        var movers = chair.Page.GetByLabel("Moved by");
-        await movers.SelectOptionAsync(Name(mover));
+        await MeetingSteps.ChooseSeat(chair, "Moved by", Name(mover));
         await committee.Do(new MeetingCommand.Return(early));
-        await Assertions.Expect(movers).ToContainTextAsync(Name(early));
-        await Assertions.Expect(movers).ToHaveValueAsync(mover.Value);
+        await chair.Page.GetByLabel("Seconded by (optional)").FillAsync(Name(early));
+        await Assertions.Expect(chair.Page.Locator("#second-found")).ToContainTextAsync(Name(early));
+        await Assertions.Expect(MeetingSteps.ChosenSeat(chair, "Moved by")).ToHaveTextAsync(Name(mover));
         await Open(chair, "Make a motion");
         await Press(chair, "Motion to refer");
         await chair.Page.GetByLabel("Refer to").SelectOptionAsync("desert-mountain");

@@ -93,7 +93,7 @@ internal static class Tallies
 
     private static TallyMessage Counted(TallyMessage message, bool isCut, Session session, BallotBox vote)
     {
-        if (isCut)
+        if (isCut || vote.Method == VoteMethod.Voice)
             return message;
         if (vote.Method == VoteMethod.HandCount)
             return message with { Yes = vote.Hands?.Yes, No = vote.Hands?.No, Abstain = vote.Hands?.Abstain };

@@ -54,7 +54,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files
         ], cancellationToken);
         await CaughtUp(await AllOf([.. Personas.Seats.Select(FillSeat), .. Personas.Delegates.Select(persona => FillSeat(new PersonaSeat(persona, persona.Seats[0], Appointer.Of(CityId.OfName(persona.City!))))), .. Personas.All.Where(Personas.SitsOnCouncil).Select(Sit)], cancellationToken), cancellationToken);
         await PlayAll(FollowingId.Of(DemoHearings.Follower), DemoHearings.Follows, cancellationToken);
-        await AllOf([.. DemoMeetings.All.Select(Prepare), Hear, .. DemoPositions.All.Select(Advise)], cancellationToken);
+        await AllOf([.. DemoMeetings.All.Select(Prepare), AllowVoiceVotes, Hear, .. DemoPositions.All.Select(Advise)], cancellationToken);
         await CaughtUp(await AllOf(DemoThreads.All.Select(ThreadScript), cancellationToken), cancellationToken);
         await AllOf([Offer, Publish, Announce, Quote, Refer, .. DemoReferrals.Threads.Select(ThreadScript)], cancellationToken);
         var last = await AllOf([.. DemoLetters.All.Select(Write), Apply, Register, .. DemoPositions.Past.Select(Enter)], cancellationToken);
@@ -77,6 +77,9 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files
         Send(held.Seat.Group, $"seat-{held.Persona.Slug}", held.By is { } by
             ? new GroupCommand.Appoint(new MemberId(held.Persona.Slug), held.Seat.Role, by, null, NextTerm: false)
             : new GroupCommand.FillSeat(new MemberId(held.Persona.Slug), held.Seat.Role), cancel);
+
+    private Task<long> AllowVoiceVotes(CancellationToken cancel) =>
+        Send(new GroupId("eq"), "voice-votes-eq", new GroupCommand.SetRules(BodyRules.OfTheLeague with { AllowsVoiceVote = true }), cancel);
 
     private Func<CancellationToken, Task<long>> Sit(Persona persona) => cancel =>
         Send(new MemberId(persona.Slug), $"sit-{persona.Slug}", new MemberCommand.Sit(new LocalBody(CityId.OfName(persona.City!), LocalBody.Council)), cancel);

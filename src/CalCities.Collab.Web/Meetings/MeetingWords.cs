@@ -96,6 +96,7 @@ internal static class MeetingWords
     {
         VoteMethod.RollCall => "Roll call",
         VoteMethod.UnanimousConsent => "Unanimous consent",
+        VoteMethod.Voice => "Voice vote",
         _ => "Show of hands",
     };
 

@@ -1,12 +1,16 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>A motion being written or reworded. The writer chooses what it does: that is never carried over or guessed.</summary>
+/// <summary>A motion being written or amended. What it does is chosen in the form, and never read from its words.</summary>
 public sealed class MotionDraft
 {
     public const string EffectMissing = "Choose what the motion does if it is adopted.";
+    public const string NothingChanged = "Nothing is changed yet. Edit the words of the motion.";
+    public const string Outdated = "The motion has changed since you began. Choose which words to continue with.";
 
     private const string WordsOnly = "words", Approve = "approve", ApproveAsCorrected = "approve-as-corrected";
 
@@ -19,10 +23,18 @@ public sealed class MotionDraft
 
     public string Text { get; set; } = "";
 
+    /// <summary>The motion that it amends, as the writer saw it; null for a new motion.</summary>
+    public StatedMotion? Amends { get; private set; }
+
     public Position? Position => Enum.TryParse<Position>(Effect, out var position) ? position : null;
 
-    /// <summary>Begins with the words of a pending motion, but not with its effect.</summary>
-    public static MotionDraft Rewording(MotionWords words) => new() { Condition = words.Condition, Text = words.Text };
+    /// <summary>Begins as the pending motion, with its words and its effect.</summary>
+    public static MotionDraft Amending(StatedMotion motion)
+    {
+        var draft = new MotionDraft();
+        draft.StartFrom(motion);
+        return draft;
+    }
 
     /// <summary>What such a motion can do on the item that is up; empty where it can only say something.</summary>
     public static ImmutableArray<(string Value, string Label)> Effects(Room room, MotionKind kind)
@@ -38,26 +50,58 @@ public sealed class MotionDraft
         return effects.Count == 0 ? [] : [.. effects, (WordsOnly, "Nothing beyond its words")];
     }
 
-    /// <summary>An effect was chosen for one item and one pending wording. When those change, it is asked again.</summary>
+    public void StartFrom(StatedMotion motion) =>
+        (Amends, Effect, Condition, Text) = (motion, EffectOf(motion.Words), motion.Words.Condition, motion.Words.Text);
+
+    /// <summary>The writer has seen the motion as it reads now, and keeps what they typed.</summary>
+    public void KeepFor(StatedMotion motion) => Amends = motion;
+
+    /// <summary>The motion that it amends was reworded, or is no longer the one that is taken next.</summary>
+    public bool IsOutdated(Session session) =>
+        Amends is not null && (Amends.Motion, Amends.Wording) != (session.Top?.Motion, session.Top?.Wording);
+
+    /// <summary>A new motion's effect was chosen for one item and one pending wording. When those change, it is asked again.</summary>
     public void Follow(Session session)
     {
         var now = (session.Item, session.Top?.Motion, session.Top?.Wording);
-        if (now != chosenOn)
+        if (Amends is null && now != chosenOn)
             (chosenOn, Effect) = (now, "");
     }
 
-    /// <summary>Null while an effect is still to be chosen.</summary>
-    public MotionWords? WordsFor(Room room, MotionKind kind)
+    /// <summary>The words to send; null after telling the form what is missing.</summary>
+    public MotionWords? Checked(Room room, MotionKind kind, Sending form, string idPrefix = "")
     {
-        var effects = Effects(room, kind);
-        if (effects.IsEmpty)
-            return new(null, "", Text);
-        if (!effects.Any(effect => effect.Value == Effect))
-            return null;
-        if (Position is { } position)
-            return new(position, Condition, Text);
-        return new(null, "", Text) { Approves = Effect == WordsOnly ? null : MinutesUp(room), AsCorrected = Effect == ApproveAsCorrected };
+        var (words, effects) = (WordsFor(room, kind, Condition, Text), Effects(room, kind));
+        if (IsOutdated(room.Session!))
+            form.Refuse(Outdated);
+        else if (!effects.IsEmpty && !effects.Any(effect => effect.Value == Effect))
+            form.Refuse(EffectMissing, $"{idPrefix}effect");
+        else if (words == Amends?.Words)
+            form.Refuse(NothingChanged, $"{idPrefix}words");
+        else
+            return words;
+        return null;
     }
+
+    /// <summary>With the chosen effect and these texts, which may be ahead of the draft's own while someone types.</summary>
+    public MotionWords WordsFor(Room room, MotionKind kind, string condition, string text)
+    {
+        var words = new MotionWords(null, "", PlainText.Line(text));
+        if (Effects(room, kind).IsEmpty)
+            return words;
+        if (Position is { } position)
+            return words with { Position = position, Condition = PlainText.Line(condition) };
+        var approves = Effect is Approve or ApproveAsCorrected ? MinutesUp(room) : null;
+        return words with { Approves = approves, AsCorrected = Effect == ApproveAsCorrected };
+    }
+
+    private static string EffectOf(MotionWords words) => words switch
+    {
+        { Position: { } position } => position.ToString(),
+        { Approves: null } => WordsOnly,
+        { AsCorrected: true } => ApproveAsCorrected,
+        _ => Approve,
+    };
 
     private static MeetingId? MinutesUp(Room room) => room.Item?.Text.Recommends?.Approves;
 }

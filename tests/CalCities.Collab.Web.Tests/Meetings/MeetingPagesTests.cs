@@ -103,13 +103,13 @@ public sealed class MeetingPagesTests : PagesOnAHub
         await SignIn(clerk);
         var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, "june"));
         await page.WaitForAssertionAsync(() => Assert.NotNull(page.Find("#acts-for")), Patience);
-        await page.Find("#acts-for").ChangeAsync(new ChangeEventArgs { Value = "member" });
-        await Shows(page, "section[aria-label='Enter for a member'] b", "Mayor, Arcata");
+        await page.ChooseSeat("acts-for", "Arcata");
+        await Shows(page, "section[aria-label='Enter for a member'] p b", "Mayor, Arcata");
 
         await Act(chair, june, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
 
         await page.WaitForAssertionAsync(() => Assert.NotEmpty(page.FindAll(".vote.due")), Patience);
-        Assert.Empty(page.FindAll("section[aria-label='Enter for a member'] b"));
+        Assert.Empty(page.FindAll("section[aria-label='Enter for a member'] p b"));
     }
 
     [Fact]

@@ -207,7 +207,7 @@ public sealed partial class RoomTests
         var form = Render<ProTem>(p => p.Add(c => c.Room, RoomOf(away, Clerk)));
         await form.Find("form").SubmitAsync();
         Assert.Equal("Choose the member the body named.", form.Find("[role=alert]").TextContent);
-        await form.Find("#pro-tem").ChangeAsync(new() { Value = "ana" });
+        await form.ChooseSeat("pro-tem", "Arcata");
         await form.Find("form").SubmitAsync();
         Assert.Equal([new MeetingCommand.NameProTem(Ana.Member)], sent.Select(one => one.Command));
 
@@ -375,7 +375,8 @@ public sealed partial class RoomTests
     public void Whose_motion_or_speech_the_clerk_entered_is_marked_so_on_the_floor_and_on_the_list()
     {
         var entered = Do(Do(Called, Clerk, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, new(null, "", "to write")) { SecondedBy = Ben.Member }), Clerk, new MeetingCommand.AskToSpeak(Ana.Member, Side.For));
-        Assert.Equal("Mayor, Arcata (entered by the clerk) · seconded Mayor, Biggs (entered by the clerk)", Words(Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(entered, Ben))).Find(".motion .small")));
+        Assert.Equal("Mayor, Arcata (entered by the clerk) · seconded by Mayor, Biggs (entered by the clerk)",
+            Words(Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(entered, Ben))).Find(".motion .small")));
         Assert.Equal("Mayor, Arcata (entered by the clerk) For", Words(Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(entered, Ben))).Find("ol li > span")));
     }
 
@@ -384,8 +385,8 @@ public sealed partial class RoomTests
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Called, Clerk)));
-        await floor.Find("#mover").ChangeAsync(new() { Value = "ana" });
-        await floor.Find("#second").ChangeAsync(new() { Value = "ben" });
+        await floor.ChooseSeat("mover", "Arcata");
+        await floor.ChooseSeat("second", "Biggs");
         await Button(floor, "Approve it as presented").ClickAsync(new());
         Assert.Equal([new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, new(null, "", "Approve it as presented")) { SecondedBy = Ben.Member }], sent.Select(one => one.Command));
     }

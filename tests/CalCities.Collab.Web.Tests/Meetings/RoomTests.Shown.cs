@@ -16,18 +16,20 @@ public sealed partial class RoomTests
     private static readonly MotionWords SupportWithThanks = new(Position.Support, "", "and thank the author");
 
     [Theory]
-    [InlineData("[data-kind=Substitute]", "", "")]
-    [InlineData("[data-kind=Amend]", "", "and thank the author")]
-    [InlineData("[data-act=OfferFriendlyAmendment]", "friendly-", "and thank the author")]
-    public async Task Who_changes_a_motions_words_chooses_its_effect(string button, string prefix, string beginsWith)
+    [InlineData("[data-kind=Substitute]", "", "", "")]
+    [InlineData("[data-kind=Amend]", "", "Support", "and thank the author")]
+    [InlineData("[data-act=OfferFriendlyAmendment]", "friendly-", "Support", "and thank the author")]
+    public async Task A_motion_has_the_effect_chosen_in_its_form_and_only_an_amendment_begins_with_one(
+        string button, string prefix, string effect, string beginsWith)
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var room = RoomOf(SupportPending(), prefix.Length > 0 ? Clerk : Ben);
         var floor = Render<FloorCard>(p => p.Add(c => c.Room, room));
         await floor.Find(button).ClickAsync(new());
-        Assert.Equal(("", beginsWith), (ValueOf(floor.Find($"#{prefix}effect")), ValueOf(floor.Find($"#{prefix}words"))));
+        Assert.Equal((effect, beginsWith), (ValueOf(floor.Find($"#{prefix}effect")), ValueOf(floor.Find($"#{prefix}words"))));
 
         await floor.Find($"#{prefix}words").ChangeAsync(new() { Value = "Ask for more time" });
+        await floor.Find($"#{prefix}effect").ChangeAsync(new() { Value = "" });
         await floor.Find($"#{prefix}words").Closest("form")!.SubmitAsync();
         Assert.Empty(sent);
         Assert.Equal(MotionDraft.EffectMissing, floor.Find("[role=alert]").TextContent);
@@ -62,8 +64,7 @@ public sealed partial class RoomTests
 
         var list = Render<SeatChoice>(p => p.Add(c => c.Id, "mover").Add(c => c.Room, RoomOf(left, Chair)).Add(c => c.Seat, "ben"));
 
-        Assert.Equal(
-            ["Choose …", "Mayor, Arcata", "Mayor, Biggs (not taking part)", "Mayor, Davis"], list.FindAll("option").Select(Words));
+        Assert.Equal("Mayor, Biggs (not taking part)", Words(list.Find("[aria-pressed=true]")));
     }
 
     [Fact]

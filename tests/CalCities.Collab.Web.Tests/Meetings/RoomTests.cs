@@ -431,6 +431,7 @@ public sealed partial class RoomTests : BunitContext
         var debated = Debated(TallyPolicy.Live);
         var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(debated, Ben)));
         await floor.Find("[data-kind=Amend]").ClickAsync(new());
+        await floor.Find("#words").ChangeAsync(new() { Value = " " });
         await floor.Find("#words").Closest("form")!.SubmitAsync();
         Assert.NotNull(floor.Find("[role=alert]").Closest("form")?.QuerySelector("#words"));
 
@@ -697,12 +698,19 @@ public sealed partial class RoomTests : BunitContext
     }
 
     /// <summary>Everyone is present, and the first presides.</summary>
-    private static FakeMeeting Session(TallyPolicy tally, ImmutableArray<Actor.Person> people, RulesOfOrder order = RulesOfOrder.Rosenberg, Actor.Person? alternateOfAna = null, bool chairBreaksTies = false)
+    private static FakeMeeting Session(TallyPolicy tally, ImmutableArray<Actor.Person> people, RulesOfOrder order = RulesOfOrder.Rosenberg,
+        Actor.Person? alternateOfAna = null, bool chairBreaksTies = false, bool allowsVoiceVote = false)
     {
         var group = new GroupFact("Environmental Quality", GroupKind.PolicyCommittee)
         {
             Power = GroupPower.Recommends,
-            Rules = BodyRules.OfTheLeague with { Tally = tally, Order = order, ChairBreaksTies = chairBreaksTies },
+            Rules = BodyRules.OfTheLeague with
+            {
+                Tally = tally,
+                Order = order,
+                ChairBreaksTies = chairBreaksTies,
+                AllowsVoiceVote = allowsVoiceVote,
+            },
             Seats = people.Concat(alternateOfAna is null ? [] : [alternateOfAna])
                 .ToImmutableSortedDictionary(person => person.Member.Value, person => new Held(person.Standing.Seats[0].Role, Appointer.President, person == alternateOfAna ? Ana.Member : null), StringComparer.Ordinal),
         };

@@ -95,7 +95,7 @@ internal static class OutcomeSteps
         if (result.Kind == ItemResultKind.Reconsidered)
             return "no result stands";
         if (result.Count is not { } count)
-            return "without objection";
+            return result.IsByVoice ? "by voice vote" : "without objection";
         var abstaining = count.Abstain > 0 ? FormattableString.Invariant($", {count.Abstain} abstaining") : "";
         return FormattableString.Invariant($"{count.Yes} Yes, {count.No} No{abstaining}");
     }
