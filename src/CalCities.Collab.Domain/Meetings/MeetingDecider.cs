@@ -71,6 +71,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.Recess => ChairRules.Recess(turn),
         MeetingCommand.Resume => ChairRules.Resume(turn),
         MeetingCommand.Adjourn => ChairRules.Adjourn(turn),
+        MeetingCommand.CorrectBallot c => CorrectionRules.CorrectBallot(turn, c),
 
         _ when turn.Session.Phase != Phase.InSession => MeetingRefusals.NotNow,
         MeetingCommand.CallItem c => ItemRules.CallItem(turn, c),
@@ -107,6 +108,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.VoidVote c => VoteRules.VoidVote(turn, c),
         MeetingCommand.AbandonVote c => VoteRules.AbandonVote(turn, c),
         MeetingCommand.Cast c => BallotRules.Cast(turn, c),
+        MeetingCommand.EnterBallot c => BallotRules.EnterBallot(turn, c),
         MeetingCommand.TakeOutBallot c => BallotRules.TakeOutBallot(turn, c),
         MeetingCommand.EnterHands c => BallotRules.EnterHands(turn, c),
         MeetingCommand.Object c => ObjectionRules.Object(turn, c),
@@ -142,6 +144,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         PointRuledOn or VoteClosed or VoteVoided => Parts.Business | Parts.Votes,
         Voted or BallotTakenOut or HandsEntered or DidNotAnswer or MarkedSilent or AllMarkedSilent or SilenceTakenBack => Parts.Votes,
         Objected or RollCallDemanded or MoreTimeAsked or WindowRanOn or ReminderSet => Parts.Votes,
+        BallotCorrected => Parts.Votes,
+        BusinessReopened => Parts.Business,
         LineCorrected or MinutesApproved or CorrectionsFinished or ApprovalUndone => Parts.Minutes,
         Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,   // news for other streams
         _ => throw new UnreachableException($"No part for {happened.GetType().Name}."),

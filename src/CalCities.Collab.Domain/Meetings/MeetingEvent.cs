@@ -359,10 +359,6 @@ public abstract partial record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.item-recalled.v1")]
     public sealed record ItemRecalled(int Vote, AgendaItem Item, Destination From, GroupId Group) : MeetingEvent;
 
-    /// <summary>Its ballots stay in the record and count nowhere; the motion is pending again.</summary>
-    [GenerateSerializer, Immutable, Alias("meetings.vote-voided.v1")]
-    public sealed record VoteVoided(int Vote, string Reason, Byline By) : MeetingEvent;
-
     /// <summary>A line of the minutes, named by its event's version, reads otherwise from now on.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.line-corrected.v1")]
     public sealed record LineCorrected(long Line, string Was, string Words, string Reason, Byline By) : MeetingEvent;

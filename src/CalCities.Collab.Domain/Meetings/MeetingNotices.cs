@@ -16,6 +16,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     public static readonly NoticeType Changed = AgendaPosted with { Name = "meeting-changed" };
     public static readonly NoticeType Canceled = AgendaPosted with { Name = "meeting-canceled" };
     public static readonly NoticeType Result = new("vote-result", InboxKind.Results, MayRead) { CoversWholeLog = true };
+    public static readonly NoticeType BallotCorrected = new("ballot-corrected", InboxKind.Results, MayRead) { StandsAlone = true };
 
     public static int Version => 1;
 
@@ -28,6 +29,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
         MeetingEvent.VoteClosed e => Closed(view, e),
         MeetingEvent.ItemSent e => [Sent(view, e)],
         MeetingEvent.VoteVoided e => [new Retract(SubjectOf(view), KeyOf(e.Vote))],
+        MeetingEvent.BallotCorrected e => Corrected(view, e),
         MeetingEvent.Resolved e => e.On.Select(on => new Join(Audiences.ParticipantsIn(on.Bill), VotersOn(view, e.Vote, on.Item))),
         _ => [],
     };
@@ -52,6 +54,18 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
         };
         var sentence = $"{view.Plan!.GroupName} voted on {matter}, and you can read the record.";
         return [TellBody(view, Result, sentence, e.Why.Sentences[0], KeyOf(e.Vote))];
+    }
+
+    /// <summary>The member is told, and the notice of the result gets the new count.</summary>
+    private static IEnumerable<NoticeAction> Corrected(MeetingView view, MeetingEvent.BallotCorrected e)
+    {
+        var (plan, done) = (view.Plan!, view.Session!.Votes.ResultOf(e.Vote)!);
+        var sentence = FormattableString.Invariant(
+            $"Your ballot in vote {e.Vote} was corrected from {e.Was} to {e.Choice}, so tell the chair if that is wrong.");
+        var notice = new Notice(BallotCorrected, SubjectOf(view), plan.Title, sentence, $"/meetings/{view.Meeting}");
+        yield return new Tell(Audience.Of(done.Corrections[^1].Member), notice with { Excerpt = e.Reason, Group = plan.Group });
+        if (done is { Voided: null, Motion.Kind: MotionKind.Main or MotionKind.Substitute })
+            yield return new Revise(SubjectOf(view), KeyOf(e.Vote), e.Why.Sentences[0]);
     }
 
     private static Tell Sent(MeetingView view, MeetingEvent.ItemSent e)

@@ -62,7 +62,7 @@ public sealed class MeetingRights : IRights
     public static readonly Right TakePart = new("a seat that is present and not recused", Sits | ActorKinds.CommitteeClerk,
         MeetingRefusals.NotYourSeat,
         "meetings.ask-to-speak", "meetings.cast", "meetings.take-out-ballot", "meetings.object", "meetings.ask-more-time",
-        "meetings.pull-item", "meetings.except", "meetings.raise-point")
+        "meetings.pull-item", "meetings.except", "meetings.raise-point", "meetings.enter-ballot")
     { Never = Apart | ActorKinds.Staff | ActorKinds.Recused };
 
     /// <summary>What a member says aloud, chair and clerk may enter with the member's name.</summary>
@@ -90,7 +90,12 @@ public sealed class MeetingRights : IRights
 
     /// <summary>What was decided on paper while the hub was away: nobody changes it from their own device.</summary>
     public static readonly Right EnterPaper = new("a vote taken on paper", Chairs | ActorKinds.CommitteeClerk, MeetingRefusals.PaperByClerk,
-        "meetings.open-vote", "meetings.cast", "meetings.take-out-ballot", "meetings.close-vote")
+        "meetings.open-vote", "meetings.cast", "meetings.take-out-ballot", "meetings.close-vote", "meetings.enter-ballot",
+        "meetings.correct-ballot")
+    { Never = Apart | ActorKinds.Staff };
+
+    public static readonly Right CorrectBallot = new("an entered ballot, until adjournment", ActorKinds.CommitteeClerk,
+        EntryRefusals.OnlyTheClerkCorrectsBallots, "meetings.correct-ballot")
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>What the docket placed follows what it rests on.</summary>
@@ -100,7 +105,7 @@ public sealed class MeetingRights : IRights
     public static readonly Right FollowRoster = new("under way", ActorKinds.Rule, MeetingRefusals.OnlyByRoster, "meetings.revise-roll");
 
     public static ImmutableArray<Right> Rows { get; } = [See, Keep, PlaceByRule, Revise, FollowRoster, ComeOver, Preside, NameProTem,
-        KeepRoll, EnterPaper, Attend, TakePart, Move, TakeBack, Correct, Approve];
+        KeepRoll, EnterPaper, CorrectBallot, Attend, TakePart, Move, TakeBack, Correct, Approve];
 
     public static bool MayKeep(Standing standing, GroupId group) => Keep.Allows(standing.To(group));
 

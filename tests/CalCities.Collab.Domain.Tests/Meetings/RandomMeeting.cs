@@ -103,6 +103,7 @@ internal sealed class RandomMeeting
         { Vote.Method: VoteMethod.Voice } =>
             (Chair, OneIn(4) ? new MeetingCommand.OrderRollCall(Vote) : new MeetingCommand.DeclareVoiceVote(Vote, !OneIn(3))),
         { Vote: not null } => (Chair, new MeetingCommand.CloseVote(Vote)),
+        { Results: [_, ..] } when OneIn(5) => Corrects(),
         { Results: [_, ..] } when OneIn(6) => (Chair, new MeetingCommand.VoidVote(Vote, Text)),
         { Top: not null } when OneIn(3) => Makes(Pick(MotionKind.Amend, MotionKind.Substitute, MotionKind.Appeal, Any<MotionKind>())),
         { Top: not null } => (Chair, new MeetingCommand.OpenVote(Motion, Any<VoteMethod>())),
@@ -156,7 +157,8 @@ internal sealed class RandomMeeting
         47 or 48 => (Chair, new MeetingCommand.RuleOnPoint(OneIn(2), Text)),
         49 => (Clerk, new MeetingCommand.OpenVote(Motion, Any<VoteMethod>()) { TakenOnPaper = time.AddDays(Pick(0, 0, -9)) }),
         50 => (Chair, new MeetingCommand.OpenVote(Motion, VoteMethod.RollCall) { After = Vote, Needs = Threshold.TwoThirds }),
-        51 or 52 => Casts(Seat),
+        51 => OneIn(2) ? Casts(Seat) : Corrects(),
+        52 => (Clerk, new MeetingCommand.EnterBallot(Vote, Seat, Any<Choice>(), Mostly(View.Session?.Top?.Wording), OneIn(2))),
         53 => For(seat => OneIn(2) ? new MeetingCommand.Object(Vote, seat) : new MeetingCommand.AskMoreTime(Vote, seat)),
         54 => (Chair, OneIn(3) ? new MeetingCommand.RemindIn(Vote, Seconds) : new MeetingCommand.LetWindowRun(Vote)),
         55 => (Clerk, new MeetingCommand.TakeOutBallot(Vote, Seat, Any<Choice>())),
@@ -186,6 +188,20 @@ internal sealed class RandomMeeting
     private (Actor, MeetingCommand) Casts(MemberId seat) => (
         Pick(Clerk, Members.First(member => member.Member == seat)),
         new MeetingCommand.Cast(Vote, seat, Pick(Choice.Yes, Any<Choice>(), Any<Choice>()), Mostly(View.Session?.Top?.Wording)));
+
+    /// <summary>Mostly a ballot that can be corrected, by a clerk who knows what that voids.</summary>
+    private (Actor, MeetingCommand) Corrects()
+    {
+        var correction = new MeetingCommand.CorrectBallot(Vote, Seat, Any<Choice>(), Text, random.Next(2));
+        var entered = (View.Session?.Results ?? [])
+            .SelectMany(done => done.Correctable.OrderBy(seat => seat.Value, StringComparer.Ordinal), (done, seat) => (done, seat))
+            .ToArray();
+        if (entered.Length == 0 || OneIn(10))
+            return (Clerk, correction);
+        var (vote, whose) = Pick(entered);
+        var voids = Recount.Of(View.Session!, vote, whose, correction.Choice).Voids.Length;
+        return (Clerk, correction with { Vote = vote.Vote.Vote, Seat = whose, Voids = voids });
+    }
 
     private (Actor, MeetingCommand) Makes(MotionKind kind) =>
         (Pick(Clerk, Chair), new MeetingCommand.MakeMotion(Seat, kind, AnyWords())

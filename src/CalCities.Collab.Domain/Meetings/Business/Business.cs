@@ -60,6 +60,10 @@ public sealed record Business
     [Id(14)]
     public ImmutableDictionary<int, ImmutableSortedDictionary<string, Choice>> Exceptions { get; init; } = [];
 
+    /// <summary>Items that wait to be voted on again, each with the void vote whose motions come back when it is called.</summary>
+    [Id(150)]
+    public ImmutableDictionary<int, int> Reopened { get; init; } = [];
+
     public StatedMotion? Top => Motions.LastOrDefault();
 
     /// <summary>The consent calendar is up as a whole, by whichever of its items it was called.</summary>
@@ -69,8 +73,9 @@ public sealed record Business
 
     public bool IsFinished(int item) => Finished.Contains(item);
 
-    /// <summary>It is up, done with, or moved with its calendar: its place on the agenda is fixed.</summary>
-    public bool HasTakenUp(int item) => Up?.Item == item || IsFinished(item) || MotionCovering(item) is not null;
+    /// <summary>It is up, done with, moved with its calendar, or reopened: its place on the agenda is fixed.</summary>
+    public bool HasTakenUp(int item) =>
+        Up?.Item == item || IsFinished(item) || MotionCovering(item) is not null || Reopened.ContainsKey(item);
 
     /// <summary>How a seat is recorded on one item of the consent calendar; Yes: as on the rest.</summary>
     public Choice ExceptionOf(int item, MemberId seat) => ExceptionsOn(item).GetValueOrDefault(seat.Value, Choice.Yes);

@@ -16,7 +16,7 @@ internal static class BusinessFold
             MeetingEvent.Recessed => Spent(Act.Recess).MovedOn() with { Phase = Phase.InRecess },
             MeetingEvent.Adjourned => business with { Up = null },
 
-            MeetingEvent.ItemCalled e => ItemFold.Called(before, plan, e.Item),
+            MeetingEvent.ItemCalled e => CorrectionFold.Called(before, ItemFold.Called(before, plan, e.Item)),
             MeetingEvent.StageOpened e => ItemFold.StageOpened(business, e.Stage),
             MeetingEvent.ItemFinished e => ItemFold.Finished(before, plan, e.Item),
             MeetingEvent.ItemPulled e => ItemFold.Pulled(before, plan, e.Item),
@@ -44,7 +44,8 @@ internal static class BusinessFold
 
             MeetingEvent.VoteOpened e => Spent(Parliamentarian.ActOf(e.Method)) with { Stage = Stage.Vote, AsksRecusals = false },
             MeetingEvent.VoteClosed e => ResultFold.Closed(before, e),
-            MeetingEvent.VoteVoided => before.Vote is null ? ResultFold.Voided(before) : business,
+            MeetingEvent.VoteVoided e => before.Vote is null && !e.IsLate ? ResultFold.Voided(before) : business,
+            MeetingEvent.BusinessReopened e => CorrectionFold.Reopened(before, plan, e),
             _ => throw MeetingFold.CannotFollow(recorded),
         };
 

@@ -93,6 +93,7 @@ public static class MotionText
     /// <summary>What a result means, in a sentence: "The committee recommends “Oppose” on SB 54."</summary>
     public static string Meaning(MeetingPlan plan, Session session, VoteDone done) => done.Why?.Outcome switch
     {
+        _ when done.IsVoidedLate => "Its ballots don’t count, and it decides nothing.",
         _ when done is { Voided: not null, Motion.To: { } to } =>
             $"Its ballots don’t count, so the item does not go to {to.Name}. The motion is pending again.",
         _ when done.Voided is not null => "Its ballots don’t count, and the motion is pending again.",

@@ -32,7 +32,9 @@ internal static class ReferralRules
     {
         if (done is not { IsAdopted: true, Motion: { To: { } to, Item: { } number } })
             return [];
-        var (plan, item) = (turn.Plan, turn.Plan.Find(number)!);
+        var plan = turn.Plan;
+        if (plan.Subject(number) is not { } item)
+            return [];
         if (to.Meeting is null)
             item = item with { Source = null, Text = Referred(item.Text, new(plan.GroupName, done.Motion.Words.Text)) };
         if (done.Voided is not null)

@@ -103,6 +103,8 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         HandsEntered e => Line($"Hands counted: {e.Yes} yes, {e.No} no, {e.Abstain} abstaining", e.Vote),
         VoteClosed e => Result(e).SelectMany(text => Line(text, e.Vote)),
         VoteVoided e => Line($"Vote {e.Vote} voided by {e.By.DisplayName}: {e.Reason}", e.Vote),
+        BallotCorrected e => Line(CorrectionText.Of(view, e), e.Vote),
+        BusinessReopened e => Line(CorrectionText.Of(view, e), e.Vote),
 
         ItemSent { To.Meeting: null } e => Line($"“{e.Item.Text.Title}” is referred to {e.To.Name}", e.Vote),
         ItemSent e => Line($"“{e.Item.Text.Title}” is postponed to {e.To.Name}", e.Vote),

@@ -17,7 +17,7 @@ internal static class Advice
         .. from done in session.Results
            where done.Stands && Parliamentarian.Disposes(session, done.Motion.Kind)
            from number in done.Motion.Items
-           let item = plan.Find(number)?.Text
+           let item = plan.Subject(number)?.Text
            let words = done.Motion.Covers.IsEmpty ? done.Motion.Words : item?.Recommends
            where item?.Bill is not null && words is { Position: null } && done.OutcomeOn(number) == VoteOutcome.Adopted
            select new AdoptedMotion(done.Vote.Vote, item!.Bill!.Value, words!.InWords()),

@@ -28,6 +28,20 @@ internal static class BallotRules
         return new MeetingEvent.Voted(c.Vote, c.Seat, c.Choice) { HasBlindReceipt = true };
     }
 
+    public static Decision<MeetingEvent> EnterBallot(Turn turn, MeetingCommand.EnterBallot c)
+    {
+        if (turn.Session.Votes.OpenAs(c.Vote) is not { } vote)
+            return NotOpen(turn, c.Seat);
+        if (MayNotVote(turn, vote, c.Seat) is { } refusal)
+            return refusal;
+        // Whatever the ballot says: the answer must not tell a hidden choice.
+        if (vote.HasBallot(c.Seat) && !vote.Entered.Contains(c.Seat))
+            return EntryRefusals.VotedOnDevice;
+        if (vote.HasBallot(c.Seat) && !c.Replaces)
+            return EntryRefusals.EnteredAlready;
+        return Cast(turn, new(c.Vote, c.Seat, c.Choice, c.Wording));
+    }
+
     /// <summary>A ballot that was entered anew meanwhile stands; so does the member's own, and the answer tells nothing of it.</summary>
     public static Decision<MeetingEvent> TakeOutBallot(Turn turn, MeetingCommand.TakeOutBallot c)
     {

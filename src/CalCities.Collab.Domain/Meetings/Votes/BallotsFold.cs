@@ -29,6 +29,9 @@ public sealed record Ballot(Choice Choice, string Receipt, bool IsEntered, Choic
 
     /// <summary>It was cast to break a tie, and there was none when the vote was closed: it did not count.</summary>
     public bool HadNoTie { get; init; }
+
+    /// <summary>What it said when the vote was closed, if the clerk has corrected it to something else since. Its receipt stays.</summary>
+    public Choice? CorrectedFrom { get; init; }
 }
 
 /// <summary>The ballots as pages show them: with receipts, and with what became of each.</summary>
@@ -43,6 +46,7 @@ internal static class BallotsFold
         MeetingEvent.Recused e => Marked(before, before.Session!.Roll.Find(e.Seat)!.Occupant!.Value, e.Item, isRecused: true),
         MeetingEvent.RecusalTakenBack e => Marked(before, e.Member, e.Item, isRecused: false),
         MeetingEvent.VoteClosed e => Closed(before, e),
+        MeetingEvent.BallotCorrected e => Corrected(before, e),
         _ => before.Ballots,   // it concerns no ballot
     };
 
@@ -72,15 +76,27 @@ internal static class BallotsFold
         return ballots;
     }
 
-    /// <summary>Who presides had broken a tie, and the result counts no ballot of theirs: there was none any more.</summary>
-    private static BallotsByVote Closed(MeetingView before, MeetingEvent.VoteClosed e)
+    /// <summary>A correction can make or unmake the tie that the chair's ballot was to break.</summary>
+    private static BallotsByVote Corrected(MeetingView before, MeetingEvent.BallotCorrected e)
     {
-        var session = before.Session!;
-        var chair = session.Roll.Seats.Values.FirstOrDefault(seat => Teller.HasNoTie(session, session.Vote!, seat));
-        if (chair is null || before.BallotOf(e.Vote, chair.Holder) is not { } ballot)
-            return before.Ballots;
-        var isUncounted = e.Why.Portions.Any(portion =>
+        var (done, ballot) = (before.Session!.Votes.ResultOf(e.Vote)!, before.BallotOf(e.Vote, e.Seat)!);
+        var announced = ballot.CorrectedFrom ?? e.Was;
+        var corrected = ballot with { Choice = e.Choice, Before = null, CorrectedFrom = announced == e.Choice ? null : announced };
+        var vote = done.Vote with { Ballots = done.Vote.Ballots.SetItem(e.Seat.Value, e.Choice) };
+        return WithTie(With(before.Ballots, e.Vote, e.Seat, corrected), done.AtClose(before.Session), vote, e.Why);
+    }
+
+    private static BallotsByVote Closed(MeetingView before, MeetingEvent.VoteClosed e) =>
+        WithTie(before.Ballots, before.Session!, before.Session!.Vote!, e.Why);
+
+    /// <summary>Who presides had broken a tie, and the result counts no ballot of theirs: there was none any more.</summary>
+    private static BallotsByVote WithTie(BallotsByVote ballots, Session session, BallotBox vote, Derivation why)
+    {
+        var chair = session.Roll.Seats.Values.FirstOrDefault(seat => Teller.OnlyBreaksTies(session, vote, seat));
+        if (chair is null || ballots.GetValueOrDefault(vote.Vote)?.GetValueOrDefault(chair.Holder.Value) is not { } ballot)
+            return ballots;
+        var isUncounted = Teller.HasNoTie(session, vote, chair) && why.Portions.Any(portion =>
             portion.Vote is SeatVote.NotVoting or SeatVote.Absent && portion.Names.Contains(ballot.Name, StringComparer.Ordinal));
-        return With(before.Ballots, e.Vote, chair.Holder, ballot with { HadNoTie = isUncounted });
+        return With(ballots, vote.Vote, chair.Holder, ballot with { HadNoTie = isUncounted });
     }
 }

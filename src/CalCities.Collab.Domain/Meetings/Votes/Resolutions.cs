@@ -26,7 +26,7 @@ internal static class Resolutions
         where Parliamentarian.TakesPositions(session) && Parliamentarian.Disposes(session, done.Motion.Kind)
         from item in done.Motion.Items
         group done by (done.Motion.Motion, Item: item) into votes
-        let resolution = On(plan.Find(votes.Key.Item), session, [.. votes])
+        let resolution = On(plan.Subject(votes.Key.Item), session, [.. votes])
         where resolution is not null
         select (votes.Key.Motion, resolution);
 

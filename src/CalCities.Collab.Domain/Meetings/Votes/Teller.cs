@@ -75,8 +75,12 @@ public static class Teller
         session.Roll.Recusals.Values.Any(items => items.ContainsKey(item))
         || session.Business.ExceptionsOn(item).Values.Any(choice => choice != Choice.Yes));
 
+    /// <summary>How each of <see cref="ItemsApart"/> comes out if its calendar is adopted.</summary>
+    internal static ImmutableArray<ItemOutcome> Apart(Session session, BallotBox vote) =>
+        [.. ItemsApart(session).Select(item => OutcomeOn(session, vote, item))];
+
     /// <summary>A tie on one item fails: the next calendar would be another motion, and the item tied on it again without end.</summary>
-    internal static ItemOutcome OutcomeOn(Session session, BallotBox vote, int item) =>
+    private static ItemOutcome OutcomeOn(Session session, BallotBox vote, int item) =>
         new(item, AsRecorded(session, vote, Derivation.Of(vote.Rule with { Tie = TieRule.Fails }, ByName(session, vote, item))));
 
     private static Derivation AsRecorded(Session session, BallotBox vote, Derivation why)

@@ -67,7 +67,7 @@ internal static class VoteRules
         var (session, isAdopted) = (turn.Session, why.Outcome == VoteOutcome.Adopted);
         var closed = isAdopted ? Adoption(turn, vote, why) : new(vote.Vote, why);
         var follows = isAdopted ? CarriedOut(turn) : [];
-        return Decision<MeetingEvent>.Accept([closed, .. Consequences(turn, VotesFold.Closed(session, closed)), .. follows]);
+        return Decision<MeetingEvent>.Accept([closed, .. Consequences(turn, VotesFold.Closed(session, closed), vote.Vote), .. follows]);
     }
 
     public static Decision<MeetingEvent> VoidVote(Turn turn, MeetingCommand.VoidVote c)
@@ -81,10 +81,8 @@ internal static class VoteRules
             return MeetingRefusals.NoSuchVote;
         if (OutOfOrder(turn.Session, Act.VoidVote) is { } outOfOrder)
             return outOfOrder;
-        if (ended is not null && BroughtBack(turn.Session, ended).Any(motion => motion.Covers.Any(turn.Plan.Pulled.Contains)))
-            return MeetingRefusals.PulledSince;
-        if (ended?.PutsOff is { } item && turn.Plan.Find(item) is null)
-            return MeetingRefusals.GoneSince;
+        if (ended is not null && AgainstGoingBack(turn, ended) is { } changedSince)
+            return changedSince;
         if (Cleaned.Reason(c.Reason) is not { } reason)
             return MeetingRefusals.BadReason;
         return Decision<MeetingEvent>.Accept(Voided(turn, reason));
@@ -100,6 +98,14 @@ internal static class VoteRules
             return MeetingRefusals.QuorumIsBack;
         MeetingEvent ended = c.Adjourns ? ChairRules.Adjourned(turn) : new MeetingEvent.Recessed(turn.Byline);
         return Decision<MeetingEvent>.Accept([.. Voided(turn, "The quorum was lost"), ended]);
+    }
+
+    /// <summary>Why the motions of the last vote can't be pending again as they were.</summary>
+    public static Refusal? AgainstGoingBack(Turn turn, VoteDone done)
+    {
+        if (BroughtBack(turn.Session, done).Any(motion => motion.Covers.Any(turn.Plan.Pulled.Contains)))
+            return MeetingRefusals.PulledSince;
+        return done.PutsOff is { } item && turn.Plan.Find(item) is null ? MeetingRefusals.GoneSince : null;
     }
 
     private static Refusal? NotConducting(Turn turn, bool isOnPaper) =>
@@ -126,7 +132,7 @@ internal static class VoteRules
     private static MeetingEvent.VoteClosed Adoption(Turn turn, BallotBox vote, Derivation why)
     {
         var session = turn.Session;
-        var apart = Teller.ItemsApart(session).Select(item => Teller.OutcomeOn(session, vote, item)).ToImmutableArray();
+        var apart = Teller.Apart(session, vote);
         var reconsidered = session.Top!.Kind == MotionKind.Reconsider ? Decisions.Last(session) : null;
         var pulled = (reconsidered?.Motion.Covers ?? []).Where(turn.Plan.Pulled.Contains).ToImmutableArray();
         return new(vote.Vote, why) { Apart = apart.IsEmpty ? null : apart, Pulled = pulled.IsEmpty ? null : pulled };
@@ -145,19 +151,22 @@ internal static class VoteRules
     private static ImmutableArray<StatedMotion> BroughtBack(Session session, VoteDone done) =>
         Decisions.ReopenedBy(session, done) is { } again ? done.Motions.Add(again.Motion) : done.Motions;
 
-    private static ImmutableArray<MeetingEvent> Voided(Turn turn, string reason) =>
+    public static ImmutableArray<MeetingEvent> Voided(Turn turn, string reason) =>
     [
         new MeetingEvent.VoteVoided(turn.Session.Votes.LastVote, reason, turn.Byline),
-        .. Consequences(turn, VotesFold.Voided(turn.Session, reason)),
+        .. Consequences(turn, VotesFold.Voided(turn.Session, reason), turn.Session.Votes.LastVote),
     ];
 
-    /// <summary>What changes outside the meeting: positions and advice, minutes of earlier meetings, and items sent elsewhere.</summary>
-    private static IEnumerable<MeetingEvent> Consequences(Turn turn, Votes votes)
+    /// <summary>
+    /// What changes outside the meeting: positions and advice, minutes of earlier meetings, and items sent elsewhere. Ended: the votes that
+    /// were just closed or voided, first the one that brought it about.
+    /// </summary>
+    public static IEnumerable<MeetingEvent> Consequences(Turn turn, Votes votes, params int[] ended)
     {
         var (before, after) = (turn.Session, turn.Session with { Votes = votes });
-        return Resolutions.Changed(turn.Plan, before, after, votes.LastVote)
+        return Resolutions.Changed(turn.Plan, before, after, ended[0])
             .Concat(Advice.Changed(turn.Plan, before, after))
             .Concat(MinutesRules.Changed(turn.Plan, before, after))
-            .Concat(ReferralRules.Changed(turn, votes.Results[^1]));
+            .Concat(ended.SelectMany(vote => ReferralRules.Changed(turn, votes.ResultOf(vote)!)));
     }
 }

@@ -42,6 +42,25 @@ public sealed record VoteDone(BallotBox Vote, StatedMotion Motion, Derivation? W
     [Id(7)]
     public ImmutableArray<MemberId> Consenting { get; init; } = [];
 
+    /// <summary>What was before the body when it was closed; null if it was voided while open.</summary>
+    [Id(150)]
+    public Business? BusinessAtClose { get; init; }
+
+    /// <summary>The roll that it was counted on; kept only if it has a ballot that can be corrected.</summary>
+    [Id(151)]
+    public Roll? RollAtClose { get; init; }
+
+    /// <summary>Ballots corrected since the close, the last one last. The ballots and the count here include them.</summary>
+    [Id(152)]
+    public ImmutableArray<BallotCorrection> Corrections { get; init; } = [];
+
+    /// <inheritdoc cref="MeetingEvent.VoteVoided.IsLate" />
+    [Id(153)]
+    public bool IsVoidedLate { get; init; }
+
+    /// <summary>Seats whose ballots were entered for them, in a vote that was closed.</summary>
+    public ImmutableHashSet<MemberId> Correctable => RollAtClose is null ? [] : Vote.Entered;
+
     /// <summary>Stands: neither voided nor taken up again.</summary>
     public bool Stands => Voided is null && !IsReconsidered;
 
@@ -58,8 +77,13 @@ public sealed record VoteDone(BallotBox Vote, StatedMotion Motion, Derivation? W
         new(before.Vote!, before.Top!, e.Why, Voided: null, IsReconsidered: false, before.Business.Motions)
         {
             Apart = e.Apart ?? [],
+            BusinessAtClose = before.Business,
+            RollAtClose = before.Vote!.Entered.IsEmpty ? null : before.Roll,
             Consenting = before.Vote!.Method == VoteMethod.UnanimousConsent ? [.. before.Taking.Select(seat => seat.Occupant!.Value)] : [],
         };
+
+    /// <summary>The session as the teller had it. Only of a vote with <see cref="Correctable"/> ballots.</summary>
+    internal Session AtClose(Session now) => now with { Roll = RollAtClose!, Business = BusinessAtClose! };
 
     /// <summary>That item of its calendar had a result of its own, which decides nothing.</summary>
     internal bool LeavesUndecided(int item) => Apart.Any(apart => apart.Item == item && !apart.Why.IsDecided);

@@ -11,7 +11,8 @@ internal static class VotesFold
     {
         MeetingEvent.VoteOpened e => before.Votes with { Open = Opened(e, before.Top!.Wording, recorded.Time) },
         MeetingEvent.VoteClosed e => Closed(before, e),
-        MeetingEvent.VoteVoided e => Voided(before, e.Reason),
+        MeetingEvent.VoteVoided e => e.IsLate ? VoidedLate(before, e) : Voided(before, e.Reason),
+        MeetingEvent.BallotCorrected e => CorrectionFold.Corrected(before, e, recorded.Time),
         _ when before.Vote is { } open => before.Votes with { Open = WhileOpen(open, before, recorded) },
         MeetingEvent.CheckedIn or MeetingEvent.RollRevised or MeetingEvent.Recused or MeetingEvent.RecusalTakenBack
             or MeetingEvent.PointRuledOn => before.Votes,
@@ -32,8 +33,15 @@ internal static class VotesFold
     {
         if (before.Vote is { } open)
             return new() { Results = before.Results.Add(new(open, before.Top!, null, reason, false, before.Business.Motions)) };
-        var done = before.Results[^1];
-        var votes = before.Votes.WithResult(done with { Voided = reason });
+        return WithVoid(before, before.Results[^1] with { Voided = reason });
+    }
+
+    public static Votes VoidedLate(Session before, MeetingEvent.VoteVoided e) =>
+        WithVoid(before, before.Votes.ResultOf(e.Vote)! with { Voided = e.Reason, IsVoidedLate = true });
+
+    private static Votes WithVoid(Session before, VoteDone done)
+    {
+        var votes = before.Votes.WithResult(done);
         return Decisions.ReopenedBy(before, done) is { } again ? votes.WithResult(again with { IsReconsidered = false }) : votes;
     }
 

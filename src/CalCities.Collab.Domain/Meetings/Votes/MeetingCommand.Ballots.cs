@@ -1,0 +1,20 @@
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Meetings;
+
+public abstract partial record MeetingCommand
+{
+    /// <summary>
+    /// The clerk enters a vote that a member called out. Unlike <see cref="Cast"/>, it never replaces a ballot that the member cast on a
+    /// device. Replaces: it may replace one that was entered.
+    /// </summary>
+    [GenerateSerializer, Immutable, Alias("meetings.enter-ballot")]
+    public sealed record EnterBallot(int Vote, MemberId Seat, Choice Choice, int Wording, bool Replaces) : MeetingCommand;
+
+    /// <summary>
+    /// Corrects a ballot that was entered for a member in a closed vote. Voids: how many votes the clerk was told that this voids; it is
+    /// refused if that is not so.
+    /// </summary>
+    [GenerateSerializer, Immutable, Alias("meetings.correct-ballot")]
+    public sealed record CorrectBallot(int Vote, MemberId Seat, Choice Choice, string Reason, int Voids) : MeetingCommand;
+}
