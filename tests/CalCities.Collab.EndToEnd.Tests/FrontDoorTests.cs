@@ -107,7 +107,7 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
         var next = new DocumentCommand.AddEdition(last.Head with { Number = 3 }, "# One\nNew words.\n# Two\nNew words.");
         Assert.Equal(ExecuteAnswer.Recorded, (await staff.Execute(policy.Stream, "next", next, default)).Outcome);
 
-        foreach (var button in new[] { "Open the roll call", "Vote without it", "Let the members vote", "Yes", "Close the vote" })
+        foreach (var button in new[] { "Open the roll call", "Let the members vote", "Yes", "Close the vote" })
             await Press(chair, button);
         await Shows(chair, ".result .passage", Old);
         await Follow(chair, "Go there");

@@ -19,7 +19,7 @@ public sealed partial class ManualWalkTests
     [Fact]
     public async Task Chair_clerk_and_member_hold_a_meeting_and_mend_what_goes_wrong()
     {
-        await using var chair = await Reader("eq-chair");
+        await using var chair = await Reader("eq-chair", "/", new(1400, 900));
         await using var clerk = await Reader("clerk", $"/meetings/{Meeting}");
         await using var member = await Reader("eq-member-01", $"/meetings/{Meeting}", new(1400, 900));
         await Open(chair, clerk, member);
@@ -90,10 +90,9 @@ public sealed partial class ManualWalkTests
         await chair.Sees("Next:");
         await chair.PressBeside("SB 594", "Call");
         await member.Press("No, none");
-        await chair.Press("Nobody else: continue to the report", "Questions");
-        await chair.PressBeside("Stage of the item", "Public comment");
+        await chair.Press("Nobody else: continue to the report", "Open public comment");
         await member.Press("For");
-        await chair.Press("Next speaker:", "Done");
+        await chair.Press("Next speaker:", "Done", "Close public comment");
         await member.Press("Make a motion");
         await member.Pick("Move the staff recommendation");
         await chair.Press("Second");
@@ -116,7 +115,7 @@ public sealed partial class ManualWalkTests
         await clerk.Finds("3 names left");
         await clerk.Picture("clerk", clerk.Page.GetByRole(AriaRole.Region, new() { Name = "Clerk", Exact = true }));
         await chair.Sees("No answer from 3: mark as not voting");
-        await chair.Picture("chairing", chair.Page.GetByRole(AriaRole.Region, new() { Name = "Vote", Exact = true }));
+        await chair.Picture("chairing");
 
         foreach (var other in Others[4..7])
             await ChangeOnTheRoll(clerk, other, "Stepped out");

@@ -68,7 +68,6 @@ internal static class MeetingSteps
             .First.ClickAsync();
         await Press(chair, "Second");
         await Press(chair, "Open the roll call");
-        await Press(chair, "Vote without it");
         await Press(member, "Yes");
         await Part(chair, "Vote").GetByRole(AriaRole.Button, new() { Name = "Yes", Exact = true }).ClickAsync();
         await Press(chair, "Close the vote");

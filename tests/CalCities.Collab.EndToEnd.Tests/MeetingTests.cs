@@ -76,10 +76,9 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(phone, "Adopt the consent calendar");
         await Use(keyboard, Button(keyboard, "Second"));
         await Look("motion", chair, keyboard, phone);
-        await Press(chair, "Ask for unanimous consent");
-        await Assertions.Expect(Part(chair, "Chair").GetByRole(AriaRole.Alertdialog)).ToContainTextAsync("Public comment on this item has not been heard yet.");
+        await Assertions.Expect(Part(chair, "Next step")).ToContainTextAsync("Public comment on this item has not been heard yet.");
         await Look("warned", chair);
-        await Press(chair, "Vote without it");
+        await Press(chair, "Ask for unanimous consent");
         await Assertions.Expect(Part(phone, "Vote")).ToContainTextAsync("the item on the consent calendar is adopted.");
         await Press(chair, "Close the vote");
         await Results(keyboard, "Vote 1: adopted");
@@ -89,7 +88,6 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(chair, "Next: 4. AB 306: building standards");
         await Move(clerk, WithoutDevice, OnPhone, "Move the staff recommendation: Watch");
         await Press(chair, "Show of hands");
-        await Press(chair, "Vote without it");
         await Part(clerk, "Clerk").GetByLabel("Yes", new() { Exact = true }).FillAsync("5");
         await Press(clerk, "Enter the count");
         await Press(chair, "Close the vote: 5 yes, 0 no, 0 abstaining");
@@ -106,7 +104,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(Row(chair, Recused)).ToContainTextAsync("recused");
         await Press(chair, "Nobody else: continue to the report");
         await Assertions.Expect(phone.Page.GetByText("Do you have an interest in")).ToHaveCountAsync(0);
-        await Press(chair, "Public comment");
+        await Press(chair, "Open public comment");
         await Open(clerk, "Add someone without an account");
         await Part(clerk, "Speakers").GetByLabel("Name", new() { Exact = true }).FillAsync("A resident of Arcata");
         await Press(clerk, "Add to the list");
@@ -187,7 +185,8 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(clerk, $"Abstain for {Name(WithoutDevice)}");
         await Assertions.Expect(Row(chair, OnPhone)).ToContainTextAsync("not connected");
         await Button(chair, "Close the vote").ClickAsync(new() { Force = true });   // told to be out of order, and pressed all the same
-        await Assertions.Expect(Part(chair, "Vote").GetByRole(AriaRole.Alert)).ToContainTextAsync($"Not yet accounted for: {Name(OnPhone)}.");
+        await Assertions.Expect(Part(chair, "Next step").GetByRole(AriaRole.Alert))
+            .ToContainTextAsync($"Not yet accounted for: {Name(OnPhone)}.");
         await Press(chair, $"Unreachable {Name(OnPhone)}");
         await Press(chair, "Close the vote");
         await Results(keyboard, "Vote 4: failed");
@@ -284,7 +283,6 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await MeetingSteps.ChooseSeat(clerk, "Seconded by (optional)", $"{last} (Voting Delegate)");
         await clerk.Page.GetByRole(AriaRole.Button, new() { Name = "Move the staff recommendation" }).ClickAsync();
         await Press(president, "Open the roll call");
-        await Press(president, "Vote without it");
         await NothingCoversTheBallot(one);
         await Press(one, "Yes");
         await Assertions.Expect(Receipt(one)).ToContainTextAsync("Recorded: Yes.");

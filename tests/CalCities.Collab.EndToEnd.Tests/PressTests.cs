@@ -23,10 +23,10 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
             field.dispatchEvent(new Event('change', { bubbles: true }));
           }
           const words = button => [...button.childNodes].filter(node => node instanceof Text).map(node => node.data).join('').trim();
-          const left = [...document.querySelectorAll('.room button:not([aria-disabled=true])')]
+          const left = [...document.querySelectorAll(':is(.next-step, .room) button:not([aria-disabled=true])')]
             .filter(button => button.checkVisibility() && !known.includes(words(button)));
           const next = left.find(button => !button.wasFound) ?? left[0];
-          for (const button of document.querySelectorAll('.room button')) {
+          for (const button of document.querySelectorAll(':is(.next-step, .room) button')) {
             button.wasFound = true;
             button.toggleAttribute('data-next', button === next);
           }
@@ -50,8 +50,12 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await Twice(clerk, "Post the agenda", "AgendaPosted");
         await committee.Meet(Moment.InSession, chair);
         await Twice(chair, "Next: 1. Comment", "ItemCalled");
+        await Twice(chair, "Finish the item", "ItemFinished");
+        await committee.Meet(Moment.Calendar, chair);
+        await Twice(chair, "Nobody else: continue to the report", "StageOpened");
         await committee.Meet(Moment.Speaking, chair);
         await Twice(chair, "Next speaker: A resident", "SpeechEnded Recognised");
+        await Twice(chair, $"Recognize {Name(Member)}", "AskedToSpeak SpeechEnded Recognised");
         await committee.Meet(Moment.RollCall, clerk);
         await Twice(clerk, $"Yes for {Name(new(Chair))}", "Voted");
 
@@ -174,7 +178,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await Shows(chair, "This meeting starts in ");
         Assert.Empty(await committee.News());
         await Press(chair, "Yes, open the roll now");
-        await Assertions.Expect(chair.Page.GetByText("The roll is open.", new() { Exact = true })).ToBeInViewportAsync();
+        await Assertions.Expect(Button(chair, "I am in the room")).ToBeInViewportAsync();
         await Shows(phone, "Roll open");
         await Press(chair, "Close the roll again");
         await Assertions.Expect(Button(phone, "I am in the room")).ToHaveCountAsync(0);
@@ -187,7 +191,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         foreach (var member in SmallCommittee.Members[..3])
             await committee.Do(new MeetingCommand.Return(member));
         await Shows(chair, "Quorum: 5 of 5");
-        foreach (var button in new[] { "Resume", "Open the roll call", "Vote without it", "Yes" })
+        foreach (var button in new[] { "Resume", "Open the roll call", "Yes" })
             await Press(chair, button);
 
         await Press(phone, "Yes");
@@ -214,7 +218,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         return name;
     }
 
-    private static Task Shows(Visitor who, string words) => Assertions.Expect(who.Page.Locator(".room")).ToContainTextAsync(words);
+    private static Task Shows(Visitor who, string words) => Assertions.Expect(who.Page.Locator("main")).ToContainTextAsync(words);
 
     private static string Name(MemberId member) => Personas.Find(member.Value)!.DisplayName;
 

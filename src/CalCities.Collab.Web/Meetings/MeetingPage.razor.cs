@@ -67,6 +67,9 @@ public sealed partial class MeetingPage : LiveComponent
 
     private bool IsPresent => room?.Mine is { Attendance: Attendance.Present };
 
+    /// <summary>For the chair the floor comes first, unless she is entering a sheet.</summary>
+    private bool IsPaperLast => room is { HasConsole: true, Session.Vote: null or { TakenOnPaper: null } };
+
     private object? Stage => room is { Session: { } now }
         ? (room.View.Meeting, now.Phase, now.Item, now.Vote?.Vote, room.Mine?.Attendance, room.IsRecused)
         : null;
@@ -107,12 +110,11 @@ public sealed partial class MeetingPage : LiveComponent
 
     private (object Setting, long Version, object? Connected) Shown => (setting, version, room?.Connected);
 
-    /// <summary>A ballot's receipt shows at once, however rarely the pages of a full hall are told.</summary>
+    /// <summary>What one has done shows at once, however rarely the pages of a full hall are told.</summary>
     private async Task<Outcome> Send(MeetingId meeting, CommandId id, MeetingCommand command)
     {
         var outcome = await Execute(meeting, id, command);
-        if (command is MeetingCommand.Cast)
-            StateHasChanged();
+        StateHasChanged();
         return outcome;
     }
 

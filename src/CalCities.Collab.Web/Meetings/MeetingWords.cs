@@ -129,13 +129,14 @@ internal static class MeetingWords
     /// <summary>Of a ballot that would break a tie where there is none.</summary>
     public const string NoTie = ", not counted: no tie";
 
-    /// <summary>"3 minutes", "1:30 minutes".</summary>
-    public static string Minutes(int seconds) => seconds % 60 == 0 ? Count(seconds / 60, "minute", "minutes") : $"{Clock(seconds)} minutes";
+    /// <summary>"3 minutes", "90 seconds".</summary>
+    public static string Minutes(int seconds) =>
+        seconds % 60 == 0 ? Count(seconds / 60, "minute", "minutes") : Count(seconds, "second", "seconds");
 
     public static string Clock(int seconds) => string.Create(CultureInfo.InvariantCulture, $"{seconds / 60}:{seconds % 60:00}");
 
     /// <summary>Of a vote that was voided while it was open, where the body hides ballots until the close.</summary>
-    public const string HiddenYet = "How the others voted shows once another vote on this motion is closed, or the motion is gone.";
+    public const string HiddenYet = "These ballots stay hidden until the motion is voted on again or withdrawn.";
 
     public static string Count(int number, string one, string many) => string.Create(CultureInfo.InvariantCulture, $"{number:N0} {(number == 1 ? one : many)}");
 

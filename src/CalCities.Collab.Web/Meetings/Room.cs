@@ -64,6 +64,18 @@ public sealed record Room(
 
     public bool Presides => Session?.Roll.Presiding == Me && MayPreside;
     public bool MayPreside => MeetingRights.MayPreside(Me, Standing, Plan.Group, Session);
+
+    /// <summary>Presides, or may call the meeting to order: this person has the bar with the next step.</summary>
+    public bool RunsMeeting =>
+        MayPreside && View.State is not Meeting.Cancelled && (Session is null or { Phase: Phase.RollOpen } || Presides);
+
+    /// <summary>The page is laid out as the chair's console.</summary>
+    public bool HasConsole => IsSitting && RunsMeeting;
+
+    /// <summary>The last vote's result, until its item is finished. One that itself ended the item stays until other business.</summary>
+    public VoteDone? CurrentResult => Session is { Results: [.., var last] } session
+        && (session.Business.BeforeVote is not null || (session.Item is { } item && last.Motion.IsOn(item))) ? last : null;
+
     public bool KeepsRoll => MeetingRights.MayKeepRoll(Me, Standing, Plan.Group, Session);
     public bool Keeps => MeetingRights.MayKeep(Standing, Plan.Group);
 
@@ -106,7 +118,8 @@ public sealed record Room(
     public string NameOfMember(MemberId member) => View.Attendance.FirstOrDefault(seat => seat.Occupant == member) is { } seat ? NameOf(seat) : Names.GetValueOrDefault(member.Value, member.Value);
 
     /// <summary>Whether the occupant's device is here; presence is what the roll says, this only tells the chair whom to call.</summary>
-    public bool IsConnected(MeetingSeat seat) => seat.Occupant is { } occupant && Connected.Contains(occupant.Value);
+    public bool IsConnected(MeetingSeat seat) =>
+        seat.Occupant is { } occupant && (View.Meeting.IsPractice || Connected.Contains(occupant.Value));
 
     /// <summary>
     /// Sends a command with what this room showed. A handler calls it on the room that it was drawn with, kept in a local variable: when

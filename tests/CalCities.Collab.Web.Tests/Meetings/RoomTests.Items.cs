@@ -26,7 +26,7 @@ public sealed partial class RoomTests
         Assert.Empty(other.FindAll("section"));
         Assert.Single(sent);   // who has none sends nothing
 
-        await Button(Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(Called, Chair))), "Nobody else: continue to the report").ClickAsync(new());
+        await Button(Bar(Called), "Nobody else: continue to the report").ClickAsync(new());
         Assert.Equal(new MeetingCommand.OpenStage(Stage.Report), sent[^1].Command);
         Assert.Empty(Render<Interests>(p => p.Add(c => c.Room, RoomOf(Do(Called, Chair, new MeetingCommand.OpenStage(Stage.Report)), Ana))).FindAll("section"));
     }
@@ -35,8 +35,8 @@ public sealed partial class RoomTests
     public void The_chair_is_told_of_an_interest_that_is_named_late_and_which_ballots_it_marks()
     {
         var late = Do(Do(VoteOpen(TallyPolicy.Live), Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Ana, new MeetingCommand.Recuse(Ana.Member, 1, "Owns a landfill"));
-        var told = string.Join(' ', Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(late, Chair))).FindAll(".refusal p").Select(Words));
-        Assert.StartsWith("Mayor, Arcata disclosed an interest late: Owns a landfill Voted on this item before, in vote 1.", told, StringComparison.Ordinal);
+        var told = string.Join(' ', Render<Rulings>(p => p.Add(c => c.Room, RoomOf(late, Chair))).FindAll(".refusal p").Select(Words));
+        Assert.Matches("^Mayor, Arcata disclosed an interest late: Owns a landfill They voted on this item in vote 1[.]", told);
         Assert.Contains("in an open vote they don’t count on this item.", told, StringComparison.Ordinal);   // on the rest of a calendar they do
         var closed = Do(Do(Do(late, Chair, new MeetingCommand.Cast(1, Chair.Member, Choice.Yes, 1)), Ben, new MeetingCommand.Cast(1, Ben.Member, Choice.Yes, 1)), Chair, new MeetingCommand.CloseVote(1));
         Assert.Contains(Render<ResultCards>(p => p.Add(c => c.Room, RoomOf(closed, Ben))).FindAll("td"), cell => Words(cell) == "No, recused since");
@@ -87,19 +87,19 @@ public sealed partial class RoomTests
     public void Two_interests_of_one_member_in_the_calendar_stand_beside_each_other_and_nothing_of_ballots_while_the_vote_is_hidden()
     {
         var up = Do(Do(Calendar(TallyPolicy.AfterClose), Chair, new MeetingCommand.CallItem(2)), Chair, new MeetingCommand.OpenStage(Stage.Report));
-        var card = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(up, Chair)));
+        var card = Render<Rulings>(p => p.Add(c => c.Room, RoomOf(up, Chair)));
         var one = Do(up, Ben, new MeetingCommand.Recuse(Ben.Member, 2, "Lives there"));
         card.Render(p => p.Add(c => c.Room, RoomOf(one, Chair)));
         var late = Do(Do(one, Ana, new MeetingCommand.Recuse(Ana.Member, 2, "Owns a landfill")), Ana, new MeetingCommand.Recuse(Ana.Member, 3, "Owns a bus"));
         card.Render(p => p.Add(c => c.Room, RoomOf(late, Chair)));
         card.Render(p => p.Add(c => c.Room, RoomOf(Do(late, Ben, new MeetingCommand.Recuse(Ben.Member, 3, "Drives it")), Chair)));
         Assert.Equal(4, card.FindAll(".refusal").Count);
-        Assert.Contains("No ballot of theirs on this item is recorded.", card.Markup, StringComparison.Ordinal);
+        Assert.Contains("They have not voted on this item.", card.Markup, StringComparison.Ordinal);
 
         var voting = Do(Do(Do(late, Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, new(null, "", "Adopt it"))), Ben, new MeetingCommand.SecondMotion(1, Ben.Member)), Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
         card.Render(p => p.Add(c => c.Room, RoomOf(Do(voting, Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Chair)));
         Assert.Equal(3, card.FindAll(".refusal").Count);
-        Assert.DoesNotContain("allot", string.Concat(card.FindAll(".refusal").Select(Words)), StringComparison.Ordinal);
+        Assert.DoesNotMatch("allot|vote", string.Concat(card.FindAll(".refusal").Select(Words)));
     }
 
     [Fact]
@@ -133,20 +133,20 @@ public sealed partial class RoomTests
         var at = Threshold.Majority.Beyond().IndexOf(twoThirds).ToString(System.Globalization.CultureInfo.InvariantCulture);
         var card = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(debated, Chair)));
         await card.Find("#needs").ChangeAsync(new() { Value = at });
-        await Button(card, "Open the roll call").ClickAsync(new());   // refused
-        await Button(card, "Open the roll call").ClickAsync(new());
+        await Button(Bar(card.Instance.Room), "Open the roll call").ClickAsync(new());   // refused
+        await Button(Bar(card.Instance.Room), "Open the roll call").ClickAsync(new());
         Assert.Equal([twoThirds, twoThirds], sent.Select(one => ((MeetingCommand.OpenVote)one.Command).Needs));
 
         var amended = Do(Do(debated, Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Amend, new(null, "", "to write twice"))), Ben, new MeetingCommand.SecondMotion(2, Ben.Member));
         card.Render(p => p.Add(c => c.Room, RoomOf(amended, Chair)));
         Assert.Empty(card.FindAll("#needs"));
-        await Button(card, "Open the roll call").ClickAsync(new());
+        await Button(Bar(card.Instance.Room), "Open the roll call").ClickAsync(new());
         Assert.Equal(new MeetingCommand.OpenVote(2, VoteMethod.RollCall) { After = 0 }, sent[^1].Command);
         var voted = new[] { Chair, Ana, Ben }.Aggregate(Do(amended, Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall)), (now, person) => Do(now, person, new MeetingCommand.Cast(1, person.Member, Choice.No, 1)));
         card.Render(p => p.Add(c => c.Room, RoomOf(voted, Chair)));
         card.Render(p => p.Add(c => c.Room, RoomOf(Do(voted, Chair, new MeetingCommand.CloseVote(1)), Chair)));
         Assert.Equal(at, card.Find("#needs").GetAttribute("value"));
-        await Button(card, "Open the roll call").ClickAsync(new());
+        await Button(Bar(card.Instance.Room), "Open the roll call").ClickAsync(new());
         Assert.Equal(new MeetingCommand.OpenVote(1, VoteMethod.RollCall) { After = 1, Needs = twoThirds }, sent[^1].Command);
 
         // A substitute needs what the motion does in whose place it would stand, until something else is said of it.
@@ -154,7 +154,7 @@ public sealed partial class RoomTests
         card.Render(p => p.Add(c => c.Room, RoomOf(substitute, Chair)));
         Assert.Equal(at, card.Find("#needs").GetAttribute("value"));
         await card.Find("#needs").ChangeAsync(new() { Value = "-1" });
-        await Button(card, "Open the roll call").ClickAsync(new());
+        await Button(Bar(card.Instance.Room), "Open the roll call").ClickAsync(new());
         Assert.Equal(new MeetingCommand.OpenVote(2, VoteMethod.RollCall) { After = 0 }, sent[^1].Command);
 
         // Whoever opens the page after a void vote finds what it needed, also on the sheet; and the body's rule can be chosen again.
@@ -225,7 +225,7 @@ public sealed partial class RoomTests
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var listed = Do(Do(Called, Ana, new MeetingCommand.AskToSpeak(Ana.Member, Side.For)), Ben, new MeetingCommand.AskToSpeak(Ben.Member, Side.For));
-        var (chair, list) = (Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(listed, Chair))), Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(listed, Chair))));
+        var (chair, list) = (Bar(listed), Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(listed, Chair))));
         await Button(chair, "Next speaker: Mayor, Arcata").ClickAsync(new());
         foreach (var place in Enumerable.Range(0, 3))
             await list.FindAll("li:first-child button")[place].ClickAsync(new());
@@ -236,14 +236,14 @@ public sealed partial class RoomTests
     public async Task A_button_in_whose_place_another_comes_sends_what_it_says()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
-        var chair = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(Do(Called, Chair, new MeetingCommand.OpenNominations()), Chair)));
+        var (chair, nominations) = (Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(Called, Chair))), new MeetingCommand.OpenNominations());
         var agenda = Render<AgendaCard>(p => p.Add(c => c.Room, RoomOf(Calendar(TallyPolicy.Live), Ana)));
         var (place, list) = (Render<MyPlace>(p => p.Add(c => c.Room, RoomOf(Called, Ana))), Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(Called, Chair))));
         var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), Ana)));
         foreach (var (button, command) in new (Func<AngleSharp.Dom.IElement>, MeetingCommand)[]
                  {
-                     (() => Button(chair, "Close nominations"), new MeetingCommand.CloseNominations()),
-                     (() => Button(chair, "Nobody else: continue to the report"), new MeetingCommand.OpenStage(Stage.Report)),
+                     (() => Button(Bar(Do(Called, Chair, nominations)), "Close nominations"), new MeetingCommand.CloseNominations()),
+                     (() => Button(Bar(Called), "Nobody else: continue to the report"), new MeetingCommand.OpenStage(Stage.Report)),
                      (() => Button(chair, "Recess"), new MeetingCommand.Recess()),
                      (() => Button(agenda, "Record me as voting No on this item (number 2, without pulling it)"), new MeetingCommand.Except(2, Ana.Member, Choice.No)),
                      (() => Button(agenda, "Pull item 2 from the consent calendar"), new MeetingCommand.PullItem(2, Ana.Member)),
@@ -395,7 +395,7 @@ public sealed partial class RoomTests
     public async Task The_chair_is_offered_the_next_item_and_calls_it_with_one_press()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
-        var card = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Chair)));
+        var card = Bar(Opened);
         await Button(card, "Next: 1. Solid waste").ClickAsync(new());
         Assert.Equal([new MeetingCommand.CallItem(1)], sent.Select(one => one.Command));
     }

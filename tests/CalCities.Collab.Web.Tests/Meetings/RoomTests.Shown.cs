@@ -72,7 +72,7 @@ public sealed partial class RoomTests
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var open = Do(Debated(TallyPolicy.AfterClose), Chair, new MeetingCommand.OpenVote(1, VoteMethod.HandCount));
-        var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Chair)));
+        var card = Bar(open);
         await Button(card, "Close the vote").ClickAsync(new());
         Assert.Empty(sent);
 

@@ -199,9 +199,9 @@ public sealed partial class RoomTests : BunitContext
     [Fact]
     public void Closing_waits_for_who_is_not_accounted_for_and_says_so()
     {
-        IElement Close(FakeMeeting meeting) => Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(meeting, Chair))).Find(".btn.primary");
+        IElement Close(FakeMeeting meeting) => Bar(meeting).Find(".btn.primary");
         var open = VoteOpen(TallyPolicy.Live);
-        Assert.Equal(("true", "close-why"), (Close(open).GetAttribute("aria-disabled"), Close(open).GetAttribute("aria-describedby")));
+        Assert.Equal(("true", "step-note"), (Close(open).GetAttribute("aria-disabled"), Close(open).GetAttribute("aria-describedby")));
         Assert.False(Close(new[] { Chair, Ana, Ben }.Aggregate(open, (now, person) => Do(now, person, new MeetingCommand.Cast(1, person.Member, Choice.No, 1)))).HasAttribute("aria-disabled"));
     }
 
@@ -230,7 +230,7 @@ public sealed partial class RoomTests : BunitContext
 
         Assert.Equal(card.Find("#" + finish.GetAttribute("aria-describedby")).TextContent, card.Find("[role=alert]").TextContent);
         Assert.DoesNotContain(card.FindAll("button"), button => button.TextContent == "Close the vote");
-        Assert.Equal("Close the vote", Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Chair))).Find(".btn.primary").TextContent);
+        Assert.Equal("Close the vote", Bar(VoteOpen(TallyPolicy.Live)).Find(".btn.primary").TextContent);
         Assert.Empty(sent);
     }
 
@@ -303,9 +303,9 @@ public sealed partial class RoomTests : BunitContext
         var amended = Do(Do(Debated(TallyPolicy.Live), Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Amend, new(null, "", "to write twice"))), Ben, new MeetingCommand.SecondMotion(2, Ben.Member));
         var voted = new[] { Chair, Ana, Ben }.Aggregate(Do(amended, Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall)), (now, person) => Do(now, person, new MeetingCommand.Cast(1, person.Member, Choice.No, 1)));
         var vote = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(voted, Chair)));
-        var chair = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(voted, Chair)));
+        var chair = Bar(voted);
         answer.SetResult(new Outcome.Recorded(40, 40));
-        var close = vote.Find(".btn.primary");
+        var close = chair.Find(".btn.primary");
         await close.ClickAsync(new());
 
         var closed = Do(voted, Chair, new MeetingCommand.CloseVote(1));
@@ -320,14 +320,13 @@ public sealed partial class RoomTests : BunitContext
 
         // What opens the next one names the motion and the vote whose result is shown.
         await Button(chair, "Open the roll call").ClickAsync(new());
-        await Button(chair, "Vote without it").ClickAsync(new());
         Assert.Equal(new MeetingCommand.OpenVote(1, VoteMethod.RollCall) { After = 1 }, sent[^1].Command);
     }
 
     [Fact]
     public async Task A_button_of_the_chair_is_another_one_once_another_motion_is_pending_or_a_vote_was_closed()
     {
-        var card = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), Chair)));
+        var card = Bar(Debated(TallyPolicy.Live));
         var shown = Button(card, "Open the roll call");
         var amended = Do(Do(Debated(TallyPolicy.Live), Ana, new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Amend, new(null, "", "to write twice"))), Ben, new MeetingCommand.SecondMotion(2, Ben.Member));
 
@@ -341,24 +340,15 @@ public sealed partial class RoomTests : BunitContext
     public async Task Before_public_comment_the_chair_is_warned_and_may_go_on()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
-        var debated = Debated(TallyPolicy.Live);
-        var card = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(debated, Chair)));
-        Assert.Empty(card.FindAll("[role=alertdialog]"));
+        var bar = Bar(Debated(TallyPolicy.Live));
+        Assert.Equal(Moves.CommentNotHeard, bar.Find("#step-note").TextContent);
 
-        await Button(card, "Open the roll call").ClickAsync(new());
-        Assert.Equal(Moves.CommentNotHeard, card.Find("#warned").TextContent);
-        Assert.Empty(sent);
-        await Button(card, "Not yet").ClickAsync(new());
-        Assert.Empty(card.FindAll("[role=alertdialog]"));
-        await Button(card, "Open the roll call").ClickAsync(new());
-        await Button(card, "Open public comment").ClickAsync(new());
-        Assert.Equal(new MeetingCommand.OpenStage(Stage.PublicComment), sent[^1].Command);
+        await Button(bar, "Open public comment").ClickAsync(new());
+        await Button(bar, "Open the roll call").ClickAsync(new());
 
-        var heard = Do(debated, Chair, new MeetingCommand.OpenStage(Stage.PublicComment));
-        card.Render(p => p.Add(c => c.Room, RoomOf(heard, Chair)));
-        Assert.Empty(card.FindAll("[role=alertdialog]"));
-        await Button(card, "Open the roll call").ClickAsync(new());
-        Assert.Equal(new MeetingCommand.OpenVote(1, VoteMethod.RollCall) { After = 0 }, sent[^1].Command);
+        Assert.Equal(
+            [new MeetingCommand.OpenStage(Stage.PublicComment), new MeetingCommand.OpenVote(1, VoteMethod.RollCall) { After = 0 }],
+            sent.Select(one => one.Command));
     }
 
     [Fact]
@@ -556,7 +546,7 @@ public sealed partial class RoomTests : BunitContext
         Assert.Empty(card.FindAll("count-down"));
         Assert.Contains("asked for more time: the time for objections is paused.", card.Markup, StringComparison.Ordinal);
         Assert.DoesNotContain(card.FindAll("button"), button => button.TextContent == "I need more time");
-        await Button(Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(waits, Chair))), "Resume the time for objections").ClickAsync(new());
+        await Button(Bar(waits), "Resume the time for objections").ClickAsync(new());
         Assert.Equal(new MeetingCommand.LetWindowRun(1), sent[^1].Command);
     }
 
@@ -581,14 +571,14 @@ public sealed partial class RoomTests : BunitContext
         var card = Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(speaking, Chair)));
         var clock = card.Find("count-down");
         Assert.Equal((View(speaking).Session!.Speakers.Speech!.Since.AddSeconds(120).ToString("O"), By.Start.ToString("O"), "Speaking time"), (clock.GetAttribute("until"), clock.GetAttribute("now"), clock.GetAttribute("what")));
-        await Button(card, "30 more seconds").ClickAsync(new());
+        await Button(card, "+30 seconds").ClickAsync(new());
         Assert.Equal(new MeetingCommand.ExtendTime(30), sent[^1].Command);
 
         var ended = Do(Do(speaking, Clerk, new MeetingCommand.AddSpeaker("A resident", "the public")), Chair, new MeetingCommand.Recognise(2, 60));
         var over = Do(ended, Chair, new MeetingCommand.EndSpeech());
         card.Render(p => p.Add(c => c.Room, RoomOf(over, Chair) with { Divisions = new Dictionary<string, string>(StringComparer.Ordinal) { ["ana"] = "Redwood Empire" } }));
         Assert.Empty(card.FindAll("count-down"));
-        Assert.Equal(["Redwood Empire 1 0:02", "Mayor, Arcata 1 0:02", "No seat here 1 0:01", "A resident, the public 1 0:01"],
+        Assert.Equal(["Redwood Empire 1 0:02", "Mayor, Arcata 1 0:02", "Public and staff 1 0:01", "A resident, the public 1 0:01"],
             card.FindAll("table[aria-label='Speaking time so far'] tbody tr").Select(row => string.Join(' ', row.Children.Select(Words))), StringComparer.Ordinal);
     }
 

@@ -1,0 +1,151 @@
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// The chair's way through a meeting. It only chooses among what the rules allow, and keeps no state: a reload shows the same step.
+/// </summary>
+internal static class ChairScript
+{
+    /// <summary>Null for anyone who doesn't run this meeting.</summary>
+    public static NextStep? For(Room room)
+    {
+        if (!room.RunsMeeting)
+            return null;
+        if (room.Session is not { } session)
+            return BeforeTheRoll(room);
+        if (!room.IsSitting)
+            return new("", null) { Note = "The meeting is adjourned, and its minutes are written." };
+        if (CheckIn(room, session) is { } checkIn)
+            return checkIn;
+        return session.Phase switch
+        {
+            Phase.RollOpen => CallToOrder(room, session),
+            Phase.InRecess => new NextStep("The meeting will come back to order.", Offer.Of(Act.Resume, room))
+            {
+                Note = "The meeting is in recess.",
+            },
+            _ => InSession(room, session),
+        };
+    }
+
+    /// <summary>The bar has the chair's own check-in, so the page shows no card for it.</summary>
+    public static bool OffersCheckIn(Room room) => room.HasConsole && CheckIn(room, room.Session!) is not null;
+
+    private static NextStep BeforeTheRoll(Room room)
+    {
+        var open = new Offer("Open the roll", new MeetingCommand.OpenRoll(room.Plan.Group))
+        {
+            Question = TooEarly.ForTheRoll(room.Plan.Starts, room.Now),
+            Yes = "Yes, open the roll now",
+        };
+        if (room.Plan.Revision == 0)
+            return new NextStep("", null) { Note = "Write the agenda and post it, under “Prepare the meeting”." }.Or(open);
+        return new("", open) { Note = "When members begin to arrive, open the roll so that they can check in." };
+    }
+
+    /// <summary>Null for a chair who is present, or who presides without a seat.</summary>
+    private static NextStep? CheckIn(Room room, Session session)
+    {
+        if (session.Roll.SeatOf(room.Me) is { } own)
+        {
+            var back = new Offer("I am back", new MeetingCommand.Return(own.Holder));
+            return own.IsPresent ? null : new("", back) { Note = "You have stepped out. The vice chair can take the chair meanwhile." };
+        }
+
+        if (session.Roll.Find(room.Me) is not { } seat || session.IsKeptOut(seat, room.Me))
+            return null;
+        var inTheRoom = new MeetingCommand.CheckIn(seat.Holder, room.Me, IsRemote: false);
+        return new NextStep("", new("I am in the room", inTheRoom)) { Note = "Check yourself in, so that you can preside." }
+            .Or(new Offer("I am joining remotely", inTheRoom with { IsRemote = true }));
+    }
+
+    private static NextStep CallToOrder(Room room, Session session)
+    {
+        var call = new Offer("Call to order", new MeetingCommand.CallToOrder())
+        {
+            Question = TooEarly.ForOrder(room.Plan.Starts, room.Now),
+            Yes = "Yes, call to order now",
+        };
+        if (session.HasQuorum)
+            return new("We have a quorum, and the meeting will come to order.", call) { Note = "There is a quorum." };
+        var missing = MeetingWords.Count(session.QuorumNeeded - session.Attending, "more member", "more members");
+        return new NextStep("Please check in on your device or with the clerk.", null) { Note = $"A quorum needs {missing}." }.Or(call);
+    }
+
+    private static NextStep InSession(Room room, Session session)
+    {
+        if (session.Business.Point is not null)
+            return new("A point of order has been raised. The chair will rule on it.", null) { Note = "Enter your ruling below." };
+        if (session.Vote is { } vote)
+            return VoteScript.While(room, session, vote);
+        if (room.IsRecused)
+        {
+            return new NextStep("I am recused from this item, and ask the vice chair to preside.", null)
+            {
+                Note = "The vice chair presses “Take the chair”. Without one, the clerk enters whom the members name.",
+            }.Or(Offer.Of(Act.FinishItem, room));
+        }
+
+        if (session.LacksOnlyRecused)
+        {
+            return new("Without the recused members we have no quorum for this item, so it is postponed.", Offer.Of(Act.FinishItem, room))
+            {
+                Note = "If alternates check in for them, the item can go on.",
+            };
+        }
+
+        if (!session.HasQuorum && !(session.Top is { } top && Parliamentarian.RulesOf(session)[top.Kind].WithoutQuorum))
+        {
+            return new NextStep("We don’t have a quorum, so we can take no action.", Offer.Of(Act.Recess, room))
+            {
+                Note = "Wait for members to return, recess or adjourn.",
+            }.Or(Offer.Of(Act.Adjourn, room));
+        }
+
+        var step = session.Top is { } motion ? VoteScript.Before(room, session, motion)
+            : room.Item is { } item ? ItemScript.For(room, session, item)
+            : BetweenItems(room, session);
+        return AfterResult(room, session, WithSpeaker(room, session, step));
+    }
+
+    private static NextStep BetweenItems(Room room, Session session)
+    {
+        if (room.Plan.Next(session) is not { } next)
+            return new("That completes our agenda. Without objection, we will adjourn.", Offer.Of(Act.Adjourn, room));
+        var calendar = room.Plan.OnCalendar(session).ToList();
+        var together = calendar.Contains(next) ? MeetingWords.Calendar([.. calendar]) : null;
+        var (number, title, call) = (room.Plan.NumberOf(next.Item), MeetingWords.TitleOf(next), new MeetingCommand.CallItem(next.Item));
+        return together is null
+            ? new($"We now take up item {number}: {title.TrimEnd('.')}.", new($"Next: {number}. {title}", call))
+            : new("We now take up the consent calendar.", new($"Next: {together}", call));
+    }
+
+    /// <summary>
+    /// Whoever waits goes first, and the step that was next stays one press away. But seconds and recusals are asked for before that.
+    /// </summary>
+    private static NextStep WithSpeaker(Room room, Session session, NextStep step)
+    {
+        var speakers = session.Speakers;
+        if (speakers.Waiting is not [var first, ..] || Parliamentarian.Against(session, room.Me, first) is not null)
+            return step;
+        var seconds = first.Seconds ?? speakers.SpeechSeconds;
+        var recognize = new Offer($"Next speaker: {first.Name}", new MeetingCommand.Recognise(first.Speaker, seconds));
+        var waitsForMore = session.Top is { IsTakenUp: false } || (session.Top is null && ItemScript.AsksInterests(session));
+        if (waitsForMore && first.Side != Side.PointOfOrder)
+            return step with { Others = [recognize, .. step.Others] };
+        var thanks = speakers.Speech is null ? "" : "Thank you. ";
+        var floor = first.Side == Side.PointOfOrder ? "please state your point of order" : $"you have {MeetingWords.Minutes(seconds)}";
+        var rollCall = step.Others.FirstOrDefault(offer => offer.Command is MeetingCommand.OpenVote);
+        return new NextStep($"{thanks}{first.Name}, {floor}.", recognize) { Note = step.Note }
+            .Or(step.Next, step.Next?.Command is MeetingCommand.OpenVote ? null : rollCall);
+    }
+
+    /// <summary>A result is announced until other business begins.</summary>
+    private static NextStep AfterResult(Room room, Session session, NextStep step)
+    {
+        if (session.Business.BeforeVote is null || room.CurrentResult is not { Voided: null } done)
+            return step;
+        return step with { Say = $"{VoteScript.Announcement(session, done)} {step.Say}".TrimEnd() };
+    }
+}

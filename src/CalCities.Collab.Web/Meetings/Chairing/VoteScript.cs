@@ -1,0 +1,112 @@
+using System.Globalization;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>The chair's steps from a pending motion to its result.</summary>
+internal static class VoteScript
+{
+    private static readonly Act[] WaysToVote = [Act.OpenRollCall, Act.OpenVoiceVote, Act.OpenHandCount, Act.AskConsent];
+
+    public static NextStep Before(Room room, Session session, StatedMotion motion)
+    {
+        var name = NameOf(session, motion);
+        if (!motion.IsTakenUp)
+            return new($"Is there a second to the {name}?", null) { Note = "A member seconds on their device, or you enter it below." };
+        var ways = WaysToVote.Select(act => Offer.Of(act, room)).ToList();
+        if (session.Business is { Stage: Stage.PublicComment })
+            return new NextStep(ItemScript.AskThePublic, ItemScript.CloseComment(Stage.Debate)).Or(ways);
+        if (ItemScript.OwesComment(session) && motion.Kind is MotionKind.Main or MotionKind.Amend or MotionKind.Substitute)
+        {
+            return new NextStep($"Before we vote on the {name}, we will take public comment.", ItemScript.OpenComment)
+            {
+                Note = Moves.CommentNotHeard,
+            }.Or(ways);
+        }
+
+        var isDebatable = Parliamentarian.RulesOf(session)[motion.Kind].Debatable && !motion.IsDebateClosed;
+        var say = isDebatable ? $"Is there any discussion on the {name}? If not, we will vote." : $"We will now vote on the {name}.";
+        return new NextStep(say, ways[0]) { Note = room.Needs.Of(session) is { } needs ? $"It needs {needs.Words}." : "" }.Or(ways[1..]);
+    }
+
+    public static NextStep While(Room room, Session session, BallotBox vote)
+    {
+        if (session.HasLostQuorumInVote)
+            return new("We have lost our quorum, so the vote is paused.", null) { Note = "Wait for members to return, or void the vote." };
+        var (name, against) = (NameOf(session, session.Top!), room.Against(Act.CloseVote));
+        var close = new Offer("Close the vote", new MeetingCommand.CloseVote(vote.Vote)) { IsWaiting = against is not null };
+        var step = vote.Method switch
+        {
+            VoteMethod.RollCall => RollCall(name, SharedTally.Of(room.View).Awaited, close),
+            VoteMethod.HandCount => Hands(vote, close),
+            VoteMethod.UnanimousConsent => Consent(room, name, vote, close),
+            _ => new($"All in favor of the {name}, say aye. All opposed, say no.", null),
+        };
+        return against is null || step.Next is null ? step : step with { Note = against };
+    }
+
+    /// <summary>"The amendment is adopted, 20 to 11."</summary>
+    public static string Announcement(Session session, VoteDone done)
+    {
+        var name = NameOf(session, done.Motion);
+        var count = done.Why!.IsCounted
+            ? string.Create(CultureInfo.InvariantCulture, $", {done.Why.Count.Yes} to {done.Why.Count.No}")
+            : "";
+        return done.Why.Outcome switch
+        {
+            VoteOutcome.Adopted when done.Apart.Any(apart => apart.Why.Outcome != VoteOutcome.Adopted) =>
+                $"The {name} is adopted{count}, except for {MeetingWords.Count(NotAdopted(done), "item", "items")}.",
+            VoteOutcome.Adopted => $"The {name} is adopted{(done.Why.IsByConsent ? " without objection" : count)}.",
+            VoteOutcome.Rejected => $"The {name} fails{count}.",
+            VoteOutcome.NoQuorum => "There was no quorum, so nothing is decided.",
+            _ => $"The vote is tied{count}, so we will vote again.",
+        };
+    }
+
+    private static int NotAdopted(VoteDone done) => done.Apart.Count(apart => apart.Why.Outcome != VoteOutcome.Adopted);
+
+    private static NextStep RollCall(string name, int awaited, Offer close)
+    {
+        if (awaited == 0)
+            return new("Does anyone wish to change their vote?", close) { Note = "All are accounted for." };
+        return new($"The vote on the {name} is open. Please vote yes, no or abstain.", close with { IsWaiting = true })
+        {
+            Note = $"Waiting for {MeetingWords.Count(awaited, "member", "members")}.",
+        };
+    }
+
+    /// <summary>
+    /// The count is part of the button's name, so a press just after it changed is stopped like any other. A press made before any
+    /// count was shown must not close on one that arrives meanwhile.
+    /// </summary>
+    private static NextStep Hands(BallotBox vote, Offer close)
+    {
+        const string Say = "All in favor, raise your hand. All opposed? Any abstentions?";
+        if (vote.Hands is { } hands)
+            return new(Say, close with { Label = $"{close.Label}: {MeetingWords.Of(hands)}" });
+        return new(Say, close with { IsWaiting = true, Objection = MeetingRefusals.HandsMissing.Sentence })
+        {
+            Note = "You or the clerk enter the count below.",
+        };
+    }
+
+    private static NextStep Consent(Room room, string name, BallotBox vote, Offer close)
+    {
+        var say = $"Is there any objection to adopting the {name}?";
+        if (vote.WaitsSince is null)
+            return new(say, close) { Note = "Close the vote when the time for objections has run out." };
+        return new(say, new("Resume the time for objections", new MeetingCommand.LetWindowRun(vote.Vote)))
+        {
+            Note = $"{room.NamesOf(vote.AskedForTime)} asked for more time.",
+        };
+    }
+
+    /// <summary>As it follows "the".</summary>
+    private static string NameOf(Session session, StatedMotion motion) => motion.Kind switch
+    {
+        MotionKind.Main => motion.Covers.IsEmpty ? "motion" : "consent calendar",
+        MotionKind.Amend => "amendment",
+        MotionKind.Substitute => "substitute motion",
+        _ => MeetingWords.Of(motion.Kind, session.Rules).ToLowerInvariant(),
+    };
+}

@@ -1,0 +1,95 @@
+using CalCities.Collab.Demo;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using Microsoft.Playwright;
+using static CalCities.Collab.OnPage;
+using static CalCities.Collab.SmallCommittee;
+
+namespace CalCities.Collab;
+
+/// <summary>The chair alone at a laptop.</summary>
+[Collection(nameof(SecondLane))]
+public sealed class ConsoleTests(DemonstrationHub hub, Chromium chromium)
+{
+    /// <summary>Whole within the window and not covered, while neither the page nor any column has been scrolled.</summary>
+    private const string IsInView = """
+        control => {
+          const { left, top, right, bottom } = control.getBoundingClientRect(), x = (left + right) / 2;
+          return [...document.querySelectorAll('html, main *')].every(box => box.scrollTop === 0)
+            && [top + 2, bottom - 2].every(y => control.contains(document.elementFromPoint(x, y)));
+        }
+        """;
+
+    [Fact]
+    public async Task An_item_with_a_speaker_a_motion_and_an_amendment_takes_few_presses_and_no_scrolling()
+    {
+        var members = SmallCommittee.Members;
+        await using var committee = await Found(hub.Address);
+        await using var chair = await chromium.Visit(hub.Address, new(1400, 900));
+        await chair.Page.AddInitScriptAsync(Finger.Script);
+        await chair.SignIn(Chair, "/meetings/none");
+        await committee.Meet(Moment.InSession, chair);
+        var (bar, floor) = (Part(chair, "Next step"), Part(chair, "On the floor"));
+        HashSet<(float X, float Y)> places = [];
+        await chair.Page.EvaluateAsync("window.presses = 0");
+
+        await Presses(Button(chair, "Call item 3"));
+        await Steps("Nobody else: continue to the report", "Open public comment", "Close public comment");
+
+        await Presses(Part(chair, "Roll").GetByRole(AriaRole.Button, new() { Name = $"Recognize {Name(members[0])}" }));
+        await Assertions.Expect(Part(chair, "Speakers")).ToContainTextAsync($"{Name(members[0])} has the floor");
+        await Presses(Button(chair, "Done"));
+
+        await Presses(Offered("Choose the mover", 0), Offered("Choose the seconder", 1), Button(chair, "Approve it as presented"));
+        await Presses(Button(chair, "Motion to amend"));
+        await floor.GetByLabel("Exact words").FillAsync("Approve it for one year");
+        await Presses(Offered("Choose the mover", 1), Offered("Choose the seconder", 0), Button(chair, "Move it"));
+        await Assertions.Expect(bar).ToContainTextAsync("Is there any discussion on the amendment?");
+
+        foreach (var vote in new[] { 1, 2 })
+        {
+            await Steps("Open the roll call");
+            await Presses(Part(chair, "Vote").GetByRole(AriaRole.Button, new() { Name = "Yes", Exact = true }));
+            foreach (var member in members)
+                await committee.Do(new MeetingCommand.Cast(vote, member, Choice.Yes, Wording: vote), Clerk);
+            await Assertions.Expect(bar).ToContainTextAsync("All are accounted for.");
+            await Steps("Close the vote");
+            await Assertions.Expect(bar).ToContainTextAsync($"The {(vote == 1 ? "amendment" : "motion")} is adopted, 5 to 0.");
+        }
+
+        Assert.Empty(await chair.LayoutFaults());
+        Assert.Empty(await chair.SeriousBarriers());
+        await Steps("Finish the item");
+        await Assertions.Expect(Button(chair, "Next: 1. Comment")).ToBeVisibleAsync();
+        await Assertions.Expect(bar).Not.ToContainTextAsync("adopted");
+        Assert.Single(places);
+        // Call, interests and comment 4; a raised hand 1, and its end 1; the motion 3; the amendment 4; each vote 3; the finish 1.
+        Assert.Equal(20, await chair.Page.EvaluateAsync<int>("presses"));
+        await chair.Leave();
+
+        ILocator Offered(string picker, int place) => floor.GetByRole(AriaRole.Group, new() { Name = picker }).Locator(".seat").Nth(place);
+
+        async Task Presses(params ILocator[] controls)
+        {
+            foreach (var control in controls)
+            {
+                await control.WaitForAsync();
+                Assert.True(await control.EvaluateAsync<bool>(IsInView), $"{control} needs scrolling.");
+                await control.ClickAsync();
+            }
+        }
+
+        async Task Steps(params string[] labels)
+        {
+            foreach (var label in labels)
+            {
+                var button = bar.Locator(".primary").And(Button(chair, label));
+                var box = await button.BoundingBoxAsync();
+                places.Add((box!.X, box.Y));
+                await Presses(button);
+            }
+        }
+    }
+
+    private static string Name(MemberId member) => Personas.Find(member.Value)!.DisplayName;
+}

@@ -1,0 +1,203 @@
+using Bunit;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
+using static CalCities.Collab.Meetings.MeetingCommand;
+
+namespace CalCities.Collab.Meetings;
+
+using FakeMeeting = FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent>;
+
+/// <summary>The chair's bar: what she says, her next step, and what else fits.</summary>
+public sealed partial class RoomTests
+{
+    private const string OtherWays = "Show of hands, Ask for unanimous consent";
+
+    private static MeetingCommand.MakeMotion ToWrite => new(Ana.Member, MotionKind.Main, new(null, "", "to write"));
+
+    private static FakeMeeting Opened => Session(TallyPolicy.Live, [Chair, Ana, Ben]);
+
+    [Fact]
+    public void Pressing_the_main_button_leads_from_the_roll_through_an_item_to_adjournment()
+    {
+        var meeting = Do(Do(Opened, Chair, new UndoCallToOrder()), Chair, new CloseRoll());
+        List<string> steps = [];
+
+        Press(2);
+        Others(person => new CheckIn(person.Member, person.Member, false));
+        Press(5);
+        Note();
+        meeting = Do(meeting, Ana, ToWrite);
+        Note();
+        meeting = Do(meeting, Ben, new SecondMotion(1, Ben.Member));
+        Press(1);
+        Note();
+        Others(person => new Cast(1, person.Member, Choice.Yes, 1));
+        meeting = Do(meeting, Chair, new Cast(1, Chair.Member, Choice.No, 1));
+        Press(3);
+
+        Assert.Equal(
+        [
+            " → Open the roll",
+            " → I am in the room (I am joining remotely)",
+            "We have a quorum, and the meeting will come to order. → Call to order",
+            "We now take up item 1: Solid waste. → Next: 1. Solid waste",
+            "Does any member have a conflict of interest in this item? → Nobody else: continue to the report",
+            "We will hear the report. Then, are there questions from members? → Open public comment (Finish the item)",
+            "Does any member of the public wish to comment? → Close public comment",
+            "Is there a motion? →  (Finish the item)",
+            "Is there a second to the motion? → ",
+            $"Is there any discussion on the motion? If not, we will vote. → Open the roll call ({OtherWays})",
+            "The vote on the motion is open. Please vote yes, no or abstain. → Close the vote",
+            "Does anyone wish to change their vote? → Close the vote",
+            "The motion is adopted, 2 to 1. That completes this item, unless there is another motion. → Finish the item",
+            "That completes our agenda. Without objection, we will adjourn. → Adjourn …",
+        ], steps);
+        Assert.Equal("/meetings/june/record", Bar(meeting).Find("a.primary").GetAttribute("href"));
+
+        void Note() => steps.Add(StepOf(meeting));
+
+        void Others(Func<Actor.Person, MeetingCommand> command) => meeting = Do(Do(meeting, Ana, command(Ana)), Ben, command(Ben));
+
+        void Press(int times)
+        {
+            for (var press = 0; press < times; press++)
+            {
+                Note();
+                meeting = Do(meeting, Chair, ChairScript.For(RoomOf(meeting, Chair))!.Next!.Command);
+            }
+        }
+    }
+
+    [Fact]
+    public void Off_the_usual_path_the_bar_offers_what_fits()
+    {
+        var heard = Do(Do(Debated(TallyPolicy.Live), Chair, new OpenStage(Stage.PublicComment)), Chair, new OpenStage(Stage.Debate));
+        var election = Do(Up(ItemKind.Action, "Election of a vice chair"), Chair, new OpenStage(Stage.Motion));
+        var consent = Do(heard, Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent));
+        (FakeMeeting Meeting, string Step)[] cases =
+        [
+            (Without(Do(Opened, Chair, new UndoCallToOrder())), "Please check in on your device or with the clerk. →  (Call to order)"),
+            (Do(Opened, Chair, new StepOut(Chair.Member)), " → I am back"),
+            (Do(Opened, Chair, new Recess()), "The meeting will come back to order. → Resume"),
+            (Without(heard), "We don’t have a quorum, so we can take no action. → Recess (Adjourn …)"),
+            (Up(ItemKind.Informational, "Welcome"),
+                "This item needs no vote. Are there any questions? → Finish the item (Open public comment)"),
+            (Up(ItemKind.PublicComment, "Comment"), "This is the time for public comment. Does anyone wish to speak? → Finish the item"),
+            (Do(Up(ItemKind.Consent, "Routine"), Chair, new OpenStage(Stage.Motion)),
+                "Is there a motion to adopt the consent calendar? →  (Open public comment, Finish the item)"),
+            (election, "Nominations are now in order. → Open nominations (Finish the item)"),
+            (Do(election, Chair, new OpenNominations()), "Nominations are open. Are there any further nominations? → Close nominations"),
+            (Do(Up(ItemKind.Action, "Electric buses"), Chair, new OpenStage(Stage.Motion)),
+                "Is there a motion? →  (Open public comment, Finish the item)"),
+            (Do(heard, Ana, new AskToSpeak(Ana.Member, Side.For)),
+                "Mayor, Arcata, you have 3 minutes. → Next speaker: Mayor, Arcata (Open the roll call)"),
+            (Do(Called, Ana, new AskToSpeak(Ana.Member, Side.For)), "Does any member have a conflict of interest in this item? "
+                + "→ Nobody else: continue to the report (Next speaker: Mayor, Arcata)"),
+            (Do(heard, Ana, new RaisePoint(Ana.Member, "We can't hear")),
+                "A point of order has been raised. The chair will rule on it. → "),
+            (Do(Called, Chair, new Recuse(Chair.Member, 1, "Owns a landfill")),
+                "I am recused from this item, and ask the vice chair to preside. →  (Finish the item)"),
+            (Do(Do(Called, Ana, new Recuse(Ana.Member, 1, "Owns a landfill")), Ben, new Recuse(Ben.Member, 1, "Hauls waste")),
+                "Without the recused members we have no quorum for this item, so it is postponed. → Finish the item"),
+            (consent, "Is there any objection to adopting the motion? → Close the vote"),
+            (Do(consent, Ben, new AskMoreTime(1, Ben.Member)),
+                "Is there any objection to adopting the motion? → Resume the time for objections"),
+            (Without(Do(heard, Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall))),
+                "We have lost our quorum, so the vote is paused. → "),
+        ];
+
+        Assert.All(cases, one => Assert.Equal(one.Step, StepOf(one.Meeting)));
+
+        static FakeMeeting Without(FakeMeeting meeting) => Do(Do(meeting, Ana, new StepOut(Ana.Member)), Ben, new StepOut(Ben.Member));
+    }
+
+    [Fact]
+    public void Public_comment_is_asked_about_once_an_item_and_a_vote_is_always_one_press()
+    {
+        var amend = ToWrite with { Kind = MotionKind.Amend, Words = new(null, "", "to write twice"), SecondedBy = Ben.Member };
+        var amended = Do(Debated(TallyPolicy.Live), Chair, amend);
+        var open = Do(amended, Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall));
+        var voted = new[] { Chair, Ana, Ben }.Aggregate(open, (now, person) => Do(now, person, new Cast(1, person.Member, Choice.No, 1)));
+
+        Assert.Equal(
+            $"Before we vote on the amendment, we will take public comment. → Open public comment (Open the roll call, {OtherWays})",
+            StepOf(amended));
+        Assert.Equal(
+            $"The amendment fails, 0 to 3. Is there any discussion on the motion? If not, we will vote. → Open the roll call ({OtherWays})",
+            StepOf(Do(voted, Chair, new CloseVote(1))));
+    }
+
+    [Fact]
+    public void Only_whoever_runs_the_meeting_has_a_next_step() =>
+        Assert.All([Ana, Clerk], person => Assert.Null(ChairScript.For(RoomOf(Called, person))));
+
+    [Fact]
+    public void What_the_bar_does_not_offer_is_in_the_chairs_card_and_nothing_is_in_both()
+    {
+        var welcome = Up(ItemKind.Informational, "Welcome");
+        var card = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(welcome, Chair)));
+
+        Assert.Equal(["Recess", "Adjourn …", "Open nominations"], card.FindAll(".chair-offers button").Select(Words));
+        Assert.NotNull(Button(card, "Open nominations").Closest("details"));
+    }
+
+    [Fact]
+    public void A_result_is_shown_until_its_item_is_finished()
+    {
+        var voted = new[] { Chair, Ana, Ben }
+            .Aggregate(VoteOpen(TallyPolicy.Live), (now, person) => Do(now, person, new Cast(1, person.Member, Choice.Yes, 1)));
+        var closed = Do(voted, Chair, new CloseVote(1));
+        string Card(FakeMeeting meeting) => Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(meeting, Ana))).Markup;
+
+        Assert.Contains("Vote 1", Card(closed), StringComparison.Ordinal);
+        Assert.DoesNotContain("Vote 1", Card(Do(closed, Chair, new FinishItem())), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false, 0)]
+    [InlineData(true, 1)]
+    public async Task A_refusal_goes_when_the_meeting_moves_on_unless_it_reports_that_very_change(bool isMovedOn, int left)
+    {
+        answer.SetResult(new Outcome.Refused(isMovedOn ? MeetingRefusals.MovedOn("The item has changed") : MeetingRefusals.NotNow));
+        var bar = Bar(Opened);
+        await bar.Find(".primary").ClickAsync(new());
+        bar.Render(p => p.Add(c => c.Room, RoomOf(Opened, Chair)));
+        Assert.Single(bar.FindAll("[role=alert]"));
+
+        bar.Render(p => p.Add(c => c.Room, RoomOf(Called, Chair)));
+        Assert.Equal(left, bar.FindAll("[role=alert]").Count);
+        bar.Render(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), Chair)));
+        Assert.Empty(bar.FindAll("[role=alert]"));
+    }
+
+    [Fact]
+    public async Task The_chair_recognizes_a_raised_hand_in_one_press_and_nobody_else_is_offered_it()
+    {
+        answer.SetResult(new Outcome.Recorded(20, 20));
+        IRenderedComponent<RecognizeButton> Hand(FakeMeeting meeting, Actor.Person viewer) => Render<RecognizeButton>(p => p
+            .Add(c => c.Room, RoomOf(meeting, viewer)).Add(c => c.Seat, View(meeting).Session!.Roll.Find(Ana.Member)!)
+            .Add(c => c.Sending, new()));
+
+        await Button(Hand(Called, Chair), "Recognize Mayor, Arcata").ClickAsync(new());
+
+        Assert.Equal([new RecognizeMember(Ana.Member)], sent.Select(one => one.Command));
+        Assert.All([Hand(Called, Ben), Hand(Called, Clerk), Hand(VoteOpen(TallyPolicy.Live), Chair)],
+            hand => Assert.Empty(hand.FindAll("button")));
+    }
+
+    private static FakeMeeting Up(ItemKind kind, string title) =>
+        Do(Do(Do(Opened, Clerk, new AddItem(new(kind, title, null, null, []))), Clerk, new PostAgenda()), Chair, new CallItem(2));
+
+    private IRenderedComponent<NextStepBar> Bar(FakeMeeting meeting) => Bar(RoomOf(meeting, Chair));
+
+    private IRenderedComponent<NextStepBar> Bar(Room room) => Render<NextStepBar>(p => p.Add(c => c.Room, room));
+
+    /// <summary>"What she says → the main button (the others)".</summary>
+    private string StepOf(FakeMeeting meeting)
+    {
+        var step = ChairScript.For(RoomOf(meeting, Chair))!;
+        var others = step.Others.Select(offer => offer.Label);
+        return $"{step.Say} → {step.Next?.Label}{(step.Others.IsEmpty ? "" : $" ({string.Join(", ", others)})")}";
+    }
+}
