@@ -44,7 +44,7 @@ public sealed class MotionDraft
             return [];
         List<(string Value, string Label)> effects = [];
         if (room.Item?.Text.Bill is not null && Parliamentarian.TakesPositions(session))
-            effects.AddRange(MotionText.Adoptable.Select(position => (position.ToString(), $"Position: {MotionText.Of(position)}")));
+            effects.AddRange(MotionText.Adoptable.Select(position => (position.ToString(), MotionText.Of(position))));
         if (MinutesUp(room) is not null)
             effects.AddRange([(Approve, "Approves the minutes"), (ApproveAsCorrected, "Approves the minutes as corrected")]);
         return effects.Count == 0 ? [] : [.. effects, (WordsOnly, "Nothing beyond its words")];
