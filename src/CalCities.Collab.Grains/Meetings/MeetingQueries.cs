@@ -76,6 +76,9 @@ public sealed class MeetingQueries : IAttendance
 
     public Task<MeetingList> Of(GroupId group, CancellationToken cancel = default) => List("where group_slug = @key", group.Value, cancel);
 
+    /// <summary>The meetings in which a vote is open.</summary>
+    public Task<MeetingList> Voting(CancellationToken cancel = default) => List("where voting = 1", "", cancel);
+
     /// <inheritdoc />
     public Task<bool> IsCheckedIn(MemberId member, CancellationToken cancel = default) => database.Read(async connection =>
         await connection.ExecuteScalarAsync<long>(new CommandDefinition("select count(*) from meeting_present where member = @member", new { member = member.Value }, cancellationToken: cancel)) > 0, cancel);

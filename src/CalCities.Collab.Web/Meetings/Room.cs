@@ -24,6 +24,11 @@ public sealed record Room(
     /// <summary>Known only inside <see cref="WithDebates"/>.</summary>
     public AgendaDebates Debates { get; init; } = AgendaDebates.None;
 
+    /// <summary>For a part that has nothing to press and names people by the roll alone.</summary>
+    public static Room ForLooking(MeetingView view, Viewer viewer, DateTimeOffset now) => new(
+        view, viewer.Member, viewer.Standing, now, SeatNames.None, System.Collections.Frozen.FrozenSet<string>.Empty,
+        (_, _) => throw new InvalidOperationException("This room is only looked at."));
+
     public MeetingPlan Plan => View.Plan!;
 
     /// <summary>Null before the roll is opened.</summary>

@@ -167,6 +167,25 @@ public sealed class MeetingPagesTests : PagesOnAHub
         await page.WaitForAssertionAsync(() => Assert.Empty(page.FindAll(".vote-now")), Patience);
     }
 
+    [Fact]
+    public async Task Every_other_page_leads_a_member_to_an_open_vote_until_they_have_voted()
+    {
+        var june = await Debated();
+        await SignIn(member);
+        var elsewhere = Render<VoteAlerts>(parameters => parameters.Add(alerts => alerts.Here, "/bills?q=water"));
+
+        await Act(chair, june, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
+        await Shows(elsewhere, "a[href='/meetings/june#ballot'][data-tab-title='Vote now']", "Vote now June meeting");
+
+        elsewhere.Render(parameters => parameters.Add(alerts => alerts.Here, "/meetings/june"));
+        await Shows(elsewhere, "a");
+        elsewhere.Render(parameters => parameters.Add(alerts => alerts.Here, "/meetings/june/record"));
+        await Shows(elsewhere, "a", "Vote now June meeting");
+
+        await Act(member, june, new MeetingCommand.Cast(1, member, Choice.Yes, 1));
+        await Shows(elsewhere, "a");
+    }
+
     [Theory]
     [InlineData("AB9001")]
     [InlineData("A.B. 9001")]

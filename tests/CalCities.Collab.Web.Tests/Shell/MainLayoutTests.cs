@@ -16,6 +16,7 @@ public sealed class MainLayoutTests : BunitContext
     {
         signedIn = this.AddAuthorization();
         ComponentFactories.AddStub<CalCities.Collab.Inbox.Bell>();
+        ComponentFactories.AddStub<Meetings.VoteAlerts>();
         Services.AddSingleton<Kernel.Outage>();
     }
 

@@ -1,0 +1,16 @@
+// Puts the words of an element with data-tab-title before the tab's title, where they show while the person is in another tab.
+// Blazor owns the page's title element, and a browser reads the first one, so this is a second one that stands before it.
+const own = document.createElement('title');
+
+function show() {
+  const words = document.querySelector('[data-tab-title]')?.dataset.tabTitle;
+  if (!words) return own.remove();
+  const page = [...document.head.querySelectorAll('title')].find(title => title !== own);
+  const title = `● ${words} · ${page?.textContent ?? ''}`;
+  if (own.textContent !== title) own.textContent = title;
+  if (!own.isConnected) document.head.prepend(own);
+}
+
+new MutationObserver(show).observe(document.documentElement,
+  { subtree: true, childList: true, characterData: true, attributeFilter: ['data-tab-title'] });
+show();
