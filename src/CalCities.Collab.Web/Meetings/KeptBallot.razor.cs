@@ -38,9 +38,9 @@ public sealed partial class KeptBallot : ScriptComponent
     {
         null => null,
         var (vote, why) when why == MeetingRefusals.NoSuchVote || why == MeetingRefusals.HasEnded || why == MeetingRefusals.NotNow =>
-            $"Your objection came too late and was not recorded: vote {vote} had already ended. "
+            $"Your {ObjectionIn(vote)} came too late and was not recorded: vote {vote} had already ended. "
             + "Tell the chair, who can void that vote until other business begins. After that, move to reconsider it.",
-        var (vote, why) => $"Your objection in vote {vote} was not recorded. {why.Sentence}",
+        var (vote, why) => $"Your {ObjectionIn(vote)} in vote {vote} was not recorded. {why.Sentence}",
     };
 
     /// <summary>True when it is answered, with yes or no. The moment is "fresh", "again" or "late", as unanswered.js has them.</summary>
@@ -106,6 +106,11 @@ public sealed partial class KeptBallot : ScriptComponent
         if (refusedObjection is var (vote, _) && IsVotedOn(vote))
             refusedObjection = null;
     }
+
+    private string ObjectionIn(int vote) =>
+        Room.Session!.Results.Any(done => done.Vote.Vote == vote && done.Vote.Method == VoteMethod.Voice)
+            ? "demand for a roll call"
+            : "objection";
 
     private bool IsVotedOn(int vote) => (Room.Session!.Vote is { Method: VoteMethod.RollCall } open && open.Vote == vote)
         || Room.Session.Results.Any(done => done.Vote.Vote == vote && !done.Stands);
