@@ -75,6 +75,7 @@ internal static class MeetingFold
         Meeting.Planned planned => planned with { Plan = plan },
         Meeting.Sitting sitting => sitting with { Plan = plan },
         Meeting.Adjourned adjourned => adjourned with { Plan = plan },
+        Meeting.Cancelled cancelled => cancelled with { Plan = plan },
         _ => throw new UnreachableException($"The plan can't change in {meeting.GetType().Name}."),
     };
 }

@@ -87,7 +87,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     }
 
     /// <summary>The group's seats and followers. Muting a group counts only while one has a seat in it.</summary>
-    private static Tell TellBody(MeetingView view, NoticeType type, string sentence, string excerpt, string key = "")
+    internal static Tell TellBody(MeetingView view, NoticeType type, string sentence, string excerpt, string key = "")
     {
         var plan = view.Plan!;
         var seats = Audiences.SeatsOf(plan.Group);

@@ -22,6 +22,10 @@ internal static class AgendaFold
         MeetingEvent.ItemTabled e => Removed(plan, e.Item.Item) with { Tabled = plan.Tabled.Add(new(e.Item, e.To, e.ToTitle, e.ToStarts)) },
         MeetingEvent.ItemPulled e => plan with { Pulled = plan.Pulled.Add(e.Item) },
         MeetingEvent.AgendaPosted e => Posted(plan, e, recorded.Time),
+        MeetingEvent.FileAttached e => FileFold.Attached(plan, e),
+        MeetingEvent.FileChanged e => FileFold.Changed(plan, e),
+        MeetingEvent.FileWithdrawn e => FileFold.Withdrawn(plan, e, recorded.Time),
+        MeetingEvent.FileRemoved e => FileFold.Removed(plan, e),
         _ => throw MeetingFold.CannotFollow(recorded),
     });
 

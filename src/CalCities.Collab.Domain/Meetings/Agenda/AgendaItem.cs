@@ -30,8 +30,23 @@ public sealed record ItemText(ItemKind Kind, string Title, BillId? Bill, MotionW
     [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<DebatedMotion>? Proposed { get; init; }
 
+    /// <summary>Its uploaded files, which only the commands about files change; null where there are none.</summary>
+    [Id(110), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<ItemFile>? Files { get; init; }
+
     /// <inheritdoc cref="Proposed" />
     public ImmutableArray<DebatedMotion> Motions() => Proposed ?? [];
+
+    /// <summary>Staff reports first, and otherwise in the order in which they were uploaded.</summary>
+    public ImmutableArray<ItemFile> AllFiles() => Files ?? [];
+
+    public ImmutableArray<ItemFile> PublicFiles() => [.. AllFiles().Where(file => file.IsPublic)];
+
+    internal ItemText WithFiles(IEnumerable<ItemFile> files)
+    {
+        ImmutableArray<ItemFile> ordered = [.. files.OrderByDescending(file => file.IsReport)];
+        return this with { Files = ordered.IsEmpty ? null : ordered };
+    }
 
     /// <summary>
     /// How it reads once the same is recommended anew: an agenda that is posted doesn't get the later one any more, so the title says

@@ -13,7 +13,8 @@ internal static class AgendaRules
             return refusal;
         if (DebatedMotionRules.AgainstWriting(turn.Plan, was: null, c.Item) is { } debated)
             return debated;
-        return Add(turn.Plan, c.Item with { Print = null, Referral = null, Proposed = null }, source: null, turn.Byline, turn.Given);
+        var written = c.Item with { Print = null, Referral = null, Proposed = null, Files = null };
+        return Add(turn.Plan, written, source: null, turn.Byline, turn.Given);
     }
 
     public static Decision<MeetingEvent> ChangeItem(Turn turn, MeetingCommand.ChangeItem c)
@@ -37,6 +38,7 @@ internal static class AgendaRules
             Print = recommendsTheSame ? was.Text.Print : null,
             Referral = was.Text.Referral,
             Proposed = was.Text.Proposed,
+            Files = was.Text.Files,
         };
         return new MeetingEvent.ItemChanged(now with { Source = was.Source, Text = text }, turn.Byline);
     }

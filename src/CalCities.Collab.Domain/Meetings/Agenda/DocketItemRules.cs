@@ -25,7 +25,7 @@ internal static class DocketItemRules
             return DebatedMotionRules.Place(meeting, c.Item, motion, given);
         if (Placed(meeting, c.Source) is { } there)
             return Revise(meeting, there, c.Item);
-        return AgendaRules.Add(meeting.ItsPlan, c.Item, c.Source, ByTheHub, given);
+        return AgendaRules.Add(meeting.ItsPlan, FileRules.ForMembers(c.Item), c.Source, ByTheHub, given);
     }
 
     public static Decision<MeetingEvent> ReviseItem(Meeting meeting, MeetingCommand.ReviseItem c)

@@ -16,6 +16,9 @@ public sealed class TakeOverWhenTabled : IPolicy<MeetingEvent, MeetingCommand>
             MeetingEvent.ItemTabled e => [new(e.To.Stream, new MeetingCommand.TakeOver(from, e.Item, e.By))],
             MeetingEvent.ItemSent { To.Meeting: { } later } e => [new(later.Stream, new MeetingCommand.TakeOver(from, e.Item, e.By))],
             MeetingEvent.ItemRecalled { From.Meeting: { } later } e => [new(later.Stream, new MeetingCommand.HandBack(from, e.Item.Item))],
+            // In this policy, so that it never overtakes the item that carries the file.
+            MeetingEvent.FileWithdrawn e =>
+                [.. e.AlsoIn.Select(other => new PolicyCommand<MeetingCommand>(other.Stream, new MeetingCommand.WithdrawFile(e.Hash)))],
             _ => [],
         };
     }

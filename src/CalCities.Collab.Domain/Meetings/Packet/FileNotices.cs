@@ -1,0 +1,25 @@
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Tells a body of files that come after its agenda was posted, once a day at most.</summary>
+public sealed class FileNotices : INoticeRules<MeetingEvent, MeetingView>
+{
+    public static readonly NoticeType FileAdded = new("packet-file-added", InboxKind.Meetings, MeetingNotices.Changed.MayRead);
+
+    public static int Version => 1;
+
+    /// <summary>It doesn't name the file, which may have been uploaded by mistake.</summary>
+    public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view)
+    {
+        if (recorded.Event is not MeetingEvent.FileAttached e || view.Plan is not { Revision: > 0 } plan)
+            return [];
+        var sentence = $"The packet for “{plan.Title}” has a new file, so download it again.";
+        var excerpt = FormattableString.Invariant($"Item {plan.NumberOf(e.Item)}: {plan.Find(e.Item)!.Text.Title}");
+        var key = FormattableString.Invariant($"files/{California.Day(recorded.Time):o}");
+        var tell = MeetingNotices.TellBody(view, FileAdded, sentence, excerpt, key);
+        return [tell with { Notice = tell.Notice with { Address = $"/meetings/{view.Meeting}/packet" }, Once = new() }];
+    }
+}

@@ -1,0 +1,117 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// Files are attached and changed until the meeting ends, also on an item that is up. A mistake can be withdrawn or removed at any time.
+/// </summary>
+public static class FileRules
+{
+    private const int HashLength = 64;
+
+    /// <summary>Why this item takes no more files; a page asks before it stores an upload.</summary>
+    public static Refusal? AgainstOneMore(MeetingPlan plan, int item)
+    {
+        if (plan.Find(item) is not { } found)
+            return MeetingRefusals.NoSuchItem;
+        if (found.Text.AllFiles().Length >= ItemFile.MaxPerItem)
+            return FileRefusals.TooManyOnItem;
+        return plan.Items.Sum(one => one.Text.AllFiles().Length) >= ItemFile.MaxPerMeeting ? FileRefusals.TooManyInMeeting : null;
+    }
+
+    internal static Decision<MeetingEvent> Attach(Turn turn, MeetingCommand.AttachFile c)
+    {
+        if (turn.LacksInGroup(FileRights.Attach) is { } refusal)
+            return refusal;
+        if (AgainstOneMore(turn.Plan, c.Item) is { } full)
+            return full;
+        if (!IsWellFormed(c.File) || c.File.StoredIn.Stream != turn.Given.To)
+            return FileRefusals.NotUploaded;
+        if (Find(turn, c.Item, c.File.Hash) is not null)
+            return FileRefusals.AlreadyAttached;
+        var file = c.File with { Name = FileNames.Safe(c.File.Name, c.File.Format), Withdrawn = null };
+        return new MeetingEvent.FileAttached(c.Item, file, turn.Byline);
+    }
+
+    internal static Decision<MeetingEvent> Change(Turn turn, MeetingCommand.ChangeFile c)
+    {
+        if (turn.LacksInGroup(FileRights.Attach) is { } refusal)
+            return refusal;
+        if (Find(turn, c.Item, c.Hash) is not { } file)
+            return FileRefusals.NoSuchFile;
+        if (Cleaned.Line(c.Name, FileNames.MaxLength) is not { } typed)
+            return FileRefusals.BadFileName;
+        // In a typed name such as "Budget 2026/27", a slash marks no folder.
+        var name = FileNames.Safe(typed.Replace('/', '-').Replace('\\', '-'), file.Format);
+        return Changed(turn, c.Item, file, file with { Name = name, IsReport = c.IsReport });
+    }
+
+    internal static Decision<MeetingEvent> MakePublic(Turn turn, MeetingCommand.MakeFilePublic c)
+    {
+        if (turn.LacksInGroup(FileRights.Attach) is { } refusal)
+            return refusal;
+        if (Find(turn, c.Item, c.Hash) is not { } file)
+            return FileRefusals.NoSuchFile;
+        return Changed(turn, c.Item, file, file with { IsPublic = true });
+    }
+
+    internal static Decision<MeetingEvent> Remove(Turn turn, MeetingCommand.RemoveFile c)
+    {
+        if (turn.LacksInGroup(FileRights.Withdraw) is { } refusal)
+            return refusal;
+        if (Find(turn, c.Item, c.Hash) is not { } file)
+            return FileRefusals.NoSuchFile;
+        if (turn.Meeting.HasEnded && file.IsPublic)
+            return FileRefusals.StillPublic;
+        return new MeetingEvent.FileRemoved(c.Item, c.Hash, turn.Byline);
+    }
+
+    internal static Decision<MeetingEvent> Withdraw(Turn turn, MeetingCommand.WithdrawFile c)
+    {
+        if (turn.LacksInGroup(FileRights.Withdraw) is { } refusal)
+            return refusal;
+        if (!FilesEverListed(turn.Plan).Any(file => file.Has(c.Hash)))
+            return FileRefusals.NoSuchFile;
+        return Withdraw(turn.Meeting, c.Hash, turn.Byline);
+    }
+
+    /// <summary>Nothing happens where the file is not public, so meetings that share an item don't pass it back and forth.</summary>
+    internal static Decision<MeetingEvent> Withdraw(Meeting meeting, string hash, Byline by)
+    {
+        if (meeting is Meeting.Unscheduled || !FilesEverListed(meeting.ItsPlan).Any(file => file.Has(hash) && file.IsPublic))
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.FileWithdrawn(hash, [.. Neighbors(meeting).Distinct().OrderBy(id => id.Value, StringComparer.Ordinal)], by);
+    }
+
+    /// <summary>
+    /// An item as a docket brings it. A withdrawal can't follow it that way, so its files are for members until someone makes them public.
+    /// </summary>
+    internal static ItemText ForMembers(ItemText text) => text.WithFiles(text.AllFiles().Select(file => file with { IsPublic = false }));
+
+    /// <summary>The meetings that items were tabled or postponed from or to.</summary>
+    private static IEnumerable<MeetingId> Neighbors(Meeting meeting)
+    {
+        var session = (meeting as Meeting.Sitting)?.Session ?? (meeting as Meeting.Adjourned)?.Session;
+        var postponedTo = (session?.Results ?? []).Where(done => done.IsAdopted).Select(done => done.Motion.To?.Meeting);
+        return meeting.ItsPlan.Tabled.Select(tabled => tabled.To).Concat(postponedTo.OfType<MeetingId>())
+            .Concat(meeting.ItsPlan.TakenOver.Select(taken => taken.From));
+    }
+
+    private static IEnumerable<ItemFile> FilesEverListed(MeetingPlan plan) => plan.Items
+        .Concat(plan.Tabled.Select(tabled => tabled.Item)).Concat(plan.Postings.SelectMany(posting => posting.Items))
+        .SelectMany(item => item.Text.AllFiles());
+
+    private static Decision<MeetingEvent> Changed(Turn turn, int item, ItemFile was, ItemFile now)
+    {
+        if (now == was)
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.FileChanged(item, now, turn.Byline);
+    }
+
+    private static ItemFile? Find(Turn turn, int item, string hash) =>
+        turn.Plan.Find(item)?.Text.AllFiles().FirstOrDefault(file => file.Has(hash));
+
+    private static bool IsWellFormed(ItemFile? file) =>
+        file is { Hash.Length: HashLength, Length: > 0 and <= ItemFile.MaxBytes, StoredIn.IsAcceptable: true }
+        && file.Hash.All(char.IsAsciiHexDigitLower) && Enum.IsDefined(file.Format);
+}

@@ -1,0 +1,27 @@
+using System.Text.Json.Serialization;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// A file on an agenda item, by the SHA-256 of its content; Length is in bytes. The hash gives no access: it is looked up only among the
+/// files of this format that were uploaded to StoredIn, which stays the same when the item goes to another meeting.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("meetings.item-file")]
+public sealed record ItemFile(MeetingId StoredIn, string Hash, string Name, FileFormat Format, long Length, bool IsReport, bool IsPublic)
+{
+    /// <summary>A staff report with its exhibits, as on a post.</summary>
+    public const long MaxBytes = 20 * 1024 * 1024;
+
+    /// <summary>A report and its exhibits A to K.</summary>
+    public const int MaxPerItem = 12;
+
+    /// <summary>Each of the postings that a meeting remembers lists them all.</summary>
+    public const int MaxPerMeeting = 200;
+
+    /// <summary>Only on a posted agenda: when the file was withdrawn from the public. Its name is no longer shown there.</summary>
+    [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? Withdrawn { get; init; }
+
+    public bool Has(string? hash) => string.Equals(Hash, hash, StringComparison.Ordinal);
+}

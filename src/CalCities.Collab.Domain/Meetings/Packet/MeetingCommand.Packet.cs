@@ -1,0 +1,25 @@
+namespace CalCities.Collab.Meetings;
+
+// The files of agenda items, each named by its hash.
+public abstract partial record MeetingCommand
+{
+    /// <summary>Puts a file that was uploaded to this meeting on an item. The public gets a public one with the next posting.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.attach-file")]
+    public sealed record AttachFile(int Item, ItemFile File) : MeetingCommand;
+
+    /// <summary>Renames a file, or says whether it is a staff report.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.change-file")]
+    public sealed record ChangeFile(int Item, string Hash, string Name, bool IsReport) : MeetingCommand;
+
+    /// <summary>The public gets the file with the next posting.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.make-file-public")]
+    public sealed record MakeFilePublic(int Item, string Hash) : MeetingCommand;
+
+    /// <summary>Makes a file members-only on every item and every posted agenda, at once, also after the meeting.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.withdraw-file")]
+    public sealed record WithdrawFile(string Hash) : MeetingCommand;
+
+    /// <summary>An agenda that was posted with the file as public keeps it.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.remove-file")]
+    public sealed record RemoveFile(int Item, string Hash) : MeetingCommand;
+}

@@ -1,0 +1,22 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+// The files of agenda items.
+public abstract partial record MeetingEvent
+{
+    [GenerateSerializer, Immutable, Alias("meetings.file-attached.v1")]
+    public sealed record FileAttached(int Item, ItemFile File, Byline By) : MeetingEvent;
+
+    /// <summary>Renamed, marked as a report or an attachment, or made public.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.file-changed.v1")]
+    public sealed record FileChanged(int Item, ItemFile File, Byline By) : MeetingEvent;
+
+    /// <summary>AlsoIn: the meetings that items came from or went to, which withdraw it too.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.file-withdrawn.v1")]
+    public sealed record FileWithdrawn(string Hash, ImmutableArray<MeetingId> AlsoIn, Byline By) : MeetingEvent;
+
+    [GenerateSerializer, Immutable, Alias("meetings.file-removed.v1")]
+    public sealed record FileRemoved(int Item, string Hash, Byline By) : MeetingEvent;
+}
