@@ -54,6 +54,7 @@ internal sealed partial class Program
         builder.AddBills();
         builder.AddFront();
         builder.AddPapers();              // fonts for what is written as PDF
+        builder.AddPackets();             // agenda packets, each made once a host
         builder.AddPages();
         builder.AddHealth();
         builder.AddTelemetry();           // the log's form, and metrics where a collector is named
@@ -70,6 +71,7 @@ internal sealed partial class Program
         app.MapApi();
         app.MapRecords();
         app.MapMeetings();
+        app.MapPackets();
         app.MapLetters();
         app.MapInbox();
         app.MapFeeds();

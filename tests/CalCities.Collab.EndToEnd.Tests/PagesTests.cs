@@ -23,7 +23,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/inbox", "/me", "/me/record", "/me/tokens", "/letters", $"/letters/{Bill}", $"/letters/{Bill} → /letters/{Bill}/",
             "/meetings", "/meetings/eq-next", "/meetings/eq-next/screen", "/meetings/eq-next/record", $"/bills/{Bill}/text/98",
         ],
-        ["clerk"] = ["/codes", "/meetings/new", "/meetings/eq-next/sheets", "/cities/davis/record"],
+        ["clerk"] = ["/codes", "/meetings/eq-next/packet", "/meetings/new", "/meetings/eq-next/sheets", "/cities/davis/record"],
         ["staff"] =
         [
             "/bills/new", $"/alerts/{Bill}", $"/letters/{Bill}/sample", "/groups/general-assembly", "/admin/front/write?id=2026-housing",

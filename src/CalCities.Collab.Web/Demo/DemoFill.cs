@@ -206,7 +206,12 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files
         if (await grains.GetGrain<ITellingGrain>(GrainId.Create(meeting.Stream.Type, meeting.Stream.Key)).Tell() is { Fact: null })
             await SendFor(demo.Scheduled(clock.GetUtcNow()), 0);
         foreach (var (index, command) in demo.Prepared.Index())
+        {
+            foreach (var upload in command is MeetingCommand.PostAgenda ? await DemoReports.Stored(demo, files, cancel) : [])
+                await Play("staff", meeting, upload.File.Hash[..8], upload, cancel);
             await SendFor(command, index + 1);
+        }
+
         return position;
 
         async Task SendFor(MeetingCommand command, int index)

@@ -18,6 +18,7 @@ internal sealed record AgendaChange(string What, ImmutableArray<PaperRun> Before
             .. before.Items.Index().Where(at => now.Items.All(item => item.Item != at.Item.Item))
                 .Select(at => new AgendaChange("Removed", [new PaperRun(WordsOf(at.Index, at.Item), PaperLook.Struck)], [])),
             .. now.Items.Index().Select(at => Of(before, at.Index, at.Item, stayed.Contains(at.Item.Item))).OfType<AgendaChange>(),
+            .. now.Items.Index().SelectMany(at => OfFiles(before.Items.FirstOrDefault(was => was.Item == at.Item.Item), at.Index, at.Item)),
         ];
     }
 
@@ -43,6 +44,36 @@ internal sealed record AgendaChange(string What, ImmutableArray<PaperRun> Before
             return stayed ? null : new("Moved", [new PaperRun(WordsOf(old.Place, old.Item))], [new PaperRun(WordsOf(place, item))]);
         var (left, right) = WordChanges.Of(TextOf(old.Item), TextOf(item));
         return new(stayed ? "Changed" : "Changed and moved", [new(NumberOf(old.Place)), .. left], [new(NumberOf(place)), .. right]);
+    }
+
+    /// <summary>Only public files are named. Another file under the name of one that is gone has replaced it.</summary>
+    private static IEnumerable<AgendaChange> OfFiles(AgendaItem? was, int place, AgendaItem item)
+    {
+        var (before, now) = (was?.Text.PublicFiles() ?? [], item.Text.PublicFiles());
+        var gone = before.Where(old => !now.Any(file => file.Has(old.Hash))).ToList();
+        foreach (var file in now)
+        {
+            if (before.FirstOrDefault(old => old.Has(file.Hash)) is { } same)
+            {
+                if (Words(same) != Words(file))
+                    yield return new("File changed", [new(Words(same), PaperLook.Struck)], [new(Words(file), PaperLook.Added)]);
+            }
+            else if (gone.Find(old => old.Name == file.Name) is { } replaced && gone.Remove(replaced))
+            {
+                yield return new("File replaced", [new(Words(replaced), PaperLook.Struck)], [new(Words(file), PaperLook.Added)]);
+            }
+            else
+            {
+                yield return new("File added", [], [new(Words(file), PaperLook.Added)]);
+            }
+        }
+
+        foreach (var file in gone)
+            yield return new("File removed", [new(Words(file), PaperLook.Struck)], []);
+        foreach (var note in was is null ? [] : ItemFiles.WithdrawnFrom(was))
+            yield return new("File withdrawn", [new(NumberOf(place) + note)], []);
+
+        string Words(ItemFile file) => $"{NumberOf(place)}{item.Text.Title}: {file.Name} ({ItemFiles.Describe(file)})";
     }
 
     /// <summary>The items that kept their order among each other: the longest row of them; all others were moved.</summary>

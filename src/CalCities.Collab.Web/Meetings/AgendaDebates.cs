@@ -28,6 +28,11 @@ public sealed record AgendaDebates(ImmutableArray<AgendaDebate> All)
 {
     public static AgendaDebates None { get; } = new([]);
 
+    /// <summary>What committees did with the bills on the Board's agenda. Only <see cref="ReadForMembers"/> fills it.</summary>
+    public ImmutableArray<CommitteeReport> Reports { get; private init; } = [];
+
+    public IEnumerable<CommitteeReport> ReportsOn(AgendaItem item) => Reports.Where(report => report.Bill == item.Text.Bill);
+
     /// <summary>Null once the chair has taken the motion off.</summary>
     public AgendaDebate? Of(DebatedMotion motion) =>
         All.FirstOrDefault(debate => debate.Thread == motion.Thread && debate.Proposal == motion.Proposal);
@@ -40,6 +45,15 @@ public sealed record AgendaDebates(ImmutableArray<AgendaDebate> All)
     public IEnumerable<AgendaDebate> WaitingOn(AgendaItem item) => All.Where(debate =>
         debate is { IsOnDocket: true, Bill: not null } && debate.Bill == item.Text.Bill
         && item.MotionOf(DebatedMotion.SourceOf(debate.Thread, debate.Proposal)) is null);
+
+    /// <summary>With the committees' tallies and staff reports, which every member may read and the public may not.</summary>
+    internal static async Task<AgendaDebates> ReadForMembers(
+        LiveTopics topics, DebateQueries queries, MeetingId meeting, CancellationToken cancel)
+    {
+        var reading = new DebateReading(topics, cancel);
+        var reports = await CommitteeReport.Read(reading, (await reading.Meeting(meeting)).Plan);
+        return await Read(topics, queries, meeting, cancel) with { Reports = reports };
+    }
 
     /// <summary>Briefs come from the threads themselves, so one that was withdrawn is gone even while an index lags.</summary>
     internal static async Task<AgendaDebates> Read(LiveTopics topics, DebateQueries queries, MeetingId meeting, CancellationToken cancel)

@@ -67,6 +67,9 @@ internal sealed class PaperPress(IConfiguration settings)
 
     public bool IsAbleTo => fonts.Value is not null;
 
+    /// <summary>Null where the machine has none.</summary>
+    public PaperFonts? Fonts => fonts.Value;
+
     /// <summary>The paper as PDF; null where the machine has no font.</summary>
     public byte[]? Print(Paper paper) => fonts.Value is { } found ? PaperPdf.Of(paper, found) : null;
 }

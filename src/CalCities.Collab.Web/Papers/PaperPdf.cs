@@ -14,6 +14,8 @@ internal sealed class PaperPdf
 
     private readonly Typesetter type;
     private readonly List<List<Word>> pages = [[]];
+    private readonly Dictionary<(int Part, int Row), PaperPlace> places = [];
+    private (int Part, int Row) laying = (-1, 0);
     private float y = Margin;
 
     private PaperPdf(Typesetter type) => this.type = type;
@@ -27,13 +29,36 @@ internal sealed class PaperPdf
     public static byte[] Of(Paper paper, PaperFonts fonts)
     {
         using var type = new Typesetter(fonts);
+        var (layout, title) = (Laid(paper, type), Kernel.PlainText.ForXml(paper.Title));
+        layout.Feet(title);
+        return layout.Draw(title);
+    }
+
+    /// <summary>Where each part will stand, without the cost of drawing it.</summary>
+    public static IReadOnlyDictionary<(int Part, int Row), PaperPlace> PlacesIn(Paper paper, PaperFonts fonts)
+    {
+        using var type = new Typesetter(fonts);
+        return Laid(paper, type).places;
+    }
+
+    /// <summary>For a <see cref="PdfBinder"/>, which numbers the pages itself.</summary>
+    public static byte[] WithoutFeet(Paper paper, PaperFonts fonts)
+    {
+        using var type = new Typesetter(fonts);
+        return Laid(paper, type).Draw(Kernel.PlainText.ForXml(paper.Title));
+    }
+
+    private static PaperPdf Laid(Paper paper, Typesetter type)
+    {
         var layout = new PaperPdf(type);
         layout.Title(paper.Title);
         foreach (var (place, part) in paper.Parts.Index())
+        {
+            layout.laying = (place, 0);
             layout.Lay(part, paper.Parts.Skip(place + 1).FirstOrDefault());
-        var title = Kernel.PlainText.ForXml(paper.Title);
-        layout.Feet(title);
-        return layout.Draw(title);
+        }
+
+        return layout;
     }
 
     private static float LineOf(float size) => size * 1.4f;
@@ -134,14 +159,15 @@ internal sealed class PaperPdf
             else if (y + Tall(cells) > Bottom)
                 TurnPage();
             if (row == 0 || y <= Margin)
-                Set(head);
-            Set(cells);
+                Set(head, row: -1);
+            Set(cells, row);
         }
 
         List<Line>[] Cells(ImmutableArray<string> texts, bool bold) => [.. texts.Select((text, column) => Broken([new PaperRun(text)], Body, widths[column] - Gutter, bold))];
         static float Tall(List<Line>[] cells) => cells.Max(lines => lines.Count) * LineOf(Body) + 3;
-        void Set(List<Line>[] cells)
+        void Set(List<Line>[] cells, int row)
         {
+            laying.Row = row;
             var (top, left) = (y, Margin);
             foreach (var (column, lines) in cells.Index())
             {
@@ -200,7 +226,13 @@ internal sealed class PaperPdf
         y += LineOf(size);
     }
 
-    private void Put(Line line, float size, float left, float top) => pages[^1].AddRange(line.Words.Select(word => word with { X = left + word.X, Y = top + size }));
+    private void Put(Line line, float size, float left, float top)
+    {
+        pages[^1].AddRange(line.Words.Select(word => word with { X = left + word.X, Y = top + size }));
+        var place = places.GetValueOrDefault(laying) ?? new(pages.Count - 1, top, top);
+        if (place.Page == pages.Count - 1)
+            places[laying] = place with { Bottom = Math.Max(place.Bottom, top + LineOf(size)) };
+    }
 
     /// <summary>Lines no wider than they may be, broken between words; a word that is wider than a line, between its letters.</summary>
     private List<Line> Broken(ImmutableArray<PaperRun> runs, float size, float most, bool bold)

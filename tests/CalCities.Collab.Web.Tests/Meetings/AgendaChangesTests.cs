@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Voting;
 
@@ -45,6 +46,24 @@ public sealed class AgendaChangesTests
                 "Jun 4, 2026, +11+:00 a.m. Pacific time; 1400 K Street; with captions",
             ],
             Between(First, First with { Starts = First.Starts.AddHours(1) }));
+
+    [Fact]
+    public void Changes_to_public_files_are_named_and_files_for_members_are_not()
+    {
+        var map = new ItemFile(new("june"), "a", "Map.pdf", FileFormat.Pdf, 1024, IsReport: false, IsPublic: true);
+        var (newMap, rates) = (map with { Hash = "b", Length = 2048 }, map with { Hash = "c", Name = "Rates.pdf" });
+
+        Assert.Equal(["File added:  | +1. Bins: Map.pdf (PDF, 1 KB)+"], Between([Bins], With(map, rates with { IsPublic = false })));
+        Assert.Equal(
+            [
+                "File replaced: ~1. Bins: Map.pdf (PDF, 1 KB)~ | +1. Bins: Map.pdf (PDF, 2 KB)+",
+                "File removed: ~1. Bins: Rates.pdf (PDF, 1 KB)~ | ",
+            ],
+            Between(With(map, rates), With(newMap)));
+
+        static ImmutableArray<AgendaItem> With(params ImmutableArray<ItemFile> files) =>
+            [Bins with { Text = Bins.Text with { Files = files } }];
+    }
 
     private static IEnumerable<string> Between(ImmutableArray<AgendaItem> before, ImmutableArray<AgendaItem> now) =>
         Between(First with { Items = before }, First with { Revision = 2, Items = now });

@@ -26,7 +26,7 @@ internal static class MeetingsApi
     private static async Task<IResult> One(HttpContext http, LiveTopics topics, DebateQueries queries, string id)
     {
         var (meeting, standing) = (new MeetingId(id), AskingProgram.ViewerOf(http).Standing);
-        var debates = await AgendaDebates.Read(topics, queries, meeting, http.RequestAborted);
+        var debates = await AgendaDebates.ReadForMembers(topics, queries, meeting, http.RequestAborted);
         return await Versioned.Answer<MeetingSight, MeetingView, MeetingEvent>(
             http, topics, meeting.Stream, Answer, static view => view.IsCut, beside: Fingerprint(debates));
 
@@ -40,7 +40,11 @@ internal static class MeetingsApi
 
     /// <summary>The ETag changes when a brief does, and not with the posts of a thread that the reader may not know of.</summary>
     private static long Fingerprint(AgendaDebates debates) => BitConverter.ToInt64(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(
-        debates.All.Select(debate => new { debate.Address, debate.Words, debate.Brief?.Text, debate.IsOfCommittee }))));
+        new
+        {
+            Debates = debates.All.Select(debate => new { debate.Address, debate.Words, debate.Brief?.Text, debate.IsOfCommittee }),
+            Reports = debates.Reports.Select(CommitteeReportAnswer.Of),
+        })));
 
     private static AgendaItemAnswer Of(MeetingView view, AgendaItem item, AgendaDebates debates, Standing standing)
     {
@@ -51,7 +55,8 @@ internal static class MeetingsApi
             [
                 .. item.Text.Motions().Select(motion => Debated(view.Plan.Group, motion.Words, debates.Of(motion))),
                 .. debates.OfCommittees(item).Select(debate => Debated(debate.Group, debate.Words, debate)),
-            ]);
+            ],
+            ItemFileAnswer.Of(view.Meeting, item.Text.AllFiles()), [.. debates.ReportsOn(item).Select(CommitteeReportAnswer.Of)]);
 
         ItemDebateAnswer Debated(GroupId group, MotionWords words, AgendaDebate? debate)
         {

@@ -58,6 +58,10 @@ internal static class AgendaPaper
             yield return Labeled(item.Source is null ? "Staff recommends" : "Recommended", words.InWords());
         foreach (var motion in item.Text.Motions())
             yield return Labeled("Proposed motion", motion.Words.InWords());
+        foreach (var file in item.Text.PublicFiles())
+            yield return Labeled(file.IsReport ? "Staff report" : "Attachment", file.Name);
+        foreach (var note in ItemFiles.WithdrawnFrom(item))
+            yield return PaperPart.Plain(note);
         foreach (var attachment in item.Text.Attachments)
             yield return Labeled(attachment.Name, attachment.Address);
     }

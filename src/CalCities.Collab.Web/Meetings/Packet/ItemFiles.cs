@@ -1,0 +1,45 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
+using CalCities.Collab.Papers;
+using CalCities.Collab.Shell;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>The files of agenda items: which are taken, where they are stored, and what they are called.</summary>
+internal static class ItemFiles
+{
+    public static string AddressOf(MeetingId meeting, ItemFile file) => $"/meetings/{meeting}/files/{file.Hash}";
+
+    /// <summary>"Staff report, PDF, 240 KB".</summary>
+    public static string Describe(ItemFile file) =>
+        (file.IsReport ? "Staff report, " : "") + FileFormats.Describe(file.Format, file.Length);
+
+    /// <summary>What a posted agenda says in place of its withdrawn files. It names none, since a name alone can say too much.</summary>
+    public static IEnumerable<string> WithdrawnFrom(AgendaItem item) =>
+        from file in item.Text.AllFiles()
+        where file.Withdrawn is not null
+        select $"A file posted with this item was withdrawn from the public on {Pacific.DateAndTime(file.Withdrawn!.Value)}";
+
+    /// <summary>The format, or else why the file is not taken. A PDF is taken only if its pages can go into a packet.</summary>
+    public static (FileFormat? Format, Refusal? Refusal) Recognize(byte[] content)
+    {
+        var recognized = FileFormats.Recognize(content);
+        return recognized.Format == FileFormat.Pdf && PdfBinder.Against(content) is { } refusal ? (null, refusal) : recognized;
+    }
+
+    /// <summary>Stores a file whose content was recognized as this format. It is an attachment for members until said otherwise.</summary>
+    public static async Task<ItemFile> SaveItemFile(
+        this FileStore files, MeetingId meeting, string name, FileFormat format, byte[] content, CancellationToken cancel) =>
+        new(meeting, await files.Save(KindOf(meeting, format), content, cancel), name, format, content.Length, false, false);
+
+    /// <summary>Null if it is not stored. The caller has checked that the reader may see an agenda that lists it.</summary>
+    public static Task<StoredFile?> Open(this FileStore files, ItemFile file, CancellationToken cancel) =>
+        files.Open(KindOf(file.StoredIn, file.Format), file.Hash, cancel);
+
+    /// <inheritdoc cref="Open" />
+    public static Task<byte[]?> Read(this FileStore files, ItemFile file) => files.Read(KindOf(file.StoredIn, file.Format), file.Hash);
+
+    /// <summary>A command can name any hash. With a kind for each meeting and format, it finds only what was uploaded there.</summary>
+    private static FileKind KindOf(MeetingId meeting, FileFormat format) =>
+        new($"item-file/{meeting}/{FileNames.ExtensionsOf(format)[0][1..]}", ItemFile.MaxBytes);
+}

@@ -1,0 +1,30 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text.Json;
+using CalCities.Collab.Papers;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// All that goes into one packet, already cut to what its readers may see. Items are those with more to read than the agenda has.
+/// </summary>
+/// <param name="Foot">What stands at the foot of every page.</param>
+/// <param name="Origin">What the addresses of its files begin with.</param>
+internal sealed record Packet(
+    MeetingId Meeting, bool IsPublic, string Title, string Foot, ImmutableArray<string> Opening, Paper Agenda,
+    ImmutableArray<PacketItem> Items, string Origin)
+{
+    /// <summary>The same for two packets exactly if they would read the same.</summary>
+    public string Fingerprint() => Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(
+        new { Title, Foot, Opening, Agenda = Agenda.Title, Parts = Agenda.Parts.Cast<object>(), Items, Origin })));
+}
+
+/// <summary>Lines stand right below the title, before the sections.</summary>
+internal sealed record PacketItem(
+    int Number, string Title, ImmutableArray<string> Lines, ImmutableArray<PacketSection> Sections, ImmutableArray<PacketFile> Files,
+    ImmutableArray<Attachment> Links);
+
+internal sealed record PacketSection(string Heading, ImmutableArray<string> Paragraphs);
+
+/// <summary>Address: where it is downloaded, without the origin.</summary>
+internal sealed record PacketFile(ItemFile File, string Label, string Address);

@@ -1,0 +1,61 @@
+using CalCities.Collab.Kernel.Files;
+using CalCities.Collab.Live;
+using CalCities.Collab.Papers;
+using CalCities.Collab.Shell;
+using CalCities.Collab.SignIn;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>A meeting's packet and its items' files, for members and for the public.</summary>
+internal static class PacketEndpoints
+{
+    private const string NoPacket = "There is no such packet. The link may be wrong, or the agenda is not posted yet.";
+    private const string NoFile = "This file is not available. If it is for members, sign in and open the link again.";
+    private const string Busy = "The hub is making other packets. Try again in a minute.";
+
+    public static string AddressOf(MeetingId meeting, bool isPublic) => $"/meetings/{meeting}/packet.pdf{(isPublic ? "?for=public" : "")}";
+
+    public static void AddPackets(this WebApplicationBuilder builder) =>
+        builder.Services.AddSingleton<PacketReader>().AddSingleton<PacketPress>();
+
+    public static void MapPackets(this WebApplication app)
+    {
+        app.MapGet("/meetings/{id}/packet.pdf", DownloadPacket);
+        app.MapGet("/meetings/{id}/files/{hash}", DownloadFile);
+    }
+
+    /// <summary>A member gets the members' packet, unless they ask for the public one.</summary>
+    private static async Task<IResult> DownloadPacket(
+        HttpContext http, string id, IGrainFactory grains, LiveTopics topics, PacketReader reader, PacketPress press, PaperPress papers)
+    {
+        var (meeting, cancel) = (new MeetingId(id), http.RequestAborted);
+        var posted = await PublicAgenda.Read(grains, meeting);
+        var viewer = http.Request.Query.ContainsKey("for") || meeting.IsPractice ? null : await http.Viewer();
+        Packet packet;
+        if (viewer is not null && await MeetingFiles.Look(topics, http, id) is { } view)
+            packet = await reader.ForMembers(view, posted, viewer, cancel);
+        else if (posted is not null)
+            packet = await reader.ForThePublic(meeting, posted, cancel);
+        else
+            return Results.Text(NoPacket, statusCode: StatusCodes.Status404NotFound);
+
+        if (papers.Fonts is not { } fonts)
+            return Results.Text(PaperFonts.Missing, statusCode: StatusCodes.Status503ServiceUnavailable);
+        if (await press.Print(packet, fonts, cancel) is not { } pdf)
+            return Results.Text(Busy, statusCode: StatusCodes.Status503ServiceUnavailable);
+        return Results.File(pdf, "application/pdf", $"packet-{meeting}{(packet.IsPublic ? "" : "-members")}.pdf");
+    }
+
+    /// <summary>Members get the files that items have now. Everyone gets those that an agenda was posted with as public.</summary>
+    private static async Task<IResult> DownloadFile(
+        HttpContext http, string id, string hash, IGrainFactory grains, LiveTopics topics, FileStore files)
+    {
+        var plan = (await MeetingFiles.Look(topics, http, id))?.Plan;
+        var postings = plan?.Postings ?? (await PublicAgenda.Read(grains, new(id)))?.Postings ?? [];
+        var onItems = (plan?.Items ?? []).SelectMany(item => item.Text.AllFiles());
+        var file = onItems.Concat(PublicAgenda.FilesIn(postings)).FirstOrDefault(one => one.Has(hash));
+        if (file is null || await files.Open(file, http.RequestAborted) is not { } stored)
+            return Results.Text(NoFile, statusCode: StatusCodes.Status404NotFound);
+        return stored.AsDownload(http, FileFormats.ContentType(file.Format), file.Name);
+    }
+}

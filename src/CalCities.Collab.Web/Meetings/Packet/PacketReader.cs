@@ -1,0 +1,145 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
+using CalCities.Collab.Live;
+using CalCities.Collab.Mail;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Referrals;
+using CalCities.Collab.Shell;
+using Microsoft.Extensions.Caching.Memory;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Gathers what a packet holds. Every view is read through its sight, as the public or as the member who asks.</summary>
+internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, FileStore files, MailLinks links) : IDisposable
+{
+    /// <summary>More bills than a session's agendas have. A digest is short, and the text that it is read from is not.</summary>
+    private const int MaxDigests = 2_000;
+
+    private readonly MemoryCache digests = new(new MemoryCacheOptions { SizeLimit = MaxDigests });
+
+    /// <summary>The last posted agenda with its public files, the approved briefs and the Legislature's digests.</summary>
+    public async Task<Packet> ForThePublic(MeetingId id, MeetingFact meeting, CancellationToken cancel)
+    {
+        var sources = new Sources(id, Viewer: null, await AgendaDebates.Read(topics, queries, id, cancel));
+        List<PacketItem> items = [];
+        foreach (var (index, item) in meeting.Published.Index())
+            items.Add(await Read(item, index + 1, sources, cancel));
+        return new(id, IsPublic: true, $"Agenda packet: {meeting.Title}", FootOf(meeting.GroupName, meeting.Starts),
+            [$"{meeting.GroupName}, {Pacific.Appointment(meeting.Starts)}"], AgendaPaper.Posted(meeting), [.. items.Where(HasMore)],
+            links.Origin ?? "");
+    }
+
+    /// <summary>The items as they are now, under the numbers that the room uses. Posted is null before the first posting.</summary>
+    public async Task<Packet> ForMembers(MeetingView view, MeetingFact? posted, Viewer viewer, CancellationToken cancel)
+    {
+        var plan = view.Plan!;
+        var sources = new Sources(view.Meeting, viewer, await AgendaDebates.ReadForMembers(topics, queries, view.Meeting, cancel));
+        List<PacketItem> items = [];
+        foreach (var item in plan.Items)
+        {
+            var read = await Read(item, plan.NumberOf(item.Item), sources, cancel);
+            if (posted is not null && posted.Published.All(known => known.Item != item.Item))
+                items.Add(read with { Lines = read.Lines.Add("This item is not on the posted agenda.") });
+            else if (HasMore(read))
+                items.Add(read);
+        }
+
+        ImmutableArray<string> opening =
+        [
+            $"{plan.GroupName}, {Pacific.Appointment(plan.Starts)}",
+            "This packet is for members. It can hold files and advice that the public packet leaves out.",
+        ];
+        if (posted is not null && plan.IsChanged)
+            opening = opening.Add("The agenda has changed since it was posted. The pages after it show the items as they are now.");
+        return new(view.Meeting, IsPublic: false, $"Members’ packet: {plan.Title}", $"For members · {FootOf(plan.GroupName, plan.Starts)}",
+            opening, posted is null ? AgendaPaper.Draft(plan) : AgendaPaper.Posted(posted), [.. items], links.Origin ?? "");
+    }
+
+    public void Dispose() => digests.Dispose();
+
+    private static bool HasMore(PacketItem item) => !item.Sections.IsEmpty || !item.Files.IsEmpty || !item.Links.IsEmpty;
+
+    private static string FootOf(string group, DateTimeOffset starts)
+    {
+        const int MaxName = 55;
+        return $"{(group.Length > MaxName ? $"{group[..MaxName]}…" : group)} · {Pacific.Date(starts)}";
+    }
+
+    private static IEnumerable<PacketSection> Debates(AgendaItem item, AgendaDebates debates)
+    {
+        foreach (var motion in item.Text.Motions())
+        {
+            var debate = debates.Of(motion);
+            string[] since = debate is null ? ["The chair has since taken this motion off the agenda."]
+                : debate.Words != motion.Words ? [$"The chair has since sent this wording: {debate.Words.InWords()}"]
+                : [];
+            yield return new("Proposed motion", [motion.Words.InWords(), .. since]);
+            if (debate?.Brief is { } brief)
+                yield return Brief("Brief of the debate", brief);
+        }
+
+        foreach (var debate in debates.OfCommittees(item).Where(one => one.Brief is not null))
+            yield return Brief($"Brief of the debate in {debate.GroupName}", debate.Brief!);
+
+        static PacketSection Brief(string heading, Threads.Brief brief) =>
+            new(heading, [brief.Text, $"Approved by {brief.By.DisplayName}, {Pacific.Date(brief.At)}."]);
+    }
+
+    private async Task<PacketItem> Read(AgendaItem item, int number, Sources sources, CancellationToken cancel)
+    {
+        var reports = sources.Debates.ReportsOn(item).ToArray();
+        List<PacketSection> sections = [];
+        if (item.Text.Bill is { } bill && await Summary(bill, item.BillNumber, sources.Viewer, cancel) is { } summary)
+            sections.Add(summary);
+        sections.AddRange(reports.Select(report => new PacketSection($"Report of {report.GroupName}", [report.Action, report.Tally])));
+        sections.AddRange(Debates(item, sources.Debates));
+        if (item.Text.Bill is { } referred && await Views(referred, sources.Viewer, cancel) is { } views)
+            sections.Add(views);
+
+        var own = from file in sources.Viewer is null ? item.Text.PublicFiles() : item.Text.AllFiles()
+                  select new PacketFile(file, file.IsReport ? "Staff report" : "Attachment", ItemFiles.AddressOf(sources.Meeting, file));
+        var ofCommittees = reports.SelectMany(report => report.Files.Select(file =>
+            new PacketFile(file, $"Staff report to {report.GroupName}", ItemFiles.AddressOf(report.Meeting!.Value, file))));
+        string?[] lines = [MeetingWords.Of(item.Text.Kind), MeetingWords.Recommended(item), .. ItemFiles.WithdrawnFrom(item)];
+        return new(number, MeetingWords.TitleOf(item), [.. lines.OfType<string>()], [.. sections],
+            [.. own.Concat(ofCommittees).DistinctBy(file => file.File.Hash, StringComparer.Ordinal)], item.Text.Attachments);
+    }
+
+    /// <summary>In staff's words for members, while those are about this bill; otherwise in the Legislature's.</summary>
+    private async Task<PacketSection?> Summary(BillId id, string? number, Viewer? viewer, CancellationToken cancel)
+    {
+        var bill = await topics.ReadAs<BillSight, BillView, BillEvent>(id.Stream, who: null, cancel);
+        var position = await topics.Read<PositionSight, PositionView, PositionEvent>(PositionId.Of(id).Stream, viewer, cancel);
+        var heading = $"Summary of {number}";
+        if (position.View?.Summary is { } staff && FreshnessOf.Print(staff.Print, bill.Prints) is var fresh and not Freshness.Replaced)
+            return new(heading, [staff.Text, fresh == Freshness.Stale ? "Staff summary of an earlier version." : "Staff summary."]);
+        if (bill.Prints is not [{ Text.Length: > 0 } latest, ..])
+            return null;
+        var digest = await digests.GetOrCreateAsync(latest.Text, async entry =>
+        {
+            entry.Size = 1;
+            return ShortDigest.Of((await files.ReadBillText(latest.Text, cancel))?.Digest ?? []);
+        });
+        return string.IsNullOrEmpty(digest)
+            ? null
+            : new(heading, [digest, $"From the Legislative Counsel’s digest of the version of {Pacific.Date(latest.Date)}, shortened."]);
+    }
+
+    /// <summary>Every member reads the same views, and the public none. Comments are left out, since their readers differ.</summary>
+    private async Task<PacketSection?> Views(BillId bill, Viewer? viewer, CancellationToken cancel)
+    {
+        var referral = await topics.Read<ReferralSight, ReferralView, ReferralEvent>(ReferralId.Of(bill).Stream, viewer, cancel);
+        if (referral.View?.ViewsInWords() is not { IsEmpty: false } views)
+            return null;
+        return new("What our groups say",
+        [
+            "Views are advice to our committees and the Board. They are not the league’s position.",
+            .. views.Select(view => $"{view.Group}: {view.Stance}. {view.Source}. {view.Reasons}"),
+        ]);
+    }
+
+    /// <summary>Viewer is null for the public.</summary>
+    private sealed record Sources(MeetingId Meeting, Viewer? Viewer, AgendaDebates Debates);
+}

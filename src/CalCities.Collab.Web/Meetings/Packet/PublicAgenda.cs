@@ -1,0 +1,21 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>What the public may know of a meeting: its posted agendas.</summary>
+internal static class PublicAgenda
+{
+    /// <summary>Null until an agenda is posted, and for a practice meeting.</summary>
+    public static async Task<MeetingFact?> Read(IGrainFactory grains, MeetingId id)
+    {
+        if (!id.IsAcceptable || id.IsPractice)
+            return null;
+        var told = await grains.GetGrain<ITellingGrain>(GrainId.Create(id.Stream.Type, id.Stream.Key)).Tell();
+        return told.Fact is MeetingFact { Revision: > 0 } meeting ? meeting : null;
+    }
+
+    /// <summary>The files that anyone may download, each once and under its latest posted name.</summary>
+    public static IEnumerable<ItemFile> FilesIn(IEnumerable<PostedAgenda> postings) => postings.Reverse()
+        .SelectMany(posting => posting.Items).SelectMany(item => item.Text.PublicFiles())
+        .DistinctBy(file => file.Hash, StringComparer.Ordinal);
+}

@@ -1,0 +1,81 @@
+using System.Globalization;
+using System.Text;
+
+namespace CalCities.Collab.Papers;
+
+/// <summary>Writes a PDF's numbered objects in any order, and at the end the table that finds them (ISO 32000-1, 7.5).</summary>
+internal sealed class PdfOutput
+{
+    private readonly Stream target;
+
+    /// <summary>By object number; 0 for one that was never written.</summary>
+    private readonly List<long> offsets = [0];
+
+    public PdfOutput(Stream target)
+    {
+        this.target = target;
+        Put("%PDF-1.7\n%\u00E2\u00E3\u00CF\u00D3\n");
+    }
+
+    public long Length { get; private set; }
+
+    /// <summary>Numbers as a PDF has them: with a point, and without an exponent.</summary>
+    public static string Numbers(params double[] numbers) =>
+        string.Join(' ', numbers.Select(number => number.ToString("0.#########", CultureInfo.InvariantCulture)));
+
+    public static string Reference(int number) => $"{Numbers(number)} 0 R";
+
+    public static string Bytes(ReadOnlySpan<byte> bytes) => $"<{Convert.ToHexString(bytes)}>";
+
+    /// <summary>A title or a bookmark, in any script.</summary>
+    public static string Text(string text) => Bytes(Encoding.BigEndianUnicode.GetBytes($"\uFEFF{text}"));
+
+    /// <summary>The number of an object that others refer to before it is written.</summary>
+    public int Reserve()
+    {
+        offsets.Add(0);
+        return offsets.Count - 1;
+    }
+
+    public int Write(string body, int? reserved = null)
+    {
+        var number = Begin(reserved);
+        Put($"{body}\nendobj\n");
+        return number;
+    }
+
+    /// <param name="entries">Those of its dictionary, without the length.</param>
+    public int WriteStream(string entries, ReadOnlySpan<byte> data, int? reserved = null)
+    {
+        var number = Begin(reserved);
+        Put($"<<{entries} /Length {Numbers(data.Length)}>>\nstream\n");
+        target.Write(data);
+        Length += data.Length;
+        Put("\nendstream\nendobj\n");
+        return number;
+    }
+
+    public void Finish(int catalog, int information)
+    {
+        var start = Length;
+        Put($"xref\n0 {Numbers(offsets.Count)}\n");
+        foreach (var offset in offsets)
+            Put(offset == 0 ? "0000000000 65535 f \n" : FormattableString.Invariant($"{offset:D10} 00000 n \n"));
+        Put($"trailer\n<</Size {Numbers(offsets.Count)} /Root {Reference(catalog)} /Info {Reference(information)}>>\n");
+        Put($"startxref\n{Numbers(start)}\n%%EOF\n");
+    }
+
+    private int Begin(int? reserved)
+    {
+        var number = reserved ?? Reserve();
+        offsets[number] = Length;
+        Put($"{Numbers(number)} 0 obj\n");
+        return number;
+    }
+
+    private void Put(string text)
+    {
+        target.Write(Encoding.Latin1.GetBytes(text));
+        Length += text.Length;
+    }
+}

@@ -1,0 +1,125 @@
+using System.IO.Compression;
+using UglyToad.PdfPig;
+using UglyToad.PdfPig.Core;
+using UglyToad.PdfPig.Exceptions;
+using UglyToad.PdfPig.Filters;
+using UglyToad.PdfPig.Tokens;
+
+namespace CalCities.Collab.Papers;
+
+/// <summary>A PDF that is being read, as PdfPig parses it. Any call can throw on a damaged file, with any kind of exception.</summary>
+internal sealed class PdfSource : IDisposable
+{
+    /// <summary>What the pages of one file may unpack to: a detailed map has a tenth of it.</summary>
+    private const long MaxUnpackedBytes = 128 * 1024 * 1024;
+
+    /// <summary>Some programs pad a file after its last line.</summary>
+    private const int MaxPadding = 16 * 1024;
+
+    private static readonly string[] Inherited = ["Resources", "MediaBox", "CropBox", "Rotate"];
+
+    private readonly PdfDocument document;
+
+    private PdfSource(PdfDocument document) => this.document = document;
+
+    public DictionaryToken Catalog => document.Structure.Catalog.CatalogDictionary;
+
+    /// <exception cref="PdfDocumentEncryptedException">It is encrypted, even if it opens without a password.</exception>
+    public static PdfSource Open(byte[] content)
+    {
+        // PdfPig would read what there is of a file that was cut off, and the packet would lack pages.
+        if (content.AsSpan(Math.Max(0, content.Length - MaxPadding)).IndexOf("%%EOF"u8) < 0)
+            throw new InvalidDataException("The PDF has no end.");
+        var document = PdfDocument.Open(content, new ParsingOptions { FilterProvider = new Filters() });
+        if (!document.IsEncrypted)
+            return new(document);
+        document.Dispose();
+        throw new PdfDocumentEncryptedException();
+    }
+
+    public void Dispose() => document.Dispose();
+
+    /// <summary>Each page's dictionary in reading order, with what it inherits (ISO 32000-1, 7.7.3.4).</summary>
+    public IEnumerable<DictionaryToken> Pages()
+    {
+        var branches = new HashSet<IndirectReference>();
+        var waiting = new Stack<(IToken? Node, DictionaryToken Above)>([(Raw(Catalog, "Pages"), DictionaryToken.Empty)]);
+        while (waiting.TryPop(out var next))
+        {
+            var node = Resolve(next.Node) as DictionaryToken ?? throw new InvalidDataException("A page is missing.");
+            foreach (var key in Inherited)
+            {
+                if (Raw(node, key) is null && Raw(next.Above, key) is { } value)
+                    node = node.With(key, value);
+            }
+
+            if (Get<ArrayToken>(node, "Kids") is not { } kids)
+            {
+                yield return node;
+                continue;
+            }
+
+            if (next.Node is not IndirectReferenceToken branch || !branches.Add(branch.Data))
+                throw new InvalidDataException("The list of pages runs in a circle.");
+            foreach (var kid in kids.Data.Reverse())
+                waiting.Push((kid, node));
+        }
+    }
+
+    /// <summary>A page's drawing instructions, unpacked. They can be cut into several streams at any space.</summary>
+    public IEnumerable<ReadOnlyMemory<byte>> ContentsOf(DictionaryToken page)
+    {
+        if (Raw(page, "Contents") is not ({ } contents and not NullToken))
+            yield break;
+        foreach (var part in Resolve(contents) is ArrayToken parts ? parts.Data : [contents])
+        {
+            var stream = Resolve(part) as StreamToken ?? throw new InvalidDataException("A page's content is missing.");
+            if (!stream.Data.IsEmpty)
+                yield return stream.Decode(document.Structure.FilterProvider, document.Structure.TokenScanner);
+        }
+    }
+
+    /// <summary>An entry as it is written, perhaps a reference.</summary>
+    public static IToken? Raw(DictionaryToken? dictionary, string key) => dictionary?.Data.GetValueOrDefault(key);
+
+    /// <summary>Null for a reference to nothing.</summary>
+    public IToken? Resolve(IToken? token) =>
+        token is IndirectReferenceToken reference ? document.Structure.TokenScanner.Get(reference.Data)?.Data : token;
+
+    /// <summary>Null where the entry is missing or of another type.</summary>
+    public T? Get<T>(DictionaryToken? dictionary, string key) where T : class, IToken => Resolve(Raw(dictionary, key)) as T;
+
+    public double[] Numbers(DictionaryToken dictionary, string key) =>
+        [.. (Get<ArrayToken>(dictionary, key)?.Data ?? []).Select(Resolve).OfType<NumericToken>().Select(number => number.Double)];
+
+    /// <summary>The filters that pages and the file's own tables are packed with. Pictures and fonts are copied unopened.</summary>
+    private sealed class Filters() : BaseFilterProvider(new Dictionary<string, IFilter>(StringComparer.Ordinal)
+    {
+        ["FlateDecode"] = new CheckedFlate(),
+        ["ASCII85Decode"] = new Ascii85Filter(),
+        ["ASCIIHexDecode"] = new AsciiHexDecodeFilter(),
+    });
+
+    /// <summary>PdfPig's own filter passes over damage, and unpacks without a limit.</summary>
+    private sealed class CheckedFlate : IFilter
+    {
+        private readonly FlateFilter flate = new();
+        private readonly byte[] buffer = new byte[64 * 1024];
+        private long unpacked;
+
+        public bool IsSupported => true;
+
+        public Memory<byte> Decode(Memory<byte> input, DictionaryToken streamDictionary, IFilterProvider filterProvider, int filterIndex)
+        {
+            using var reader = new ZLibStream(new MemoryStream(input.ToArray()), CompressionMode.Decompress);
+            while (reader.Read(buffer) is > 0 and var read)
+            {
+                unpacked += read;
+                if (unpacked > MaxUnpackedBytes)
+                    throw new InsufficientMemoryException("The PDF unpacks to too much.");
+            }
+
+            return flate.Decode(input, streamDictionary, filterProvider, filterIndex);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+using System.IO.Compression;
+using System.Text;
+
+namespace CalCities.Collab.Papers;
+
+/// <summary>Small PDFs, written object by object.</summary>
+internal static class SomePdfs
+{
+    private const string Font = "/Font <</F <</Type /Font /Subtype /Type1 /BaseFont /Helvetica>>>>";
+
+    /// <summary>A letter page for each text.</summary>
+    public static byte[] Saying(params string[] texts) => Of(pdf => [.. texts.Select(text => PageOf(pdf, text))]);
+
+    /// <summary>Pages are the entries of each page's dictionary. They inherit the font F and the size of a letter.</summary>
+    public static byte[] Of(Func<PdfOutput, string[]> pages, string catalog = "")
+    {
+        using var bytes = new MemoryStream();
+        var pdf = new PdfOutput(bytes);
+        var tree = pdf.Reserve();
+        string[] kids = [.. pages(pdf).Select(page => PdfOutput.Reference(pdf.Write($"<</Type /Page /Parent 1 0 R {page}>>")))];
+        pdf.Write($"<</Type /Pages /Count {PdfOutput.Numbers(kids.Length)} /Kids [{string.Join(' ', kids)}] "
+            + $"/MediaBox [0 0 612 792] /Resources <<{Font}>>>>", tree);
+        pdf.Finish(pdf.Write($"<</Type /Catalog /Pages 1 0 R {catalog}>>"), pdf.Write("<<>>"));
+        return bytes.ToArray();
+    }
+
+    /// <param name="place">The text's matrix.</param>
+    public static string PageOf(PdfOutput pdf, string text, string place = "1 0 0 1 72 700") =>
+        $"/Contents {StreamOf(pdf, $"BT /F 12 Tf {place} Tm ({text}) Tj ET")}";
+
+    /// <summary>The picture of a field or a stamp.</summary>
+    public static string Appearance(PdfOutput pdf, string text) =>
+        $"/AP <</N {StreamOf(pdf, $"BT /F 12 Tf 2 5 Td ({text}) Tj ET", $"/BBox [0 0 200 20] /Resources <<{Font}>>")}>>";
+
+    public static string StreamOf(PdfOutput pdf, string content, string entries = "") =>
+        PdfOutput.Reference(pdf.WriteStream($"{entries} /Filter /FlateDecode", Packed(Encoding.ASCII.GetBytes(content))));
+
+    public static byte[] Packed(byte[] content)
+    {
+        using var packed = new MemoryStream();
+        using (var packer = new ZLibStream(packed, CompressionLevel.Fastest, leaveOpen: true))
+            packer.Write(content);
+        return packed.ToArray();
+    }
+
+    /// <summary>Its trailer asks for a password that nobody has.</summary>
+    public static byte[] Encrypted()
+    {
+        var key = $"<{new string('7', 64)}>";
+        return Replaced(Saying("Locked"), "/Root",
+            $"/ID [{key} {key}] /Encrypt <</Filter /Standard /V 1 /R 2 /P -4 /O {key} /U {key}>> /Root");
+    }
+
+    public static byte[] Replaced(byte[] pdf, string text, string with) =>
+        Encoding.Latin1.GetBytes(Encoding.Latin1.GetString(pdf).Replace(text, with, StringComparison.Ordinal));
+}
