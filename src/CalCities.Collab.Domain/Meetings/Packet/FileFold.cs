@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Meetings;
 

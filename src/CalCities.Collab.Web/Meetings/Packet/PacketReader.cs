@@ -115,17 +115,16 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         var heading = $"Summary of {number}";
         if (position.View?.Summary is { } staff && FreshnessOf.Print(staff.Print, bill.Prints) is var fresh and not Freshness.Replaced)
             return new(heading, [staff.Text, fresh == Freshness.Stale ? "Staff summary of an earlier version." : "Staff summary."]);
-        if (bill.Prints is not [{ Text.Length: > 0 } latest, ..])
-            return null;
-        var digest = await digests.GetOrCreateAsync(latest.Text, async entry =>
-        {
-            entry.Size = 1;
-            return ShortDigest.Of((await files.ReadBillText(latest.Text, cancel))?.Digest ?? []);
-        });
-        return string.IsNullOrEmpty(digest)
-            ? null
-            : new(heading, [digest, $"From the Legislative Counsel’s digest of the version of {Pacific.Date(latest.Date)}, shortened."]);
+        if (bill.Prints is [{ Text.Length: > 0 } latest, ..] && await Digest(latest.Text, cancel) is { Length: > 0 } digest)
+            return new(heading, [digest, $"From the Legislative Counsel’s digest of {Pacific.Date(latest.Date)}, shortened."]);
+        return bill.Subject.Length == 0 ? null : new(heading, [$"No summary is available. Its subject is: {bill.Subject}"]);
     }
+
+    private Task<string?> Digest(string text, CancellationToken cancel) => digests.GetOrCreateAsync(text, async entry =>
+    {
+        entry.Size = 1;
+        return ShortDigest.Of((await files.ReadBillText(text, cancel))?.Digest ?? []);
+    });
 
     /// <summary>Every member reads the same views, and the public none. Comments are left out, since their readers differ.</summary>
     private async Task<PacketSection?> Views(BillId bill, Viewer? viewer, CancellationToken cancel)
