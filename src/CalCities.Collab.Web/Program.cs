@@ -70,6 +70,7 @@ internal sealed partial class Program
         app.MapLiveHub();
         app.MapApi();
         app.MapRecords();
+        app.MapAgendas();
         app.MapMeetings();
         app.MapPackets();
         app.MapLetters();

@@ -62,8 +62,8 @@ public sealed class MeetingQueries : IAttendance
     /// <summary>Told when any meeting is scheduled, moved, posted, called to order or ended, and when a vote opens or closes in it.</summary>
     public const string TopicOfAll = "meetings/all";
 
-    /// <summary>Three years of a league's meetings.</summary>
-    private const int MaxRows = 400;
+    /// <summary>Every group's meetings for a year ahead, and those of the last year or two.</summary>
+    private const int MaxRows = 1_200;
 
     private readonly IHubDatabase database;
 

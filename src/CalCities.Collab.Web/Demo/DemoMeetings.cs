@@ -10,7 +10,9 @@ namespace CalCities.Collab.Demo;
 /// <summary>A meeting that is ready to be held, its agenda written and posted by a persona who presides over it; days from the first start, at ten in the morning, so that it is posted in time.</summary>
 internal sealed record DemoMeeting(MeetingId Meeting, GroupId Group, string By, string Title, int InDays, Meetings.Place Place, ImmutableArray<MeetingCommand> Prepared)
 {
-    public MeetingCommand.Schedule Scheduled(DateTimeOffset now) => new(Group, Title, false, Pacific.At(Pacific.Day(now).AddDays(InDays), new TimeOnly(10, 0)), Place);
+    /// <summary>Nothing can be scheduled in the past, so one that is held during the fill starts in a minute.</summary>
+    public MeetingCommand.Schedule Scheduled(DateTimeOffset now) =>
+        new(Group, Title, false, InDays == 0 ? now.AddMinutes(1) : Pacific.At(Pacific.Day(now).AddDays(InDays), new(10, 0)), Place);
 }
 
 /// <summary>Two committees' next meetings, a later one to postpone items to, and a General Assembly of all member cities.</summary>
@@ -40,6 +42,7 @@ internal static class DemoMeetings
             Item(ItemKind.Action, "Resolution: a fund for local roads and bridges", null, new MotionWords(null, "", "The cities ask the Legislature for a lasting fund for local roads and bridges")),
             new MeetingCommand.PostAgenda(),
         ]),
+        .. DemoAttendance.All,
     ];
 
     private static MeetingCommand.AddItem Item(ItemKind kind, string title, string? bill, MotionWords? recommends) =>

@@ -54,9 +54,9 @@ public static class RecurringItems
         var opening = afterBusiness > 0 ? afterBusiness : items.TakeWhile(text => !StandardClosing.Any(end => AreSame(end, text))).Count();
         if (minutes is null)
         {
-            // An agenda without minutes, such as a group's first, gets them before its first business.
+            // An agenda without minutes, such as a group's first, gets them after its welcome and public comment.
             var due = MinutesDue(held, ItemKind.Action).ToArray();
-            items.InsertRange(items.Take(opening).TakeWhile(text => text is { Bill: null, Kind: not ItemKind.Action }).Count(), due);
+            items.InsertRange(items.Take(opening).TakeWhile(text => StandardOpening.Any(first => AreSame(first, text))).Count(), due);
             opening += due.Length;
         }
 

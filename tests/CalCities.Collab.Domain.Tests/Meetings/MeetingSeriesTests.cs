@@ -1,0 +1,60 @@
+using System.Globalization;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+public sealed class MeetingSeriesTests
+{
+    [Theory]
+    [InlineData("2027-01-21", Repeat.Never, "1/21")]
+    [InlineData("2027-01-21", Repeat.OnChosenDates, "1/21")]
+    [InlineData("2027-01-21", Repeat.Monthly, "1/21 2/18 3/18 4/15 5/20 6/17 7/15 8/19 9/16 10/21 11/18 12/16")]
+    [InlineData("2027-01-28", Repeat.Monthly, "1/28 2/25 3/25 4/22 5/27 6/24 7/22 8/26 9/23 10/28 11/25 12/23")]
+    [InlineData("2027-01-28", Repeat.MonthlyOnTheLast, "1/28 2/25 3/25 4/29 5/27 6/24 7/29 8/26 9/30 10/28 11/25 12/30")]
+    [InlineData("2027-01-29", Repeat.Quarterly, "1/29 4/30 7/30 10/29")]
+    [InlineData("2027-01-29", Repeat.EveryOtherMonth, "1/29 3/26 5/28 7/30 9/24 11/26")]
+    [InlineData("2027-11-01", Repeat.Quarterly, "11/1 2/7 5/1 8/7")]
+    public void A_year_of_dates_follows_from_the_first(string first, Repeat repeat, string dates) =>
+        Assert.Equal(dates, string.Join(' ', MeetingSeries.Dates(Day(first), repeat).Select(day => Text(day, "M/d"))));
+
+    [Fact]
+    public void From_any_day_the_dates_begin_with_it_keep_its_weekday_and_stay_within_a_year_and_the_limit()
+    {
+        foreach (var first in Enumerable.Range(0, 4 * 366).Select(Day("2027-01-01").AddDays))
+        {
+            foreach (var dates in Enum.GetValues<Repeat>().Select(repeat => MeetingSeries.Dates(first, repeat)))
+            {
+                Assert.Equal(first, dates[0]);
+                Assert.Equal(dates.Distinct().Order(), dates);
+                Assert.InRange(dates.Length, 1, MeetingSeries.MaxDates);
+                Assert.DoesNotContain(dates, day => day.DayOfWeek != first.DayOfWeek || day >= first.AddYears(1));
+            }
+        }
+    }
+
+    [Fact]
+    public void Ten_in_the_morning_stays_ten_across_daylight_saving() =>
+        Assert.Equal([18, 17, 17, 17, 17, 18], MeetingSeries.Dates(Day("2027-01-21"), Repeat.EveryOtherMonth)
+            .Select(day => California.At(day, new(10, 0)).UtcDateTime.Hour));
+
+    [Theory]
+    [InlineData("2027-01-21", "Every month on the third Thursday", false)]
+    [InlineData("2027-01-22", "Every month on the fourth Friday", false)]
+    [InlineData("2027-01-28", "Every month on the fourth Thursday", true)]
+    [InlineData("2027-01-29", "Every month on the last Friday", false)]
+    public void The_rule_is_named_after_the_first_date(string first, string words, bool offersTheLastToo) =>
+        Assert.Equal((words, offersTheLastToo),
+            (MeetingSeries.InWords(Day(first), Repeat.Monthly), MeetingSeries.Fits(Day(first), Repeat.MonthlyOnTheLast)));
+
+    [Theory]
+    [InlineData("May meeting", "February meeting")]
+    [InlineData("Meeting of May 20, 2027", "Meeting of February 17, 2028")]
+    [InlineData("Mayors’ meeting (May 2027)", "Mayors’ meeting (February 2028)")]
+    [InlineData("Mayors’ work plan for 2027", "Mayors’ work plan for 2027")]
+    public void A_title_that_names_the_first_date_names_each_meetings_own(string title, string inFebruary) =>
+        Assert.Equal(inFebruary, MeetingSeries.TitleOn(Day("2028-02-17"), Day("2027-05-20"), title));
+
+    private static DateOnly Day(string text) => DateOnly.Parse(text, CultureInfo.InvariantCulture);
+
+    private static string Text(DateOnly day, string format) => day.ToString(format, CultureInfo.InvariantCulture);
+}

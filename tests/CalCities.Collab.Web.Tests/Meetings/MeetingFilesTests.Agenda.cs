@@ -1,0 +1,34 @@
+using System.Net;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+public sealed partial class MeetingFilesTests
+{
+    [Fact]
+    public async Task The_posted_agenda_is_a_Word_file_for_anyone_and_the_draft_only_for_those_who_write_it()
+    {
+        const string Posted = "/agendas/june/agenda.docx", Draft = "/meetings/june/agenda.docx";
+        using var anyone = await host.Browser(null);
+        using var member = await host.Browser(ana);
+        using var keeper = await host.Browser(chair);
+        Assert.Equal(HttpStatusCode.NotFound, await StatusOf(anyone, Posted));
+        await Do(chair, new MeetingCommand.PostAgenda());
+        await Do(chair, new MeetingCommand.AddItem(new(ItemKind.Action, "Not yet posted", null, new(null, "", "To write"), [])));
+
+        var (posted, draft) = (WordsOf(await Bytes(anyone, Posted)).Split('\n'), WordsOf(await Bytes(keeper, Draft)).Split('\n'));
+
+        Assert.Equal(["Agenda: June <script>alert(1)</script>", "Environmental Quality"], posted[..2]);
+        Assert.Equal(["1. The air", "Action"], posted[^2..]);
+        Assert.Equal(["This is a working copy, not the posted agenda.", "1. The air", "Action", "2. Not yet posted", "Action",
+            "Staff recommends: To write"], draft[^6..]);
+        Assert.Equal(HttpStatusCode.Forbidden, await StatusOf(member, Draft));
+        Assert.NotEqual(HttpStatusCode.OK, await StatusOf(anyone, Draft));
+
+        static async Task<HttpStatusCode> StatusOf(HttpClient browser, string address)
+        {
+            using var answer = await browser.GetAsync(new Uri(address, UriKind.Relative), Cancel);
+            return answer.StatusCode;
+        }
+    }
+}
