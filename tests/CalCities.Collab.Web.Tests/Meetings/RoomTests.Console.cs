@@ -100,6 +100,9 @@ public sealed partial class RoomTests
                 "I am recused from this item, and ask the vice chair to preside. →  (Finish the item)"),
             (Do(Do(Called, Ana, new Recuse(Ana.Member, 1, "Owns a landfill")), Ben, new Recuse(Ben.Member, 1, "Hauls waste")),
                 "Without the recused members we have no quorum for this item, so it is postponed. → Finish the item"),
+            (Closed(Do(heard, Ana, new AskToSpeak(Ana.Member, Side.For)), Choice.Abstain, Choice.Yes, Choice.No),
+                "The motion fails on a tie, 1 to 1. That completes this item, unless there is another motion. "
+                + "→ Finish the item (Next speaker: Mayor, Arcata)"),
             (consent, "Is there any objection to adopting the motion? → Close the vote"),
             (Do(consent, Ben, new AskMoreTime(1, Ben.Member)),
                 "Is there any objection to adopting the motion? → Resume the time for objections"),
@@ -117,15 +120,13 @@ public sealed partial class RoomTests
     {
         var amend = ToWrite with { Kind = MotionKind.Amend, Words = new(null, "", "to write twice"), SecondedBy = Ben.Member };
         var amended = Do(Debated(TallyPolicy.Live), Chair, amend);
-        var open = Do(amended, Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall));
-        var voted = new[] { Chair, Ana, Ben }.Aggregate(open, (now, person) => Do(now, person, new Cast(1, person.Member, Choice.No, 1)));
 
         Assert.Equal(
             $"Before we vote on the amendment, we will take public comment. → Open public comment (Open the roll call, {OtherWays})",
             StepOf(amended));
         Assert.Equal(
             $"The amendment fails, 0 to 3. Is there any discussion on the motion? If not, we will vote. → Open the roll call ({OtherWays})",
-            StepOf(Do(voted, Chair, new CloseVote(1))));
+            StepOf(Closed(amended, Choice.No, Choice.No, Choice.No)));
     }
 
     [Fact]
@@ -145,9 +146,7 @@ public sealed partial class RoomTests
     [Fact]
     public void A_result_is_shown_until_its_item_is_finished()
     {
-        var voted = new[] { Chair, Ana, Ben }
-            .Aggregate(VoteOpen(TallyPolicy.Live), (now, person) => Do(now, person, new Cast(1, person.Member, Choice.Yes, 1)));
-        var closed = Do(voted, Chair, new CloseVote(1));
+        var closed = Closed(Debated(TallyPolicy.Live), Choice.Yes, Choice.Yes, Choice.Yes);
         string Card(FakeMeeting meeting) => Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(meeting, Ana))).Markup;
 
         Assert.Contains("Vote 1", Card(closed), StringComparison.Ordinal);
@@ -184,6 +183,15 @@ public sealed partial class RoomTests
         Assert.Equal([new RecognizeMember(Ana.Member)], sent.Select(one => one.Command));
         Assert.All([Hand(Called, Ben), Hand(Called, Clerk), Hand(VoteOpen(TallyPolicy.Live), Chair)],
             hand => Assert.Empty(hand.FindAll("button")));
+    }
+
+    /// <summary>After a first roll call, with the choices of the chair, Ana and Ben.</summary>
+    private static FakeMeeting Closed(FakeMeeting meeting, params Choice[] choices)
+    {
+        meeting = Do(meeting, Chair, new MeetingCommand.OpenVote(View(meeting).Session!.Top!.Motion, VoteMethod.RollCall));
+        foreach (var (person, choice) in new[] { Chair, Ana, Ben }.Zip(choices))
+            meeting = Do(meeting, person, new Cast(1, person.Member, choice, 1));
+        return Do(meeting, Chair, new CloseVote(1));
     }
 
     private static FakeMeeting Up(ItemKind kind, string title) =>

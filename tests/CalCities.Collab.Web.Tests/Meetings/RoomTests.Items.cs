@@ -236,13 +236,13 @@ public sealed partial class RoomTests
     public async Task A_button_in_whose_place_another_comes_sends_what_it_says()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
-        var (chair, nominations) = (Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(Called, Chair))), new MeetingCommand.OpenNominations());
+        var (chair, open) = (Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(Called, Chair))), new MeetingCommand.OpenNominations());
         var agenda = Render<AgendaCard>(p => p.Add(c => c.Room, RoomOf(Calendar(TallyPolicy.Live), Ana)));
         var (place, list) = (Render<MyPlace>(p => p.Add(c => c.Room, RoomOf(Called, Ana))), Render<SpeakersCard>(p => p.Add(c => c.Room, RoomOf(Called, Chair))));
         var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Debated(TallyPolicy.Live), Ana)));
         foreach (var (button, command) in new (Func<AngleSharp.Dom.IElement>, MeetingCommand)[]
                  {
-                     (() => Button(Bar(Do(Called, Chair, nominations)), "Close nominations"), new MeetingCommand.CloseNominations()),
+                     (() => Button(Bar(Do(Called, Chair, open)), "Close nominations"), new MeetingCommand.CloseNominations()),
                      (() => Button(Bar(Called), "Nobody else: continue to the report"), new MeetingCommand.OpenStage(Stage.Report)),
                      (() => Button(chair, "Recess"), new MeetingCommand.Recess()),
                      (() => Button(agenda, "Record me as voting No on this item (number 2, without pulling it)"), new MeetingCommand.Except(2, Ana.Member, Choice.No)),

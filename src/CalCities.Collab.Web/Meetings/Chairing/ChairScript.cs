@@ -122,7 +122,8 @@ internal static class ChairScript
     }
 
     /// <summary>
-    /// Whoever waits goes first, and the step that was next stays one press away. But seconds and recusals are asked for before that.
+    /// Whoever waits goes first, and the step that was next stays one press away. It is the other way around while a second or recusals
+    /// are asked for, and once the item has been voted on.
     /// </summary>
     private static NextStep WithSpeaker(Room room, Session session, NextStep step)
     {
@@ -131,8 +132,8 @@ internal static class ChairScript
             return step;
         var seconds = first.Seconds ?? speakers.SpeechSeconds;
         var recognize = new Offer($"Next speaker: {first.Name}", new MeetingCommand.Recognise(first.Speaker, seconds));
-        var waitsForMore = session.Top is { IsTakenUp: false } || (session.Top is null && ItemScript.AsksInterests(session));
-        if (waitsForMore && first.Side != Side.PointOfOrder)
+        var isForDebate = session.Top?.IsTakenUp ?? (!ItemScript.AsksInterests(session) && session.Business.BeforeVote is null);
+        if (!isForDebate && first.Side != Side.PointOfOrder)
             return step with { Others = [recognize, .. step.Others] };
         var thanks = speakers.Speech is null ? "" : "Thank you. ";
         var floor = first.Side == Side.PointOfOrder ? "please state your point of order" : $"you have {MeetingWords.Minutes(seconds)}";

@@ -57,6 +57,8 @@ internal static class VoteScript
             VoteOutcome.Adopted when done.Apart.Any(apart => apart.Why.Outcome != VoteOutcome.Adopted) =>
                 $"The {name} is adopted{count}, except for {MeetingWords.Count(NotAdopted(done), "item", "items")}.",
             VoteOutcome.Adopted => $"The {name} is adopted{(done.Why.IsByConsent ? " without objection" : count)}.",
+            VoteOutcome.Rejected when done.Why is { IsCounted: true, Count: { Yes: > 0 } cast } && cast.Yes == cast.No =>
+                $"The {name} fails on a tie{count}.",
             VoteOutcome.Rejected => $"The {name} fails{count}.",
             VoteOutcome.NoQuorum => "There was no quorum, so nothing is decided.",
             _ => $"The vote is tied{count}, so we will vote again.",
