@@ -77,7 +77,7 @@ public sealed partial class ManualWalkTests
         await clerk.Press("Open the roll", "Yes, open the roll now");
         await chair.Press("I am in the room");
         await member.Press("I am in the room");
-        await ChangeOnTheRoll(clerk, Others[0], "In the room");
+        await clerk.PressBeside(Personas.Find(Others[0].Value)!.DisplayName, "Check in");
         foreach (var other in Others[1..])
             await Send(other.Value, Meeting.Stream, new MeetingCommand.CheckIn(other, other, false));
         await chair.Sees("There is a quorum.");
@@ -107,14 +107,16 @@ public sealed partial class ManualWalkTests
         await member.Sees("Recorded");
         await member.Picture("meeting");
 
-        await clerk.Press("Next name");
-        await clerk.Finds("4 names left");
-        await clerk.Press("No", "Entered by mistake: undo");
-        await clerk.Finds("4 names left");
-        await clerk.Press("Yes");
-        await clerk.Finds("3 names left");
-        await clerk.Picture("clerk", clerk.Page.GetByRole(AriaRole.Region, new() { Name = "Clerk", Exact = true }));
-        await chair.Sees("No answer from 3: mark as not voting");
+        await clerk.Finds("4 to call");
+        await clerk.Page.Keyboard.PressAsync("Home");
+        await clerk.Page.Keyboard.PressAsync("n");
+        await clerk.Finds("3 to call");
+        await clerk.Page.GetByRole(AriaRole.Button, new() { Name = "Undo the last entry" }).ClickAsync();
+        await clerk.Finds("4 to call");
+        await clerk.Page.Keyboard.PressAsync("y");
+        await clerk.Finds("3 to call");
+        await clerk.Picture("clerk", clerk.Page.GetByRole(AriaRole.Region, new() { Name = "Call the roll", Exact = true }));
+        await chair.Sees("Record 3 members as not voting");
         await chair.Picture("chairing");
 
         foreach (var other in Others[4..7])
@@ -122,10 +124,10 @@ public sealed partial class ManualWalkTests
         await member.Sees("Quorum lost");
         await chair.Sees("Void the vote and recess");
         foreach (var other in Others[4..7])
-            await ChangeOnTheRoll(clerk, other, "Is back");
+            await clerk.PressBeside(Personas.Find(other.Value)!.DisplayName, "Is back");
         await Send("staff", new GroupId("eq").Stream, new GroupCommand.VacateSeat(Others[^1]));
         await chair.Sees("No longer seated:");
-        await chair.Press("No answer from 3: mark as not voting", "Close the vote");
+        await chair.Press("Record 3 members as not voting", "Close the vote");
         await member.Finds("Vote 1: adopted");
     }
 
@@ -136,8 +138,9 @@ public sealed partial class ManualWalkTests
         await chair.Press("Void the vote");
         await clerk.Press("Enter a vote that was taken on paper", "Open it from paper");
         await clerk.Sees("Close the vote from paper");
-        var sheet = clerk.Page.GetByRole(AriaRole.Region, new() { Name = "Vote from paper" });
-        foreach (var yes in await sheet.GetByRole(AriaRole.Button, new() { Name = "Yes for" }).AllAsync())
+        var sheet = clerk.Page.GetByRole(AriaRole.Region, new() { Name = "Call the roll" });
+        await Assertions.Expect(sheet.Locator("[aria-current]")).ToBeVisibleAsync();
+        foreach (var yes in await sheet.GetByRole(AriaRole.Button, new() { Name = "Yes for", Disabled = false }).AllAsync())
         {
             await yes.ClickAsync();
             await Assertions.Expect(yes).ToHaveAttributeAsync("aria-pressed", "true");
@@ -150,7 +153,7 @@ public sealed partial class ManualWalkTests
     private static async Task ChangeOnTheRoll(ManualReader clerk, MemberId member, string to)
     {
         var name = Personas.Find(member.Value)!.DisplayName;
-        await clerk.PressBeside(name, "Change");
+        await clerk.Page.Locator("summary", new() { HasText = $"Change {name}" }).First.ClickAsync();
         await clerk.PressBeside(name, to);
     }
 

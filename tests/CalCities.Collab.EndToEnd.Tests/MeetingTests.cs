@@ -427,7 +427,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
             .ToContainTextAsync($"{Name(mover)} (entered by the clerk) · seconded by {Name(seconder)} (entered by the clerk)");
     }
 
-    private static Task CheckInByTheClerk(Visitor clerk, string persona) => ChangeOnTheRoll(clerk, persona, "In the room");
+    private static Task CheckInByTheClerk(Visitor clerk, string persona) => Press(clerk, $"Check in {Name(persona)}");
 
     private static async Task ChangeOnTheRoll(Visitor clerk, string persona, string to)
     {

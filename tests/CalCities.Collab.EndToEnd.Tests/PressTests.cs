@@ -2,6 +2,7 @@ using CalCities.Collab.Demo;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
 using Microsoft.Playwright;
 using static CalCities.Collab.OnPage;
 using static CalCities.Collab.SmallCommittee;
@@ -57,23 +58,17 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await Twice(chair, "Next speaker: A resident", "SpeechEnded Recognised");
         await Twice(chair, $"Recognize {Name(Member)}", "AskedToSpeak SpeechEnded Recognised");
         await committee.Meet(Moment.RollCall, clerk);
-        await Twice(clerk, $"Yes for {Name(new(Chair))}", "Voted");
+        await Assertions.Expect(Button(clerk, "No answer")).ToBeEnabledAsync();
+        await TwiceInTheGrid($"Yes for {Name(new(Chair))}", "Voted");
+        await TwiceInTheGrid("No answer", "DidNotAnswer");
 
-        var called = clerk.Page.Locator(".called");
-        foreach (var other in SmallCommittee.Members[1..])
-            await committee.Do(new MeetingCommand.CallAgain(1, other));
-        await Assertions.Expect(clerk.Page.GetByRole(AriaRole.Button, new() { Name = "Not voting " })).ToHaveCountAsync(3);
-        if (await Button(clerk, "Next name").CountAsync() > 0)
-            await Press(clerk, "Next name");
-        await Assertions.Expect(called).ToContainTextAsync(Name(Member));
-        await committee.News();
-        var aimed = await Aim(called.Locator(".green"));
+        var row = clerk.Page.Locator($"[data-seat={Member}]");
+        var aimed = await Aim(Button(clerk, $"Yes for {Name(Member)}"));
         await committee.Do(new MeetingCommand.Cast(1, Member, Choice.No, 1), Member.Value);
-        await Assertions.Expect(Button(clerk, "Next name")).ToHaveCountAsync(isSlow ? 0 : 1);
+        await Assertions.Expect(row.GetByText("own device")).ToHaveCountAsync(isSlow ? 0 : 1);
         await aimed.Press();
         await aimed.FreeTheLine();
-        await Assertions.Expect(Part(clerk, "Clerk")).ToContainTextAsync($"{Name(Member)} is already accounted for");
-        await Assertions.Expect(called).ToContainTextAsync(Name(Member));
+        await Assertions.Expect(row).ToContainTextAsync("Yes not recorded");
         Assert.Equal([new MeetingEvent.Voted(1, Member, Choice.No) { HasBlindReceipt = true }], await committee.News());
         await clerk.Leave();
         await chair.Leave();
@@ -84,6 +79,17 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
             if (isSlow)
                 await finger.HoldTheLine();
             return finger;
+        }
+
+        // The grid's buttons stay where they are, and the second press must not go to the next name.
+        async Task TwiceInTheGrid(string name, string recorded)
+        {
+            var finger = await Aim(Button(clerk, name));
+            await finger.Press();
+            await finger.Hastily(finger.Press);
+            Assert.Equal(1, await finger.Counted());
+            await finger.FreeTheLine();
+            Assert.Equal(recorded, Assert.Single(await Next(committee)).GetType().Name);
         }
 
         async Task Twice(Visitor who, string name, string recorded)
@@ -102,6 +108,45 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
             await Assertions.Expect(Button(who, name)).ToHaveCountAsync(0);
             Assert.Equal(recorded, string.Join(' ', news.Concat(await committee.News()).Select(happened => happened.GetType().Name)));
         }
+    }
+
+    [Fact]
+    public async Task A_roll_of_32_typed_without_waiting_on_a_slow_line_has_every_entry_on_its_name_though_a_phone_votes_meanwhile()
+    {
+        await using var committee = await Found(hub.Address);
+        var others = Enumerable.Range(5, 27).Select(number => new MemberId($"eq-member-{number:00}")).ToList();
+        await committee.Do(new GroupCommand.Allot(Appointer.President, 32));
+        foreach (var other in others)
+            await committee.Do(new GroupCommand.Appoint(other, Role.Member, Appointer.President, null, false));
+        await using var clerk = await Enter(Clerk);
+        await committee.Meet(Moment.Seconded, clerk);
+        foreach (var other in others)
+            await committee.Do(new MeetingCommand.CheckIn(other, other, false), Clerk);
+        await committee.Do(new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
+        var rows = clerk.Page.Locator("[data-seat]");
+        await Assertions.Expect(rows.First).ToBeFocusedAsync();
+        var seats = await rows.EvaluateAllAsync<string[]>("rows => rows.map(row => row.dataset.seat)");
+        var (keys, phone) = (string.Concat(Enumerable.Repeat("ynaynyyn", 4)), Array.IndexOf(seats, Member.Value));
+        keys = $"{keys[..phone]}y{keys[(phone + 1)..]}";
+        await committee.News();
+
+        // The phone's vote appears on the next name but one. Then the hub falls silent, and she makes a slip and undoes it.
+        await clerk.Page.Keyboard.TypeAsync(keys[..(phone - 1)]);
+        await committee.Do(new MeetingCommand.Cast(1, Member, Choice.No, 1), Member.Value);
+        await Assertions.Expect(rows.Nth(phone)).ToContainTextAsync("own device");
+        await clerk.Page.EvaluateAsync("window.held = []");
+        await clerk.Page.Keyboard.TypeAsync($"au{keys[(phone - 1)..]}");
+        await Finger.FreeTheLine(clerk.Page);
+
+        await Assertions.Expect(Part(clerk, "Call the roll")).ToContainTextAsync("Everyone has been called.");
+        await Assertions.Expect(clerk.Page.Locator("[data-sending]")).ToHaveCountAsync(0);
+        await Assertions.Expect(rows.Nth(phone)).ToContainTextAsync("Yes not recorded");
+        var expected = seats.Select((seat, place) => $"{seat} {(place == phone ? 'n' : keys[place])}").Append($"{seats[phone - 1]} a");
+        var recorded = (await committee.News()).OfType<MeetingEvent.Voted>().Select(e => $"{e.Seat} {"yna"[(int)e.Choice]}");
+        Assert.Equal(expected.Order(StringComparer.Ordinal), recorded.Order(StringComparer.Ordinal));
+        Assert.Equal(seats, await rows.EvaluateAllAsync<string[]>("rows => rows.map(row => row.dataset.seat)"));
+        Assert.Empty(await clerk.SeriousBarriers());
+        await clerk.Leave();
     }
 
     [Fact]
@@ -199,7 +244,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         foreach (var member in SmallCommittee.Members[..2])
             await committee.Do(new GroupCommand.VacateSeat(member));
         await Shows(phone, "Your seat was vacated during this meeting.");
-        await Press(chair, "No answer from 2: mark as not voting");
+        await Press(chair, "Record 2 members as not voting");
         await Press(chair, "Close the vote");
         await Shows(phone, "Vote 2: adopted, 2 yes, 0 no");
         foreach (var silent in SmallCommittee.Members[2..])

@@ -124,7 +124,8 @@ internal static class MeetingWords
         { IsOnPaper: true } => ", taken on paper",
         { IsEntered: true } => ", entered by the clerk",
         _ => "",
-    } + (ballot is { IsRecusedSince: true } ? ", recused since" : "") + (ballot is { HadNoTie: true } ? NoTie : "");
+    } + (ballot?.CorrectedFrom is { } announced ? $", corrected from {Of(announced)}" : "")
+        + (ballot is { IsRecusedSince: true } ? ", recused since" : "") + (ballot is { HadNoTie: true } ? NoTie : "");
 
     /// <summary>Of a ballot that would break a tie where there is none.</summary>
     public const string NoTie = ", not counted: no tie";

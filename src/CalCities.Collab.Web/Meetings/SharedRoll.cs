@@ -15,7 +15,7 @@ internal sealed class SharedRoll
     public const int SeatsInABlock = 16;
 
     private static readonly Memo<(object Names, object Order, object Divisions), SharedRoll> Rolls = new();
-    private static readonly Memo<(Business, bool IsSitting, object Connected, MeetingView? Counted), Block<RollRow>> Rows = new();
+    private static readonly Memo<(Business, Absences, bool, object Connected, MeetingView? Counted), Block<RollRow>> Rows = new();
     private static readonly Memo<ImmutableArray<Passing>, FrozenSet<string>> Devices = new();
 
     private readonly ILookup<MemberId, MeetingSeat> byPerson;
@@ -24,14 +24,7 @@ internal sealed class SharedRoll
     {
         var called = roll.Seats.Values.OrderBy(seat => room.Order.GetValueOrDefault(seat.Holder.Value, int.MaxValue))
             .ThenBy(room.NameOf, SearchText.Alphabetical).ToList();
-        // A seat's block is given by its place on the whole roll: who checks in moves no other seat into another block.
-        Blocks =
-        [
-            .. from seat in called.Index()
-               group seat.Item by seat.Index / SeatsInABlock + (seat.Item.Attendance == Attendance.Absent ? called.Count : 0) into block
-               orderby block.Key
-               select new Block<MeetingSeat>(block.Key, [.. block]),
-        ];
+        Blocks = [.. called.Chunk(SeatsInABlock).Select((seats, number) => new Block<MeetingSeat>(number, [.. seats]))];
         byPerson = called.SelectMany(seat => new[] { seat.Holder, seat.Occupant ?? seat.Holder }.Distinct(), (seat, who) => (seat, who))
             .ToLookup(one => one.who, one => one.seat);
         Divisions =
@@ -42,7 +35,7 @@ internal sealed class SharedRoll
         ];
     }
 
-    /// <summary>Every seat as the roll is called, the absent last.</summary>
+    /// <summary>Every seat as the roll is called. Nobody who comes or goes changes the order.</summary>
     public ImmutableArray<Block<MeetingSeat>> Blocks { get; }
 
     public ImmutableArray<(string Name, int Present, int Seats)> Divisions { get; }
@@ -61,7 +54,7 @@ internal sealed class SharedRoll
 
     /// <summary>One of <see cref="Blocks"/> in words.</summary>
     public static Block<RollRow> RowsOf(Block<MeetingSeat> block, Room room) => Rows.Get(
-        block, (room.Session!.Business, room.IsSitting, room.Connected, ShowsVotes(room) ? room.View : null),
+        block, (room.Session!.Business, room.Plan.Absences, room.IsSitting, room.Connected, ShowsVotes(room) ? room.View : null),
         _ => new(block.Number, [.. block.Rows.Select(seat => RowOf(seat, room))]));
 
     public static bool ShowsVotes(Room room) => room.Session!.Vote is not null && !room.View.IsCut;
@@ -74,9 +67,10 @@ internal sealed class SharedRoll
         seat, room.NameOf(seat) + (seat.Occupant is { } sits && sits != seat.Holder ? " (alternate)" : ""), Where(seat, room),
         ShowsVotes(room) ? VoteOf(seat, room.View, room.Session!.Vote!) : null);
 
-    private static string Where(MeetingSeat seat, Room room) => seat.Attendance switch
+    public static string Where(MeetingSeat seat, Room room) => seat.Attendance switch
     {
-        Attendance.Absent => "absent",
+        Attendance.Absent when room.View.IsExcused(seat.Holder) => "excused",
+        Attendance.Absent => room.Plan.Absences.Regrets.Contains(seat.Holder) ? "sent regrets" : "absent",
         Attendance.SteppedOut => "stepped out",
         Attendance.Left => "left",
         _ when room.Session!.IsOut(seat) => "recused",

@@ -1,10 +1,9 @@
 // The browser's part of a member's own ballot or objection: the press is kept until the hub has answered it.
-import { call, keeper, resendEvery } from './unanswered.js';
+import { call, keeper, newId, resendEvery } from './unanswered.js';
 
 // An objection has no choice.
 const underWay = choice => choice ? `Sending your vote, ${choice} …` : 'Sending your objection …';
 const unconfirmed = choice => `${choice ?? 'Your objection'} is not confirmed yet: the hub can’t be reached. Keep this page open.`;
-const newId = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
 
 /** Takes the presses on the ballot of one meeting; `owner` is its component on the server. */
 export function keep(root, owner, { member, topic }) {

@@ -4,6 +4,7 @@
 //   draft <member>:<place>         a post or an edit (threads.js)
 //   letter <member>:<place>[ was]  the fields of a letter, and what they held before (letters.js)
 //   unanswered <member> <place>    a post or ballot that was sent and has no answer (unanswered.js)
+//   unanswered <member> roll-call <place>   the clerk's entries that have no answer (roll-entries.js)
 //   typed                          the text fields of every SendForm (below)
 
 /** The draft under one key. A browser may block the storage or find it full; the page then works without it. */

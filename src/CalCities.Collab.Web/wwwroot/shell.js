@@ -196,9 +196,9 @@ document.addEventListener('change', event => {
     document.cookie = `theme=${choice.value}; path=/; max-age=${lives}; samesite=lax${location.protocol === 'https:' ? '; secure' : ''}`;
 });
 
-// The ballot, and that of the name that the clerk calls: an arrow goes to the choice that lies there, Enter casts it; the Tab key goes through them as through any buttons.
+// The ballot: an arrow goes to the choice that lies there, Enter casts it; the Tab key goes through them as through any buttons.
 document.addEventListener('keydown', event => {
-    const ballot = event.target.closest?.('#ballot, .called');
+    const ballot = event.target.closest?.('#ballot');
     if (!ballot || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
     const choices = [...ballot.querySelectorAll('.ballots button')];
     const at = choices.indexOf(event.target);

@@ -22,6 +22,9 @@ export function call(owner, method, ...args) {
     });
 }
 
+/** A command's id, made where the person acts. */
+export const newId = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
+
 export const after = (delay, act) => {
     let timer;
     return Object.assign(() => { clearTimeout(timer); timer = setTimeout(act, delay); }, { stop: () => clearTimeout(timer) });

@@ -66,7 +66,8 @@ public sealed partial class RoomTests
         var recused = Do(Do(open, Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Ana, new MeetingCommand.Recuse(Ana.Member, 1, "Owns a landfill"));
         await Button(Render<MyPlace>(p => p.Add(c => c.Room, RoomOf(recused, Deputy))), "I am in the room").ClickAsync(new());
         Assert.Equal([new MeetingCommand.CheckIn(Ana.Member, Deputy.Member, false)], sent.Select(one => one.Command));
-        Assert.Contains(Render<RollCard>(p => p.Add(c => c.Room, RoomOf(recused, Clerk))).FindAll("button"), button => Words(button) == "The alternate sits");
+        Assert.Contains(Render<RollCard>(p => p.Add(c => c.Room, RoomOf(recused, Clerk))).FindAll("button"),
+            button => Words(button) == "Seat the alternate");
 
         var sits = Do(recused, Deputy, new MeetingCommand.CheckIn(Ana.Member, Deputy.Member, false));
         Assert.Equal("Not recorded yet.", Words(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(sits, Deputy))).Find(".receipt")));

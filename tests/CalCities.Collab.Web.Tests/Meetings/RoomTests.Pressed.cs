@@ -112,22 +112,6 @@ public sealed partial class RoomTests
     }
 
     [Fact]
-    public async Task The_called_name_stays_when_that_member_votes_by_phone_until_the_clerk_moves_on()
-    {
-        answer.SetResult(new Outcome.Refused(MeetingRefusals.VotedAlready));
-        var open = VoteOpen(TallyPolicy.Live);
-        var calling = Render<CallingRoll>(p => p.Add(c => c.Room, RoomOf(open, Clerk)));
-
-        calling.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Ana, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Clerk)));
-        await calling.Find(".called .btn.green").ClickAsync(new());
-
-        Assert.Equal("Mayor, Arcata needs no entry now", Words(calling.Find(".called .words")));
-        Assert.Equal(Scene.Calling(Ana.Member), pressedOn);
-        await Button(calling, "Next name").ClickAsync(new());
-        Assert.Equal("Mayor, Biggs 2 names left", Words(calling.Find(".called .words")));
-    }
-
-    [Fact]
     public void Minutes_result_cards_and_the_file_of_votes_list_names_alphabetically_as_people_read()
     {
         Actor.Person[] people = [Seated("a", "Yreka", Role.Chair), Seated("b", "Biggs", Role.Member), Seated("c", "Ángels", Role.Member)];

@@ -124,39 +124,6 @@ public sealed partial class RoomTests : BunitContext
     }
 
     [Fact]
-    public async Task The_clerk_calls_the_roll_in_the_bodys_order_one_press_a_vote_and_a_second_time_who_did_not_answer()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        var open = VoteOpen(TallyPolicy.AfterClose);
-        Room InOrder(FakeMeeting meeting) => RoomOf(meeting, Clerk) with { Order = new Dictionary<string, int>(StringComparer.Ordinal) { ["chair"] = 0, ["ben"] = 1, ["ana"] = 2 } };
-        var calling = Render<CallingRoll>(p => p.Add(c => c.Room, InOrder(open)));
-        Assert.Equal(("Now called: Mayor, Davis", "Mayor, Davis 3 names left"), (calling.Find(".called").GetAttribute("aria-label"), Words(calling.Find(".called .words"))));
-
-        // The minutes say of who is not voting that they were called twice.
-        IEnumerable<IElement> NotVoting() => calling.FindAll("button").Where(button => Words(button).StartsWith("Not voting", StringComparison.Ordinal));
-        Assert.Empty(NotVoting());
-
-        await Button(calling, "No answer: call again later for Mayor, Davis").ClickAsync(new());
-        Assert.Equal([new MeetingCommand.CallAgain(1, Chair.Member)], sent.Select(one => one.Command));
-        // Whoever keeps the roll sees it, though the tally is hidden.
-        var called = Do(open, Clerk, new MeetingCommand.CallAgain(1, Chair.Member));
-        calling.Render(p => p.Add(c => c.Room, InOrder(called)));
-        Assert.Equal("Mayor, Biggs 3 names left", Words(calling.Find(".called .words")));
-        Assert.Equal(["Mayor, Davis"], NotVoting().Select(button => Words(button.QuerySelector(".vh")!)));
-        await Button(calling, "✕No for Mayor, Biggs").ClickAsync(new());
-        Assert.Equal(new MeetingCommand.Cast(1, Ben.Member, Choice.No, 1), sent[^1].Command);
-
-        var two = Do(Do(called, Clerk, new MeetingCommand.Cast(1, Ben.Member, Choice.No, 1)), Clerk, new MeetingCommand.Cast(1, Ana.Member, Choice.Yes, 1));
-        calling.Render(p => p.Add(c => c.Room, InOrder(two)));
-        Assert.Equal("Mayor, Davis second call, 1 name left", Words(calling.Find(".called .words")));
-        Assert.DoesNotContain(calling.FindAll("button"), button => Words(button).StartsWith("No answer", StringComparison.Ordinal));
-        await NotVoting().Single().ClickAsync(new());
-        Assert.Equal(new MeetingCommand.MarkSilent(1, Chair.Member, Silence.NotVoting), sent[^1].Command);
-        // Who presides sees whom to call, and enters nobody's vote.
-        Assert.DoesNotContain(Render<CallingRoll>(p => p.Add(c => c.Room, RoomOf(open, Chair))).FindAll("button"), button => Words(button).Contains("Yes", StringComparison.Ordinal));
-    }
-
-    [Fact]
     public void A_result_says_what_it_means_and_one_finds_ones_own_ballot_by_its_receipt()
     {
         var voted = new[] { Chair, Ana, Ben }.Aggregate(VoteOpen(TallyPolicy.AfterClose), (now, person) => Do(now, person, new MeetingCommand.Cast(1, person.Member, Choice.No, 1)));
@@ -270,15 +237,14 @@ public sealed partial class RoomTests : BunitContext
         var debated = Debated(TallyPolicy.AfterClose);
         Assert.Contains("to write to the author", Render<PaperVote>(p => p.Add(c => c.Room, RoomOf(debated, Clerk))).Find("form p").TextContent, StringComparison.Ordinal);
         var open = Do(debated, Clerk, new MeetingCommand.OpenVote(1, VoteMethod.RollCall) { TakenOnPaper = By.Start });
-        var sheet = Render<PaperVote>(p => p.Add(c => c.Room, RoomOf(open, Clerk)));
-        Assert.Equal(["Mayor, Arcata", "Mayor, Biggs", "Mayor, Davis"], sheet.FindAll("li > span:first-child").Select(Words));
+        var sheet = Grid(RoomOf(open, Chair));
+        Assert.Equal(["Arcata Mayor", "Biggs Mayor", "Davis Mayor"], RowsOf(sheet));
 
         answer.SetResult(new Outcome.Recorded(20, 20));
-        await sheet.FindAll("li")[1].QuerySelectorAll("button").Single(button => Words(button).StartsWith("No ", StringComparison.Ordinal)).ClickAsync(new());
-        Assert.Equal(new MeetingCommand.Cast(1, Ben.Member, Choice.No, 1), Assert.Single(sent).Command);
+        await Enter(sheet, new RollEntry("a", 1, 1, "ben", CalledAnswer.No));
         // The body hides how an open vote stands; what was just entered is not hidden from who entered it.
-        sheet.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Clerk, new MeetingCommand.Cast(1, Ben.Member, Choice.No, 1)), Clerk)));
-        Assert.Equal("Mayor, Biggs: No", Words(sheet.FindAll("li > span:first-child")[1]));
+        sheet.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Chair, Assert.Single(sent).Command), Chair)));
+        Assert.Equal("Biggs Mayor your entry No", RowsOf(sheet)[1]);
 
         var card = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(open, Ana)));
         Assert.Empty(card.FindAll(".ballots"));
@@ -469,22 +435,6 @@ public sealed partial class RoomTests : BunitContext
     }
 
     [Fact]
-    public async Task What_was_entered_last_in_calling_the_roll_is_taken_out_there_though_it_was_the_last_name_and_the_tally_is_hidden()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        var open = Do(Do(VoteOpen(TallyPolicy.AfterClose), Chair, new MeetingCommand.Cast(1, Chair.Member, Choice.Yes, 1)), Ben, new MeetingCommand.Cast(1, Ben.Member, Choice.Yes, 1));
-        var card = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(open, Clerk)));
-        await Button(card, "✕No for Mayor, Arcata").ClickAsync(new());
-        card.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Clerk, new MeetingCommand.Cast(1, Ana.Member, Choice.No, 1)), Clerk)));
-        Assert.Contains("Entered last: No for Mayor, Arcata.", card.Markup, StringComparison.Ordinal);
-        await Button(card, "Entered by mistake: undo").ClickAsync(new());
-        Assert.Equal(new MeetingCommand.TakeOutBallot(1, Ana.Member, Choice.No), sent[^1].Command);
-        card.Render(p => p.Add(c => c.Room, RoomOf(open, Clerk)));
-        Assert.DoesNotContain("Entered last", card.Markup, StringComparison.Ordinal);
-        Assert.NotNull(Button(card, "✕No for Mayor, Arcata"));
-    }
-
-    [Fact]
     public void Asked_for_unanimous_consent_one_is_told_when_too_few_are_there_for_it()
     {
         var asked = Do(Debated(TallyPolicy.Live), Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent) { Needs = Threshold.TwoThirds with { Base = VoteBase.Membership, Share = Fraction.All } });
@@ -590,8 +540,8 @@ public sealed partial class RoomTests : BunitContext
 
         var roll = Render<RollCard>(p => p.Add(c => c.Room, room));
 
-        Assert.Equal(["Mayor, Davis in the room", "Mayor, Arcata in the room", "Mayor, Biggs in the room, not connected"],
-            roll.FindAll("table[aria-label=Roll] tbody tr").Select(row => $"{Words(row.Children[0])} {row.Children[1].FirstChild!.TextContent.Trim()}"), StringComparer.Ordinal);
+        Assert.Equal(["Mayor, Arcata in the room", "Mayor, Biggs in the room, not connected", "Mayor, Davis in the room"],
+            roll.FindAll("table[aria-label=Roll] tbody tr").Select(row => Words(row.Children[0])), StringComparer.Ordinal);
         Assert.Equal(["At large 2 of 2", "Redwood Empire 1 of 1"], roll.FindAll("table[aria-label='Present by division'] tbody tr").Select(row => string.Join(' ', row.Children.Select(Words))), StringComparer.Ordinal);
     }
 

@@ -56,4 +56,5 @@ public sealed record ItemApartAnswer(int Item, string Outcome, IReadOnlyList<str
 public sealed record MeetingBallotAnswer(
     string Seat, string Name, string Choice, string Receipt, bool EnteredByClerk, bool TakenOnPaper,
     [property: Description("Who cast it named an interest in the item afterwards.")] bool RecusedSince,
-    [property: Description("It was to break a tie, and there was none at the close: it did not count.")] bool HadNoTie);
+    [property: Description("It was to break a tie, and there was none at the close: it did not count.")] bool HadNoTie,
+    [property: Description("The choice at the close, if the clerk has corrected it since; null otherwise.")] string? CorrectedFrom);

@@ -87,7 +87,8 @@ internal static class MeetingsApi
            let seat = new MemberId(cast.Key)
            let ballot = view.BallotOf(vote.Vote, seat)
            select new MeetingBallotAnswer(seat.Value, ballot?.Name ?? seat.Value, cast.Value.ToString(), ballot?.Receipt ?? "",
-               ballot?.IsEntered == true, ballot?.IsOnPaper == true, ballot?.IsRecusedSince == true, ballot?.HadNoTie == true),
+               ballot?.IsEntered == true, ballot?.IsOnPaper == true, ballot?.IsRecusedSince == true, ballot?.HadNoTie == true,
+               ballot?.CorrectedFrom?.ToString()),
     ];
 
     private static MeetingStage StageOf(MeetingView view) => view.State switch

@@ -1,0 +1,236 @@
+// The cursor and keys of the clerk's grid (CallingRoll). A key is bound here, at once, to the row under the cursor and the vote on the
+// screen. Only the clerk moves the cursor: nothing that the hub sends does, so no key can land on another name than she meant.
+import { entryQueue } from './roll-entries.js';
+import { newId, pageIsShown } from './unanswered.js';
+
+const ballots = ['Yes', 'No', 'Abstain'];
+const byKey = { y: 'Yes', n: 'No', a: 'Abstain', x: 'NoAnswer' };
+const inWords = answer => ({ NoAnswer: 'No answer', NotVoting: 'Not voting' })[answer] ?? answer;
+
+// A vote from a phone that has been on the screen for less than this may not have been noticed.
+const noticedAfter = 2000;
+
+/** Runs the grid inside `root` for every roll call of one meeting; `owner` is its component on the server. */
+export function start(root, owner, { member, topic }) {
+    root.leave?.();   // the answer to a first call was lost with the line
+    const queue = entryQueue(owner, member, topic, draw), listening = new AbortController();
+    let grid, cursor, said;
+
+    // The names that the cursor stops at, fixed when she starts down the list. One who votes by phone after that is still a stop.
+    let round;
+
+    // By seat: when the row last needed a call, and its last entry until the row shows the hub's answer to it.
+    const neededAt = new Map(), unanswered = new Map(), undoable = [];
+
+    const rows = () => [...grid.querySelectorAll('[data-seat]')];
+    const rowOf = seat => rows().find(row => row.dataset.seat === seat);
+    const isAwaited = row => ['FirstCall', 'SecondCall'].includes(row.dataset.state);
+
+    function needsCall(row) {
+        const entry = unanswered.get(row.dataset.seat);
+        return entry ? entry.removes || entry.answer === 'NoAnswer' : isAwaited(row);
+    }
+
+    /** The entered ballot that a row shows, if any. */
+    function ballotOn(row) {
+        const entry = unanswered.get(row.dataset.seat);
+        if (entry) return !entry.removes && ballots.includes(entry.answer) ? entry.answer : undefined;
+        return row.dataset.state === 'Entered' ? row.dataset.choice : undefined;
+    }
+
+    function beginRound() {
+        const isFresh = row => performance.now() - neededAt.get(row.dataset.seat) < noticedAfter && !unanswered.has(row.dataset.seat);
+        round ??= new Set(rows().filter(row => needsCall(row) || isFresh(row)).map(row => row.dataset.seat));
+    }
+
+    function goOn() {
+        beginRound();
+        round.delete(cursor.dataset.seat);
+        const all = rows(), next = all.slice(all.indexOf(cursor) + 1).find(row => round.has(row.dataset.seat));
+        if (next) moveTo(next);
+        else goToFirst();
+    }
+
+    function goToFirst() {
+        round = null;
+        moveTo(rows().find(needsCall));
+    }
+
+    /** Without a row, everyone has been called: the keyboard stays in the grid, and a key too many enters nothing. */
+    function moveTo(row) {
+        if (row || !cursor) setStop(row ?? rows()[0]);
+        cursor?.removeAttribute('aria-current');
+        cursor = row;
+        cursor?.setAttribute('aria-current', 'true');
+    }
+
+    /** The list is one stop of the Tab key. */
+    function setStop(row) {
+        const before = grid.querySelector('[data-seat][tabindex="0"]');
+        if (before) before.tabIndex = -1;
+        if (row) row.tabIndex = 0;
+    }
+
+    function focus({ scroll }) {
+        const row = grid.querySelector('[data-seat][tabindex="0"]');
+        row?.focus({ preventScroll: true });
+        if (scroll) row?.scrollIntoView({ block: 'nearest' });
+    }
+
+    function send(entry) {
+        const sent = { id: newId(), vote: Number(grid.dataset.vote), wording: Number(grid.dataset.wording), ...entry };
+        unanswered.set(sent.seat, sent);
+        queue.add(sent);
+        return sent;
+    }
+
+    function enter(row, answer) {
+        if (!row) {
+            said = 'No name is selected, so nothing was entered. Press a name, or Home.';
+            return;
+        }
+        beginRound();
+        const { seat, name, state } = row.dataset, before = ballotOn(row);
+        const isLastCall = state === 'SecondCall' || unanswered.get(seat)?.answer === 'NoAnswer' || 'paper' in grid.dataset;
+        if (answer === 'NoAnswer' && isLastCall) answer = 'NotVoting';
+        undoable.push({ ...send({ seat, answer, replaces: state === 'Entered' || Boolean(before) }), before });
+        said = `Last entry: ${inWords(answer)} for ${name}.`;
+        round.delete(seat);
+        neededAt.delete(seat);
+        if (row === cursor) goOn();
+    }
+
+    function undo() {
+        const last = undoable.pop(), row = last && rowOf(last.seat);
+        said = row ? `Undone: ${inWords(last.answer)} for ${row.dataset.name}.` : 'There is nothing to undo.';
+        if (!row) return;
+        const { seat, answer, before, id: undoes } = last;
+        if (answer !== before) send(before ? { seat, answer: before, replaces: true, undoes } : { seat, answer, removes: true, undoes });
+        // The name that she had come to is still to be called.
+        if (cursor) round?.add(cursor.dataset.seat);
+        moveTo(row);
+    }
+
+    /** The row in the next column, to the left (-1) or right (1). */
+    function beside(row, side) {
+        const from = row.getBoundingClientRect();
+        const away = other => {
+            const to = other.getBoundingClientRect();
+            return (to.x - from.x) * side > 1 ? Math.hypot(to.x - from.x, to.y - from.y) : Infinity;
+        };
+        return rows().reduce((best, other) => away(other) < away(best) ? other : best, row);
+    }
+
+    function arrow(key) {
+        const all = rows(), from = cursor ?? grid.querySelector('[data-seat][tabindex="0"]'), place = all.indexOf(from);
+        if (!cursor) return moveTo(from);
+        if (key === 'ArrowLeft' || key === 'ArrowRight') return moveTo(beside(from, key === 'ArrowLeft' ? -1 : 1));
+        moveTo(all[place + (key === 'ArrowUp' ? -1 : 1)] ?? from);
+    }
+
+    /** What a key does, if anything. One that is held down only moves. */
+    function actOf({ key, target, repeat, altKey, ctrlKey, metaKey }) {
+        const letter = key.toLowerCase(), once = act => repeat ? () => {} : act;
+        if (ctrlKey || metaKey || altKey) return letter === 'z' && !altKey && once(undo);
+        if (key.startsWith('Arrow')) return () => arrow(key);
+        if (key === 'Home') return goToFirst;
+        if (key === ' ') return !target.closest('.tools') && (() => cursor && goOn());
+        if (letter === 'u' || key === 'Backspace') return once(undo);
+        return Object.hasOwn(byKey, letter) && once(() => enter(cursor, byKey[letter]));
+    }
+
+    function onKey(event) {
+        if (!grid?.contains(event.target)) return;
+        const act = event.target.matches('input') ? event.key === 'Enter' && (() => { event.target.value = ''; }) : actOf(event);
+        if (!act) return;
+        event.preventDefault();
+        act();
+        focus({ scroll: true });
+        draw();
+    }
+
+    /** A press on a row never scrolls, so the next row is where the finger expects it. */
+    function onPress({ target }) {
+        if (!grid?.contains(target) || target.matches('input')) return;
+        const row = target.closest('[data-seat]'), button = target.closest('button');
+        if (button?.matches('[data-undo]')) undo();
+        else if (button) enter(row ?? cursor, button.dataset.answer);
+        else if (row) moveTo(row);
+        else return;
+        focus({ scroll: !row });
+        draw();
+    }
+
+    function onSearch({ target }) {
+        const plain = text => ` ${text.normalize('NFD').replace(/[\p{M}'’]/gu, '').replace(/[^\p{L}\p{N}]+/gu, ' ').toLowerCase()}`;
+        const typed = plain(target.value).trimEnd();
+        if (!typed) return;
+        const begins = row => plain(row.querySelector('b').textContent).startsWith(typed);
+        moveTo(rows().find(begins) ?? rows().find(row => plain(row.dataset.name).includes(typed)));
+        cursor?.scrollIntoView({ block: 'nearest' });
+        draw();
+    }
+
+    function open() {
+        [cursor, round, said, undoable.length] = [null, null, '', 0];
+        neededAt.clear();
+        unanswered.clear();
+        if (!grid) return;
+        for (const entry of queue.waiting) if (entry.vote === Number(grid.dataset.vote)) unanswered.set(entry.seat, entry);
+        grid.querySelector('fieldset').disabled = false;
+        goToFirst();
+        Promise.resolve(pageIsShown).then(() => {
+            if (!grid || document.activeElement.matches('input, select, textarea')) return;
+            focus({ scroll: false });
+            grid.scrollIntoView({ block: 'nearest' });
+        });
+    }
+
+    /** The hub has drawn: another vote, or rows that say something else. */
+    function look() {
+        const now = root.querySelector('[data-vote]');
+        if (now !== grid) {
+            grid = now;
+            open();
+        }
+        if (!grid) return;
+        for (const row of rows()) {
+            const { seat, answered } = row.dataset, isMine = unanswered.has(seat);
+            if (isMine && unanswered.get(seat).id === answered) unanswered.delete(seat);
+            if (isAwaited(row) && !isMine) neededAt.set(seat, Infinity);
+            else if (neededAt.get(seat) === Infinity) neededAt.set(seat, performance.now());
+        }
+        if (cursor && !cursor.isConnected) moveTo(null);
+        draw();
+    }
+
+    function draw() {
+        if (!grid) return;
+        for (const button of grid.querySelectorAll('[data-seat] button')) {
+            const entry = unanswered.get(button.parentElement.dataset.seat);
+            button.toggleAttribute('data-sending', Boolean(entry) && !entry.removes && entry.answer === button.dataset.answer);
+        }
+        const waiting = queue.waiting.length, stalled = waiting && queue.isStalled;
+        write('last', stalled ? `${said} Waiting to be sent: ${waiting}. Keep this page open.` : said);
+        write('now', cursorInWords());
+    }
+
+    function cursorInWords() {
+        if (!cursor) return rows().some(needsCall) ? 'No name is selected. Press a name, or Home.' : 'Everyone has been called.';
+        const { name } = cursor.dataset;
+        return needsCall(cursor) ? `Now calling: ${name}` : `${name} needs no entry. Space goes on.`;
+    }
+
+    function write(part, words) {
+        const place = grid.querySelector(`[data-part="${part}"]`);
+        if (place.textContent !== words) place.textContent = words;   // the same again would be read out again
+    }
+
+    const drawn = new MutationObserver(look);
+    drawn.observe(root, { subtree: true, childList: true, attributeFilter: ['data-state', 'data-answered'] });
+    for (const [type, listener] of Object.entries({ keydown: onKey, click: onPress, input: onSearch }))
+        root.addEventListener(type, listener, { signal: listening.signal });
+    look();
+    root.leave = () => { queue.stop(); drawn.disconnect(); listening.abort(); };
+    return { stop: root.leave };
+}

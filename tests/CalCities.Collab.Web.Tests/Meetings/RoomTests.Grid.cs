@@ -1,0 +1,175 @@
+using Bunit;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>The clerk's grid, the check-in list and corrections. The cursor and the keys are tested in a browser.</summary>
+public sealed partial class RoomTests
+{
+    [Fact]
+    public async Task The_grid_has_every_seat_in_the_bodys_order_and_enters_a_queue_in_its_order_under_the_browsers_ids()
+    {
+        answer.SetResult(new Outcome.Recorded(20, 20));
+        var open = VoteOpen(TallyPolicy.Live);
+        var order = new Dictionary<string, int>(StringComparer.Ordinal) { ["chair"] = 0, ["ben"] = 1, ["ana"] = 2 };
+        var grid = Grid(RoomOf(open, Clerk) with { Order = order });
+        RollEntry[] queue =
+        [
+            new("a", 1, 1, "chair", CalledAnswer.NoAnswer), new("b", 1, 1, "ben", CalledAnswer.No),
+            new("c", 1, 1, "ben", CalledAnswer.No) { Removes = true, Undoes = "b" }, new("d", 1, 1, "chair", CalledAnswer.NotVoting),
+        ];
+
+        Assert.Equal((4, 4), (await Enter(grid, queue), await Enter(grid, queue)));
+
+        Assert.Equal(
+            [
+                (new("a"), new MeetingCommand.CallAgain(1, Chair.Member)),
+                (new("b"), new MeetingCommand.EnterBallot(1, Ben.Member, Choice.No, 1, Replaces: false)),
+                (new("c"), new MeetingCommand.TakeOutBallot(1, Ben.Member, Choice.No)),
+                (new("d"), new MeetingCommand.MarkSilent(1, Chair.Member, Silence.NotVoting)),
+            ], sent);
+        var later = Do(Do(Do(open, Clerk, sent[0].Command), Ana, Votes(Ana, Choice.Yes)), Ben, new MeetingCommand.StepOut(Ben.Member));
+        grid.Render(p => p.Add(c => c.Room, RoomOf(later, Clerk) with { Order = order }));
+        Assert.Equal(["Davis Mayor second call", "Biggs Mayor stepped out", "Arcata Mayor own device Yes"], RowsOf(grid));
+        Assert.Empty(Grid(RoomOf(open, Chair)).FindAll("button"));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_entry_without_an_answer_holds_back_those_after_it_and_is_sent_again(bool isTooFast)
+    {
+        answer.SetResult(isTooFast ? new Outcome.Refused(KernelRefusals.TooFast) : new Outcome.Unknown());
+        var grid = Grid(RoomOf(VoteOpen(TallyPolicy.Live), Clerk));
+        RollEntry[] queue = [new("a", 1, 1, "ana", CalledAnswer.Yes), new("b", 1, 1, "ben", CalledAnswer.No)];
+        Assert.Equal(0, await Enter(grid, queue));
+
+        answer = new();
+        answer.SetResult(new Outcome.Recorded(20, 20));
+
+        Assert.Equal(2, await Enter(grid, queue));
+        Assert.Equal([new("a"), new("a"), new CommandId("b")], sent.Select(one => one.Id));
+    }
+
+    [Fact]
+    public async Task An_entry_that_meets_a_vote_by_phone_is_shown_on_its_row_outlasts_the_vote_and_its_undo_takes_nothing_out()
+    {
+        answer.SetResult(new Outcome.Refused(EntryRefusals.VotedOnDevice));
+        var voted = Do(VoteOpen(TallyPolicy.Live), Ana, Votes(Ana, Choice.No));
+        var grid = Grid(RoomOf(voted, Clerk));
+
+        await Enter(grid, new RollEntry("a", 1, 1, "ana", CalledAnswer.Yes));
+
+        Assert.Equal("Arcata Mayor Yes not recorded No", RowsOf(grid)[0]);
+        grid.Render(p => p.Add(c => c.Room, RoomOf(Do(voted, Chair, new MeetingCommand.VoidVote(1, "Again")), Clerk)));
+        Assert.Equal($"Not recorded in vote 1: Yes for Mayor, Arcata. {EntryRefusals.VotedOnDevice.Sentence}",
+            Words(grid.Find(".missed p")));
+        await Enter(grid, new RollEntry("b", 1, 1, "ana", CalledAnswer.Yes) { Removes = true, Undoes = "a" });
+        Assert.Single(sent);
+        Assert.Empty(grid.FindAll(".missed"));
+    }
+
+    [Fact]
+    public async Task Where_the_tally_is_hidden_the_grid_shows_only_whom_to_call_and_what_was_entered_in_it()
+    {
+        answer.SetResult(new Outcome.Recorded(20, 20));
+        var open = VoteOpen(TallyPolicy.AfterClose);
+        MeetingCommand[] answers = [Votes(Ana, Choice.Yes), Votes(Ana, Choice.No)];
+        var seen = answers.Select(cast => Do(open, Ana, cast)).Append(Do(open, Clerk, answers[0]))
+            .Append(Do(open, Chair, new MeetingCommand.MarkSilent(1, Ana.Member, Silence.Unreachable)));
+        Assert.Single(seen.Select(meeting => Plain(Grid(RoomOf(meeting, Clerk)).Markup)).Distinct(StringComparer.Ordinal));
+
+        var grid = Grid(RoomOf(open, Clerk));
+        await Enter(grid, new RollEntry("a", 1, 1, "ben", CalledAnswer.No));
+        grid.Render(p => p.Add(c => c.Room, RoomOf(Do(Do(open, Clerk, sent[0].Command), Ana, answers[0]), Clerk)));
+
+        Assert.Equal(["Arcata Mayor accounted for", "Biggs Mayor your entry No", "Davis Mayor"], RowsOf(grid));
+        Assert.Equal("1 to call", Words(grid.Find(".counts")));
+    }
+
+    [Fact]
+    public async Task A_member_is_found_and_checked_in_with_one_press_which_moves_no_row_and_can_be_undone()
+    {
+        answer.SetResult(new Outcome.Recorded(20, 20));
+        var absent = Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Clerk, new MeetingCommand.Leave(Ana.Member) { WasMistaken = true });
+        var names = new Dictionary<string, string>(StringComparer.Ordinal) { ["ana"] = "Mayor, Arcata" };
+        var roll = Render<RollCard>(p => p.Add(c => c.Room, RoomOf(absent, Clerk) with { Names = names }));
+        string[] Names() => [.. roll.FindAll(".name").Select(Words)];
+        var before = Names();
+
+        await roll.Find("input").InputAsync(new() { Value = "arc" });
+        Assert.Equal(["Mayor, Arcata"], Names());
+        await Button(roll, "Check in Mayor, Arcata").ClickAsync(new());
+        roll.Render(p => p.Add(c => c.Room, RoomOf(Do(absent, Clerk, sent[0].Command), Clerk)));
+        await roll.Find("input").InputAsync(new() { Value = "" });
+        Assert.Equal(before, Names());
+        await Button(roll, "Undo the check-in of Mayor, Arcata").ClickAsync(new());
+
+        Assert.Equal(
+            [new MeetingCommand.CheckIn(Ana.Member, Ana.Member, false), new MeetingCommand.Leave(Ana.Member) { WasMistaken = true }],
+            sent.Select(one => one.Command));
+    }
+
+    [Fact]
+    public async Task The_chair_marks_one_member_as_not_voting_on_the_roll_and_only_at_the_second_call()
+    {
+        answer.SetResult(new Outcome.Recorded(20, 20));
+        var open = Do(Do(VoteOpen(TallyPolicy.AfterClose), Chair, Votes(Chair, Choice.Yes)), Ben, Votes(Ben, Choice.Yes));
+        var roll = Render<RollCard>(p => p.Add(c => c.Room, RoomOf(open, Chair)));
+        Assert.DoesNotContain("Not voting", roll.Markup, StringComparison.Ordinal);
+
+        await Button(roll, "No answer").ClickAsync(new());
+        roll.Render(p => p.Add(c => c.Room, RoomOf(Do(open, Chair, sent[0].Command), Chair)));
+        await Button(roll, "Not voting").ClickAsync(new());
+
+        Assert.Equal([new MeetingCommand.CallAgain(1, Ana.Member), new MeetingCommand.MarkSilent(1, Ana.Member, Silence.NotVoting)],
+            sent.Select(one => one.Command));
+    }
+
+    [Fact]
+    public async Task The_clerk_is_told_that_a_correction_voids_the_vote_before_confirming_and_then_everyone_sees_it()
+    {
+        answer.SetResult(new Outcome.Recorded(20, 20));
+        var closed = Do(Do(VoteOpen(TallyPolicy.Live), Chair, Votes(Chair, Choice.Yes)), Ben, Votes(Ben, Choice.No));
+        closed = Do(Do(closed, Clerk, Votes(Ana, Choice.Yes)), Chair, new MeetingCommand.CloseVote(1));
+        var form = Render<CorrectBallot>(p => p.Add(c => c.Room, RoomOf(closed, Clerk)));
+        Assert.Equal(["Choose a member", "Mayor, Arcata: Yes"], form.FindAll("#correction-seat option").Select(Words));
+
+        await form.Find("#correction-seat").ChangeAsync(new() { Value = "ana" });
+        await form.Find("#correction-choice").ChangeAsync(new() { Value = "No" });
+        await form.Find("#correction-reason").ChangeAsync(new() { Value = "Misheard" });
+        Assert.StartsWith("The count becomes 1 Yes, 2 No, 0 abstaining. This changes the result", Words(form.Find("#correction-effect")),
+            StringComparison.Ordinal);
+        Assert.NotNull(Button(form, "Correct it and void vote 1"));
+        await form.Find("form").SubmitAsync();
+
+        Assert.Equal(new MeetingCommand.CorrectBallot(1, Ana.Member, Choice.No, "Misheard", Voids: 1), Assert.Single(sent).Command);
+        var room = RoomOf(Do(closed, Clerk, sent[0].Command), Ben);
+        Assert.Equal(
+            [
+                "Vote 1 now counts 1 Yes, 2 No, and is void.",
+                "The vote of Mayor, Arcata was entered as Yes, and Clerk corrected it to No: Misheard",
+            ],
+            Render<CorrectedBallots>(p => p.Add(c => c.Room, room)).FindAll("p").Select(Words));
+        Assert.Contains("No, entered by the clerk, corrected from Yes", Render<ResultCards>(p => p.Add(c => c.Room, room)).Markup,
+            StringComparison.Ordinal);
+        Assert.Contains("\"Mayor, Arcata\",No,yes,", System.Text.Encoding.UTF8.GetString(MeetingFiles.VotesOf(room.View)),
+            StringComparison.Ordinal);
+    }
+
+    private static Task<int> Enter(IRenderedComponent<CallingRoll> grid, params RollEntry[] entries) =>
+        grid.InvokeAsync(() => grid.Instance.Enter(entries));
+
+    private static string[] RowsOf(IRenderedComponent<CallingRoll> grid) =>
+    [
+        .. from row in grid.FindAll("li")
+           select string.Join(' ', row.QuerySelectorAll("b, small > *, [aria-pressed=true]").Select(Words)).Trim(),
+    ];
+
+    private IRenderedComponent<CallingRoll> Grid(Room room)
+    {
+        JSInterop.Mode = JSRuntimeMode.Loose;
+        return Render<CallingRoll>(p => p.Add(c => c.Room, room));
+    }
+}
