@@ -12,33 +12,51 @@ using CsvHelper;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>Meetings as files: the minutes as DOCX and PDF, a card for each result as PDF, every vote as CSV.</summary>
+/// <summary>Meetings as files: the minutes and the log as DOCX and PDF, a card for each result as PDF, every vote as CSV.</summary>
 public static class MeetingFiles
 {
+    private const string Pdf = "application/pdf", Word = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
+
     public static void AddPapers(this WebApplicationBuilder builder) => builder.Services.AddSingleton<PaperPress>();
 
     public static void MapMeetings(this WebApplication app)
     {
-        Map("/meetings/{id}/votes.csv", "text/csv; charset=utf-8", (view, _, _) => VotesOf(view), "votes", "csv");
-        Map("/meetings/{id}/minutes.docx", "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
-            (_, minutes, _) => PaperWord.Of(minutes), "minutes", "docx");
-        Map("/meetings/{id}/minutes.pdf", "application/pdf", (_, minutes, press) => press.Print(minutes), "minutes", "pdf");
-        Map("/meetings/{id}/results.pdf", "application/pdf", (view, _, press) => press.Print(ResultPaper.Of(view)), "results", "pdf");
+        Map("votes", "csv", "text/csv; charset=utf-8", (view, _) => Task.FromResult<byte[]?>(VotesOf(view)));
+        Map("minutes", "docx", Word, async (view, http) => PaperWord.Of(await MinutesOf(view, http), hasPageNumbers: true));
+        Map("minutes", "pdf", Pdf, async (view, http) => Print(await MinutesOf(view, http), http));
+        Map("log", "docx", Word, async (view, http) => PaperWord.Of(await LogOf(view, http), hasPageNumbers: true));
+        Map("log", "pdf", Pdf, async (view, http) => Print(await LogOf(view, http), http));
+        Map("results", "pdf", Pdf, (view, http) => Task.FromResult(Print(ResultPaper.Of(view), http)));
 
-        void Map(string address, string type, Func<MeetingView, Paper, PaperPress, byte[]?> file, string name, string ending) => app.MapGet(
-            address,
-            async (HttpContext http, LiveTopics topics, GroupQueries groups, LibraryQueries library, PaperPress press, string id) =>
+        void Map(string name, string ending, string type, Func<MeetingView, HttpContext, Task<byte[]?>> file) => app.MapGet(
+            $"/meetings/{{id}}/{name}.{ending}",
+            async (HttpContext http, LiveTopics topics, string id) =>
             {
                 if (await Look(topics, http, id) is not { } view)
                     return Results.Text(MeetingRefusals.NoSuchMeeting.Sentence, statusCode: StatusCodes.Status404NotFound);
-                return file(view, await MinutesOf(view, groups, library), press) is { } bytes
+                return await file(view, http) is { } bytes
                     ? Results.File(bytes, type, $"{name}-{view.Meeting}.{ending}")
                     : Results.Text(PaperFonts.Missing, statusCode: StatusCodes.Status503ServiceUnavailable);
             });
     }
 
-    internal static async Task<Paper> MinutesOf(MeetingView view, GroupQueries groups, LibraryQueries library) =>
-        await library.WithCited(MinutesText.Of(view, SeatNames.Of(await groups.Roster(view.Plan!.Group)).ByMember));
+    /// <summary>How the log calls those of the group's roster who never checked in.</summary>
+    internal static async Task<IReadOnlyDictionary<string, string>> NamesOf(MeetingView view, GroupQueries groups) =>
+        SeatNames.Of(await groups.Roster(view.Plan!.Group)).ByMember;
+
+    private static async Task<Paper> MinutesOf(MeetingView view, HttpContext http)
+    {
+        var services = http.RequestServices;
+        var paper = view.Plan!.Minutes.AreTheLog
+            ? MinutesText.Of(view, await NamesOf(view, services.GetRequiredService<GroupQueries>()))
+            : (await MinutesPaper.Of(view, services.GetRequiredService<MemberQueries>(), http.RequestAborted)).Paper;
+        return await services.GetRequiredService<LibraryQueries>().WithCited(paper);
+    }
+
+    private static async Task<Paper> LogOf(MeetingView view, HttpContext http) =>
+        MinutesText.LogOf(view, await NamesOf(view, http.RequestServices.GetRequiredService<GroupQueries>()));
+
+    private static byte[]? Print(Paper paper, HttpContext http) => http.RequestServices.GetRequiredService<PaperPress>().Print(paper);
 
     /// <summary>A meeting as who asks may see it now; null when there is none that they may see.</summary>
     internal static async Task<MeetingView?> Look(LiveTopics topics, HttpContext http, string id)
@@ -57,7 +75,11 @@ public static class MeetingFiles
         bytes.Write("\uFEFF"u8);   // spreadsheets take a file without it for another encoding
         using (var writer = CsvWriter.Create(bytes, CsvWriterOptions.Default, leaveOpen: true))
         {
-            Row(writer, ["vote", "result", "motion", "words", "seat", "name", "ballot", "entered_by_clerk", "receipt", "taken_on_paper"]);
+            Row(writer,
+            [
+                "vote", "result", "motion", "words", "seat", "name", "ballot", "entered_by_clerk", "receipt", "taken_on_paper",
+                "item", "bill",
+            ]);
             foreach (var done in view.Session?.Results ?? [])
             {
                 // Who recused themselves after they had voted, or broke a tie that was none any more: the ballot stands in the record and counts for nothing.
@@ -71,6 +93,9 @@ public static class MeetingFiles
                     if (ballot is { HadNoTie: true })
                         hadNoTie = name;
                 }
+
+                if (done.Why is { IsByVoice: true } voice)
+                    Line(done, "", MeetingWords.Count(voice.QuorumPresent, "seat", "seats"), "Present, voice vote", false, "");
 
                 // Who has no ballot stands there too: by name where one is told, else as a number.
                 foreach (var portion in (done.Why?.Portions ?? []).Where(portion => done.Vote.Ballots.IsEmpty || portion.Vote is not (SeatVote.Yes or SeatVote.No or SeatVote.Abstain)))
@@ -90,19 +115,30 @@ public static class MeetingFiles
                 {
                     var title = view.Plan!.Subject(apart.Item)?.Text.Title;
                     foreach (var name in portion.Names.Order(SearchText.Alphabetical))
-                        Line(done, "", name, $"{Standing(portion.Vote, done)} on “{title}”", false, "");
+                        Line(done, "", name, $"{Standing(portion.Vote, done)} on “{title}”", false, "", apart.Item);
                 }
             }
 
-            void Line(VoteDone done, string seat, string name, string ballot, bool isEntered, string receipt) => Row(writer,
+            void Line(VoteDone done, string seat, string name, string ballot, bool entered, string receipt, int? item = null) => Row(writer,
             [
-                done.Vote.Vote.ToString(CultureInfo.InvariantCulture), ResultWords.OutcomeOf(done),
+                done.Vote.Vote.ToString(CultureInfo.InvariantCulture),
+                (view.Meeting.IsPractice ? "Practice: " : "") + ResultWords.OutcomeOf(done),
                 MeetingWords.Of(done.Motion.Kind, view.Session!.Rules), MotionText.Of(done.Motion.Words),
-                seat, name, ballot, isEntered ? "yes" : "no", receipt, done.Vote.TakenOnPaper is null ? "no" : "yes",
+                seat, name, ballot, entered ? "yes" : "no", receipt, done.Vote.TakenOnPaper is null ? "no" : "yes",
+                .. ItemAndBill(view.Plan!, done.Motion, item),
             ]);
         }
 
         return bytes.ToArray();
+    }
+
+    /// <summary>A vote on the consent calendar names all its items, unless the row is about one of them.</summary>
+    private static string[] ItemAndBill(MeetingPlan plan, StatedMotion motion, int? only)
+    {
+        int?[] items = only is not null || motion.Covers.IsEmpty ? [only ?? motion.Item] : [.. motion.Covers];
+        var numbers = items.OfType<int>().Select(plan.NumberOf).Where(number => number > 0);
+        var bills = items.OfType<int>().Select(item => plan.Subject(item)?.BillNumber).OfType<string>();
+        return [string.Join("; ", numbers), string.Join("; ", bills)];
     }
 
     private static string Standing(SeatVote vote, VoteDone done) => vote switch

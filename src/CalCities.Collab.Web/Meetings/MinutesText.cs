@@ -7,11 +7,19 @@ using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>The minutes of a meeting as a paper, for the page and every kind of file: whether they are approved, attendance, each vote with its roll, and what happened in order with its corrections.</summary>
+/// <summary>
+/// A meeting's log as a paper: attendance, each vote with its receipts, and what happened in order. Bodies have approved it as their
+/// minutes, so its words stay.
+/// </summary>
 internal static class MinutesText
 {
-    /// <summary>Names: how people of the group's roster are called who never checked in.</summary>
-    public static Paper Of(MeetingView view, IReadOnlyDictionary<string, string> names) => new(view.Plan!.Title, [.. Parts(view, names)]);
+    /// <summary>The log as minutes. Names: how people of the group's roster are called who never checked in.</summary>
+    public static Paper Of(MeetingView view, IReadOnlyDictionary<string, string> names) =>
+        new(view.Plan!.Title, [.. Parts(view, names, $"Minutes. {StateOf(view)}.")]);
+
+    /// <summary>The log beside the action minutes.</summary>
+    public static Paper LogOf(MeetingView view, IReadOnlyDictionary<string, string> names) =>
+        new($"Log: {view.Plan!.Title}", [.. Parts(view, names, "Everything that the hub recorded, with each ballot’s receipt.")]);
 
     /// <summary>Whether a body has approved them: "Draft, not yet approved".</summary>
     public static string StateOf(MeetingView view)
@@ -43,11 +51,11 @@ internal static class MinutesText
     /// <summary>With the day, where it isn't the meeting's.</summary>
     public static string TimeOf(RecordLine line, MeetingPlan plan) => Pacific.Day(line.At) == Pacific.Day(plan.Starts) ? Pacific.Time(line.At) : Pacific.DateAndTime(line.At);
 
-    private static IEnumerable<PaperPart> Parts(MeetingView view, IReadOnlyDictionary<string, string> names)
+    private static IEnumerable<PaperPart> Parts(MeetingView view, IReadOnlyDictionary<string, string> names, string whatItIs)
     {
         var plan = view.Plan!;
         yield return PaperPart.Plain($"{plan.GroupName}, {(plan.IsSpecial ? "special" : "regular")} meeting, {Pacific.DateAndTime(plan.Starts)}");
-        yield return new PaperPart.Paragraph([new($"Minutes. {StateOf(view)}.", PaperLook.Bold)]);
+        yield return new PaperPart.Paragraph([new(whatItIs, PaperLook.Bold)]);
         if (view.Session is { } session)
         {
             yield return new PaperPart.Heading(1, "Attendance");

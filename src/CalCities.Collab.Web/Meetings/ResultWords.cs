@@ -5,8 +5,12 @@ namespace CalCities.Collab.Meetings;
 /// <summary>Results in words.</summary>
 internal static class ResultWords
 {
-    public static string Of(VoteDone done) =>
-        done is { Stands: true, IsAdopted: true, Why.IsByConsent: true } ? "adopted without objection" : OutcomeOf(done);
+    public static string Of(VoteDone done) => done switch
+    {
+        { Stands: true, IsAdopted: true, Why.IsByConsent: true } => "adopted without objection",
+        { Stands: true, Why: { IsByVoice: true, IsDecided: true } } => $"{OutcomeOf(done)} by voice vote",
+        _ => OutcomeOf(done),
+    };
 
     /// <summary>Whatever the method was: the values of the result column in votes.csv.</summary>
     public static string OutcomeOf(VoteDone done) =>
@@ -19,8 +23,8 @@ internal static class ResultWords
             _ => "tied, to be voted on again",
         };
 
-    /// <summary>Null where nothing was counted: the vote was voided while it was open, or was by unanimous consent.</summary>
-    public static Count? CountOf(VoteDone done) => done.Why is { IsByConsent: false } why ? why.Count : null;
+    /// <summary>Null where nothing was counted: the vote was voided while it was open, or was by consent or by voice.</summary>
+    public static Count? CountOf(VoteDone done) => done.Why is { IsCounted: true } why ? why.Count : null;
 
     /// <summary>Why it came out so; without the names of those whose ballots stand on a roll beside it.</summary>
     public static IEnumerable<string> WhyOf(Session session, VoteDone done)

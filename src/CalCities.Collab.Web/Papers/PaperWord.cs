@@ -16,7 +16,8 @@ internal static class PaperWord
     /// <summary>Between paragraphs: 8 points, in twentieths.</summary>
     private const string Apart = "160";
 
-    public static byte[] Of(Paper paper)
+    /// <param name="hasPageNumbers">Also sets US letter with margins of an inch.</param>
+    public static byte[] Of(Paper paper, bool hasPageNumbers = false)
     {
         using var bytes = new MemoryStream();
         using (var document = WordprocessingDocument.Create(bytes, WordprocessingDocumentType.Document))
@@ -25,9 +26,25 @@ internal static class PaperWord
             var main = document.AddMainDocumentPart();
             main.AddNewPart<StyleDefinitionsPart>().Styles = new Styles(Style("Title", "Title", 36, null), Style("Heading1", "heading 1", 28, 0), Style("Heading2", "heading 2", 24, 1));
             main.Document = new Document(new Body(paper.Parts.SelectMany(Of).Prepend(Styled("Title", paper.Title))));
+            if (hasPageNumbers)
+                main.Document.Body!.AppendChild(NumberedPages(main, paper.Title));
         }
 
         return bytes.ToArray();
+    }
+
+    private static SectionProperties NumberedPages(MainDocumentPart main, string title)
+    {
+        const int Inch = 1_440;
+        var footer = main.AddNewPart<FooterPart>();
+        footer.Footer = new Footer(new Paragraph(
+            Of(new PaperRun($"{title} · Page ")), Counted("PAGE"), Of(new PaperRun(" of ")), Counted("NUMPAGES")));
+        return new(
+            new FooterReference { Type = HeaderFooterValues.Default, Id = main.GetIdOfPart(footer) },
+            new PageSize { Width = Inch * 17 / 2, Height = Inch * 11 },
+            new PageMargin { Top = Inch, Right = Inch, Bottom = Inch, Left = Inch, Header = Inch / 2, Footer = Inch / 2, Gutter = 0 });
+
+        static SimpleField Counted(string field) => new(Of(new PaperRun("1"))) { Instruction = field };
     }
 
     private static IEnumerable<OpenXmlElement> Of(PaperPart part) => part switch

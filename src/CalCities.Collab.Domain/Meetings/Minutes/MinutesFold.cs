@@ -18,8 +18,12 @@ internal static class MinutesFold
             {
                 WasMovedAsCorrected = e.AsCorrected,
                 AwaitsCorrections = e.AsCorrected,
+                Form = e.Form,
             },
         },
+        ParagraphAdded => minutes.Revised(new(recorded.Version)),
+        ParagraphEdited e => minutes.Revised(new(e.Line, e.Part)),
+        ParagraphRemoved e => minutes.Revised(new(e.Line, e.Part)),
         CorrectionsFinished => minutes with { Approved = minutes.Approved! with { AwaitsCorrections = false } },
         ApprovalUndone => minutes with { Approved = null },
         _ when IsCorrectable(recorded.Event) => minutes with { Lines = minutes.Lines.Add(recorded.Version) },

@@ -1,8 +1,8 @@
 namespace CalCities.Collab.Meetings;
 
 /// <summary>
-/// How a meeting's minutes are worded. They are written from the log at each read, so a meeting keeps the form that its roll was opened
-/// with, and any change of wording is a new form.
+/// How a meeting's record is worded. It is written from the events at each read, so the log keeps the form that the roll was opened with,
+/// and the minutes the one that they were approved in. Any change of wording is a new form.
 /// </summary>
 [GenerateSerializer, Alias("meetings.minutes-form")]
 public enum MinutesForm
@@ -16,6 +16,6 @@ public enum MinutesForm
     /// </summary>
     Second = 1,
 
-    /// <summary>Results are worded as a chair would announce them.</summary>
+    /// <summary>Results are worded as a chair would announce them. Minutes approved in this form are <see cref="ActionMinutes"/>.</summary>
     Third = 2,
 }

@@ -48,7 +48,11 @@ internal static class MinutesRules
         if (minutes.Approved is not null)
             return MeetingRefusals.MinutesApproved;
         var corrections = minutes.Corrections.Count(made => made <= c.Adopted);
-        return new MeetingEvent.MinutesApproved(c.In, c.Vote, c.Title, c.Adopted, corrections) { AsCorrected = c.AsCorrected };
+        return new MeetingEvent.MinutesApproved(c.In, c.Vote, c.Title, c.Adopted, corrections)
+        {
+            AsCorrected = c.AsCorrected,
+            Form = MinutesForm.Third,
+        };
     }
 
     public static Decision<MeetingEvent> FinishCorrections(Turn turn)

@@ -12,8 +12,20 @@ public sealed record MinutesState(ImmutableSortedSet<long> Lines, ImmutableSorte
 {
     public static MinutesState Draft { get; } = new([], ImmutableSortedDictionary<long, string>.Empty, [], null);
 
+    /// <summary>How often the clerk has written each paragraph, by its <see cref="ParagraphKey"/>.</summary>
+    [Id(100)]
+    public ImmutableSortedDictionary<string, int> Revisions { get; init; } =
+        ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
+
+    /// <summary>The body approved the log, line by line, before there were action minutes. That text stays its minutes.</summary>
+    public bool AreTheLog => Approved is { Form: < MinutesForm.Third };
+
     /// <summary>Approved, with no corrections left to enter: they don't change anymore.</summary>
     public bool AreFinal => Approved is { AwaitsCorrections: false };
+
+    internal int RevisionOf(ParagraphKey key) => Revisions.GetValueOrDefault(key.ToString());
+
+    internal MinutesState Revised(ParagraphKey key) => this with { Revisions = Revisions.SetItem(key.ToString(), RevisionOf(key) + 1) };
 }
 
 /// <summary>The vote of a later meeting that adopted the minutes, and when; Corrections: how many had been made by then.</summary>
@@ -29,4 +41,7 @@ public sealed record Approval(MeetingId In, int Vote, string Title, DateTimeOffs
     /// <summary>The clerk has yet to finish entering the corrections.</summary>
     [Id(6)]
     public bool AwaitsCorrections { get; init; }
+
+    [Id(100)]
+    public MinutesForm Form { get; init; }
 }

@@ -1,0 +1,78 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using static CalCities.Collab.Meetings.MeetingEvent;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// A meeting's action minutes: what the hub writes from the view, with the clerk's changes. Bodies approve these words, so any change to
+/// them is a new <see cref="MinutesForm"/>.
+/// </summary>
+public static class ActionMinutes
+{
+    /// <param name="holders">The names of those in <see cref="Unnamed"/>.</param>
+    public static ImmutableArray<MinutesBlock> Of(MeetingView view, IReadOnlyDictionary<MemberId, Byline> holders)
+    {
+        var blocks = new MinutesDraft(view, new MinutesNames(view, holders)).Write();
+        foreach (var step in view.Proceedings)
+        {
+            if (step.Event is ParagraphAdded added)
+                Add(blocks, new(added.Line, added.Part), new(step.Version), new("", added.Words, "", added.By, step.At));
+            else if (step.Event is ParagraphEdited edited)
+                Change(blocks, new(edited.Line, edited.Part), new("", edited.Words, edited.Reason, edited.By, step.At));
+            else if (step.Event is ParagraphRemoved removed)
+                Change(blocks, new(removed.Line, removed.Part), new("", "", removed.Reason, removed.By, step.At));
+        }
+
+        return [.. blocks];
+    }
+
+    /// <summary>Holders of seats who never checked in, so that the meeting does not know their names.</summary>
+    public static IReadOnlyCollection<MemberId> Unnamed(MeetingView view) =>
+    [
+        .. view.Attendance.Select(seat => seat.Holder).Concat(view.Proceedings.SelectMany(step => step.Unfilled))
+            .Except(view.Attendance.Select(seat => seat.Occupant).OfType<MemberId>()),
+    ];
+
+    /// <summary>When it was called to order, or else when it is to start.</summary>
+    public static DateTimeOffset Began(MeetingView view) => CallToOrder(view)?.At ?? view.Plan!.Starts;
+
+    /// <summary>Null before it, and when it was undone.</summary>
+    internal static Proceeding? CallToOrder(MeetingView view) =>
+        view.Proceedings.FindLast(step => step.Event is CalledToOrder or CallToOrderUndone or RollClosed) is { Event: CalledToOrder } call
+            ? call
+            : null;
+
+    /// <summary>Where its place is gone, as after an undone call to order, it ends the section of that time. No words are lost.</summary>
+    private static void Add(List<MinutesBlock> blocks, ParagraphKey after, ParagraphKey key, ParagraphChange change)
+    {
+        var place = blocks.FindIndex(block => block.Key == after) + 1;
+        if (place == 0)
+            place = blocks.FindIndex(block => block.Kind == MinutesBlockKind.Heading && block.Key.Line > after.Line);
+        var added = new MinutesBlock(key, MinutesBlockKind.Paragraph, change.After.Length == 0 ? [] : [new(change.After)]);
+        blocks.Insert(place < 0 ? blocks.Count : place, added with { Changes = [change] });
+    }
+
+    private static void Change(List<MinutesBlock> blocks, ParagraphKey key, ParagraphChange change)
+    {
+        var place = blocks.FindIndex(block => block.Key == key && block.Kind == MinutesBlockKind.Paragraph);
+        if (place < 0)
+        {
+            Add(blocks, key, key, change);
+            return;
+        }
+
+        var was = blocks[place];
+        blocks[place] = was with { Runs = Reworded(was, change.After), Changes = was.Changes.Add(change with { Before = was.Text }) };
+    }
+
+    /// <summary>A label stays bold while the paragraph begins with it.</summary>
+    private static ImmutableArray<MinutesRun> Reworded(MinutesBlock was, string words) => was.Runs switch
+    {
+        _ when words.Length == 0 => [],
+        [{ IsBold: true } label, ..] when words.StartsWith(label.Text, StringComparison.Ordinal) =>
+            [label, new(words[label.Text.Length..])],
+        _ => [new(words)],
+    };
+}

@@ -1,0 +1,77 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using static CalCities.Collab.Meetings.MeetingEvent;
+using static CalCities.Collab.Meetings.MinutesWords;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Who was present, excused and absent, and who came or went after the call to order.</summary>
+internal sealed class AttendanceMinutes(MeetingView view, MinutesNames names)
+{
+    /// <summary>Line: the version that names these paragraphs.</summary>
+    public IEnumerable<MinutesBlock> Lists(long line)
+    {
+        var seats = view.Attendance.ToList();
+        var present = seats.Where(seat => seat.Name is not null).DistinctBy(seat => seat.Occupant).ToList();
+        var away = seats.Select(seat => seat.Holder).Distinct().Where(holder => !view.HasAttended(holder));
+        if (view.Session!.Roll.IsByCity)
+            away = away.Except(seats.Where(seat => seat.Name is not null).Select(seat => seat.Holder));
+        var absent = away.OrderBy(names.CityOf, SearchText.Alphabetical).ToLookup(holder => view.IsExcused(holder), names.Full);
+
+        yield return List(1, "Present", Named(present.Where(seat => !seat.IsRemote)));
+        if (present.Exists(seat => seat.IsRemote))
+            yield return List(2, "Present remotely", Named(present.Where(seat => seat.IsRemote)));
+        if (absent.Contains(true))
+            yield return List(3, "Excused", [.. absent[true]]);
+        yield return List(4, "Absent", [.. absent[false]]);
+
+        MinutesBlock List(int part, string label, List<string> listed) => new(new(line, part), MinutesBlockKind.Paragraph,
+            listed.Count == 0 ? Labeled($"{label}:", "None.") : Labeled($"{label} ({listed.Count}):", Ended(MinutesNames.List(listed))));
+    }
+
+    /// <summary>A sentence for each person, or null where nobody came late or left.</summary>
+    public string? ComingAndGoing(Proceeding call)
+    {
+        var moves = view.Proceedings.Where(step => step.Version > call.Version).SelectMany(step => Moves(step, Time(step.At, call.At)));
+        var sentences = moves.GroupBy(move => move.Seat.Occupant)
+            .Select(own => Ended($"{MinutesNames.AsSubject(own.First().Seat.Called!)} {And([.. own.Select(move => move.Words)])}"));
+        return string.Join(' ', sentences) is { Length: > 0 } text ? text : null;
+    }
+
+    private static IEnumerable<(MeetingSeat Seat, string Words)> Moves(Proceeding step, string time) => (step.Event, step.Seat) switch
+    {
+        (CheckedIn e, { } seat) when seat.Occupant != e.Occupant => Handover(seat, e, time),
+        (CheckedIn e, { IsPresent: true } seat) => [(seat, e.IsRemote ? $"attended remotely from {time}" : $"came to the room at {time}")],
+        (CheckedIn or Returned, { } seat) => [(seat, $"returned at {time}")],
+        (SteppedOut, { } seat) => [(seat, $"stepped out at {time}")],
+        (Left { WasMistaken: true }, { } seat) => [(seat, "was marked present by mistake")],
+        (Left, { } seat) => [(seat, $"left at {time}")],
+        _ => [],
+    };
+
+    private static IEnumerable<(MeetingSeat Seat, string Words)> Handover(MeetingSeat seat, CheckedIn e, string time)
+    {
+        if (seat.IsOccupied)
+            yield return (seat, $"gave up the seat at {time}");
+        var words = seat.Occupant is null ? $"arrived at {time}" : $"took the seat at {time}";
+        yield return (seat with { Occupant = e.Occupant, Name = e.Name }, words);
+    }
+
+    /// <summary>The officers first, then by city.</summary>
+    private List<string> Named(IEnumerable<MeetingSeat> seats) =>
+    [
+        .. seats.OrderBy(seat => OfficeOf(seat) is not (" (Chair)" or " (Vice Chair)"))
+            .ThenBy(seat => OfficeOf(seat) != " (Chair)")
+            .ThenBy(seat => seat.Name!.City ?? "", SearchText.Alphabetical).ThenBy(seat => seat.Called, SearchText.Alphabetical)
+            .Select(seat => seat.Called + OfficeOf(seat)),
+    ];
+
+    private string OfficeOf(MeetingSeat seat) => seat switch
+    {
+        _ when view.Session!.Roll.IsByCity => "",
+        _ when seat.Occupant != seat.Holder => " (alternate)",
+        { Seat.Role: Role.Chair } => " (Chair)",
+        { Seat.Role: Role.ViceChair } => " (Vice Chair)",
+        _ => "",
+    };
+}

@@ -1,0 +1,19 @@
+namespace CalCities.Collab.Meetings;
+
+public abstract partial record MeetingCommand
+{
+    /// <summary>The clerk adds a paragraph to the minutes, after the heading or paragraph that Line and Part name.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.add-paragraph")]
+    public sealed record AddParagraph(long Line, int Part, string Words) : MeetingCommand;
+
+    /// <summary>
+    /// The clerk rewords a paragraph, or brings back one that was removed. Revision: how many changes of it they had seen. The reason may
+    /// be empty.
+    /// </summary>
+    [GenerateSerializer, Immutable, Alias("meetings.edit-paragraph")]
+    public sealed record EditParagraph(long Line, int Part, int Revision, string Words, string Reason) : MeetingCommand;
+
+    /// <summary>The clerk takes a paragraph out. Its words stay in the list of changes.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.remove-paragraph")]
+    public sealed record RemoveParagraph(long Line, int Part, int Revision, string Reason) : MeetingCommand;
+}

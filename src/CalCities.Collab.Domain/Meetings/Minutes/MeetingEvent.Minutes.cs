@@ -1,0 +1,16 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+public abstract partial record MeetingEvent
+{
+    /// <summary>Line and Part name what it follows. The new paragraph is named by this event's version and part 0.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.paragraph-added.v1")]
+    public sealed record ParagraphAdded(long Line, int Part, string Words, Byline By) : MeetingEvent;
+
+    [GenerateSerializer, Immutable, Alias("meetings.paragraph-edited.v1")]
+    public sealed record ParagraphEdited(long Line, int Part, string Words, string Reason, Byline By) : MeetingEvent;
+
+    [GenerateSerializer, Immutable, Alias("meetings.paragraph-removed.v1")]
+    public sealed record ParagraphRemoved(long Line, int Part, string Reason, Byline By) : MeetingEvent;
+}

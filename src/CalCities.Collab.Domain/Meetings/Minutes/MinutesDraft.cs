@@ -1,0 +1,349 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Voting;
+using static CalCities.Collab.Meetings.MeetingEvent;
+using static CalCities.Collab.Meetings.MinutesNames;
+using static CalCities.Collab.Meetings.MinutesWords;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Writes the hub's part of the action minutes once, in the order in which things happened, with a section for each item.</summary>
+internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
+{
+    private const string PublicComment = "Public comment.";
+
+    private readonly List<MinutesBlock> blocks = [];
+    private readonly MotionMinutes motions = new(view);
+    private readonly VoteMinutes votes = new(view, names);
+    private readonly Proceeding? call = ActionMinutes.CallToOrder(view);
+    private readonly ILookup<long, RecordLine> log = view.Record.Where(line => !line.IsTally).ToLookup(line => line.Version);
+
+    /// <summary>Recusals wait here until their item is called.</summary>
+    private readonly List<(int Item, MinutesBlock Block)> recusals = [];
+
+    /// <summary>The section's paragraphs of speakers, by their labels.</summary>
+    private readonly Dictionary<string, (int Place, List<string> Names)> speakers = new(StringComparer.Ordinal);
+
+    private readonly HashSet<int> takenUp = [];
+    private ImmutableArray<int> sectionItems = [];
+    private long section;
+    private bool isCalendar, hasMotion, isAdjourning;
+
+    /// <summary>The motion that the reader has just read, so that its result need not repeat it.</summary>
+    private Moved? justMoved;
+
+    private MeetingPlan Plan => view.Plan!;
+
+    private Session Session => view.Session!;
+
+    public List<MinutesBlock> Write()
+    {
+        var first = view.Proceedings[0].Version;
+        if (view.Session is not null)
+            WriteDecisions(first);
+        WriteOpening(first);
+        foreach (var step in view.Proceedings)
+        {
+            if (step.Version > call?.Version || step.Event is Adjourned or Cancelled or Recused or RecusalTakenBack or RollClosed)
+                Write(step);
+            foreach (var line in log[step.Version].Where(line => !line.Corrections.IsEmpty))
+                WriteCorrection(line);
+        }
+
+        return blocks;
+    }
+
+    /// <summary>What leaves the meeting, first: most readers look for nothing else.</summary>
+    private void WriteDecisions(long first)
+    {
+        var positions = Resolutions.Of(Plan, Session).Where(one => one.On.Standing == ResolutionStanding.Adopted)
+            .Select(one => (one.On.Item, MotionText.Of(one.On.Words)));
+        var referrals = Session.Results.Where(done => done is { Stands: true, IsAdopted: true, Motion.To: { Meeting: null } })
+            .Select(done => (done.Motion.Item!.Value, $"Referred to {done.Motion.To!.Name}"));
+        WriteList(1, Session.Power == GroupPower.Recommends ? "Recommended to the Board of Directors" : "Positions taken", positions);
+        WriteList(2, "Referrals", referrals);
+
+        void WriteList(int list, string heading, IEnumerable<(int Item, string Words)> decided)
+        {
+            var part = ParagraphKey.HeadingPart * (list + 1);
+            foreach (var (place, (item, words)) in decided.Index())
+            {
+                if (place == 0)
+                    blocks.Add(new(new(first, part), MinutesBlockKind.Heading, [new(heading)]));
+                var number = Plan.NumberOf(item) is > 0 and var known ? $" (item {known})" : "";
+                blocks.Add(new(new(first, part + place + 1), MinutesBlockKind.Point,
+                    Labeled($"{TitleOf(Plan, item)}{number}.", Ended(words))));
+            }
+        }
+    }
+
+    private void WriteOpening(long first)
+    {
+        Heading(first, "Call to order and attendance");
+        if (call is { Event: CalledToOrder called, Count: var (present, members, quorum) })
+        {
+            var who = view.Session!.Roll.IsByCity ? "member cities" : "members";
+            Paragraph(call, $"{AsSubject(called.By.DisplayName)} called the meeting to order at {TimeOf(call)} with {present} of {members} "
+                + $"{who} present. A quorum is {quorum}.{(names.UsesCities ? " Votes are recorded by each member’s city." : "")}");
+        }
+        else
+        {
+            var isOver = view.State.HasEnded;
+            Paragraph(new ParagraphKey(first), [new($"The meeting {(isOver ? "was not" : "has not been")} called to order.")]);
+        }
+
+        if (view.Session is null)
+            return;
+        var attendance = new AttendanceMinutes(view, names);
+        blocks.AddRange(attendance.Lists(first));
+        if (call is not null && attendance.ComingAndGoing(call) is { } moves)
+            Paragraph(new ParagraphKey(first, 5), Labeled("Arrivals and departures:", moves));
+    }
+
+    private void Write(Proceeding step)
+    {
+        switch (step.Event)
+        {
+            case ItemCalled e:
+                WriteItem(step, e.Item);
+                break;
+            case ItemFinished e:
+                WriteEndOfItem(step, e.Item);
+                break;
+            case StageOpened { Stage: Stage.PublicComment }:
+                ListSpeaker(PublicComment, null);
+                break;
+            case Recognised when step.Speaker is { Side: not Side.PointOfOrder } speaker:
+                WriteSpeaker(step, speaker);
+                break;
+            case Recused or RecusalTakenBack or RollClosed:
+                WriteRecusal(step);
+                break;
+            case Moved e:
+                WriteMotion(step, e);
+                break;
+            case VoteClosed e:
+                WriteResult(step, Session.Votes.ResultOf(e.Vote)!);
+                break;
+            case VoteVoided e when Session.Votes.ResultOf(e.Vote) is { Why: null } done:
+                WriteResult(step, done);
+                break;
+            case Adjourned:
+                WriteAdjournment(step);
+                break;
+            default:
+                WriteSentence(step);
+                break;
+        }
+    }
+
+    private void WriteSentence(Proceeding step)
+    {
+        if (SentenceOf(step) is not { } sentence)
+            return;
+        var kind = MinutesFold.IsCorrectable(step.Event) ? MinutesBlockKind.Paragraph : MinutesBlockKind.Result;
+        blocks.Add(new(new(step.Version), kind, [new(Ended(sentence))]));
+        if (step.Event is not (Objected or RollCallDemanded))
+            justMoved = null;
+    }
+
+    /// <summary>Null for what other paragraphs tell, or only the log. An event without words here is told as the log tells it.</summary>
+    private string? SentenceOf(Proceeding step) => step.Event switch
+    {
+        CheckedIn or SteppedOut or Returned or Left or Excused or ExcuseUndone => null,
+        Seconded or TakenUpWithoutSecond or VoteOpened or VoteVoided or MoreTimeAsked or Excepted => null,
+        Recognised or SpeechesLimited or ListClosed or ListOpened or Rearranged or AgendaPosted or ItemTakenOver => null,
+        ItemSent or ItemRecalled or MinutesAdopted or AdoptionUndone or MinutesApproved or CorrectionsFinished or ApprovalUndone => null,
+        ParagraphAdded or ParagraphEdited or ParagraphRemoved => null,
+
+        Cancelled e => $"The meeting was canceled: {e.Reason}",
+        Recessed => $"The meeting recessed at {TimeOf(step)}",
+        Resumed => $"The meeting reconvened at {TimeOf(step)}",
+        ChairTaken e => $"{AsSubject(e.By.DisplayName)} took the chair at {TimeOf(step)}",
+        ProTemNamed => $"As neither the chair nor the vice chair could preside, the members named {AsSubject(step.Who)} to do so",
+        ItemPulled e => $"{AsSubject(step.Who)} pulled {ItemOf(Plan, e.Item)} from the consent calendar",
+        ItemTabled e => $"“{TitleOf(Plan, e.Item.Item)}” was continued to {Quoted(e.ToTitle)}",
+        DiedForWantOfSecond => $"The {MotionMinutes.NameOf(step.Pending!.Kind)} died for lack of a second",
+        MotionWithdrawn => $"The {MotionMinutes.NameOf(step.Pending!.Kind)} was withdrawn",
+        AmendedByConsent e => $"The mover{(step.Pending!.Second is null ? "" : " and the seconder")} accepted a friendly amendment "
+            + AmendmentWords.Of(step.Pending.Words, e.Words),
+        NominationsOpened => "The chair opened nominations",
+        Nominated e => $"{AsSubject(step.Who)} nominated {e.Name}",
+        NominationsClosed => "The chair closed nominations",
+        PointRaised e => $"{AsSubject(step.Who)} raised a point of order: {Quoted(e.Words)}",
+        PointRuledOn e => $"The chair ruled the point {(e.IsWellTaken ? "" : "not ")}well taken: {Quoted(e.Reason)}",
+        Objected => $"{AsSubject(step.Who)} objected to unanimous consent, so the roll was called",
+        RollCallDemanded => $"{(step.Seat is null ? "The chair" : AsSubject(step.Who))} asked for a roll call",
+        _ => log[step.Version].FirstOrDefault()?.Text,
+    };
+
+    private void WriteItem(Proceeding step, int number)
+    {
+        if (!step.Calendar.IsEmpty)
+        {
+            Heading(step.Version, "Consent calendar");
+            (sectionItems, isCalendar) = (step.Calendar, true);
+            foreach (var (place, item) in step.Calendar.Index())
+            {
+                var text = string.Join(' ', Background(item).Prepend(Ended(TitleOf(Plan, item))));
+                Paragraph(new ParagraphKey(step.Version, place + 1), Labeled($"Item {Plan.NumberOf(item)}.", text));
+            }
+        }
+        else
+        {
+            Heading(step.Version, $"{(Plan.NumberOf(number) is > 0 and var known ? $"{known}. " : "")}{TitleOf(Plan, number)}");
+            sectionItems = [number];
+            if (string.Join(' ', Background(number)) is { Length: > 0 } background)
+                Paragraph(new ParagraphKey(step.Version, 1), [new(background)]);
+            if (IsForPublicComment())
+                ListSpeaker(PublicComment, null);
+        }
+
+        takenUp.UnionWith(sectionItems);
+        WriteWaitingRecusals();
+    }
+
+    /// <summary>What the agenda put before the body. The hub does not hear what was said, so that is the clerk's to add.</summary>
+    private IEnumerable<string> Background(int number)
+    {
+        if (Plan.Subject(number) is not { } item)
+            yield break;
+        if (item.Text.Referral is { } referral)
+            yield return $"Referred by {referral.By}: {Quoted(referral.Motion)}";
+        if (item.Text.Recommends is { } words)
+            yield return $"{(item.Source is null ? "Staff recommendation" : "Recommendation")}: {Ended(MotionText.Of(words))}";
+    }
+
+    private void WriteEndOfItem(Proceeding step, int item)
+    {
+        if (step.LackedQuorum)
+            Paragraph(step, $"Without the members who were recused there was no quorum, so {ItemOf(Plan, item)} was put off.");
+        else if (!hasMotion && !IsForPublicComment())
+            Paragraph(step, "No action was taken.");
+    }
+
+    private bool IsForPublicComment() => sectionItems is [var only] && Plan.Subject(only)?.Text.Kind == ItemKind.PublicComment;
+
+    private void WriteSpeaker(Proceeding step, ListedSpeaker speaker)
+    {
+        if (speaker.Seat is not null)
+        {
+            ListSpeaker("Members who spoke:", speaker.Name);
+            return;
+        }
+
+        var name = speaker.Affiliation.Length > 0 ? $"{speaker.Name}, {speaker.Affiliation}" : speaker.Name;
+        ListSpeaker(step.Stage == Stage.PublicComment || IsForPublicComment() ? PublicComment : "Other speakers:", name);
+    }
+
+    private void ListSpeaker(string label, string? name)
+    {
+        if (!speakers.TryGetValue(label, out var known))
+        {
+            Paragraph(new ParagraphKey(section, ParagraphKey.SpeakersPart + speakers.Count), []);
+            speakers[label] = known = (blocks.Count - 1, []);
+        }
+
+        if (name is not null && !known.Names.Contains(name, StringComparer.Ordinal))
+            known.Names.Add(name);
+        var text = known.Names.Count == 0 ? "No one spoke." : Ended(List(known.Names));
+        if (known.Names.Count > 0 && label == PublicComment)
+            text = $"{(known.Names.Count == 1 ? "Speaker" : "Speakers")}: {text}";
+        blocks[known.Place] = blocks[known.Place] with { Runs = Labeled(label, text) };
+    }
+
+    private void WriteRecusal(Proceeding step)
+    {
+        if (step.Event is Recused e)
+        {
+            var late = e.IsLate ? ", after it was under way" : "";
+            Wait(e.Item, $"{AsSubject(step.Who)} was recused from item {Plan.NumberOf(e.Item)}{late}: {Quoted(e.Interest)}");
+        }
+        else if (step.Event is RecusalTakenBack back)
+        {
+            Wait(back.Item, $"The recusal of {AsSubject(names.Full(back.Member))} from item {Plan.NumberOf(back.Item)} was withdrawn.");
+        }
+        else
+        {
+            recusals.Clear();
+        }
+
+        WriteWaitingRecusals();
+
+        void Wait(int item, string text) =>
+            recusals.Add((item, new(new(step.Version), MinutesBlockKind.Paragraph, Labeled("Recusal.", text))));
+    }
+
+    private void WriteWaitingRecusals()
+    {
+        blocks.AddRange(recusals.Where(recusal => sectionItems.Contains(recusal.Item)).Select(recusal => recusal.Block));
+        recusals.RemoveAll(recusal => sectionItems.Contains(recusal.Item));
+    }
+
+    private void WriteMotion(Proceeding step, Moved e)
+    {
+        var carried = Session.Results.Any(done => done.Motion.Motion == e.Motion && done is { Stands: true, IsAdopted: true });
+        if (e.Kind == MotionKind.Adjourn && carried)
+        {
+            WriteAdjournmentHeading(step);
+        }
+        else if (isCalendar && e is { Kind: MotionKind.Main, Covers.IsEmpty: true, Item: { } pulled })
+        {
+            // All were pulled, and the one by which the calendar was called is up without being called again.
+            WriteItem(step, pulled);
+        }
+        else if (e.Item is null && !sectionItems.IsEmpty)
+        {
+            Heading(step.Version, "Other business");
+        }
+
+        Paragraph(new ParagraphKey(step.Version), motions.Made(step, e));
+        (justMoved, hasMotion) = (e, true);
+    }
+
+    private void WriteResult(Proceeding step, VoteDone done)
+    {
+        var isAsJustRead = justMoved?.Motion == done.Motion.Motion && justMoved.Covers.SequenceEqual(done.Motion.Covers);
+        ImmutableArray<MinutesRun> motion = isAsJustRead ? [] : [.. motions.Restated(done), new(" ")];
+        blocks.Add(new(new(step.Version), MinutesBlockKind.Result, [.. motion, .. votes.Of(done, step.Unfilled)]));
+        foreach (var (place, apart) in done.Apart.Where(_ => done.Voided is null).Index())
+            blocks.Add(new(new(step.Version, place + 1), MinutesBlockKind.Result, votes.Of(done, apart)));
+        (justMoved, hasMotion) = (null, true);
+    }
+
+    private void WriteAdjournment(Proceeding step)
+    {
+        WriteAdjournmentHeading(step);
+        var left = Plan.Items.Where(item => !takenUp.Contains(item.Item)).Select(item => ItemOf(Plan, item.Item)).ToList();
+        if (left.Count > 0)
+            Paragraph(new ParagraphKey(step.Version, 1), Labeled("Not taken up:", Ended(string.Join("; ", left))));
+        Paragraph(step, Ended($"The meeting was adjourned at {TimeOf(step)}"));
+    }
+
+    private void WriteAdjournmentHeading(Proceeding step)
+    {
+        if (!isAdjourning)
+            Heading(step.Version, "Adjournment");
+        isAdjourning = true;
+    }
+
+    /// <summary>A line that the clerk corrected in the log keeps its corrected words, at its place.</summary>
+    private void WriteCorrection(RecordLine line) => blocks.Add(
+        new(new(line.Version, ParagraphKey.CorrectionPart), MinutesBlockKind.Paragraph, Labeled("Correction:", line.Reads))
+        {
+            Repeats = line,
+        });
+
+    private void Heading(long line, string text)
+    {
+        blocks.Add(new(new(line, ParagraphKey.HeadingPart), MinutesBlockKind.Heading, [new(text)]));
+        speakers.Clear();
+        (section, sectionItems, isCalendar, hasMotion, justMoved) = (line, [], false, false, null);
+    }
+
+    private void Paragraph(Proceeding step, string text) => Paragraph(new ParagraphKey(step.Version), [new(text)]);
+
+    private void Paragraph(ParagraphKey key, ImmutableArray<MinutesRun> runs) => blocks.Add(new(key, MinutesBlockKind.Paragraph, runs));
+
+    private string TimeOf(Proceeding step) => Time(step.At, call?.At ?? Plan.Starts);
+}

@@ -1,0 +1,64 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>The clerk adds, edits and removes paragraphs of the minutes until they are final. A result is no such paragraph.</summary>
+internal static class ParagraphRules
+{
+    public static Decision<MeetingEvent> AddParagraph(Turn turn, MeetingCommand.AddParagraph c)
+    {
+        if (AgainstWriting(turn) is { } refusal)
+            return refusal;
+        if (c.Line < 1 || c.Part < 0)
+            return MinutesRefusals.NoSuchPlace;
+        if (Cleaned.Line(c.Words, MinutesBlock.MaxLength) is not { } words)
+            return MinutesRefusals.BadParagraph;
+        return new MeetingEvent.ParagraphAdded(c.Line, c.Part, words, turn.Byline);
+    }
+
+    public static Decision<MeetingEvent> EditParagraph(Turn turn, MeetingCommand.EditParagraph c)
+    {
+        if (AgainstChanging(turn, new(c.Line, c.Part), c.Revision, c.Reason) is { } refusal)
+            return refusal;
+        if (Cleaned.Line(c.Words, MinutesBlock.MaxLength) is not { } words)
+            return MinutesRefusals.BadParagraph;
+        return new MeetingEvent.ParagraphEdited(c.Line, c.Part, words, PlainText.Line(c.Reason), turn.Byline);
+    }
+
+    public static Decision<MeetingEvent> RemoveParagraph(Turn turn, MeetingCommand.RemoveParagraph c)
+    {
+        if (AgainstChanging(turn, new(c.Line, c.Part), c.Revision, c.Reason) is { } refusal)
+            return refusal;
+        return new MeetingEvent.ParagraphRemoved(c.Line, c.Part, PlainText.Line(c.Reason), turn.Byline);
+    }
+
+    private static Refusal? AgainstWriting(Turn turn)
+    {
+        var minutes = turn.Plan.Minutes;
+        if (turn.LacksInGroup(MeetingRights.Correct) is { } refusal)
+            return refusal;
+        if (turn.Meeting is not (Meeting.Sitting or Meeting.Adjourned))
+            return MeetingRefusals.NoMinutesYet;
+        if (minutes.AreFinal)
+            return MeetingRefusals.MinutesApproved;
+        if (minutes.AreTheLog)
+            return MinutesRefusals.ApprovedAsTheLog;
+        return minutes.Revisions.Values.Sum() >= MeetingLimits.MaxCorrections ? MeetingRefusals.TooManyCorrections : null;
+    }
+
+    /// <summary>Until adjournment the hub's paragraphs still grow, and an edit would hide what comes after it.</summary>
+    private static Refusal? AgainstChanging(Turn turn, ParagraphKey key, int seen, string? reason)
+    {
+        if (AgainstWriting(turn) is { } refusal)
+            return refusal;
+        var minutes = turn.Plan.Minutes;
+        var revision = minutes.RevisionOf(key);
+        if (revision == 0 && !(minutes.Lines.Contains(key.Line) && key.Part is >= 0 and < ParagraphKey.HeadingPart))
+            return MinutesRefusals.NotEditable;
+        if (revision == 0 && turn.Meeting is not Meeting.Adjourned)
+            return MinutesRefusals.StillBeingWritten;
+        if (revision != seen)
+            return MinutesRefusals.ParagraphChanged;
+        return PlainText.Line(reason).Length > MeetingLimits.MaxReasonLength ? MeetingRefusals.BadReason : null;
+    }
+}

@@ -1,0 +1,78 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using static CalCities.Collab.Meetings.MeetingEvent;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// An event with what the action minutes need to know of its moment. It holds no ballot: results are read from the session, which
+/// <see cref="MeetingSight"/> has cut to what the reader may see.
+/// </summary>
+internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent Event)
+{
+    /// <summary>The seat that the event names, as it was before.</summary>
+    public MeetingSeat? Seat { get; private init; }
+
+    /// <summary>The motion that was on top before.</summary>
+    public StatedMotion? Pending { get; private init; }
+
+    public ListedSpeaker? Speaker { get; private init; }
+
+    public Stage? Stage { get; private init; }
+
+    /// <summary>Of a call to order.</summary>
+    public (int Present, int Members, int Quorum) Count { get; private init; }
+
+    /// <summary>The items of the consent calendar, where that was called.</summary>
+    public ImmutableArray<int> Calendar { get; private init; } = [];
+
+    /// <summary>Seats in which nobody had checked in when a vote was closed. Its result counts them without names.</summary>
+    public ImmutableArray<MemberId> Unfilled { get; private init; } = [];
+
+    /// <summary>The item ended because recusals had taken its quorum.</summary>
+    public bool LackedQuorum { get; private init; }
+
+    /// <summary>The name of whoever sat in <see cref="Seat"/>.</summary>
+    public string Who => Seat?.Called ?? "";
+
+    public static Proceeding Of(Recorded<MeetingEvent> recorded, Session? before, MeetingView after)
+    {
+        var step = new Proceeding(recorded.Version, recorded.Time, recorded.Event);
+        if (before is null || after.Session is not { } session)
+            return step;
+        step = step with
+        {
+            Seat = SeatOf(recorded.Event) is { } seat ? before.Roll.Find(seat) : null,
+            Pending = before.Top,
+            Stage = before.Business.Stage,
+        };
+        return recorded.Event switch
+        {
+            CalledToOrder => step with { Count = (session.Attending, session.Roll.Filled, session.QuorumNeeded) },
+            ItemCalled => step with { Calendar = [.. after.Plan!.CalendarUp(session).Select(item => item.Item)] },
+            ItemFinished e => step with { LackedQuorum = session.Business.WithoutQuorum.Contains(e.Item) },
+            Recognised e => step with { Speaker = before.Speakers.Find(e.Speaker) },
+            VoteClosed => step with { Unfilled = [.. before.Roll.Seats.Values.Where(one => one.Name is null).Select(one => one.Holder)] },
+            _ => step,
+        };
+    }
+
+    private static MemberId? SeatOf(MeetingEvent happened) => happened switch
+    {
+        CheckedIn e => e.Seat,
+        SteppedOut e => e.Seat,
+        Returned e => e.Seat,
+        Left e => e.Seat,
+        Recused e => e.Seat,
+        ProTemNamed e => e.Seat,
+        ItemPulled e => e.Seat,
+        Moved e => e.Seat,
+        Seconded e => e.Seat,
+        Nominated e => e.Seat,
+        PointRaised e => e.Seat,
+        Objected e => e.Seat,
+        RollCallDemanded e => e.Seat,
+        _ => null,
+    };
+}

@@ -1,0 +1,119 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Papers;
+using CalCities.Collab.Shell;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>
+/// The action minutes on paper, for the page, PDF and Word alike. The text reads clean, and a number in brackets leads to each change of
+/// the clerk's in a list at the end.
+/// </summary>
+internal sealed class MinutesPaper
+{
+    private const string Blank = "______________________________";
+
+    private readonly ImmutableArray<MinutesBlock> changed;
+
+    public MinutesPaper(MeetingView view, IReadOnlyDictionary<MemberId, Byline> holders)
+    {
+        var blocks = ActionMinutes.Of(view, holders);
+        changed = blocks.RemoveAll(block => block.Changes.IsEmpty && block.Repeats is null);
+        Head = [.. HeadOf(view)];
+        Body = [.. BodyOf(blocks)];
+        End = [.. SignaturesOf(view), .. Changes()];
+        Paper = new($"{view.Plan!.GroupName}: Action Minutes", [.. Head, .. Body.Select(row => row.Part).OfType<PaperPart>(), .. End]);
+    }
+
+    public Paper Paper { get; }
+
+    public ImmutableArray<PaperPart> Head { get; }
+
+    /// <summary>A removed paragraph has no part. A list is one part, with its last block.</summary>
+    public ImmutableArray<(MinutesBlock Block, PaperPart? Part)> Body { get; }
+
+    public ImmutableArray<PaperPart> End { get; }
+
+    /// <summary>Those who never checked in are looked up among all members, since they may have left the group by now.</summary>
+    public static async Task<MinutesPaper> Of(MeetingView view, MemberQueries members, CancellationToken cancel)
+    {
+        var rows = await members.Named(ActionMinutes.Unnamed(view), cancel);
+        return new(view, rows.Values.ToDictionary(row => row.Member, NameOf));
+
+        static Byline NameOf(MemberRow row) => new(row.Office, row.City, null, row.Duty) { Name = row.Name };
+    }
+
+    private static IEnumerable<PaperPart> HeadOf(MeetingView view)
+    {
+        var (plan, place) = (view.Plan!, view.Plan!.Place);
+        var day = FormattableString.Invariant($"{Pacific.Day(ActionMinutes.Began(view)):dddd, MMMM d, yyyy}");
+        string[] where = [place.Room, place.Address, place.Video.Length > 0 ? "by video" : "", place.Telephone.Length > 0 ? "by phone" : ""];
+        yield return PaperPart.Plain($"{plan.Title} · {(plan.IsSpecial ? "Special" : "Regular")} meeting · {day}");
+        yield return PaperPart.Plain(string.Join(" · ", where.Where(part => part.Length > 0)));
+        var state = MinutesText.StateOf(view) + (view.IsSitting ? ". The meeting is still under way." : ".");
+        yield return new PaperPart.Paragraph([new(state, PaperLook.Bold)]);
+    }
+
+    private IEnumerable<(MinutesBlock, PaperPart?)> BodyOf(ImmutableArray<MinutesBlock> blocks)
+    {
+        List<ImmutableArray<PaperRun>> points = [];
+        foreach (var (place, block) in blocks.Index())
+        {
+            if (block.Kind != MinutesBlockKind.Point)
+            {
+                yield return (block, PartOf(block));
+                continue;
+            }
+
+            points.Add(RunsOf(block));
+            if (blocks.ElementAtOrDefault(place + 1)?.Kind == MinutesBlockKind.Point)
+                continue;
+            yield return (block, new PaperPart.Points(false, [.. points]));
+            points.Clear();
+        }
+    }
+
+    private PaperPart? PartOf(MinutesBlock block) => block switch
+    {
+        { IsRemoved: true } => null,
+        { Kind: MinutesBlockKind.Heading } => new PaperPart.Heading(1, block.Text),
+        _ => new PaperPart.Paragraph(RunsOf(block)),
+    };
+
+    private ImmutableArray<PaperRun> RunsOf(MinutesBlock block)
+    {
+        ImmutableArray<PaperRun> runs = [.. block.Runs.Select(run => new PaperRun(run.Text, run.IsBold ? PaperLook.Bold : PaperLook.Plain))];
+        return changed.IndexOf(block) is >= 0 and var note ? runs.Add(new($" [{note + 1}]")) : runs;
+    }
+
+    private static PaperPart[] SignaturesOf(MeetingView view) => view.State is not Meeting.Adjourned ? [] :
+    [
+        new PaperPart.Heading(2, "Attest"),
+        PaperPart.Plain($"Chair: {Blank}"),
+        PaperPart.Plain($"Clerk: {Blank}"),
+    ];
+
+    private IEnumerable<PaperPart> Changes()
+    {
+        if (!changed.IsEmpty)
+            yield return new PaperPart.Heading(1, "Changes by the clerk");
+        foreach (var (note, block) in changed.Index())
+        {
+            ImmutableArray<PaperRun> corrected = block.Repeats is { } line ? [new(" The log "), .. MinutesText.RunsOf(line)] : [];
+            var changes = block.Changes.SelectMany((change, place) => RunsOf(change, place == 0));
+            yield return new PaperPart.Paragraph([new($"[{note + 1}]"), .. corrected, .. changes]);
+        }
+    }
+
+    private static ImmutableArray<PaperRun> RunsOf(ParagraphChange change, bool isFirst)
+    {
+        var by = $"by {change.By.DisplayName} on {Pacific.Date(change.At)}{(change.Reason.Length > 0 ? $" ({change.Reason})" : "")}";
+        if (change.After.Length == 0)
+            return [new($" Removed {by}: "), new(change.Before, PaperLook.Struck)];
+        if (change.Before.Length == 0)
+            return [new($" {(isFirst ? "Added" : "Put back")} {by}.")];
+        var (before, now) = WordChanges.Of(change.Before, change.After);
+        return [new($" Edited {by}. Was: “"), .. before, new("” Now: “"), .. now, new("”")];
+    }
+}
