@@ -1,0 +1,65 @@
+using AngleSharp.Dom;
+using CalCities.Collab.Front;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Meetings;
+
+public sealed partial class MeetingFilesTests
+{
+    private const string Minutes = "/meetings/june/record";
+
+    [Fact]
+    public async Task The_clerk_adds_edits_and_removes_paragraphs_and_page_Word_and_PDF_show_each_change()
+    {
+        Needs.Fonts();
+        using var clerk = await host.Browser(await host.Join("clerk", "Committee Clerk", null, Duty.Clerk));
+        await Hold();
+
+        var page = await Follow(clerk, await clerk.Read($"{Minutes}?edit=on"), "Add below “1. The air”");
+        page = await clerk.Press(page, "Add the paragraph", ("words", "Staff reported on <b>smog</b>."));
+        page = await Follow(clerk, page, "Edit “The meeting was adjourned");
+        page = await clerk.Press(page, "Save the paragraph", ("words", "The meeting was adjourned at noon."), ("reason", "Slow clock"));
+        page = await clerk.Press(await Follow(clerk, page, "Edit “Present remotely"), "Remove the paragraph");
+
+        Assert.Single(page.Says("a"), link => link.StartsWith("Put back “Present remotely", StringComparison.Ordinal));
+        Assert.DoesNotContain(page.Says("a"), link => link.StartsWith("Edit “Carried", StringComparison.Ordinal));
+        using var reads = await host.Browser(follower);
+        Assert.DoesNotContain("Add below", await Read(reads, $"{Minutes}?edit=on"), StringComparison.Ordinal);
+        Assert.Contains("Staff reported on <b>smog</b>. [2]", (await reads.Read(Minutes)).Says(".minutes p"));
+        foreach (var text in await Everywhere(reads))
+        {
+            Assert.Contains("The meeting was adjourned at noon. [3]", text, StringComparison.Ordinal);
+            Assert.Contains("[1] Removed by Committee Clerk on ", text, StringComparison.Ordinal);
+            Assert.Contains("[2] Added by Committee Clerk on ", text, StringComparison.Ordinal);
+            Assert.Contains("(Slow clock). Was: “The meeting was adjourned at ", text, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task A_paragraph_that_changed_meanwhile_is_not_overwritten_and_the_typed_words_are_kept()
+    {
+        using var clerk = await host.Browser(await host.Join("clerk", "Committee Clerk", null, Duty.Clerk));
+        await Hold();
+        var tools = await clerk.Read($"{Minutes}?edit=on");
+        var (first, second) = (await Follow(clerk, tools, "Edit “Absent"), await Follow(clerk, tools, "Edit “Absent"));
+        await clerk.Press(first, "Save the paragraph", ("words", "Absent: Colusa."));
+
+        var refused = await clerk.Press(second, "Save the paragraph", ("words", "Absent: the Mayor of Colusa."));
+
+        Assert.Equal([$"words: {MinutesRefusals.ParagraphChanged.Sentence}"], refused.Errors());
+        Assert.Contains("Absent: Colusa. [1]", refused.Says(".minutes p"));
+        Assert.Contains("Absent: the Mayor of Colusa. [1]", (await clerk.Press(refused, "Save the paragraph")).Says(".minutes p"));
+    }
+
+    private async Task Hold()
+    {
+        await Open();
+        foreach (var member in new[] { chair, ana, ben })
+            await Do(member, new MeetingCommand.Cast(1, member, Choice.Yes, 1));
+        await Do(chair, new MeetingCommand.CloseVote(1));
+        await Do(chair, new MeetingCommand.Adjourn());
+    }
+
+    private static Task<IDocument> Follow(HttpClient browser, IDocument page, string link) => browser.Read(
+        page.QuerySelectorAll("a").Single(one => one.TextContent.Trim().StartsWith(link, StringComparison.Ordinal)).GetAttribute("href")!);
+}
