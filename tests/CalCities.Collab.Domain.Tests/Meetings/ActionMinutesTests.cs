@@ -189,7 +189,7 @@ public sealed class ActionMinutesTests
             var results = blocks.Count(block => block is { Kind: MinutesBlockKind.Result, Key.Part: 0, Runs: [{ IsBold: true }, ..] });
             Assert.Distinct(blocks.Select(block => block.Key));
             Assert.Equal((seed, meeting.View.Session?.Results.Length ?? 0), (seed, results));
-            Assert.All(blocks.Where(block => block is { Kind: MinutesBlockKind.Paragraph, IsTheClerks: false }),
+            Assert.All(blocks.Where(block => block is { Kind: MinutesBlockKind.Paragraph, Changes.IsEmpty: true }),
                 block => Assert.True(plan.Minutes.Lines.Contains(block.Key.Line) || meeting.View.State is Meeting.Cancelled, block.Text));
         }
     }

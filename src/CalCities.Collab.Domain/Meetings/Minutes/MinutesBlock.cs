@@ -19,8 +19,6 @@ public sealed record MinutesBlock(ParagraphKey Key, MinutesBlockKind Kind, Immut
     public string Text => string.Concat(Runs.Select(run => run.Text));
 
     public bool IsRemoved => Runs.IsEmpty;
-
-    public bool IsTheClerks => Changes is [{ Before: "" }, ..];
 }
 
 public enum MinutesBlockKind
