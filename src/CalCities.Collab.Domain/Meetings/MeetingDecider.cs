@@ -46,6 +46,9 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.TakeBackRegrets => AbsenceRules.TakeBackRegrets(turn),
         MeetingCommand.CorrectLine c => MinutesRules.CorrectLine(turn, c),
         MeetingCommand.FinishCorrections => MinutesRules.FinishCorrections(turn),
+        MeetingCommand.AddParagraph c => ParagraphRules.AddParagraph(turn, c),
+        MeetingCommand.EditParagraph c => ParagraphRules.EditParagraph(turn, c),
+        MeetingCommand.RemoveParagraph c => ParagraphRules.RemoveParagraph(turn, c),
 
         _ when turn.Meeting.HasEnded => MeetingRefusals.HasEnded,
         MeetingCommand.Rearrange c => ScheduleRules.Rearrange(turn, c),
@@ -154,6 +157,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         BallotCorrected => Parts.Votes,
         BusinessReopened => Parts.Business,
         LineCorrected or MinutesApproved or CorrectionsFinished or ApprovalUndone => Parts.Minutes,
+        ParagraphAdded or ParagraphEdited or ParagraphRemoved => Parts.Minutes,
         Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,   // news for other streams
         _ => throw new UnreachableException($"No part for {happened.GetType().Name}."),
     };

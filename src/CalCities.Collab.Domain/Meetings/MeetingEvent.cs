@@ -375,15 +375,6 @@ public abstract partial record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.adoption-undone.v1")]
     public sealed record AdoptionUndone(MeetingId Of, int Item, int Vote) : MeetingEvent;
 
-    /// <summary>A later meeting approved these minutes, with so many corrections.</summary>
-    [GenerateSerializer, Immutable, Alias("meetings.minutes-approved.v1")]
-    public sealed record MinutesApproved(MeetingId In, int Vote, string Title, DateTimeOffset Adopted, int Corrections) : MeetingEvent
-    {
-        /// <summary>The motion said "as corrected": the clerk may still enter the corrections.</summary>
-        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-        public bool AsCorrected { get; init; }
-    }
-
     [GenerateSerializer, Immutable, Alias("meetings.corrections-finished.v1")]
     public sealed record CorrectionsFinished(Byline By) : MeetingEvent;
 

@@ -82,6 +82,7 @@ public sealed class MeetingRights : IRights
         "meetings.hand-back");
 
     public static readonly Right Correct = new("minutes not yet final", ActorKinds.CommitteeClerk, MeetingRefusals.OnlyTheClerkCorrects,
+        "meetings.add-paragraph", "meetings.edit-paragraph", "meetings.remove-paragraph",
         "meetings.correct-line", "meetings.finish-corrections")
     { Never = Apart | ActorKinds.Staff };
 

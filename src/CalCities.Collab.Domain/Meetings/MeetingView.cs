@@ -49,6 +49,9 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
 
     internal bool IsTiedForChair { get; init; }
 
+    /// <summary>What the action minutes are written from: every event but those of a tally.</summary>
+    internal ImmutableList<Proceeding> Proceedings { get; private init; } = [];
+
     /// <summary>The chair is told whose device is not connected, so guests must not crowd delegates out.</summary>
     public static int MaxPassing => 6_000;
 
@@ -67,6 +70,8 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
             Opened = opensAnew ? recorded.Version : view.Opened,
             Ballots = BallotsFold.After(view, (state as Meeting.Sitting)?.Session.Vote, recorded),
         };
+        if (!MeetingSight.IsOfTheTally(recorded.Event))
+            next = next with { Proceedings = view.Proceedings.Add(Proceeding.Of(recorded, view.Session, next)) };
         if (recorded.Event is not MeetingEvent.LineCorrected corrected)
             return next with { Record = view.Record.AddRange(new MinutesWriter(next, view.Session, recorded).Lines()) };
         var place = view.Record.FindIndex(line => line.Version == corrected.Line);

@@ -59,7 +59,7 @@ public sealed record Threshold(VoteBase Base, Fraction Share, bool Exceed, Abste
     public int Needed(int whole) => Math.Max(1, Share.LeastOf(whole, Exceed));
 
     /// <summary>What is needed, to follow the word "Needed:".</summary>
-    public string Words => (this with { Abstentions = Abstentions.Ignored } == Majority ? "a majority of the votes cast" : $"{ShareWords} of {BaseWords}")
+    public string Words => $"{(this with { Abstentions = Abstentions.Ignored } == Majority ? "a majority" : ShareWords)} of {BaseWords}"
                            + Abstentions switch
                            {
                                Abstentions.Ignored => "",

@@ -113,8 +113,22 @@ public sealed class ActionMinutesTests
     {
         var hands = Debated.Do(Chair, new MeetingCommand.OpenVote(1, VoteMethod.HandCount))
             .Do(Clerk, new MeetingCommand.EnterHands(1, 3, 2, 0)).Do(Chair, new MeetingCommand.CloseVote(1));
+        var voice = Opened(RollOf(EqGroup with { Rules = EqGroup.Rules with { AllowsVoiceVote = true } }))
+            .Do(Chair, new MeetingCommand.CallItem(4)).WithMotion(Moves(Ana, MotionKind.Main))
+            .Do(Cal, new MeetingCommand.StepOut(Cal.Member))
+            .Do(Chair, new MeetingCommand.OpenVote(1, VoteMethod.Voice)).Do(Chair, new MeetingCommand.DeclareVoiceVote(1, false));
 
         Assert.Equal("Carried 3–2 by show of hands.", Read(hands)[^1]);
+        Assert.Equal("Failed by voice vote. Absent (1): Colusa.", Read(voice)[^1]);
+    }
+
+    [Fact]
+    public void An_excused_member_is_listed_apart_from_the_absent()
+    {
+        var minutes = Read(Seated[..3].Aggregate(RollOpen, (roll, person) => roll.Do(person, CheckIn(person)))
+            .Do(Clerk, new MeetingCommand.Excuse(Cal.Member)));
+
+        Assert.Equal(["Excused (1): Council Member, Colusa.", "Absent (1): Council Member, Biggs."], minutes[^2..]);
     }
 
     [Fact]

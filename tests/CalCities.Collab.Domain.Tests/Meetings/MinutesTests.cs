@@ -99,16 +99,16 @@ public sealed class MinutesTests
     [Fact]
     public void A_later_meeting_s_vote_approves_the_minutes_once_and_as_corrected_where_they_were()
     {
-        Approves(Over).ThenRecorded(new MeetingEvent.MinutesApproved(new("july"), 2, "July meeting", Later, 0));
+        Approves(Over).ThenRecorded(Approved(Later, 0));
         var corrected = Over.Do(Clerk, Corrects(LineOf(Over, "Adjourned"), "Adjourned at noon"));
-        var approved = Approves(corrected).ThenRecorded(new MeetingEvent.MinutesApproved(new("july"), 2, "July meeting", Later, 1));
-        Assert.Equal(new Approval(new("july"), 2, "July meeting", Later, 1), approved.Plan().Minutes.Approved);
+        var approved = Approves(corrected).ThenRecorded(Approved(Later, 1));
+        Assert.Equal(new Approval(new("july"), 2, "July meeting", Later, 1) { Form = MinutesForm.Third }, approved.Plan().Minutes.Approved);
         Assert.Equal("Minutes approved as corrected at “July meeting”", approved.View().Record[^1].Text);
         Approves(approved).ThenNothing();
         Assert.True(((MeetingFact)MeetingDecider.Tell(approved.State)!).HasApprovedMinutes);
 
         // What was corrected after the vote and before its news came, the body did not approve.
-        corrected.When(Approval with { Adopted = By.Start }, By.Rule).ThenRecorded(new MeetingEvent.MinutesApproved(new("july"), 2, "July meeting", By.Start, 0));
+        corrected.When(Approval with { Adopted = By.Start }, By.Rule).ThenRecorded(Approved(By.Start, 0));
     }
 
     [Fact]
@@ -237,6 +237,9 @@ public sealed class MinutesTests
     private static DateTimeOffset Later => By.Start.AddDays(30);
 
     private static MeetingCommand.ApproveMinutes Approval => new(new("july"), 2, Eq, "July meeting", Later);
+
+    private static MeetingEvent.MinutesApproved Approved(DateTimeOffset adopted, int corrections) =>
+        new(new("july"), 2, "July meeting", adopted, corrections) { Form = MinutesForm.Third };
 
     private static FakeMeeting.Decided Approves(FakeMeeting meeting) => meeting.When(Approval, By.Rule);
 

@@ -167,6 +167,9 @@ internal sealed class RandomMeeting
             OneIn(3) ? new MeetingCommand.MarkAllSilent(Vote, [Seat]) : new MeetingCommand.MarkSilent(Vote, Seat, Any<Silence>())),
         58 => (Chair, OneIn(2) ? new MeetingCommand.CloseVote(Vote) : new MeetingCommand.AbandonVote(Vote, OneIn(5))),
         59 => (Chair, new MeetingCommand.VoidVote(Vote, Text)),
+        60 when OneIn(2) => (Clerk, Pick<MeetingCommand>(
+            new MeetingCommand.AddParagraph(random.Next(20), 0, Text), new MeetingCommand.RemoveParagraph(random.Next(20), 0, 1, Text),
+            new MeetingCommand.EditParagraph(random.Next(20), 0, 1, Text, Text))),
         60 => (Clerk, new MeetingCommand.CorrectLine(random.Next(20), Text, Text, Text)),
         61 => (By.Rule,
             OneIn(2) ? new MeetingCommand.ApproveMinutes(Later, 1, Eq, "July", time) : new MeetingCommand.UndoApproval(Later, 1)),

@@ -46,7 +46,8 @@ public sealed class TrueRecordTests
 
     [Fact]
     public void Who_voted_and_left_is_not_counted_as_present_beside_who_came_later() =>
-        Assert.Contains("A quorum is 4, and 4 were present at the close. Another 1 had voted before leaving.", OneLeavesOneComes(InSession));
+        Assert.Contains(
+            "A quorum is 4, and 4 were present at the close. Another 1 had voted before leaving.", OneLeavesOneComes(InSession));
 
     [Fact]
     public void A_consent_calendar_is_named_by_all_its_items()

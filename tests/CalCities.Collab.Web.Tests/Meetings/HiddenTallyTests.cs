@@ -49,6 +49,8 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
         ("Today", false, who => Seen(who.Today)),
         ("the list of meetings", false, who => Seen(who.Meetings)),
         ("the minutes' page", true, async who => Tags().Replace(await who.Browser.GetStringAsync(new Uri("/meetings/june/record", UriKind.Relative), Cancel), " ")),
+        ("the log's page", true,
+            async who => Tags().Replace(await who.Browser.GetStringAsync(new Uri("/meetings/june/log", UriKind.Relative), Cancel), " ")),
         ("the votes as a file", true, who => who.Browser.GetStringAsync(new Uri("/meetings/june/votes.csv", UriKind.Relative), Cancel)),
         ("the API's meeting", true, who => Answer(who, "/api/v1/meetings/june")),
         ("the API's votes", true, who => Answer(who, "/api/v1/meetings/june/votes")),

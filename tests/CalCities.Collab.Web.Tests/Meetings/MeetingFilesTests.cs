@@ -89,25 +89,28 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
         await Open();
         await Do(ana, new MeetingCommand.Cast(1, ana, Choice.No, 1));
         using var reads = await host.Browser(follower);
-        Assert.DoesNotContain("La Cañada Flintridge: No", await Read(reads, "/meetings/june/record"), StringComparison.Ordinal);
+        Assert.All(await Everywhere(reads), text => Assert.DoesNotContain("Noes", text, StringComparison.Ordinal));
+        Assert.All(await Everywhere(reads, "log"), text => Assert.DoesNotContain("Flintridge: No", text, StringComparison.Ordinal));
         Assert.DoesNotContain("Flintridge", await Read(reads, "/meetings/june/votes.csv"), StringComparison.Ordinal);
-        Assert.DoesNotContain("Flintridge: No", WordsOf(await Bytes(reads, "/meetings/june/minutes.docx")), StringComparison.Ordinal);
-        Assert.DoesNotContain("Flintridge: No", ReadPdf.Words(await Bytes(reads, "/meetings/june/minutes.pdf")), StringComparison.Ordinal);
         Assert.DoesNotContain("Flintridge", ReadPdf.Words(await Bytes(reads, "/meetings/june/results.pdf")), StringComparison.Ordinal);
 
         await Do(ben, new MeetingCommand.Cast(1, ben, Choice.Yes, 1));
         await Do(chair, new MeetingCommand.Cast(1, chair, Choice.Yes, 1));
         await Do(chair, new MeetingCommand.CloseVote(1));
 
-        var (csv, word, page) = (await Read(reads, "/meetings/june/votes.csv"), WordsOf(await Bytes(reads, "/meetings/june/minutes.docx")), await Read(reads, "/meetings/june/record"));
+        var (csv, page) = (await Read(reads, "/meetings/june/votes.csv"), await Read(reads, "/meetings/june/record"));
         Assert.Contains("1,adopted,Basic motion,\"'=HYPERLINK", csv, StringComparison.Ordinal);   // the formula is quoted for spreadsheets
         Assert.Contains("\"Mayor, La Cañada Flintridge\",No,no,", csv, StringComparison.Ordinal);
         Assert.DoesNotContain(",=HYPERLINK", csv, StringComparison.Ordinal);
-        var (pdf, cards) = (ReadPdf.Words(await Bytes(reads, "/meetings/june/minutes.pdf")), ReadPdf.Words(await Bytes(reads, "/meetings/june/results.pdf")));
+        Assert.Matches(@"taken_on_paper,item,bill\s+1,adopted,.*,no,1,\s", csv);
+        var cards = ReadPdf.Words(await Bytes(reads, "/meetings/june/results.pdf"));
         Assert.Contains("No: Mayor, La Cañada Flintridge", cards, StringComparison.Ordinal);
         Assert.Contains("Yes: Mayor, Ojai", cards, StringComparison.Ordinal);
         Assert.Contains("Adopted: 2 Yes, 1 No.", cards, StringComparison.Ordinal);
-        foreach (var text in new[] { word, WebUtility.HtmlDecode(page), pdf })
+        Assert.All(await Everywhere(reads), text => Assert.Contains(
+            "Carried 2–1 by roll call. Ayes (2): Davis, Ojai. Noes (1): La Cañada Flintridge. Abstain: None. Absent (1): Colusa.",
+            text, StringComparison.Ordinal));
+        foreach (var text in await Everywhere(reads, "log"))
         {
             Assert.Contains("Vote 1: adopted", text, StringComparison.Ordinal);
             Assert.Contains("Adopted: 2 Yes, 1 No.", text, StringComparison.Ordinal);
@@ -123,12 +126,12 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     {
         using var anyone = await host.Browser(null);
         using var reads = await host.Browser(follower);
-        foreach (var file in new[] { "votes.csv", "minutes.docx", "minutes.pdf", "results.pdf", "record", "sheets" })
+        foreach (var file in new[] { "votes.csv", "minutes.docx", "minutes.pdf", "results.pdf", "log.docx", "log.pdf", "log", "record", "sheets" })
         {
             using var asked = await anyone.GetAsync(new Uri($"/meetings/june/{file}", UriKind.Relative), Cancel);
             Assert.Equal(HttpStatusCode.Redirect, asked.StatusCode);
             using var none = await reads.GetAsync(new Uri($"/meetings/none/{file}", UriKind.Relative), Cancel);
-            Assert.Equal(file is "record" or "sheets" ? HttpStatusCode.OK : HttpStatusCode.NotFound, none.StatusCode);
+            Assert.Equal(file is "log" or "record" or "sheets" ? HttpStatusCode.OK : HttpStatusCode.NotFound, none.StatusCode);
         }
     }
 
@@ -209,7 +212,8 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
             await Do(clerk, new MeetingCommand.Cast(1, member, member == ana ? Choice.No : Choice.Yes, 1));
         await Do(clerk, new MeetingCommand.CloseVote(1));
         using var reads = await host.Browser(follower);
-        foreach (var text in (await Everywhere(reads)).Append(ReadPdf.Words(await Bytes(reads, "/meetings/june/results.pdf"))))
+        Assert.All(await Everywhere(reads), text => Assert.Contains("The vote was taken on paper on ", text, StringComparison.Ordinal));
+        foreach (var text in (await Everywhere(reads, "log")).Append(ReadPdf.Words(await Bytes(reads, "/meetings/june/results.pdf"))))
         {
             Assert.Contains("Taken on paper, ", text, StringComparison.Ordinal);
             Assert.Contains(", taken on paper", text, StringComparison.Ordinal);
@@ -255,12 +259,16 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     }
 
     /// <summary>The page, the Word document and the PDF as running text.</summary>
-    private static async Task<string[]> Everywhere(HttpClient browser) =>
-    [
-        string.Join(' ', Tags().Replace(WebUtility.HtmlDecode(await Read(browser, "/meetings/june/record")), "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)).Replace("“ ", "“", StringComparison.Ordinal).Replace(" ”", "”", StringComparison.Ordinal),
-        WordsOf(await Bytes(browser, "/meetings/june/minutes.docx")),
-        ReadPdf.Words(await Bytes(browser, "/meetings/june/minutes.pdf")),
-    ];
+    private static async Task<string[]> Everywhere(HttpClient browser, string paper = "minutes")
+    {
+        var page = WebUtility.HtmlDecode(Tags().Replace(await Read(browser, $"/meetings/june/{(paper == "log" ? "log" : "record")}"), ""));
+        return
+        [
+            string.Join(' ', page.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)),
+            WordsOf(await Bytes(browser, $"/meetings/june/{paper}.docx")),
+            ReadPdf.Words(await Bytes(browser, $"/meetings/june/{paper}.pdf")),
+        ];
+    }
 
     /// <summary>The meeting as its chair sees it.</summary>
     private async Task<MeetingView> View(MeetingId meeting)

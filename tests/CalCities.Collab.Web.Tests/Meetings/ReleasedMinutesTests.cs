@@ -1,5 +1,7 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Meetings;
 
@@ -24,6 +26,12 @@ public sealed class ReleasedMinutesTests : IDisposable
         var golden = Path.Combine(tests, "CalCities.Collab.Web.Tests", "Meetings", "golden", $"minutes-{commit}.txt");
 
         Assert.Equal(File.ReadAllText(golden).ReplaceLineEndings("\n"), StoredMinutes.Of(Path.Combine(folder.FullName, "hub.db")));
+        foreach (var view in StoredMinutes.Views(Path.Combine(folder.FullName, "hub.db")))
+        {
+            var draft = ActionMinutes.Of(view, new Dictionary<MemberId, Byline>());
+            Assert.Equal(view.Plan!.Minutes.Approved is not null, view.Plan.Minutes.AreTheLog);
+            Assert.Equal(view.Record.Where(line => !line.Corrections.IsEmpty), draft.Select(block => block.Repeats).OfType<RecordLine>());
+        }
     }
 
     public void Dispose() => folder.Delete(recursive: true);

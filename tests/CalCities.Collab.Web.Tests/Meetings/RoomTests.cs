@@ -202,13 +202,14 @@ public sealed partial class RoomTests : BunitContext
     }
 
     [Fact]
-    public async Task The_clerk_corrects_a_line_with_its_words_as_read_and_nobody_else_is_offered_it()
+    public async Task The_clerk_corrects_a_line_of_an_approved_log_with_its_words_as_read_and_nobody_else_is_offered_it()
     {
-        var over = Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Chair, new MeetingCommand.Adjourn());
+        var draft = Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Chair, new MeetingCommand.Adjourn());
+        var over = draft.GivenBy(By.Rule, new MeetingEvent.MinutesApproved(new("july"), 2, "July", By.Start, 0) { AsCorrected = true });
         Assert.Empty(Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(over, Chair))).FindAll("button"));
         var card = Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(over, Clerk)));
-        Assert.Equal("Draft, not yet approved", Words(card.Find("h2 .small")));
-        Assert.Equal("Correct the minutes", Assert.Single(card.FindAll("button")).TextContent);
+        Assert.Empty(Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(draft, Clerk))).FindAll("button"));
+        Assert.Equal("Correct the minutes", card.Find("button").TextContent);
 
         card.Find("button").Click();
         Assert.Equal(View(over).Record.Count(line => line.IsCorrectable), card.FindAll("li > button").Count);
@@ -219,13 +220,13 @@ public sealed partial class RoomTests : BunitContext
         answer.SetResult(new Outcome.Recorded(20, 20));
         await card.Find("form").SubmitAsync();
         var correct = Assert.IsType<MeetingCommand.CorrectLine>(Assert.Single(sent).Command);
-        Assert.Equal(new MeetingCommand.CorrectLine(View(over).Record[^1].Version, "Adjourned", "Adjourned at noon", "The clock was slow"), correct);
+        Assert.Equal(new MeetingCommand.CorrectLine(View(over).Record[^2].Version, "Adjourned", "Adjourned at noon", "The clock was slow"), correct);
         Assert.Empty(card.FindAll("form"));
 
         card.Render(p => p.Add(c => c.Room, RoomOf(Do(over, Clerk, correct), Clerk)));
         Assert.Equal(("Adjourned", "Adjourned at noon"), (card.Find("del").TextContent, card.Find("ins").TextContent));
 
-        var approved = over.GivenBy(By.Rule, new MeetingEvent.MinutesApproved(new("july"), 2, "July", By.Start, 1));
+        var approved = draft.GivenBy(By.Rule, new MeetingEvent.MinutesApproved(new("july"), 2, "July", By.Start, 1));
         card = Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(approved, Clerk)));
         Assert.Empty(card.FindAll("button:not(.show-all)"));
         Assert.Equal("Approved as corrected on Mar 11, 2025 at “July”, by vote 2", card.Find("h2 .small").TextContent);

@@ -11,20 +11,26 @@ namespace CalCities.Collab.Meetings;
 /// <summary>The minutes, result cards and ballots of every meeting in a SQLite file, as one text.</summary>
 internal static class StoredMinutes
 {
+    public static IEnumerable<MeetingView> Views(string database) => Events(database).GroupBy(recorded => recorded.Stream)
+        .Select(log => log.Aggregate(MeetingView.Blank(log.Key), MeetingView.Fold));
+
     public static string Of(string database)
     {
         var text = new StringBuilder();
-        foreach (var log in Events(database).GroupBy(recorded => recorded.Stream))
+        foreach (var view in Views(database))
         {
-            var view = log.Aggregate(MeetingView.Blank(log.Key), MeetingView.Fold);
             Paper[] papers = [MinutesText.Of(view, FrozenDictionary<string, string>.Empty), ResultPaper.Of(view)];
             text.Append("=== ").Append(view.Plan!.Title).Append('\n');
             text.AppendJoin('\n', papers.SelectMany(paper => paper.Parts).Select(Line)).Append('\n');
-            text.Append(Encoding.UTF8.GetString(MeetingFiles.VotesOf(view)).TrimStart('\uFEFF').ReplaceLineEndings("\n"));
+            var rows = Encoding.UTF8.GetString(MeetingFiles.VotesOf(view)).TrimStart('\uFEFF').ReplaceLineEndings("\n").TrimEnd('\n');
+            text.AppendJoin('\n', rows.Split('\n').Select(ReleasedColumns)).Append('\n');
         }
 
         return text.ToString();
     }
+
+    /// <summary>Without the last two, item and bill, which no release had.</summary>
+    private static string ReleasedColumns(string row) => string.Join(',', row.Split(',')[..^2]);
 
     private static string Line(PaperPart part) => part switch
     {

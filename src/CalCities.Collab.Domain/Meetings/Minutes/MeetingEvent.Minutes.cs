@@ -1,9 +1,22 @@
+using System.Text.Json.Serialization;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Meetings;
 
 public abstract partial record MeetingEvent
 {
+    /// <summary>A later meeting approved these minutes, with so many corrections.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.minutes-approved.v1")]
+    public sealed record MinutesApproved(MeetingId In, int Vote, string Title, DateTimeOffset Adopted, int Corrections) : MeetingEvent
+    {
+        /// <summary>The motion said "as corrected": the clerk may still enter the corrections.</summary>
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool AsCorrected { get; init; }
+
+        [Id(100), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public MinutesForm Form { get; init; }
+    }
+
     /// <summary>Line and Part name what it follows. The new paragraph is named by this event's version and part 0.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.paragraph-added.v1")]
     public sealed record ParagraphAdded(long Line, int Part, string Words, Byline By) : MeetingEvent;
