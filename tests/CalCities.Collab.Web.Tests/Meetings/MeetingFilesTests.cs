@@ -126,7 +126,8 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     {
         using var anyone = await host.Browser(null);
         using var reads = await host.Browser(follower);
-        foreach (var file in new[] { "votes.csv", "minutes.docx", "minutes.pdf", "results.pdf", "log.docx", "log.pdf", "log", "record", "sheets" })
+        string[] files = ["votes.csv", "minutes.docx", "minutes.pdf", "results.pdf", "log.docx", "log.pdf", "log", "record", "sheets"];
+        foreach (var file in files)
         {
             using var asked = await anyone.GetAsync(new Uri($"/meetings/june/{file}", UriKind.Relative), Cancel);
             Assert.Equal(HttpStatusCode.Redirect, asked.StatusCode);

@@ -13,7 +13,7 @@ namespace CalCities.Collab.Meetings;
 
 using FakeMeeting = FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent>;
 
-/// <summary>The minutes of a three-hour meeting of the demonstration's Environmental Quality committee, 34 of its 42 members present.</summary>
+/// <summary>The minutes of a three-hour meeting of a committee with 34 of its 42 members present.</summary>
 [Quick]
 public sealed class MinutesLengthTests
 {

@@ -220,7 +220,7 @@ public sealed partial class RoomTests : BunitContext
         answer.SetResult(new Outcome.Recorded(20, 20));
         await card.Find("form").SubmitAsync();
         var correct = Assert.IsType<MeetingCommand.CorrectLine>(Assert.Single(sent).Command);
-        Assert.Equal(new MeetingCommand.CorrectLine(View(over).Record[^2].Version, "Adjourned", "Adjourned at noon", "The clock was slow"), correct);
+        Assert.Equal(new(View(draft).Record[^1].Version, "Adjourned", "Adjourned at noon", "The clock was slow"), correct);
         Assert.Empty(card.FindAll("form"));
 
         card.Render(p => p.Add(c => c.Room, RoomOf(Do(over, Clerk, correct), Clerk)));

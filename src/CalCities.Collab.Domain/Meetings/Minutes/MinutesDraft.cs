@@ -7,7 +7,7 @@ using static CalCities.Collab.Meetings.MinutesWords;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>Writes the hub's part of the action minutes once, in the order in which things happened, with a section for each item.</summary>
+/// <summary>Writes the hub's part of the action minutes once, in the order of events, with a section for each item.</summary>
 internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
 {
     private const string PublicComment = "Public comment.";

@@ -48,7 +48,8 @@ internal sealed class MinutesPaper
     {
         var (plan, place) = (view.Plan!, view.Plan!.Place);
         var day = FormattableString.Invariant($"{Pacific.Day(ActionMinutes.Began(view)):dddd, MMMM d, yyyy}");
-        string[] where = [place.Room, place.Address, place.Video.Length > 0 ? "by video" : "", place.Telephone.Length > 0 ? "by phone" : ""];
+        string[] where =
+            [place.Room, place.Address, place.Video.Length > 0 ? "by video" : "", place.Telephone.Length > 0 ? "by phone" : ""];
         yield return PaperPart.Plain($"{plan.Title} · {(plan.IsSpecial ? "Special" : "Regular")} meeting · {day}");
         yield return PaperPart.Plain(string.Join(" · ", where.Where(part => part.Length > 0)));
         var state = MinutesText.StateOf(view) + (view.IsSitting ? ". The meeting is still under way." : ".");
@@ -83,7 +84,7 @@ internal sealed class MinutesPaper
 
     private ImmutableArray<PaperRun> RunsOf(MinutesBlock block)
     {
-        ImmutableArray<PaperRun> runs = [.. block.Runs.Select(run => new PaperRun(run.Text, run.IsBold ? PaperLook.Bold : PaperLook.Plain))];
+        var runs = block.Runs.Select(run => new PaperRun(run.Text, run.IsBold ? PaperLook.Bold : PaperLook.Plain)).ToImmutableArray();
         return changed.IndexOf(block) is >= 0 and var note ? runs.Add(new($" [{note + 1}]")) : runs;
     }
 
