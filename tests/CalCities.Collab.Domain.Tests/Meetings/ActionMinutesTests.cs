@@ -132,6 +132,19 @@ public sealed class ActionMinutesTests
     }
 
     [Fact]
+    public void A_corrected_ballot_is_counted_as_corrected_and_told_beside_its_result()
+    {
+        var meeting = VoteOpen.AllVote(1, 1, [.. Seated.Remove(Cal).Select(person => (person, Choice.Yes))])
+            .Do(Clerk, Votes(Cal, Choice.Yes)).Do(Chair, new MeetingCommand.CloseVote(1))
+            .Do(Clerk, new MeetingCommand.CorrectBallot(1, Cal.Member, Choice.No, "Misheard", Voids: 0));
+
+        Assert.Equal(
+            "Carried 4–1 by roll call. Ayes (4): Arcata, Biggs, Davis, Ojai. Noes (1): Colusa. Abstain: None. Absent: None. "
+            + "The vote of Council Member, Colusa was entered as Yes, and Committee Clerk corrected it to No: Misheard.",
+            Read(meeting)[^1]);
+    }
+
+    [Fact]
     public void A_point_of_order_and_a_motion_without_a_second_are_told()
     {
         var meeting = OnSb54.Do(Ana, Moves(Ana, MotionKind.Main)).Do(Chair, new MeetingCommand.SettleSecond(1, GoesOn: false))

@@ -154,7 +154,7 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
         Seconded or TakenUpWithoutSecond or VoteOpened or VoteVoided or MoreTimeAsked or Excepted => null,
         Recognised or SpeechesLimited or ListClosed or ListOpened or Rearranged or AgendaPosted or ItemTakenOver => null,
         ItemSent or ItemRecalled or MinutesAdopted or AdoptionUndone or MinutesApproved or CorrectionsFinished or ApprovalUndone => null,
-        ParagraphAdded or ParagraphEdited or ParagraphRemoved => null,
+        ParagraphAdded or ParagraphEdited or ParagraphRemoved or BallotCorrected => null,
 
         Cancelled e => $"The meeting was canceled: {e.Reason}",
         Recessed => $"The meeting recessed at {TimeOf(step)}",

@@ -16,14 +16,15 @@ internal sealed class VoteMinutes(MeetingView view, MinutesNames names)
     /// <summary>Of a vote that was closed or voided. Unfilled: the seats in which nobody had checked in by then.</summary>
     public ImmutableArray<MinutesRun> Of(VoteDone done, ImmutableArray<MemberId> unfilled)
     {
+        var corrections = string.Concat(done.Corrections.Select(made => $" {Ended(CorrectionText.Of(made))}"));
         if (done.Voided is { } reason)
-            return Labeled("Vote voided.", $"{Voided(done)} The reason: {Ended(reason)}");
+            return Labeled("Vote voided.", $"{Voided(done)} The reason: {Ended(reason)}{corrections}");
         var why = done.Why!;
         var notes = string.Concat(Notes(done, why).Select(note => $" {note}"));
         var rolls = Listed.SelectMany(vote => Roll(done, why, vote, unfilled));
         var outcome = Outcome(done, why);
         var comma = why.IsDecided && !outcome.Contains(',', StringComparison.Ordinal) ? "" : ",";
-        return [new(outcome, IsBold: true), new($"{comma} by {MethodOf(done)}.{notes}"), .. rolls];
+        return [new(outcome, IsBold: true), new($"{comma} by {MethodOf(done)}.{notes}"), .. rolls, new(corrections)];
     }
 
     /// <summary>An item of the consent calendar on which some stood otherwise than on the rest.</summary>
