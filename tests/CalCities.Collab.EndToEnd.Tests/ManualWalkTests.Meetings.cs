@@ -29,14 +29,12 @@ public sealed partial class ManualWalkTests
 
         await chair.Press("Finish the item", "Recess", "Resume", "Adjourn …", "Yes, adjourn");
         await clerk.Finds("Ended");
-        await clerk.Press("Correct the minutes");
-        await clerk.Finds("Done with corrections");
-        await clerk.PressBeside("Called to order", "Correct");
-        await clerk.Fill("It should read", "Called to order by the chair.");
-        await clerk.Page.GetByLabel("Reason (shown to members)").FillAsync("Shorter.");
-        await clerk.Press("Correct the line");
-        await clerk.Finds("Called to order by the chair.");
-        await clerk.Press("Printable record");
+        await clerk.Press("Read the minutes", "Edit the minutes");
+        await clerk.Page.GetByRole(AriaRole.Link, new() { Name = "Add below “Adjournment”" }).ClickAsync();
+        await clerk.Page.GetByLabel("New paragraph").FillAsync("The committee next meets in March.");
+        await clerk.Press("Add the paragraph");
+        await clerk.Finds("Changes by the clerk");
+        await clerk.Press("Done editing");
         await clerk.Sees("Every vote as CSV");
     }
 

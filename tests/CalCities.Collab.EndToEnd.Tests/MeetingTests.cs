@@ -241,10 +241,12 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         }
 
         await Look("ended", chair, keyboard, phone);
-        await recused.Page.GotoAsync($"{Meeting}/record");
+        await recused.Page.GotoAsync($"{Meeting}/log");
         await Assertions.Expect(recused.Page.GetByRole(AriaRole.Heading, new() { Name = "Vote 6: adopted" })).ToBeVisibleAsync();
         await Assertions.Expect(recused.Page.GetByText("The committee recommends “Support if amended").First).ToBeVisibleAsync();
         await Assertions.Expect(recused.Page.GetByText($"by {Name(WithoutDevice)} (entered by the clerk), seconded by {Name(OnPhone)} (entered by the clerk)").First).ToBeVisibleAsync();
+        await recused.Page.GotoAsync($"{Meeting}/record");
+        await Assertions.Expect(Part(recused, "Minutes")).ToContainTextAsync("Recommended to the Board of Directors");
         await Look("minutes", recused);
 
         // What was adopted is the committee's word on the bill, nobody's position yet, and waits for the Board's next agenda.
