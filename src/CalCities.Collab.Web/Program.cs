@@ -17,6 +17,7 @@ using CalCities.Collab.Letters;
 using CalCities.Collab.Live;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Papers;
 using CalCities.Collab.Records;
 using CalCities.Collab.Rosters;
 using CalCities.Collab.Settings;
@@ -24,6 +25,8 @@ using CalCities.Collab.SignIn;
 using CalCities.Collab.Telemetry;
 using CalCities.Collab.Threads;
 
+if (args is [PdfCheck.Argument])
+    return PdfCheck.Answer();
 return await ProgramCommands.Run(args, settings => HostLife.Run(exchange => Build(settings, exchange)));
 
 internal sealed partial class Program

@@ -161,6 +161,7 @@ public sealed class PacketTests(OneHost one) : IClassFixture<OneHost>, IAsyncLif
         (byte[] File, Refusal Why)[] refused =
         [
             (Report[..^100], FileFormatRefusals.Damaged), (SomePdfs.Encrypted(), PdfRefusals.Encrypted),
+            (SomePdfs.Circular(), FileFormatRefusals.Damaged),
             ([], FileFormatRefusals.Empty), ("<html>"u8.ToArray(), FileFormatRefusals.OtherFormat),
             (new byte[ItemFile.MaxBytes + 1], FileFormatRefusals.TooLarge(ItemFile.MaxBytes + 1, ItemFile.MaxBytes)),
         ];

@@ -81,12 +81,6 @@ public sealed class PdfBinderTests
         Assert.Matches(@"(?s)/L (\d+) 0 R.*/OCGs \[\1 0 R\] /D <</OFF \[\1 0 R\]", Encoding.Latin1.GetString(Bound(upload)));
     }
 
-    [Theory]
-    [InlineData("/Dests")]
-    [InlineData("/D#65sts")]
-    public void Destinations_that_run_in_a_circle_do_no_harm(string key) => Assert.Null(PdfBinder.Against(
-        Of(pdf => [$"/Beside {PdfOutput.Reference(pdf.Write("<</Kids [2 0 R]>>"))}"], catalog: $"/Names <<{key} 2 0 R>>")));
-
     [Fact]
     public void An_encrypted_file_is_refused() => Assert.Equal(PdfRefusals.Encrypted, PdfBinder.Against(Encrypted()));
 

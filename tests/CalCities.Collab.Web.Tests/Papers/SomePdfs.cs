@@ -51,6 +51,9 @@ internal static class SomePdfs
             $"/ID [{key} {key}] /Encrypt <</Filter /Standard /V 1 /R 2 /P -4 /O {key} /U {key}>> /Root");
     }
 
+    /// <summary>Its list of names is a reference to itself. Never open it in the tests' own process.</summary>
+    public static byte[] Circular() => Of(pdf => [$"/Beside {PdfOutput.Reference(pdf.Write("2 0 R"))}"], catalog: "/Names 2 0 R");
+
     public static byte[] Replaced(byte[] pdf, string text, string with) =>
         Encoding.Latin1.GetBytes(Encoding.Latin1.GetString(pdf).Replace(text, with, StringComparison.Ordinal));
 }

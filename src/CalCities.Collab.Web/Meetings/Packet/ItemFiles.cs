@@ -21,10 +21,10 @@ internal static class ItemFiles
         select $"A file posted with this item was withdrawn from the public on {Pacific.DateAndTime(file.Withdrawn!.Value)}";
 
     /// <summary>The format, or else why the file is not taken. A PDF is taken only if its pages can go into a packet.</summary>
-    public static (FileFormat? Format, Refusal? Refusal) Recognize(byte[] content)
+    public static async Task<(FileFormat? Format, Refusal? Refusal)> Recognize(byte[] content, CancellationToken cancel)
     {
         var recognized = FileFormats.Recognize(content);
-        return recognized.Format == FileFormat.Pdf && PdfBinder.Against(content) is { } refusal ? (null, refusal) : recognized;
+        return recognized.Format == FileFormat.Pdf && await PdfCheck.Against(content, cancel) is { } refusal ? (null, refusal) : recognized;
     }
 
     /// <summary>Stores a file whose content was recognized as this format. It is an attachment for members until said otherwise.</summary>

@@ -125,7 +125,7 @@ public sealed partial class PacketPage
         var content = await Uploads.Read(chosen, Http.RequestAborted) ?? [];
         var (format, refusal) = chosen.Length > ItemFile.MaxBytes
             ? (null, FileFormatRefusals.TooLarge(chosen.Length, ItemFile.MaxBytes))
-            : ItemFiles.Recognize(content);
+            : await ItemFiles.Recognize(content, Http.RequestAborted);
         if (format is not null)
             return await Files.SaveItemFile(MeetingId, chosen.FileName, format.Value, content, Http.RequestAborted);
         RefuseField(nameof(UploadInput.File), $"“{PlainText.Line(chosen.FileName)}” was not uploaded. {refusal!.Sentence}");

@@ -34,10 +34,10 @@ internal sealed class PdfBinder(Stream target)
 
     public long Length => output.Length;
 
-    /// <summary>Why this file could not be bound; null if it can.</summary>
+    /// <summary>Why this file could not be bound; null if it can. An upload is asked through <see cref="PdfCheck"/>.</summary>
     public static Refusal? Against(byte[] content) => new PdfBinder(Stream.Null).Take(content).Refusal;
 
-    /// <summary>Copies a file's pages, or else says why not.</summary>
+    /// <summary>Copies a file's pages, or else says why not. The file is our own, or has passed <see cref="PdfCheck"/>.</summary>
     public (ImmutableArray<PdfSheet> Sheets, Refusal? Refusal) Take(byte[] content, int maxPages = MaxPagesOfFile)
     {
         try
@@ -64,7 +64,7 @@ internal sealed class PdfBinder(Stream target)
             return ([], failure switch
             {
                 PdfDocumentEncryptedException => PdfRefusals.Encrypted,
-                InsufficientMemoryException => PdfRefusals.TooDetailed,
+                OutOfMemoryException => PdfRefusals.TooDetailed,
                 _ => FileFormatRefusals.Damaged,
             });
         }

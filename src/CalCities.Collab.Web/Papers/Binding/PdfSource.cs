@@ -30,7 +30,7 @@ internal sealed class PdfSource : IDisposable
         // PdfPig would read what there is of a file that was cut off, and the packet would lack pages.
         if (content.AsSpan(Math.Max(0, content.Length - MaxPadding)).IndexOf("%%EOF"u8) < 0)
             throw new InvalidDataException("The PDF has no end.");
-        var document = PdfDocument.Open(WithoutDestinations([.. content]), new ParsingOptions { FilterProvider = new Filters() });
+        var document = PdfDocument.Open(content, new ParsingOptions { FilterProvider = new Filters() });
         if (!document.IsEncrypted)
             return new(document);
         document.Dispose();
@@ -92,48 +92,18 @@ internal sealed class PdfSource : IDisposable
     public double[] Numbers(DictionaryToken dictionary, string key) =>
         [.. (Get<ArrayToken>(dictionary, key)?.Data ?? []).Select(Resolve).OfType<NumericToken>().Select(number => number.Double)];
 
-    /// <summary>
-    /// PdfPig reads a file's named destinations when it opens it, and overflows the stack if their tree runs in a circle, which would
-    /// end the process. A copy needs none, so their key is renamed, in each way that it can be spelled.
-    /// </summary>
-    private static byte[] WithoutDestinations(byte[] objects)
-    {
-        for (var rest = objects.AsSpan(); rest.IndexOf((byte)'/') is >= 0 and var slash;)
-        {
-            rest = rest[(slash + 1)..];
-            if (StartsWithName(rest, "Dests"u8))
-                rest[0] = (byte)'_';
-        }
-
-        return objects;
-    }
-
-    /// <summary>Any letter of a name can be written as # and its code.</summary>
-    private static bool StartsWithName(ReadOnlySpan<byte> text, ReadOnlySpan<byte> name)
-    {
-        foreach (var letter in name)
-        {
-            if (text is [var plain, ..] && plain == letter)
-                text = text[1..];
-            else if (text is [(byte)'#', var high, var low, ..] && (high - '0') * 16 + (low - '0') == letter)
-                text = text[3..];
-            else
-                return false;
-        }
-
-        return true;
-    }
-
     /// <summary>The filters that pages and the file's own tables are packed with. Pictures and fonts are copied unopened.</summary>
     private sealed class Filters() : BaseFilterProvider(new Dictionary<string, IFilter>(StringComparer.Ordinal)
     {
-        ["FlateDecode"] = new CheckedFilter(new FlateFilter()),
-        ["ASCII85Decode"] = new CheckedFilter(new Ascii85Filter()),
-        ["ASCIIHexDecode"] = new CheckedFilter(new AsciiHexDecodeFilter()),
+        ["FlateDecode"] = new CheckedFlate(),
+        ["ASCII85Decode"] = new Ascii85Filter(),
+        ["ASCIIHexDecode"] = new AsciiHexDecodeFilter(),
     });
 
-    private sealed class CheckedFilter(IFilter filter) : IFilter
+    /// <summary>PdfPig's own filter passes over damage, and unpacks without a limit.</summary>
+    private sealed class CheckedFlate : IFilter
     {
+        private readonly FlateFilter flate = new();
         private readonly byte[] buffer = new byte[64 * 1024];
         private long unpacked;
 
@@ -141,23 +111,15 @@ internal sealed class PdfSource : IDisposable
 
         public Memory<byte> Decode(Memory<byte> input, DictionaryToken streamDictionary, IFilterProvider filterProvider, int filterIndex)
         {
-            if (filter is FlateFilter)
-                Measure(input);
-            var decoded = filter.Decode(input, streamDictionary, filterProvider, filterIndex);
-            var holdsObjects = streamDictionary.Data.ContainsKey("First");
-            return holdsObjects ? WithoutDestinations(decoded.ToArray()) : decoded;
-        }
-
-        /// <summary>PdfPig's own filter passes over damage, and unpacks without a limit.</summary>
-        private void Measure(Memory<byte> packed)
-        {
-            using var reader = new ZLibStream(new MemoryStream(packed.ToArray()), CompressionMode.Decompress);
+            using var reader = new ZLibStream(new MemoryStream(input.ToArray()), CompressionMode.Decompress);
             while (reader.Read(buffer) is > 0 and var read)
             {
                 unpacked += read;
                 if (unpacked > MaxUnpackedBytes)
                     throw new InsufficientMemoryException("The PDF unpacks to too much.");
             }
+
+            return flate.Decode(input, streamDictionary, filterProvider, filterIndex);
         }
     }
 }
