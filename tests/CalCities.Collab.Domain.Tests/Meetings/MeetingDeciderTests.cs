@@ -339,7 +339,7 @@ public sealed class MeetingDeciderTests
         few.When(new MeetingCommand.CallToOrder(), Ana).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
         foreach (var person in Everyone.Where(person => person != Clerk && person != Staff))
             few.When(ana, person).ThenRefused(MeetingRefusals.ProTemByClerk);
-        few.When(new MeetingCommand.NameProTem(Chair.Member), Clerk).ThenRefused(NotPresent(Chair));
+        few.When(new MeetingCommand.NameProTem(Chair.Member), Clerk).ThenRefused(MeetingRefusals.NotPresentFor("That member"));
         few.When(new MeetingCommand.NameProTem(Partner.Member), Clerk).ThenRefused(MeetingRefusals.NoSuchSeat);
         few.Do(Staff, ana).When(ana, Clerk).ThenNothing();
 

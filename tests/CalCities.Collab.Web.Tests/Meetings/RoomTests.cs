@@ -272,7 +272,7 @@ public sealed partial class RoomTests : BunitContext
         var vote = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(voted, Chair)));
         var chair = Bar(voted);
         answer.SetResult(new Outcome.Recorded(40, 40));
-        var close = chair.Find(".btn.primary");
+        var close = Button(chair, "Close the vote");
         await close.ClickAsync(new());
 
         var closed = Do(voted, Chair, new MeetingCommand.CloseVote(1));
