@@ -20,7 +20,7 @@ public static class AgendaFiles
         var meeting = new MeetingId(id);
         if (!meeting.IsAcceptable || meeting.IsPractice || await MeetingFacts.Of(grains, meeting) is not { Revision: > 0 } posted)
             return NotFound("There is no such agenda. The link may be wrong, or the agenda is not posted yet.");
-        return Results.File(PaperWord.Of(AgendaPaper.Posted(posted)), Word, $"agenda-{meeting}.docx");
+        return AsWord(AgendaPaper.Posted(posted), $"agenda-{meeting}");
     }
 
     private static async Task<IResult> Draft(HttpContext http, LiveTopics topics, string id)
@@ -29,8 +29,11 @@ public static class AgendaFiles
             return NotFound(MeetingRefusals.NoSuchMeeting.Sentence);
         if (await http.Viewer() is not { } viewer || !MeetingRights.MayKeep(viewer.Standing, plan.Group))
             return Results.Text(MeetingRefusals.NotYourMeeting.Sentence, statusCode: StatusCodes.Status403Forbidden);
-        return Results.File(PaperWord.Of(AgendaPaper.Draft(plan)), Word, $"draft-agenda-{view.Meeting}.docx");
+        return AsWord(AgendaPaper.Draft(plan), $"draft-agenda-{view.Meeting}");
     }
+
+    private static IResult AsWord(Paper paper, string name) =>
+        Results.File(PaperWord.Of(paper, hasPageNumbers: true), Word, $"{name}.docx");
 
     private static IResult NotFound(string sentence) => Results.Text(sentence, statusCode: StatusCodes.Status404NotFound);
 }
