@@ -11,6 +11,9 @@ public sealed class MeetingSight : IActorSight<MeetingView, MeetingEvent>
 {
     public static string StreamType => "meeting";
 
+    /// <summary>A practice meeting is seen by its chair alone.</summary>
+    public static bool AlsoJudges(string streamType) => streamType == StreamId.PracticeType;
+
     public static bool NumbersAnswers => false;
 
     public static MeetingView? For(Viewer viewer, MeetingView view)
@@ -23,7 +26,7 @@ public sealed class MeetingSight : IActorSight<MeetingView, MeetingEvent>
     /// <summary>The hub's own programs see what every member without a seat does. The public reads only posted agendas.</summary>
     public static MeetingView For(Actor? who, MeetingView view)
     {
-        if (who is not Actor.Program)
+        if (who is not Actor.Program || view.Meeting.IsPractice)
             return MeetingView.Blank(view.Meeting.Stream);
         return HiddenIn(view.State).Any() ? HiddenTally.Cut(view, own: null, keepsRoll: false) : view;
     }
@@ -68,7 +71,8 @@ public sealed class MeetingSight : IActorSight<MeetingView, MeetingEvent>
             or MeetingEvent.MarkedSilent or MeetingEvent.AllMarkedSilent or MeetingEvent.SilenceTakenBack;
 
     private static bool MaySee(Viewer viewer, MeetingView view) =>
-        view.Plan is { } plan && MeetingFact.MayBeSeenBy(viewer.Standing, plan.Group);
+        view.Plan is { } plan && MeetingFact.MayBeSeenBy(viewer.Standing, plan.Group)
+        && (!view.Meeting.IsPractice || PracticeIds.ChairOf(view.Meeting) == viewer.Member);
 
     private static MeetingSeat? SeatOf(Viewer viewer, MeetingView view) => view.Session!.Roll.SeatOf(viewer.Member);
 

@@ -71,6 +71,12 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
 
         tentative = committed;
         tentativeVersion = committedVersion;
+        OnCommitted(committed, committedVersion);
+    }
+
+    /// <summary>Called with the committed state when the grain is activated, and after each append.</summary>
+    protected virtual void OnCommitted(TState state, long version)
+    {
     }
 
     public async Task<Outcome> Execute(CommandId id, TCommand command, Actor actor, ImmutableArray<KnownFact> facts)
@@ -213,6 +219,7 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         }
 
         Notify(follower => follower.Advanced(stream, recorded));
+        OnCommitted(committed, committedVersion);
     }
 
     private void Commit(Recorded<TEvent> recorded)

@@ -3,6 +3,20 @@ using CalCities.Collab.Kernel.Log;
 
 namespace CalCities.Collab.Kernel;
 
+/// <summary>The log above one position and up to another, without the events that are withheld.</summary>
+internal sealed record FeedPage(long After, long End, ImmutableArray<Recorded<object>> Events)
+{
+    /// <summary>How many positions it covers, withheld ones included; 0 at the end of the log.</summary>
+    public long Length => End - After;
+
+    /// <summary>No index, policy or deadline is ever given an event of such a stream. Their checkpoints pass over it.</summary>
+    public static bool Withholds(StreamId stream) => stream.Type == StreamId.PracticeType;
+
+    /// <summary>What is left of it above a position.</summary>
+    public FeedPage Above(long position) =>
+        position <= After ? this : new(position, End, Events.RemoveAll(recorded => recorded.Position <= position));
+}
+
 /// <summary>
 /// The log as the runner's lines read it, page by page. Most lines are about at the same place, so a page is read once, and each of its events
 /// decoded once, for all of them. For one grain: its lines ask one after the other.
@@ -12,20 +26,19 @@ internal sealed class FeedPages(IEventStore store, Kinds kinds)
     /// <summary>A line that fell behind for the time of a write still finds its place; each page is a megabyte of text at most.</summary>
     private const int MaxKept = 4;
 
-    private readonly Queue<ImmutableArray<Recorded<object>>> kept = [];
-    private (long After, Task Wake, Task<ImmutableArray<Recorded<object>>> Page)? reading;
+    private readonly Queue<FeedPage> kept = [];
+    private (long After, Task Wake, Task<FeedPage> Page)? reading;
 
     /// <summary>
     /// The events above a position, in order, some at a time; none when the line has all there is. Wake: what the line waits for then, taken before it asks,
     /// since a reading that began before another line's wake can miss what woke that one.
     /// </summary>
-    public async Task<ImmutableArray<Recorded<object>>> After(long position, Task wake, CancellationToken cancel)
+    public async Task<FeedPage> After(long position, Task wake, CancellationToken cancel)
     {
         foreach (var page in kept)
         {
-            // Positions have no gaps.
-            if (page[0].Position <= position + 1 && page[^1].Position > position)
-                return page.RemoveRange(0, (int)(position + 1 - page[0].Position));
+            if (page.After <= position && page.End > position)
+                return page.Above(position);
         }
 
         if (reading is not { } now || now.After != position || now.Wake != wake || now.Page.IsCompleted)
@@ -33,11 +46,13 @@ internal sealed class FeedPages(IEventStore store, Kinds kinds)
         return await now.Page;
     }
 
-    private async Task<ImmutableArray<Recorded<object>>> Read(long position, CancellationToken cancel)
+    private async Task<FeedPage> Read(long position, CancellationToken cancel)
     {
-        ImmutableArray<Recorded<object>> page = [.. (await store.ReadAllAfter(position, cancel)).Select(stored => stored.Read<object>(kinds))];
+        var stored = await store.ReadAllAfter(position, cancel);
+        var page = new FeedPage(position, stored.IsEmpty ? position : stored[^1].Position,
+            [.. stored.Where(one => !FeedPage.Withholds(one.Stream)).Select(one => one.Read<object>(kinds))]);
         // At the log's end the lines rest, and nothing is kept for them.
-        if (page.IsEmpty)
+        if (page.Length == 0)
             kept.Clear();
         else
             kept.Enqueue(page);

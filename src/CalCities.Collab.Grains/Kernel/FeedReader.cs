@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using CalCities.Collab.Kernel.Log;
 
 namespace CalCities.Collab.Kernel;
@@ -19,10 +18,10 @@ internal sealed class FeedReader(FeedPages pages, TimeProvider clock, Cancellati
 
     public void Poke() => Interlocked.Exchange(ref poked, NewSignal()).SetResult();
 
-    public Task<ImmutableArray<Recorded<object>>> After(long position, Task poke) => pages.After(position, poke, ending);
+    public Task<FeedPage> After(long position, Task poke) => pages.After(position, poke, ending);
 
     /// <summary>Waits for a poke after an empty page, a moment after a short one, and not at all after a full one.</summary>
-    public Task RestAfter(ImmutableArray<Recorded<object>> page, Task poke) => page.Length switch
+    public Task RestAfter(FeedPage page, Task poke) => page.Length switch
     {
         0 => Task.WhenAny(poke, Task.Delay(LookEvery, clock, ending)),
         < IEventStore.MaxPageEvents => Task.Delay(Rest, clock, ending),

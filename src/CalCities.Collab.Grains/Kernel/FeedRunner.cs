@@ -123,7 +123,7 @@ internal sealed class FeedRunner(
         {
             var poked = feed.Poked;
             var page = await feed.After(policyAt[policy.Name], poked);
-            if (page.IsEmpty)
+            if (page.Length == 0)
             {
                 await feed.RestAfter(page, poked);
                 continue;
@@ -132,7 +132,7 @@ internal sealed class FeedRunner(
             // A command that changed nothing isn't remembered: sent again after a later one to its stream, it would undo that one. So the checkpoint
             // moves on before a stream gets its next.
             List<PolicySend> commands = [];
-            foreach (var recorded in page)
+            foreach (var recorded in page.Events)
             {
                 var next = policy.Follow(recorded, door).ToList();
                 if (next.Exists(command => commands.Exists(before => before.To == command.To)))
@@ -144,7 +144,7 @@ internal sealed class FeedRunner(
                 commands.AddRange(next);
             }
 
-            await Take(commands, page[^1].Position);
+            await Take(commands, page.End);
             await feed.RestAfter(page, poked);
         }
 

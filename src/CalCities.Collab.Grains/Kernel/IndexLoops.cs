@@ -134,19 +134,19 @@ internal sealed class IndexLoops(
         var (target, poked) = (sharedAt, feed.Poked);
         var from = cursors.Select(cursor => cursor.Position).Append(loop == shared ? sharedAt : long.MaxValue).Min();
         var page = await feed.After(from, poked);
-        var end = page.IsEmpty ? 0 : page[^1].Position;
+        var end = page.Length == 0 ? 0 : page.End;
         var behind = Array.FindAll(cursors, cursor => cursor.Position < end);
         var topics = behind.Length == 0 ? [] : await Write(behind, page);
 
         var before = Progress;
         foreach (var cursor in cursors)
             cursor.Succeeded(end);
-        var isCurrent = loop != shared && (page.IsEmpty || end >= target);
+        var isCurrent = loop != shared && (page.Length == 0 || end >= target);
         if (loop == shared)
             sharedAt = Math.Max(sharedAt, end);
         if (isCurrent)
             Rejoin(loop);
-        if (isCurrent || !page.IsEmpty)
+        if (isCurrent || page.Length > 0)
             advanced(topics, before);
         await feed.RestAfter(page, poked);
     }
@@ -159,18 +159,21 @@ internal sealed class IndexLoops(
     }
 
     /// <summary>Writes what a page changes and the checkpoints in one transaction; returns the topics that changed.</summary>
-    private async Task<ImmutableArray<string>> Write(Cursor[] cursors, ImmutableArray<Recorded<object>> page)
+    private async Task<ImmutableArray<string>> Write(Cursor[] cursors, FeedPage page)
     {
         List<(Cursor Cursor, IndexBatch Batch)> batches = [.. cursors.Select(cursor => (cursor, new IndexBatch()))];
         foreach (var (cursor, batch) in batches)
-            await cursor.Do(() => cursor.Index.Project([.. page.Where(recorded => recorded.Position > cursor.Position)], batch, ending));
+        {
+            if (page.Above(cursor.Position).Events is { IsEmpty: false } events)
+                await cursor.Do(() => cursor.Index.Project(events, batch, ending));
+        }
 
         await database.Write(async (connection, transaction) =>
         {
             foreach (var (cursor, batch) in batches)
             {
                 // The checkpoint first, so that the duplicate rows of a second runner aren't blamed on the index.
-                await Checkpoints.Advance(connection, transaction, cursor.Checkpoint, cursor.Position, page[^1].Position);
+                await Checkpoints.Advance(connection, transaction, cursor.Checkpoint, cursor.Position, page.End);
                 await cursor.Do(() => Execute(batch, connection, transaction));
             }
         }, ending);

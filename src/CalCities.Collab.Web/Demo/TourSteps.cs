@@ -15,10 +15,6 @@ internal static class TourSteps
 {
     public static readonly BillId Followed = DemoPositions.Bill("SB594"), Advised = DemoPositions.Bill("SB569");
     public static readonly ThreadId Debate = new("sb594-landfills");
-    public static readonly MeetingId Meeting = new("eq-next");
-
-    /// <summary>SB 594 on that meeting's agenda.</summary>
-    private const int Item = 5;
 
     public static TourStep[] OfCouncil(MemberId me, FollowingView? following, ThreadView? debate, CityLetters? letters) =>
     [
@@ -42,53 +38,39 @@ internal static class TourSteps
         new(false, $"/priorities/{DemoArticles.Homelessness}", "The public now sees the bill and your position under this priority."),
     ];
 
-    public static TourStep[] OfChair(MemberId me, Session? session)
+    /// <summary>
+    /// The chair's bar says what to press, so these say only what is going on. Whatever she skips counts as done. Visited: the pages that
+    /// she has opened.
+    /// </summary>
+    public static TourStep[] OfChair(MeetingView? view, IReadOnlySet<string> visited)
     {
-        var (room, seats) = (Tour.Chair.Start, session?.Roll.Seats.Values ?? []);
-        var others = (session?.Taking ?? []).Select(seat => seat.Holder).Where(member => member != me).ToList();
-        var last = new TourStep(false, $"{room}/record", "You chaired a vote. The minutes have written themselves.");
-        if (session is { Results.IsEmpty: false })
-            return [last];
+        if (view is null or { State: Meeting.Cancelled })
+            return [new(false, Tour.Chair.Start, "Press “Start a practice meeting”."), new(false, Tour.Chair.Start, "")];
+        var (room, wall, phone) = (PracticePages.Room(view.Meeting), PracticePages.Wall(view.Meeting), PracticePages.Phone(view.Meeting));
+        var (session, isOver) = (view.Session, view.State is Meeting.Adjourned);
+        var isVoted = isOver || session?.Business.IsFinished(PracticeAgenda.ActionItem) == true
+            || session?.Results.Any(done => done.Motion.IsOn(PracticeAgenda.ActionItem)) == true;
+        var isAmended = isVoted || session?.Business.Motions.Any(motion => motion.Kind == MotionKind.Amend) == true;
+        var isVoting = isVoted || (isAmended && session!.Vote is not null);
         return
         [
-            new(session is not null, room, "Press “Open the roll” so that members can check in. It is early, so the hub asks first."),
-            new(session?.HasQuorum is true, room, "You need a quorum.") { Others = ("Let everyone arrive", Arriving(seats)) },
-            new(session is { Phase: not Phase.RollOpen }, room, "Press “Call to order”, and confirm."),
-            new(session?.Item == Item, room, "Skip ahead: find SB 594 under Agenda, and call that item."),
-            new(session?.Top is not null, room, "Nothing is decided without a motion.")
+            InRoom(isOver || session is { Phase: not Phase.RollOpen },
+                "The “Next step” bar always has your next button and the words to say. Follow it to call the meeting to order."),
+            InRoom(isVoted || session?.Item == PracticeAgenda.ActionItem, "Follow the bar through the welcome and the consent calendar."),
+            InRoom(isAmended, "Follow the bar to a motion, then recognize the member who asks to speak on it."),
+            new(isVoting || visited.Contains(wall), wall, "A member has moved an amendment. The whole room can read it.")
             {
-                Others = ("Let a member move it", Moving(others, (session?.Business.LastMotion ?? 0) + 1)),
+                Link = "See the wall",
             },
-            new(session?.Vote is not null, room, "Press “Open the roll call”. The hub reminds you of public comment first."),
-            new(!Ballots(others, session?.Vote).Any(), room, "The ballot is now on every phone.")
+            InRoom(isVoting, "Follow the bar to open the vote on the amendment."),
+            new(isVoted || visited.Contains(phone), phone, "The vote is now on every member’s phone.") { Link = "See a phone" },
+            InRoom(isOver, "Follow the bar through the votes on the amendment and the motion, then adjourn."),
+            new(false, PracticePages.Minutes(view.Meeting), "You chaired a meeting, and the hub wrote its minutes.")
             {
-                Others = ("Let the members vote", Ballots(others, session?.Vote)),
+                Link = "See the minutes",
             },
-            new(false, room, "Cast your own vote, then press “Close the vote”."),
-            last,
         ];
+
+        TourStep InRoom(bool isDone, string words) => new(isDone, room, words) { Link = "Back to the meeting" };
     }
-
-    private static IEnumerable<(MemberId, MeetingCommand)> Arriving(IEnumerable<MeetingSeat> seats) =>
-        from seat in seats
-        where seat.Attendance != Attendance.Present
-        select (seat.Holder, (MeetingCommand)new MeetingCommand.CheckIn(seat.Holder, seat.Holder, IsRemote: false));
-
-    private static (MemberId, MeetingCommand)[] Moving(List<MemberId> members, int motion)
-    {
-        if (members is not [var mover, var seconder, ..])
-            return [];
-        var words = new MotionWords(Position.Support, "", "Neighbors should be heard (see /library/policy/2/2.1)");
-        return
-        [
-            (mover, new MeetingCommand.MakeMotion(mover, MotionKind.Main, words)),
-            (seconder, new MeetingCommand.SecondMotion(motion, seconder)),
-        ];
-    }
-
-    private static IEnumerable<(MemberId, MeetingCommand)> Ballots(List<MemberId> members, BallotBox? vote) =>
-        from member in members.Index()
-        where vote is { Method: VoteMethod.RollCall } && !vote.Ballots.ContainsKey(member.Item.Value)
-        let choice = member.Index % 4 == 3 ? Choice.No : Choice.Yes
-        select (member.Item, (MeetingCommand)new MeetingCommand.Cast(vote!.Vote, member.Item, choice, vote.Wording));
 }

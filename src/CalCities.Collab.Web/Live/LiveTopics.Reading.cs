@@ -40,7 +40,7 @@ public sealed partial class LiveTopics
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent>
     {
-        if (!string.Equals(stream.Type, TSight.StreamType, StringComparison.Ordinal))
+        if (!string.Equals(stream.Type, TSight.StreamType, StringComparison.Ordinal) && !TSight.AlsoJudges(stream.Type))
             throw new ArgumentException($"{typeof(TSight).Name} judges {TSight.StreamType}s, not {stream}.", nameof(stream));
     }
 

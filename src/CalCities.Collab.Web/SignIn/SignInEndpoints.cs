@@ -47,7 +47,11 @@ public static class SignInEndpoints
             await audit.Note(found.Slug, "signed in", $"by persona, {Device.Of(http.Request)}");
             var user = SignedIn.Principal(new Caller(new MemberId(found.Slug), pass), found.DisplayName);
             if (Tour.Find(tour) is { } guided)
+            {
                 user.Identities.Single().AddClaim(new(Tour.Claim, guided.Id));
+                returnUrl = await guided.Prepare(user.Caller(), http.RequestServices) ?? returnUrl;
+            }
+
             await http.SignInAsync(user, new AuthenticationProperties { IsPersistent = false });
             return Results.LocalRedirect(Local(returnUrl));
         });

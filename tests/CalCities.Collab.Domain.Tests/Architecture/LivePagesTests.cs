@@ -15,10 +15,10 @@ public sealed partial class LivePagesTests
             where LibraryForm().IsMatch(file.Text) || file.Text.Split("<form").Skip(1).Any(IsLive)
             select file.Path));
 
-    /// <summary>A post's id is its draft's, which outlasts the page. The demonstration's guide plays other people.</summary>
+    /// <summary>A post's id is its draft's, which outlasts the page.</summary>
     [Fact]
     public void Components_leave_command_ids_to_Sending() =>
-        Assert.Equal(["Composer.razor.cs", "Guide.razor"], Names(
+        Assert.Equal(["Composer.razor.cs"], Names(
             from file in SourcesTests.Files(Web, ".razor", ".cs")
             where IsComponent(file.Path) && OwnCommandId().IsMatch(file.Text)
             select file.Path));

@@ -45,8 +45,8 @@ public sealed class FeedPagesTests : IDisposable
             var reads = asking.Select(line => pages.After(line.Count, wake.Task, Ending)).ToArray();
             foreach (var (line, page) in asking.Zip(await Task.WhenAll(reads)))
             {
-                Assert.Equal(page.IsEmpty, line.Count == written);
-                line.AddRange(page.Select(recorded => Assert.IsType<NotebookEvent.Wrote>(recorded.Event).Line));
+                Assert.Equal(page.Length == 0, line.Count == written);
+                line.AddRange(page.Events.Select(recorded => Assert.IsType<NotebookEvent.Wrote>(recorded.Event).Line));
             }
         }
 
@@ -74,8 +74,8 @@ public sealed class FeedPagesTests : IDisposable
         var woken = pages.After(0, second, Ending);
         held.SetResult();
 
-        Assert.All(await Task.WhenAll(early), page => Assert.Empty(page));
-        Assert.Single(await woken);
+        Assert.All(await Task.WhenAll(early), page => Assert.Empty(page.Events));
+        Assert.Single((await woken).Events);
         Assert.Equal(2, reads);
     }
 

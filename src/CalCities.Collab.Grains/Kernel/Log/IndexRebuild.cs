@@ -56,6 +56,8 @@ internal sealed class IndexRebuild : IDisposable
     /// <summary>One event at a time, so that a fault can name it.</summary>
     public async Task Take(Recorded<object> recorded, CancellationToken cancel)
     {
+        if (FeedPage.Withholds(recorded.Stream))
+            return;
         Recorded<object>[] run = [recorded];
         foreach (var (index, _) in until.Where(line => line.Value >= recorded.Position).ToArray())
         {

@@ -70,6 +70,8 @@ internal static class Versioned
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent>
     {
+        if (stream.Type == StreamId.PracticeType)
+            return NotFound;
         var viewer = AskingProgram.ViewerOf(http);
         var (view, version, _) = await topics.Read<TSight, TView, TEvent>(stream, viewer, http.RequestAborted);
         if (view is null || version == 0)

@@ -1,0 +1,129 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>A practice meeting, and the played members who have raised a hand in it: each does so once.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.practice")]
+public sealed record PracticeMeeting(Meeting Meeting, ImmutableArray<MemberId> HaveAsked);
+
+/// <summary>Hands every command of a practice meeting to <see cref="MeetingDecider"/>, with played members for the real ones.</summary>
+public sealed class PracticeDecider : IDecider<PracticeMeeting, MeetingCommand, MeetingEvent>
+{
+    /// <summary>The name under which the hub acts for a played member.</summary>
+    public const string Rule = "practice";
+
+    public static PracticeMeeting Initial => new(MeetingDecider.Initial, []);
+
+    public static int FoldVersion => MeetingDecider.FoldVersion;
+
+    /// <summary>Nothing, so to every other decider, to the open-meeting guard and to the public there is no such meeting.</summary>
+    public static Fact? Tell(PracticeMeeting state) => null;
+
+    /// <summary>The command that starts one: it is scheduled for now, with its agenda posted and its roll open.</summary>
+    public static MeetingCommand Start(GroupId group) => Schedule(group, DateTimeOffset.UnixEpoch);
+
+    public static bool MayStart(Standing standing, GroupId group) =>
+        standing.RoleIn(group) is Role.Chair or Role.ViceChair && MeetingRights.Preside.Allows(standing.To(group));
+
+    public static PracticeMeeting Fold(PracticeMeeting state, Recorded<MeetingEvent> recorded) => new(
+        MeetingDecider.Fold(state.Meeting, recorded),
+        recorded is { Event: MeetingEvent.AskedToSpeak { Seat: { } seat }, Actor.Program: Rule }
+            ? state.HaveAsked.Add(seat)
+            : state.HaveAsked);
+
+    public static Decision<MeetingEvent> Decide(PracticeMeeting state, MeetingCommand command, Circumstances given) => given.Actor switch
+    {
+        Actor.Policy { Name: Rule } => Play(state, command, given.Time),
+        Actor.Person person when person.Member == PracticeIds.ChairOf(MeetingId.Of(given.To)) =>
+            ByChair(state.Meeting, command, person, given),
+        _ => MeetingRefusals.NoSuchMeeting,
+    };
+
+    /// <summary>What the meeting's rules say to a played member's act.</summary>
+    internal static Decision<MeetingEvent> AsPlayed(Meeting meeting, Cue cue, DateTimeOffset time)
+    {
+        var person = PracticeCast.Person(cue.By, meeting.ItsPlan.Group);
+        return MeetingDecider.Decide(meeting, cue.Command, new(person, time, [FactOf(person)]));
+    }
+
+    /// <summary>Nothing happens where the chair was quicker, and this is no longer what they would do.</summary>
+    private static Decision<MeetingEvent> Play(PracticeMeeting state, MeetingCommand command, DateTimeOffset time) =>
+        PlayedMembers.Next(state) is { } cue && cue.Command == command
+            ? AsPlayed(state.Meeting, cue, time)
+            : Decision<MeetingEvent>.Accept();
+
+    private static Decision<MeetingEvent> ByChair(Meeting meeting, MeetingCommand command, Actor.Person chair, Circumstances given)
+    {
+        if (meeting is Meeting.Unscheduled && command is MeetingCommand.Schedule start)
+            return Begin(start.Group, chair, given);
+        if (meeting is Meeting.Unscheduled)
+            return MeetingRefusals.NoSuchMeeting;
+        if (command is MeetingCommand.Rearrange)
+            return PracticeRefusals.PracticeKeepsItsTitle;
+        if (command is MeetingCommand.Recuse recusal && recusal.Seat == chair.Member)
+            return PracticeRefusals.NobodyElsePresides;
+
+        var body = meeting.ItsPlan.Group;
+        var played = from seat in (meeting as Meeting.Sitting)?.Session.Roll.Seats.Values ?? []
+                     where PracticeCast.IsPlayed(seat.Holder)
+                     select FactOf(PracticeCast.Person(seat.Holder, body));
+        return MeetingDecider.Decide(meeting, command, given with { Facts = [.. played, .. WithPlayedSeats(given.Facts, body, chair)] });
+    }
+
+    private static Decision<MeetingEvent> Begin(GroupId group, Actor.Person chair, Circumstances given)
+    {
+        if (!PracticeIds.For(chair.Member, given.Time).Contains(MeetingId.Of(given.To)))
+            return PracticeRefusals.TooManyPractices;
+        if (!MayStart(chair.Standing, group))
+            return PracticeRefusals.OnlyChairsPractice;
+        var sitting = given with { Facts = WithPlayedSeats(given.Facts, group, chair) };
+        if (sitting.Fact<GroupFact>(group.Stream) is not { } body)
+            return MeetingRefusals.NoSuchGroup;
+
+        // It begins at once, so its agenda can only be in time if it needs no notice.
+        var planning = given with { Facts = [new(group.Stream, 0, body with { Rules = body.Rules with { NoticeHours = 0 } })] };
+        return InTurn(
+        [
+            (Schedule(group, given.Time.AddSeconds(1)), planning),
+            .. PracticeAgenda.For(body.Power).Select(item => ((MeetingCommand)new MeetingCommand.AddItem(item), planning)),
+            (new MeetingCommand.PostAgenda(), planning),
+            (new MeetingCommand.OpenRoll(group), sitting),
+        ]);
+    }
+
+    private static MeetingCommand.Schedule Schedule(GroupId group, DateTimeOffset starts) =>
+        new(group, PracticeAgenda.Title, IsSpecial: false, starts, PracticeAgenda.Place);
+
+    /// <summary>The events of all these commands, each decided after the one before; or the first refusal.</summary>
+    private static Decision<MeetingEvent> InTurn(ImmutableArray<(MeetingCommand Command, Circumstances Given)> steps)
+    {
+        var meeting = MeetingDecider.Initial;
+        List<MeetingEvent> events = [];
+        foreach (var (command, given) in steps)
+        {
+            var decision = MeetingDecider.Decide(meeting, command, given);
+            if (decision.Refusal is not null)
+                return decision;
+            foreach (var happened in decision.Events)
+            {
+                events.Add(happened);
+                Recorded<MeetingEvent> recorded = new(given.To, events.Count, 0, default, 0, given.Actor.NameInLog, given.Time, happened);
+                meeting = MeetingDecider.Fold(meeting, recorded);
+            }
+        }
+
+        return Decision<MeetingEvent>.Accept([.. events]);
+    }
+
+    private static ImmutableArray<KnownFact> WithPlayedSeats(ImmutableArray<KnownFact> facts, GroupId group, Actor.Person chair) =>
+    [
+        .. facts.Select(known => known is { Fact: GroupFact real } && known.Stream == group.Stream
+            ? known with { Fact = PracticeCast.InPlaceOf(real, chair.Member, chair.Standing.RoleIn(group) ?? Role.Chair) }
+            : known),
+    ];
+
+    private static KnownFact FactOf(Actor.Person played) => new(played.Member.Stream, 0, new MemberFact(played.Standing));
+}
