@@ -1,8 +1,10 @@
 using CalCities.Collab.Api;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Library;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Testing;
+using CalCities.Collab.Voting;
 using Microsoft.Playwright;
 
 namespace CalCities.Collab;
@@ -90,16 +92,72 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
     }
 
     [Fact]
-    public async Task The_guide_leads_a_chair_to_a_vote_whose_motion_keeps_the_cited_words_after_a_new_edition()
+    public async Task The_guide_leads_a_newcomer_through_a_practice_meeting_of_her_own_by_the_bar_alone()
+    {
+        await using Visitor chair = await chromium.Visit(hub.Address), another = await chromium.Visit(hub.Address);
+        foreach (var visitor in new[] { chair, another })
+        {
+            await visitor.Page.GotoAsync("/");
+            await Press(visitor, Tour.Chair.Title);
+            await Shows(visitor, ".guide", "step 1 of 7");
+        }
+
+        await Steps("I am in the room", "Call to order", "Next: 1.", "Next speaker:");
+        await Shows(chair, ".practice", "our new library");
+        await Steps("Finish the item", "Next:", "Nobody else", "Open public comment", "Close public comment");
+        await Steps("Open the roll call");
+        await Vote();
+        await Steps("Finish the item", "Next: 4.", "Nobody else", "Next speaker:", "Open public comment", "Close public comment");
+        await Steps("Next speaker:");
+        await Follow(chair, "See the wall");
+        await Shows(chair, ".wall", "three");
+        await Follow(chair, "Your page");
+        await Steps("Open the roll call");
+        await Follow(chair, "See a phone");
+        await Shows(chair, ".phone", "Recorded");
+        await chair.Page.ReloadAsync();
+        await Follow(chair, "Your page");
+        await Vote();
+        await Steps("Open the roll call");
+        await Vote();
+        await Steps("Finish the item", "Adjourn");
+        await Press(chair, "Yes, adjourn");
+        await Follow(chair, "See the minutes");
+
+        await Shows(chair, "main", "three workshops");
+        await Shows(chair, ".guide", "done");
+        await Shows(another, ".guide", "step 1 of 7");
+        await another.Leave();
+        await chair.Leave();
+
+        async Task Steps(params string[] buttons)
+        {
+            foreach (var button in buttons)
+                await Part(chair, "Next step").Locator(".btn.primary:not([aria-disabled=true])", new() { HasText = button }).ClickAsync();
+        }
+
+        async Task Vote()
+        {
+            await Press(chair, "Yes");
+            await Steps("Close the vote");
+        }
+    }
+
+    [Fact]
+    public async Task A_motion_keeps_the_cited_words_after_a_new_edition()
     {
         const string Old = "Neighbors should be heard in public";
+        var (meeting, sent) = (new MeetingId("eq-next"), 0);
+        await using var commands = await (await HubSession.SignIn(hub.Address, "eq-chair")).Connect(TestContext.Current.CancellationToken);
+        var seated = Personas.All.Where(one => one.Seats.Any(seat => seat is { Group.Value: "eq", Role: Role.Member or Role.Chair }))
+            .Select(one => new MemberId(one.Slug)).ToList();
+        var words = new MotionWords(Meetings.Position.Support, "", "Neighbors should be heard (see /library/policy/2/2.1)");
+        await Do([new MeetingCommand.OpenRoll(new("eq")), .. seated.Select(seat => new MeetingCommand.CheckIn(seat, seat, false))]);
+        await Do(new MeetingCommand.CallToOrder(), new MeetingCommand.CallItem(5));
+        await Do(new MeetingCommand.MakeMotion(seated[1], MotionKind.Main, words) { SecondedBy = seated[2] });
         await using var chair = await chromium.Visit(hub.Address);
-        await chair.Page.GotoAsync("/");
-        foreach (var button in new[] { Tour.Chair.Title, "Open the roll", "Yes, open the roll now", "Let everyone arrive" })
-            await Press(chair, button);
-        await Shows(chair, ".guide", "step 3 of 8");
-        foreach (var button in new[] { "Call to order", "Yes, call to order now", "Call item 5", "Let a member move it" })
-            await Press(chair, button);
+        await chair.SignIn("eq-chair");
+        await chair.Page.GotoAsync($"/meetings/{meeting}");
         await Shows(chair, ".motion .passage", Old);
 
         await using var staff = await (await HubSession.SignIn(hub.Address, "staff")).Connect(TestContext.Current.CancellationToken);
@@ -107,14 +165,20 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
         var next = new DocumentCommand.AddEdition(last.Head with { Number = 3 }, "# One\nNew words.\n# Two\nNew words.");
         Assert.Equal(ExecuteAnswer.Recorded, (await staff.Execute(policy.Stream, "next", next, default)).Outcome);
 
-        foreach (var button in new[] { "Open the roll call", "Let the members vote", "Yes", "Close the vote" })
-            await Press(chair, button);
+        await Do(new MeetingCommand.OpenVote(1, VoteMethod.HandCount), new MeetingCommand.EnterHands(1, seated.Count, 0, 0));
+        await Do(new MeetingCommand.CloseVote(1));
         await Shows(chair, ".result .passage", Old);
-        await Follow(chair, "Go there");
+        await chair.Page.GotoAsync($"/meetings/{meeting}/record");
         await Shows(chair, "section.record", Old);
         await chair.Page.GotoAsync("/roadmap");
         await Shows(chair, "li:has-text('Watch a committee meeting')", "Done");
         await chair.Leave();
+
+        async Task Do(params MeetingCommand[] all)
+        {
+            foreach (var command in all)
+                Assert.Equal(ExecuteAnswer.Recorded, (await commands.Execute(meeting.Stream, $"act-{++sent}", command, default)).Outcome);
+        }
     }
 
     private static Task Follow(Visitor visitor, string link) =>

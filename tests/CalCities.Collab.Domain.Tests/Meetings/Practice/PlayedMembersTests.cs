@@ -1,6 +1,5 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Members;
-using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingPast;
 using static CalCities.Collab.Meetings.PracticeCast;
