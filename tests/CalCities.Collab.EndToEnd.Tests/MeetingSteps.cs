@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using CalCities.Collab.Api;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -68,7 +69,9 @@ internal static class MeetingSteps
             .First.ClickAsync();
         await Press(chair, "Second");
         await Press(chair, "Open the roll call");
+        await Assertions.Expect(member.Page).ToHaveTitleAsync(new Regex("^● Vote now · .+ · CalCities Collab$"));
         await Press(member, "Yes");
+        await Assertions.Expect(member.Page).ToHaveTitleAsync(new Regex("^[^●]+$"));
         await Part(chair, "Vote").GetByRole(AriaRole.Button, new() { Name = "Yes", Exact = true }).ClickAsync();
         await Press(chair, "Close the vote");
         await Assertions.Expect(member.Page.Locator(".result summary").First).ToContainTextAsync("Vote 1: adopted");
