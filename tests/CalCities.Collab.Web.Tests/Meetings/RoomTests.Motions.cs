@@ -160,9 +160,23 @@ public sealed partial class RoomTests
             sent.Select(one => one.Command));
     }
 
+    [Fact]
+    public void A_declared_voice_vote_shows_no_numbers_or_voters_in_the_results_or_the_spreadsheet()
+    {
+        var declared = Do(VoiceVoteOpen(), Chair, new MeetingCommand.DeclareVoiceVote(1, AyesHaveIt: true));
+
+        var results = Words(Render<ResultCards>(p => p.Add(c => c.Room, RoomOf(declared, Ana))).Find(".result"));
+        var rows = System.Text.Encoding.UTF8.GetString(MeetingFiles.VotesOf(View(declared))).TrimEnd().Split('\n');
+
+        Assert.StartsWith("Vote 1: adopted by voice vote", results, StringComparison.Ordinal);
+        Assert.DoesNotContain("0", results, StringComparison.Ordinal);
+        Assert.DoesNotContain("Mayor", results, StringComparison.Ordinal);
+        Assert.Contains("3 seats,\"Present, voice vote\"", Assert.Single(rows.Skip(1)), StringComparison.Ordinal);
+    }
+
     private static FakeMeeting VoiceVoteOpen()
     {
-        var called = Do(Session(TallyPolicy.Live, [Chair, Ana, Ben], allowsVoiceVote: true), Chair, new MeetingCommand.CallItem(1));
+        var called = Do(Session(TallyPolicy.Live, [Chair, Ana, Ben], voice: true), Chair, new MeetingCommand.CallItem(1));
         var motion = new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, new(null, "", "to write")) { SecondedBy = Ben.Member };
         return Do(Do(called, Clerk, motion), Chair, new MeetingCommand.OpenVote(1, VoteMethod.Voice));
     }

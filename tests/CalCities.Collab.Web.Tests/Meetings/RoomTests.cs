@@ -391,7 +391,6 @@ public sealed partial class RoomTests : BunitContext
         await floor.Find("#words").ChangeAsync(new() { Value = " " });
         await floor.Find("#words").Closest("form")!.SubmitAsync();
         Assert.NotNull(floor.Find("[role=alert]").Closest("form")?.QuerySelector("#words"));
-
         var agenda = Render<AgendaCard>(p => p.Add(c => c.Room, RoomOf(Do(debated, Ana, new MeetingCommand.Recuse(Ana.Member, 1, "Owns a landfill")), Ana)));
         await Button(agenda, "Undo the recusal from item 1").ClickAsync(new());
         Assert.NotNull(agenda.Find("[role=alert]").Closest("li"));
@@ -639,19 +638,12 @@ public sealed partial class RoomTests : BunitContext
     }
 
     /// <summary>Everyone is present, and the first presides.</summary>
-    private static FakeMeeting Session(TallyPolicy tally, ImmutableArray<Actor.Person> people, RulesOfOrder order = RulesOfOrder.Rosenberg,
-        Actor.Person? alternateOfAna = null, bool chairBreaksTies = false, bool allowsVoiceVote = false)
+    private static FakeMeeting Session(TallyPolicy tally, ImmutableArray<Actor.Person> people, RulesOfOrder order = RulesOfOrder.Rosenberg, Actor.Person? alternateOfAna = null, bool chairBreaksTies = false, bool voice = false)
     {
         var group = new GroupFact("Environmental Quality", GroupKind.PolicyCommittee)
         {
             Power = GroupPower.Recommends,
-            Rules = BodyRules.OfTheLeague with
-            {
-                Tally = tally,
-                Order = order,
-                ChairBreaksTies = chairBreaksTies,
-                AllowsVoiceVote = allowsVoiceVote,
-            },
+            Rules = BodyRules.OfTheLeague with { Tally = tally, Order = order, ChairBreaksTies = chairBreaksTies, AllowsVoiceVote = voice },
             Seats = people.Concat(alternateOfAna is null ? [] : [alternateOfAna])
                 .ToImmutableSortedDictionary(person => person.Member.Value, person => new Held(person.Standing.Seats[0].Role, Appointer.President, person == alternateOfAna ? Ana.Member : null), StringComparer.Ordinal),
         };
