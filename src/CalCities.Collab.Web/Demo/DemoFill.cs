@@ -217,7 +217,8 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files
         async Task SendFor(MeetingCommand command, int index)
         {
             var id = new CommandId($"demo-{meeting}-{index}");
-            position = Recorded(id, await door.Execute(chair, meeting, id, command, cancel));
+            var by = command is MeetingCommand.Cast or MeetingCommand.AddParagraph ? Caller.InProcess(new MemberId("clerk")) : chair;
+            position = Recorded(id, await door.Execute(by, meeting, id, command, cancel));
         }
     };
 

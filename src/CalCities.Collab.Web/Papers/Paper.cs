@@ -3,7 +3,11 @@ using System.Collections.Immutable;
 namespace CalCities.Collab.Papers;
 
 /// <summary>A text for paper: minutes, result cards, letters. One model, shown by a page (<see cref="PaperText"/>), as PDF (<see cref="PaperPdf"/>) and as a Word document (<see cref="PaperWord"/>).</summary>
-public sealed record Paper(string Title, ImmutableArray<PaperPart> Parts);
+public sealed record Paper(string Title, ImmutableArray<PaperPart> Parts)
+{
+    /// <summary>The PDF's running text is a point smaller, for a paper with long lists of names.</summary>
+    public bool IsCompact { get; init; }
+}
 
 /// <summary>What a paper is made of, in its order.</summary>
 public abstract record PaperPart

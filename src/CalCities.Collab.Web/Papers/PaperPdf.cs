@@ -7,7 +7,7 @@ namespace CalCities.Collab.Papers;
 /// <summary>A paper as PDF, US letter, with text that can be selected and searched: laid out first (what stands on which page), then drawn, so that each page knows how many there are.</summary>
 internal sealed class PaperPdf
 {
-    private const float Width = 612, Height = 792, Margin = 64, Bottom = Height - 72, Body = 10.5f, Gutter = 14, Indent = 20;
+    private const float Width = 612, Height = 792, Margin = 64, Bottom = Height - 72, Gutter = 14, Indent = 20;
 
     /// <summary>The smallest letters that a printed roll is still read in.</summary>
     private const float Smallest = 5.5f;
@@ -18,7 +18,10 @@ internal sealed class PaperPdf
     private (int Part, int Row) laying = (-1, 0);
     private float y = Margin;
 
-    private PaperPdf(Typesetter type) => this.type = type;
+    private PaperPdf(Typesetter type, bool isCompact) => (this.type, Body) = (type, isCompact ? 9.5f : 10.5f);
+
+    /// <summary>The size of the running text.</summary>
+    private float Body { get; }
 
     /// <summary>Words at a place of a page: what is drawn at once, so that a reader finds whole lines.</summary>
     private sealed record Word(float X, float Y, string Text, float Size, bool IsBold, PaperLook Look);
@@ -50,7 +53,7 @@ internal sealed class PaperPdf
 
     private static PaperPdf Laid(Paper paper, Typesetter type)
     {
-        var layout = new PaperPdf(type);
+        var layout = new PaperPdf(type, paper.IsCompact);
         layout.Title(paper.Title);
         foreach (var (place, part) in paper.Parts.Index())
         {
@@ -120,7 +123,7 @@ internal sealed class PaperPdf
     }
 
     /// <summary>What must stand with a heading: two lines of text, a table's head with its first row.</summary>
-    private static float Least(PaperPart? next) => next switch
+    private float Least(PaperPart? next) => next switch
     {
         PaperPart.Table => 3 * LineOf(Body) + 10,
         null or PaperPart.NewPage => 0,
@@ -164,7 +167,7 @@ internal sealed class PaperPdf
         }
 
         List<Line>[] Cells(ImmutableArray<string> texts, bool bold) => [.. texts.Select((text, column) => Broken([new PaperRun(text)], Body, widths[column] - Gutter, bold))];
-        static float Tall(List<Line>[] cells) => cells.Max(lines => lines.Count) * LineOf(Body) + 3;
+        float Tall(List<Line>[] cells) => cells.Max(lines => lines.Count) * LineOf(Body) + 3;
         void Set(List<Line>[] cells, int row)
         {
             laying.Row = row;

@@ -23,7 +23,10 @@ internal sealed class MinutesPaper
         Head = [.. HeadOf(view)];
         Body = [.. BodyOf(blocks)];
         End = [.. SignaturesOf(view), .. Changes()];
-        Paper = new($"{view.Plan!.GroupName}: Action Minutes", [.. Head, .. Body.Select(row => row.Part).OfType<PaperPart>(), .. End]);
+        Paper = new($"{view.Plan!.GroupName}: Action Minutes", [.. Head, .. Body.Select(row => row.Part).OfType<PaperPart>(), .. End])
+        {
+            IsCompact = true,
+        };
     }
 
     public Paper Paper { get; }
