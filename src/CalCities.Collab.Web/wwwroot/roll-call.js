@@ -182,7 +182,7 @@ export function start(root, owner, { member, topic }) {
         Promise.resolve(pageIsShown).then(() => {
             if (!grid || document.activeElement.matches('input, select, textarea')) return;
             focus({ scroll: false });
-            grid.scrollIntoView({ block: 'nearest' });
+            grid.scrollIntoView({ block: 'start' });
         });
     }
 

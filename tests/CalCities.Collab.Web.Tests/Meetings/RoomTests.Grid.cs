@@ -95,7 +95,7 @@ public sealed partial class RoomTests
         var absent = Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Clerk, new MeetingCommand.Leave(Ana.Member) { WasMistaken = true });
         var names = new Dictionary<string, string>(StringComparer.Ordinal) { ["ana"] = "Mayor, Arcata" };
         var roll = Render<RollCard>(p => p.Add(c => c.Room, RoomOf(absent, Clerk) with { Names = names }));
-        string[] Names() => [.. roll.FindAll(".name").Select(Words)];
+        string[] Names() => [.. roll.FindAll(".whose").Select(Words)];
         var before = Names();
 
         await roll.Find("input").InputAsync(new() { Value = "arc" });

@@ -107,7 +107,8 @@ public sealed partial class RoomTests
         {
             meeting = Do(meeting, voter, Votes(voter, Choice.No));
             view = MeetingView.Fold(view, meeting.Log[^1]);
-            Assert.Contains(Render<RollCard>(p => p.Add(c => c.Room, Sees(view, voter))).FindAll("td"), cell => Words(cell) == "No");
+            Assert.Contains(Render<RollCard>(p => p.Add(c => c.Room, Sees(view, voter))).FindAll("td, .status"),
+                cell => Words(cell) is "No" or "No · in the room");
             hidden.Render(p => p.Add(c => c.Room, Sees(view, people[19])));
         }
 

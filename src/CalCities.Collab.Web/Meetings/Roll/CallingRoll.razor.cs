@@ -124,6 +124,14 @@ public sealed partial class CallingRoll : ScriptComponent
         }
     }
 
+    private string About(StatedMotion motion)
+    {
+        var kind = MeetingWords.Of(motion.Kind, Room.Session!.Rules);
+        if (!motion.Covers.IsEmpty)
+            return "Consent calendar";
+        return Room.Item is null ? kind : $"{Room.Subject} · {kind}";
+    }
+
     private string Named(IEnumerable<RollEntry> entries) =>
         string.Join("; ", entries.Select(entry => $"{entry.Words} for {Room.NameOf(entry.Holder)}"));
 }

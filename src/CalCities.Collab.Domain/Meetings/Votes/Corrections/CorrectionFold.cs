@@ -1,5 +1,3 @@
-using CalCities.Collab.Kernel;
-
 namespace CalCities.Collab.Meetings;
 
 /// <summary>What a corrected ballot does to its vote, and how the business of a vote that is voided late comes back.</summary>
