@@ -116,6 +116,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await using var committee = await Found(hub.Address);
         var others = Enumerable.Range(5, 27).Select(number => new MemberId($"eq-member-{number:00}")).ToList();
         await committee.Do(new GroupCommand.Allot(Appointer.President, 32));
+        await committee.Do(new GroupCommand.SetRules(BodyRules.OfTheLeague with { Quorum = QuorumRule.Fixed(3) }));
         foreach (var other in others)
             await committee.Do(new GroupCommand.Appoint(other, Role.Member, Appointer.President, null, false));
         await using var clerk = await Enter(Clerk);
