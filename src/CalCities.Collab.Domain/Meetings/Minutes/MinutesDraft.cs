@@ -80,11 +80,13 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
     private void WriteOpening(long first)
     {
         Heading(first, "Call to order and attendance");
-        if (call is { Event: CalledToOrder called, Count: var (present, members, quorum) })
+        if (call is { Event: CalledToOrder called, Count: var (present, members, quorum, seats) })
         {
             var who = view.Session!.Roll.IsByCity ? "member cities" : "members";
+            var vacancies = seats > members ? $" of {seats} seats" : "";
             Paragraph(call, $"{AsSubject(called.By.DisplayName)} called the meeting to order at {TimeOf(call)} with {present} of {members} "
-                + $"{who} present. A quorum is {quorum}.{(names.UsesCities ? " Votes are recorded by each member’s city." : "")}");
+                + $"{who} present. A quorum is {quorum}{vacancies}."
+                + (names.UsesCities ? " Votes are recorded by each member’s city." : ""));
         }
         else
         {
@@ -249,7 +251,8 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
         var text = known.Names.Count == 0 ? "No one spoke." : Ended(List(known.Names));
         if (known.Names.Count > 0 && label == PublicComment)
             text = $"{(known.Names.Count == 1 ? "Speaker" : "Speakers")}: {text}";
-        blocks[known.Place] = blocks[known.Place] with { Runs = Labeled(label, text) };
+        var isAsItsHeading = label == PublicComment && IsForPublicComment();
+        blocks[known.Place] = blocks[known.Place] with { Runs = isAsItsHeading ? [new(text)] : Labeled(label, text) };
     }
 
     private void WriteRecusal(Proceeding step)

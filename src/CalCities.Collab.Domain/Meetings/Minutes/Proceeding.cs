@@ -22,7 +22,7 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
     public Stage? Stage { get; private init; }
 
     /// <summary>Of a call to order.</summary>
-    public (int Present, int Members, int Quorum) Count { get; private init; }
+    public (int Present, int Members, int Quorum, int Seats) Count { get; private init; }
 
     /// <summary>The items of the consent calendar, where that was called.</summary>
     public ImmutableArray<int> Calendar { get; private init; } = [];
@@ -49,7 +49,7 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
         };
         return recorded.Event switch
         {
-            CalledToOrder => step with { Count = (session.Attending, session.Roll.Filled, session.QuorumNeeded) },
+            CalledToOrder => step with { Count = (session.Attending, session.Roll.Filled, session.QuorumNeeded, session.Roll.AllSeats) },
             ItemCalled => step with { Calendar = [.. after.Plan!.CalendarUp(session).Select(item => item.Item)] },
             ItemFinished e => step with { LackedQuorum = session.Business.WithoutQuorum.Contains(e.Item) },
             Recognised e => step with { Speaker = before.Speakers.Find(e.Speaker) },

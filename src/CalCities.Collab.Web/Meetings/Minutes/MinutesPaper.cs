@@ -53,7 +53,8 @@ internal sealed class MinutesPaper
         var day = FormattableString.Invariant($"{Pacific.Day(ActionMinutes.Began(view)):dddd, MMMM d, yyyy}");
         string[] where =
             [place.Room, place.Address, place.Video.Length > 0 ? "by video" : "", place.Telephone.Length > 0 ? "by phone" : ""];
-        yield return PaperPart.Plain($"{plan.Title} · {(plan.IsSpecial ? "Special" : "Regular")} meeting · {day}");
+        yield return PaperPart.Plain(plan.Title);
+        yield return PaperPart.Plain($"{(plan.IsSpecial ? "Special" : "Regular")} meeting · {day}");
         yield return PaperPart.Plain(string.Join(" · ", where.Where(part => part.Length > 0)));
         var state = MinutesText.StateOf(view) + (view.IsSitting ? ". The meeting is still under way." : ".");
         yield return new PaperPart.Paragraph([new(state, PaperLook.Bold)]);
