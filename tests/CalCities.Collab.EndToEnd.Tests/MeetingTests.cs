@@ -408,7 +408,6 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await close(Button(chair, "Close the vote"));
     }
 
-    /// <summary>Mover: whom the one who presides names, be it themselves.</summary>
     private static async Task Write(Visitor visitor, MotionKind kind, string words, string? mover = null)
     {
         await visitor.Page.Locator($"button[data-kind={kind}]:not([aria-disabled])").ClickAsync();

@@ -382,17 +382,6 @@ public sealed partial class RoomTests
     }
 
     [Fact]
-    public async Task A_spoken_motion_is_entered_with_mover_seconder_and_one_press_on_ready_words()
-    {
-        answer.SetResult(new Outcome.Recorded(20, 20));
-        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Called, Clerk)));
-        await floor.ChooseSeat("mover", "Arcata");
-        await floor.ChooseSeat("second", "Biggs");
-        await Button(floor, "Approve it as presented").ClickAsync(new());
-        Assert.Equal([new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, new(null, "", "Approve it as presented")) { SecondedBy = Ben.Member }], sent.Select(one => one.Command));
-    }
-
-    [Fact]
     public async Task The_chair_is_offered_the_next_item_and_calls_it_with_one_press()
     {
         answer.SetResult(new Outcome.Recorded(20, 20));

@@ -32,6 +32,20 @@ public sealed partial class RoomTests
         Assert.Equal(motion with { SecondedBy = people[6].Member }, Assert.Single(sent).Command);
     }
 
+    [Fact]
+    public async Task The_clerk_enters_a_spoken_motion_by_typing_two_cities()
+    {
+        answer.SetResult(new Outcome.Recorded(20, 20));
+        var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(Called, Clerk)));
+
+        await floor.ChooseSeat("mover", "Arcata");
+        await floor.ChooseSeat("second", "Biggs");
+        await Button(floor, "Approve it as presented").ClickAsync(new());
+
+        var motion = new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Main, new(null, "", "Approve it as presented"));
+        Assert.Equal(motion with { SecondedBy = Ben.Member }, Assert.Single(sent).Command);
+    }
+
     [Theory]
     [InlineData("fres", "Mayor, Fresno", "Mayor, Fresno is chosen.")]
     [InlineData("san jose", "Mayor, San José", "Mayor, San José is chosen.")]
