@@ -55,7 +55,7 @@ internal static class TourSteps
         return
         [
             InRoom(isOver || session is { Phase: not Phase.RollOpen },
-                "The “Next step” bar always has your next button and the words to say. Follow it to call the meeting to order."),
+                "The gold bar below always has your next button and the words to say. Follow it to call the meeting to order."),
             InRoom(isVoted || session?.Item == PracticeAgenda.ActionItem, "Follow the bar through the welcome and the consent calendar."),
             InRoom(isAmended, "Follow the bar to a motion, then recognize the member who asks to speak on it."),
             new(isVoting || visited.Contains(wall), wall, "A member has moved an amendment. The whole room can read it.")

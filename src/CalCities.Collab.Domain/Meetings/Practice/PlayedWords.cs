@@ -8,20 +8,28 @@ public static class PlayedWords
     /// <summary>Null while the room is quiet.</summary>
     public static string? Heard(Session session)
     {
-        if (session.Speakers.Speech?.Speaker is { Seat: { } seat } speaker && PracticeCast.IsPlayed(seat))
+        if (session.Speakers.Speech?.Speaker is { Seat: { } seat } speaker && PracticeCast.IsPlayed(seat) && !HasFinished(session, speaker))
             return $"{speaker.Name}: “{SpeechOf(session, speaker)}”";
         return session switch
         {
             { Phase: not Phase.InSession } => null,
             { Vote: { Method: VoteMethod.HandCount, Hands: null } } => "Hands go up, and the clerk counts them.",
             { Vote.Method: VoteMethod.Voice, Top: { } motion } => Voices(PlayedMembers.Count(session, motion)),
-            { Vote: not null } or { Top: not null } or { Speakers.Speech: not null } => null,
+            { Vote: { Method: VoteMethod.RollCall } vote } when AwaitsChair(session, vote) => "You vote too: press Yes, No or Abstain.",
+            { Vote: not null } or { Top: not null } or { Speakers.Speech.Speaker.Seat: null } => null,
             { Business: { IsForAction: true, AsksRecusals: true } } => "No member names a conflict of interest.",
             { Item: not null, Business.Stage: Stage.PublicComment } => "Nobody from the public comes forward.",
             { Item: PracticeAgenda.ActionItem, Business.Stage: Stage.Report } => "Staff: “We recommend two workshops next year.”",
             _ => null,
         };
     }
+
+    /// <summary>A question on the report is over once the item has moved on, even if the chair has left the clock running.</summary>
+    private static bool HasFinished(Session session, ListedSpeaker speaker) =>
+        speaker.Seat == PracticeCast.Questioner && speaker.Side == Side.Question && session.Business.Stage > Stage.Questions;
+
+    private static bool AwaitsChair(Session session, BallotBox vote) =>
+        session.Roll.Presiding is { } chair && Teller.Unaccounted(session, vote).Contains(chair);
 
     private static string Voices(CountedHands voices) => voices switch
     {

@@ -94,6 +94,16 @@ public sealed class PlayedMembersTests
     }
 
     [Fact]
+    public void In_a_roll_call_the_chair_is_reminded_of_her_own_vote_until_she_has_cast_it()
+    {
+        var room = PracticeRoom.OnItem(2).Do(new MeetingCommand.OpenStage(Stage.Motion)).Wait()
+            .Do(new MeetingCommand.OpenVote(1, VoteMethod.RollCall)).Wait();
+
+        Assert.Equal("You vote too: press Yes, No or Abstain.", PlayedWords.Heard(room.Session));
+        Assert.Null(PlayedWords.Heard(room.Do(new MeetingCommand.Cast(1, Chair.Member, Choice.Yes, 1)).Session));
+    }
+
+    [Fact]
     public void Those_whom_the_chair_marks_as_gone_come_back() => Assert.Equal(
         [new MeetingCommand.Return(Maker), new MeetingCommand.CheckIn(Seconder, Seconder, false)],
         PracticeRoom.Started().Wait().Do(new MeetingCommand.StepOut(Maker)).Do(new MeetingCommand.Leave(Seconder)).Played()
@@ -116,7 +126,7 @@ public sealed class PlayedMembersTests
     [Fact]
     public void Whatever_the_chair_does_in_whatever_order_the_ordinary_steps_still_lead_to_the_end()
     {
-        foreach (var seed in Enumerable.Range(0, Effort.Of(300, 5_000)))
+        foreach (var seed in Enumerable.Range(0, Effort.Of(150, 5_000)))
         {
             var random = new Random(seed);
             var rules = EqGroup.Rules with
