@@ -206,9 +206,9 @@ public sealed partial class RoomTests : BunitContext
     {
         var draft = Do(Session(TallyPolicy.Live, [Chair, Ana, Ben]), Chair, new MeetingCommand.Adjourn());
         var over = draft.GivenBy(By.Rule, new MeetingEvent.MinutesApproved(new("july"), 2, "July", By.Start, 0) { AsCorrected = true });
-        Assert.Empty(Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(over, Chair))).FindAll("button"));
+        Assert.Empty(Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(over, Chair))).FindAll("button:not(.show-all)"));
         var card = Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(over, Clerk)));
-        Assert.Empty(Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(draft, Clerk))).FindAll("button"));
+        Assert.Empty(Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(draft, Clerk))).FindAll("button:not(.show-all)"));
         Assert.Equal("Correct the minutes", card.Find("button").TextContent);
 
         card.Find("button").Click();
