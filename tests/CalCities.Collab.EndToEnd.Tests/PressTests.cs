@@ -51,9 +51,9 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await Twice(clerk, "Post the agenda", "AgendaPosted");
         await committee.Meet(Moment.InSession, chair);
         await Twice(chair, "Next: 1. Comment", "ItemCalled");
-        await Twice(chair, "Finish the item", "ItemFinished");
         await committee.Meet(Moment.Calendar, chair);
         await Twice(chair, "Nobody else: continue to the report", "StageOpened");
+        await Twice(chair, "Open public comment", "StageOpened");
         await committee.Meet(Moment.Speaking, chair);
         await Twice(chair, "Next speaker: A resident", "SpeechEnded Recognised");
         await Twice(chair, $"Recognize {Name(Member)}", "AskedToSpeak SpeechEnded Recognised");
