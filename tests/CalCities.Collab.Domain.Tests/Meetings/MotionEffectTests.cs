@@ -55,8 +55,8 @@ public sealed class MotionEffectTests
         var amending = MovedToApprove.WithMotion(Moves(Cal, MotionKind.Amend, Hold));
 
         Assert.Equal(
-            "the motion will read “Hold approval until March”. As amended, it does not approve the minutes.",
-            MotionText.EffectsOnBallot(amending.Plan(), amending.Now()).Yes);
+            ("the motion is changed as marked. As amended, it does not approve the minutes.", "the motion stays as it was."),
+            MotionText.EffectsOnBallot(amending.Plan(), amending.Now()));
     }
 
     [Fact]

@@ -174,10 +174,12 @@ public static class MotionText
         return couldTakeOne && motion.Words.Position is null ? $"{it} takes no position on the bill." : "";
     }
 
-    /// <summary>A ballot has the motion just above, and quotes it again only where two wordings compete.</summary>
+    /// <summary>A ballot has the motion or its redline just above, and quotes it again only where a substitute competes.</summary>
     public static (string Yes, string No) EffectsOnBallot(MeetingPlan plan, Session session)
     {
         var (yes, no) = Effects(plan, session, session.Business.Motions);
+        if (session.Top is { Kind: MotionKind.Amend } amendment)
+            return ($"the motion is changed as marked.{BeyondItsWords(plan, session, amendment)}", "the motion stays as it was.");
         if (session.Top is not { Kind: MotionKind.Main, Covers.IsEmpty: true } motion)
             return (yes, no);
         var body = BodyOf(plan, session);
