@@ -115,8 +115,7 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
         await Steps("Open the roll call");
         await Follow(chair, "See a phone");
         await Shows(chair, ".phone", "Recorded");
-        await chair.Page.ReloadAsync();
-        await Follow(chair, "Your page");
+        await Follow(chair, "Back to the meeting");
         await Vote();
         await Steps("Open the roll call");
         await Vote();
@@ -138,6 +137,8 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
 
         async Task Vote()
         {
+            // The member's phone has a Yes too, so first her own page has to be back.
+            await Assertions.Expect(Part(chair, "Next step")).ToContainTextAsync("Close the vote");
             await Press(chair, "Yes");
             await Steps("Close the vote");
         }
