@@ -37,7 +37,7 @@ internal static class VoteScript
         var close = new Offer("Close the vote", new MeetingCommand.CloseVote(vote.Vote)) { IsWaiting = against is not null };
         var step = vote.Method switch
         {
-            VoteMethod.RollCall => RollCall(name, SharedTally.Of(room.View).Awaited, close),
+            VoteMethod.RollCall => RollCall(room, name, close),
             VoteMethod.HandCount => Hands(vote, close),
             VoteMethod.UnanimousConsent => Consent(room, name, vote, close),
             _ => new($"All in favor of the {name}, say aye. All opposed, say no.", null),
@@ -67,13 +67,16 @@ internal static class VoteScript
 
     private static int NotAdopted(VoteDone done) => done.Apart.Count(apart => apart.Why.Outcome != VoteOutcome.Adopted);
 
-    private static NextStep RollCall(string name, int awaited, Offer close)
+    private static NextStep RollCall(Room room, string name, Offer close)
     {
+        var awaited = SharedTally.Of(room.View).Awaited;
         if (awaited == 0)
             return new("Does anyone wish to change their vote?", close) { Note = "All are accounted for." };
         return new($"The vote on the {name} is open. Please vote yes, no or abstain.", close with { IsWaiting = true })
         {
-            Note = $"Waiting for {MeetingWords.Count(awaited, "member", "members")}.",
+            Note = awaited == 1 && room.OwesBallot
+                ? "Only your own vote is missing."
+                : $"Waiting for {MeetingWords.Count(awaited, "member", "members")}.",
         };
     }
 
