@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Diagnostics;
 using CalCities.Collab.Kernel;
 
@@ -8,7 +9,23 @@ public sealed record MemberView(MemberId Member, Standing? Standing, Standing? K
 {
     public static MemberView Blank(StreamId stream) => new(new MemberId(stream.Key), null, null);
 
-    public static MemberView Fold(MemberView view, Recorded<MemberEvent> recorded) =>
+    /// <summary>How they were named before, each with the time when that ended, the oldest first.</summary>
+    private ImmutableArray<(Byline Name, DateTimeOffset Until)> FormerNames { get; init; } = [];
+
+    private Byline? Name => (Standing ?? Kept) is { } now ? new(now.Office, now.City, null, now.Duty) { Name = now.Name } : null;
+
+    /// <summary>How they were named at that time, or first if they joined later; null without an account.</summary>
+    public Byline? NamedAt(DateTimeOffset time) => FormerNames.FirstOrDefault(former => former.Until > time).Name ?? Name;
+
+    public static MemberView Fold(MemberView view, Recorded<MemberEvent> recorded)
+    {
+        var after = WithStanding(view, recorded);
+        if (view.Name is not { } name || name == after.Name)
+            return after;
+        return after with { FormerNames = view.FormerNames.Add((name, recorded.Time)) };
+    }
+
+    private static MemberView WithStanding(MemberView view, Recorded<MemberEvent> recorded) =>
         MemberDecider.Fold(
             view.Standing is { } standing ? new Member.Joined(view.Member, standing) : view.Kept is { } kept ? new Member.Suspended(view.Member, kept) : new Member.Absent(), recorded) switch
         {

@@ -49,7 +49,7 @@ public static class MeetingFiles
         var services = http.RequestServices;
         var paper = view.Plan!.Minutes.AreTheLog
             ? MinutesText.Of(view, await NamesOf(view, services.GetRequiredService<GroupQueries>()))
-            : (await MinutesPaper.Of(view, services.GetRequiredService<MemberQueries>(), http.RequestAborted)).Paper;
+            : (await MinutesPaper.Of(view, services.GetRequiredService<LiveTopics>(), await http.Viewer(), http.RequestAborted)).Paper;
         return await services.GetRequiredService<LibraryQueries>().WithCited(paper);
     }
 

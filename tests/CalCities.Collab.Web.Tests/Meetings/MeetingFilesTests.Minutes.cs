@@ -36,6 +36,18 @@ public sealed partial class MeetingFilesTests
     }
 
     [Fact]
+    public async Task An_absent_member_keeps_the_office_that_they_held_at_the_meeting()
+    {
+        await Hold();
+        await host.Do(new MemberId("cal"), new MemberCommand.Describe(null, "Council Member", "Colusa", Duty.None));
+        await Wait();
+
+        using var reads = await host.Browser(follower);
+
+        Assert.Contains("Absent (1): Mayor, Colusa.", (await reads.Read(Minutes)).Says(".minutes p"));
+    }
+
+    [Fact]
     public async Task A_paragraph_that_changed_meanwhile_is_not_overwritten_and_the_typed_words_are_kept()
     {
         using var clerk = await host.Browser(await host.Join("clerk", "Committee Clerk", null, Duty.Clerk));

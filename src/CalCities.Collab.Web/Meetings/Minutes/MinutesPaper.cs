@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Shell;
@@ -38,13 +39,22 @@ internal sealed class MinutesPaper
 
     public ImmutableArray<PaperPart> End { get; }
 
-    /// <summary>Those who never checked in are looked up among all members, since they may have left the group by now.</summary>
-    public static async Task<MinutesPaper> Of(MeetingView view, MemberQueries members, CancellationToken cancel)
+    /// <summary>Those who never checked in are named as they were at the meeting, so that a later office changes no minutes.</summary>
+    public static async Task<MinutesPaper> Of(MeetingView view, LiveTopics topics, Viewer? viewer, CancellationToken cancel)
     {
-        var rows = await members.Named(ActionMinutes.Unnamed(view), cancel);
-        return new(view, rows.Values.ToDictionary(row => row.Member, NameOf));
+        const int AtOnce = 32;
+        var (began, names) = (ActionMinutes.Began(view), new Dictionary<MemberId, Byline>());
+        foreach (var some in ActionMinutes.Unnamed(view).Chunk(AtOnce))
+        {
+            var reads = some.Select(member => topics.Read<MemberSight, MemberView, MemberEvent>(member.Stream, viewer, cancel));
+            foreach (var seen in await Task.WhenAll(reads))
+            {
+                if (seen.View?.NamedAt(began) is { } name)
+                    names[seen.View.Member] = name;
+            }
+        }
 
-        static Byline NameOf(MemberRow row) => new(row.Office, row.City, null, row.Duty) { Name = row.Name };
+        return new(view, names);
     }
 
     private static IEnumerable<PaperPart> HeadOf(MeetingView view)
