@@ -288,9 +288,7 @@ public sealed class ItemTests
         FakeMeeting Against(FakeMeeting meeting, int item) => new[] { Ana, Ben, Cal }.Aggregate(meeting, (now, person) => now.Do(person, new MeetingCommand.Except(item, person.Member, Choice.No)));
         string Meaning(FakeMeeting decided) => MotionText.Meaning(decided.Plan(), decided.Now(), decided.Now().Results[^1]);
 
-        Assert.Equal(
-            "Both items on the consent calendar are adopted.",
-            Meaning(Adopted(called.Do(Ana, new MeetingCommand.Except(3, Ana.Member, Choice.No)))));
+        Assert.Equal("Both items on the consent calendar are adopted.", Meaning(Adopted(called.Do(Ana, new MeetingCommand.Except(3, Ana.Member, Choice.No)))));
         var one = Adopted(Against(called, 3));
         Assert.Equal("1 of 2 items of the consent calendar is adopted. Not adopted: “Work program”.", Meaning(one));
         Assert.Contains(one.View().Record, line => line.Text.Contains("Not adopted: “Work program”.", StringComparison.Ordinal));

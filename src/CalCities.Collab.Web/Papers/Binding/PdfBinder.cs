@@ -64,7 +64,7 @@ internal sealed class PdfBinder(Stream target)
             return ([], failure switch
             {
                 PdfDocumentEncryptedException => PdfRefusals.Encrypted,
-                OutOfMemoryException => PdfRefusals.TooDetailed,
+                InternalBufferOverflowException or OutOfMemoryException => PdfRefusals.TooDetailed,
                 _ => FileFormatRefusals.Damaged,
             });
         }

@@ -116,7 +116,7 @@ internal sealed class PdfSource : IDisposable
             {
                 unpacked += read;
                 if (unpacked > MaxUnpackedBytes)
-                    throw new InsufficientMemoryException("The PDF unpacks to too much.");
+                    throw new InternalBufferOverflowException("The PDF unpacks to too much.");
             }
 
             return flate.Decode(input, streamDictionary, filterProvider, filterIndex);
