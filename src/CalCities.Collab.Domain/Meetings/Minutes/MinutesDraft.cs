@@ -85,8 +85,8 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
             var who = view.Session!.Roll.IsByCity ? "member cities" : "members";
             var vacancies = seats > members ? $" of {seats} seats" : "";
             Paragraph(call, $"{AsSubject(called.By.DisplayName)} called the meeting to order at {TimeOf(call)} with {present} of {members} "
-                + $"{who} present. A quorum is {quorum}{vacancies}."
-                + (names.UsesCities ? " Votes are recorded by each member’s city." : ""));
+                + $"{who} present. A quorum requires {quorum}{vacancies}."
+                + (names.UsesCities ? " In votes, members are listed by their city." : ""));
         }
         else
         {

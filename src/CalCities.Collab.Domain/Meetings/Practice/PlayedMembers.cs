@@ -88,7 +88,7 @@ public static class PlayedMembers
     private static IEnumerable<Cue> Seconds(Session session, StatedMotion motion) =>
         from seat in Beginning(session, motion.Kind == MotionKind.Main ? PracticeCast.Seconder : PracticeCast.Questioner)
         where !motion.IsTakenUp
-        select new Cue(seat, new MeetingCommand.SecondMotion(motion.Motion, seat), Breath);
+        select new Cue(seat, new MeetingCommand.SecondMotion(motion.Motion, seat), Sentence);
 
     /// <summary>It is the main motion on the action item, nothing was moved since, and it was neither reworded nor voted on.</summary>
     private static bool MayBeAmended(Session session, StatedMotion motion) =>
@@ -132,10 +132,10 @@ public static class PlayedMembers
     /// <summary>Null while the chair asks for something else. After a motion that came to nothing, she has time to move on.</summary>
     private static TimeSpan? PauseBeforeMoving(Business business) => business switch
     {
-        { Stage: Stage.Motion } => Breath,
+        { Stage: Stage.Motion } => Sentence,
         { Stage: > Stage.Motion } => AWhile,
         { Stage: Stage.PublicComment } or { AsksRecusals: true } => null,
-        { Up.IsCommentHeard: true } => Breath,
+        { Up.IsCommentHeard: true } => Sentence,
         _ => Silence,
     };
 

@@ -45,7 +45,8 @@ internal static class ItemScript
         {
             var say = business.IsOnCalendar
                 ? "These items are taken in one motion. Does any member wish to pull one?"
-                : "We will hear the report. Then, are there questions from members?";
+                : session.Speakers.Speech is not null || business.Stage == Stage.Questions ? "Are there any more questions from members?"
+                : "We will hear the report, and then take questions from members.";
             return new NextStep(say, OpenComment) { Note = note }.Or(nominations, finish);
         }
 
@@ -61,7 +62,7 @@ internal static class ItemScript
     {
         var recused = session.Roll.Recusals.Values.Select(items => items.GetValueOrDefault(item.Item)?.Name).OfType<string>().ToList();
         var subject = session.Business.IsOnCalendar ? "any of these items" : "this item";
-        var proceed = new Offer("Nobody else: continue to the report", new MeetingCommand.OpenStage(Stage.Report));
+        var proceed = new Offer("Continue to the report", new MeetingCommand.OpenStage(Stage.Report));
         return new($"Does any member have a conflict of interest in {subject}?", proceed)
         {
             Note = recused.Count == 0 ? "" : $"Recused: {string.Join("; ", recused)}.",

@@ -37,7 +37,7 @@ internal static class VoteScript
         var close = new Offer("Close the vote", new MeetingCommand.CloseVote(vote.Vote)) { IsWaiting = against is not null };
         var step = vote.Method switch
         {
-            VoteMethod.RollCall => RollCall(room, name, close),
+            VoteMethod.RollCall => RollCall(room, Question(session), close),
             VoteMethod.HandCount => Hands(vote, close),
             VoteMethod.UnanimousConsent => Consent(room, name, vote, close),
             _ => new($"All in favor of the {name}, say aye. All opposed, say no.", null),
@@ -49,8 +49,10 @@ internal static class VoteScript
     public static string Announcement(Session session, VoteDone done)
     {
         var name = NameOf(session, done.Motion);
-        var count = done.Why!.IsCounted
-            ? string.Create(CultureInfo.InvariantCulture, $", {done.Why.Count.Yes} to {done.Why.Count.No}")
+        var abstained = done.Why!.Count.Abstain;
+        var abstaining = abstained > 0 ? $", with {MeetingWords.Count(abstained, "abstention", "abstentions")}" : "";
+        var count = done.Why.IsCounted
+            ? string.Create(CultureInfo.InvariantCulture, $", {done.Why.Count.Yes} to {done.Why.Count.No}{abstaining}")
             : "";
         return done.Why.Outcome switch
         {
@@ -67,12 +69,12 @@ internal static class VoteScript
 
     private static int NotAdopted(VoteDone done) => done.Apart.Count(apart => apart.Why.Outcome != VoteOutcome.Adopted);
 
-    private static NextStep RollCall(Room room, string name, Offer close)
+    private static NextStep RollCall(Room room, string question, Offer close)
     {
         var awaited = SharedTally.Of(room.View).Awaited;
         if (awaited == 0)
             return new("Does anyone wish to change their vote?", close) { Note = "All are accounted for." };
-        return new($"The vote on the {name} is open. Please vote yes, no or abstain.", close with { IsWaiting = true })
+        return new($"The question is on the {question}. Please vote yes, no or abstain.", close with { IsWaiting = true })
         {
             Note = awaited == 1 && room.OwesBallot
                 ? "Only your own vote is missing."
@@ -106,10 +108,26 @@ internal static class VoteScript
         };
     }
 
+    /// <summary>The pending motion with its words, if the bar has room for them. The ballot under it always has them.</summary>
+    private static string Question(Session session)
+    {
+        const int MaxWords = 110;
+        var (motions, name) = (session.Business.Motions, NameOf(session, session.Top!));
+        var words = motions switch
+        {
+            [.., var amended, { Kind: MotionKind.Amend } amendment] => $" {AmendmentWords.Of(amended.Words, amendment.Words)}",
+            [.., { Kind: MotionKind.Main or MotionKind.Substitute, Covers.IsEmpty: true } motion] =>
+                $": “{MotionText.Of(motion.Words).TrimEnd('.')}”",
+            _ => "",
+        };
+        return words.Length <= MaxWords ? name + words : name;
+    }
+
     /// <summary>As it follows "the".</summary>
     private static string NameOf(Session session, StatedMotion motion) => motion.Kind switch
     {
-        MotionKind.Main => motion.Covers.IsEmpty ? "motion" : "consent calendar",
+        MotionKind.Main when !motion.Covers.IsEmpty => "consent calendar",
+        MotionKind.Main => motion.Wording > 1 ? "motion as amended" : "motion",
         MotionKind.Amend => "amendment",
         MotionKind.Substitute => "substitute motion",
         _ => MeetingWords.Of(motion.Kind, session.Rules).ToLowerInvariant(),
