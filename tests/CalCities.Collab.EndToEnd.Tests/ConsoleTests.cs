@@ -34,7 +34,7 @@ public sealed class ConsoleTests(DemonstrationHub hub, Chromium chromium)
         await chair.Page.EvaluateAsync("window.presses = 0");
 
         await Presses(Button(chair, "Call item 3"));
-        await Steps("Nobody else: continue to the report", "Open public comment", "Close public comment");
+        await Steps("Continue to the report", "Open public comment", "Close public comment");
 
         await Presses(Part(chair, "Roll").GetByRole(AriaRole.Button, new() { Name = $"Recognize {Name(members[0])}" }));
         await Assertions.Expect(Part(chair, "Speakers")).ToContainTextAsync($"{Name(members[0])} has the floor");
@@ -54,7 +54,7 @@ public sealed class ConsoleTests(DemonstrationHub hub, Chromium chromium)
                 await committee.Do(new MeetingCommand.Cast(vote, member, Choice.Yes, Wording: vote), Clerk);
             await Assertions.Expect(bar).ToContainTextAsync("All are accounted for.");
             await Steps("Close the vote");
-            await Assertions.Expect(bar).ToContainTextAsync($"The {(vote == 1 ? "amendment" : "motion")} is adopted, 5 to 0.");
+            await Assertions.Expect(bar).ToContainTextAsync($"The {(vote == 1 ? "amendment" : "motion as amended")} is adopted, 5 to 0.");
         }
 
         Assert.Empty(await chair.LayoutFaults());

@@ -104,10 +104,11 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
 
         await Steps("I am in the room", "Call to order", "Next: 1.", "Next speaker:");
         await Shows(chair, ".practice", "our new library");
-        await Steps("Finish the item", "Next:", "Nobody else", "Open public comment", "Close public comment");
+        await Steps("Finish the item", "Next:", "Continue to the report", "Open public comment", "Close public comment");
         await Steps("Open the roll call");
         await Vote();
-        await Steps("Finish the item", "Next: 4.", "Nobody else", "Next speaker:", "Open public comment", "Close public comment");
+        await Steps("Finish the item", "Next: 4.", "Continue to the report", "Next speaker:");
+        await Steps("Open public comment", "Close public comment");
         await Steps("Next speaker:");
         await Follow(chair, "See the wall");
         await Shows(chair, ".wall", "three");

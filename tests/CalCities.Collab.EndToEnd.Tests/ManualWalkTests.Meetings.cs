@@ -88,7 +88,7 @@ public sealed partial class ManualWalkTests
         await chair.Sees("Next:");
         await chair.PressBeside("SB 594", "Call");
         await member.Press("No, none");
-        await chair.Press("Nobody else: continue to the report", "Open public comment");
+        await chair.Press("Continue to the report", "Open public comment");
         await member.Press("For");
         await chair.Press("Next speaker:", "Done", "Close public comment");
         await member.Press("Make a motion");

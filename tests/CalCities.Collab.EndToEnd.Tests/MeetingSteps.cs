@@ -63,7 +63,7 @@ internal static class MeetingSteps
         await Press(chair, "Call to order");
         await Press(chair, "Yes, call to order now");
         await Press(chair, $"Call item {item}");
-        await Press(chair, "Nobody else: continue to the report");
+        await Press(chair, "Continue to the report");
         await Open(member, "Make a motion");
         await member.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Move the ((staff )?recommendation|proposed motion)") })
             .First.ClickAsync();

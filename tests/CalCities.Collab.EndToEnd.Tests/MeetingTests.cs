@@ -102,8 +102,8 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(recused, "Take no part in it");
         await Assertions.Expect(recused.Page.GetByText("You are recused", new() { Exact = true })).ToBeVisibleAsync();
         await Assertions.Expect(Row(chair, Recused)).ToContainTextAsync("recused");
-        await Press(chair, "Nobody else: continue to the report");
-        await Assertions.Expect(phone.Page.GetByText("Do you have an interest in")).ToHaveCountAsync(0);
+        await Press(chair, "Continue to the report");
+        await Assertions.Expect(phone.Page.GetByText("Do you have a conflict of interest in")).ToHaveCountAsync(0);
         await Press(chair, "Open public comment");
         await Open(clerk, "Add someone without an account");
         await Part(clerk, "Speakers").GetByLabel("Name", new() { Exact = true }).FillAsync("A resident of Arcata");
@@ -187,7 +187,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Button(chair, "Close the vote").ClickAsync(new() { Force = true });   // told to be out of order, and pressed all the same
         await Assertions.Expect(Part(chair, "Next step").GetByRole(AriaRole.Alert))
             .ToContainTextAsync($"Not yet accounted for: {Name(OnPhone)}.");
-        await Press(chair, $"Unreachable {Name(OnPhone)}");
+        await ChangeOnTheRoll(chair, OnPhone, "Unreachable");
         await Press(chair, "Close the vote");
         await Results(keyboard, "Vote 4: failed");
         await Assertions.Expect(Part(keyboard, "Vote")).ToContainTextAsync("The motion before it, “");

@@ -52,7 +52,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await committee.Meet(Moment.InSession, chair);
         await Twice(chair, "Next: 1. Comment", "ItemCalled");
         await committee.Meet(Moment.Calendar, chair);
-        await Twice(chair, "Nobody else: continue to the report", "StageOpened");
+        await Twice(chair, "Continue to the report", "StageOpened");
         await Twice(chair, "Open public comment", "StageOpened");
         await committee.Meet(Moment.Speaking, chair);
         await Twice(chair, "Next speaker: A resident", "SpeechEnded Recognised");

@@ -43,6 +43,7 @@ public sealed class TrueRecordTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(Part(phone, "On the floor").Locator(".motion")).ToContainTextAsync(Name(mover));
         await Press(phone, "Second");
 
+        await Open(chair, "Other actions");   // someone waits to speak, so the bar offers only a roll call
         await Press(chair, "Ask for unanimous consent");
         await phone.Page.WaitForFunctionAsync("() => !!document.querySelector('.kept-ballot')?.leave");
         await phone.Page.EvaluateAsync(SetLine, true);

@@ -45,8 +45,8 @@ public sealed class ActionMinutesTests
                 "# Recommended to the Board of Directors",
                 "SB 54: Solid waste (item 4). Support if amended: a hearing within 90 days.",
                 "# Call to order and attendance",
-                "Mayor, Davis, called the meeting to order at 10:00 a.m. with 4 of 5 members present. A quorum is 4 of 6 seats. "
-                + "Votes are recorded by each member’s city.",
+                "Mayor, Davis, called the meeting to order at 10:00 a.m. with 4 of 5 members present. A quorum requires 4 of 6 seats. "
+                + "In votes, members are listed by their city.",
                 "Present (5): Mayor, Davis (Chair); Vice Mayor, Ojai (Vice Chair); Mayor, Arcata; Council Member, Biggs; "
                 + "Council Member, Colusa.",
                 "Absent: None.",

@@ -42,13 +42,13 @@ public sealed partial class RoomTests
             " → I am in the room (I am joining remotely)",
             "We have a quorum, and the meeting will come to order. → Call to order",
             "We now take up item 1: Solid waste. → Next: 1. Solid waste",
-            "Does any member have a conflict of interest in this item? → Nobody else: continue to the report",
-            "We will hear the report. Then, are there questions from members? → Open public comment (Finish the item)",
+            "Does any member have a conflict of interest in this item? → Continue to the report",
+            "We will hear the report, and then take questions from members. → Open public comment (Finish the item)",
             "Does any member of the public wish to comment? → Close public comment",
             "Is there a motion? →  (Finish the item)",
             "Is there a second to the motion? → ",
             $"Is there any discussion on the motion? If not, we will vote. → Open the roll call ({OtherWays})",
-            "The vote on the motion is open. Please vote yes, no or abstain. → Close the vote",
+            "The question is on the motion: “to write”. Please vote yes, no or abstain. → Close the vote",
             "Does anyone wish to change their vote? → Close the vote",
             "The motion is adopted, 2 to 1. That completes this item, unless there is another motion. → Finish the item",
             "That completes our agenda. Without objection, we will adjourn. → Adjourn …",
@@ -93,7 +93,7 @@ public sealed partial class RoomTests
             (Do(heard, Ana, new AskToSpeak(Ana.Member, Side.For)),
                 "Mayor, Arcata, you have 3 minutes. → Next speaker: Mayor, Arcata (Open the roll call)"),
             (Do(Called, Ana, new AskToSpeak(Ana.Member, Side.For)), "Does any member have a conflict of interest in this item? "
-                + "→ Nobody else: continue to the report (Next speaker: Mayor, Arcata)"),
+                + "→ Continue to the report (Next speaker: Mayor, Arcata)"),
             (Do(heard, Ana, new RaisePoint(Ana.Member, "We can't hear")),
                 "A point of order has been raised. The chair will rule on it. → "),
             (Do(Called, Chair, new Recuse(Chair.Member, 1, "Owns a landfill")),
@@ -101,7 +101,7 @@ public sealed partial class RoomTests
             (Do(Do(Called, Ana, new Recuse(Ana.Member, 1, "Owns a landfill")), Ben, new Recuse(Ben.Member, 1, "Hauls waste")),
                 "Without the recused members we have no quorum for this item, so it is postponed. → Finish the item"),
             (Closed(Do(heard, Ana, new AskToSpeak(Ana.Member, Side.For)), Choice.Abstain, Choice.Yes, Choice.No),
-                "The motion fails on a tie, 1 to 1. That completes this item, unless there is another motion. "
+                "The motion fails on a tie, 1 to 1, with 1 abstention. That completes this item, unless there is another motion. "
                 + "→ Finish the item (Next speaker: Mayor, Arcata)"),
             (consent, "Is there any objection to adopting the motion? → Close the vote"),
             (Do(consent, Ben, new AskMoreTime(1, Ben.Member)),
@@ -127,6 +127,22 @@ public sealed partial class RoomTests
         Assert.Equal(
             $"The amendment fails, 0 to 3. Is there any discussion on the motion? If not, we will vote. → Open the roll call ({OtherWays})",
             StepOf(Closed(amended, Choice.No, Choice.No, Choice.No)));
+    }
+
+    [Fact]
+    public void The_chair_states_an_amendment_by_what_it_changes_and_then_the_motion_as_amended()
+    {
+        var moved = Do(Called, Chair, ToWrite with { Words = new(null, "", "Hold two workshops"), SecondedBy = Ben.Member });
+        var amend = ToWrite with { Kind = MotionKind.Amend, Words = new(null, "", "Hold three workshops"), SecondedBy = Ben.Member };
+        var amending = Do(moved, Chair, amend);
+
+        Assert.Equal(
+            "The question is on the amendment to strike “two” and insert “three”. Please vote yes, no or abstain. → Close the vote",
+            StepOf(Do(amending, Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall))));
+        Assert.Equal(
+            "The amendment is adopted, 3 to 0. Is there any discussion on the motion as amended? If not, we will vote. "
+            + $"→ Open the roll call ({OtherWays})",
+            StepOf(Closed(amending, Choice.Yes, Choice.Yes, Choice.Yes)));
     }
 
     [Fact]

@@ -15,7 +15,7 @@ public sealed partial class RoomTests
     {
         answer.SetResult(new Outcome.Recorded(20, 20));
         var card = Render<Interests>(p => p.Add(c => c.Room, RoomOf(Called, Ana)));
-        Assert.Equal("Do you have an interest in Solid waste?", Words(card.Find("h2")));
+        Assert.Equal("Do you have a conflict of interest in this item?", Words(card.Find("h2")));
         await Button(card, "Yes, I have one …").ClickAsync(new());
         await card.Find("#interest-named").ChangeAsync(new() { Value = "Owns a landfill" });
         await card.Find("form").SubmitAsync();
@@ -26,7 +26,7 @@ public sealed partial class RoomTests
         Assert.Empty(other.FindAll("section"));
         Assert.Single(sent);   // who has none sends nothing
 
-        await Button(Bar(Called), "Nobody else: continue to the report").ClickAsync(new());
+        await Button(Bar(Called), "Continue to the report").ClickAsync(new());
         Assert.Equal(new MeetingCommand.OpenStage(Stage.Report), sent[^1].Command);
         Assert.Empty(Render<Interests>(p => p.Add(c => c.Room, RoomOf(Do(Called, Chair, new MeetingCommand.OpenStage(Stage.Report)), Ana))).FindAll("section"));
     }
@@ -244,7 +244,7 @@ public sealed partial class RoomTests
         foreach (var (button, command) in new (Func<AngleSharp.Dom.IElement>, MeetingCommand)[]
                  {
                      (() => Button(Bar(Do(Called, Chair, open)), "Close nominations"), new MeetingCommand.CloseNominations()),
-                     (() => Button(Bar(Called), "Nobody else: continue to the report"), new MeetingCommand.OpenStage(Stage.Report)),
+                     (() => Button(Bar(Called), "Continue to the report"), new MeetingCommand.OpenStage(Stage.Report)),
                      (() => Button(chair, "Recess"), new MeetingCommand.Recess()),
                      (() => Button(agenda, "Record me as voting No on this item (number 2, without pulling it)"), new MeetingCommand.Except(2, Ana.Member, Choice.No)),
                      (() => Button(agenda, "Pull item 2 from the consent calendar"), new MeetingCommand.PullItem(2, Ana.Member)),

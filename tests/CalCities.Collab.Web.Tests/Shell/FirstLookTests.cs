@@ -51,7 +51,7 @@ public sealed class FirstLookTests(OneHost one) : IClassFixture<OneHost>
     }
 
     [Theory]
-    [InlineData("/groups", "first-look", "_framework/blazor", "shell", "drafts", "limits", "clock")]
+    [InlineData("/groups", "first-look", "_framework/blazor", "shell", "drafts", "limits", "clock", "tab-title")]
     [InlineData("/me", "shell", "drafts", "limits", "signin")]
     [InlineData("/welcome", "shell", "drafts", "limits")]
     public async Task A_page_names_only_the_scripts_that_it_uses_and_all_but_its_font_comes_compressed(string page, params string[] scripts)

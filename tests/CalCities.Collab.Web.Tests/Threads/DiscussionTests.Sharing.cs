@@ -18,13 +18,15 @@ public sealed partial class DiscussionTests
         var page = await Show(chair);
         await Ready(page);
         var blocks = page.FindComponents<PostBlock>();
-        var (composer, aroundFollow) = (page.FindComponent<Composer>(), page.FindComponent<Unchanged>().Instance);
+        var (composer, header) = (page.FindComponent<Composer>(), page.FindComponent<Unchanged>());
+        var aroundFollow = header.FindComponent<Unchanged>().Instance;
         // Between two renderings: during one, the page shows it before its parts have counted it.
         Task<int[]> Renderings() => page.InvokeAsync(int[] () => [.. blocks.Select(block => block.RenderCount), composer.RenderCount]);
-        var (before, follow) = (await Renderings(), aroundFollow.ChildContent);
+        var (before, follow, headed) = (await Renderings(), aroundFollow.ChildContent, header.Instance.ChildContent);
 
         await Do(chair, new ThreadCommand.Agree(new("p12")));
         await page.WaitForAssertionAsync(() => Assert.Equal("Mayor, Davis agrees", Words(page.Find("#post-p12 .agreed"))), Long);
+        Assert.Same(headed, header.Instance.ChildContent);
         await Say(member, "p26", "Post 26");
         await page.WaitForAssertionAsync(() => Assert.Equal(Numbers(1, 26), Shown(page)), Long);
 
