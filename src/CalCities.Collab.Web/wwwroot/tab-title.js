@@ -1,9 +1,9 @@
-// Puts the words of an element with data-tab-title before the tab's title, where they show while the person is in another tab.
+// Puts the words of a visible element with data-tab-title before the tab's title, where they show while the person is in another tab.
 // Blazor owns the page's title element, and a browser reads the first one, so this is a second one that stands before it.
 const own = document.createElement('title');
 
 function show() {
-  const words = document.querySelector('[data-tab-title]')?.dataset.tabTitle;
+  const words = [...document.querySelectorAll('[data-tab-title]')].find(call => call.checkVisibility?.() !== false)?.dataset.tabTitle;
   if (!words) return own.remove();
   const page = [...document.head.querySelectorAll('title')].find(title => title !== own);
   const title = `● ${words} · ${page?.textContent ?? ''}`;

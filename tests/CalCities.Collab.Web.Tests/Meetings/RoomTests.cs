@@ -643,8 +643,7 @@ public sealed partial class RoomTests : BunitContext
         var group = new GroupFact("Environmental Quality", GroupKind.PolicyCommittee)
         {
             Power = GroupPower.Recommends,
-            Rules = BodyRules.OfTheLeague
-                with { Tally = tally, Order = order, ChairBreaksTies = chairBreaksTies, AllowsVoiceVote = voice },
+            Rules = BodyRules.OfTheLeague with { Tally = tally, Order = order, ChairBreaksTies = chairBreaksTies, AllowsVoiceVote = voice },
             Seats = people.Concat(alternateOfAna is null ? [] : [alternateOfAna])
                 .ToImmutableSortedDictionary(person => person.Member.Value, person => new Held(person.Standing.Seats[0].Role, Appointer.President, person == alternateOfAna ? Ana.Member : null), StringComparer.Ordinal),
         };
