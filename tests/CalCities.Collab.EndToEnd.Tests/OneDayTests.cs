@@ -34,6 +34,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         await chair.Page.GetByLabel("Staff recommends").SelectOptionAsync("Support");
         await chair.Page.GetByLabel("Link, starting with https://").FillAsync("https://example.org/trees.pdf");
         await Press(chair, "Add the item");
+        await Assertions.Expect(Part(chair, "Agenda")).ToContainTextAsync("Street trees");
         await Press(chair, "Post the agenda");
         await Notified(member, "The agenda for “Trees meeting” is posted");
         await Assertions.Expect(Part(member, "Agenda").GetByRole(AriaRole.Link, new() { Name = "Packet" })).ToHaveAttributeAsync("href", "https://example.org/trees.pdf");
