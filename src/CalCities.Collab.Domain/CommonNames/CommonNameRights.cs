@@ -1,0 +1,15 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.CommonNames;
+
+/// <summary>League staff edit the common names, and every member reads them.</summary>
+public sealed class CommonNameRights : IRights
+{
+    public static readonly Right Edit = new("any", ActorKinds.Staff | ActorKinds.Admin, CommonNameRefusals.StaffOnly,
+        "common-names.add", "common-names.change", "common-names.remove", "common-names.restore");
+
+    public static readonly Right See = new("any", Relations.Everyone, CommonNameRefusals.StaffOnly, "see common-names");
+
+    public static ImmutableArray<Right> Rows { get; } = [Edit, See];
+}
