@@ -125,7 +125,7 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
     {
         if (seen.District is not null || known.Authors.FirstOrDefault(a => a.Name == seen.Name && a.House == seen.House) is not { } before)
             return seen;
-        return seen with { District = before.District, Party = seen.Party ?? before.Party };
+        return seen with { District = before.District, Party = seen.Party ?? before.Party, FullName = before.FullName };
     }
 
     private static RollCall Complete(RollCall seen, RollCall? before) => before is null ? seen : seen with

@@ -99,7 +99,12 @@ public enum Authorship
 
 /// <summary>An author by the name the Legislature uses in the house; district and party where the extract tells them (never for a committee).</summary>
 [GenerateSerializer, Immutable, Alias("bills.author")]
-public sealed record BillAuthor(string Name, string House, Authorship As, bool IsPrimary, int? District, string? Party);
+public sealed record BillAuthor(string Name, string House, Authorship As, bool IsPrimary, int? District, string? Party)
+{
+    /// <summary>First and last name, "Scott Wiener"; null where no extract has told them.</summary>
+    [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? FullName { get; init; }
+}
 
 /// <summary>A print of the bill. Order counts down from 99, the first print, so the lowest is the latest; the flags are null where not told.</summary>
 [GenerateSerializer, Immutable, Alias("bills.version")]

@@ -34,7 +34,7 @@ internal sealed partial class ExtractReader
     private readonly HashSet<(string Bill, long Action)> rescinded = [];
     private readonly Dictionary<(string Years, string Code), Committee> committees = [];
     private readonly Dictionary<string, string> files = new(StringComparer.Ordinal);
-    private readonly Dictionary<(string House, string Name), (int? District, string? Party)> legislators = [];
+    private readonly Dictionary<(string House, string Name), (int? District, string? Party, string? FullName)> legislators = [];
     private readonly Dictionary<long, string> motions = [];
     private readonly Dictionary<string, List<RollCallRow>> rollCalls = new(StringComparer.Ordinal);
     private readonly Dictionary<string, DateOnly> messages = new(StringComparer.Ordinal);
@@ -200,7 +200,8 @@ internal sealed partial class ExtractReader
         var house = row.OptionalText("house_type") == "S" ? "Senate" : "Assembly";
         int? district = int.TryParse(row.Text("district").AsSpan(Math.Min(2, row.Text("district").Length)), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number : null;
-        legislators[(house, name)] = (district, row.OptionalText("party"));
+        var fullName = row.OptionalText("first_name") is { } first && row.OptionalText("last_name") is { } last ? $"{first} {last}" : null;
+        legislators[(house, name)] = (district, row.OptionalText("party"), fullName);
         return null;
     }
 
@@ -304,7 +305,8 @@ internal sealed partial class ExtractReader
 
     private ImmutableArray<BillAuthor> AuthorsOf(List<BillAuthor> authors) =>
     [
-        .. authors.Select(a => legislators.TryGetValue((a.House, a.Name), out var seat) ? a with { District = seat.District, Party = seat.Party } : a)
+        .. authors.Select(a => legislators.TryGetValue((a.House, a.Name), out var seat)
+                ? a with { District = seat.District, Party = seat.Party, FullName = seat.FullName } : a)
             .Distinct()
             .OrderBy(a => a.As).ThenByDescending(a => a.IsPrimary).ThenBy(a => a.Name, StringComparer.Ordinal).ThenBy(a => a.House, StringComparer.Ordinal),
     ];

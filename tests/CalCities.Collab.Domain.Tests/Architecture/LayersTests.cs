@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -126,6 +127,7 @@ public sealed class LayersTests
     private static ImmutableHashSet<Type> Told { get; } = Reached(from type in Domain.GetTypes()
                                                                   where IsId(type) || typeof(Fact).IsAssignableFrom(type)
                                                                       || type.Namespace is "CalCities.Collab.Notices"
+                                                                      || type == typeof(BillSpelling) || type == typeof(SpelledBill)
                                                                   select type);
 
     /// <summary>Events, with all that is reached through their properties.</summary>
