@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 
@@ -14,6 +15,7 @@ public abstract record FollowingCommand : ICommand
     {
         Follow { Subject.FactStream: { } stream } => [stream],
         Unfollow { Subject.FactStream: { Type: SubjectId.Thread } stream } => [stream],
+        FollowBills c => [.. c.Bills.Select(bill => bill.Stream)],
         _ => [],
     };
 
@@ -22,6 +24,13 @@ public abstract record FollowingCommand : ICommand
 
     [GenerateSerializer, Immutable, Alias("following.unfollow")]
     public sealed record Unfollow(SubjectId Subject) : FollowingCommand;
+
+    /// <summary>Up to <see cref="ICommand.MaxNeeds"/> bills at once.</summary>
+    [GenerateSerializer, Immutable, Alias("following.follow-bills")]
+    public sealed record FollowBills(ImmutableArray<BillId> Bills) : FollowingCommand;
+
+    [GenerateSerializer, Immutable, Alias("following.unfollow-bills")]
+    public sealed record UnfollowBills(ImmutableArray<BillId> Bills) : FollowingCommand;
 
     /// <summary>Hears nothing of the meetings of a group that they sit in; nobody else needs to say so.</summary>
     [GenerateSerializer, Immutable, Alias("following.mute")]

@@ -25,6 +25,7 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
     public static Decision<FollowingEvent> Decide(Followed state, FollowingCommand command, Circumstances given) =>
         command switch
         {
+            FollowingCommand.FollowBills c when FollowingRights.ByRule.Allows(Relations.Of(given.Actor)) => FollowBills(state, c, given),
             _ when FollowingRights.Choose.Against(FollowingRights.To(given.Actor, new(given.To.Key))) is { } refusal => refusal,
 
             FollowingCommand.Follow c when state.Subjects.Contains(c.Subject.Value) => Decision<FollowingEvent>.Accept(),
@@ -32,6 +33,9 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
             FollowingCommand.Follow when state.Subjects.Count >= MaxSubjects => FollowingRefusals.TooMany,
             FollowingCommand.Follow c => new FollowingEvent.Followed(c.Subject),
             FollowingCommand.Unfollow c => Unfollow(state, c.Subject, given),
+            FollowingCommand.FollowBills c => FollowBills(state, c, given),
+            FollowingCommand.UnfollowBills c => Decision<FollowingEvent>.Accept(
+                [.. from bill in SubjectsOf(c.Bills) where state.Subjects.Contains(bill.Value) select new FollowingEvent.Unfollowed(bill)]),
 
             FollowingCommand.Mute c when state.Muted.Contains(c.Group.Value) => Decision<FollowingEvent>.Accept(),
             FollowingCommand.Mute c => given.Actor is Actor.Person person && person.Standing.RoleIn(c.Group) is not null ? new FollowingEvent.Muted(c.Group) : FollowingRefusals.NoSeatToMute,
@@ -59,6 +63,19 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
             return new FollowingEvent.Unfollowed(subject);
         return Decision<FollowingEvent>.Accept();
     }
+
+    private static Decision<FollowingEvent> FollowBills(Followed state, FollowingCommand.FollowBills c, Circumstances given)
+    {
+        var bills = SubjectsOf(c.Bills).Where(bill => !state.Subjects.Contains(bill.Value)).ToList();
+        if (!bills.TrueForAll(bill => IsThere(bill, given)))
+            return FollowingRefusals.NothingToFollow;
+        if (state.Subjects.Count + bills.Count > MaxSubjects)
+            return FollowingRefusals.TooMany;
+        return Decision<FollowingEvent>.Accept([.. bills.Select(bill => new FollowingEvent.Followed(bill))]);
+    }
+
+    private static IEnumerable<SubjectId> SubjectsOf(ImmutableArray<BillId> bills) =>
+        bills.Distinct().Select(bill => SubjectId.Of(bill.Stream));
 
     private static bool IsThere(SubjectId subject, Circumstances given) =>
         subject.FactStream is not { } stream ? subject.IsCommittee

@@ -7,11 +7,15 @@ namespace CalCities.Collab.Following;
 public sealed class FollowingRights : IRights
 {
     public static readonly Right Choose = new("one's own", ActorKinds.Oneself, FollowingRefusals.NotYours,
-        "following.follow", "following.unfollow", "following.mute", "following.unmute");
+        "following.follow", "following.unfollow", "following.mute", "following.unmute",
+        "following.follow-bills", "following.unfollow-bills");
+
+    public static readonly Right ByRule =
+        new("a bill that one listed or was assigned", ActorKinds.Rule, FollowingRefusals.NotYours, "following.follow-bills");
 
     public static readonly Right See = new("one's own", ActorKinds.Oneself, FollowingRefusals.NotYours, "see following");
 
-    public static ImmutableArray<Right> Rows { get; } = [Choose, See];
+    public static ImmutableArray<Right> Rows { get; } = [Choose, ByRule, See];
 
     internal static ActorKinds To(Actor actor, FollowingId following) =>
         actor is Actor.Person person && FollowingId.Of(person.Member) == following ? ActorKinds.Oneself : ActorKinds.Nobody;

@@ -17,7 +17,7 @@ internal sealed class SerialMeetingGuard : IConversationGuard
         if (person.Standing.Body is not { } body
             || await door.Ask(new StreamId("city", body.City.Value)) is not { Fact: CityFact city } || !city.Bodies.TryGetValue(body.Name, out var size))
             return ConversationEntry.Free;
-        var mode = await door.Ask(topic.Group.Stream) is { Fact: GroupFact group } ? group.Guard : GuardMode.Hold;
+        var mode = topic.Group is { } id && await door.Ask(id.Stream) is { Fact: GroupFact group } ? group.Guard : GuardMode.Hold;
         var conversation = ConversationId.Of(body, topic.Subject);
         var outcome = await Send(door, conversation, person, new ConversationCommand.Enter(person.Member, body, size, topic.Subject, mode, act));
         if (outcome is Outcome.Refused refused && body.Name == LocalBody.Council && city.IsCouncilAssumed)

@@ -123,6 +123,7 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
         Other people's words. Where a post answers or quotes another's, only that person's office and the date are shown.
         In the record of a city: what its officials follow, and the titles of threads that others opened. Its letters, its own positions and the
         warnings of the open-meeting law that its officials took note of are in the copies that its own clerk makes.
+        So is what they did on shared lists of bills. Their private lists are only in their own records.
         What was done in a meeting since a vote was opened there that is not closed yet, where the body hides its ballots until then, and meanwhile
         the positions of all acts: they would count the ballots. The next export has them.
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Applications;
+using CalCities.Collab.BillLists;
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Conversations;
@@ -50,6 +51,7 @@ internal sealed class RecordOf
     {
         private readonly RecordOf record;
         private readonly Dictionary<MemberId, CityId?> cities = [];
+        private Sharing sharing = Sharing.Private;
 
         internal Judge(RecordOf record) => this.record = record;
 
@@ -63,12 +65,27 @@ internal sealed class RecordOf
             // What someone follows, applies or registers for, or notes is theirs alone.
             if (recorded.Event is FollowingEvent or RoundEvent or RoadmapEvent or BriefingEvent)
                 return false;
+            if (recorded.Event is BillListEvent happened && !IsOnSharedList(happened))
+                return false;
             // These are of the city that their stream names, wherever the person is now, and read by its own clerk.
             if (recorded.Event is LetterEvent or ConversationEvent)
                 return record.withDrafts && record.names.Find(recorded.Stream.Key.Split('.')[0]) == record.city;
             if (recorded.Event is ISigned { By: var by })
                 cities[who] = by.City is null ? null : record.names.Of(by.City, recorded.Position);
             return cities.TryGetValue(who, out var known) ? known == record.city : record.ofCityNow.Contains(who);
+        }
+
+        /// <summary>What is done on a list of bills while it is shared is in the copy that the city's own clerk makes.</summary>
+        private bool IsOnSharedList(BillListEvent happened)
+        {
+            sharing = happened switch
+            {
+                BillListEvent.Created e => e.Sharing,
+                BillListEvent.Shared e => e.Sharing,
+                _ => sharing,
+            };
+            var isOfAnotherCity = sharing.City is { } city && record.names.Find(city.Value) != record.city;
+            return record.withDrafts && !sharing.IsPrivate && !isOfAnotherCity;
         }
 
         /// <summary>Whether they know what a thread is called: a person has read it; a city's clerk may not read the threads in which its officials write.</summary>

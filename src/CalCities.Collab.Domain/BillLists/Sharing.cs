@@ -1,0 +1,36 @@
+using System.Text.Json.Serialization;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.BillLists;
+
+/// <summary>Who has a list: a city's officials, a group, or, with neither, only the person who created it. Never both.</summary>
+[GenerateSerializer, Immutable, Alias("bill-lists.sharing")]
+public sealed record Sharing(CityId? City, GroupId? Group)
+{
+    public static Sharing Private { get; } = new(null, null);
+
+    [JsonIgnore]
+    public bool IsPrivate => City is null && Group is null;
+
+    /// <summary>As indexes, notices and forms write it: "city/davis", "group/eq" or "private".</summary>
+    [JsonIgnore]
+    public string Key => (City?.Stream ?? Group?.Stream)?.ToString() ?? "private";
+
+    public static Sharing With(CityId city) => new(city, null);
+
+    public static Sharing With(GroupId group) => new(null, group);
+
+    /// <summary>Reads a <see cref="Key"/>, or a path that begins with one. Anything else is private.</summary>
+    public static Sharing OfKey(string key) => key.Split('/') switch
+    {
+        ["city", var city, ..] => With(new CityId(city)),
+        ["group", var group, ..] => With(new GroupId(group)),
+        _ => Private,
+    };
+}
+
+/// <summary>What the door needs to know of a list, to count a council member who writes on it.</summary>
+[GenerateSerializer, Immutable, Alias("bill-lists.fact")]
+public sealed record BillListFact(Sharing Sharing) : Fact;

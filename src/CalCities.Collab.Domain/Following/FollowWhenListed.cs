@@ -1,0 +1,23 @@
+using System.Collections.Immutable;
+using CalCities.Collab.BillLists;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Following;
+
+/// <summary>Whoever adds a bill to a list follows it, and so does its owner there. They can stop like any follower.</summary>
+public sealed class FollowWhenListed : IPolicy<BillListEvent, FollowingCommand>
+{
+    public static string Name => "follow-when-listed";
+
+    public static ImmutableArray<PolicyCommand<FollowingCommand>> When(Recorded<BillListEvent> recorded) => recorded.Event switch
+    {
+        BillListEvent.Added e when recorded.Actor.Member is { } member => [Follow(member, e.Bill)],
+        BillListEvent.Assigned { Owner: { } owner } e => [Follow(owner, e.Bill)],
+        _ => [],
+    };
+
+    private static PolicyCommand<FollowingCommand> Follow(MemberId member, BillId bill) =>
+        new(FollowingId.Of(member).Stream, new FollowingCommand.FollowBills([bill]));
+}
