@@ -4,6 +4,7 @@ using CalCities.Collab.Api;
 using CalCities.Collab.Api.V1;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Briefings;
+using CalCities.Collab.Changes;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Extracts;
 using CalCities.Collab.Feeds;
@@ -80,6 +81,7 @@ internal sealed partial class Program
         app.MapInbox();
         app.MapFeeds();
         app.MapMeasures();
+        app.MapCouncilReports();
         app.MapAttachments();
         app.MapBriefings();
         app.MapFront();

@@ -34,6 +34,12 @@ public enum BillNewsKind
     HearingRearranged = 18,
     /// <summary>The league has a position on it from now on, or another one.</summary>
     PositionTaken = 19,
+    /// <summary>This one and those after it are found by <see cref="BillChanges"/> alone: no notice or feed tells of them.</summary>
+    Signed = 20,
+    Introduced = 21,
+    FailedOnFloor = 22,
+    /// <summary>Any other step of its history.</summary>
+    Step = 23,
 }
 
 /// <summary>
@@ -96,7 +102,7 @@ internal static class BillNewsIn
         ];
     }
 
-    private static BillNews? Of(BillAction action)
+    public static BillNews? Of(BillAction action)
     {
         var words = WordsOf(action);
         var code = action.Secondary == "Committee" ? action.Location : null;
@@ -122,7 +128,7 @@ internal static class BillNewsIn
         };
     }
 
-    private static BillNews Of(CommitteeReport report, ImmutableArray<HearingId> calledOff)
+    public static BillNews Of(CommitteeReport report, ImmutableArray<HearingId> calledOff)
     {
         var kind = KindOf(report.News);
         return new(string.Create(CultureInfo.InvariantCulture, $"{kind}:{report.Date:yyyy-MM-dd}"), kind, WordsOf(report.Action), report.Committee)
@@ -132,7 +138,7 @@ internal static class BillNewsIn
         };
     }
 
-    private static string WordsOf(BillAction action)
+    public static string WordsOf(BillAction action)
     {
         var text = action.Comparable();
         return text.Length <= MaxWords ? text : text[..MaxWords];

@@ -11,31 +11,21 @@ internal sealed class PrintDesk(FileStore files) : IDisposable
     /// <summary>Characters: some hundred comparisons of common bills, or a dozen of 200 pages; 100 MB at most.</summary>
     private const long MaxKept = 50_000_000;
 
+    /// <summary>What an entry costs beside its words, in characters.</summary>
+    private const long Overhead = 200;
+
     private readonly MemoryCache kept = new(new MemoryCacheOptions { SizeLimit = MaxKept });
 
     /// <summary>A long bill takes a processor for a second; the others wait rather than take them all.</summary>
     private readonly SemaphoreSlim turn = new(1, 1);
 
     /// <summary>Two kept texts by their hashes; null when one isn't there.</summary>
-    public async Task<PrintComparison?> Compare(string before, string now, CancellationToken cancel)
-    {
-        if (kept.Get<PrintComparison>((before, now)) is { } found)
-            return found;
-        await turn.WaitAsync(cancel);
-        try
-        {
-            if (kept.Get<PrintComparison>((before, now)) is { } meanwhile)
-                return meanwhile;
-            if (await files.ReadBillText(before, cancel) is not { } old || await files.ReadBillText(now, cancel) is not { } current)
-                return null;
-            var made = await Task.Run(() => PrintComparison.Of(old, current), cancel);
-            return kept.Set((before, now), made, new MemoryCacheEntryOptions { Size = made.Length, SlidingExpiration = TimeSpan.FromHours(6) });
-        }
-        finally
-        {
-            turn.Release();
-        }
-    }
+    public Task<PrintComparison?> Compare(string before, string now, CancellationToken cancel) =>
+        Once(before, now, PrintComparison.Of, made => made.Length, cancel);
+
+    /// <summary>The code sections that the later of two texts added and dropped; null when one isn't there or has no sections.</summary>
+    public Task<CodeChanges?> CodeChanges(string before, string now, CancellationToken cancel) =>
+        Once(before, now, CodeSections.Between, made => made.Added.Concat(made.Dropped).Sum(one => one.Part.Length + Overhead), cancel);
 
     /// <summary>A bill as it is now; null when the hub doesn't know it.</summary>
     public static async Task<BillView?> Look(LiveTopics topics, HttpContext http, string id)
@@ -51,5 +41,31 @@ internal sealed class PrintDesk(FileStore files) : IDisposable
     {
         kept.Dispose();
         turn.Dispose();
+    }
+
+    private async Task<T?> Once<T>(
+        string before, string now, Func<BillText, BillText, T?> make, Func<T, long> size, CancellationToken cancel) where T : class
+    {
+        var key = (typeof(T), before, now);
+        if (kept.TryGetValue(key, out T? found))
+            return found;
+        await turn.WaitAsync(cancel);
+        try
+        {
+            if (kept.TryGetValue(key, out T? meanwhile))
+                return meanwhile;
+            if (await files.ReadBillText(before, cancel) is not { } old || await files.ReadBillText(now, cancel) is not { } current)
+                return null;
+            var made = await Task.Run(() => make(old, current), cancel);
+            return kept.Set(key, made, new MemoryCacheEntryOptions
+            {
+                Size = Overhead + (made is null ? 0 : size(made)),
+                SlidingExpiration = TimeSpan.FromHours(6),
+            });
+        }
+        finally
+        {
+            turn.Release();
+        }
     }
 }

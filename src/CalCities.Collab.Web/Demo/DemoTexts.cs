@@ -25,7 +25,12 @@ internal static class DemoTexts
         ["20250AB101894AMD"] = [Appeal, Triennial],
     };
 
-    public static BillText TextOf(string print) => new(MadeUp, "", [], [new("SECTION 1.", "", [.. ByPrint[print], $"({MadeUp})"])]);
+    /// <summary>The later print adds it. There is no such code.</summary>
+    private static readonly BillSection Added =
+        new("SEC. 2.", "Section 100 is added to the Sample Code, to read:", ["100. A sample system exists only as an example."]);
+
+    public static BillText TextOf(string print) =>
+        new(MadeUp, "", [], [new("SECTION 1.", "", [.. ByPrint[print], $"({MadeUp})"]), .. print == Earlier ? [] : new[] { Added }]);
 
     /// <summary>The bill with the words that its prints have here, which are stored first.</summary>
     public static async Task<BillObservation> Worded(BillObservation bill, FileStore files, CancellationToken cancel)

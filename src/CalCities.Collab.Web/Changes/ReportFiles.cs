@@ -1,0 +1,34 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.Papers;
+using CalCities.Collab.SignIn;
+
+namespace CalCities.Collab.Changes;
+
+/// <summary>The report to the council as Word and PDF, for those who may read its list.</summary>
+internal static class ReportFiles
+{
+    private const string Word = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
+
+    public static void MapCouncilReports(this WebApplication app)
+    {
+        Map(".docx", Word, (paper, _) => PaperWord.Of(paper, hasPageNumbers: true));
+        Map(".pdf", "application/pdf", (paper, press) => press.Print(paper));
+
+        void Map(string ending, string type, Func<Paper, PaperPress, byte[]?> write) => app.MapGet(
+            ReportRequest.Path + ending,
+            async (HttpContext http, LiveTopics topics, PaperPress press, TimeProvider clock) =>
+            {
+                var today = California.Day(clock.GetUtcNow());
+                var asked = ReportRequest.Of(http.Request.Query, today);
+                if (await http.Viewer() is not { } viewer
+                    || await CouncilReport.ListOf(asked.List, viewer, topics, http.RequestAborted) is not { } list)
+                    return Results.Text(CouncilReport.NoSuchList, statusCode: StatusCodes.Status404NotFound);
+                if (asked.Wrong is { } wrong)
+                    return Results.Text(wrong, statusCode: StatusCodes.Status400BadRequest);
+                return write(await CouncilReport.Of(list, asked, viewer, today, http), press) is { } bytes
+                    ? Results.File(bytes, type, $"bill-report-{ReportRequest.Iso(asked.From)}-to-{ReportRequest.Iso(asked.To)}{ending}")
+                    : Results.Text(PaperFonts.Missing, statusCode: StatusCodes.Status503ServiceUnavailable);
+            });
+    }
+}

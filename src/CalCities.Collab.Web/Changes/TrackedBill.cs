@@ -1,0 +1,72 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Hearings;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.Positions;
+
+namespace CalCities.Collab.Changes;
+
+/// <summary>A bill with the league's position and its hearings to come: all that Today and the report work out its changes from.</summary>
+internal sealed record TrackedBill(BillView Bill, PositionView? League, ImmutableArray<HearingRow> Hearings)
+{
+    /// <summary>Enough to hide each read's wait, and few enough to leave the database to others.</summary>
+    private const int AtOnce = 8;
+
+    private static readonly Memo<BillView, IReadOnlyList<BillNews>> OwnChanges = new();
+
+    public BillId Id => Bill.Number!.Id;
+
+    /// <summary>Reads up to 1,000 bills as this viewer, in their order. One that the hub doesn't know is left out.</summary>
+    public static async Task<ImmutableArray<TrackedBill>> Read(
+        IReadOnlyList<BillId> ids, Viewer viewer, DateOnly today, LiveTopics topics, HearingQueries hearings, CancellationToken cancel)
+    {
+        var heard = (from row in (await hearings.Ahead(ids, today, cancel)).Rows
+                     where !row.Hearing.IsFloor && !row.IsCancelled
+                     from bill in row.Bills
+                     select row with { Bills = [bill] }).ToLookup(row => row.Bills[0].Bill);
+        var read = new TrackedBill?[ids.Count];
+        var options = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel };
+        await Parallel.ForAsync(0, ids.Count, options, async (at, stop) =>
+        {
+            if ((await topics.Read<BillSight, BillView, BillEvent>(ids[at].Stream, viewer, stop)).View is not { Number: not null } bill)
+                return;
+            var league = await topics.Read<PositionSight, PositionView, PositionEvent>(PositionId.Of(ids[at]).Stream, viewer, stop);
+            read[at] = new(bill, league.View, [.. heard[ids[at]]]);
+        });
+        return [.. read.OfType<TrackedBill>()];
+    }
+
+    /// <summary>All its changes, oldest first.</summary>
+    public ImmutableArray<BillNews> Changes(DateOnly today) =>
+        BillChanges.With(OwnChanges.Get(Bill, bill => BillChanges.Of(bill)), [.. OfPosition(), .. Hearings.SelectMany(OfHearing)], today);
+
+    private IEnumerable<BillNews> OfPosition()
+    {
+        if (League?.InForce is not { Words.Position: not null } word)
+            yield break;
+        var words = $"{word.Words.InWords()} ({word.By?.Name ?? "under existing policy"}).";
+        yield return new(FormattableString.Invariant($"position:{word.Said}"), BillNewsKind.PositionTaken, words, null)
+        {
+            Day = California.Day(word.At),
+        };
+    }
+
+    /// <summary>The Legislature's schedule doesn't say when it changed, so these have the day on which the hub learned of them.</summary>
+    private static IEnumerable<BillNews> OfHearing(HearingRow row)
+    {
+        if (row.Bills[0] is not { Told: { } told } bill)
+            yield break;
+        var kind = bill.Standing switch
+        {
+            HearingStanding.Set => BillNewsKind.HearingSet,
+            HearingStanding.Postponed => BillNewsKind.HearingPostponed,
+            HearingStanding.Moved => BillNewsKind.HearingMoved,
+            HearingStanding.Gone => BillNewsKind.HearingGone,
+            _ => BillNewsKind.HearingCanceled,
+        };
+        var movedTo = bill is { Standing: HearingStanding.Moved, MovedTo: { } day } ? $", to {HearingWords.Day(day)}" : "";
+        var words = $"{row.Committee}, {(movedTo.Length > 0 ? "from " : "")}{HearingWords.Day(row.Hearing.Day)}{movedTo}.";
+        yield return new("", kind, words, row.Hearing.Committee) { Hearing = row.Hearing.Day, Day = California.Day(told) };
+    }
+}

@@ -1,0 +1,182 @@
+using System.IO.Compression;
+using System.Net;
+using System.Text.RegularExpressions;
+using AngleSharp.Html.Parser;
+using CalCities.Collab.BillLists;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Hearings;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
+using CalCities.Collab.Live;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Security;
+using CalCities.Collab.Shell;
+using CalCities.Collab.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using static CalCities.Collab.Changes.ChangingBills;
+
+namespace CalCities.Collab.Changes;
+
+/// <summary>The report and the code sections that it names, on the whole program.</summary>
+public sealed class CouncilReportTests(OneHost one) : IClassFixture<OneHost>
+{
+    private const string April = "&from=2025-04-01&to=2025-04-30";
+
+    private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
+
+    private WholeHost Host => one.Host;
+
+    private FileStore Files => Host.Services.GetRequiredService<FileStore>();
+
+    [Fact]
+    public async Task The_report_names_what_the_Legislature_did_in_the_period_however_late_it_was_imported()
+    {
+        var (analyst, list) = await ListOf("Davis",
+            Numbered(1).Then(new(2025, 3, 31), "From committee: Do pass.").Then(new(2025, 5, 1), "In committee: Held under submission."),
+            await Numbered(2).Amended(new(2025, 4, 1), Files),
+            Numbered(3).Then(new(2025, 4, 30), "Vetoed by Governor.", "Vetoed"));
+        var (amended, today) = (Numbered(2).Number.Id, California.Day(TimeProvider.System.GetUtcNow()));
+        await By(analyst, list,
+            new BillListCommand.Edit([amended]) { Note = new("Ask Parks.\nSoon.", 0), Position = new(Position.Oppose) });
+        await By(await Host.Join("staff", "Staff", null, Duty.Staff), PositionId.Of(amended),
+            new PositionCommand.TakeUnderPolicy(new(Position.Watch, "", ""), "p. 3"));
+        await Host.Do(HearingId.Of("CX15", today.AddDays(1)), new HearingCommand.Observe(
+            "Local Government", [new("9 a.m.", "Room 1", "")], [new SeenBill(amended, 1, HearingStanding.Set, null)]));
+        await By(analyst, list, new BillListCommand.Rename("Priorities"));
+        using var browser = await Host.Browser(analyst);
+
+        var lines = await Lines(browser, $"?list={list}{April}&notes=on");
+
+        string[] expected =
+        [
+            "Bills that changed, most important first",
+            "AB 3 (Primero): Street trees: grants", "City’s position: None. League’s position: None.",
+            "Apr 30, 2025: Vetoed. Vetoed by Governor.", "Status: Vetoed.",
+            "AB 2 (Primero): Street trees: grants", "City’s position: Oppose. League’s position: Watch.",
+            "Apr 1, 2025: Amended. In the Assembly. Now also adds Penal Code Section 337o.",
+            "Status: Assembly Local Government Committee. "
+                + $"Next: Hearing in Assembly Local Government on {Pacific.Date(today.AddDays(1))}.",
+            "Note: Ask Parks.", "Soon.",
+            "Bills without a change", "AB 1 (Primero): Street trees: grants", "Assembly Local Government Committee", "None", "None",
+        ];
+        Assert.Equal("Apr 1, 2025 to Apr 30, 2025. 2 of 3 bills changed.", lines[0]);
+        Assert.Equal(expected, lines[2..]);
+
+        using var file = new ZipArchive(await browser.GetStreamAsync(Address($".docx?list={list}{April}"), Cancel));
+        using var document = new StreamReader(await file.GetEntry("word/document.xml")!.OpenAsync(Cancel));
+        var word = await document.ReadToEndAsync(Cancel);
+        Assert.Contains("Now also adds Penal Code Section 337o.", word, StringComparison.Ordinal);
+        Assert.DoesNotContain("Ask Parks", word, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Only_those_who_have_the_list_get_its_report_and_a_wrong_period_says_what_would_work()
+    {
+        var (analyst, list) = await ListOf("Chico", Numbered(11));
+        using var colleague = await Host.Browser(await Host.Join("chico-mayor", "Mayor", "Chico"));
+        using var stranger = await Host.Browser(await Host.Join("fresno-mayor", "Mayor", "Fresno"));
+
+        Assert.Contains("AB 11 (Primero): Street trees: grants", await Lines(colleague, $"?list={list}"), StringComparer.Ordinal);
+        await Refused(stranger, $"?list={list}", HttpStatusCode.NotFound, CouncilReport.NoSuchList);
+        await Refused(colleague, "?list=%00%2F..", HttpStatusCode.NotFound, CouncilReport.NoSuchList);
+        await Refused(colleague, $"?list={list}&from=soon", HttpStatusCode.BadRequest, "Enter both days as dates");
+        await Refused(colleague, $"?list={list}&from=2025-04-02&to=2025-04-01", HttpStatusCode.BadRequest, "ends before it begins");
+        await Refused(colleague, $"?list={list}&from=9999-12-31&to=9999-12-31", HttpStatusCode.BadRequest, "has not begun");
+        await By(analyst, list, new BillListCommand.Delete());
+        await Refused(colleague, $"?list={list}", HttpStatusCode.NotFound, CouncilReport.NoSuchList);
+    }
+
+    /// <summary>A title sums up the bill's sections, so it is a second witness of what was read from their leads.</summary>
+    [Fact]
+    public async Task Every_real_version_changes_the_code_sections_that_its_title_names()
+    {
+        if (Repository.Shared("data") is not { } data)
+        {
+            Assert.Skip("../shared/data is absent.");
+            return;
+        }
+
+        foreach (var extract in new[] { "pubinfo_1999", "pubinfo_later_sb275", "pubinfo_later_two_bills" })
+            Assert.Null((await BillImport.Of(Host.Services).Run(Path.Combine(data, extract), cancel: Cancel)).NotAnExtract);
+        var (topics, versions) = (Host.Services.GetRequiredService<LiveTopics>(), 0);
+        string[] bills = ["199920000AB1", "199920001AB1", "199920001SB1", "199920001SB2", "199920001SCR2", "202520260SB275",
+            "202520260AB831", "202520260AB1656", "202520260AB2052"];
+        foreach (var id in bills)
+        {
+            foreach (var print in (await topics.ReadAs<BillSight, BillView, BillEvent>(new BillId(id).Stream, null, Cancel)).Prints)
+            {
+                var text = (await Files.ReadBillText(print.Text, Cancel))!;
+                var sections = CodeSections.Of(text);
+                var title = Regex.Replace(text.Title, @"(Chapter|Part) [0-9.]+ of|Part [0-9]+|\ARelative .*", "");
+                Assert.Equal(NumbersIn(title), NumbersIn(string.Join(' ', sections.Select(section => section.Part))));
+                Assert.All(sections, section => Assert.Matches($"{section.Act.ToString()[1..^1]} .*the {section.Code},", text.Title));
+                versions++;
+            }
+        }
+
+        Assert.Equal(50, versions);
+        using var browser = await Host.Browser(await Host.Join("reader", "Mayor", "Arcata"));
+        foreach (var page in new[] { "/bills/202520260AB831", "/bills/202520260AB831/compare/99/98" })
+        {
+            var html = await browser.GetStringAsync(new Uri(page, UriKind.Relative), Cancel);
+            Assert.Contains("Now amends Business and Professions Code Section 17539.1; adds Penal Code Section 337o.",
+                html, StringComparison.Ordinal);
+            Assert.Contains("No longer amends Government Code Section 12012.25.", html, StringComparison.Ordinal);
+        }
+
+        static IEnumerable<string> NumbersIn(string words) =>
+            Regex.Matches(words, @"[0-9][0-9a-z]*(\.[0-9]+)?").Select(match => match.Value).Order(StringComparer.Ordinal);
+    }
+
+    [Fact]
+    public void A_long_list_of_sections_is_cut_short_and_says_so()
+    {
+        var changes = new CodeChanges(
+            [.. "1234567".Select(number => new CodeSection(CodeAct.Amends, "Water Code", $"Section {number}"))],
+            [new(CodeAct.Adds, "Civil Code", "Part 3 (commencing with Section 9)")], Kept: 0, UncodifiedBefore: 1, UncodifiedNow: 3);
+
+        Assert.Equal("Now amends Water Code Sections 1, 2, 3, 4, 5 and 6; and 1 more. No longer adds Part 3 (commencing with Section 9) "
+            + "of the Civil Code. Uncodified sections went from 1 to 3.", CodeWords.Brief(changes));
+    }
+
+    private static Uri Address(string rest) => new(ReportRequest.Path + rest, UriKind.Relative);
+
+    private static async Task<string[]> Lines(HttpClient browser, string query)
+    {
+        using var page = await new HtmlParser().ParseDocumentAsync(await browser.GetStringAsync(Address(query), Cancel), Cancel);
+        return [.. page.QuerySelectorAll(".report :is(h2, h3, p, li, td)").Select(line => BillAction.Collapse(line.TextContent))];
+    }
+
+    private static async Task Refused(HttpClient browser, string query, HttpStatusCode status, string sentence)
+    {
+        Assert.Empty(await Lines(browser, query));
+        Assert.Contains(sentence, await browser.GetStringAsync(Address(query), Cancel), StringComparison.Ordinal);
+        foreach (var ending in new[] { ".docx", ".pdf" })
+        {
+            using var answer = await browser.GetAsync(Address(ending + query), Cancel);
+            Assert.Equal(status, answer.StatusCode);
+            Assert.Contains(sentence, await answer.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
+        }
+    }
+
+    private async Task<(MemberId, BillListId)> ListOf(string city, params BillObservation[] bills)
+    {
+        var list = new BillListId(CityId.OfName(city).Value);
+        var analyst = await Host.Join($"analyst-{list}", "Analyst", city);
+        foreach (var bill in bills)
+            await Host.Do(bill.Number.Id, new BillCommand.Observe(bill));
+        await By(analyst, list, new BillListCommand.Create("Ours", Sharing.With(CityId.OfName(city))));
+        await By(analyst, list, new BillListCommand.Add([.. bills.Select(bill => new NewBill(bill.Number.Id))]));
+        return (analyst, list);
+    }
+
+    private async Task By<TCommand, TEvent>(MemberId member, IAggregateId<TCommand, TEvent> to, TCommand command)
+        where TCommand : class, ICommand
+    {
+        var outcome = await Host.Door.Execute(Caller.InProcess(member), to, new(Guid.NewGuid().ToString("N")), command, Cancel);
+        await Host.CaughtUp(Assert.IsType<Outcome.Recorded>(outcome).Position);
+    }
+}
