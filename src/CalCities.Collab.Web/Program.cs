@@ -21,6 +21,7 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Records;
 using CalCities.Collab.Rosters;
+using CalCities.Collab.Search;
 using CalCities.Collab.Settings;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Telemetry;
@@ -86,6 +87,7 @@ internal sealed partial class Program
         app.MapBriefings();
         app.MapFront();
         app.MapFilings();
+        app.MapSearch();
         app.MapHealth();
         return app;
     }

@@ -8,6 +8,10 @@ namespace CalCities.Collab.Bills;
 /// <summary>A bill's number in a text. Measure is null for a number without letters; Session is 0 for the regular one.</summary>
 public sealed record SpelledBill(string? Measure, int Session, int Number, int Start, int Length)
 {
+    /// <summary>Whether it can mean this bill, of whichever years. "H.R." is also the name of a bill in Congress.</summary>
+    public bool Names(BillNumber bill) => bill.Number == Number && (Measure is null
+        || (bill.Session == Session && (bill.Measure == Measure || (Measure, bill.Kind) is ("HR", MeasureKind.FederalHouseBill))));
+
     /// <summary>As the Legislature writes it: "AB 831", "ABX1 2".</summary>
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"{Measure}{(Session == 0 ? "" : $"X{Session}")} {Number}").TrimStart();

@@ -61,28 +61,10 @@ public sealed class Matcher<T> where T : class
     private static int? Farness(string key, string[] words, string otherKey, string[] otherWords)
     {
         var slips = Math.Clamp((key.Length + 1) / 3, 1, 3);
-        if (Math.Abs(key.Length - otherKey.Length) <= slips && Distance(key, otherKey) is var wrong && wrong <= slips)
+        if (Math.Abs(key.Length - otherKey.Length) <= slips && EditDistance.Between(key, otherKey) is var wrong && wrong <= slips)
             return 2 * wrong;
         return Holds(otherWords, words) || Holds(words, otherWords) ? PartOfName : null;
     }
 
     private static bool Holds(string[] whole, string[] part) => Array.TrueForAll(part, word => Array.IndexOf(whole, word) >= 0);
-
-    /// <summary>How many letters must be put in, taken out or changed.</summary>
-    private static int Distance(string one, string other)
-    {
-        var row = Enumerable.Range(0, other.Length + 1).ToArray();
-        for (var i = 1; i <= one.Length; i++)
-        {
-            var corner = row[0];
-            row[0] = i;
-            for (var j = 1; j <= other.Length; j++)
-            {
-                var changed = corner + (one[i - 1] == other[j - 1] ? 0 : 1);
-                corner = row[j];
-                row[j] = Math.Min(Math.Min(row[j], row[j - 1]) + 1, changed);
-            }
-        }
-        return row[^1];
-    }
 }

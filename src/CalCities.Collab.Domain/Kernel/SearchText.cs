@@ -47,6 +47,9 @@ public static class SearchText
         return words[^1] == ' ' ? words.ToString() : words.Append(' ').ToString();
     }
 
+    /// <summary>What stands for a lowercase letter with an accent, and "" for an apostrophe; null for all else.</summary>
+    public static string? PlainOf(char letter) => Plain.GetValueOrDefault(letter);
+
     /// <summary>The words to look for, of letters and digits alone.</summary>
     public static string[] Words(string? typed) =>
         [.. Of(Accents.Composed(typed ?? "")).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(MaxWords)];

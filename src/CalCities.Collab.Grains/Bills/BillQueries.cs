@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text.RegularExpressions;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Search;
 using Dapper;
 
 namespace CalCities.Collab.Bills;
@@ -16,22 +18,46 @@ public enum BillOrder
     Number = 1,
     Subject = 2,
     Author = 3,
+
+    /// <summary>The best match first; without a text, the latest action.</summary>
+    Best = 4,
 }
 
-/// <summary>What to look for. Text is a number in any spelling ("ab831", "ABX1 2") or words of subject and author; blank fields don't narrow; pages count from 1.</summary>
-public sealed record BillSearch(string? Text = null, string? House = null, string? Committee = null, string? Status = null, BillOrder Order = BillOrder.Latest, int Page = 1);
+/// <summary>What to look for. Text is a search as on any page; blank fields don't narrow; pages count from 1.</summary>
+public sealed record BillSearch(
+    string? Text = null, string? House = null, string? Committee = null, string? Status = null, BillOrder Order = BillOrder.Latest,
+    int Page = 1)
+{
+    public MemberId? FollowedBy { get; init; }
+
+    /// <summary>The league's position in force.</summary>
+    public Position? Position { get; init; }
+
+    /// <summary>Any position at all.</summary>
+    public bool HasPosition { get; init; }
+
+    /// <summary>The number of the league's priority tier.</summary>
+    public int? Tier { get; init; }
+
+    /// <summary>The words as typed, even where they find nothing.</summary>
+    public bool IsExact { get; init; }
+}
 
 /// <summary>A bill in a list; LastDate is null before any action.</summary>
 public sealed record BillRow(BillId Id, string Number, string Subject, string Authors, string Whereabouts, string Status, DateOnly? LastDate, string LastAction);
 
 /// <summary>A page of bills, and how many there are on all pages.</summary>
-public sealed record FoundBills(ImmutableArray<BillRow> Rows, int Total);
+public sealed record FoundBills(ImmutableArray<BillRow> Rows, int Total)
+{
+    /// <summary>What the text found before the filters; null without a text.</summary>
+    public BillMatches? Matches { get; init; }
+}
 
 /// <summary>A bill as the import finds it: its version, the Legislature's moment of what is known, and the fingerprint of what it was told last (null when that isn't known).</summary>
 internal sealed record ObservedBill(long Version, DateTime AsOf, string? Fingerprint);
 
 /// <summary>Lists of bills, from the index.</summary>
-public sealed partial class BillQueries
+public sealed class BillQueries
 {
     public const int PageSize = 50;
 
@@ -42,19 +68,23 @@ public sealed partial class BillQueries
     /// <summary>What pages that show any list of bills follow.</summary>
     public const string Topic = "bills/" + BillIndex.Key;
 
-    /// <summary>Longer searches find nothing that a shorter one doesn't.</summary>
-    public const int MaxTextLength = 200;
-
     /// <summary>A list that a page shows is shorter by far.</summary>
     private const int MaxNamed = 1_000;
 
     private readonly IHubDatabase database;
+    private readonly SearchQueries searches;
 
-    internal BillQueries(IHubDatabase database) => this.database = database;
+    internal BillQueries(IHubDatabase database) => (this.database, searches) = (database, new(database));
 
     public async Task<FoundBills> Find(BillSearch search, CancellationToken cancel = default)
     {
-        var (where, parameters) = Where(search);
+        var matches = string.IsNullOrWhiteSpace(search.Text)
+            ? null
+            : await (search.IsExact ? searches.BillsMatching(search.Text, cancel) : searches.BillsMeant(search.Text, cancel));
+        // Punctuation alone narrows nothing.
+        if (matches is { Reading.Query.Terms.IsEmpty: true })
+            matches = null;
+        var (where, parameters) = Where(search, matches);
         var order = search.Order switch
         {
             BillOrder.Number => "years desc, measure, session, number",
@@ -62,21 +92,40 @@ public sealed partial class BillQueries
             BillOrder.Author => "author_words, bill",
             _ => "last_date desc, bill",
         };
+        var offset = (int)Math.Min((long)(Math.Max(search.Page, 1) - 1) * PageSize, int.MaxValue);
+        if (matches is not null && search.Order == BillOrder.Best)
+        {
+            var left = await database.Read(connection => connection.QueryAsync<string>(
+                new CommandDefinition($"select bill from bills {where}", parameters, cancellationToken: cancel)), cancel);
+            var best = matches.Bills.Intersect(left.Select(bill => new BillId(bill))).ToList();
+            var page = await Named([.. best.Skip(offset).Take(PageSize)], cancel);
+            return new([.. page.OrderBy(row => best.IndexOf(row.Id))], best.Count) { Matches = matches };
+        }
+
         parameters.Add("limit", PageSize);
-        parameters.Add("offset", (long)(Math.Max(search.Page, 1) - 1) * PageSize);
+        parameters.Add("offset", offset);
         return await database.Read(async connection =>
         {
             var total = await connection.ExecuteScalarAsync<int>(new CommandDefinition($"select count(*) from bills {where}", parameters, cancellationToken: cancel));
             var rows = await connection.QueryAsync<Row>(new CommandDefinition($"{Select} {where} order by {order} limit @limit offset @offset", parameters, cancellationToken: cancel));
-            return new FoundBills([.. rows.Select(row => row.ToBillRow())], total);
+            return new FoundBills([.. rows.Select(row => row.ToBillRow())], total) { Matches = matches };
         }, cancel);
     }
 
     /// <summary>The bills that a number in any spelling can mean, the latest session's first; none for words of a subject.</summary>
     public async Task<ImmutableArray<BillRow>> Numbered(string typed, CancellationToken cancel = default)
     {
-        var rows = (await Find(new BillSearch(typed, Order: BillOrder.Number), cancel)).Rows;
-        return Spelt(typed).Success ? rows : rows.RemoveAll(row => SearchText.Of(row.Number) != SearchText.Of(typed));
+        // What staff entered has a name of its own, such as "Proposition 50".
+        var spelled = BillSpelling.Whole(typed);
+        if ((spelled ?? BillSpelling.Whole(SearchText.Words(typed).LastOrDefault() ?? "")) is not { Number: var number })
+            return [];
+        var rows = await database.Read(connection => connection.QueryAsync<Row>(new CommandDefinition(
+            $"{Select} where number = @number order by years desc, measure, session", new { number }, cancellationToken: cancel)), cancel);
+        return
+        [
+            .. rows.Select(row => row.ToBillRow())
+                .Where(row => spelled?.Names(row.Id.Number!) ?? SearchText.Of(row.Number) == SearchText.Of(typed)),
+        ];
     }
 
     /// <summary>These bills, in the order of their numbers; those that the hub doesn't know are left out. The first thousand ids count.</summary>
@@ -156,7 +205,7 @@ public sealed partial class BillQueries
             DateTime.TryParseExact(row.AsOf, "s", CultureInfo.InvariantCulture, DateTimeStyles.None, out var asOf) ? asOf : default, row.Fingerprint), StringComparer.Ordinal);
     }
 
-    private static (string Sql, DynamicParameters Parameters) Where(BillSearch search)
+    private (string Sql, DynamicParameters Parameters) Where(BillSearch search, BillMatches? matches)
     {
         List<string> conditions = [];
         var parameters = new DynamicParameters();
@@ -172,42 +221,19 @@ public sealed partial class BillQueries
             Narrow("secondary = 'Committee' and location = @committee", "committee", search.Committee);
         if (!string.IsNullOrEmpty(search.Status))
             Narrow("status = @status", "status", search.Status);
-
-        var text = search.Text is { Length: > MaxTextLength } ? search.Text[..MaxTextLength] : search.Text ?? "";
-        if (Spelt(text) is { Success: true } spelt
-            && int.TryParse(spelt.Groups["number"].ValueSpan, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
-        {
-            Narrow("number = @number", "number", number);
-            if (spelt.Groups["measure"] is { Success: true } measure)
-            {
-                Narrow("measure = @measure", "measure", MeasureOf(measure.Value));
-                Narrow("session = @session", "session", spelt.Groups["session"] is { Success: true } session ? session.Value[0] - '0' : 0);
-            }
-        }
-        else
-        {
-            // Words hold letters and digits only, so there is no wildcard in them to escape.
-            foreach (var (index, word) in SearchText.Words(text).Index())
-                Narrow($"(subject_words like @word{index} or author_words like @word{index})", $"word{index}", $"% {word}%");
-        }
+        if (search.FollowedBy is { } member)
+            Narrow("bill in (select bill from hearing_minded where by = @member)", "member", member.Value);
+        if (search.Position is { } position)
+            Narrow("bill in (select bill from positions_list where position = @position)", "position", (int)position);
+        if (search.HasPosition)
+            conditions.Add("bill in (select bill from positions_list where position is not null)");
+        if (search.Tier is { } tier)
+            Narrow("bill in (select bill from positions_list where tier = @tier)", "tier", tier);
+        if (matches is not null)
+            Narrow(Dialect.Among(database.IsPostgres, "bill", "@matches"), "matches", matches.Bills.Select(bill => bill.Value).ToArray());
 
         return (conditions.Count == 0 ? "" : $"where {string.Join(" and ", conditions)}", parameters);
     }
-
-    private static Match Spelt(string typed) => SpeltNumber().Match(DotAfterLetter().Replace(PlainText.Line(typed), ""));
-
-    [GeneratedRegex(@"(?<=[A-Za-z])\.\s*", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
-    private static partial Regex DotAfterLetter();
-
-    private static string MeasureOf(string spelt) =>
-        spelt.EndsWith("Bill", StringComparison.OrdinalIgnoreCase) ? $"{char.ToUpperInvariant(spelt[0])}B" : spelt.ToUpperInvariant();
-
-    /// <summary>"ab831", "AB 831", "A.B. 831", "Assembly Bill 831", "ABX1 2", "ABX1-2", "AB–831 (Valencia)", or a number alone.</summary>
-    [GeneratedRegex(@"\A\s*(?:(?<measure>AB|SB|Assembly\s+Bill|Senate\s+Bill|ACA|SCA|ACR|SCR|AJR|SJR|HR|SR|GRP)\s*"
-        + @"(?:X\s*(?<session>[1-9])[\s\p{Pd}]+|X(?<session>[1-9]))?\s*(?:No)?\s*\p{Pd}?\s*)?"
-        + @"0*(?<number>[0-9]{1,6})\s*(?:\([^()0-9]*\))?\z",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
-    private static partial Regex SpeltNumber();
 
     private const string Select = """
         select bill as Bill, years as Years, session as Session, measure as Measure, number as Number, subject as Subject, authors as Authors,

@@ -7,6 +7,7 @@ namespace CalCities.Collab.Kernel;
 /// <summary>
 /// After an upgrade or a restore, lists are rebuilt. A half-built list shows the past, such as a post that was hidden since, so what starts
 /// after this waits for them. It doesn't wait for one that fails or stands still, which must keep nobody from a vote.
+/// Nor does it wait for a background index.
 /// </summary>
 public static class CatchingUp
 {
@@ -22,7 +23,7 @@ public static class CatchingUp
             var reached = await feed.Reached().WaitAsync(cancellationToken);
             for (var before = -1L; reached.Shared < head && reached.Shared > before;)
                 (before, reached) = (reached.Shared, await feed.WaitFor(head).WaitAsync(cancellationToken));
-            foreach (var index in reached.Lagging.Select(index => index.Name))
+            foreach (var index in reached.Lagging.Where(index => !index.IsBackground).Select(index => index.Name))
             {
                 for (var before = -1L; reached.Of(index) < head && reached.Of(index) > before && !reached.IsFailing(index);)
                     (before, reached) = (reached.Of(index), await feed.WaitForIndex(index, head).WaitAsync(cancellationToken));

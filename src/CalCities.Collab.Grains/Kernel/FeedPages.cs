@@ -15,6 +15,10 @@ internal sealed record FeedPage(long After, long End, ImmutableArray<Recorded<ob
     /// <summary>What is left of it above a position.</summary>
     public FeedPage Above(long position) =>
         position <= After ? this : new(position, End, Events.RemoveAll(recorded => recorded.Position <= position));
+
+    /// <summary>What it has up to a position.</summary>
+    public FeedPage UpTo(long position) =>
+        position >= End ? this : new(After, position, Events.RemoveAll(recorded => recorded.Position > position));
 }
 
 /// <summary>

@@ -56,7 +56,7 @@ public sealed record FeedReached(long Shared, long Policies, long Progress, Immu
 
 /// <summary>An index that isn't with the healthy ones: its last attempt failed, or it is catching up.</summary>
 [GenerateSerializer, Immutable, Alias("kernel.lagging-index")]
-public sealed record LaggingIndex(string Name, long Position, bool IsFailing);
+public sealed record LaggingIndex(string Name, long Position, bool IsFailing, bool IsBackground = false);
 
 /// <summary>A host that shows lists. Every call is a hint: it may be lost, repeated, late or out of order.</summary>
 [Alias("kernel.IIndexFollower")]

@@ -31,6 +31,12 @@ internal interface IIndex
     /// <summary>Its tables, emptied before a rebuild.</summary>
     IReadOnlyList<string> Tables { get; }
 
+    /// <summary>
+    /// True for one that is slow to build. It follows the others in a loop of its own, and startup doesn't wait for it. Its statements
+    /// must bear being run twice, since it may <see cref="IndexBatch.Pause"/> between them.
+    /// </summary>
+    bool RunsInBackground => false;
+
     /// <summary>Called when the runner starts, with the end of the log. At a hub's start that is before any new command.</summary>
     Task Start(long head, CancellationToken cancel) => Task.CompletedTask;
 
@@ -57,10 +63,17 @@ internal sealed class IndexBatch
     private readonly List<(string Sql, object Parameters)> statements = [];
     private readonly HashSet<string> touched = new(StringComparer.Ordinal);
     private readonly HashSet<(string Sql, string Key)> finds = [];
+    private readonly List<int> pauses = [];
 
     public IReadOnlyList<(string Sql, object Parameters)> Statements => statements;
     public IReadOnlyCollection<string> Touched => touched;
     public IReadOnlyCollection<(string Sql, string Key)> Finds => finds;
+
+    /// <summary>The number of statements before each pause.</summary>
+    public IReadOnlyList<int> Pauses => pauses;
+
+    /// <summary>Lets a background index end its transaction here. SQLite has one writer, and ballots get their turn in between.</summary>
+    public void Pause() => pauses.Add(statements.Count);
 
     /// <summary>Adds a statement that both dialects understand, with its parameters (@name).</summary>
     public void Run(string sql, object parameters) => statements.Add((sql, parameters));

@@ -8,7 +8,8 @@ namespace CalCities.Collab.Kernel;
 
 /// <summary>
 /// Keeps the indexes current. Healthy ones share a loop: one read of the log and one transaction per page. One that fails or is behind
-/// runs in a separate loop until it has caught up. All loops run in the feed runner's turns, so nothing here needs a lock.
+/// runs in a separate loop until it has caught up, and a background index always does. All loops run in the feed runner's turns, so
+/// nothing here needs a lock.
 /// </summary>
 /// <param name="advanced">Called when positions have changed, with the changed topics and the progress before the change.</param>
 internal sealed class IndexLoops(
@@ -21,23 +22,29 @@ internal sealed class IndexLoops(
     /// <summary>An error that looks like an outage is the index's own when it hits that index this often, such as a slow query.</summary>
     private const int MaxTransientErrors = 3;
 
+    /// <summary>A background index takes this many events at a time, since each may bring a whole text into memory.</summary>
+    private const int BackgroundEvents = 200;
+
     private readonly ImmutableArray<Cursor> all = [.. indexes.Select(index => new Cursor(index))];
     private readonly List<Cursor> shared = [];
     private long sharedAt;
+    private TaskCompletionSource sharedMoved = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private long Progress => all.Sum(cursor => cursor.Position);
+    private long Progress => all.Sum(cursor => cursor.Saved);
 
     public FeedReached Reached(long policies) => new(sharedAt, policies, Progress,
     [
         .. from cursor in all
-           where cursor.Position < sharedAt || !shared.Contains(cursor)
-           select new LaggingIndex(cursor.Index.Name, cursor.Position, cursor.Failures > 0),
+           where cursor.Position < sharedAt || cursor.Failures > 0 || !(shared.Contains(cursor) || cursor.Index.RunsInBackground)
+           select new LaggingIndex(cursor.Index.Name, cursor.Position, cursor.Failures > 0, cursor.Index.RunsInBackground),
     ]);
 
     public void Start()
     {
-        shared.AddRange(all);
+        shared.AddRange(all.Where(cursor => !cursor.Index.RunsInBackground));
         _ = Run(shared);
+        foreach (var cursor in all.Where(cursor => cursor.Index.RunsInBackground))
+            _ = Run([cursor]);
     }
 
     /// <summary>The shared loop runs until the host stops, any other until its last index has left it.</summary>
@@ -53,7 +60,7 @@ internal sealed class IndexLoops(
                 if (!isLoaded)
                     await LoadCheckpoints(loop);
                 isLoaded = true;
-                await Step(loop);
+                await (loop is [{ Index.RunsInBackground: true } only] ? StepBehind(only) : Step(loop));
             }
             catch (Exception failure) // Whatever it was, the loop continues from its checkpoints.
             {
@@ -99,7 +106,7 @@ internal sealed class IndexLoops(
             await LoadCheckpoint(cursor);
         if (loop == shared && cursors.Length > 0)
         {
-            sharedAt = cursors.Max(cursor => cursor.Position);
+            MoveShared(cursors.Max(cursor => cursor.Position));
             // Indexes that an upgrade rebuilds all start at 0, and read the log once between them.
             foreach (var behind in cursors.Where(cursor => cursor.Position < sharedAt).GroupBy(cursor => cursor.Position))
                 Separate([.. behind], shared);
@@ -113,7 +120,7 @@ internal sealed class IndexLoops(
     {
         if (await Checkpoints.Read(database, cursor.Checkpoint) is var (version, position) && version == cursor.Index.Version)
         {
-            cursor.Position = position;
+            cursor.Position = cursor.Saved = position;
             return;
         }
 
@@ -123,7 +130,7 @@ internal sealed class IndexLoops(
                 await cursor.Do(() => connection.ExecuteAsync($"delete from {table}", transaction: transaction));
             await Checkpoints.Save(connection, transaction, cursor.Checkpoint, cursor.Index.Version, 0);
         }, ending);
-        cursor.Position = 0;
+        cursor.Position = cursor.Saved = 0;
     }
 
     /// <summary>Gives the loop's indexes the next page of the log.</summary>
@@ -143,12 +150,52 @@ internal sealed class IndexLoops(
             cursor.Succeeded(end);
         var isCurrent = loop != shared && (page.Length == 0 || end >= target);
         if (loop == shared)
-            sharedAt = Math.Max(sharedAt, end);
+            MoveShared(Math.Max(sharedAt, end));
         if (isCurrent)
             Rejoin(loop);
         if (isCurrent || page.Length > 0)
             advanced(topics, before);
         await feed.RestAfter(page, poked);
+    }
+
+    /// <summary>Gives a background index the next events that the shared loop has taken, whose tables its queries join.</summary>
+    private async Task StepBehind(Cursor cursor)
+    {
+        while (cursor.Position >= sharedAt)
+            await sharedMoved.Task.WaitAsync(ending);
+        var page = (await feed.After(cursor.Position, feed.Poked)).UpTo(Math.Min(sharedAt, cursor.Position + BackgroundEvents));
+        var batch = new IndexBatch();
+        await cursor.Do(() => Task.Run(() => cursor.Index.Project(page.Events, batch, ending), ending));
+
+        // Ballots change nothing in it, and should not wait for a transaction that only moves its checkpoint.
+        var saves = batch.Statements.Count > 0 || batch.Touched.Count > 0 || page.End - cursor.Saved >= IEventStore.MaxPageEvents;
+        if (saves)
+            await WriteInParts(cursor, batch, page.End);
+        var before = Progress;
+        cursor.Succeeded(page.End, saves);
+        advanced([.. batch.Touched.Select(key => $"{cursor.Index.Name}/{key}")], before);
+    }
+
+    /// <summary>Every part checks the checkpoint, and the last one moves it.</summary>
+    private async Task WriteInParts(Cursor cursor, IndexBatch batch, long end)
+    {
+        int[] bounds = [0, .. batch.Pauses, batch.Statements.Count];
+        for (var part = 1; part < bounds.Length; part++)
+        {
+            var (statements, to) = (batch.Statements.Take(bounds[part - 1]..bounds[part]), part == bounds.Length - 1 ? end : cursor.Saved);
+            await Task.Run(() => database.Write(async (connection, transaction) =>
+            {
+                await Checkpoints.Advance(connection, transaction, cursor.Checkpoint, cursor.Saved, to);
+                foreach (var (sql, parameters) in statements)
+                    await cursor.Do(() => connection.ExecuteAsync(sql, parameters, transaction));
+            }, ending), ending);
+        }
+    }
+
+    private void MoveShared(long position)
+    {
+        sharedAt = position;
+        Interlocked.Exchange(ref sharedMoved, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
     }
 
     private void Rejoin(List<Cursor> loop)
@@ -197,6 +244,10 @@ internal sealed class IndexLoops(
         public IIndex Index => index;
         public string Checkpoint { get; } = $"index:{index.Name}";
         public long Position { get; set; }
+
+        /// <summary>Its checkpoint. Only a background index reads on without moving it.</summary>
+        public long Saved { get; set; }
+
         public int Failures { get; set; }
         public int TransientErrors { get; set; }
 
@@ -216,6 +267,11 @@ internal sealed class IndexLoops(
             }
         }
 
-        public void Succeeded(long position) => (Position, Failures, TransientErrors, Error) = (Math.Max(Position, position), 0, 0, null);
+        public void Succeeded(long position, bool isSaved = true)
+        {
+            (Position, Failures, TransientErrors, Error) = (Math.Max(Position, position), 0, 0, null);
+            if (isSaved)
+                Saved = Position;
+        }
     }
 }

@@ -2,6 +2,9 @@ using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Live;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Search;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Bills;
@@ -9,6 +12,8 @@ namespace CalCities.Collab.Bills;
 /// <summary>Search and list of bills; all of its state is its address.</summary>
 public sealed partial class BillsPage : LiveComponent
 {
+    private const string AnyPosition = "any";
+
     private static readonly (string Value, string Says)[] Houses =
     [
         ("Assembly", "In the Assembly"), ("Senate", "In the Senate"), ("Governor", "With the Governor"), ("Secretary of State", "Chaptered or filed"),
@@ -16,7 +21,8 @@ public sealed partial class BillsPage : LiveComponent
 
     private static readonly (string Value, string Says, BillOrder Order)[] SortOrders =
     [
-        ("", "Latest action", BillOrder.Latest), ("number", "Number", BillOrder.Number), ("subject", "Subject", BillOrder.Subject), ("author", "Author", BillOrder.Author),
+        ("", "Best match", BillOrder.Best), ("latest", "Latest action", BillOrder.Latest), ("number", "Number", BillOrder.Number),
+        ("subject", "Subject", BillOrder.Subject), ("author", "Author", BillOrder.Author),
     ];
 
     private IndexWatch<FoundBills>? rows;
@@ -30,6 +36,10 @@ public sealed partial class BillsPage : LiveComponent
     [SupplyParameterFromQuery(Name = "house")] public string? House { get; set; }
     [SupplyParameterFromQuery(Name = "committee")] public string? CommitteeCode { get; set; }
     [SupplyParameterFromQuery(Name = "status")] public string? Status { get; set; }
+    [SupplyParameterFromQuery(Name = "followed")] public string? Followed { get; set; }
+    [SupplyParameterFromQuery(Name = "position")] public string? PositionName { get; set; }
+    [SupplyParameterFromQuery(Name = "priority")] public string? Priority { get; set; }
+    [SupplyParameterFromQuery(Name = "exact")] public string? Exact { get; set; }
     [SupplyParameterFromQuery(Name = "sort")] public string? Sort { get; set; }
     [SupplyParameterFromQuery(Name = "page")] public string? Page { get; set; }
 
@@ -37,12 +47,16 @@ public sealed partial class BillsPage : LiveComponent
     [Inject] private BillQueries Queries { get; set; } = null!;
     [Inject] private NavigationManager Navigation { get; set; } = null!;
 
-    private static IEnumerable<(string Value, string Says)> Orders => SortOrders.Select(o => (o.Value, o.Says));
+    /// <summary>Without a text, the best match is the latest action.</summary>
+    private IEnumerable<(string Value, string Says)> Orders => SortOrders.Skip(HasText ? 0 : 1).Select(o => (o.Value, o.Says));
+
+    private bool HasText => !string.IsNullOrWhiteSpace(Q);
+    private int Filters => new[] { House, CommitteeCode, Status, Followed, PositionName, Priority }.Count(x => x is { Length: > 0 });
 
     private int PageNow => int.TryParse(Page, NumberStyles.None, CultureInfo.InvariantCulture, out var page) ? Math.Clamp(page, 1, 1_000_000) : 1;
     private int Pages => ((found?.Total ?? 0) + BillQueries.PageSize - 1) / BillQueries.PageSize;
-    private int Chosen => new[] { House, CommitteeCode, Status, Sort }.Count(choice => !string.IsNullOrEmpty(choice));
-    private bool IsNarrowed => !string.IsNullOrWhiteSpace(Q) || !string.IsNullOrEmpty(House) || !string.IsNullOrEmpty(CommitteeCode) || !string.IsNullOrEmpty(Status);
+    private int Chosen => Filters + (string.IsNullOrEmpty(Sort) ? 0 : 1);
+    private bool IsNarrowed => HasText || Filters > 0;
 
     private string Summary => found switch
     {
@@ -58,13 +72,26 @@ public sealed partial class BillsPage : LiveComponent
         text = Q;
         // What one has chosen stays in sight; that it is taken away again is no reason to close.
         isChoosing |= Chosen > 0;
-        var search = new BillSearch(Q, House, CommitteeCode, Status, SortOrders.FirstOrDefault(o => o.Value == (Sort ?? "")).Order, PageNow);
+        var order = SortOrders.FirstOrDefault(o => o.Value == (Sort ?? "")).Order;
+        var search = new BillSearch(Q, House, CommitteeCode, Status, order, PageNow)
+        {
+            FollowedBy = string.IsNullOrEmpty(Followed) ? null : Me,
+            Position = Named<Position>(PositionName),
+            HasPosition = PositionName == AnyPosition,
+            Tier = (int?)Named<Tier>(Priority),
+            IsExact = !string.IsNullOrEmpty(Exact),
+        };
         choices = await WatchIndex(BillQueries.Topic, "choices", async cancel =>
             new Choices(await Queries.CommitteesWithBills(cancel), await Queries.Statuses(cancel)), (_, all) => all);
         minded = await WatchIndex(HearingQueries.TopicOfAll, "minded",
             async cancel => (await Hearings.TrackedByLeague(cancel)).ToImmutableHashSet(), (_, all) => all);
-        rows = await WatchIndex(BillQueries.Topic, search.ToString(), cancel => Queries.Find(search, cancel), (_, page) => page);
+        // Search's index follows the list of bills, and also hears of positions.
+        var topic = HasText || !string.IsNullOrEmpty(PositionName + Priority) ? SearchQueries.Topic : BillQueries.Topic;
+        rows = await WatchIndex(topic, search.ToString(), cancel => Queries.Find(search, cancel), (_, page) => page);
     }
+
+    private static T? Named<T>(string? name) where T : struct, Enum =>
+        Enum.GetValues<T>().Where(value => value.ToString() == name).Select(value => (T?)value).FirstOrDefault();
 
     private void Search() => Navigation.NavigateTo(Address("q", text));
 
@@ -82,6 +109,10 @@ public sealed partial class BillsPage : LiveComponent
             ["house"] = House,
             ["committee"] = CommitteeCode,
             ["status"] = Status,
+            ["followed"] = Followed,
+            ["position"] = PositionName,
+            ["priority"] = Priority,
+            ["exact"] = text == Q ? Exact : null,
             ["sort"] = Sort,
             ["page"] = null,
         };

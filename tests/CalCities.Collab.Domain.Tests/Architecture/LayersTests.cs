@@ -26,10 +26,11 @@ public sealed class LayersTests
     ];
 
     [Fact]
-    public void The_domain_rests_on_the_base_library_and_Orleans_attributes_and_serializers_alone() =>
+    public void The_domain_rests_on_the_base_library_and_Orleans_attributes_and_serializers_and_a_stemmer_alone() =>
         Assert.All(References(Domain), name => Assert.True(
             name.StartsWith("System", StringComparison.Ordinal)
-            || name is "Orleans.Core.Abstractions" or "Orleans.Serialization" or "Orleans.Serialization.Abstractions", name));
+            || name is "Orleans.Core.Abstractions" or "Orleans.Serialization" or "Orleans.Serialization.Abstractions"
+                or "Lucene.Net.Analysis.Common", name));
 
     [Fact]
     public void The_grains_rest_on_the_domain_and_know_nothing_of_pages() =>
@@ -54,13 +55,14 @@ public sealed class LayersTests
     /// IPolicy), and an index, which lists across streams (an IIndex).
     /// The kernel is every slice's, and is held to the same rule. So are the rules of voting: arithmetic and rules of order, which record nothing and
     /// decide about no stream, and which every slice that takes a vote must count alike; and the form of the Legislature's extract, from which several
-    /// slices read tables of their own.
+    /// slices read tables of their own; and search, to which each slice says what is to be found of it.
     /// </summary>
     [Fact]
     public void A_slice_names_only_the_ids_and_facts_of_others_and_their_events_where_it_follows_them() =>
         Assert.Empty(from type in new[] { Domain, Grains }.SelectMany(Naming.TypesOf)
                      from named in Naming.NamedBy(type)
                      where SliceOf(named) is not "Kernel" and not "Voting" and not "Extracts" && !SliceOf(named).Equals(SliceOf(type), StringComparison.Ordinal)
+                           && SliceOf(named) is not "Search" && (SliceOf(type), SliceOf(named)) is not ("Search", "CommonNames")
                            && !Told.Contains(named) && !(Follows(type) && Happened.Contains(named))
                      select $"{type.FullName} names {named.FullName}");
 
@@ -128,6 +130,7 @@ public sealed class LayersTests
                                                                   where IsId(type) || typeof(Fact).IsAssignableFrom(type)
                                                                       || type.Namespace is "CalCities.Collab.Notices"
                                                                       || type == typeof(BillSpelling) || type == typeof(SpelledBill)
+                                                                      || type == typeof(Threads.PostWords)
                                                                   select type);
 
     /// <summary>Events, with all that is reached through their properties.</summary>

@@ -7,7 +7,7 @@ namespace CalCities.Collab.Kernel.Log;
 /// <summary>
 /// Makes the indexes anew in a temporary SQLite file, up to where each has read the log, and compares them with the tables row by row.
 /// An index of another version, or one that hasn't begun, is left out: the hub rebuilds it at its next start. So is what is due: its rows
-/// go when they are sent.
+/// go when they are sent. So is the search index, which each database stores in its own way.
 /// </summary>
 internal sealed class IndexRebuild : IDisposable
 {
@@ -42,7 +42,7 @@ internal sealed class IndexRebuild : IDisposable
     public static async Task<IndexRebuild> Begin(DbConnection database, Faults faults)
     {
         var rebuild = new IndexRebuild(database, faults);
-        foreach (var index in IIndex.CreateAll(rebuild.log, rebuild.log).Where(index => index is not DueIndex))
+        foreach (var index in IIndex.CreateAll(rebuild.log, rebuild.log).Where(index => index is not DueIndex && !index.RunsInBackground))
         {
             var checkpoint = await database.QuerySingleOrDefaultAsync<(long Version, long Position)?>(
                 "select version, position from checkpoints where name = @name", new { name = $"index:{index.Name}" });

@@ -56,6 +56,7 @@ public static class ApiHosting
         v1.MapThreads();
         v1.MapDebates();
         v1.MapBills();
+        v1.MapSearchOfApi();
         v1.MapReferralsOfApi();
         v1.MapGroups();
         v1.MapMeetingsOfApi();

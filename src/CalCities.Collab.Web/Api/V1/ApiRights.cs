@@ -14,7 +14,7 @@ internal sealed class ApiRights : IRights
             "GET /api/v1/threads/{id}/summary", "GET /api/v1/threads/{id}/motions", "GET /api/v1/threads/{id}/polls",
             "GET /api/v1/bills", "GET /api/v1/bills/{id}", "GET /api/v1/bills/{id}/views", "POST /api/v1/bills/{id}/commands",
             "GET /api/v1/groups", "GET /api/v1/groups/{id}", "GET /api/v1/groups/{id}/roster", "POST /api/v1/groups/{id}/commands",
-            "GET /api/v1/members/{id}", "GET /api/v1/cities/{id}",
+            "GET /api/v1/members/{id}", "GET /api/v1/cities/{id}", "GET /api/v1/search",
             "GET /api/v1/meetings", "GET /api/v1/meetings/{id}", "GET /api/v1/meetings/{id}/votes",
             "GET /api/v1/hearings", "GET /api/v1/hearings/{id}", "GET /api/v1/positions", "GET /api/v1/positions/{id}",
             "GET /api/v1/letters", "GET /api/v1/letters/{id}", "GET /api/v1/alerts", "GET /api/v1/alerts/{id}"),

@@ -19,7 +19,8 @@ internal static class BillsApi
 
     private static async Task<IResult> List(
         HttpContext http, BillQueries bills,
-        [Description("A number in any spelling, or words of subject and author.")] string? q, string? house, string? committee, string? status, string? cursor)
+        [Description("Numbers or words, as in /search.")] string? q,
+        string? house, string? committee, string? status, string? cursor)
     {
         if (!ThreadsApi.TryPlace(cursor, out var place) || place is < 1 or > int.MaxValue)
             return ApiProblem.Of(ApiRefusals.BadCursor, StatusCodes.Status400BadRequest);

@@ -1,7 +1,6 @@
-using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 
-namespace CalCities.Collab.Inbox;
+namespace CalCities.Collab.Kernel;
 
 /// <summary>Streams' views as of a given event. Streams in use are folded on from memory; others are read from the log first.</summary>
 internal sealed class ViewCache(IEventStore store, Kinds kinds, long maxEvents = ViewCache.MaxEvents)

@@ -1,0 +1,60 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Search;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Search finds a meeting by its title and agenda, and by its minutes once it has adjourned.</summary>
+internal sealed class MeetingSearchSource : SearchSource<MeetingView, MeetingEvent>
+{
+    private const string Minutes = "minutes";
+
+    /// <summary>Stands for someone who never checked in, and whose name is therefore not in the meeting's stream.</summary>
+    private static readonly Byline Unnamed = new("…", City: null, Role: null, Duty.None);
+
+    public override SearchKind Kind => SearchKind.Meeting;
+
+    public override bool MayRead(Standing reader, string audience) =>
+        audience.Split('/') is ["meeting", var group] && MeetingFact.MayBeSeenBy(reader, new(group));
+
+    protected override string? PartOf(MeetingEvent happened) => happened switch
+    {
+        MeetingEvent.Scheduled or MeetingEvent.Rearranged or MeetingEvent.Cancelled or MeetingEvent.ItemAdded or MeetingEvent.ItemChanged
+            or MeetingEvent.ItemRemoved or MeetingEvent.ItemTabled or MeetingEvent.ItemTakenOver or MeetingEvent.ItemSent
+            or MeetingEvent.ItemRecalled or MeetingEvent.AdviceChanged => Whole,
+        // Thousands of these come while it sits.
+        MeetingEvent.Voted or MeetingEvent.CheckedIn or MeetingEvent.DidNotAnswer or MeetingEvent.MarkedSilent => null,
+        _ => Minutes,
+    };
+
+    protected override IEnumerable<SearchDocument> Describe(MeetingView view, Recorded<MeetingEvent> recorded)
+    {
+        var plan = view.Plan!;
+        var title = view.State is Meeting.Cancelled ? $"Canceled: {plan.Title}" : plan.Title;
+        var meeting = new SearchDocument($"/meetings/{view.Meeting}", title, plan.GroupName, California.Day(plan.Starts), [])
+        {
+            Audience = $"meeting/{plan.Group}",
+        };
+        if (PartOf(recorded.Event) == Whole)
+        {
+            var agenda = SearchPassage.Of(SearchField.Text, plan.Items.Select(item => $"{item.BillNumber} {item.Text.Title}".Trim()));
+            return [meeting with { Passages = [SearchPassage.Heading(plan.GroupName), .. agenda] }];
+        }
+
+        if (view.State is not Meeting.Adjourned)
+            return [];
+        var paragraphs = plan.Minutes.AreTheLog
+            ? view.Record.Select(line => line.Text)
+            : ActionMinutes.Of(view, ActionMinutes.Unnamed(view).ToDictionary(member => member, _ => Unnamed))
+                .Select(block => block.Text);
+        return
+        [
+            meeting with
+            {
+                Address = $"{meeting.Address}/record",
+                Title = $"Minutes: {plan.Title}",
+                Passages = [SearchPassage.Heading(plan.GroupName), .. SearchPassage.Of(SearchField.Text, paragraphs)],
+            },
+        ];
+    }
+}

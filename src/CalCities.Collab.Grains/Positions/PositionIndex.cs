@@ -1,0 +1,29 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
+
+namespace CalCities.Collab.Positions;
+
+/// <summary>The league's position in force and its priority for each bill, by which lists of bills are filtered and ranked.</summary>
+internal sealed class PositionIndex(IEventStore store, Kinds kinds) : IIndex
+{
+    /// <summary>A position has few events, and is cheap to read again.</summary>
+    private readonly ViewCache views = new(store, kinds, maxEvents: 1_000);
+
+    public string Name => "positions";
+    public int Version => 1;
+    public IReadOnlyList<string> Tables => ["positions_list"];
+
+    public async Task Project(IReadOnlyList<Recorded<object>> events, IndexBatch batch, CancellationToken cancel)
+    {
+        foreach (var recorded in events)
+        {
+            if (recorded.Event is not PositionEvent happened)
+                continue;
+            var view = await views.After<PositionView, PositionEvent>(recorded.With(happened), cancel);
+            var row = new { bill = recorded.Stream.Key, position = (int?)view.InForce?.Words.Position, tier = (int?)view.Tier };
+            batch.Run("delete from positions_list where bill = @bill", row);
+            if (row.position is not null || row.tier is not null)
+                batch.Run("insert into positions_list (bill, position, tier) values (@bill, @position, @tier)", row);
+        }
+    }
+}

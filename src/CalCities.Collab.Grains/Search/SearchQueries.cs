@@ -1,0 +1,136 @@
+using System.Collections.Immutable;
+using System.Runtime.InteropServices;
+using CalCities.Collab.Bills;
+using CalCities.Collab.CommonNames;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Members;
+using Dapper;
+
+namespace CalCities.Collab.Search;
+
+/// <summary>The one search: over all that a person may read, or over bills alone.</summary>
+public sealed class SearchQueries
+{
+    public const int PageSize = 20, MaxSuggestions = 8;
+
+    /// <summary>More matches than anyone reads; a search that has them needs another word.</summary>
+    public const int MaxBills = 2_000;
+
+    /// <summary>Told when a bill or the league's position on one has changed, once search knows.</summary>
+    public const string Topic = $"{SearchIndex.IndexName}/{SearchIndex.Bills}";
+
+    public const string TopicOfMentions = $"{SearchIndex.IndexName}/{SearchIndex.Mentions}";
+
+    /// <summary>The passages of each kind that are ranked, and a long bill has many.</summary>
+    internal const int MaxPassages = 500, MaxPassagesOfBills = 5 * MaxBills;
+
+    private const int BestBills = 8, BestOthers = 3, MaxSuggested = 100;
+
+    private static readonly Memo<CommonName[], NameTable> NameTables = new();
+
+    private readonly IHubDatabase database;
+    private readonly CommonNameQueries commonNames;
+
+    internal SearchQueries(IHubDatabase database) => (this.database, commonNames) = (database, new(database));
+
+    /// <summary>Searches what the reader may read now. Counts, corrections and excerpts rest on nothing else.</summary>
+    public async Task<SearchResults> Find(Standing reader, SearchRequest request, CancellationToken cancel = default)
+    {
+        var names = await Names(cancel);
+        return await database.Read(async connection =>
+        {
+            var scope = await SearchScope.Read(connection, database.IsPostgres, reader) with { Since = request.Since };
+            var candidates = new CandidateReader(connection, database.IsPostgres, scope, cancel);
+            var run = new SearchRun(candidates, names, MaxPassages);
+            var found = await (request.IsExact ? run.Strict(request.Text) : run.Forgiving(request.Text));
+            var kinds = BestFirst(found.Matches);
+            var hits = await new HitReader(connection, database.IsPostgres, candidates).Read(kinds.SelectMany(Shown), found.Query);
+            var groups = kinds.Select(kind =>
+                new SearchGroup(kind.Kind, kind.Ranked.Length, kind.IsCut, hits.RemoveAll(hit => hit.Kind != kind.Kind)));
+            return new SearchResults(found.Reading(scope), [.. groups]);
+        }, cancel);
+
+        IEnumerable<Candidate> Shown(KindMatches kind)
+        {
+            if (request.Kind is null)
+                return kind.Ranked.Take(kind.Kind == SearchKind.Bill ? BestBills : BestOthers);
+            var skipped = (Math.Clamp(request.Page, 1, MaxPassages) - 1) * PageSize;
+            return kind.Kind == request.Kind ? kind.Ranked.Skip(skipped).Take(PageSize) : [];
+        }
+    }
+
+    /// <summary>Titles and names that fit what was typed so far, the best of each kind first.</summary>
+    public async Task<ImmutableArray<SearchHit>> Suggest(Standing reader, string? text, CancellationToken cancel = default)
+    {
+        var names = await Names(cancel);
+        return await database.Read(async connection =>
+        {
+            var scope = await SearchScope.Read(connection, database.IsPostgres, reader);
+            var candidates = new CandidateReader(connection, database.IsPostgres, scope, cancel);
+            var found = await new SearchRun(candidates, names, MaxSuggested).Unfinished(text);
+            var kinds = BestFirst(found.Matches);
+            var best = kinds.SelectMany(kind => kind.Ranked.Take(MaxSuggestions).Index()).OrderBy(one => one.Index).Take(MaxSuggestions)
+                .Select(one => one.Item).OrderBy(one => kinds.FindIndex(kind => kind.Kind == one.Kind));
+            return await new HitReader(connection, database.IsPostgres, candidates).Read(best, found.Query);
+        }, cancel);
+    }
+
+    /// <summary>The bills that have all the words as they are, or their common names' meanings.</summary>
+    public Task<BillMatches> BillsMatching(string text, CancellationToken cancel = default) => Bills(run => run.Strict(text), cancel);
+
+    /// <summary>The same; where there are none, those that the search most likely meant.</summary>
+    public Task<BillMatches> BillsMeant(string text, CancellationToken cancel = default) => Bills(run => run.Forgiving(text), cancel);
+
+    /// <summary>A number that changes whenever a bill's words were indexed anew.</summary>
+    public Task<long> BillsIndexed(CancellationToken cancel = default) => database.Read(connection =>
+        connection.ExecuteScalarAsync<long>(new CommandDefinition(
+            "select coalesce((select position from search_bills_indexed), 0)", cancellationToken: cancel)), cancel);
+
+    /// <summary>
+    /// Threads that name a bill's number during its session and are not about that bill. It is uncut: pages watch it through
+    /// <see cref="BillMentions.For"/>.
+    /// </summary>
+    public Task<BillMentions> Mentions(BillNumber bill, CancellationToken cancel = default) => database.Read(async connection =>
+    {
+        // Numbers begin anew in the December before a session's first year.
+        var begins = new DateOnly(Math.Max(Ranking.FirstYearOf(bill.Id), 2) - 1, 12, 1);
+        var scope = await SearchScope.Read(connection, database.IsPostgres, reader: null);
+        scope = scope with { Kinds = scope.Kinds.RemoveAll(kind => kind != SearchKind.Discussion), Since = begins };
+        var candidates = new CandidateReader(connection, database.IsPostgres, scope, cancel);
+        var found = await candidates.Find(QueryParser.Parse($"\"{bill}\"", NameTable.Empty), MaxPassages);
+        var newest = found.SelectMany(kind => kind.Ranked).Where(one => one.Bill != bill.Id && one.Day!.Value.Year <= begins.Year + 2)
+            .OrderByDescending(one => one.Day).DistinctBy(one => one.Address.Split('#')[0], StringComparer.Ordinal).ToList();
+        var passages = await candidates.Passages(newest);
+        return new BillMentions(
+        [
+            .. from one in newest
+               where passages.ContainsKey(one.Id)
+               let passage = passages[one.Id]
+               select new BillMention(one.Address, passage.Title, passage.Byline, one.Day) { Audience = passage.Audience },
+        ]);
+    }, cancel);
+
+    /// <summary>A match in a title comes before one in a text, whatever its kind.</summary>
+    private static List<KindMatches> BestFirst(List<KindMatches> kinds) =>
+        [.. kinds.Where(kind => !kind.Ranked.IsEmpty).OrderBy(kind => kind.Ranked[0].Field > SearchField.Names)];
+
+    private async Task<BillMatches> Bills(Func<SearchRun, Task<SearchOutcome>> search, CancellationToken cancel)
+    {
+        var names = await Names(cancel);
+        return await database.Read(async connection =>
+        {
+            var scope = await SearchScope.Read(connection, database.IsPostgres, reader: null) with { Kinds = [SearchKind.Bill] };
+            var found = await search(new(new(connection, database.IsPostgres, scope, cancel), names, MaxPassagesOfBills));
+            var bills = found.Matches.SelectMany(kind => kind.Ranked).Select(one => one.Bill!.Value).ToList();
+            return new BillMatches([.. bills.Take(MaxBills)], bills.Count > MaxBills || found.Matches.Exists(kind => kind.IsCut))
+            {
+                Reading = found.Reading(scope),
+            };
+        }, cancel);
+    }
+
+    private async Task<NameTable> Names(CancellationToken cancel) =>
+        NameTables.Get(ImmutableCollectionsMarshal.AsArray(await commonNames.All(cancel))!,
+            names => new([.. names.Select(name => new NameMeanings(name.Name, name.Meanings))]));
+}
