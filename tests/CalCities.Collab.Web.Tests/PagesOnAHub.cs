@@ -32,6 +32,8 @@ public abstract class PagesOnAHub : BunitContext, IAsyncLifetime
         Services.AddQueries(Hub.Services);
         Services.AddSingleton(new Papers.PaperPress(new ConfigurationBuilder().Build()));
         ComponentFactories.AddStub<Meetings.KeptBallot>();
+        // Every room that a clerk opens starts it, some time after its first rendering.
+        JSInterop.SetupModule("./roll-call.js").SetupModule("start", _ => true).Mode = JSRuntimeMode.Loose;
         Exchange(Services);
         signedIn = this.AddAuthorization();
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));

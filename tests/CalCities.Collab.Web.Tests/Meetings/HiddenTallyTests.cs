@@ -261,6 +261,7 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
             pages.Services.AddFallbackServiceProvider(host.Services);
             pages.Services.AddScoped<CircuitLine>();
             pages.JSInterop.SetupModule("./ballot.js").SetupModule("keep", _ => true).Mode = JSRuntimeMode.Loose;
+            pages.JSInterop.SetupModule("./roll-call.js").SetupModule("start", _ => true).Mode = JSRuntimeMode.Loose;
             await host.Grains.SignIn(pages.AddAuthorization(), member);
             pages.SetRendererInfo(new RendererInfo("Server", isInteractive: true));
             var cookies = await host.Cookies(member);
