@@ -9,7 +9,7 @@ namespace CalCities.Collab.Bills;
 public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEvent>
 {
     public static BillView Initial => BillView.Unknown;
-    public static int FoldVersion => 7;
+    public static int FoldVersion => 8;
 
     public static Decision<BillEvent> Decide(BillView state, BillCommand command, Circumstances given) =>
         command is not (BillCommand.Observe or BillCommand.EndSession) ? ByHand(state, command, given) : (state, command) switch
@@ -67,6 +67,9 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
 
         if (seen.Message is { } message && message != known.Message)
             events.Add(new BillEvent.MessageSent(message));
+
+        if (BillAnalysis.Changes(known.Analyses, seen.Analyses ?? []) is { IsEmpty: false } analyses)
+            events.Add(new BillEvent.Analyzed(analyses));
 
         var historyEvents = HistoryChanges(known, seen, hearings);
         events.AddRange(historyEvents);

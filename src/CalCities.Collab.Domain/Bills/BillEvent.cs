@@ -41,6 +41,10 @@ public abstract record BillEvent
     [GenerateSerializer, Immutable, Alias("bills.worded.v1")]
     public sealed record Worded(ImmutableArray<PrintWords> Prints) : BillEvent;
 
+    /// <summary>Analyses that are new, corrected or withdrawn. It is no news: a first import brings years of them at once.</summary>
+    [GenerateSerializer, Immutable, Alias("bills.analyzed.v1")]
+    public sealed record Analyzed(ImmutableArray<BillAnalysis> Analyses) : BillEvent;
+
     /// <summary>The Governor gave reasons for a veto, or wrote on signing.</summary>
     [GenerateSerializer, Immutable, Alias("bills.message-sent.v1")]
     public sealed record MessageSent(GovernorsMessage Message) : BillEvent;

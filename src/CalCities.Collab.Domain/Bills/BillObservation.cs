@@ -34,6 +34,10 @@ public sealed record BillObservation(
     [Id(11), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<BillAction>? Rescinded { get; init; }
 
+    /// <summary>Null where the extract has none, so that the fingerprint of such a bill is what it always was.</summary>
+    [Id(12), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<BillAnalysis>? Analyses { get; init; }
+
     /// <summary>Longest history seen in a session is some 60 actions; ten times that is damage, not news.</summary>
     public const int MaxActions = 1_000;
 
@@ -52,7 +56,7 @@ public sealed record BillObservation(
     /// <summary>More than any bill has: damage, not news.</summary>
     public bool IsTooMuch =>
         History is { Length: > MaxActions } || Versions is { Length: > MaxVersions } || Words is { Length: > MaxVersions } || Authors is { Length: > MaxAuthors }
-        || Rescinded is { Length: > MaxActions }
+        || Rescinded is { Length: > MaxActions } || Analyses is { Length: > BillAnalysis.MaxPerBill }
         || RollCalls is { Length: > MaxRollCalls } || RollCalls?.Any(rollCall => rollCall.Votes is { Length: > MaxVotes }) == true;
 
     /// <summary>

@@ -28,5 +28,6 @@ public static class BillRefusals
         "A bill needs a session, a measure type such as AB, and a number.");
     public static readonly Refusal TooMuch = new("TooMuch",
         $"A bill has {BillObservation.MaxActions} actions, {BillObservation.MaxVersions} versions, {BillObservation.MaxAuthors} authors, "
+        + $"{BillAnalysis.MaxPerBill} analyses, "
         + $"{BillObservation.MaxRollCalls} roll calls of {BillObservation.MaxVotes} votes at most. Check the extract.");
 }

@@ -59,6 +59,10 @@ public sealed record BillView(
     [Id(18)]
     public SessionEnd? SessionEnd { get; init; }
 
+    /// <summary>What the staff of committees and floors wrote about it, the latest first.</summary>
+    [Id(19)]
+    public ImmutableArray<BillAnalysis> Analyses { get; init; } = [];
+
     /// <summary>The programs that tell of bills, as the log names them.</summary>
     public const string ImportProgram = "import", DemoProgram = "demo";
 
@@ -98,6 +102,7 @@ public sealed record BillView(
             Words = view.Words.SetItems(e.Prints.Select(words => KeyValuePair.Create(words.Version, words))),
             Corrected = view.Corrected.SetItems(from words in e.Prints where view.Words.GetValueOrDefault(words.Version) is { } known && known.Text != words.Text select KeyValuePair.Create(words.Version, at)),
         },
+        BillEvent.Analyzed e => view with { Analyses = BillAnalysis.After(view.Analyses, e.Analyses) },
         BillEvent.MessageSent e => view with { Message = e.Message },
         BillEvent.HistoryTold e => view with { History = e.Actions, Rescinded = e.Rescinded ?? [] },
         BillEvent.NewsRetracted => view,

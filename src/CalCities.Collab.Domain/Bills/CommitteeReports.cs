@@ -7,6 +7,8 @@ namespace CalCities.Collab.Bills;
 /// <summary>What an action says that a committee did, and on which day. Committee: its code, null where the history doesn't say which had the bill.</summary>
 internal sealed record CommitteeReport(BillAction Action, DateOnly Date, string? Committee, HearingNews News)
 {
+    public string? House { get; init; }
+
     /// <summary>The hearing that it reports to be off, among those that were known: the committee's next from that day on. Null for other reports, and where there is none.</summary>
     public HearingId? CalledOff(IEnumerable<HearingId> known) => News is not (HearingNews.Postponed or HearingNews.Canceled) ? null
         : known.Where(hearing => hearing.Committee == Committee && hearing.Day >= Date).Select(hearing => (HearingId?)hearing).MinBy(hearing => hearing!.Value.Day);
@@ -27,7 +29,10 @@ internal static partial class CommitteeReports
         let news = NewsOf(match.Groups["news"].Value)
         // What comes "From committee" is told with the place to which it goes.
         let place = news == HearingNews.Passed ? history.ElementAtOrDefault(told.Index - 1) : told.Item
-        select new CommitteeReport(told.Item, HearingsInHistory.DateOf(match, told.Item.Date) ?? told.Item.Date, place is { Secondary: "Committee" } ? place.Location : null, news);
+        select new CommitteeReport(told.Item, HearingsInHistory.DateOf(match, told.Item.Date) ?? told.Item.Date, place is { Secondary: "Committee" } ? place.Location : null, news)
+        {
+            House = (place ?? told.Item).House,
+        };
 
     /// <summary>Which of the known hearings are off by what a history says now and didn't say before; null for none. Of a first history nobody knows what is new.</summary>
     public static ImmutableArray<HearingId>? CalledOff(ImmutableArray<BillAction> before, ImmutableArray<BillAction> now, ImmutableArray<HearingId> known)

@@ -19,7 +19,11 @@ public enum HearingNews
 }
 
 /// <summary>A hearing that a bill's history speaks of; the committee is null where it isn't told.</summary>
-public sealed record HistoricHearing(DateOnly Date, string? Committee, HearingNews News);
+public sealed record HistoricHearing(DateOnly Date, string? Committee, HearingNews News, string? House)
+{
+    /// <summary>Both houses have committees of the same names: "Senate Appropriations", or only "Senate committee".</summary>
+    public string? FullName => House is "Assembly" or "Senate" ? $"{House} {Committee ?? "committee"}" : Committee;
+}
 
 /// <summary>
 /// Hearings as the history's words tell them ("Set for hearing April 15.", docs/domain/legislature.md). The Senate announces its hearings
@@ -37,7 +41,7 @@ public static partial class HearingsInHistory
         {
             var committee = report.Committee is { } code ? bill.NameOf(code) : null;
             hearings.RemoveAll(known => known.Date == report.Date && (known.News == HearingNews.Set || known.Committee == committee));
-            hearings.Add(new HistoricHearing(report.Date, committee, report.News));
+            hearings.Add(new HistoricHearing(report.Date, committee, report.News, report.House));
         }
 
         return [.. hearings.OrderBy(h => h.Date).ThenBy(h => h.Committee, StringComparer.Ordinal)];
@@ -65,7 +69,7 @@ public static partial class HearingsInHistory
             if (news is not HearingNews.Set && hearings.Keys.FirstOrDefault(key => key.Item1 == date) is { Item1: var known } set && known == date)
                 hearings[set] = hearings[set] with { News = news };
             else
-                hearings[(date, committee)] = new HistoricHearing(date, committee, news);
+                hearings[(date, committee)] = new HistoricHearing(date, committee, news, action.House);
         }
 
         return [.. hearings.Values];

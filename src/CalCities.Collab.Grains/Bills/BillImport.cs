@@ -20,6 +20,10 @@ public sealed record ImportResult(int Bills, int New, int Changed, int Unchanged
     /// <summary>The day of the latest change in the extract, which says how old it is whenever it came.</summary>
     [Id(9)]
     public DateOnly? LatestChange { get; init; }
+
+    /// <summary>The analyses that an extract of tables alone lists without their files.</summary>
+    [Id(10)]
+    public int AnalysesWithoutFiles { get; init; }
 }
 
 /// <summary>How far an import is: what it does now, and how much of it.</summary>
@@ -151,13 +155,14 @@ public sealed class BillImport
             return new(0, 0, 0, 0, 0, 0, Seconds(since), [], refusal.Message);
         }
 
-        var (extract, texts, others) = read;
+        var (extract, texts, analyses, others) = read;
         var (tally, marks) = (new Tally(), new ExtractMarks(database));
         var rows = extract.RefusedRows.ToBuilder();
         rows.AddRange(texts.Refused.Take(MaxReported));
+        rows.AddRange(analyses.Refused);
         await Parallel.ForEachAsync(extract.Bills, new ParallelOptions { MaxDegreeOfParallelism = MaxAtOnce, CancellationToken = cancel }, async (told, cancelOne) =>
         {
-            var bill = Worded(told, texts.Words);
+            var bill = Worded(told, texts.Words) with { Analyses = analyses.Of(told.Number.Id) };
             var before = observed.GetValueOrDefault(bill.Number.Id.Value);
             var fingerprint = bill.Fingerprint();
             // An older extract tells nothing new, and is no mark to hold the next one against: that may say the same anew.
@@ -187,9 +192,10 @@ public sealed class BillImport
         var held = extract.Bills.Select(bill => bill.Number.Id).ToHashSet();
         await IndexHasReached(await new SessionEnds(door, queries, clock).Record(bill => held.Contains(bill) ? latest : null, cancel));
         return new(tally.New + tally.Changed + tally.Unchanged, tally.New, tally.Changed, tally.Unchanged, tally.Events,
-            extract.RefusedCount + texts.Refused.Count + tally.Refused, Seconds(since), rows.ToImmutable())
+            extract.RefusedCount + texts.Refused.Count + analyses.RefusedCount + tally.Refused, Seconds(since), rows.ToImmutable())
         {
             LatestChange = latest,
+            AnalysesWithoutFiles = analyses.WithoutFiles,
         };
     }
 
@@ -205,7 +211,9 @@ public sealed class BillImport
             others.Add(await part.Read(source, whole, asOf, cancel));
         var texts = new PrintTexts(database, files, limits);
         await texts.Keep(source, extract.Texts, (done, of) => progress(new("Reading texts", done, of)), cancel);
-        return new(extract, texts, others);
+        var analyses = new ExtractAnalyses(database, files);
+        await analyses.Read(source, extract, (done, of) => progress(new("Reading analyses", done, of)), cancel);
+        return new(extract, texts, analyses, others);
     }
 
     /// <summary>The observation with the words that are kept; a message without any isn't told.</summary>
@@ -267,7 +275,8 @@ public sealed class BillImport
 
     private double Seconds(long since) => Math.Round(clock.GetElapsedTime(since).TotalSeconds, 1);
 
-    private sealed record ExtractRead(Extract Extract, PrintTexts Texts, List<Func<CancellationToken, Task<ExtractTold>>> Others);
+    private sealed record ExtractRead(
+        Extract Extract, PrintTexts Texts, ExtractAnalyses Analyses, List<Func<CancellationToken, Task<ExtractTold>>> Others);
 
     private sealed class Tally
     {

@@ -62,7 +62,9 @@ internal sealed class ExtractSource : IDisposable
         }
     }
 
-    public bool Has(ExtractTable table) => files.ContainsKey(table.FileName);
+    public bool Has(ExtractTable table) => Has(table.FileName);
+
+    public bool Has(string file) => files.ContainsKey(file);
 
     /// <summary>Whether it holds any text: tables alone tell nothing of texts.</summary>
     public bool HasTexts { get; private set; }

@@ -94,6 +94,12 @@ internal sealed class ExtractTable
     /// <summary>Vetoes, and what the Governor wrote on signing.</summary>
     public static readonly ExtractTable Message = new("VETO_MESSAGE_TBL", "bill_id!:V20 veto_date:D message:V255 trans_uid:V20 trans_update:D");
 
+    /// <summary>One row for each analysis of a committee or floor; source_doc names its file.</summary>
+    public static readonly ExtractTable Analysis = new("BILL_ANALYSIS_TBL", """
+        analysis_id!:I bill_id!:V20 house:V1 analysis_type:V100 committee_code:V6 committee_name:V200 amendment_author:V100 analysis_date:D
+        amendment_date:D page_num:V30 source_doc:V255 released_floor:V1 active_flg:V1 trans_uid:V20 trans_update:D
+        """);
+
     /// <summary>One row a bill and hearing, without time, room or status. Committee_type CX is the Assembly's, CS the Senate's.</summary>
     public static readonly ExtractTable Hearing = new("COMMITTEE_HEARING_TBL", """
         bill_id!:V20 committee_type:V2 committee_nr:I hearing_date!:D location_code!:V6 trans_uid:V30 trans_update_date:D

@@ -6,7 +6,7 @@ using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Bills;
 
-/// <summary>Texts of measures that staff enter, as files to download.</summary>
+/// <summary>Analyses, and texts of measures that staff enter, as files to download.</summary>
 internal static class MeasureEndpoints
 {
     public static readonly FileKind TextKind = new("measure-text") { HasLegacyFiles = true };
@@ -20,7 +20,8 @@ internal static class MeasureEndpoints
     };
 
     public static void AddBills(this IHostApplicationBuilder builder) =>
-        builder.Services.AddSingleton<PrintDesk>().AddSingleton<PassageReader>().AddSingleton<DiscussedPassages>();
+        builder.Services.AddSingleton<PrintDesk>().AddSingleton<PassageReader>().AddSingleton<DiscussedPassages>()
+            .AddSingleton<AnalysisReader>();
 
     /// <summary>Whether a file with this name and these first bytes has one of the accepted formats.</summary>
     public static bool IsText(string name, byte[] start) =>
@@ -28,6 +29,7 @@ internal static class MeasureEndpoints
 
     public static void MapMeasures(this WebApplication app)
     {
+        app.MapGet("/bills/{bill}/analyses/{analysis}/original", AnalysisReader.Download);
         app.MapGet("/bills/{bill}/files/{hash}", async (HttpContext http, string bill, string hash, LiveTopics topics, FileStore files) =>
         {
             if (BillNumber.Of(new(bill)) is null)

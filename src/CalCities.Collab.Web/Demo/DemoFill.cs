@@ -71,7 +71,8 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files
         Send(new MemberId(persona.Slug), $"join-{persona.Slug}", new MemberCommand.Join(persona.Office, persona.City, persona.Duty), cancel);
 
     private Func<CancellationToken, Task<long>> Observe(BillObservation seen) => async cancel => await Send(
-        seen.Number.Id, $"observe-{seen.Number.Id}", new BillCommand.Observe(await DemoTexts.Worded(seen, files, cancel)), cancel);
+        seen.Number.Id, $"observe-{seen.Number.Id}",
+        new BillCommand.Observe(await DemoAnalyses.Analyzed(await DemoTexts.Worded(seen, files, cancel), files, cancel)), cancel);
 
     private Func<CancellationToken, Task<long>> FillSeat(PersonaSeat held) => cancel =>
         Send(held.Seat.Group, $"seat-{held.Persona.Slug}", held.By is { } by

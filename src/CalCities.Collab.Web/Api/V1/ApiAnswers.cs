@@ -61,7 +61,14 @@ public sealed record BillRowAnswer(string Id, string Number, string Subject, str
 public sealed record BillAnswer(
     string Id, long Version, string Number, string Subject, string Authors, string Whereabouts, string? Status, DateTime AsOf,
     IReadOnlyList<BillActionAnswer> History, IReadOnlyList<BillVersionAnswer> Versions, IReadOnlyList<RollCallAnswer> RollCalls,
-    [property: Description("Steps that the Legislature rescinded; not in the history.")] IReadOnlyList<BillActionAnswer> Rescinded);
+    [property: Description("Steps that the Legislature rescinded; not in the history.")] IReadOnlyList<BillActionAnswer> Rescinded,
+    [property: Description("What the staff of committees and floors wrote, the latest first.")] IReadOnlyList<AnalysisAnswer> Analyses);
+
+/// <summary>An analysis of a bill.</summary>
+public sealed record AnalysisAnswer(
+    int Id, DateOnly Date, string House, [property: Description("Such as Senate Judiciary, or Assembly floor.")] string WrittenFor,
+    [property: Description("The day of the version that it is about.")] DateOnly? VersionDate,
+    [property: Description("The path at which members read it; null if the hub doesn't have its file.")] string? Page);
 
 /// <summary>An entry of a bill's history.</summary>
 public sealed record BillActionAnswer(DateOnly Date, string Text);
@@ -70,7 +77,9 @@ public sealed record BillActionAnswer(DateOnly Date, string Text);
 public sealed record BillVersionAnswer(string Id, DateOnly Date, string? Action, string? Subject);
 
 /// <summary>A roll call with its official tallies.</summary>
-public sealed record RollCallAnswer(DateOnly Date, string Location, string? Motion, int Ayes, int Noes, int NotVoting, bool? Passed);
+public sealed record RollCallAnswer(
+    DateOnly Date, string Location, string? Motion, int Ayes, int Noes, int NotVoting, bool? Passed,
+    [property: Description("Assembly or Senate; null for a conference committee.")] string? House);
 
 /// <summary>A group in a list.</summary>
 public sealed record GroupRowAnswer(string Id, string Name, string Kind, string Scope, int Seats);

@@ -37,7 +37,16 @@ internal static class BillsApi
             number.Id.Value, version, number.ToString(), view.Subject, view.AuthorNames, view.Whereabouts, view.Status, view.AsOf,
             [.. view.History.Select(action => new BillActionAnswer(action.Date, action.Text))],
             [.. view.Versions.Select(print => new BillVersionAnswer(print.Id, print.Date, print.Action, print.Subject))],
-            [.. view.RollCalls.Select(call =>
-                new RollCallAnswer(call.Date, view.NameOf(call.Location), call.Motion, call.Ayes, call.Noes, call.NotVoting, call.Passed))],
-            [.. view.Rescinded.Select(action => new BillActionAnswer(action.Date, action.Text))])));
+            [.. view.RollCalls.Select(call => new RollCallAnswer(
+                call.Date, view.NameOf(call.Location), call.Motion, call.Ayes, call.Noes, call.NotVoting, call.Passed, HouseOf(call)))],
+            [.. view.Rescinded.Select(action => new BillActionAnswer(action.Date, action.Text))],
+            [.. view.Analyses.Select(analysis => new AnalysisAnswer(analysis.Id, analysis.Date, analysis.House, analysis.WrittenFor(),
+                analysis.VersionDate, analysis.File is null ? null : AnalysisReader.PageOf(view, analysis)))])));
+
+    private static string? HouseOf(RollCall call) => call.Location switch
+    {
+        "AFLOOR" or ['C', 'X', ..] => "Assembly",
+        "SFLOOR" or ['C', 'S', ..] => "Senate",
+        _ => null,
+    };
 }
