@@ -40,6 +40,23 @@ public sealed class HarnessTests(Chromium chromium)
         await visitor.Leave();
     }
 
+    [Fact]
+    public async Task Of_a_long_list_axe_judges_the_first_rows_and_one_of_each_kind_and_leaves_the_page_as_it_was()
+    {
+        var rows = Enumerable.Range(0, 476).Select(row => row == 400 ? "<li><input></li>" : $"<li>City {row}<button></button></li>\n");
+        await using var page = new OnePage($"<!doctype html><html lang=en><title>Roll</title><ol>{string.Concat(rows)}</ol>", "");
+        await using var visitor = await chromium.Visit(page.Address);
+        await visitor.Page.GotoAsync("/");
+        await visitor.Page.EvaluateAsync("scrollTo(0, 5000)");
+        var before = await visitor.Page.ContentAsync();
+
+        var barriers = await visitor.SeriousBarriers();
+
+        Assert.Equal([("button-name", 30), ("label", 1)], barriers.CountBy(barrier => barrier.Split(' ')[0], StringComparer.Ordinal)
+            .Select(rule => (rule.Key, rule.Value)));
+        Assert.Equal((before, 5000), (await visitor.Page.ContentAsync(), await visitor.Page.EvaluateAsync<int>("scrollY")));
+    }
+
     /// <summary>A host with one page; everything else is missing.</summary>
     private sealed class OnePage : IAsyncDisposable
     {

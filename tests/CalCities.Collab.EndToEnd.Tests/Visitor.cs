@@ -117,6 +117,21 @@ public sealed class Visitor : IAsyncDisposable
                     return (everything || !legible.includes(key)) && hasText(node, ...rest) && !!lettering.add(key);
                 };
 
+                // Axe works in one piece, and a page that can't ping its host for 30 seconds loses its circuit. On a roll of 476 it took
+                // that long, also when told to exclude rows. So rows that are built alike step out, and are back before any script runs.
+                const shapeOf = row => [row, ...row.querySelectorAll('*')].map(({ tagName, className, attributes, textContent }) => [
+                    tagName, `${className}`, !textContent.trim(),
+                    [...attributes].filter(({ name }) => !name.startsWith('_bl_')).map(({ name, value }) => name + value.match(/^\w*$/)),
+                ]).join();
+                const alike = [...document.querySelectorAll('tbody, ol, ul')].filter(list => list.children.length > 100).flatMap(list => {
+                    const shapes = new Set(), isNew = row => shapes.size < shapes.add(shapeOf(row)).size;
+                    return [...list.children].filter((row, at) => !isNew(row) && at >= 30 && !row.contains(document.activeElement));
+                });
+                const scrolled = [...document.querySelectorAll('*')].filter(box => alike.length && box.scrollTop)
+                    .map(box => [box, box.scrollTop]);
+                const places = alike.map(row => [row, row.parentNode, row.nextSibling]).reverse();
+                for (const row of alike) row.remove();
+
                 // A row or card that stands as it stood when it passed, in the same window and colors, is not judged again.
                 const passed = window.passedAxe ??= new Set();
                 const look = `${innerWidth} ${getComputedStyle(document.body).color}`;
@@ -124,8 +139,10 @@ public sealed class Visitor : IAsyncDisposable
                 const exclude = everything ? [] : parts.filter(([, form]) => passed.has(form)).map(([part]) => part);
                 const slight = axe._audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
                 const rules = Object.fromEntries(slight.map(({ id }) => [id, { enabled: false }]));
-                const found = (await axe.run({ exclude }, { rules, resultTypes: ['violations'], selectors: false, preload: everything }))
-                    .violations
+                const running = axe.run({ exclude }, { rules, resultTypes: ['violations'], selectors: false, preload: everything });
+                for (const [row, list, next] of places) list.insertBefore(row, next);
+                for (const [box, top] of scrolled) box.scrollTo({ top, behavior: 'instant' });
+                const found = (await running).violations
                     .filter(({ impact }) => impact === 'serious' || impact === 'critical')
                     .flatMap(({ id, impact, help, nodes }) => nodes.map(({ html }) => `${id} (${impact}): ${help}: ${html}`));
                 if (!found.length) for (const [part, form] of parts) if (part.checkVisibility()) passed.add(form);
