@@ -22,6 +22,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         [
             "/inbox", "/me", "/me/record", "/me/tokens", "/letters", $"/letters/{Bill}", $"/letters/{Bill} → /letters/{Bill}/",
             "/meetings", "/meetings/eq-next", "/meetings/eq-next/screen", "/meetings/eq-next/record", $"/bills/{Bill}/text/98",
+            "/bills/202520260AB1018/analyses/1",
         ],
         ["clerk"] = ["/codes", "/meetings/eq-next/packet", "/meetings/new", "/meetings/eq-next/sheets", "/cities/davis/record"],
         ["staff"] =

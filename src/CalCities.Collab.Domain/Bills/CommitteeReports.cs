@@ -29,7 +29,8 @@ internal static partial class CommitteeReports
         let news = NewsOf(match.Groups["news"].Value)
         // What comes "From committee" is told with the place to which it goes.
         let place = news == HearingNews.Passed ? history.ElementAtOrDefault(told.Index - 1) : told.Item
-        select new CommitteeReport(told.Item, HearingsInHistory.DateOf(match, told.Item.Date) ?? told.Item.Date, place is { Secondary: "Committee" } ? place.Location : null, news)
+        let date = HearingsInHistory.DateOf(match, told.Item.Date) ?? told.Item.Date
+        select new CommitteeReport(told.Item, date, place is { Secondary: "Committee" } ? place.Location : null, news)
         {
             House = (place ?? told.Item).House,
         };

@@ -18,7 +18,7 @@ internal static class DemoAnalyses
         {
             Analyses =
             [
-                await Save(1, new(2025, 8, 15), new(2025, 7, 17), "Review each sample system\nevery <strike>year</strike> <u>three years</u>."),
+                await Save(1, new(2025, 8, 15), new(2025, 7, 17), "Review every <strike>year</strike> <u>three years</u>."),
                 await Save(2, new(2025, 9, 8), new(2025, 9, 5), "None."),
             ],
         };

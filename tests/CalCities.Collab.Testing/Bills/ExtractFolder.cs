@@ -70,6 +70,18 @@ public sealed class ExtractFolder : IDisposable
         return this;
     }
 
+    /// <summary>Adds the row of an analysis for Assembly Local Government, and its file unless the content is null.</summary>
+    public ExtractFolder WithAnalysis(
+        int id, byte[]? content, string bill = "202520260AB9001", string day = "2025-04-01", string active = "Y")
+    {
+        var file = FormattableString.Invariant($"BILL_ANALYSIS_TBL_{id}.lob");
+        File.AppendAllText(this["BILL_ANALYSIS_TBL"], FormattableString.Invariant($"{id}\t`{bill}`\t`A`\t`ABPCA`\t`CX15`\t")
+            + $"`Assembly Local Government`\t`Primero`\t{day} 00:00:00\t2025-02-19 00:00:00\tNULL\t{file}\t`Y`\t`{active}`\t`x`\tNULL\n");
+        if (content is not null)
+            File.WriteAllBytes(System.IO.Path.Combine(Path, file), content);
+        return this;
+    }
+
     /// <summary>The folder as a zip beside it, its files below this folder of the zip, with more entries.</summary>
     public string Zip(string folder = "", params ReadOnlySpan<(string Name, string Content)> more) => Zip(CompressionLevel.Optimal, folder, more);
 

@@ -496,7 +496,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await SignIn(davis);
         var announced = SomeBills.Observed with { History = SomeBills.Observed.History!.Value.Add(SomeBills.Action(2025, 3, 5, 4, "Set for hearing March 12.", "Assembly", "Committee", "CX15", "In Committee Process")) };
 
-        await Shows(Render<HearingsOfBill>(p => p.Add(x => x.Bill, SomeBills.After(announced))), "tbody tr:last-child", "Mar 12, 2025 Local Government Was set");
+        await Shows(Render<HearingsOfBill>(p => p.Add(x => x.Bill, SomeBills.After(announced))), "tbody tr:last-child", "Mar 12, 2025 Assembly Local Government Was set");
     }
 
     [Fact]

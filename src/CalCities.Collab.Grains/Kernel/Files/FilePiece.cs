@@ -13,7 +13,8 @@ internal sealed record FilePiece(int Length, byte[] Body)
 
     public static FilePiece Of(ReadOnlySpan<byte> content)
     {
-        if (content.Length < MinCompressedBytes)
+        // A Word file is a zip already. Compressing a session's 20,000 analyses again would take longer than storing them.
+        if (content.Length < MinCompressedBytes || content.StartsWith("PK\u0003\u0004"u8))
             return new(content.Length, content.ToArray());
         using var compressed = new MemoryStream(content.Length / 3);
         using (var gzip = new GZipStream(compressed, CompressionLevel.Optimal, leaveOpen: true))

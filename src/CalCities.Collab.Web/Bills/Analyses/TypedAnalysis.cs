@@ -29,14 +29,16 @@ internal static partial class TypedAnalysis
             runs.Add(new(text));
         }
 
-        // Pages were filled up with empty lines, and lines with blanks.
-        runs = [.. AnalysisRun.Joined(runs).Select(run => run with { Text = EmptyLines().Replace(Filling().Replace(run.Text, ""), "\n\n") })];
+        runs = [.. AnalysisRun.Joined(runs).Select(run => run with { Text = Tidied(run.Text) })];
         if (runs.TrueForAll(run => string.IsNullOrWhiteSpace(run.Text)))
             return new([]);
         runs[0] = runs[0] with { Text = runs[0].Text.TrimStart() };
         runs[^1] = runs[^1] with { Text = runs[^1].Text.TrimEnd() };
         return new([new AnalysisBlock.Lines([.. runs])]);
     }
+
+    /// <summary>Pages were filled up with empty lines, and lines with blanks.</summary>
+    private static string Tidied(string text) => EmptyLines().Replace(Filling().Replace(text, ""), "\n\n");
 
     private static void Collect(IElement element, AnalysisLook look, int depth, List<AnalysisRun> runs)
     {

@@ -81,7 +81,7 @@ internal sealed class WordAnalysis
 
     /// <summary>Each header or footer once. Its line with the page's number means nothing here.</summary>
     private IEnumerable<AnalysisBlock> Margins(IEnumerable<OpenXmlElement> margins) =>
-        margins.DistinctBy(margin => margin.InnerText, StringComparer.Ordinal).SelectMany(BlocksIn);
+        margins.DistinctBy(margin => margin.InnerText, StringComparer.Ordinal).SelectMany(margin => BlocksIn(margin));
 
     private static bool IsPageNumber(Paragraph paragraph) =>
         paragraph.Ancestors().Any(outer => outer is Header or Footer)
@@ -99,7 +99,8 @@ internal sealed class WordAnalysis
 
     private static string NoteSign(int place) => FormattableString.Invariant($"[{place + 1}]");
 
-    private ImmutableArray<AnalysisBlock> BlocksIn(OpenXmlElement container) => [.. container.Elements().SelectMany(BlocksOf)];
+    private ImmutableArray<AnalysisBlock> BlocksIn(OpenXmlElement container) =>
+        [.. container.Elements().SelectMany(element => BlocksOf(element))];
 
     private ImmutableArray<AnalysisBlock> BlocksOf(OpenXmlElement element) => element switch
     {
@@ -148,7 +149,8 @@ internal sealed class WordAnalysis
         container.Elements().SelectMany(element => element switch
         {
             ParagraphProperties or RunProperties => [],
-            Run run => run.RunProperties?.Vanish is { } hidden && WordStyles.IsOn(hidden) ? [] : RunsIn(run, styles.LookOf(run, look), boxes),
+            Run { RunProperties.Vanish: { } hidden } when WordStyles.IsOn(hidden) => [],
+            Run run => RunsIn(run, styles.LookOf(run, look), boxes),
             DeletedRun or MoveFromRun => RunsIn(element, look, boxes).Select(run => run with { Look = run.Look | AnalysisLook.Struck }),
             InsertedRun or MoveToRun => RunsIn(element, look, boxes).Select(run => run with { Look = run.Look | AnalysisLook.Underlined }),
             Text or DeletedText => [new(element.InnerText, look)],

@@ -14,7 +14,8 @@ internal sealed class WordLists(Numbering? numbering, WordStyles styles)
     /// <summary>A sign's pattern is some "%1.%2)". Every point repeats it, so a long one would multiply the text.</summary>
     private const int MaxPatternLength = 40;
 
-    private static readonly (int Value, string Letters)[] Roman = [(50, "l"), (40, "xl"), (10, "x"), (9, "ix"), (5, "v"), (4, "iv"), (1, "i")];
+    private static readonly (int Value, string Letters)[] Roman =
+        [(50, "l"), (40, "xl"), (10, "x"), (9, "ix"), (5, "v"), (4, "iv"), (1, "i")];
 
     private readonly ILookup<int?, NumberingInstance> lists =
         (numbering?.Elements<NumberingInstance>() ?? []).ToLookup(list => list.NumberID?.Value);

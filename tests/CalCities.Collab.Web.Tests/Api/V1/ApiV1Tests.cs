@@ -127,6 +127,10 @@ public sealed partial class ApiV1Tests(ApiHub hub) : IClassFixture<ApiHub>
         using var program = await hub.ProgramOf("eq-member-01", mayWrite: false);
         Assert.Equal("SB 594", (await program.Ask("/api/v1/bills?q=sb594")).Body.GetProperty("items")[0].Text("number"));
         Assert.Equal("SB 594", (await program.Ask("/api/v1/bills/202520260SB594")).Body.Text("number"));
+        Assert.Equal(
+            ["/bills/202520260AB1018/analyses/2", "/bills/202520260AB1018/analyses/1"],
+            (await program.Ask("/api/v1/bills/202520260AB1018")).Body.GetProperty("analyses").EnumerateArray()
+                .Select(one => one.Text("page")));
         Assert.Contains((await program.Ask("/api/v1/groups")).Body.GetProperty("items").EnumerateArray(), group => group.Text("id") == "eq");
         Assert.Equal("Environmental Quality", (await program.Ask("/api/v1/groups/eq")).Body.Text("name"));
         Assert.Contains((await program.Ask("/api/v1/groups/eq/roster")).Body.GetProperty("items").EnumerateArray(), seat => (seat.Text("member"), seat.Text("role")) == ("eq-chair", "Chair"));
