@@ -29,18 +29,18 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
     public static async Task<Paper> Of(BillListView list, ReportRequest asked, Viewer viewer, DateOnly today, HttpContext http)
     {
         var (services, cancel) = (http.RequestServices, http.RequestAborted);
-        var bills = await TrackedBill.Read([.. list.Entries.Select(entry => entry.Bill)], viewer, today,
+        var bills = await WatchedBill.Read([.. list.Entries.Select(entry => entry.Bill)], viewer, today,
             services.GetRequiredService<LiveTopics>(), services.GetRequiredService<HearingQueries>(), cancel);
         return await new CouncilReport(list, asked, today, services.GetRequiredService<PrintDesk>()).Write(bills, cancel);
     }
 
-    private async Task<Paper> Write(ImmutableArray<TrackedBill> bills, CancellationToken cancel)
+    private async Task<Paper> Write(ImmutableArray<WatchedBill> bills, CancellationToken cancel)
     {
-        var all = (from tracked in bills
-                   let number = tracked.Bill.Number!
+        var all = (from watched in bills
+                   let number = watched.Bill.Number!
                    orderby number.Years, number.Measure, number.Session, number.Number
-                   let within = tracked.Changes(today).RemoveAll(news => news.Day < asked.From || news.Day > asked.To)
-                   select (Tracked: tracked, Changes: BillChanges.WithoutRoutine(within))).ToList();
+                   let within = watched.Changes(today).RemoveAll(news => news.Day < asked.From || news.Day > asked.To)
+                   select (Watched: watched, Changes: BillChanges.WithoutRoutine(within))).ToList();
         var changed = all.Where(one => !one.Changes.IsEmpty).OrderBy(one => one.Changes.Min(news => BillChanges.Rank(news.Kind))).ToList();
         List<PaperPart> parts =
         [
@@ -50,19 +50,19 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
         ];
         if (changed.Count > 0)
             parts.Add(new PaperPart.Heading(1, "Bills that changed, most important first"));
-        foreach (var (tracked, changes) in changed)
-            parts.AddRange(await Changed(tracked, changes, cancel));
+        foreach (var (watched, changes) in changed)
+            parts.AddRange(await Changed(watched, changes, cancel));
         if (changed.Count < all.Count)
-            parts.AddRange(Unchanged(all.Where(one => one.Changes.IsEmpty).Select(one => one.Tracked)));
+            parts.AddRange(Unchanged(all.Where(one => one.Changes.IsEmpty).Select(one => one.Watched)));
         return new($"Report to the council: {list.Head!.Name}", [.. parts]);
 
         string Count() => all.Count == 0 ? "The list has no bills yet."
             : string.Create(CultureInfo.InvariantCulture, $"{changed.Count} of {all.Count} {(all.Count == 1 ? "bill" : "bills")} changed.");
     }
 
-    private async Task<List<PaperPart>> Changed(TrackedBill tracked, ImmutableArray<BillNews> changes, CancellationToken cancel)
+    private async Task<List<PaperPart>> Changed(WatchedBill watched, ImmutableArray<BillNews> changes, CancellationToken cancel)
     {
-        var (bill, entry) = (tracked.Bill, list.Find(tracked.Id)!);
+        var (bill, entry) = (watched.Bill, list.Find(watched.Id)!);
         List<ImmutableArray<PaperRun>> points = [];
         foreach (var news in changes)
         {
@@ -73,11 +73,11 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
             points.Add(Labeled($"{Pacific.Date(news.Day!.Value)}: {ChangeWords.Of(news.Kind)}.", details));
         }
 
-        var next = Hearing(tracked) ?? WayAhead(bill);
+        var next = Hearing(watched) ?? WayAhead(bill);
         List<PaperPart> parts =
         [
             new PaperPart.Heading(2, Name(bill)),
-            new PaperPart.Paragraph([.. Labeled($"{Ours}:", $"{Of(entry)}. "), .. Labeled("League’s position:", $"{OfLeague(tracked)}.")]),
+            new PaperPart.Paragraph([.. Labeled($"{Ours}:", $"{Of(entry)}. "), .. Labeled("League’s position:", $"{OfLeague(watched)}.")]),
             new PaperPart.Points(IsNumbered: false, [.. points]),
             new PaperPart.Paragraph([.. Labeled("Status:", $"{Status(bill)}. "), .. next is null ? [] : Labeled("Next:", next)]),
         ];
@@ -86,13 +86,13 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
         return parts;
     }
 
-    private PaperPart[] Unchanged(IEnumerable<TrackedBill> bills)
+    private PaperPart[] Unchanged(IEnumerable<WatchedBill> bills)
     {
         const string title = "Bills without a change";
         var rows =
-            from tracked in bills
-            let status = Hearing(tracked) is { } next ? $"{Status(tracked.Bill)}. {next}" : Status(tracked.Bill)
-            select ImmutableArray.Create(Name(tracked.Bill), status, Of(list.Find(tracked.Id)!), OfLeague(tracked));
+            from watched in bills
+            let status = Hearing(watched) is { } next ? $"{Status(watched.Bill)}. {next}" : Status(watched.Bill)
+            select ImmutableArray.Create(Name(watched.Bill), status, Of(list.Find(watched.Id)!), OfLeague(watched));
         var table = new PaperPart.Table(title, ["Bill", "Status", Ours, "League’s position"], [8, 6, 3, 3], [.. rows]);
         return [new PaperPart.Heading(1, title), table];
     }
@@ -108,11 +108,11 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
 
     private static string Of(ListEntry entry) => entry.Position is { } position ? MotionText.Of(position) : "None";
 
-    private static string OfLeague(TrackedBill tracked)
+    private static string OfLeague(WatchedBill watched)
     {
-        if (tracked.League is not { InForce.Words.Position: { } position } league)
-            return tracked.League?.Suspended is null ? "None" : "Being reconsidered";
-        var since = league.IsDeclined ? "The Board voted No since" : PositionWords.Since(league.FreshnessOn(tracked.Bill.Prints));
+        if (watched.League is not { InForce.Words.Position: { } position } league)
+            return watched.League?.Suspended is null ? "None" : "Being reconsidered";
+        var since = league.IsDeclined ? "The Board voted No since" : PositionWords.Since(league.FreshnessOn(watched.Bill.Prints));
         return since is null ? MotionText.Of(position) : $"{MotionText.Of(position)} ({char.ToLowerInvariant(since[0])}{since[1..]})";
     }
 
@@ -120,16 +120,16 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
     private static string Status(BillView bill) => bill.Place?.Chapter is { } chapter ? $"Chaptered: {chapter}"
         : bill.End ?? (bill.Whereabouts.Length > 0 ? bill.Whereabouts : "Not known");
 
-    private string? Hearing(TrackedBill tracked)
+    private string? Hearing(WatchedBill watched)
     {
-        if (tracked.Hearings.FirstOrDefault(row => row.Bills[0].Standing == HearingStanding.Set) is { } set)
+        if (watched.Hearings.FirstOrDefault(row => row.Bills[0].Standing == HearingStanding.Set) is { } set)
         {
             var due = Pacific.Day(set.LettersDue);
             var letters = due < today ? "" : $" Letters are due {Pacific.Date(due)}{(set.IsDueKnown ? "" : " (estimated)")}.";
             return $"Hearing in {set.Committee} on {Pacific.Date(set.Hearing.Day)}.{letters}";
         }
 
-        var announced = tracked.Changes(today).Where(news => news.Kind == BillNewsKind.HearingSet).Min(news => news.Hearing);
+        var announced = watched.Changes(today).Where(news => news.Kind == BillNewsKind.HearingSet).Min(news => news.Hearing);
         return announced is { } day ? $"Hearing on {Pacific.Date(day)}." : null;
     }
 

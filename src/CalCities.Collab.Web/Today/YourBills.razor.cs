@@ -23,7 +23,7 @@ public sealed partial class YourBills : FollowingComponent
     private const int MaxBills = BillListDecider.MaxBills;
 
     /// <summary>The bills that have moved, each as it was read at that move.</summary>
-    private Dictionary<BillId, (BillMove Move, TrackedBill Bill)> moved = [];
+    private Dictionary<BillId, (BillMove Move, WatchedBill Bill)> moved = [];
     private IndexWatch<BillMoves>? moves;
     private (Viewer? Viewer, ImmutableSortedSet<string> Followed) whose = (null, []);
     private BillMoves? seenMoves;
@@ -31,7 +31,7 @@ public sealed partial class YourBills : FollowingComponent
     private NewsMark? current, earlier;
     private List<UnreadBill> unread = [];
     private ElementReference status;
-    private int tracked;
+    private int watched;
     private bool isReading, isUnreadable, isCutShort, showsAll;
 
     [Inject] private BillMoveQueries Moves { get; set; } = null!;
@@ -75,11 +75,11 @@ public sealed partial class YourBills : FollowingComponent
                 mine = viewer is null ? [] : await BillsOf(viewer, followed);
             if (viewer is not null && latest is not null && mine.Count > 0)
                 await Read(viewer, latest);
-            (tracked, isUnreadable) = (latest is null ? 0 : mine.Count, false);
+            (watched, isUnreadable) = (latest is null ? 0 : mine.Count, false);
         }
         catch (TimeoutException)
         {
-            (tracked, isUnreadable, unread) = (mine.Count, true, []);
+            (watched, isUnreadable, unread) = (mine.Count, true, []);
         }
         finally
         {
@@ -110,7 +110,7 @@ public sealed partial class YourBills : FollowingComponent
         var recent = mine.Where(bill => latest.Latest.GetValueOrDefault(bill)?.Day >= since)
             .OrderByDescending(bill => latest.Latest[bill].Position).ToList();
         var wanted = recent.Take(MaxBills).ToLookup(bill => moved.GetValueOrDefault(bill).Move == latest.Latest[bill]);
-        var fresh = await TrackedBill.Read([.. wanted[false]], viewer, Today, Views, Hearings, Gone);
+        var fresh = await WatchedBill.Read([.. wanted[false]], viewer, Today, Views, Hearings, Gone);
         moved = wanted[true].Select(bill => moved[bill].Bill).Concat(fresh)
             .ToDictionary(bill => bill.Id, bill => (latest.Latest[bill.Id], bill));
         isCutShort = recent.Count > MaxBills;
@@ -149,8 +149,8 @@ public sealed partial class YourBills : FollowingComponent
     private void ShowEverything() => showsAll = true;
 
     /// <summary>Shown leaves out the routine steps, and has the most important change first.</summary>
-    private sealed record UnreadBill(TrackedBill Tracked, IReadOnlyList<BillNews> All, IReadOnlyList<BillNews> Shown)
+    private sealed record UnreadBill(WatchedBill Watched, IReadOnlyList<BillNews> All, IReadOnlyList<BillNews> Shown)
     {
-        public IEnumerable<MarkedNews> Marked => All.Select(news => MarkedNews.Of(Tracked.Id, news));
+        public IEnumerable<MarkedNews> Marked => All.Select(news => MarkedNews.Of(Watched.Id, news));
     }
 }

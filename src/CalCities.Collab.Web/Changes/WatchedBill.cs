@@ -8,7 +8,7 @@ using CalCities.Collab.Positions;
 namespace CalCities.Collab.Changes;
 
 /// <summary>A bill with the league's position and its hearings to come: all that Today and the report work out its changes from.</summary>
-internal sealed record TrackedBill(BillView Bill, PositionView? League, ImmutableArray<HearingRow> Hearings)
+internal sealed record WatchedBill(BillView Bill, PositionView? League, ImmutableArray<HearingRow> Hearings)
 {
     /// <summary>Enough to hide each read's wait, and few enough to leave the database to others.</summary>
     private const int AtOnce = 8;
@@ -18,14 +18,14 @@ internal sealed record TrackedBill(BillView Bill, PositionView? League, Immutabl
     public BillId Id => Bill.Number!.Id;
 
     /// <summary>Reads up to 1,000 bills as this viewer, in their order. One that the hub doesn't know is left out.</summary>
-    public static async Task<ImmutableArray<TrackedBill>> Read(
+    public static async Task<ImmutableArray<WatchedBill>> Read(
         IReadOnlyList<BillId> ids, Viewer viewer, DateOnly today, LiveTopics topics, HearingQueries hearings, CancellationToken cancel)
     {
         var heard = (from row in (await hearings.Ahead(ids, today, cancel)).Rows
                      where !row.Hearing.IsFloor && !row.IsCancelled
                      from bill in row.Bills
                      select row with { Bills = [bill] }).ToLookup(row => row.Bills[0].Bill);
-        var read = new TrackedBill?[ids.Count];
+        var read = new WatchedBill?[ids.Count];
         var options = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel };
         await Parallel.ForAsync(0, ids.Count, options, async (at, stop) =>
         {
@@ -34,7 +34,7 @@ internal sealed record TrackedBill(BillView Bill, PositionView? League, Immutabl
             var league = await topics.Read<PositionSight, PositionView, PositionEvent>(PositionId.Of(ids[at]).Stream, viewer, stop);
             read[at] = new(bill, league.View, [.. heard[ids[at]]]);
         });
-        return [.. read.OfType<TrackedBill>()];
+        return [.. read.OfType<WatchedBill>()];
     }
 
     /// <summary>All its changes, oldest first.</summary>
