@@ -21,6 +21,7 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Records;
 using CalCities.Collab.Rosters;
+using CalCities.Collab.SavedSearches;
 using CalCities.Collab.Search;
 using CalCities.Collab.Settings;
 using CalCities.Collab.SignIn;
@@ -57,6 +58,7 @@ internal sealed partial class Program
         builder.AddBriefings();           // passes for guests, their mails, and live rooms without circuits
         builder.AddFeeds();               // calendars, Atom and events by secret addresses
         builder.AddBills();
+        builder.AddSavedSearches();       // checked when bills have changed
         builder.AddFront();
         builder.AddPapers();              // fonts for what is written as PDF
         builder.AddPackets();             // agenda packets, each made once a host

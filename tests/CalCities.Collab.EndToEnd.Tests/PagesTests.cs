@@ -31,7 +31,8 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/admin/briefings/water-targets", "/briefings/water-targets/live",
             .. Effort.Of<string[]>(gate: [], full: ["/admin/front", "/admin/library", "/admin/filings", "/admin/rounds", "/appointments"]),
         ],
-        ["admin"] = ["/design", "/admin", "/admin/imports", "/admin/setup", "/admin/councils?division=imperial-county"],
+        ["admin"] = ["/design", "/admin", "/admin/imports", "/admin/setup", "/admin/councils?division=imperial-county",
+            "/admin/common-names", "/admin/common-names?id=start.1", "/search/saved"],
         ["board-president"] = ["/appointments/policy-committees/president", "/apply/policy-committees", "/roadmap"],
         ["nobody"] =
         [

@@ -4,28 +4,35 @@ using CalCities.Collab.Kernel;
 namespace CalCities.Collab.CommonNames;
 
 /// <summary>A term that city officials use ("Airbnb"), and the phrases in which the Legislature writes it ("short-term rental").</summary>
-[GenerateSerializer, Immutable, Alias("common-names.name")]
+[GenerateSerializer, Immutable, Alias("names.name")]
 public sealed record CommonName(string Name, ImmutableArray<string> Meanings)
 {
     [Id(2)]
     public CommonNameId Id { get; init; }
 
-    /// <summary>The same for "E-Bike" and "e bike", which a search can't tell apart.</summary>
-    internal string Key => SearchText.Of(Name);
+    /// <summary>The same for "E-Bike", "ebike" and "e bikes", which a search takes for one name.</summary>
+    internal string Key
+    {
+        get
+        {
+            var letters = SearchText.Of(Name).Replace(" ", "", StringComparison.Ordinal);
+            return letters is [_, _, .., 's'] ? letters[..^1] : letters;
+        }
+    }
 
     public bool IsWordedAs(CommonName other) =>
         string.Equals(Name, other.Name, StringComparison.Ordinal) && Meanings.SequenceEqual(other.Meanings, StringComparer.Ordinal);
 }
 
 /// <summary>One entry of the list: numbered in the starting list, or made at random where staff add one.</summary>
-[GenerateSerializer, Immutable, Alias("common-names.name-id")]
+[GenerateSerializer, Immutable, Alias("names.name-id")]
 public readonly record struct CommonNameId(string Value)
 {
     public override string ToString() => Value;
 }
 
 /// <summary>The list of common names. A hub has one.</summary>
-[GenerateSerializer, Immutable, Alias("common-names.id")]
+[GenerateSerializer, Immutable, Alias("names.id")]
 public readonly record struct CommonNamesId(string Value) : IAggregateId<CommonNameCommand, CommonNameEvent>
 {
     public const string StreamType = "common-names";

@@ -84,7 +84,7 @@ public sealed class CommonNameDecider : IDecider<CommonNameList, CommonNameComma
             return CommonNameRefusals.BadName;
         if (name.Meanings.Length is 0 or > MaxMeanings || !name.Meanings.All(meaning => Fits(meaning, MaxMeaningLength, MaxMeaningWords)))
             return CommonNameRefusals.BadMeanings;
-        if (name.Meanings.Any(meaning => SearchText.Of(meaning) == name.Key))
+        if (name.Meanings.Any(meaning => SearchText.Of(meaning) == SearchText.Of(name.Name)))
             return CommonNameRefusals.BadMeanings;
         if (IsTaken(list, name))
             return CommonNameRefusals.AlreadyListed;

@@ -6,7 +6,7 @@ namespace CalCities.Collab.CommonNames;
 
 /// <summary>Staff's changes, laid over the <see cref="StartingNames"/>. It holds none of those, so an upgrade can improve them.</summary>
 /// <param name="Written">What staff added or reworded.</param>
-[GenerateSerializer, Immutable, Alias("common-names.list")]
+[GenerateSerializer, Immutable, Alias("names.list")]
 public sealed record CommonNameList(ImmutableDictionary<CommonNameId, CommonName> Written, ImmutableHashSet<CommonNameId> RemovedIds)
     : IView<CommonNameList, CommonNameEvent>
 {
@@ -38,7 +38,7 @@ public sealed record CommonNameList(ImmutableDictionary<CommonNameId, CommonName
         Written.Values.Concat(StartingNames.ById.Values.Where(name => !Written.ContainsKey(name.Id)));
 
     private static ImmutableArray<CommonName> Sorted(IEnumerable<CommonName> names) =>
-        [.. names.OrderBy(name => name.Key, StringComparer.Ordinal).ThenBy(name => name.Id.Value, StringComparer.Ordinal)];
+        [.. names.OrderBy(name => SearchText.Of(name.Name), StringComparer.Ordinal).ThenBy(name => name.Id.Value, StringComparer.Ordinal)];
 }
 
 /// <summary>Every member may read the list.</summary>

@@ -7,7 +7,7 @@ namespace CalCities.Collab.CommonNames;
 public sealed class CommonNameRights : IRights
 {
     public static readonly Right Edit = new("any", ActorKinds.Staff | ActorKinds.Admin, CommonNameRefusals.StaffOnly,
-        "common-names.add", "common-names.change", "common-names.remove", "common-names.restore");
+        "names.add", "names.change", "names.remove", "names.restore");
 
     public static readonly Right See = new("any", Relations.Everyone, CommonNameRefusals.StaffOnly, "see common-names");
 

@@ -17,4 +17,5 @@ public enum InboxKind
     /// <summary>Work for staff and chairs: a report to confirm, a position to check.</summary>
     Reviews = 10,
     Letters = 11,
+    Searches = 12,
 }

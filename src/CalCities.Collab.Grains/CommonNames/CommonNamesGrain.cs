@@ -2,7 +2,7 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.CommonNames;
 
-[Alias("common-names.ICommonNamesGrain")]
+[Alias("names.ICommonNamesGrain")]
 public interface ICommonNamesGrain : IEventSourcedGrain<CommonNameCommand, CommonNameEvent>;
 
 [GrainType(CommonNamesId.StreamType)]

@@ -48,6 +48,7 @@ internal static class InboxWords
         InboxKind.Outcomes => ("Outcomes of bills you worked on", "Outcome"),
         InboxKind.Reviews => ("Reports and positions to review", "To review"),
         InboxKind.Letters => ("Letters that are due soon", "Letter"),
+        InboxKind.Searches => ("Bills that match your saved searches", "Saved search"),
         _ => ("Your seats", "Seat"),
     };
 }

@@ -9,6 +9,7 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Members;
 using CalCities.Collab.Roadmaps;
+using CalCities.Collab.SavedSearches;
 
 namespace CalCities.Collab.Records;
 
@@ -62,8 +63,8 @@ internal sealed class RecordOf
                 return false;
             if (record.member is { } person)
                 return who == person;
-            // What someone follows, applies or registers for, or notes is theirs alone.
-            if (recorded.Event is FollowingEvent or RoundEvent or RoadmapEvent or BriefingEvent)
+            // What someone follows, searches, applies or registers for, or notes is theirs alone.
+            if (recorded.Event is FollowingEvent or RoundEvent or RoadmapEvent or BriefingEvent or SavedSearchEvent)
                 return false;
             if (recorded.Event is BillListEvent happened && !IsOnSharedList(happened))
                 return false;

@@ -1,0 +1,17 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.SavedSearches;
+
+/// <summary>One member's saved searches; its key is the member's id.</summary>
+[GenerateSerializer, Immutable, Alias("searches.id")]
+public readonly record struct SavedSearchesId(string Value) : IAggregateId<SavedSearchCommand, SavedSearchEvent>
+{
+    public const string StreamType = "saved-searches";
+
+    public StreamId Stream => new(StreamType, Value);
+
+    public static SavedSearchesId Of(MemberId member) => new(member.Value);
+
+    public override string ToString() => Value;
+}
