@@ -22,6 +22,8 @@ return args switch
     ["extract"] => await Printed(() => Extracts.Measure(Extracts.Usual, null)),
     ["extract", var bills] when Number(bills, Extracts.Fewest, Extracts.Usual) is { } many => await Printed(() => Extracts.Measure(many, null)),
     ["extract", var bills, var database] when Number(bills, Extracts.Fewest, Extracts.Usual) is { } many => await Printed(() => Extracts.Measure(many, database)),
+    ["search", var times, var store and ("SQLite" or "PostgreSQL")] when Number(times, 1, Searches.MostTimes) is { } many =>
+        await Printed(() => Searches.Measure(many, store)),
     _ => Usage(),
 };
 
@@ -45,6 +47,7 @@ static int Usage()
         bench ballots [ELECTORS FOLLOWERS]  one vote through the hub: up to {Ballots.Most} electors, and programs that follow the tally
         bench roll-call [ELECTORS GUESTS]   one vote before live meeting pages
         bench extract [BILLS [DATABASE]]    imports of a made session: up to {Extracts.Usual} bills, on SQLite or an empty PostgreSQL
+        bench search TIMES STORE            searches in one and in up to {Searches.MostTimes} sessions, on SQLite or PostgreSQL
         """));
     return 2;
 }

@@ -18,21 +18,28 @@ public static class Ranking
 {
     /// <summary>
     /// One candidate for each address, the best first: by field, then the later session, the closer title, the league's position and the
-    /// later day. Where a search needs only some of its terms, headings with the rarer ones come first.
+    /// later day. Where a search needs only some of its terms, those that have more and rarer ones come first.
     /// </summary>
     public static ImmutableArray<Candidate> Of(IEnumerable<Candidate> candidates, SearchQuery query)
     {
         var judged = candidates.DistinctBy(one => (one.Address, one.Field)).Select(one => Judge(one, query)).ToList();
-        var holders = query.Terms.Select((_, place) => judged.Count(one => one.Terms.Contains(place))).ToArray();
-        var isRelaxed = query.Needed < query.Terms.Length;
+        int[] weights = [.. query.Terms.Select((term, place) => WeightOf(term, judged.Count(one => one.Quarters?[place] > 0)))];
         var ranked = from one in judged
                      let candidate = one.Candidate
-                     let rarity = isRelaxed ? one.Terms.Sum(place => 1_000_000 / holders[place]) : 0
-                     orderby candidate.Field != SearchField.Number, rarity descending, candidate.Field, SessionOf(candidate) descending,
-                         one.Closeness descending, candidate.HasPosition descending, candidate.Day descending
+                     orderby candidate.Field != SearchField.Number, query.IsRelaxed ? Score(one, weights) : 0 descending, candidate.Field,
+                         SessionOf(candidate) descending, one.Closeness descending, candidate.HasPosition descending,
+                         candidate.Day descending
                      select candidate;
         return [.. ranked.DistinctBy(one => one.Address, StringComparer.Ordinal)];
     }
+
+    /// <summary>A term that one heading has counts as much as two that 50 have each. One of several words counts half again.</summary>
+    private static int WeightOf(SearchTerm term, int headings) =>
+        Math.Max(1, 23 - int.Log2(headings * headings)) * (term.Wordings[0].Words.Count > 1 ? 3 : 2);
+
+    /// <summary>A text has all terms but one, which is taken to be the rarest, and they count half.</summary>
+    private static int Score(Judged one, int[] weights) =>
+        one.Quarters?.Zip(weights, (quarters, weight) => quarters * weight).Sum() ?? 2 * (weights.Sum() - weights.Max());
 
     private static int SessionOf(Candidate one) => one is { Kind: SearchKind.Bill, Bill: { } bill } ? FirstYearOf(bill) : 0;
 
@@ -43,15 +50,15 @@ public static class Ranking
     private static Judged Judge(Candidate one, SearchQuery query)
     {
         if (one.Field != SearchField.Title)
-            return new(one, [], 0);
+            return new(one, Quarters: null, 0);
         var (title, names) = (Analyzer.Words(one.Title), Analyzer.Words(one.Names));
         var inTitle = query.Terms.Select(term => term.MatchesIn(title, isHeading: true).ToList()).ToList();
         var inNames = query.Terms.Select(term => term.MatchesIn(names, isHeading: true).ToList()).ToList();
-        int[] terms = [.. Enumerable.Range(0, query.Terms.Length).Where(place => inTitle[place].Count + inNames[place].Count > 0)];
-        if (inTitle.Count(matches => matches.Count > 0) >= query.Needed)
-            return new(one, terms, Closeness(inTitle.FindAll(matches => matches.Count > 0), title));
-        var isExact = terms.All(place => inTitle[place].Concat(inNames[place]).Any(match => match.IsExact));
-        return new(one with { Field = SearchField.Names }, terms, isExact ? 1 : 0);
+        var quarters = inTitle.Zip(inNames, (first, second) => first.Concat(second).Select(match => match.IsExact ? 4 : 3).Append(0).Max())
+            .ToArray();
+        if (inTitle.Zip(inNames).All(term => term.First.Count > 0 || term.Second.Count == 0))
+            return new(one, quarters, Closeness(inTitle.FindAll(matches => matches.Count > 0), title));
+        return new(one with { Field = SearchField.Names }, quarters, quarters.Sum());
     }
 
     /// <summary>The words as they were typed count most, then their order, then that the title says nothing else.</summary>
@@ -65,6 +72,6 @@ public static class Ranking
         return (isExact ? 4 : 0) + (isInRow ? 2 : 0) + (isWhole ? 1 : 0);
     }
 
-    /// <summary>Terms: the places in the query of those that its heading has.</summary>
-    private sealed record Judged(Candidate Candidate, int[] Terms, int Closeness);
+    /// <summary>Quarters: for each term, 4 if its heading has it as typed, 3 in another form, or 0. Null for other passages.</summary>
+    private sealed record Judged(Candidate Candidate, int[]? Quarters, int Closeness);
 }

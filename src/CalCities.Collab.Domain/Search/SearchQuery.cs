@@ -21,13 +21,15 @@ public sealed record SearchQuery(string Text, ImmutableArray<SearchTerm> Terms, 
     /// <summary>A result needs this many of the terms.</summary>
     public int Needed { get => field > 0 ? field : Terms.Length; init; }
 
+    public bool IsRelaxed => Needed < Terms.Length;
+
     public bool IsOnlyNumbers => !Numbers.IsEmpty && Terms.Length == 1;
 
     /// <summary>The words that <see cref="WithCompounds"/> asks about.</summary>
     public IEnumerable<string> CompoundParts()
     {
         var halves = Terms.SelectMany(Splits).SelectMany(split => new[] { split.Left, split.Right });
-        return halves.Concat(Terms.Zip(Terms.Skip(1), Joined).OfType<string>());
+        return halves.Concat(Terms.Zip(Terms.Skip(1), Joined).OfType<string>().SelectMany(Forms));
     }
 
     /// <summary>"Storm water" also finds "stormwater", and "childcare" finds "child care", where those are known words.</summary>
@@ -37,7 +39,7 @@ public sealed record SearchQuery(string Text, ImmutableArray<SearchTerm> Terms, 
         for (var at = 0; at < Terms.Length; at++)
         {
             var term = Terms[at];
-            if (at + 1 < Terms.Length && Joined(term, Terms[at + 1]) is { } joined && known.Contains(joined))
+            if (at + 1 < Terms.Length && Joined(term, Terms[at + 1]) is { } joined && Forms(joined).Any(known.Contains))
             {
                 terms.Add(new([new([term.Word!, Terms[++at].Word!], IsLoose: true), Wording.Of(joined)]));
                 continue;
@@ -56,9 +58,12 @@ public sealed record SearchQuery(string Text, ImmutableArray<SearchTerm> Terms, 
     /// <summary>While someone types, the last word may be incomplete.</summary>
     public SearchQuery AsUnfinished() => WithPrefixes(term => MayBeIncomplete(term) && term.Word!.End == Text.Length);
 
-    /// <summary>The same search with fewer of its terms needed, the strictest first.</summary>
-    public IEnumerable<SearchQuery> Relaxed() => new[] { Terms.Length - 1, 2, 1 }.Distinct()
-        .Where(needed => needed > 0 && needed < Terms.Length).Select(needed => this with { Needed = needed });
+    /// <summary>Any of its terms will do, and so will a word that begins much like one: "vacant" for "vacancy".</summary>
+    public SearchQuery Relaxed() => this with
+    {
+        Terms = [.. Terms.Select(term => MayBeIncomplete(term) ? term with { Prefix = RootOf(term.Word!.Plain) } : term)],
+        Needed = 1,
+    };
 
     /// <summary>Every choice of as many terms as are needed.</summary>
     public IEnumerable<IEnumerable<SearchTerm>> Choices() =>
@@ -72,7 +77,12 @@ public sealed record SearchQuery(string Text, ImmutableArray<SearchTerm> Terms, 
             .Aggregate(Text, (text, one) => text[..one.Typed.Start] + one.Meant + text[one.Typed.End..]);
 
     private SearchQuery WithPrefixes(Func<SearchTerm, bool> isPrefix) =>
-        this with { Terms = [.. Terms.Select(term => term with { IsPrefix = isPrefix(term) })] };
+        this with { Terms = [.. Terms.Select(term => isPrefix(term) ? term with { Prefix = term.Word!.Plain } : term)] };
+
+    private static string RootOf(string word) => word[..Math.Min(word.Length, Math.Max(5, word.Length - 3))];
+
+    /// <summary>The vocabulary may have only the singular, or only the plural.</summary>
+    private static string[] Forms(string word) => [word, word.EndsWith('s') ? word[..^1] : $"{word}s"];
 
     private static bool MayBeIncomplete(SearchTerm term) => term.Word is { Plain.Length: >= MinPartLength, IsSpelled: true };
 

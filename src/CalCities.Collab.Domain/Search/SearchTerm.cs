@@ -18,8 +18,8 @@ public sealed record SearchTerm(ImmutableArray<Wording> Wordings)
     /// <summary>Set for a word that stood alone, outside quotes, and is no common name: it may be incomplete or misspelled.</summary>
     public Word? Word { get; init; }
 
-    /// <summary>In headings it also matches the words that begin with it.</summary>
-    public bool IsPrefix { get; init; }
+    /// <summary>In headings it also matches the words that begin with this.</summary>
+    public string? Prefix { get; init; }
 
     /// <summary>What was typed and what else it means, where it is a common name.</summary>
     public NameMeanings? Name { get; init; }
@@ -28,7 +28,7 @@ public sealed record SearchTerm(ImmutableArray<Wording> Wordings)
     {
         for (var at = 0; at < text.Count; at++)
         {
-            if (IsPrefix && isHeading && text[at].Plain.StartsWith(Word!.Plain, StringComparison.Ordinal))
+            if (Prefix is not null && isHeading && text[at].Plain.StartsWith(Prefix, StringComparison.Ordinal))
                 yield return new(at, 1, IsExact: false);
             foreach (var wording in Wordings)
             {

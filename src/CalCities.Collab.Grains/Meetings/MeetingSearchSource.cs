@@ -37,7 +37,7 @@ internal sealed class MeetingSearchSource : SearchSource<MeetingView, MeetingEve
         };
         if (PartOf(recorded.Event) == Whole)
         {
-            var agenda = SearchPassage.Of(SearchField.Text, plan.Items.Select(item => $"{item.BillNumber} {item.Text.Title}".Trim()));
+            var agenda = SearchPassage.Of(SearchField.Text, plan.Items.Select(Line));
             return [meeting with { Passages = [SearchPassage.Heading(plan.GroupName), .. agenda] }];
         }
 
@@ -56,5 +56,11 @@ internal sealed class MeetingSearchSource : SearchSource<MeetingView, MeetingEve
                 Passages = [SearchPassage.Heading(plan.GroupName), .. SearchPassage.Of(SearchField.Text, paragraphs)],
             },
         ];
+    }
+
+    private static string Line(AgendaItem item)
+    {
+        var title = item.Text.Title.TrimEnd('.');
+        return item.BillNumber is { } number && !title.Contains(number, StringComparison.Ordinal) ? $"{number}: {title}." : $"{title}.";
     }
 }

@@ -7,8 +7,8 @@ using Dapper;
 
 namespace CalCities.Collab.Search;
 
-/// <summary>One kind's matches, the best first. IsCut: there may be more than were read.</summary>
-internal sealed record KindMatches(SearchKind Kind, ImmutableArray<Candidate> Ranked, bool IsCut);
+/// <summary>One kind's matches, the best first. IsCut: there may be more. HasWords: not only numbers matched.</summary>
+internal sealed record KindMatches(SearchKind Kind, ImmutableArray<Candidate> Ranked, bool IsCut, bool HasWords);
 
 /// <summary>A passage as it is shown.</summary>
 internal sealed record StoredPassage(long Id, string Audience, string Title, string Byline, string Body);
@@ -16,6 +16,9 @@ internal sealed record StoredPassage(long Id, string Audience, string Title, str
 /// <summary>Asks the full-text index of either database for the passages that match within a scope.</summary>
 internal sealed class CandidateReader(DbConnection connection, bool isPostgres, SearchScope scope, CancellationToken cancel)
 {
+    /// <summary>A term that more headings have is too common to find a bill by alone.</summary>
+    private const int MaxOfOneTerm = 100;
+
     /// <summary>Reads a kind's headings first, and its summaries and texts while fewer than so many passages were found.</summary>
     public async Task<List<KindMatches>> Find(SearchQuery query, int maxPassages, int lastLevel = SearchShelf.Texts)
     {
@@ -27,10 +30,14 @@ internal sealed class CandidateReader(DbConnection connection, bool isPostgres, 
             // "AB 831" asks for that bill, not for those that cite it.
             if (numbered > 0 && query.IsOnlyNumbers)
                 levels = [];
+            var most = query.IsRelaxed ? query with { Needed = query.Terms.Length - 1 } : query;
             foreach (var level in levels.TakeWhile(_ => candidates.Count - numbered < maxPassages))
-                candidates.AddRange(await On(new(kind, level), query, maxPassages - candidates.Count + numbered));
+                candidates.AddRange(await On(new(kind, level), most, maxPassages - candidates.Count + numbered));
+            var isCut = candidates.Count - numbered >= maxPassages;
+            if (query.IsRelaxed && kind == SearchKind.Bill)
+                candidates.AddRange(await HeadingsWithFewer(query));
             if (candidates.Count > 0)
-                found.Add(new(kind, Ranking.Of(candidates, query), candidates.Count - numbered >= maxPassages));
+                found.Add(new(kind, Ranking.Of(candidates, query), isCut, HasWords: candidates.Count > numbered));
         }
 
         return found;
@@ -63,6 +70,16 @@ internal sealed class CandidateReader(DbConnection connection, bool isPostgres, 
         SearchKind.City or SearchKind.Person => [SearchShelf.Headings],
         _ => new[] { SearchShelf.Headings, SearchShelf.Texts },
     }).Where(level => level <= lastLevel);
+
+    /// <summary>People describe a bill in their own words, of which its subject may have only one or two.</summary>
+    private async Task<List<Candidate>> HeadingsWithFewer(SearchQuery query)
+    {
+        var shelf = new SearchShelf(SearchKind.Bill, SearchShelf.Headings);
+        List<Candidate> headings = query.Terms.Length > 3 ? [.. await On(shelf, query with { Needed = 2 }, 2 * MaxOfOneTerm)] : [];
+        foreach (var term in query.Terms)
+            headings.AddRange(await On(shelf, query with { Terms = [term] }, MaxOfOneTerm));
+        return headings;
+    }
 
     /// <summary>From the list of bills, so that numbers are found while the index is still being built.</summary>
     private async Task<List<Candidate>> Numbered(SearchQuery query)

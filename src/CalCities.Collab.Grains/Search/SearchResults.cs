@@ -31,7 +31,7 @@ public sealed record SearchReading(SearchQuery Query, bool IsCorrected, bool IsB
     public ImmutableArray<SpelledBill> Missing { get; init; } = [];
 
     /// <summary>Nothing had all the words, so the results have only some.</summary>
-    public bool IsRelaxed => Query.Needed < Query.Terms.Length;
+    public bool IsRelaxed => Query.IsRelaxed;
 }
 
 /// <summary>The kinds that have results, the one with the best result first.</summary>

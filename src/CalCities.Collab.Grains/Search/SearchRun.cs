@@ -3,6 +3,9 @@ namespace CalCities.Collab.Search;
 /// <summary>What a search found, and the query that found it. IsCorrected: it has other words than were typed.</summary>
 internal sealed record SearchOutcome(SearchQuery Query, List<KindMatches> Matches, bool IsCorrected = false)
 {
+    /// <summary>Something has all the terms. A bill that was found by its number alone need not have the others.</summary>
+    public bool HasAll => Matches.Exists(kind => kind.HasWords) || (Matches.Count > 0 && Query.IsOnlyNumbers);
+
     public SearchReading Reading(SearchScope scope)
     {
         var numbered = Matches.SelectMany(kind => kind.Ranked).Where(one => one.Field == SearchField.Number).ToList();
@@ -27,17 +30,21 @@ internal sealed class SearchRun(CandidateReader reader, NameTable names, int max
     public async Task<SearchOutcome> Forgiving(string? text)
     {
         var typed = await Strict(text);
-        if (typed.Matches.Count > 0 || typed.Query.Terms.IsEmpty)
+        if (typed.HasAll || typed.Query.Terms.IsEmpty)
             return typed;
-        if (typed.Query.AsPrefixes() is { } prefixes && await Ask(prefixes, SearchShelf.Headings) is { Matches.Count: > 0 } begun)
+        if (typed.Query.AsPrefixes() is { } prefixes && await Ask(prefixes, SearchShelf.Headings) is { HasAll: true } begun)
             return begun;
 
-        var nearest = typed;
-        if (await Corrected(typed.Query) is { } meant)
-            nearest = await Ask(await Parse(meant) with { IsCut = typed.Query.IsCut }) with { IsCorrected = true };
-        foreach (var fewer in nearest.Query.Relaxed().TakeWhile(_ => nearest.Matches.Count == 0))
-            nearest = await Ask(fewer) with { IsCorrected = nearest.IsCorrected };
-        return nearest.Matches.Count > 0 ? nearest : typed;
+        var corrections = await Corrections(typed.Query);
+        if (corrections.Count > 0 && await Ask(await Parse(typed.Query, corrections)) is { HasAll: true } corrected)
+            return corrected with { IsCorrected = true };
+        if (typed.Query.Terms.Length == 1)
+            return typed;
+
+        // A correction that doesn't lead to all the words may have hit a real word that the hub lacks, such as "wire".
+        corrections.RemoveAll(one => !Spelling.IsSmallSlip(one.Typed.Plain, one.Meant));
+        var some = await Ask((await Parse(typed.Query, corrections)).Relaxed());
+        return some.Matches.Count > 0 ? some with { IsCorrected = corrections.Count > 0 } : typed;
     }
 
     /// <summary>Headings that fit what was typed so far.</summary>
@@ -49,11 +56,14 @@ internal sealed class SearchRun(CandidateReader reader, NameTable names, int max
         return query.WithCompounds(await reader.Known(query.CompoundParts()));
     }
 
+    private async Task<SearchQuery> Parse(SearchQuery typed, List<(Word Typed, string Meant)> corrections) =>
+        await Parse(typed.TextWith(corrections)) with { IsCut = typed.IsCut };
+
     private async Task<SearchOutcome> Ask(SearchQuery query, int lastLevel = SearchShelf.Texts) =>
         new(query, await reader.Find(query, maxPassages, lastLevel));
 
-    /// <summary>The text with the nearest known word for each that finds nothing; null if there is none.</summary>
-    private async Task<string?> Corrected(SearchQuery query)
+    /// <summary>The nearest known word for each that finds nothing.</summary>
+    private async Task<List<(Word Typed, string Meant)>> Corrections(SearchQuery query)
     {
         List<(Word Typed, string Meant)> corrections = [];
         foreach (var term in query.Terms)
@@ -66,7 +76,7 @@ internal sealed class SearchRun(CandidateReader reader, NameTable names, int max
                 corrections.Add((word, meant));
         }
 
-        return corrections.Count == 0 ? null : query.TextWith(corrections);
+        return corrections;
     }
 
     private async Task<string?> Commonest(IReadOnlyList<string> spellings)

@@ -57,8 +57,8 @@ internal readonly record struct SearchShelf(SearchKind Kind, int Level)
                 yield return Join(wording.IsLoose && shelf.Level == Headings ? and : next, stems);
             }
 
-            if (term.IsPrefix && shelf.Level == Headings)
-                yield return shelf.Append(new(), 'w', term.Word!.Plain).Append(isPostgres ? ":*" : "*").ToString();
+            if (term.Prefix is { } prefix && shelf.Level == Headings)
+                yield return shelf.Append(new(), 'w', prefix).Append(isPostgres ? ":*" : "*").ToString();
         }
 
         static string Join(string between, IEnumerable<string> parts) => $"({string.Join(between, parts)})";

@@ -12,7 +12,7 @@ internal static class DemoBills
 {
     public static ImmutableArray<BillObservation> All { get; } =
     [
-        new Chronicle("SB", 79, "Housing development: transit-oriented development.", [new("Wiener", 11)])
+        new Chronicle("SB", 79, "Housing development: transit-oriented development.", [new("Scott", "Wiener", 11)])
             .Introduced("2025-01-15").Referred("2025-01-29", Before.SenateRules).Amended("2025-03-05", 98, Before.SenateRules)
             .DoPass("2025-04-22", Before.SenateLocalGovernment).DoPass("2025-04-30", Before.SenateAppropriations).DoPass("2025-05-23", null)
             .Passed("2025-06-03", 21, 13)
@@ -20,7 +20,8 @@ internal static class DemoBills
             .PassedAsAmended("2025-09-11", 43, 19).Concurred("2025-09-12", 21, 8)
             .Chaptered("2025-10-10", "512"),
 
-        new Chronicle("SB", 346, "Local agencies: transient occupancy taxes: short-term rental facilitator.", [new("Durazo", 26)])
+        new Chronicle("SB", 346, "Local agencies: transient occupancy taxes: short-term rental facilitator.",
+            [new("Maria Elena", "Durazo", 26)])
             .Introduced("2025-02-12").Referred("2025-02-19", Before.SenateLocalGovernment, Before.SenateJudiciary)
             .DoPass("2025-05-07", null, 12, 0).SecondReading("2025-05-08")
             .Passed("2025-05-27", 38, 0)
@@ -30,7 +31,8 @@ internal static class DemoBills
             .PassedAsAmended("2025-08-29", 64, 0).Concurred("2025-09-02", 40, 0)
             .ToGovernor("2025-09-09").Chaptered("2025-10-13", "751"),
 
-        new Chronicle("SB", 63, "San Francisco Bay area: local revenue measure: public transit funding.", [new("Wiener", 11), new("Arreguín", 7)])
+        new Chronicle("SB", 63, "San Francisco Bay area: local revenue measure: public transit funding.",
+            [new("Scott", "Wiener", 11), new("Jesse", "Arreguín", 7)])
             .Introduced("2025-01-09").Referred("2025-01-29", Before.SenateRules).Amended("2025-03-25", 98, Before.SenateRules)
             .DoPass("2025-04-28", Before.SenateAppropriations).Amended("2025-04-29", 97, Before.SenateAppropriations)
             .DoPass("2025-05-23", null).AmendedOnFloor("2025-05-23", 96)
@@ -41,7 +43,7 @@ internal static class DemoBills
             .PassedAsAmended("2025-09-12").Concurred("2025-09-13")
             .Enrolled("2025-09-17", 91).Chaptered("2025-10-13", "740", 90),
 
-        new Chronicle("AB", 648, "Community colleges: housing: local zoning regulations: exemption.", [new("Zbur", 51)])
+        new Chronicle("AB", 648, "Community colleges: housing: local zoning regulations: exemption.", [new("Rick Chavez", "Zbur", 51)])
             .Introduced("2025-02-13").Referred("2025-03-03", Before.AssemblyHigherEducation, Before.AssemblyLocalGovernment)
             .DoPass("2025-03-19", Before.AssemblyLocalGovernment)
             .DoPass("2025-05-01", null, 9, 0).AmendedOnFloor("2025-05-05", 98).SecondReading("2025-05-06")
@@ -52,7 +54,7 @@ internal static class DemoBills
             .PassedAsAmended("2025-09-08", 31, 5).Concurred("2025-09-10", 61, 8)
             .ToGovernor("2025-09-22").Chaptered("2025-10-06", "378", 94),
 
-        new Chronicle("AB", 1018, "Automated decision systems.", [new("Bauer-Kahan", 16)])
+        new Chronicle("AB", 1018, "Automated decision systems.", [new("Rebecca", "Bauer-Kahan", 16)])
             .Introduced("2025-02-20").Referred("2025-03-10", Before.AssemblyPrivacy, Before.AssemblyJudiciary).Amended("2025-04-10", 98, Before.AssemblyPrivacy)
             .DoPass("2025-04-23", Before.AssemblyJudiciary)
             .DoPass("2025-04-30", Before.AssemblyAppropriations).Amended("2025-05-01", 97, Before.AssemblyAppropriations)
@@ -62,41 +64,42 @@ internal static class DemoBills
             .DoPass("2025-08-29", null, 5, 2).SecondReading("2025-08-29")
             .AmendedOnFloor("2025-09-05", 94).SecondReading("2025-09-08").ToInactive("2025-09-13"),
 
-        new Chronicle("SB", 239, "Open meetings: teleconferencing: subsidiary body.", [new("Arreguín", 7)])
+        new Chronicle("SB", 239, "Open meetings: teleconferencing: subsidiary body.", [new("Jesse", "Arreguín", 7)])
             .Introduced("2025-01-30").Referred("2025-02-14", Before.SenateLocalGovernment, Before.SenateJudiciary)
             .DoPass("2025-04-03", Before.SenateJudiciary)
             .Passed("2026-01-27"),
 
-        new Chronicle("SB", 569, "Department of Transportation: homeless encampments.", [new("Blakespear", 38)])
+        new Chronicle("SB", 569, "Department of Transportation: homeless encampments.", [new("Catherine", "Blakespear", 38)])
             .Introduced("2025-02-20").Referred("2025-03-05", Before.SenateTransportation).Amended("2025-04-21", 98, Before.SenateTransportation)
             .DoPass("2025-04-23", Before.SenateAppropriations, 15, 0).Suspense("2025-05-05")
             .DoPass("2025-05-23", null, 5, 1).SecondReading("2025-05-23")
             .Passed("2025-06-04", 38, 0)
             .Referred("2025-06-16", Before.AssemblyTransportation).Postponed("2025-07-14"),
 
-        new Chronicle("SB", 594, "Waste discharge permits: landfills.", [new("Padilla", 18)])
+        new Chronicle("SB", 594, "Waste discharge permits: landfills.", [new("Steve", "Padilla", 18)])
             .Introduced("2025-02-20").Referred("2025-03-05", Before.SenateEnvironmentalQuality).Amended("2025-03-24", 98, Before.SenateEnvironmentalQuality)
             .DoPass("2025-04-03", Before.SenateAppropriations, 5, 0).DoPass("2025-04-21", null).SecondReading("2025-04-22")
             .Passed("2025-06-02", 27, 9)
             .Referred("2025-06-09", Before.AssemblyToxics, Before.AssemblyNaturalResources).Amended("2025-06-24", 97, Before.AssemblyToxics)
             .Canceled("2025-07-01"),
 
-        new Chronicle("AB", 306, "Building regulations: state building standards.", [new("Schultz", 44), new("Rivas", 29)])
+        new Chronicle("AB", 306, "Building regulations: state building standards.",
+            [new("Nick", "Schultz", 44), new("Robert", "Rivas", 29)])
             .Introduced("2025-01-23").Referred("2025-02-18", Before.AssemblyHousing).Amended("2025-03-05", 98, Before.AssemblyHousing),
 
-        new Chronicle("SB", 72, "The California Water Plan: long-term supply targets.", [new("Caballero", 14)])
+        new Chronicle("SB", 72, "The California Water Plan: long-term supply targets.", [new("Anna", "Caballero", 14)])
             .Introduced("2025-01-15").Referred("2025-01-29", Before.SenateNaturalResources).Amended("2025-03-05", 98, Before.SenateNaturalResources),
 
-        new Chronicle("AB", 2002, "Local government assistance: Regional Early Action Planning Fund.", [new("Solache", 62)])
+        new Chronicle("AB", 2002, "Local government assistance: Regional Early Action Planning Fund.", [new("José", "Solache", 62)])
             .Introduced("2026-02-17"),
 
-        new Chronicle("AB", 2443, "Telephone corporations: carriers of last resort.", [new("McKinnor", 61)])
+        new Chronicle("AB", 2443, "Telephone corporations: carriers of last resort.", [new("Tina", "McKinnor", 61)])
             .Introduced("2026-02-20"),
     ];
 }
 
 /// <summary>Someone who leads a bill: the name that the Legislature uses, and the district in the house where the bill began.</summary>
-internal sealed record Lead(string Name, int District);
+internal sealed record Lead(string FirstName, string Name, int District);
 
 /// <summary>A committee: its code and name in the Legislature's extract, and its short form in the history.</summary>
 internal sealed record Before(string Code, string House, string Name, string Short)
@@ -218,7 +221,12 @@ internal sealed class Chronicle(string measure, int number, string subject, Immu
         var last = history[^1];
         return new BillObservation(bill, last.Date.ToDateTime(TimeOnly.MinValue), subject,
             new BillPlace(last.House, last.Secondary, last.Location, last.Status, print, chapter, MayBeHeardFrom: null),
-            [.. leads.Select((lead, i) => new BillAuthor(lead.Name, bill.Origin, Authorship.Author, IsPrimary: i == 0, lead.District, "DEM"))],
+            [
+                .. leads.Select((lead, i) => new BillAuthor(lead.Name, bill.Origin, Authorship.Author, i == 0, lead.District, "DEM")
+                {
+                    FullName = $"{lead.FirstName} {lead.Name}",
+                }),
+            ],
             prints.ToImmutable(), history.ToImmutable(), RollCalls: null,
             [.. committees.Select(committee => new Committee(committee.Code, committee.House, committee.Name))]);
     }

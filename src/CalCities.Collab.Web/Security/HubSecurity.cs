@@ -17,7 +17,12 @@ internal static class HubSecurity
             builder.WebHost.UseUrls(Addresses.Default);
         Addresses.Check(new Demonstration(Demonstration.Asked(settings)), asked);
 
-        builder.WebHost.ConfigureKestrel(kestrel => kestrel.AddServerHeader = false);
+        builder.WebHost.ConfigureKestrel(kestrel =>
+        {
+            kestrel.AddServerHeader = false;
+            // Twice the usual: a few pages pasted into a search's address get an answer that says what was left out.
+            kestrel.Limits.MaxRequestLineSize = 16 * 1024;
+        });
         // Without a list only this computer's names are known: a page elsewhere can't point its own name at the hub.
         builder.Services.PostConfigure<HostFilteringOptions>(hosts => hosts.AllowedHosts = Addresses.Names(settings));
         builder.Services.AddHsts(hsts =>

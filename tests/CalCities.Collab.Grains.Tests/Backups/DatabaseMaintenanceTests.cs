@@ -131,7 +131,7 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
 
         var restored = await other.Keeper.Restore(stopped.Archive, Ending);
 
-        Assert.Equal((0L, null, IIndex.OfTheHub.Count(index => index != typeof(DueIndex))), (stopped.Findings.Faults, stopped.Findings.FirstFault, stopped.Findings.Lists));
+        Assert.Equal((0L, null, IIndex.OfTheHub.Except([typeof(DueIndex), typeof(Search.SearchIndex)]).Count()), (stopped.Findings.Faults, stopped.Findings.FirstFault, stopped.Findings.Lists));
         Assert.Equal(stopped.Findings.Events, restored.Events);
         Assert.Equal(stopped.Rows, await other.Rows());
         Assert.All(await other.Rows(), table => Assert.NotEmpty(table.Value));
@@ -346,7 +346,7 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
         else
         {
             await using var connection = await stopped.Database.Connect();
-            columns.AddRange(await connection.QueryAsync<string>("select table_name || '.' || column_name from information_schema.columns join information_schema.tables using (table_schema, table_name) where table_schema = 'public' and table_type = 'BASE TABLE'"));
+            columns.AddRange(await connection.QueryAsync<string>("select table_name || '.' || column_name from information_schema.columns join information_schema.tables using (table_schema, table_name) where table_schema = 'public' and table_type = 'BASE TABLE' and table_name not in (select inhrelid::regclass::text from pg_inherits)"));
         }
 
         Assert.Equal(

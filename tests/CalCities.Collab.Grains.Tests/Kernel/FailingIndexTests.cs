@@ -48,9 +48,10 @@ public sealed class FailingIndexTests
 
             var reached = await Feed.WaitFor(position);
             Assert.Equal(position, reached.Shared);
-            Assert.Equal([new("members", before, IsFailing: true)], reached.Lagging);
+            Assert.Equal([new("members", before, IsFailing: true)], Foreground(reached));
             Assert.Equal(["index:members"], await Column(
-                "select c.name from checkpoints c, head h where c.name like 'index:%' and c.position < h.position"));
+                "select c.name from checkpoints c, head h where c.name like 'index:%' and c.name <> 'index:search' "
+                + "and c.position < h.position"));
             Assert.Contains(member, await Column("select member from record_people"));
             Assert.DoesNotContain(member, await Column("select member from members_list"));
 
@@ -81,7 +82,7 @@ public sealed class FailingIndexTests
         // The event after the promise is the line that was due.
         var reached = await Feed.WaitFor(promised.Position + 1);
         Assert.Equal(promised.Position + 1, reached.Shared);
-        Assert.Equal([new("members", 0, IsFailing: false)], reached.Lagging);
+        Assert.Equal([new("members", 0, IsFailing: false)], Foreground(reached));
         Assert.False(needsAdmin.IsCompleted);
 
         rebuilt.SetResult();
@@ -101,7 +102,7 @@ public sealed class FailingIndexTests
 
         await using var upgraded = await Start(database, waitsForLists: true);
 
-        Assert.Equal([new("members", 0, IsFailing: true)], (await Feed.Reached()).Lagging);
+        Assert.Equal([new("members", 0, IsFailing: true)], Foreground(await Feed.Reached()));
     }
 
     [Fact]
@@ -112,7 +113,7 @@ public sealed class FailingIndexTests
         var attempts = Channel.CreateUnbounded<int>();
         members.Fault = async _ =>
         {
-            attempts.Writer.TryWrite((await Feed.Reached()).Lagging.Length);
+            attempts.Writer.TryWrite(Foreground(await Feed.Reached()).Length);
             throw new TimeoutException();
         };
 
@@ -123,6 +124,9 @@ public sealed class FailingIndexTests
             lagging.Add(await attempts.Reader.ReadAsync(Cancel).AsTask().WaitAsync(Effort.Patience, Cancel));
         Assert.Equal([0, 0, 0, 1], lagging);
     }
+
+    /// <summary>Search follows the others, and may always be a moment behind.</summary>
+    private static LaggingIndex[] Foreground(FeedReached reached) => [.. reached.Lagging.Where(index => !index.IsBackground)];
 
     private async Task<TestHub> Start(KeptDatabase database, bool waitsForLists = false) =>
         hub = await TestHub.Start(database.ConnectionString, builder =>

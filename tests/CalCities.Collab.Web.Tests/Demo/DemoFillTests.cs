@@ -135,7 +135,7 @@ public sealed class DemoFillTests : IDisposable
     private static async Task<long> Head(TestHub hub)
     {
         await hub.CaughtUp();
-        return (await hub.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(0)).Indexes;
+        return (await hub.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(0)).Shared;
     }
 
     private static string Told(string slug, string office, string? city, Duty duty, IEnumerable<Seat> seats) =>

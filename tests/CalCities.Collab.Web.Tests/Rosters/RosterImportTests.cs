@@ -240,14 +240,14 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         await new LeagueFounding(hub.Door).Run(Cancel);
         await hub.CaughtUp();
         var groups = (await hub.Services.GetRequiredService<GroupQueries>().All()).Length;
-        var head = (await hub.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(0)).Indexes;
+        var head = (await hub.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(0)).Shared;
 
         await new LeagueFounding(hub.Door).Run(Cancel);
         await hub.CaughtUp();
 
         Assert.Equal(League.Groups.Length, groups);
         Assert.Equal(476, (await hub.Services.GetRequiredService<CityQueries>().All(Cancel)).Count(city => city is { IsMember: true, Council: >= 5 }));
-        Assert.Equal(head, (await hub.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(0)).Indexes);
+        Assert.Equal(head, (await hub.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(0)).Shared);
     }
 
     public static TheoryData<string, string> Wrong => new()
@@ -343,8 +343,8 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         // Lists and standings follow.
         var feed = hub.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key);
         var reached = await feed.WaitFor(0);
-        while ((await rosters.Last(Cancel)) is not [{ Stage: RosterStage.Finished }] || reached.Policies < reached.Indexes)
-            reached = await feed.WaitFor(Math.Min(reached.Indexes, reached.Policies) + 1);
+        while ((await rosters.Last(Cancel)) is not [{ Stage: RosterStage.Finished }] || reached.Policies < reached.Shared)
+            reached = await feed.WaitFor(Math.Min(reached.Shared, reached.Policies) + 1);
 
         Console.WriteLine($"{(onPostgres ? "PostgreSQL" : "SQLite")}: preview {looked.TotalSeconds:0.00} s, import {brought.TotalSeconds:0.0} s, with the lists {watch.Elapsed.TotalSeconds:0.0} s");
         Assert.Equal(seats, (await hub.Services.GetRequiredService<GroupQueries>().Roster(Valley)).Length);

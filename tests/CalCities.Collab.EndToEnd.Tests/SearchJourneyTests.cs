@@ -1,0 +1,51 @@
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace CalCities.Collab;
+
+[Collection(nameof(SecondLane))]
+public sealed class SearchJourneyTests(DemonstrationHub hub, Chromium chromium)
+{
+    [Fact]
+    public async Task A_member_finds_a_bill_and_a_post_by_keyboard_and_no_query_is_an_error()
+    {
+        await using var member = await chromium.Visit(hub.Address);
+        await member.SignIn("eq-chair", "/groups");
+        await member.Loaded();
+        var (page, about) = (member.Page, member.Page.Locator("#results"));
+        var box = page.GetByRole(AriaRole.Combobox, new() { Name = "Search the hub" });
+
+        await box.FillAsync("sb594");
+        await Expect(page.GetByRole(AriaRole.Listbox).GetByRole(AriaRole.Option).First).ToContainTextAsync("SB 594");
+        await box.PressAsync("ArrowDown");
+        await Expect(box).ToHaveAttributeAsync("aria-activedescendant", "suggestion-0");
+        Assert.Empty(await member.SeriousBarriers());
+        await box.PressAsync("Enter");
+        await page.WaitForURLAsync("**/bills/202520260SB594");
+        await member.Loaded();
+
+        await box.FillAsync("lanfill");
+        await box.PressAsync("Enter");
+        await Expect(about).ToContainTextAsync("Showing results for landfill.");
+        await page.GetByRole(AriaRole.Navigation, new() { Name = "Kinds of results" }).GetByText("Discussions").PressAsync("Enter");
+        await page.WaitForURLAsync("**/search?q=lanfill&kind=discussions");
+        await page.Locator("main a[href*='#post-']:has(mark:text('landfill'))").First.PressAsync("Enter");
+        await page.WaitForURLAsync("**/threads/*#post-*");
+        await member.Loaded();
+
+        (string Query, string Sentence)[] odd =
+        [
+            ("q=%3F%21", "Type a word or a bill’s number"),
+            ("q=%3Cimg+src%3Dx%3Ezzyzx%00&exact=1&kind=x&since=x&page=-1", "Nothing found."),
+            ("q=SB+99999&page=99999999999", "The hub has no bill SB 99999."),
+            ($"q=landfill+{new string('x', 10_000)}", "so the rest was left out"),
+        ];
+        foreach (var (query, sentence) in odd)
+        {
+            await page.GotoAsync($"/search?{query}");
+            await Expect(about).ToContainTextAsync(sentence);
+        }
+
+        await member.Leave();
+    }
+}

@@ -1,0 +1,85 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Members;
+using CalCities.Collab.Testing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace CalCities.Collab.Search;
+
+/// <summary>A real host whose search index can be held back, as it is during an import.</summary>
+internal sealed class SearchHub : IAsyncDisposable
+{
+    private TaskCompletionSource? held;
+
+    public TestHub Hub { get; private set; } = null!;
+
+    public SearchQueries Queries => Hub.Services.GetRequiredService<SearchQueries>();
+
+    public static Standing Anyone { get; } = new("Mayor", "Davis", Duty.None, []);
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public static async Task<SearchHub> Start(KeptDatabase database, bool isHeld = false)
+    {
+        var search = new SearchHub();
+        if (isHeld)
+            search.Hold();
+        search.Hub = await TestHub.Start(database.ConnectionString, builder =>
+        {
+            Bills.DuringSession.SetClock(builder);
+            var real = builder.Services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(SearchIndex));
+            builder.Services.Remove(real);
+            builder.Services.AddSingleton<IIndex>(services => new Held(ActivatorUtilities.CreateInstance<SearchIndex>(services), search));
+            builder.AddCatchingUp();
+        });
+        return search;
+    }
+
+    public void Hold() => held ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public Task Release()
+    {
+        Interlocked.Exchange(ref held, null)?.SetResult();
+        return Hub.CaughtUp();
+    }
+
+    public Task<Outcome> Send<TCommand, TEvent>(MemberId? by, IAggregateId<TCommand, TEvent> to, TCommand command)
+        where TCommand : class, ICommand
+    {
+        var id = new CommandId(Guid.NewGuid().ToString("N"));
+        return by is { } member
+            ? Hub.Door.Execute(member, to, id, command, Cancel)
+            : Hub.Door.Execute(new Actor.Program("test"), to, id, command, Cancel);
+    }
+
+    public async Task Do<TCommand, TEvent>(MemberId? by, IAggregateId<TCommand, TEvent> to, TCommand command)
+        where TCommand : class, ICommand
+    {
+        var outcome = await Send(by, to, command);
+        Assert.True(outcome is Outcome.Recorded, outcome.ToString());
+    }
+
+    /// <summary>The results as "address field".</summary>
+    public async Task<string[]> Find(string text, Standing? reader = null) =>
+    [
+        .. (await Queries.Find(reader ?? Anyone, new(text), Cancel)).Groups.SelectMany(group => group.Hits)
+            .Select(hit => $"{hit.Address} {hit.Field}"),
+    ];
+
+    public ValueTask DisposeAsync() => Hub.DisposeAsync();
+
+    private sealed class Held(IIndex index, SearchHub search) : IIndex
+    {
+        public string Name => index.Name;
+        public int Version => index.Version;
+        public IReadOnlyList<string> Tables => index.Tables;
+        public bool RunsInBackground => index.RunsInBackground;
+
+        public async Task Project(IReadOnlyList<Recorded<object>> events, IndexBatch batch, CancellationToken cancel)
+        {
+            if (search.held is { } gate)
+                await gate.Task.WaitAsync(cancel);
+            await index.Project(events, batch, cancel);
+        }
+    }
+}
