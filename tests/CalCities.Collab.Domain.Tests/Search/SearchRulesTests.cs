@@ -103,7 +103,7 @@ public sealed class SearchRulesTests
     {
         var query = QueryParser.Parse("state vacancy tax", Names).Relaxed();
         Candidate[] best = [Bill(1, "Taxation: vacant lots."), Bill(2, "State taxes."), Bill(3, "Vacancies.")];
-        var common = Enumerable.Range(5, 20).Select(number => Bill(number, "State roads."));
+        var common = Enumerable.Range(5, 200).Select(number => Bill(number, "State roads."));
 
         var ranked = Ranking.Of(best.Concat(common).Reverse(), query);
 
