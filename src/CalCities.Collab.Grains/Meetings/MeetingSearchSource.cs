@@ -35,9 +35,10 @@ internal sealed class MeetingSearchSource : SearchSource<MeetingView, MeetingEve
         {
             Audience = $"meeting/{plan.Group}",
         };
+        var context = $"{plan.Title} {plan.GroupName}";
         if (PartOf(recorded.Event) == Whole)
         {
-            var agenda = SearchPassage.Of(SearchField.Text, plan.Items.Select(Line));
+            var agenda = SearchPassage.Of(SearchField.Text, plan.Items.Select(Line), context);
             return [meeting with { Passages = [SearchPassage.Heading(plan.GroupName), .. agenda] }];
         }
 
@@ -53,7 +54,7 @@ internal sealed class MeetingSearchSource : SearchSource<MeetingView, MeetingEve
             {
                 Address = $"{meeting.Address}/record",
                 Title = $"Minutes: {plan.Title}",
-                Passages = [SearchPassage.Heading(plan.GroupName), .. SearchPassage.Of(SearchField.Text, paragraphs)],
+                Passages = [SearchPassage.Heading(plan.GroupName), .. SearchPassage.Of(SearchField.Text, paragraphs, context)],
             },
         ];
     }
