@@ -7,7 +7,7 @@ using CalCities.Collab.Members;
 namespace CalCities.Collab.BillLists;
 
 /// <summary>Everything that can be asked of a list of bills.</summary>
-[GenerateSerializer, Alias("bill-lists.command")]
+[GenerateSerializer, Alias("lists.command")]
 public abstract record BillListCommand : ICommand
 {
     private BillListCommand() { }
@@ -27,33 +27,33 @@ public abstract record BillListCommand : ICommand
             ? new ConversationTopic(list.Sharing.Group, bill.Value)
             : null;
 
-    [GenerateSerializer, Immutable, Alias("bill-lists.create")]
+    [GenerateSerializer, Immutable, Alias("lists.create")]
     public sealed record Create(string Name, Sharing Sharing) : BillListCommand;
 
-    [GenerateSerializer, Immutable, Alias("bill-lists.rename")]
+    [GenerateSerializer, Immutable, Alias("lists.rename")]
     public sealed record Rename(string Name) : BillListCommand;
 
-    [GenerateSerializer, Immutable, Alias("bill-lists.share")]
+    [GenerateSerializer, Immutable, Alias("lists.share")]
     public sealed record Share(Sharing Sharing) : BillListCommand;
 
-    [GenerateSerializer, Immutable, Alias("bill-lists.delete")]
+    [GenerateSerializer, Immutable, Alias("lists.delete")]
     public sealed record Delete : BillListCommand;
 
-    [GenerateSerializer, Immutable, Alias("bill-lists.restore")]
+    [GenerateSerializer, Immutable, Alias("lists.restore")]
     public sealed record Restore : BillListCommand;
 
     /// <summary>
     /// Adds up to <see cref="ICommand.MaxNeeds"/> bills. One that is on the list stays as it is, and one that was removed comes back
     /// with what it had.
     /// </summary>
-    [GenerateSerializer, Immutable, Alias("bill-lists.add")]
+    [GenerateSerializer, Immutable, Alias("lists.add")]
     public sealed record Add(ImmutableArray<NewBill> Bills) : BillListCommand;
 
-    [GenerateSerializer, Immutable, Alias("bill-lists.remove")]
+    [GenerateSerializer, Immutable, Alias("lists.remove")]
     public sealed record Remove(ImmutableArray<BillId> Bills) : BillListCommand;
 
     /// <summary>Changes only the parts that it names, so two people can change different parts at once. A note is for one bill.</summary>
-    [GenerateSerializer, Immutable, Alias("bill-lists.edit")]
+    [GenerateSerializer, Immutable, Alias("lists.edit")]
     public sealed record Edit(ImmutableArray<BillId> Bills) : BillListCommand
     {
         [Id(1)]
@@ -77,7 +77,7 @@ public abstract record BillListCommand : ICommand
 }
 
 /// <summary>A bill to add, with what a spreadsheet says of it.</summary>
-[GenerateSerializer, Immutable, Alias("bill-lists.new-bill")]
+[GenerateSerializer, Immutable, Alias("lists.new-bill")]
 public sealed record NewBill(BillId Bill)
 {
     [Id(1)]
@@ -91,13 +91,13 @@ public sealed record NewBill(BillId Bill)
 }
 
 /// <summary>A note's new text, and the <see cref="ListEntry.NoteRevision"/> that its writer began from.</summary>
-[GenerateSerializer, Immutable, Alias("bill-lists.note-change")]
+[GenerateSerializer, Immutable, Alias("lists.note-change")]
 public sealed record NoteChange(string Text, int Revision);
 
 /// <summary>A bill's new owner; null for none.</summary>
-[GenerateSerializer, Immutable, Alias("bill-lists.owner-change")]
+[GenerateSerializer, Immutable, Alias("lists.owner-change")]
 public sealed record OwnerChange(MemberId? Member);
 
 /// <summary>The list's new position on a bill; null for none.</summary>
-[GenerateSerializer, Immutable, Alias("bill-lists.position-change")]
+[GenerateSerializer, Immutable, Alias("lists.position-change")]
 public sealed record PositionChange(Position? To);

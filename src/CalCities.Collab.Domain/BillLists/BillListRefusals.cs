@@ -36,7 +36,7 @@ public static class BillListRefusals
     public static readonly Refusal NoteForOneBill = new("NoteForOneBill", "A note belongs to one bill. Send one change for each.");
 
     public static readonly Refusal NoteChanged = new("NoteChanged",
-        "Someone changed this note while you were writing. Read their version, then save yours again.");
+        "Someone changed this note while you were writing. Choose which version to keep, then save again.");
 
     public static readonly Refusal BadListPosition = new("BadListPosition", "Choose one of the positions offered, or none.");
 

@@ -12,7 +12,7 @@ public sealed class BillListRights : IRights
         | ActorKinds.AlternateSeated | ActorKinds.Delegate | ActorKinds.Partner | ActorKinds.CommitteeClerk | ActorKinds.Staff;
 
     private static readonly ImmutableArray<string> Uses =
-        ["see bill-list", "bill-lists.rename", "bill-lists.add", "bill-lists.remove", "bill-lists.edit"];
+        ["see bill-list", "lists.rename", "lists.add", "lists.remove", "lists.edit"];
 
     private static readonly Right UsePrivate = new("private", ActorKinds.Oneself | ActorKinds.ApiToken, BillListRefusals.NoSuchList, Uses);
 
@@ -22,14 +22,14 @@ public sealed class BillListRights : IRights
     private static readonly Right UseInGroup = new("shared with a group", InGroup | ActorKinds.ApiToken, BillListRefusals.NoSuchList, Uses)
     { Never = ActorKinds.Admin | ActorKinds.Follower };
 
-    public static readonly Right Create = new("any", Relations.Everyone, KernelRefusals.NoStanding, "bill-lists.create");
+    public static readonly Right Create = new("any", Relations.Everyone, KernelRefusals.NoStanding, "lists.create");
 
     public static readonly Right Share =
-        new("a list that one has and created", ActorKinds.Oneself, BillListRefusals.OnlyCreatorShares, "bill-lists.share");
+        new("a list that one has and created", ActorKinds.Oneself, BillListRefusals.OnlyCreatorShares, "lists.share");
 
     public static readonly Right Delete = new("a list that one has",
         ActorKinds.Oneself | ActorKinds.CityClerk | ActorKinds.Chair | ActorKinds.ViceChair | ActorKinds.Staff,
-        BillListRefusals.NotYoursToDelete, "bill-lists.delete", "bill-lists.restore");
+        BillListRefusals.NotYoursToDelete, "lists.delete", "lists.restore");
 
     public static ImmutableArray<Right> Rows { get; } = [UsePrivate, UseInCity, UseInGroup, Create, Share, Delete];
 

@@ -6,7 +6,7 @@ using CalCities.Collab.Kernel;
 namespace CalCities.Collab.BillLists;
 
 /// <summary>Who has a list: a city's officials, a group, or, with neither, only the person who created it. Never both.</summary>
-[GenerateSerializer, Immutable, Alias("bill-lists.sharing")]
+[GenerateSerializer, Immutable, Alias("lists.sharing")]
 public sealed record Sharing(CityId? City, GroupId? Group)
 {
     public static Sharing Private { get; } = new(null, null);
@@ -32,5 +32,5 @@ public sealed record Sharing(CityId? City, GroupId? Group)
 }
 
 /// <summary>What the door needs to know of a list, to count a council member who writes on it.</summary>
-[GenerateSerializer, Immutable, Alias("bill-lists.fact")]
+[GenerateSerializer, Immutable, Alias("lists.fact")]
 public sealed record BillListFact(Sharing Sharing) : Fact;

@@ -2,7 +2,7 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.BillLists;
 
-[Alias("bill-lists.IBillListGrain")]
+[Alias("lists.IBillListGrain")]
 public interface IBillListGrain : IEventSourcedGrain<BillListCommand, BillListEvent>;
 
 [GrainType(BillListId.StreamType)]

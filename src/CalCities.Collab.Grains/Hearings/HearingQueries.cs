@@ -86,6 +86,12 @@ public sealed class HearingQueries
             : await List($"h.day >= @from and h.id in (select hearing from hearing_bills where {among})", $"b.{among}", values, cancel);
     }
 
+    /// <summary>The hearings of these bills from a day on; each holds those bills alone.</summary>
+    public Task<HearingList> Coming(IEnumerable<BillId> bills, DateOnly from, CancellationToken cancel = default) => List(
+        $"h.day >= @from and h.id in (select hearing from hearing_bills where {Dialect.Among(database.IsPostgres, "bill", "@bills")})",
+        Dialect.Among(database.IsPostgres, "b.bill", "@bills"),
+        new { from = HearingIndex.Day(from), bills = bills.Select(bill => bill.Value).ToArray(), limit = MaxRows }, cancel);
+
     /// <summary>The bills of which the league has said anything.</summary>
     public async Task<ImmutableArray<BillId>> TrackedByLeague(CancellationToken cancel = default) => [.. (await database.Read(connection =>
         connection.QueryAsync<string>(new CommandDefinition("select bill from hearing_minded where by = @by order by bill", new { by = HearingIndex.League }, cancellationToken: cancel)), cancel)).Select(bill => new BillId(bill))];

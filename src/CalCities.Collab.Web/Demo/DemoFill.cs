@@ -59,6 +59,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files
         await AllOf([.. DemoMeetings.All.Select(Prepare), AllowVoiceVotes, Hear, .. DemoPositions.All.Select(Advise)], cancellationToken);
         await CaughtUp(await AllOf(DemoThreads.All.Select(ThreadScript), cancellationToken), cancellationToken);
         await AllOf([Offer, Publish, Announce, Quote, Refer, .. DemoReferrals.Threads.Select(ThreadScript)], cancellationToken);
+        await PlayAll(DemoBillLists.List, DemoBillLists.Acts, cancellationToken);
         var last = await AllOf([.. DemoLetters.All.Select(Write), Apply, Register, .. DemoPositions.Past.Select(Enter)], cancellationToken);
 
         // One rule took a thread's motion to its docket, and another takes it on to the agenda.

@@ -12,4 +12,10 @@ public sealed record DeskColumn<T>(string Title, Func<T, string?> Text)
 
     /// <summary>For sentences; all other cells keep to one line.</summary>
     public bool Wraps { get; init; }
+
+    /// <summary>What its cell shows where the whole text is too long for a row.</summary>
+    public Func<T, string?>? Excerpt { get; init; }
+
+    /// <summary>It is still searched and exported.</summary>
+    public bool IsHidden { get; init; }
 }

@@ -2,6 +2,7 @@ using System.Text;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Rosters.Planning;
+using CalCities.Collab.Spreadsheets;
 
 namespace CalCities.Collab.Rosters;
 
@@ -22,7 +23,7 @@ public static class RosterEndpoints
     public static void MapRosters(this WebApplication app)
     {
         app.MapGet("/admin/rosters/export", Export);
-        app.MapGet("/admin/rosters/template", () => Results.File(RosterTemplate.Workbook(), RosterTemplate.ContentType, "roster.xlsx"));
+        app.MapGet("/admin/rosters/template", () => Results.File(RosterTemplate.Workbook(), WorkbookWriter.ContentType, "roster.xlsx"));
     }
 
     private static async Task<IResult> Export(RosterImport import, string? group, CancellationToken cancel)

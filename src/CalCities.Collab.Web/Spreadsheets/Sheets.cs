@@ -24,6 +24,9 @@ internal sealed record SheetRow(int Line, string[] Cells)
 {
     /// <summary>A cell begins with a quote that nothing closes, so the row may be cut at the wrong places.</summary>
     public bool HasOpenQuote { get; init; }
+
+    /// <summary>The same cells as they were written, for notes with line breaks.</summary>
+    public string[] Texts { get; init; } = [];
 }
 
 /// <summary>The cells of a table, however a spreadsheet saved it or a person pasted it.</summary>
@@ -71,11 +74,11 @@ internal static partial class Sheets
             var bare = found.Groups[2].Value.TrimStart();
             hasOpenQuote |= bare.StartsWith('"') && bare.AsSpan().Count('"') % 2 == 1;
             if (cells.Count < MaxColumns)
-                cells.Add(PlainText.Line(found.Groups[1].Value.Replace("\"\"", "\"", StringComparison.Ordinal) + bare));
+                cells.Add(found.Groups[1].Value.Replace("\"\"", "\"", StringComparison.Ordinal) + bare);
             line += found.ValueSpan.Count('\n');
             if (found.Groups[3].Value != "\n")
                 continue;
-            yield return new(line, [.. cells]) { HasOpenQuote = hasOpenQuote };
+            yield return new(line, [.. cells.Select(PlainText.Line)]) { HasOpenQuote = hasOpenQuote, Texts = [.. cells] };
             (cells, hasOpenQuote) = ([], false);
         }
     }

@@ -20,6 +20,9 @@ internal sealed partial class Workbooks
 
     private const int LastDay = 2_900_000;
 
+    /// <summary>It ends no row, and PlainText reads it as a line break.</summary>
+    private const string BreakInCell = "\v";
+
     private readonly List<string> shared;
     private readonly HashSet<uint> dateStyles;
     private readonly int firstDay;
@@ -142,7 +145,7 @@ internal sealed partial class Workbooks
 
     private static string WordsOf(OpenXmlElement words) =>
         string.Concat(words.Descendants<Text>().Where(text => text.Parent is not PhoneticRun).Select(text => text.Text))
-            .Replace("_x000D_", "", StringComparison.Ordinal).ReplaceLineEndings(" ").Replace('\t', ' ').Trim();
+            .Replace("_x000D_", "", StringComparison.Ordinal).ReplaceLineEndings(BreakInCell).Replace('\t', ' ').Trim();
 
     private static string Quoted(string cell) =>
         cell.AsSpan().ContainsAny(",;|\"") ? $"\"{cell.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : cell;

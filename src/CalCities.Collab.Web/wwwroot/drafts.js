@@ -42,9 +42,12 @@ const typed = new Map(typedDraft.read() ?? []);
 typedDraft.remove();
 if (document.getElementById('components-reconnect-modal')) saveAndRestoreFields();
 
-/** Text in a live page's forms is stored when the page goes, and put back as soon as its field is there again. */
+/**
+ * Text in a live page's forms is stored when the page goes, and put back as soon as its field is there again. On a desk, a form asks
+ * for that with data-live.
+ */
 function saveAndRestoreFields() {
-    const fields = 'main[data-live] :is(textarea, input:is(:not([type]), [type="text"], [type="url"]))[id]'
+    const fields = ':is(main, form)[data-live] :is(textarea, input:is(:not([type]), [type="text"], [type="url"]))[id]'
         + ':not([data-field], form[method] *)';
     const nameOf = (field, label = field.form?.getAttribute('aria-label')) => `${location.pathname} ${label} ${field.id}`;
     const touched = new WeakSet();

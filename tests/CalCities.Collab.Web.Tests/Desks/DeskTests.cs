@@ -49,7 +49,10 @@ public sealed class DeskPagesTests
         var desks = typeof(Desk).Assembly.GetTypes().Where(page => page.IsDefined(typeof(UsesMudBlazorAttribute))).ToList();
 
         Assert.Equal(
-            ["/admin/accounts", "/admin/audit", "/admin/positions", "/admin/rosters", "/alerts/{Bill}/answers", "/letters/{Bill}/cities"],
+            [
+                "/admin/accounts", "/admin/audit", "/admin/positions", "/admin/rosters", "/alerts/{Bill}/answers", "/bills/desk",
+                "/letters/{Bill}/cities",
+            ],
             desks.Select(page => page.GetCustomAttribute<RouteAttribute>()!.Template).Order());
         Assert.All(desks, page => Assert.True(page.IsDefined(typeof(ExcludeFromInteractiveRoutingAttribute))));
     }

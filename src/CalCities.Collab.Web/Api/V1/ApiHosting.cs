@@ -64,6 +64,7 @@ public static class ApiHosting
         v1.MapPositionsOfApi();
         v1.MapLettersOfApi();
         v1.MapAlertsOfApi();
+        v1.MapBillLists();
         app.MapOpenApi("/api/v1/{documentName}.json");
         // Its script and fonts are its own, from this host, under the hub's policy; what would call other hosts is off.
         app.MapScalarApiReference("/api/reference", (page, http) =>

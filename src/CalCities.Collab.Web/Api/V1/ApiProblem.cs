@@ -1,3 +1,4 @@
+using CalCities.Collab.BillLists;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Threads;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -67,7 +68,7 @@ internal static class ApiProblem
 
     private static int StatusOf(string code, RightsTable rights) =>
         code == KernelRefusals.SignedOut.Code ? StatusCodes.Status401Unauthorized
-        : code == ThreadRefusals.NoSuchThread.Code ? StatusCodes.Status404NotFound
+        : code == ThreadRefusals.NoSuchThread.Code || code == BillListRefusals.NoSuchList.Code ? StatusCodes.Status404NotFound
         : code == HubRefusals.BadCommand.Code || code == KernelRefusals.BadCommandId.Code || code == KernelRefusals.UnknownCommand.Code ? StatusCodes.Status400BadRequest
         : Denials.Are(code, rights) ? StatusCodes.Status403Forbidden
         : StatusCodes.Status409Conflict;

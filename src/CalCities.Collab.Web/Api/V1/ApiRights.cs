@@ -18,6 +18,8 @@ internal sealed class ApiRights : IRights
             "GET /api/v1/meetings", "GET /api/v1/meetings/{id}", "GET /api/v1/meetings/{id}/votes",
             "GET /api/v1/hearings", "GET /api/v1/hearings/{id}", "GET /api/v1/positions", "GET /api/v1/positions/{id}",
             "GET /api/v1/letters", "GET /api/v1/letters/{id}", "GET /api/v1/alerts", "GET /api/v1/alerts/{id}"),
+        new("any", ActorKinds.ApiToken, ApiRefusals.NoToken,
+            "GET /api/v1/lists", "GET /api/v1/lists/{id}", "POST /api/v1/lists/{id}/commands", "GET /api/v1/lists/{id}/commands"),
         // Answered with what works there: a command is sent, not read.
         new("any", ActorKinds.ApiToken, ApiRefusals.NoToken,
             "GET /api/v1/threads/{id}/commands", "GET /api/v1/bills/{id}/commands", "GET /api/v1/groups/{id}/commands"),

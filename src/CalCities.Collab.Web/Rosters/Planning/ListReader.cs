@@ -45,7 +45,7 @@ internal sealed record ListTable(RosterSheet Sheet, ImmutableArray<string> Kinds
     }
 }
 
-/// <summary>The one reader of lists of people: a file's encoding, sheets, columns and rows, with a question where it isn't sure.</summary>
+/// <summary>The one reader of lists of people or bills: a file's encoding, sheets, columns and rows. It asks where unsure.</summary>
 internal static class ListReader
 {
     /// <summary>The keys of the answers that say which sheet is read, and what its columns hold.</summary>

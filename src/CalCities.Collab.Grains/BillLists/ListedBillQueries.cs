@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel.Log;
+using Dapper;
+
+namespace CalCities.Collab.BillLists;
+
+/// <summary>Looks up bills to put on a list.</summary>
+public sealed class ListedBillQueries
+{
+    private const string Select = "select bill, subject, authors from bills";
+
+    /// <summary>Parameters of one statement.</summary>
+    private const int AtOnce = 500;
+
+    private readonly IHubDatabase database;
+
+    internal ListedBillQueries(IHubDatabase database) => this.database = database;
+
+    /// <summary>The bills of every kind and session that have one of these numbers.</summary>
+    public async Task<ImmutableArray<BillOutline>> WithNumbers(IEnumerable<int> numbers, CancellationToken cancel = default)
+    {
+        List<BillOutline> found = [];
+        foreach (var some in numbers.Distinct().Chunk(AtOnce))
+            found.AddRange(await Read($"{Select} where {Dialect.Among(database.IsPostgres, "number", "@some")}", new { some }, cancel));
+        return [.. found];
+    }
+
+    /// <summary>The years of the latest session that has a bill, such as "20252026"; null in a hub without bills.</summary>
+    public Task<string?> LatestSession(CancellationToken cancel = default) => database.Read(connection =>
+        connection.ExecuteScalarAsync<string?>(
+            new CommandDefinition("select max(years) from bills where measure in ('AB', 'SB')", cancellationToken: cancel)), cancel);
+
+    public async Task<ImmutableArray<BillOutline>> OfSession(string years, CancellationToken cancel = default) =>
+        [.. await Read($"{Select} where years = @years", new { years }, cancel)];
+
+    private async Task<IEnumerable<BillOutline>> Read(string sql, object values, CancellationToken cancel)
+    {
+        var rows = await database.Read(connection => connection.QueryAsync<(string Bill, string Subject, string Authors)>(
+            new CommandDefinition(sql, values, cancellationToken: cancel)), cancel);
+        return rows.Select(row => new BillOutline(new BillId(row.Bill), row.Subject, row.Authors));
+    }
+}

@@ -1,0 +1,213 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Rosters.Planning;
+using CalCities.Collab.Spreadsheets;
+
+namespace CalCities.Collab.BillLists;
+
+/// <summary>A bill as a line names it, with what its row says of it. Without Spelled, its name must match as it is written.</summary>
+internal sealed record BillMention(int Line, string Written, int Number, SpelledBill? Spelled)
+{
+    /// <summary>The first year of its session, where the line tells it.</summary>
+    public int? Year { get; init; }
+
+    public string Tags { get; init; } = "";
+    public string Note { get; init; } = "";
+    public string Position { get; init; } = "";
+
+    public bool CanMean(BillNumber bill) =>
+        bill.Number == Number
+        && (Year is not { } year || bill.Years.StartsWith(year.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal))
+        && Spelled switch
+        {
+            null => SearchText.Of(bill.ToString()) == SearchText.Of(Written),
+            { Measure: null } => true,
+            _ => bill.Measure == Spelled.Measure && bill.Session == Spelled.Session,
+        };
+}
+
+/// <summary>Takes the bills out of pasted text or a file. Every filled line gives a mention, a note or a problem. Pure.</summary>
+internal sealed partial class BillMentions(RosterFindings findings)
+{
+    /// <summary>Twice a full list.</summary>
+    public const int MaxMentions = 2 * BillListDecider.MaxBills;
+
+    private const int MaxQuoted = 60;
+
+    private const string Take = "take";
+
+    private static readonly RosterQuestion Hidden = new("hidden", "The workbook hides these rows. Should they be read?",
+        [new("skip", "Skip hidden rows"), new(Take, "Read them too")]);
+
+    private static readonly ListColumns Columns = new("bills",
+    [
+        new("bill", "Bill", "", "", "bills", "measure", "bill number", "bill no", "bill id", "measure number", "legislation"),
+        new("session", "Session", "", "", "year", "session year", "legislative session"),
+        new("tags", "Tags", "", "", "tag", "category", "categories", "labels", "topic", "topics"),
+        new("note", "Note", "", "", "notes", "comment", "comments", "our notes", "staff notes", "remarks"),
+        new("position", "Our position", "", "", "city position", "city’s position", "council position", "stance"),
+    ]);
+
+    public ImmutableArray<BillMention> InFile(byte[] file) => Limited(ListReader.SheetsOf(file, Columns, findings).SelectMany(InSheet));
+
+    /// <summary>Rows that were copied from a spreadsheet with their headings are read as that table.</summary>
+    public ImmutableArray<BillMention> InText(string text)
+    {
+        var sheet = RosterSheet.Of(new SheetText("", text), Columns);
+        var kinds = sheet.Headings.Select(Columns.KindOf).ToList();
+        return Limited(HasHeadings(sheet) && kinds.Contains("bill", StringComparer.Ordinal) && kinds.Count > 1
+            ? InSheet(sheet)
+            : text.ReplaceLineEndings("\n").Split('\n').SelectMany((line, place) => InLine(place + 1, line.Split('\t'))));
+    }
+
+    private ImmutableArray<BillMention> Limited(IEnumerable<BillMention> mentions)
+    {
+        ImmutableArray<BillMention> all = [.. mentions.Take(MaxMentions + 1)];
+        if (all.Length <= MaxMentions)
+            return all;
+        findings.ProblemOfFile(all[^1].Line, "Up to 2,000 bill numbers are read at once. Split the list here.");
+        return [];
+    }
+
+    private static bool HasHeadings(RosterSheet sheet) =>
+        sheet.Headings.Any(heading => Columns.KindOf(heading) != "") && sheet.Headings.All(heading => BillSpelling.In(heading).IsEmpty);
+
+    private IEnumerable<BillMention> InSheet(RosterSheet sheet)
+    {
+        if (KindsOf(sheet) is not { } kinds)
+        {
+            if (sheet.Headings.Length > 1)
+                findings.Note("No column is headed “Bill”, so only bill numbers are read. Add headings to bring tags and notes along.");
+            return Shown(sheet, Sheets.Rows(sheet.Source.Text)).SelectMany(row => InLine(row.Line, row.Cells));
+        }
+
+        foreach (var title in sheet.Titles)
+            findings.Note("What is above the headings is passed over.", title.Line);
+        var others = Enumerable.Range(0, kinds.Length).Where(column => kinds[column] == "" && sheet.CellsOf(column).Any()).ToList();
+        if (others.Count > 0)
+            findings.Note($"Columns that are not read: {string.Join(", ", others.Select(sheet.NameOf))}.");
+        return Shown(sheet, sheet.Rows).SelectMany(row => InRow(row, kinds));
+    }
+
+    /// <summary>What each column holds; null without headings or a column of bills. Of two alike, the first counts.</summary>
+    private static string[]? KindsOf(RosterSheet sheet)
+    {
+        if (!HasHeadings(sheet))
+            return null;
+        string[] guessed = [.. sheet.Headings.Select(Columns.KindOf)];
+        string[] kinds = [.. guessed.Select((kind, column) => Array.IndexOf(guessed, kind) == column ? kind : "")];
+        int BillsIn(int column) => sheet.CellsOf(column).Count(cell => BillSpelling.In(cell) is [{ Start: 0 }, ..]);
+        var headed = Array.IndexOf(kinds, "bill");
+        if (headed >= 0 && BillsIn(headed) > 0)
+            return kinds;
+
+        var found = Enumerable.Range(0, kinds.Length).Where(column => kinds[column] == "").Select(column => (int?)column)
+            .FirstOrDefault(column => BillsIn(column!.Value) > sheet.Rows.Length / 2);
+        if (found is null)
+            return headed >= 0 ? kinds : null;
+        return [.. kinds.Select((kind, column) => column == found ? "bill" : column == headed ? "" : kind)];
+    }
+
+    private IEnumerable<SheetRow> Shown(RosterSheet sheet, IEnumerable<SheetRow> rows) =>
+        rows.Where(row => !sheet.Source.HiddenLines.Contains(row.Line) || findings.Ask(Hidden, row.Line) == Take);
+
+    private List<BillMention> InRow(SheetRow row, string[] kinds)
+    {
+        if (row.HasOpenQuote || row.Cells.Skip(kinds.Length).Any(cell => cell.Length > 0))
+        {
+            findings.Problem(row.Line, null, "This row doesn’t fit the columns. Put quotes around a cell that has a comma or a quote.");
+            return [];
+        }
+
+        string Cell(string kind) => row.Texts.ElementAtOrDefault(Array.IndexOf(kinds, kind)) is { } cell
+            && !RosterWords.IsNothing(cell.Trim()) ? Spreadsheet.Unguarded(PlainText.Lines(cell)) : "";
+        var written = PlainText.Line(Cell("bill"));
+        var mentions = InCell(row.Line, written);
+        if (mentions.Count == 0 && Alone(row.Line, written) is { } alone)
+            mentions.Add(alone);
+        if (mentions.Count == 0)
+            Skip(row.Line, row.Cells);
+        return mentions.ConvertAll(mention => mention with
+        {
+            Year = mention.Year ?? YearOf(Cell("session")),
+            Tags = Cell("tags"),
+            Note = Cell("note"),
+            Position = PlainText.Line(Cell("position")),
+        });
+    }
+
+    private List<BillMention> InLine(int line, string[] typed)
+    {
+        string[] cells = [.. typed.Select(PlainText.Line).Where(cell => cell.Length > 0)];
+        var mentions = cells.SelectMany(cell => InCell(line, cell)).ToList();
+        var pieces = cells.SelectMany(cell => cell.Split(',', ';')).Select(piece => piece.Trim()).Where(piece => piece != "").ToList();
+        if (mentions.Count == 0 && pieces.TrueForAll(piece => Alone(line, piece) is not null))
+            mentions.AddRange(pieces.Select(piece => Alone(line, piece)!));
+        if (mentions.Count == 0 && cells.Length > 0)
+            Skip(line, cells);
+        return mentions;
+    }
+
+    /// <summary>Numbers with letters, those that continue them ("AB 1, 2 and 3"), and the official ids in links.</summary>
+    private static List<BillMention> InCell(int line, string text)
+    {
+        List<BillMention> mentions = [];
+        foreach (var bill in BillSpelling.In(text))
+        {
+            mentions.Add(new(line, bill.ToString(), bill.Number, bill));
+            var continued = Continued().Matches(text, bill.Start + bill.Length);
+            mentions.AddRange(continued.Select(more => Alone(line, more.Groups["number"].Value)!));
+        }
+
+        foreach (var bill in OfficialId().Matches(text).Select(id => new BillId(id.Value).Number).OfType<BillNumber>())
+        {
+            // "AB 831 (https://…202520260AB831)" names one bill.
+            mentions.RemoveAll(mention => mention.Year is null && mention.CanMean(bill));
+            mentions.Add(new(line, bill.ToString(), bill.Number, null) { Year = YearOf(bill.Years) });
+        }
+
+        return mentions;
+    }
+
+    /// <summary>A text that is a number without letters, or the name of a measure that staff entered, such as "Proposition 50".</summary>
+    private static BillMention? Alone(int line, string text)
+    {
+        if (BillSpelling.Whole(text) is { } bill)
+            return new(line, bill.ToString(), bill.Number, bill);
+        return Named().Match(text) is { Success: true } named
+            ? new(line, text, int.Parse(named.Groups["number"].ValueSpan, CultureInfo.InvariantCulture), null)
+            : null;
+    }
+
+    /// <summary>Sessions begin in odd years: "2025–26", "2026" and "25-26" are the same one.</summary>
+    private static int? YearOf(string session)
+    {
+        if (Year().Match(session) is not { Success: true } found)
+            return null;
+        var year = int.Parse(found.ValueSpan, CultureInfo.InvariantCulture);
+        return (year < 100 ? 2000 + year : year) - 1 + (year % 2);
+    }
+
+    private void Skip(int line, string[] cells)
+    {
+        var text = string.Join(' ', cells.Where(cell => cell.Length > 0));
+        var start = string.Concat(text.EnumerateRunes().Take(MaxQuoted));
+        findings.Note($"No bill number in “{start}{(start.Length < text.Length ? "…" : "")}”.", line);
+    }
+
+    [GeneratedRegex(@"\G( ?\([^()]*\))?( ?([,;&/]|and|or)){1,2} ?(?<number>[0-9]{1,5})(?![\p{L}\p{N}]|[.:/-][0-9])",
+        RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex Continued();
+
+    [GeneratedRegex("(?<![0-9])[0-9]{9}[A-Z]{2,4}[0-9]{1,5}(?![0-9])", RegexOptions.None, Timeout.Infinite)]
+    private static partial Regex OfficialId();
+
+    [GeneratedRegex(@"\A\p{L}[\p{L} .]{0,30} (?<number>[0-9]{1,5})\z", RegexOptions.None, Timeout.Infinite)]
+    private static partial Regex Named();
+
+    [GeneratedRegex(@"(?<![0-9])((19|20)[0-9]{2}|[0-4][0-9](?=[/\p{Pd}][0-9]{2}\z))", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex Year();
+}

@@ -1,0 +1,111 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Following;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Hearings;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.Members;
+using CalCities.Collab.Positions;
+using Microsoft.AspNetCore.Components;
+
+namespace CalCities.Collab.BillLists;
+
+/// <summary>Where the table's rows come from.</summary>
+public sealed partial class BillTable
+{
+    private Watch<BillListView>? list;
+    private Watch<FollowingView>? following;
+    private IndexWatch<ImmutableDictionary<BillId, BillRow>>? known;
+    private IndexWatch<HearingList>? hearings;
+    private Dictionary<BillId, Watch<PositionView>> positions = [];
+    private ImmutableDictionary<MemberId, MemberRow> owners = ImmutableDictionary<MemberId, MemberRow>.Empty;
+    private ImmutableArray<(MemberId Member, string Name)> people = [];
+    private string? followedFor, latestSession;
+
+    [Inject] private BillQueries Bills { get; set; } = null!;
+    [Inject] private ListedBillQueries Listed { get; set; } = null!;
+    [Inject] private HearingQueries Hearings { get; set; } = null!;
+    [Inject] private MemberQueries Members { get; set; } = null!;
+    [Inject] private GroupQueries Groups { get; set; } = null!;
+    [Inject] private TimeProvider Clock { get; set; } = null!;
+
+    protected override async Task Follow()
+    {
+        following = await Watch<FollowingSight, FollowingView, FollowingEvent>(FollowingId.Of(Me).Stream);
+        list = List is { } id ? await Watch<BillListSight, BillListView, BillListEvent>(id.Stream) : null;
+        if (followedFor is null && list?.View is { } first)
+            ResumeEdit(first);
+        var (bills, view) = (Tracked(), list?.View);
+        followedFor = WhatIsShown();
+
+        var (name, today) = ($"desk {string.Join(' ', bills)}", California.Day(Clock.GetUtcNow()));
+        known = await WatchIndex(BillQueries.Topic, name,
+            async cancel => (await Bills.Named(bills, cancel)).ToImmutableDictionary(row => row.Id), (_, all) => all);
+        hearings = await WatchIndex(HearingQueries.TopicOfAll, name, cancel => Hearings.Coming(bills, today, cancel), (_, all) => all);
+        Dictionary<BillId, Watch<PositionView>> watched = [];
+        foreach (var bill in (await Hearings.TrackedByLeague(Gone)).Intersect(bills))
+            watched[bill] = await Watch<PositionSight, PositionView, PositionEvent>(PositionId.Of(bill).Stream);
+        positions = watched;
+        latestSession = await Listed.LatestSession(Gone);
+        if (view?.Head is not { } head)
+            return;
+        owners = await Members.Named([.. OwnersIn(view)], Gone);
+        people = [.. (await PeopleOf(head.Sharing)).Prepend((Me, Viewer.Standing.DisplayName)).DistinctBy(one => one.Item1)];
+    }
+
+    private static IEnumerable<MemberId> OwnersIn(BillListView? view) =>
+        (view?.Entries ?? []).Select(entry => entry.Owner).OfType<MemberId>().Distinct();
+
+    /// <summary>Changes when other bills or people have to be looked up.</summary>
+    private string WhatIsShown() =>
+        $"{list?.View?.Head?.Sharing.Key} {string.Join(' ', Tracked())} {string.Join(' ', OwnersIn(list?.View))}";
+
+    private ImmutableArray<BillId> Tracked() => List is not null
+        ? [.. (list?.View?.Entries ?? []).Select(entry => entry.Bill)]
+        : [.. from followed in following?.View?.Followed.Subjects ?? []
+              let subject = new SubjectId(followed)
+              where subject.Type == SubjectId.Bill
+              select new BillId(subject.Key)];
+
+    private bool IsFollowed(BillId bill) => following?.View?.Follows(SubjectId.Of(bill.Stream)) is true;
+
+    private async Task<IEnumerable<(MemberId, string)>> PeopleOf(Sharing sharing) => sharing switch
+    {
+        { City: { } city } =>
+            from row in await Members.Of(city, Gone)
+            where row is { IsSuspended: false, Duty: Duty.None or Duty.CityClerk }
+            select (row.Member, row.DisplayName),
+        { Group: { } id } => from row in await Groups.Roster(id) where row.Role != Role.Guest select (row.Member, row.DisplayName),
+        _ => [],
+    };
+
+    /// <summary>An owner who has left stays a choice until someone else is named.</summary>
+    private ImmutableArray<(MemberId Member, string Name)> OwnersFor(EntryDraft draft) =>
+        owners.GetValueOrDefault(new MemberId(draft.Owner)) is { } owner && people.All(one => one.Member != owner.Member)
+            ? people.Add((owner.Member, owner.DisplayName))
+            : people;
+
+    private List<TrackedBill>? Rows()
+    {
+        if (known?.Result is not { } bills)
+            return null;
+        var entries = (list?.View?.Entries ?? []).ToDictionary(entry => entry.Bill);
+        var coming = (from hearing in hearings?.Result?.Rows ?? []
+                      where !hearing.IsCancelled
+                      from bill in hearing.Bills
+                      where bill.Standing == HearingStanding.Set
+                      select (bill.Bill, Hearing: hearing)).ToLookup(one => one.Bill, one => one.Hearing);
+        return [.. Tracked().Select(RowOf).OrderBy(row => row.Order)];
+
+        TrackedBill RowOf(BillId id)
+        {
+            var entry = entries.GetValueOrDefault(id);
+            return new(id, bills.GetValueOrDefault(id), coming[id].FirstOrDefault(), positions.GetValueOrDefault(id)?.View, entry)
+            {
+                Owner = entry?.Owner is { } owner ? owners.GetValueOrDefault(owner)?.DisplayName : null,
+                IsFollowed = IsFollowed(id),
+            };
+        }
+    }
+}

@@ -1,0 +1,132 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Rosters.Planning;
+
+namespace CalCities.Collab.BillLists;
+
+/// <summary>What adding some mentions to a list would do. Each mention is counted in exactly one part. Pure.</summary>
+internal sealed class BillsToAdd
+{
+    private const string None = "none";
+
+    private readonly RosterFindings findings;
+    private readonly bool isCounted;
+    private readonly List<(NewBill Bill, string Words)> added = [];
+    private readonly List<string> listed = [], repeated = [], unknown = [];
+    private int total, open, leftOut;
+
+    private BillsToAdd(RosterFindings findings, bool isCounted) => (this.findings, this.isCounted) = (findings, isCounted);
+
+    public ImmutableArray<NewBill> Bills => [.. added.Select(one => one.Bill)];
+
+    public IReadOnlyList<string> New => added.ConvertAll(one => one.Words);
+    public IReadOnlyList<string> AlreadyListed => listed;
+    public IReadOnlyList<string> Repeated => repeated;
+    public IReadOnlyList<string> Unknown => unknown;
+    public RosterFindings Findings => findings;
+
+    /// <summary>"5 bill numbers: 3 to add, 1 repeated, 1 unknown."</summary>
+    public string Summary
+    {
+        get
+        {
+            (int Count, string Words)[] parts =
+            [
+                (added.Count, "to add"), (listed.Count, "already on the list"), (repeated.Count, "repeated"), (unknown.Count, "unknown"),
+                (open, "waiting for your answer"), (leftOut, "left out"),
+            ];
+            var told = parts.Where(part => part.Count > 0).Select(part => $"{part.Count:N0} {part.Words}");
+            var numbers = total == 1 ? "1 bill number" : $"{total:N0} bill numbers";
+            return total == 0 ? "No bill numbers were read." : $"{numbers}: {string.Join(", ", told)}.";
+        }
+    }
+
+    /// <param name="isCounted">The person's notes and positions are counted one at a time, so those of a file are left out.</param>
+    public static BillsToAdd Of(
+        ImmutableArray<BillMention> mentions, IEnumerable<BillOutline> known, BillListView list, bool isCounted, RosterFindings findings)
+    {
+        var plan = new BillsToAdd(findings, isCounted) { total = mentions.Length };
+        var byNumber = known.Select(bill => (Bill: bill, bill.Id.Number)).ToLookup(one => one.Number?.Number);
+        Dictionary<BillId, int> firstLines = [];
+        foreach (var mention in mentions)
+        {
+            var meant = byNumber[mention.Number].Where(one => mention.CanMean(one.Number!)).Select(one => one.Bill);
+            if (plan.Choose(mention, [.. meant.OrderByDescending(bill => bill.Id.Value, StringComparer.Ordinal)]) is not { } bill)
+                continue;
+            if (!firstLines.TryAdd(bill.Id, mention.Line))
+                plan.repeated.Add($"Line {mention.Line}: {bill.Id.Number}. Only its first mention counts, on line {firstLines[bill.Id]}.");
+            else if (list.Find(bill.Id) is not null)
+                plan.listed.Add($"Line {mention.Line}: {Describe(bill)}");
+            else
+                plan.Add(mention, bill);
+        }
+
+        var room = BillListDecider.MaxBills - list.Entries.Length;
+        if (plan.added.Count > room)
+            findings.ProblemOfFile(1, $"The list has room for {room:N0} more. Add fewer bills, or start another list.");
+        return plan;
+    }
+
+    /// <summary>"AB 306 (2025–26, Schultz): Building regulations."</summary>
+    public static string Describe(BillOutline bill) =>
+        $"{bill.Id.Number} ({bill.Id.Number!.SessionName()}{(bill.Authors == "" ? "" : $", {bill.Authors}")}): {bill.Subject}";
+
+    /// <summary>A number without letters is always asked about: it may be a date or a count.</summary>
+    private BillOutline? Choose(BillMention mention, BillOutline[] meant)
+    {
+        var session = mention.Year is { } year ? string.Create(CultureInfo.InvariantCulture, $" of {year}–{(year + 1) % 100:00}") : "";
+        var hasLetters = mention.Spelled is not { Measure: null };
+        if (meant.Length == 0)
+        {
+            unknown.Add($"Line {mention.Line}: {mention.Written}{session}");
+            return null;
+        }
+
+        if (meant.Length == 1 && hasLetters)
+            return meant[0];
+        var text = hasLetters
+            ? $"{mention.Written} exists in {meant.Length} sessions. Which do you mean?"
+            : $"“{mention.Written}” has no letters. Which bill do you mean?";
+        var options = meant.Select(bill => new RosterOption(bill.Id.Value, Describe(bill))).Append(new(RosterFindings.Out, "Leave it out"));
+        var answer = findings.Ask(new($"bill {mention.Written}{session}", text, [.. options]) { HasProposal = hasLetters }, mention.Line);
+        open += answer is null ? 1 : 0;
+        leftOut += answer is RosterFindings.Out ? 1 : 0;
+        return Array.Find(meant, bill => bill.Id.Value == answer);
+    }
+
+    private void Add(BillMention mention, BillOutline bill)
+    {
+        if (isCounted && (mention.Note != "" || mention.Position != ""))
+        {
+            findings.Note($"The note and position are left out. {BillListRefusals.OneViewAtATime.Sentence}", mention.Line);
+            mention = mention with { Note = "", Position = "" };
+        }
+
+        var one = new NewBill(bill.Id) { Tags = ListTags.In(mention.Tags), Note = mention.Note, Position = PositionOf(mention) };
+        if (!ListTags.AreAcceptable(one.Tags))
+            findings.Problem(mention.Line, null, BillListRefusals.BadTags.Sentence);
+        if (one.Note.Length > BillListDecider.MaxNoteLength)
+            findings.Problem(mention.Line, null, BillListRefusals.NoteTooLong.Sentence);
+        string?[] words =
+        [
+            Describe(bill), one.Position is { } position ? MotionText.Of(position) : null,
+            one.Tags.IsEmpty ? null : $"Tags: {ListTags.Write(one.Tags)}", one.Note == "" ? null : $"Note: {BillColumns.Start(one.Note)}",
+        ];
+        added.Add((one, string.Join(" · ", words.OfType<string>())));
+    }
+
+    private Position? PositionOf(BillMention mention)
+    {
+        var key = TypedName.Key(mention.Position);
+        if (mention.Position == "" || key == None)
+            return null;
+        var options = Enum.GetValues<Position>().Select(one => new RosterOption(one.ToString(), MotionText.Of(one))).ToList();
+        var question = new RosterQuestion(
+            $"position {mention.Position}", $"Which position is “{BillColumns.Start(mention.Position)}”?", [.. options, new(None, "None")]);
+        var name = options.Find(option => TypedName.Key(option.Words) == key)?.Value ?? findings.Ask(question, mention.Line);
+        return Enum.TryParse<Position>(name, out var position) ? position : null;
+    }
+}

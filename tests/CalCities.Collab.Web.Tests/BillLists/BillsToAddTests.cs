@@ -1,0 +1,125 @@
+using System.Collections.Immutable;
+using System.Text;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Rosters.Planning;
+using CalCities.Collab.Spreadsheets;
+
+namespace CalCities.Collab.BillLists;
+
+[Quick]
+public sealed class BillsToAddTests
+{
+    private static readonly BillOutline[] Known =
+    [
+        .. "202520260AB306 202520260SB79 202520260AB12 202520261AB2 202520260SB5 202320240SB5 202520260AB99".Split(' ')
+            .Select(id => new BillOutline(new BillId(id), "Water.", "Lee")),
+    ];
+
+    private static readonly BillListView List = BillListDecider.Initial with { Entries = [ListEntry.Of(new BillId("202520260AB99"))] };
+
+    [Theory]
+    [InlineData("AB 306, SB 79", "AB 306, SB 79")]
+    [InlineData("ab306\r\n\r\nsb-79\tA.B. 12 (Smith)", "AB 306, SB 79, AB 12")]
+    [InlineData("ABX1 2", "ABX1 2")]
+    [InlineData("Hi all, before March 3, 2026 please read Senate Bill 79 (Wiener) and AB 306. Thanks!", "SB 79, AB 306")]
+    [InlineData("1. AB 306\n2. SB 79", "AB 306, SB 79")]
+    [InlineData("SB 5 https://leginfo.example/billNavClient.xhtml?bill_id=202320240SB5", "SB 5")]
+    [InlineData("Bill\tNotes\nAB 306\tUnlike SB 79", "AB 306")]
+    [InlineData("Bills\nAB 306, SB 79", "AB 306, SB 79")]
+    public void Numbers_are_read_as_people_have_them(string text, string bills)
+    {
+        var plan = Pasted(text);
+
+        Assert.Equal((bills, 0), (string.Join(", ", plan.Bills.Select(one => one.Bill.Number)), plan.Findings.Open));
+    }
+
+    [Fact]
+    public void Every_line_is_accounted_for()
+    {
+        var plan = Pasted("AB 306, 12\nAB 306\nAB 99\nAB 9999\nSB 5\nthe water bill");
+
+        Assert.Equal("6 bill numbers: 1 to add, 1 already on the list, 1 repeated, 1 unknown, 2 waiting for your answer.", plan.Summary);
+        Assert.Equal(
+            [
+                "AB 306 (2025–26, Lee): Water.", "Line 3: AB 99 (2025–26, Lee): Water.",
+                "Line 2: AB 306. Only its first mention counts, on line 1.", "Line 4: AB 9999",
+                "Line 1: “12” has no letters. Which bill do you mean?", "Line 5: SB 5 exists in 2 sessions. Which do you mean?",
+                "Line 6: No bill number in “the water bill”.",
+            ],
+            (string[])
+            [
+                .. plan.New, .. plan.AlreadyListed, .. plan.Repeated, .. plan.Unknown,
+                .. plan.Findings.Questions.Select(question => question.ToString()), .. plan.Findings.Notes,
+            ]);
+    }
+
+    [Fact]
+    public void A_number_of_two_sessions_offers_the_latest_first_and_takes_the_answer()
+    {
+        Assert.Equal(["SB 5 (2025–26, Lee): Water.", "SB 5 (2023–24, Lee): Water.", "Leave it out"],
+            Pasted("SB 5").Findings.Questions.Single().Options.Select(option => option.Words));
+        Assert.Equal("202320240SB5", Pasted("SB 5", ("bill SB 5", "202320240SB5")).Bills.Single().Bill.Value);
+        Assert.Equal("1 bill number: 1 left out.", Pasted("SB 5", ("bill SB 5", RosterFindings.Out)).Summary);
+    }
+
+    [Theory]
+    [InlineData("Measure,Year,Category,City Position,Comments\nSB 5,2024,\"a; b\",oppose,\"Say \"\"no\"\"\"")]
+    [InlineData("Our bills\n\nID;Notes;Tags;Position;Session\nS.B. 5 (Lee);\"Say \"\"no\"\"\";a, b;OPPOSE;23-24\n")]
+    public void A_spreadsheets_session_tags_position_and_note_come_along(string file) =>
+        Assert.Equal([("202320240SB5", "a, b", "Say \"no\"", Position.Oppose)], Read(Uploaded(Encoding.UTF8.GetBytes(file))));
+
+    [Fact]
+    public void A_position_in_other_words_is_asked_about() => Assert.Equal("Line 2: Which position is “OUA”?",
+        Pasted("Bill\tPosition\nSB 79\tOUA").Findings.Questions.Single().ToString());
+
+    [Fact]
+    public void A_council_member_is_told_that_a_files_notes_stay_out_of_a_shared_list()
+    {
+        var plan = Uploaded("Bill,Tags,Note\nSB 79,a,Oppose it"u8.ToArray(), isCounted: true);
+
+        Assert.Equal([("202520260SB79", "a", "", null)], Read(plan));
+        Assert.Equal([$"Line 2: The note and position are left out. {BillListRefusals.OneViewAtATime.Sentence}"], plan.Findings.Notes);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void An_export_reads_back_in(bool isExcel)
+    {
+        const string Note = "=Ask about SB 79,\n\n\"soon\" at La Cañada";
+        var entry = ListEntry.Of(new("202320240SB5")) with { Tags = ["a", "b"], Note = Note, Position = Position.SupportIfAmended };
+        var (row, columns) = (new TrackedBill(entry.Bill, null, null, null, entry), BillColumns.Of([], isList: true));
+        string?[][] cells = [[.. columns.Select(column => column.Title)], [.. columns.Select(column => column.Text(row))]];
+
+        Assert.Equal([("202320240SB5", "a, b", Note, Position.SupportIfAmended)],
+            Read(Uploaded(isExcel ? WorkbookWriter.Table("Sheet1", cells) : Spreadsheet.Csv(cells))));
+    }
+
+    [Theory]
+    [InlineData("%PDF-1.7")]
+    [InlineData("Bill,Note\nSB 79,one, two")]
+    [InlineData("Bill,Note\nSB 79,\"open")]
+    public void A_file_that_cannot_be_read_safely_is_a_problem(string file) =>
+        Assert.Single(Uploaded(Encoding.UTF8.GetBytes(file)).Findings.Problems);
+
+    [Theory]
+    [InlineData(BillMentions.MaxMentions, 0)]
+    [InlineData(BillMentions.MaxMentions + 1, 1)]
+    public void Two_thousand_numbers_are_read_at_once(int count, int problems) =>
+        Assert.Equal(problems, Pasted(string.Join('\n', Enumerable.Repeat("SB 79", count))).Findings.Problems.Count());
+
+    private static IEnumerable<(string, string, string, Position?)> Read(BillsToAdd plan) =>
+        plan.Bills.Select(one => (one.Bill.Value, ListTags.Write(one.Tags), one.Note, one.Position));
+
+    private static BillsToAdd Pasted(string text, params (string Key, string Value)[] answers) =>
+        Plan(mentions => mentions.InText(text), isCounted: false, answers);
+
+    private static BillsToAdd Uploaded(byte[] file, bool isCounted = false) => Plan(mentions => mentions.InFile(file), isCounted, []);
+
+    private static BillsToAdd Plan(Func<BillMentions, ImmutableArray<BillMention>> read, bool isCounted, (string, string)[] answers)
+    {
+        var findings = new RosterFindings(answers.ToDictionary(StringComparer.Ordinal));
+        return BillsToAdd.Of(read(new BillMentions(findings)), Known, List, isCounted, findings);
+    }
+}
