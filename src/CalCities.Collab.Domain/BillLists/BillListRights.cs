@@ -22,7 +22,7 @@ public sealed class BillListRights : IRights
     private static readonly Right UseInGroup = new("shared with a group", InGroup | ActorKinds.ApiToken, BillListRefusals.NoSuchList, Uses)
     { Never = ActorKinds.Admin | ActorKinds.Follower };
 
-    public static readonly Right Create = new("any", Relations.Everyone, KernelRefusals.NoStanding, "lists.create");
+    private static readonly Right Create = new("any", Relations.Everyone, KernelRefusals.NoStanding, "lists.create");
 
     public static readonly Right Share =
         new("a list that one has and created", ActorKinds.Oneself, BillListRefusals.OnlyCreatorShares, "lists.share");

@@ -24,17 +24,13 @@ public sealed class BillListsOnAHostTests(ApiHub hub) : IClassFixture<ApiHub>
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task The_demonstrations_mayor_opens_the_citys_list_with_subjects_and_notes()
+    public async Task The_demonstrations_mayor_has_the_citys_list_and_nobody_from_another_city_does()
     {
-        using var mayor = await hub.BrowserOf("eq-chair");
-        using var other = await hub.BrowserOf("eq-member-02");
-        const string Address = "/bills/desk?list=city-priorities", Note = "Planning to estimate what we could apply for.";
+        using var mayor = await hub.ProgramOf("eq-chair");
+        using var other = await hub.ProgramOf("eq-member-02");
 
-        var page = await (await mayor.Open(Address)).Text();
-        Assert.Contains(Note, page, StringComparison.Ordinal);
-        Assert.Contains("Regional Early Action Planning Fund", page, StringComparison.Ordinal);
-        Assert.Contains("Regional Early Action Planning Fund", await (await mayor.Open("/bills/desk")).Text(), StringComparison.Ordinal);
-        Assert.DoesNotContain(Note, await (await other.Open(Address)).Text(), StringComparison.Ordinal);
+        Assert.Equal("""[{"id":"city-priorities","name":"City priorities","sharing":"city/davis","count":5}]""", await Items(mayor));
+        Assert.Equal("[]", await Items(other));
     }
 
     [Fact]

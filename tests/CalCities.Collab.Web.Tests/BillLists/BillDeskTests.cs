@@ -1,0 +1,71 @@
+using Bunit;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using Microsoft.Extensions.DependencyInjection;
+using MudBlazor.Services;
+
+namespace CalCities.Collab.BillLists;
+
+public sealed class BillDeskTests : PagesOnAHub
+{
+    private static readonly BillListId List = new("ours");
+    private static readonly BillNumber Again = new("20272028", 0, "AB", 12);
+
+    private MemberId analyst;
+
+    protected override void Exchange(IServiceCollection services)
+    {
+        JSInterop.Mode = JSRuntimeMode.Loose;
+        services.AddMudServices().AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(BillDesk).Assembly));
+    }
+
+    protected override async Task Begin()
+    {
+        analyst = await Hub.Join("analyst", "Analyst", "Davis");
+        await Do(SomeBills.Number.Id, new BillCommand.Observe(SomeBills.Observed));
+        await Send(new BillListCommand.Create("Ours", Sharing.With(new CityId("davis"))));
+        await Send(new BillListCommand.Add([new(SomeBills.Number.Id) { Tags = ["trees"], Note = "Ask Parks" }]));
+        await Hub.CaughtUp();
+        await SignIn(analyst);
+    }
+
+    [Fact]
+    public async Task An_official_who_leaves_the_city_loses_the_list_and_the_note_that_is_open()
+    {
+        var desk = Render<BillDesk>(page => page.Add(one => one.List, List.Value));
+        await Press(desk, "button[aria-label='Edit AB 9001']");
+        await desk.WaitForElementAsync(".mud-dialog textarea", Patience);
+
+        await Do(analyst, new MemberCommand.Describe(null, "Analyst", "Ojai", Duty.None));
+
+        await Shows(desk, "p.card", BillListRefusals.NoSuchList.Sentence);
+        await desk.WaitForAssertionAsync(() => Assert.DoesNotContain("Ask Parks", desk.Markup, StringComparison.Ordinal), Patience);
+        await Shows(desk, "nav[aria-label='Your lists'] a", "Bills you follow");
+    }
+
+    [Fact]
+    public async Task A_bill_that_is_introduced_again_is_offered_and_gets_the_earlier_ones_tags()
+    {
+        await Do(Again.Id, new BillCommand.Observe(SomeBills.Observed with { Number = Again, Versions = [] }));
+        await Hub.CaughtUp();
+        var desk = Render<BillDesk>(page => page.Add(one => one.List, List.Value).Add(one => one.StartColumns, "session.tags"));
+
+        await Press(desk, "[aria-labelledby='new-session'] button");
+        await Shows(desk, "form[aria-label='Similar bills'] li",
+            "AB 12 (2027–28, Primero): Street trees: grants. Like AB 9001 (2025–26, Primero): Street trees: grants.");
+        await desk.InvokeAsync(() => desk.Find("form[aria-label='Similar bills']").Submit());
+
+        await Shows(desk, "tbody tr", "Select AB 12 AB 12 2027–28 trees Edit", "Select AB 9001 AB 9001 2025–26 trees Edit");
+    }
+
+    private static async Task Press(IRenderedComponent<BillDesk> desk, string selector)
+    {
+        await desk.WaitForElementAsync(selector, Patience);
+        await desk.InvokeAsync(() => desk.Find(selector).Click());
+    }
+
+    private async Task Send(BillListCommand command) => Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(
+        Caller.InProcess(analyst), List, new(Guid.NewGuid().ToString("N")), command, Xunit.TestContext.Current.CancellationToken));
+}
