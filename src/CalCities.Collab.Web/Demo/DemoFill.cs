@@ -54,7 +54,7 @@ internal sealed class DemoFill(IDoor door, IGrainFactory grains, FileStore files
             .. DemoBills.All.Select(Observe),
         ], cancellationToken);
         await CaughtUp(await AllOf([.. Personas.Seats.Select(FillSeat), .. Personas.Delegates.Select(persona => FillSeat(new PersonaSeat(persona, persona.Seats[0], Appointer.Of(CityId.OfName(persona.City!))))), .. Personas.All.Where(Personas.SitsOnCouncil).Select(Sit)], cancellationToken), cancellationToken);
-        await Play("staff", new SavedSearchesId("staff"), "search", new SavedSearchCommand.Save("CEQA"), cancellationToken);
+        await Play("staff", new SavedSearchesId("staff"), "search", new SavedSearchCommand.Save("Airbnb"), cancellationToken);
         await PlayAll(FollowingId.Of(DemoHearings.Follower), DemoHearings.Follows, cancellationToken);
         await AllOf([.. DemoMeetings.All.Select(Prepare), AllowVoiceVotes, Hear, .. DemoPositions.All.Select(Advise)], cancellationToken);
         await CaughtUp(await AllOf(DemoThreads.All.Select(ThreadScript), cancellationToken), cancellationToken);
