@@ -129,8 +129,20 @@ public sealed class Visitor : IAsyncDisposable
                 });
                 const scrolled = [...document.querySelectorAll('*')].filter(box => alike.length && box.scrollTop)
                     .map(box => [box, box.scrollTop]);
-                const places = alike.map(row => [row, row.parentNode, row.nextSibling]).reverse();
-                for (const row of alike) row.remove();
+                let places;
+                const stepOut = () => {
+                    if (places) return;
+                    // Queued first, so that it runs before the page's observers do.
+                    queueMicrotask(() => { for (const [row, list, next] of places) list.insertBefore(row, next); places = null; });
+                    places = alike.filter(row => row.isConnected).map(row => [row, row.parentNode, row.nextSibling]).reverse();
+                    for (const [row] of places) row.remove();
+                };
+                // Axe reads the page at once, and runs its rules a moment later.
+                stepOut();
+                for (const rule of axe._audit.rules) {
+                    rule.ownRun ??= rule.run;
+                    rule.run = (...given) => { stepOut(); return rule.ownRun(...given); };
+                }
 
                 // A row or card that stands as it stood when it passed, in the same window and colors, is not judged again.
                 const passed = window.passedAxe ??= new Set();
@@ -139,12 +151,11 @@ public sealed class Visitor : IAsyncDisposable
                 const exclude = everything ? [] : parts.filter(([, form]) => passed.has(form)).map(([part]) => part);
                 const slight = axe._audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
                 const rules = Object.fromEntries(slight.map(({ id }) => [id, { enabled: false }]));
-                const running = axe.run({ exclude }, { rules, resultTypes: ['violations'], selectors: false, preload: everything });
-                for (const [row, list, next] of places) list.insertBefore(row, next);
-                for (const [box, top] of scrolled) box.scrollTo({ top, behavior: 'instant' });
-                const found = (await running).violations
+                const found = (await axe.run({ exclude }, { rules, resultTypes: ['violations'], selectors: false, preload: everything }))
+                    .violations
                     .filter(({ impact }) => impact === 'serious' || impact === 'critical')
                     .flatMap(({ id, impact, help, nodes }) => nodes.map(({ html }) => `${id} (${impact}): ${help}: ${html}`));
+                for (const [box, top] of scrolled) box.scrollTo({ top, behavior: 'instant' });
                 if (!found.length) for (const [part, form] of parts) if (part.checkVisibility()) passed.add(form);
                 return [found, found.length ? [] : [...lettering]];
             }
