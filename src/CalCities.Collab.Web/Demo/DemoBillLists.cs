@@ -4,7 +4,7 @@ using CalCities.Collab.Meetings;
 
 namespace CalCities.Collab.Demo;
 
-/// <summary>The list that the city of Environmental Quality's chair keeps. Its bills are none that the demonstration debates.</summary>
+/// <summary>The list that the city of Environmental Quality's chair keeps. Without SB 594, which the tour asks to follow.</summary>
 internal static class DemoBillLists
 {
     public static readonly BillListId List = new("city-priorities");

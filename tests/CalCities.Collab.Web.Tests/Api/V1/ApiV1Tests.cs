@@ -175,7 +175,7 @@ public sealed partial class ApiV1Tests(ApiHub hub) : IClassFixture<ApiHub>
         var described = from path in document.GetProperty("paths").EnumerateObject()
                         from operation in path.Value.EnumerateObject()
                         select $"{operation.Name.ToUpperInvariant()} {path.Name}";
-        Assert.Equal(ApiRights.Rows[0].Acts.Order(), described.Order());
+        Assert.Equal(ApiRights.Rows[0].Acts.Concat(ApiRights.Lists.Acts).Order(), described.Order());
         Assert.All(document.GetProperty("paths").EnumerateObject().SelectMany(path => path.Value.EnumerateObject()), operation => Assert.NotEmpty(operation.Value.Text("summary")!));
         Assert.Equal("bearer", document.GetProperty("components").GetProperty("securitySchemes").GetProperty("token").Text("scheme"));
     }
