@@ -80,6 +80,14 @@ public sealed class SearchRulesTests
     public void A_misspelling_becomes_the_nearest_known_words(string typed, string nearest) => Assert.Equal(nearest,
         string.Join(' ', Spelling.Nearest(typed, ["housing", "housed", "water", "wart", "environmental", "tax"])));
 
+    [Theory]
+    [InlineData("homless", "homeless", true)]
+    [InlineData("user", "use", false)]
+    [InlineData("wires", "fires", false)]
+    [InlineData("stealing", "speaking", false)]
+    public void Only_a_small_slip_is_corrected_without_further_evidence(string typed, string meant, bool isSmall) =>
+        Assert.Equal(isSmall, Spelling.IsSmallSlip(typed, meant));
+
     [Fact]
     public void Results_rank_by_field_then_session_then_closeness_then_position_then_day()
     {
