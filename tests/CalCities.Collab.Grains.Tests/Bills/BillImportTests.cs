@@ -350,7 +350,7 @@ public abstract class BillImportContract : IAsyncLifetime
         { new("housing COAST"), ["SB 9002"] },
         { new("companero"), ["SB 9002", "AB 9001"] },
         { new("Compañero"), ["SB 9002", "AB 9001"] },
-        { new("ousing"), [] },
+        { new("ousing"), ["SB 9002"] },
         { new("%"), ["SB 9002", "AB 9001", "ACR 9003", "ABX1 2"] },
         { new("'; drop table bills; --"), [] },
         { new("tree", House: "Assembly"), ["AB 9001"] },
