@@ -52,9 +52,6 @@ public sealed class HearingQueries
     /// <summary>A month has some 250 hearings; a bill sees a dozen.</summary>
     private const int MaxRows = 500;
 
-    /// <summary>As many as a list of bills holds.</summary>
-    private const int MaxBills = 1_000;
-
     private readonly IHubDatabase database;
 
     internal HearingQueries(IHubDatabase database) => this.database = database;
@@ -69,22 +66,6 @@ public sealed class HearingQueries
     /// <summary>All hearings of a bill; each holds that bill alone.</summary>
     public Task<HearingList> Of(BillId bill, CancellationToken cancel = default) =>
         List("h.id in (select hearing from hearing_bills where bill = @bill)", "b.bill = @bill", new { bill = bill.Value, limit = MaxRows }, cancel);
-
-    /// <summary>The hearings of these bills from a day on; each holds only these bills. The first thousand ids count.</summary>
-    public async Task<HearingList> Ahead(IEnumerable<BillId> bills, DateOnly from, CancellationToken cancel = default)
-    {
-        var values = new DynamicParameters(new { from = HearingIndex.Day(from), limit = MaxRows });
-        List<string> names = [];
-        foreach (var bill in bills.Take(MaxBills))
-        {
-            names.Add(string.Create(CultureInfo.InvariantCulture, $"@bill{names.Count}"));
-            values.Add(names[^1], bill.Value);
-        }
-
-        var among = $"bill in ({string.Join(", ", names)})";
-        return names.Count == 0 ? new([])
-            : await List($"h.day >= @from and h.id in (select hearing from hearing_bills where {among})", $"b.{among}", values, cancel);
-    }
 
     /// <summary>The hearings of these bills from a day on; each holds those bills alone.</summary>
     public Task<HearingList> Coming(IEnumerable<BillId> bills, DateOnly from, CancellationToken cancel = default) => List(

@@ -46,7 +46,7 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
         [
             new PaperPart.Paragraph([new($"{Pacific.Date(asked.From)} to {Pacific.Date(asked.To)}. ", PaperLook.Bold), new(Count())]),
             PaperPart.Plain($"Status, positions and next steps are as of {Pacific.Date(today)}. Steps have the Legislature’s own dates; "
-                + "a change to its hearing schedule has the day it was noticed. Routine steps are left out, except the latest."),
+                + "a change to its hearing schedule has the day we learned of it. Routine steps are left out, except the latest."),
         ];
         if (changed.Count > 0)
             parts.Add(new PaperPart.Heading(1, "Bills that changed, most important first"));

@@ -17,11 +17,11 @@ internal sealed record WatchedBill(BillView Bill, PositionView? League, Immutabl
 
     public BillId Id => Bill.Number!.Id;
 
-    /// <summary>Reads up to 1,000 bills as this viewer, in their order. One that the hub doesn't know is left out.</summary>
+    /// <summary>Reads bills as this viewer, in their order. One that the hub doesn't know is left out.</summary>
     public static async Task<ImmutableArray<WatchedBill>> Read(
         IReadOnlyList<BillId> ids, Viewer viewer, DateOnly today, LiveTopics topics, HearingQueries hearings, CancellationToken cancel)
     {
-        var heard = (from row in (await hearings.Ahead(ids, today, cancel)).Rows
+        var heard = (from row in (await hearings.Coming(ids, today, cancel)).Rows
                      where !row.Hearing.IsFloor && !row.IsCancelled
                      from bill in row.Bills
                      select row with { Bills = [bill] }).ToLookup(row => row.Bills[0].Bill);

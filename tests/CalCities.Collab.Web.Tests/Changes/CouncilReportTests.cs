@@ -14,7 +14,6 @@ using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
-using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using static CalCities.Collab.Changes.ChangingBills;
 

@@ -64,7 +64,7 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
         await Shows(today, ".card.due a", "Read: Rate adjustments");
         Assert.Equal("/threads/rates#post-one", today.Find(".card.due a").GetAttribute("href"));
         await Shows(today, "#conversations", "Conversations 1 new");
-        await Shows(today, "#elsewhere + ul a b", "Ports");
+        await Shows(today, "#elsewhere ~ ul a b", "Ports");
         await Shows(today, "#your-groups + ul a", "Environmental Quality Chair");
 
         await Send(pacifica, Rates, new ThreadCommand.Post(new("two"), null, null, Stance.None, "And Arcata?", []));
@@ -94,7 +94,7 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
 
         var today = Render<TodayPage>();
 
-        await Shows(today, "#elsewhere + ul a b", "Ports");
+        await Shows(today, "#elsewhere ~ ul a b", "Ports");
         Assert.DoesNotContain("Rate adjustments", today.Markup, StringComparison.Ordinal);
     }
 

@@ -18,7 +18,7 @@ namespace CalCities.Collab.Today;
 /// <summary>A mayor follows AB 1, and a colleague has put AB 2 to AB 7 on their city's list. Another city's list has AB 8.</summary>
 public sealed class YourBillsTests : PagesOnAHub
 {
-    private const string Numbers = "li > a > b", Kinds = "li > span > b";
+    private const string Numbers = "li > a b", Kinds = "li > span > b";
 
     private readonly DateOnly today = California.Day(TimeProvider.System.GetUtcNow());
     private MemberId mayor;
