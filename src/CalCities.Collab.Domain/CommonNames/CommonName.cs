@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Search;
 
 namespace CalCities.Collab.CommonNames;
 
@@ -11,14 +12,7 @@ public sealed record CommonName(string Name, ImmutableArray<string> Meanings)
     public CommonNameId Id { get; init; }
 
     /// <summary>The same for "E-Bike", "ebike" and "e bikes", which a search takes for one name.</summary>
-    internal string Key
-    {
-        get
-        {
-            var letters = SearchText.Of(Name).Replace(" ", "", StringComparison.Ordinal);
-            return letters is [_, _, .., 's'] ? letters[..^1] : letters;
-        }
-    }
+    internal string Key => NameTable.KeyOf(Analyzer.Words(Name));
 
     public bool IsWordedAs(CommonName other) =>
         string.Equals(Name, other.Name, StringComparison.Ordinal) && Meanings.SequenceEqual(other.Meanings, StringComparer.Ordinal);

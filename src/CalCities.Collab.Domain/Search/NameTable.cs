@@ -46,7 +46,7 @@ public sealed class NameTable
     }
 
     /// <summary>The same for "e-bike", "ebike" and "E bikes".</summary>
-    private static string KeyOf(IEnumerable<Word> words)
+    internal static string KeyOf(IEnumerable<Word> words)
     {
         var key = string.Concat(words.Select(word => word.Plain));
         return key is [_, _, .., 's'] ? key[..^1] : key;
