@@ -42,6 +42,12 @@ public sealed partial record BillNumber(string Years, int Session, string Measur
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"{Measures.NameOf(Measure)}{(Session == 0 ? "" : $"X{Session}")} {Number}");
 
+    /// <summary>As lists have them: the earlier years first, then by type, session and number.</summary>
+    public static IComparer<BillNumber?> Order { get; } = Comparer<BillNumber?>.Create((one, other) =>
+        string.CompareOrdinal(one?.Years + one?.Measure, other?.Years + other?.Measure) is not 0 and var byName
+            ? byName
+            : (one?.Session, one?.Number).CompareTo((other?.Session, other?.Number)));
+
     /// <summary>Whether a measure that people write so is before the voters by its nature.</summary>
     public static bool IsProposition(string written) => written.StartsWith($"{Measures.NameOf(Measures.TypeOf(MeasureKind.BallotMeasure))} ", StringComparison.Ordinal);
 

@@ -32,7 +32,7 @@ internal sealed class SearchIndex(IEventStore store, IHubDatabase database, Kind
             // Lists of results also show a bill's status and the league's position.
             if (source.Kind == SearchKind.Bill)
                 batch.Touch(Bills);
-            if (!source.Retractions.IsEmpty && stream.Any(recorded => source.Retractions.Contains(kinds.NameOf(recorded.Event))))
+            if (source.Retractions.Intersect(stream.Select(recorded => kinds.NameOf(recorded.Event)), StringComparer.Ordinal).Any())
                 batch.Touch(Mentions);
         }
 

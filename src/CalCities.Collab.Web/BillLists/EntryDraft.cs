@@ -5,14 +5,16 @@ using CalCities.Collab.Members;
 namespace CalCities.Collab.BillLists;
 
 /// <summary>What someone has typed about a bill on a list, and what they began from. It outlasts its dialog.</summary>
-public sealed class EntryDraft(ListEntry before)
+public sealed class EntryDraft(ListEntry entry)
 {
+    private ListEntry before = entry;
+
     public BillId Bill => before.Bill;
 
-    public string Note { get; set; } = before.Note;
-    public string Tags { get; set; } = ListTags.Write(before.Tags);
-    public string Owner { get; set; } = before.Owner?.Value ?? "";
-    public string Position { get; set; } = before.Position?.ToString() ?? "";
+    public string Note { get; set; } = entry.Note;
+    public string Tags { get; set; } = ListTags.Write(entry.Tags);
+    public string Owner { get; set; } = entry.Owner?.Value ?? "";
+    public string Position { get; set; } = entry.Position?.ToString() ?? "";
 
     /// <summary>The revision of the note that this one would replace.</summary>
     public int NoteRevision => before.NoteRevision;

@@ -36,9 +36,7 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
 
     private async Task<Paper> Write(ImmutableArray<WatchedBill> bills, CancellationToken cancel)
     {
-        var all = (from watched in bills
-                   let number = watched.Bill.Number!
-                   orderby number.Years, number.Measure, number.Session, number.Number
+        var all = (from watched in bills.OrderBy(one => one.Bill.Number, BillNumber.Order)
                    let within = watched.Changes(today).RemoveAll(news => news.Day < asked.From || news.Day > asked.To)
                    select (Watched: watched, Changes: BillChanges.WithoutRoutine(within))).ToList();
         var changed = all.Where(one => !one.Changes.IsEmpty).OrderBy(one => one.Changes.Min(news => BillChanges.Rank(news.Kind))).ToList();

@@ -121,8 +121,7 @@ public sealed partial class YourBills : FollowingComponent
     {
         var (today, isUnread) = (Today, mark.Unread(Today));
         var all =
-            from bill in moved.Values.Select(one => one.Bill)
-            orderby bill.Bill.Number!.Measure, bill.Bill.Number!.Number
+            from bill in moved.Values.Select(one => one.Bill).OrderBy(one => one.Bill.Number, BillNumber.Order)
             let changes = bill.Changes(today).RemoveAll(news => !isUnread(bill.Id, news))
             where !changes.IsEmpty
             select new UnreadBill(bill, changes, [.. BillChanges.MostImportantFirst(BillChanges.WithoutRoutine(changes), news => news)]);

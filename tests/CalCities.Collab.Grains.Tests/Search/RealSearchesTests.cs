@@ -1,6 +1,5 @@
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel.Log;
-using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Search;
 

@@ -7,7 +7,6 @@ using CalCities.Collab.Library;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;

@@ -5,7 +5,6 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
-using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using static CalCities.Collab.Bills.SomeWordFiles;
 

@@ -1,5 +1,4 @@
 using System.Text;
-using CalCities.Collab.Testing;
 using static CalCities.Collab.Bills.SomeWordFiles;
 
 namespace CalCities.Collab.Bills;

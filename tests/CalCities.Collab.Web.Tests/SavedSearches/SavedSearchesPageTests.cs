@@ -5,7 +5,6 @@ using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using CalCities.Collab.Records;
 using CalCities.Collab.Security;
-using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.SavedSearches;
