@@ -108,15 +108,29 @@ internal sealed class CandidateReader(DbConnection connection, bool isPostgres, 
                 {(scope.Since is not null && !isBill ? "and p.day >= @since" : "")}
             order by {id} desc limit @limit
             """;
+        var (terms, since) = (shelf.QueryOf(query, isPostgres), scope.Since?.DayNumber ?? 0);
+        if (isPostgres && shelf is { Kind: SearchKind.Bill, Level: SearchShelf.Texts })
+            sql = BillTextsInPostgres(hasPhrase: terms.Contains("<->", StringComparison.Ordinal));
         var ofBills = $"""
             select m.*, b.last_date as LastDate, l.position from ({sql}) m
             join bills b on b.bill = m.bill left join positions_list l on l.bill = m.bill order by m.id desc
             """;
-        var (terms, since) = (shelf.QueryOf(query, isPostgres), scope.Since?.DayNumber ?? 0);
         var rows = await Query<Row>(isBill ? ofBills : sql,
             new { shelf.FirstId, shelf.EndId, terms, scope.Audiences, scope.Withheld, since, limit });
         return rows.Select(row => row.ToCandidate(shelf.Kind)).Where(one => scope.Since is null || one.Day >= scope.Since);
     }
+
+    /// <summary>
+    /// The planner doesn't count what it costs to fetch a long text's words, and would read them all. So the subquery and "+ 0" leave it
+    /// only the full-text index, which knows no phrases; they are checked afterward, and only until there are enough. Bills are public.
+    /// </summary>
+    private static string BillTextsInPostgres(bool hasPhrase) => $"""
+        select id, field, address, bill, day, '' as title, '' as body from (
+            select id, field, address, bill, day, terms from search_bill_texts
+            where terms @@ (select to_tsquery('simple', replace(@terms, '<->', '&'))) order by id + 0 desc
+            {(hasPhrase ? "offset 0" : "limit @limit")}
+        ) p {(hasPhrase ? "where terms @@ to_tsquery('simple', @terms)" : "")} limit @limit
+        """;
 
     private string Among(string column, string parameter) => Dialect.Among(isPostgres, column, parameter);
 

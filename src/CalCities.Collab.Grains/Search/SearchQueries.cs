@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Data.Common;
 using System.Runtime.InteropServices;
 using CalCities.Collab.Bills;
 using CalCities.Collab.CommonNames;
@@ -38,7 +39,7 @@ public sealed class SearchQueries
     public async Task<SearchResults> Find(Standing reader, SearchRequest request, CancellationToken cancel = default)
     {
         var names = await Names(cancel);
-        return await database.Read(async connection =>
+        return await Read(async connection =>
         {
             var scope = await SearchScope.Read(connection, database.IsPostgres, reader) with { Since = request.Since };
             var candidates = new CandidateReader(connection, database.IsPostgres, scope, cancel);
@@ -64,7 +65,7 @@ public sealed class SearchQueries
     public async Task<ImmutableArray<SearchHit>> Suggest(Standing reader, string? text, CancellationToken cancel = default)
     {
         var names = await Names(cancel);
-        return await database.Read(async connection =>
+        return await Read(async connection =>
         {
             var scope = await SearchScope.Read(connection, database.IsPostgres, reader);
             var candidates = new CandidateReader(connection, database.IsPostgres, scope, cancel);
@@ -89,9 +90,9 @@ public sealed class SearchQueries
 
     /// <summary>
     /// Threads that name a bill's number during its session and are not about that bill. It is uncut: pages watch it through
-    /// <see cref="BillMentions.For"/>.
+    /// <see cref="MentioningThreads.For"/>.
     /// </summary>
-    public Task<BillMentions> Mentions(BillNumber bill, CancellationToken cancel = default) => database.Read(async connection =>
+    public Task<MentioningThreads> Mentions(BillNumber bill, CancellationToken cancel = default) => Read(async connection =>
     {
         // Numbers begin anew in the December before a session's first year.
         var begins = new DateOnly(Math.Max(Ranking.FirstYearOf(bill.Id), 2) - 1, 12, 1);
@@ -102,12 +103,12 @@ public sealed class SearchQueries
         var newest = found.SelectMany(kind => kind.Ranked).Where(one => one.Bill != bill.Id && one.Day!.Value.Year <= begins.Year + 2)
             .OrderByDescending(one => one.Day).DistinctBy(one => one.Address.Split('#')[0], StringComparer.Ordinal).ToList();
         var passages = await candidates.Passages(newest);
-        return new BillMentions(
+        return new MentioningThreads(
         [
             .. from one in newest
                where passages.ContainsKey(one.Id)
                let passage = passages[one.Id]
-               select new BillMention(one.Address, passage.Title, passage.Byline, one.Day) { Audience = passage.Audience },
+               select new MentioningThread(one.Address, passage.Title, passage.Byline, one.Day) { Audience = passage.Audience },
         ]);
     }, cancel);
 
@@ -118,7 +119,7 @@ public sealed class SearchQueries
     private async Task<BillMatches> Bills(Func<SearchRun, Task<SearchOutcome>> search, CancellationToken cancel)
     {
         var names = await Names(cancel);
-        return await database.Read(async connection =>
+        return await Read(async connection =>
         {
             var scope = await SearchScope.Read(connection, database.IsPostgres, reader: null) with { Kinds = [SearchKind.Bill] };
             var found = await search(new(new(connection, database.IsPostgres, scope, cancel), names, MaxPassagesOfBills));
@@ -129,6 +130,19 @@ public sealed class SearchQueries
             };
         }, cancel);
     }
+
+    /// <summary>A plan that PostgreSQL made for one word is a hundred times too slow for another, so it must not reuse any.</summary>
+    private Task<T> Read<T>(Func<DbConnection, Task<T>> work, CancellationToken cancel) => database.Read(async connection =>
+    {
+        await using var transaction = database.IsPostgres ? await connection.BeginTransactionAsync(cancel) : null;
+        if (database.IsPostgres)
+        {
+            await connection.ExecuteAsync(
+                "set local plan_cache_mode = force_custom_plan; set local work_mem = '32MB'; set local jit = off");
+        }
+
+        return await work(connection);
+    }, cancel);
 
     private async Task<NameTable> Names(CancellationToken cancel) =>
         NameTables.Get(ImmutableCollectionsMarshal.AsArray(await commonNames.All(cancel))!,

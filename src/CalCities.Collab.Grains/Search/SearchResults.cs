@@ -44,15 +44,15 @@ public sealed record BillMatches(ImmutableArray<BillId> Bills, bool IsCut)
 }
 
 /// <summary>A post or a thread's title that names a bill.</summary>
-public sealed record BillMention(string Address, string Title, string Byline, DateOnly? Day)
+public sealed record MentioningThread(string Address, string Title, string Byline, DateOnly? Day)
 {
     internal string Audience { get; init; } = "";
 }
 
 /// <summary>The newest mention in each thread.</summary>
-public sealed record BillMentions(ImmutableArray<BillMention> Rows)
+public sealed record MentioningThreads(ImmutableArray<MentioningThread> Rows)
 {
     /// <summary>Those that a viewer may read.</summary>
-    public static BillMentions For(Viewer viewer, BillMentions all) =>
+    public static MentioningThreads For(Viewer viewer, MentioningThreads all) =>
         new(all.Rows.RemoveAll(row => !SearchScope.MayRead(viewer.Standing, SearchKind.Discussion, row.Audience)));
 }

@@ -7,7 +7,7 @@ namespace CalCities.Collab.Search;
 internal sealed class SearchWriter(IndexBatch batch, bool isPostgres)
 {
     /// <summary>Characters that are indexed in one transaction: a few milliseconds.</summary>
-    private const int PauseAfter = 30_000;
+    private const int PauseAfter = 12_000;
 
     /// <summary>What a row costs beside its text, in characters.</summary>
     private const int RowCost = 500;

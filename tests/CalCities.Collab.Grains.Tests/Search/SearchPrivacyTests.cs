@@ -111,7 +111,7 @@ public sealed class SearchPrivacyTests
     {
         var found = await search.Queries.Find(viewer.Standing, new(text, SearchKind.Discussion), Cancel);
         var suggested = await search.Queries.Suggest(viewer.Standing, text, Cancel);
-        var mentions = BillMentions.For(viewer, await search.Queries.Mentions(Cited, Cancel));
+        var mentions = MentioningThreads.For(viewer, await search.Queries.Mentions(Cited, Cancel));
 
         var hits = found.Groups.SelectMany(group => group.Hits).Concat(suggested).ToList();
         var addresses = hits.Select(hit => hit.Address).Concat(mentions.Rows.Select(row => row.Address));

@@ -20,6 +20,8 @@ create table search_bill_digests partition of search_passages for values from (1
 create table search_bill_texts partition of search_passages for values from (2::bigint << 58) to (3::bigint << 58);
 create table search_posts partition of search_passages for values from (5::bigint << 58) to (6::bigint << 58);
 create table search_others partition of search_passages default;
+-- Phrases are checked against the stored words, which is faster where they are not compressed.
+alter table search_bill_texts alter column terms set storage external;
 create index search_passages_by_part on search_passages (stream, part);
 create index search_passages_by_terms on search_passages using gin (terms) with (gin_pending_list_limit = 512);
 
