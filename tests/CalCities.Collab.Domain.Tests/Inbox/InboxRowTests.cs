@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.BillLists;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -31,7 +32,7 @@ public sealed class InboxRowTests
     {
         var viewer = new Viewer(new("davis"), new Standing("Mayor", "Davis", duty, role is { } held ? [new Seat(Eq, held)] : []));
         InboxKind[] ofThreads = [InboxKind.Threads, InboxKind.Mentions, InboxKind.Replies];
-        foreach (var news in NoticeTypes.ByName.Values.Where(type => ofThreads.Contains(type.Kind)))
+        foreach (var news in NoticeTypes.ByName.Values.Where(type => ofThreads.Contains(type.Kind) && type != BillListNotices.Assigned))
             Assert.True(reads == (InboxList.For(viewer, new([Post(1, news, readers)])).Rows.Length == 1), $"{who}: {news}");
     }
 

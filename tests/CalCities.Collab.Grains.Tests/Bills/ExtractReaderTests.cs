@@ -28,9 +28,9 @@ public sealed class ExtractReaderTests : IDisposable
             new BillNumber("20252026", 0, "SB", 9002), new DateTime(2025, 10, 11, 16, 6, 50), "Housing element: coastal resources.",
             new BillPlace("Secretary of State", null, null, "Chaptered", "Chaptered", new Chapter(2025, "623", false, 0), new DateOnly(2025, 1, 2)),
             [
-                new BillAuthor("Compañero", "Senate", Authorship.Author, true, 9, "REP"),
-                new BillAuthor("Primero", "Assembly", Authorship.Author, false, 12, "DEM"),
-                new BillAuthor("Dos Segundo", "Assembly", Authorship.PrincipalCoauthor, false, 47, "DEM"),
+                new BillAuthor("Compañero", "Senate", Authorship.Author, true, 9, "REP") { FullName = "Tres Compañero" },
+                new BillAuthor("Primero", "Assembly", Authorship.Author, false, 12, "DEM") { FullName = "Uno Primero" },
+                new BillAuthor("Dos Segundo", "Assembly", Authorship.PrincipalCoauthor, false, 47, "DEM") { FullName = "Dos Segundo" },
             ],
             [
                 new BillVersion("20250SB900297CHP", 97, new DateOnly(2025, 10, 11), "Chaptered", "Housing element: coastal resources.", "Majority", false, true, false, false, false),

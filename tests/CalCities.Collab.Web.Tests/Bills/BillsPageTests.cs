@@ -57,8 +57,22 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
 
         Assert.Equal(["AB 9001"], Numbers(page));
         Assert.Equal("trees", page.Find("input#q").GetAttribute("value"));
-        Assert.Equal(["Assembly", "CX15", "In Committee Process", "number"],
+        Assert.Equal(["Assembly", "CX15", "In Committee Process", null, null, null, "number"],
             page.FindAll("select").Select(s => ((IHtmlSelectElement)s).QuerySelector("option[selected]")?.GetAttribute("value")));
+    }
+
+    [Theory]
+    [InlineData("followed=1", "1")]
+    [InlineData("position=any", "any")]
+    [InlineData("position=Oppose", "Oppose")]
+    [InlineData("priority=Hot", "Hot")]
+    public async Task Bills_that_nobody_follows_or_has_judged_are_left_out_by_those_filters(string filter, string chosen)
+    {
+        await Import();
+
+        var page = await Open($"/bills?{filter}", "No bills");
+
+        Assert.Equal(chosen, page.Find("option[selected]").GetAttribute("value"));
     }
 
     [Fact]

@@ -267,7 +267,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
             "a@b.example,,Mayor,,,council,,,,,",
             "Line 2, column body: A council or commission needs a city. Name the city, or write none here."
         },
-        { "a@b.example,,Mayor,Davis,,,qe,,,,", "Line 2, column group: There is no group “qe”. Write it as the page of groups does." },
+        { "a@b.example,,Mayor,Davis,,,zz,,,,", "Line 2, column group: There is no group “zz”. Write it as the page of groups does." },
         { "a@b.example,,Mayor,Davis,,,,chair,,,", "Line 2, column group: A role needs a group. Name the group, or leave role and appointer empty." },
         { "a@b.example,,Mayor,Davis,,,eq,char,,,", "Line 2, column role: There is no role “char”. Did you mean chair? Roles are alternate, chair, clerk, delegate, guest, member, partner, seated alternate, vice chair." },
         { "a@b.example,,Mayor,Davis,,,eq,,sacramento-valey,,", "Line 2, column appointer: “sacramento-valey” appoints nobody to Environmental Quality. Did you mean Sacramento Valley?" },

@@ -98,7 +98,8 @@ public sealed class OpeningTests : BunitContext
         const BindingFlags Own = BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
         string[] onNoLivePage =
         [
-            "AccountsDesk", "AuditDesk", "ByTheNumbers", "CityChoices", "LinkForm", "RosterDesk", "RosterRowForm", "StalePositions",
+            "AccountsDesk", "AuditDesk", "ByTheNumbers", "CityChoices", "LinkForm", "RosterDesk", "RosterRowForm", "SaveSearch",
+            "StalePositions",
         ];
 
         // The banner asks only who is signed in, which is known.
