@@ -57,7 +57,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
 
     [Theory]
     [MemberData(nameof(People))]
-    public async Task Every_page_fits_every_window_shows_the_keyboard_passes_axe_and_comes_without_MudBlazor(string persona)
+    public async Task Every_page_fits_every_window_shows_the_keyboard_passes_axe_and_has_MudBlazor_only_if_it_is_a_desk(string persona)
     {
         await using var visitor = await chromium.Visit(hub.Address);
         if (persona != "nobody")
@@ -76,7 +76,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             faults.AddRange(await Faults(visitor, $"page{Regex.Replace(page, @"\W+", "-")}", isThorough));
             if (isThorough)
                 await TheFirstKeySkipsTheBarAndTheFocusShows(visitor);
-            Assert.False(await HasMudBlazor(visitor), page);
+            Assert.Equal((page, page.Split('?')[0] == "/bills/desk"), (page, await HasMudBlazor(visitor)));
         }
 
         Assert.True(faults.Count == 0, string.Join('\n', faults));

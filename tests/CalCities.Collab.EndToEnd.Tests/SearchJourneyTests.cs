@@ -46,6 +46,14 @@ public sealed class SearchJourneyTests(DemonstrationHub hub, Chromium chromium)
             await Expect(about).ToContainTextAsync(sentence);
         }
 
+        // A plain link from a live page, as a notice has one, must reach the desk and not a bill called "desk".
+        await page.GotoAsync("/bills");
+        await member.Loaded();
+        var desk = page.GetByRole(AriaRole.Link, new() { Name = "My bills" });
+        await desk.EvaluateAsync("link => link.removeAttribute('target')");
+        await desk.PressAsync("Enter");
+        await Expect(page.GetByRole(AriaRole.Link, new() { Name = "Bills you follow" })).ToBeVisibleAsync();
+        await member.Loaded();
         await member.Leave();
     }
 }

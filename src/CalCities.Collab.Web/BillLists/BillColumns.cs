@@ -14,6 +14,9 @@ namespace CalCities.Collab.BillLists;
 internal sealed record TrackedBill(BillId Id, BillRow? Known, HearingRow? Next, PositionView? League, ListEntry? Entry)
 {
     public BillNumber Number { get; } = Id.Number!;
+    /// <summary>The first hearing that still takes letters, which need not be the next one.</summary>
+    public HearingRow? TakesLetters { get; init; }
+
     public string? Owner { get; init; }
     public bool IsFollowed { get; init; }
 
@@ -41,13 +44,13 @@ internal static class BillColumns
         ("session", new("Session", row => row.Number.SessionName())),
         ("subject", new("Subject", row => row.Known?.Subject) { Wraps = true }),
         ("authors", new("Authors", row => row.Known?.Authors)),
-        ("status", new("Status", row => row.Known?.Whereabouts) { Wraps = true }),
+        ("status", new("Status", Status) { Wraps = true }),
         ("hearing", new("Next hearing", row => row.Next is { } next ? $"{Pacific.Date(next.Hearing.Day)}, {next.Committee}" : null)
         {
             SortBy = row => row.Next?.Hearing.Day ?? DateOnly.MaxValue,
             Wraps = true,
         }),
-        ("letter", new("Letter due", LetterDue) { SortBy = row => DueOf(row) ?? DateTimeOffset.MaxValue }),
+        ("letter", new("Letter due", LetterDue) { SortBy = row => row.TakesLetters?.LettersDue ?? DateTimeOffset.MaxValue, Wraps = true }),
         ("league", new("League’s position", LeaguePosition)),
         ("change", new("Last change", row => row.Known?.LastDate is { } day ? Pacific.Date(day) : null)
         {
@@ -83,11 +86,17 @@ internal static class BillColumns
         return start.Length < line.Length ? $"{start}…" : line;
     }
 
-    /// <summary>A floor session has no deadline for letters.</summary>
-    private static DateTimeOffset? DueOf(TrackedBill row) => row.Next is { Hearing.IsFloor: false } next ? next.LettersDue : null;
+    /// <summary>A session's end says nothing of how far a bill got.</summary>
+    private static string? Status(TrackedBill row) => row.Known is { Whereabouts: SessionEnd.Label, LastAction.Length: > 0 } known
+        ? $"{known.Whereabouts}. Last step: {Start(known.LastAction)}"
+        : row.Known?.Whereabouts;
 
-    private static string? LetterDue(TrackedBill row) =>
-        DueOf(row) is { } due ? Pacific.DateAndTime(due) + (row.Next!.IsDueKnown ? "" : " (estimated)") : null;
+    private static string? LetterDue(TrackedBill row)
+    {
+        if (row.TakesLetters is { } hearing)
+            return Pacific.DateAndTime(hearing.LettersDue) + (hearing.IsDueKnown ? "" : " (estimated)");
+        return row.Next is { Hearing.IsFloor: false } ? "Deadline passed" : null;
+    }
 
     private static string? LeaguePosition(TrackedBill row)
     {

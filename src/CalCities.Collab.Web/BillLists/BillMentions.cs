@@ -14,6 +14,9 @@ internal sealed record BillMention(int Line, string Written, int Number, Spelled
     /// <summary>The first year of its session, where the line tells it.</summary>
     public int? Year { get; init; }
 
+    /// <summary>For a number without letters, those of the bill that it follows, as in "AB 40, 41".</summary>
+    public string? LikelyMeasure { get; init; }
+
     public string Tags { get; init; } = "";
     public string Note { get; init; } = "";
     public string Position { get; init; } = "";
@@ -143,7 +146,8 @@ internal sealed partial class BillMentions(RosterFindings findings)
     {
         string[] cells = [.. typed.Select(PlainText.Line).Where(cell => cell.Length > 0)];
         var mentions = cells.SelectMany(cell => InCell(line, cell)).ToList();
-        var pieces = cells.SelectMany(cell => cell.Split(',', ';')).Select(piece => piece.Trim()).Where(piece => piece != "").ToList();
+        var pieces = cells.SelectMany(cell => cell.Split(',', ';')).Select(piece => piece.Trim(' ', '-', '*', '•'))
+            .Where(piece => piece != "").ToList();
         if (mentions.Count == 0 && pieces.TrueForAll(piece => Alone(line, piece) is not null))
             mentions.AddRange(pieces.Select(piece => Alone(line, piece)!));
         if (mentions.Count == 0 && cells.Length > 0)
@@ -159,7 +163,7 @@ internal sealed partial class BillMentions(RosterFindings findings)
         {
             mentions.Add(new(line, bill.ToString(), bill.Number, bill));
             var continued = Continued().Matches(text, bill.Start + bill.Length);
-            mentions.AddRange(continued.Select(more => Alone(line, more.Groups["number"].Value)!));
+            mentions.AddRange(continued.Select(more => Alone(line, more.Groups["number"].Value)! with { LikelyMeasure = bill.Measure }));
         }
 
         foreach (var bill in OfficialId().Matches(text).Select(id => new BillId(id.Value).Number).OfType<BillNumber>())

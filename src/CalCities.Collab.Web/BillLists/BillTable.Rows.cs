@@ -104,6 +104,7 @@ public sealed partial class BillTable
             return new(id, bills.GetValueOrDefault(id), coming[id].FirstOrDefault(), positions.GetValueOrDefault(id)?.View, entry)
             {
                 Owner = entry?.Owner is { } owner ? owners.GetValueOrDefault(owner)?.DisplayName : null,
+                TakesLetters = coming[id].FirstOrDefault(one => !one.Hearing.IsFloor && one.LettersDue > Clock.GetUtcNow()),
                 IsFollowed = IsFollowed(id),
             };
         }

@@ -53,8 +53,10 @@ internal sealed class BillsToAdd
         Dictionary<BillId, int> firstLines = [];
         foreach (var mention in mentions)
         {
-            var meant = byNumber[mention.Number].Where(one => mention.CanMean(one.Number!)).Select(one => one.Bill);
-            if (plan.Choose(mention, [.. meant.OrderByDescending(bill => bill.Id.Value, StringComparer.Ordinal)]) is not { } bill)
+            var meant = byNumber[mention.Number].Where(one => mention.CanMean(one.Number!))
+                .OrderByDescending(one => one.Number!.Years, StringComparer.Ordinal)
+                .ThenBy(one => one.Number!.Measure != mention.LikelyMeasure).ThenBy(one => one.Number, BillNumber.Order);
+            if (plan.Choose(mention, [.. meant.Select(one => one.Bill)]) is not { } bill)
                 continue;
             if (!firstLines.TryAdd(bill.Id, mention.Line))
                 plan.repeated.Add($"Line {mention.Line}: {bill.Id.Number}. Only its first mention counts, on line {firstLines[bill.Id]}.");

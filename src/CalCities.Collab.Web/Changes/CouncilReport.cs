@@ -17,6 +17,9 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
 {
     public const string NoSuchList = "There is no such list, or it is not shared with you. Choose one of your lists in My bills.";
 
+    /// <summary>More changes than these hide the ones that matter.</summary>
+    private const int MaxWithoutSummary = 4;
+
     /// <summary>Only a list that the whole city has can speak for the city.</summary>
     private string Ours => list.Head!.Sharing.City is null ? "Our position" : "City’s position";
 
@@ -76,6 +79,7 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
         [
             new PaperPart.Heading(2, Name(bill)),
             new PaperPart.Paragraph([.. Labeled($"{Ours}:", $"{Of(entry)}. "), .. Labeled("League’s position:", $"{OfLeague(watched)}.")]),
+            .. changes.Length > MaxWithoutSummary ? [new PaperPart.Paragraph(Labeled("In short:", InShort(changes)))] : (PaperPart[])[],
             new PaperPart.Points(IsNumbered: false, [.. points]),
             new PaperPart.Paragraph([.. Labeled("Status:", $"{Status(bill)}. "), .. next is null ? [] : Labeled("Next:", next)]),
         ];
@@ -83,6 +87,11 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
             parts.AddRange([new PaperPart.Paragraph(Labeled("Note:", first)), .. more.Select(PaperPart.Plain)]);
         return parts;
     }
+
+    /// <summary>The two most important kinds of change, each by its latest day, in the order in which they happened.</summary>
+    private static string InShort(ImmutableArray<BillNews> changes) => string.Join(' ',
+        BillChanges.MostImportantFirst(changes, news => news).DistinctBy(news => news.Kind).Take(2).OrderBy(news => news.Day)
+            .Select(news => $"{ChangeWords.Of(news.Kind)} ({Pacific.Date(news.Day!.Value)})."));
 
     private PaperPart[] Unchanged(IEnumerable<WatchedBill> bills)
     {
@@ -115,7 +124,8 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
     }
 
     /// <summary>A vetoed bill's place is its house's floor again, so its end comes first.</summary>
-    private static string Status(BillView bill) => bill.Place?.Chapter is { } chapter ? $"Chaptered: {chapter}"
+    private static string Status(BillView bill) => bill.Place?.Chapter is { } chapter
+        ? $"{(bill.Number!.IsResolution ? "Adopted" : "Became law")} as {chapter}"
         : bill.End ?? (bill.Whereabouts.Length > 0 ? bill.Whereabouts : "Not known");
 
     private string? Hearing(WatchedBill watched)

@@ -9,6 +9,7 @@ public sealed class BillSpellingTests
     [InlineData("A. B. 831; S.C.A. 1; AB–7; SB 0054", "AB 831|SCA 1|AB 7|SB 54")]
     [InlineData("ABX1 2, SBX1-3, abx12", "ABX1 2|SBX1 3|ABX1 2")]
     [InlineData("AB\n12\tACR\u00A03", "AB 12|ACR 3")]
+    [InlineData("ABs 36 and 39; Senate Bills 9", "AB 36|SB 9")]
     [InlineData("a lab 306, USB 3, the crab 12", "")]
     [InlineData("AB 1234567, AB 12.5, Section 306", "")]
     public void Numbers_are_found_in_a_text_in_any_spelling(string text, string numbers) =>

@@ -35,6 +35,10 @@ public sealed class BillsToAddTests
     }
 
     [Fact]
+    public void Numbers_behind_a_plural_or_a_bullet_are_read_or_asked_about() =>
+        Assert.Equal("3 bill numbers: 1 to add, 2 waiting for your answer.", Pasted("ABs 306 and 12\n- 79").Summary);
+
+    [Fact]
     public void Every_line_is_accounted_for()
     {
         var plan = Pasted("AB 306, 12\nAB 306\nAB 99\nAB 9999\nSB 5\nthe water bill");
