@@ -19,7 +19,10 @@ internal sealed class CandidateReader(DbConnection connection, bool isPostgres, 
     /// <summary>A term that more headings have is too common to find a bill by alone.</summary>
     private const int MaxOfOneTerm = 100;
 
-    /// <summary>Reads a kind's headings first, and its summaries and texts while fewer than so many passages were found.</summary>
+    /// <summary>
+    /// Reads a kind's headings first, and its summaries and texts while fewer than so many passages were found. Of bills' headings it
+    /// reads twice as many, since the league's positions rank them before their dates do.
+    /// </summary>
     public async Task<List<KindMatches>> Find(SearchQuery query, int maxPassages, int lastLevel = SearchShelf.Texts)
     {
         List<KindMatches> found = [];
@@ -32,7 +35,11 @@ internal sealed class CandidateReader(DbConnection connection, bool isPostgres, 
                 levels = [];
             var most = query.IsRelaxed ? query with { Needed = query.Terms.Length - 1 } : query;
             foreach (var level in levels.TakeWhile(_ => candidates.Count - numbered < maxPassages))
-                candidates.AddRange(await On(new(kind, level), most, maxPassages - candidates.Count + numbered));
+            {
+                var limit = (kind, level) is (SearchKind.Bill, SearchShelf.Headings) ? 2 * maxPassages : maxPassages;
+                candidates.AddRange(await On(new(kind, level), most, limit - candidates.Count + numbered));
+            }
+
             var isCut = candidates.Count - numbered >= maxPassages;
             if (query.IsRelaxed && kind == SearchKind.Bill)
                 candidates.AddRange(await HeadingsWithFewer(query));

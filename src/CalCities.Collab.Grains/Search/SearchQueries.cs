@@ -24,7 +24,7 @@ public sealed class SearchQueries
     public const string TopicOfMentions = $"{SearchIndex.IndexName}/{SearchIndex.Mentions}";
 
     /// <summary>The passages of each kind that are ranked, and a long bill has many.</summary>
-    internal const int MaxPassages = 500, MaxPassagesOfBills = 5 * MaxBills;
+    internal const int MaxPassages = 200, MaxPassagesOfBills = 5 * MaxBills;
 
     private const int BestBills = 8, BestOthers = 3, MaxSuggested = 100;
 

@@ -66,9 +66,10 @@ internal sealed class SearchRun(CandidateReader reader, NameTable names, int max
     private async Task<List<(Word Typed, string Meant)>> Corrections(SearchQuery query)
     {
         List<(Word Typed, string Meant)> corrections = [];
+        var known = await reader.Known(query.Terms.Select(term => term.Word?.Plain).OfType<string>());
         foreach (var term in query.Terms)
         {
-            if (term.Word is not { IsSpelled: true } word || Spelling.MistakesIn(word.Plain) == 0)
+            if (term.Word is not { IsSpelled: true } word || Spelling.MistakesIn(word.Plain) == 0 || known.Contains(word.Plain))
                 continue;
             if (query.Terms.Length > 1 && await Count(query with { Terms = [term], Numbers = [] }) > 0)
                 continue;
