@@ -82,6 +82,8 @@ public sealed class SearchPrivacyTests
             threads.Add(thread, group);
             await Post(staff, thread);
         }
+
+        await search.Hub.CaughtUp();
     }
 
     private async Task Act()
