@@ -15,10 +15,25 @@ public static class QueryParser
     /// <summary>How the codes that cities cite most are shortened before a section's number.</summary>
     private static readonly FrozenDictionary<string, string> Codes = new Dictionary<string, string>(StringComparer.Ordinal)
     {
-        ["gov"] = "Government", ["govt"] = "Government", ["gc"] = "Government Code", ["prc"] = "Public Resources Code",
-        ["pub"] = "Public", ["res"] = "Resources", ["hsc"] = "Health and Safety Code", ["saf"] = "Safety", ["cvc"] = "Vehicle Code",
-        ["vc"] = "Vehicle Code", ["veh"] = "Vehicle", ["pc"] = "Penal Code", ["pen"] = "Penal", ["rev"] = "Revenue", ["civ"] = "Civil",
-        ["rtc"] = "Revenue and Taxation Code", ["elec"] = "Elections", ["lab"] = "Labor", ["pcc"] = "Public Contract Code",
+        ["gov"] = "Government",
+        ["govt"] = "Government",
+        ["gc"] = "Government Code",
+        ["prc"] = "Public Resources Code",
+        ["pub"] = "Public",
+        ["res"] = "Resources",
+        ["hsc"] = "Health and Safety Code",
+        ["saf"] = "Safety",
+        ["cvc"] = "Vehicle Code",
+        ["vc"] = "Vehicle Code",
+        ["veh"] = "Vehicle",
+        ["pc"] = "Penal Code",
+        ["pen"] = "Penal",
+        ["rev"] = "Revenue",
+        ["civ"] = "Civil",
+        ["rtc"] = "Revenue and Taxation Code",
+        ["elec"] = "Elections",
+        ["lab"] = "Labor",
+        ["pcc"] = "Public Contract Code",
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
     public static SearchQuery Parse(string? typed, NameTable names)
