@@ -8,7 +8,7 @@ internal static class Layout
         () => {
             const faults = new Set(), boxes = [], range = new Range(), page = document.documentElement;
             if (page.scrollWidth > page.clientWidth) faults.add(`${page.scrollWidth - page.clientWidth} px scroll sideways`);
-            if (innerWidth === 390 && page.scrollHeight > 3400 && !document.querySelector('.talk-page'))
+            if (innerWidth === 390 && page.scrollHeight > 3400 && !document.querySelector('.talk-page, .reading, .document'))
                 faults.add(`${page.scrollHeight} px high`);
 
             const within = (box, clip) => ({

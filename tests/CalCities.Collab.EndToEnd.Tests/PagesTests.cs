@@ -43,7 +43,8 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             .. Effort.Of<string[]>(gate: [], full:
             [
                 "/mission", "/membership", "/member-cities?q=davis", "/league", "/league?kind=divisions", "/league/eq", "/league/latino",
-                "/priorities/2026-housing", "/news", "/magazine → /news/", "/contact", "/library?q=water", "/library/policy/1/2.1",
+                "/priorities/2026-housing", "/news", "/magazine", "/magazine → /news/", "/delivers → /delivers/", "/contact",
+                "/library?q=water", "/library/policy/1/2.1",
                 "/fppc", "/apply", "/briefings",
             ]),
         ],
@@ -165,6 +166,24 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
                     .concat(innerWidth).map(Math.round)
                 """);
             Assert.Equal(edges.Order(), edges);
+        }
+        await visitor.Leave();
+    }
+
+    [Fact]
+    public async Task Every_link_of_the_public_bar_is_in_sight_at_any_width()
+    {
+        await using var visitor = await chromium.Visit(hub.Address);
+        await visitor.Page.GotoAsync("/contact");
+        foreach (var width in new[] { 320, 390, 641, 901, 1180, 1920 })
+        {
+            await visitor.See(new(width));
+            Assert.Empty(await visitor.Page.EvaluateAsync<string[]>("""
+                [...document.querySelectorAll('.bar a')].filter(link => {
+                    const { left, right, width } = link.getBoundingClientRect();
+                    return width < 44 || left < 0 || right > innerWidth || link.scrollWidth > link.clientWidth;
+                }).map(link => `${link.textContent} at ${innerWidth}`)
+                """));
         }
         await visitor.Leave();
     }

@@ -19,6 +19,9 @@ public sealed class ArticleDecider : IDecider<ArticleView, ArticleCommand, Artic
 
     public const int MaxBills = 200;
 
+    /// <summary>A trillion, which is several state budgets: more is a typing error.</summary>
+    public const long MaxDollars = 1_000_000_000_000;
+
     public static ArticleView Initial { get; } = new(null, 0, IsPublic: false);
 
     public static int FoldVersion => 1;
@@ -51,6 +54,12 @@ public sealed class ArticleDecider : IDecider<ArticleView, ArticleCommand, Artic
             return ArticleRefusals.BadPriority;
         if (text.Kind == ArticleKind.Contact && !IsComplete(text.Contact))
             return ArticleRefusals.BadContact;
+        if (text.Issue?.Year is < 1900 or >= 2200)
+            return ArticleRefusals.BadIssue;
+        if (text.Kind == ArticleKind.Win && !IsComplete(text.Win))
+            return ArticleRefusals.BadWin;
+        if (text.Win?.Dollars is < 1 or > MaxDollars)
+            return ArticleRefusals.BadAmount;
         if (state is { IsPublic: true, Text: { } known } && Kinds.Write(known) == Kinds.Write(text))
             return Decision<ArticleEvent>.Accept();
         if (revision != state.Revision)
@@ -61,6 +70,9 @@ public sealed class ArticleDecider : IDecider<ArticleView, ArticleCommand, Artic
     private static bool IsComplete(Priority? priority) =>
         priority is { Year: >= 1900 and < 2200, Rank: >= 1 and <= MaxRank, Bills.Length: <= MaxBills }
         && priority.Bills.All(bill => bill.Number is not null);
+
+    private static bool IsComplete(Win? win) =>
+        win is { Year: >= 1900 and < 2200, Bills.Length: <= MaxBills } && win.Bills.All(bill => bill.Number is not null);
 
     private static bool IsComplete(Contact? contact) =>
         contact is not null && new[] { contact.Office, contact.Telephone, contact.Email }.All(part => PlainText.Fits(part, MaxTitleLength))
@@ -73,5 +85,11 @@ public sealed class ArticleDecider : IDecider<ArticleView, ArticleCommand, Artic
         text is { Kind: ArticleKind.Priority, Priority: { } priority } ? priority with { Bills = [.. priority.Bills.Distinct()] } : null,
         text is { Kind: ArticleKind.Contact, Contact: { } contact }
             ? new(PlainText.Line(contact.Office), PlainText.Line(contact.Telephone), PlainText.Line(contact.Email))
-            : null);
+            : null)
+    {
+        Win = text is { Kind: ArticleKind.Win, Win: { } win } ? win with { Bills = [.. win.Bills.Distinct()] } : null,
+        LeadsUntil = text.Kind is ArticleKind.News or ArticleKind.Magazine ? text.LeadsUntil : null,
+        Issue = text is { Kind: ArticleKind.Magazine, Issue: { } day } ? ArticleText.IssueOf(day) : null,
+        IsCoverStory = text is { Kind: ArticleKind.Magazine, IsCoverStory: true },
+    };
 }

@@ -7,7 +7,7 @@ internal sealed class ArticleIndex : IIndex
 {
     public string Name => "articles";
 
-    public int Version => 1;
+    public int Version => 2;
 
     public IReadOnlyList<string> Tables => ["articles", "article_pictures"];
 
@@ -20,12 +20,24 @@ internal sealed class ArticleIndex : IIndex
         switch (happened)
         {
             case ArticleEvent.Published { Text: var text }:
+                var row = new
+                {
+                    id,
+                    kind = (int)text.Kind,
+                    at,
+                    head = Kinds.Write(text with { Body = "" }),
+                    body = text.Body,
+                    picture = ArticleText.PicturesIn(text.Body).FirstOrDefault(""),
+                    issue = text.Issue?.DayNumber ?? 0,
+                    leads = text.LeadsUntil?.DayNumber ?? 0,
+                };
                 batch.Run(
                     """
-                    insert into articles (id, kind, is_public, published, changed, head, body)
-                    values (@id, @kind, 1, @at, @at, @head, @body)
-                    on conflict (id) do update set kind = @kind, is_public = 1, changed = @at, head = @head, body = @body
-                    """, new { id, kind = (int)text.Kind, at, head = Kinds.Write(text with { Body = "" }), body = text.Body });
+                    insert into articles (id, kind, is_public, published, changed, head, body, picture, issue, leads_until)
+                    values (@id, @kind, 1, @at, @at, @head, @body, @picture, @issue, @leads)
+                    on conflict (id) do update set kind = @kind, is_public = 1, changed = @at, head = @head, body = @body,
+                        picture = @picture, issue = @issue, leads_until = @leads
+                    """, row);
                 foreach (var hash in ArticleText.PicturesIn(text.Body))
                     batch.Run("insert into article_pictures (hash, article) values (@hash, @id)", new { hash, id });
                 break;

@@ -1,16 +1,21 @@
+using System.Globalization;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Articles;
 
 /// <summary>What articles are called, and where they are.</summary>
 internal static class ArticleWords
 {
+    public const string Magazine = "Western City";
+
     public static string Of(ArticleKind kind) => kind switch
     {
         ArticleKind.News => "news story",
         ArticleKind.Magazine => "magazine article",
         ArticleKind.Priority => "priority",
         ArticleKind.Contact => "contact",
+        ArticleKind.Win => "win",
         _ => "page",
     };
 
@@ -19,10 +24,20 @@ internal static class ArticleWords
     {
         ArticleKind.Priority => $"/priorities/{id}",
         ArticleKind.Contact => "/contact",
+        ArticleKind.Win => $"/delivers/{id}",
         _ => $"/news/{id}",
     };
 
     public static string Address(this ArticleRow row) => AddressOf(row.Id, row.Text.Kind);
+
+    /// <summary>"Dec 3, 2026", or "Western City, December 2026".</summary>
+    public static string Dateline(this ArticleRow row) =>
+        row.Text.Kind == ArticleKind.Magazine ? $"{Magazine}, {NameOfIssue(row.Issue)}" : Pacific.Date(row.Published);
+
+    /// <summary>"December 2026".</summary>
+    public static string NameOfIssue(DateOnly month) => month.ToString("MMMM yyyy", CultureInfo.InvariantCulture);
+
+    public static string AddressOfIssue(DateOnly month) => FormattableString.Invariant($"/magazine?issue={month:yyyy-MM}");
 
     public static string EditOf(ArticleId id) => $"/admin/front/write?id={id}";
 
@@ -33,6 +48,7 @@ internal static class ArticleWords
         Slug.Choices(text.Title, draft).Select(slug => text switch
         {
             { Kind: ArticleKind.Priority, Priority.Year: > 0 and var year } => FormattableString.Invariant($"{year}-{slug}"),
+            { Kind: ArticleKind.Win } => $"won-{slug}",
             { Kind: ArticleKind.Contact } => $"contact.{slug}",
             _ => FormattableString.Invariant($"{today:yyyy-MM-dd}-{slug}"),
         });

@@ -11,7 +11,10 @@ internal static class Pictures
     public const string Gone = "A picture in this text is no longer stored. Delete its line from the text and add the picture again.";
 
     /// <summary>Twice the width of an article's column, for sharp screens.</summary>
-    private const int MaxSide = 1_440;
+    private const int MaxWidth = 1_440;
+
+    /// <summary>A tall chart keeps its width, and so its lettering, up to about five times as high as it is wide.</summary>
+    private const int MaxHeight = 7_200;
 
     /// <summary>A phone's largest; unpacked it takes 200 MB.</summary>
     private const long MaxPixels = 51_000_000;
@@ -35,7 +38,7 @@ internal static class Pictures
         if (image is null)
             return null;
 
-        long longest = Math.Max(MaxSide, Math.Max(image.Width, image.Height));
+        var scale = Math.Min(1, Math.Min((double)MaxWidth / image.Width, (double)MaxHeight / image.Height));
         var size = new SKImageInfo(Scaled(image.Width), Scaled(image.Height)) { ColorSpace = SKColorSpace.CreateSrgb() };
         using var surface = SKSurface.Create(size);
         surface.Canvas.Clear(SKColors.White);   // a chart with black lines on nothing would vanish in dark colors
@@ -44,6 +47,6 @@ internal static class Pictures
         using var written = drawn.Encode(SKEncodedImageFormat.Webp, quality: 80);
         return written.ToArray();
 
-        int Scaled(long side) => (int)Math.Max(1, side * MaxSide / longest);
+        int Scaled(int side) => (int)Math.Max(1, Math.Round(side * scale));
     }
 }

@@ -13,6 +13,9 @@ namespace CalCities.Collab.Articles;
 /// <summary>Staff write a new article (?kind=News) or change one (?id=mission).</summary>
 public sealed partial class WritePage
 {
+    /// <summary>How far from this month the form offers issues.</summary>
+    private const int MonthsAhead = 3, MonthsBack = 24;
+
     private ArticleView known = null!;
     private StandingPage? standing;
     private ArticleText? before;
@@ -30,9 +33,24 @@ public sealed partial class WritePage
     protected override FormHandler[] Handlers => [On<ArticleInput>(Save)];
 
     private ArticleInput Initial => new(
-        known.Revision, before?.Title ?? "", before?.Summary ?? "", before?.Body ?? "", before?.Priority?.Year, before?.Priority?.Rank,
-        string.Join(", ", (before?.Priority?.Bills ?? []).Select(bill => bill.Number)),
-        before?.Contact?.Office ?? "", before?.Contact?.Telephone ?? "", before?.Contact?.Email ?? "");
+        known.Revision, before?.Title ?? "", before?.Summary ?? "", before?.Body ?? "",
+        Kind == ArticleKind.Win ? before?.Win?.Year ?? Pacific.Day(Now).Year : before?.Priority?.Year, before?.Priority?.Rank,
+        string.Join(", ", (before?.Priority?.Bills ?? before?.Win?.Bills ?? []).Select(bill => bill.Number)),
+        before?.Contact?.Office ?? "", before?.Contact?.Telephone ?? "", before?.Contact?.Email ?? "",
+        before?.Win?.Dollars is { } dollars ? Dollars.Of(dollars) : "", before?.LeadsUntil, before?.Issue, before?.IsCoverStory ?? false);
+
+    private string TitleLabel => Kind switch
+    {
+        ArticleKind.Contact => "Subject",
+        ArticleKind.Win => "What was won",
+        _ => "Title",
+    };
+
+    private IEnumerable<(string, string)> Issues =>
+        Enumerable.Range(-MonthsBack, MonthsBack + 1 + MonthsAhead).Select(ArticleText.IssueOf(Pacific.Day(Now)).AddMonths)
+            .Union(before?.Issue is { } chosen ? [chosen] : []).OrderDescending()
+            .Select(month => (FormBinder.Format(month), ArticleWords.NameOfIssue(month)))
+            .Prepend(("", "The month it is first published"));
 
     private ArticleId Id => new(Asked("id"));
 
@@ -57,13 +75,22 @@ public sealed partial class WritePage
         if (form.Picture is not null)
             ShowForm(form = await WithPicture(form));
         var year = form.Year ?? 0;
-        var priority = new Priority(year, form.Rank ?? 0, await BillsIn(form.Bills, year));
+        var (bills, dollars) = (await BillsIn(form.Bills, year), Dollars.Read(form.Amount));
+        if (dollars is null && !string.IsNullOrWhiteSpace(form.Amount))
+            RefuseField(nameof(form.Amount), ArticleRefusals.BadAmount.Sentence);
         if (!await RenewPictures(form.Body))
             RefuseField(nameof(form.Body), Pictures.Gone);
         if (IsRefused || IsPreview)
             return;
 
-        var text = new ArticleText(Kind, form.Title, form.Summary, form.Body, priority, new(form.Office, form.Phone, form.Email));
+        var text = new ArticleText(
+            Kind, form.Title, form.Summary, form.Body, new(year, form.Rank ?? 0, bills), new(form.Office, form.Phone, form.Email))
+        {
+            Win = new(year, dollars, bills),
+            LeadsUntil = form.LeadsUntil,
+            Issue = form.Issue,
+            IsCoverStory = form.IsCoverStory,
+        };
         if (before is null)
         {
             await PublishNew(text);
@@ -94,7 +121,9 @@ public sealed partial class WritePage
         else
         {
             var address = ArticleText.AddressOfPicture(await Files.Save(Pictures.Kind, small, Http.RequestAborted));
-            return form with { Body = $"{form.Body}\n\n![{described}]({address})".Trim(), Shows = "" };
+            var line = $"![{described}]({address})";
+            var body = ArticleText.PicturesIn(form.Body).Any() ? $"{form.Body}\n\n{line}" : $"{line}\n\n{form.Body}";
+            return form with { Body = body.Trim(), Shows = "" };
         }
         return form;
     }
@@ -110,7 +139,7 @@ public sealed partial class WritePage
         return true;
     }
 
-    /// <summary>Numbers start over with each session: the priority's year says which is meant.</summary>
+    /// <summary>Numbers start over with each session: the year says which is meant.</summary>
     private async Task<ImmutableArray<BillId>> BillsIn(string text, int year)
     {
         var session = string.Create(CultureInfo.InvariantCulture, $"{(year % 2 == 1 ? year : year - 1)}");
@@ -134,5 +163,6 @@ public sealed partial class WritePage
 
     private sealed record ArticleInput(
         long Revision, string Title, string Summary, string Body, int? Year, int? Rank, string Bills, string Office, string Phone,
-        string Email, IFormFile? Picture = null, string Shows = "", Press Do = Press.Publish);
+        string Email, string Amount, DateOnly? LeadsUntil, DateOnly? Issue, bool IsCoverStory,
+        IFormFile? Picture = null, string Shows = "", Press Do = Press.Publish);
 }

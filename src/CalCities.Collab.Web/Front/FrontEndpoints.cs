@@ -65,7 +65,7 @@ internal static class FrontEndpoints
             .. StandingPage.With(await groups.All()).Select(page => page.Address), .. Lists,
             .. (await library.All()).Select(document => $"/library/{document.Id}"),
         ];
-        foreach (var kind in new[] { ArticleKind.Priority, ArticleKind.News, ArticleKind.Magazine })
+        foreach (var kind in new[] { ArticleKind.Priority, ArticleKind.News, ArticleKind.Magazine, ArticleKind.Win })
             addresses.AddRange((await articles.Published(kind)).Select(row => row.Address()));
         XNamespace map = "http://www.sitemaps.org/schemas/sitemap/0.9";
         var places = addresses.Select(address => new XElement(map + "url", new XElement(map + "loc", At(request, address))));

@@ -19,4 +19,7 @@ public abstract class FrontPage : StaticPage
     /// <summary>By year, the latest first, and in the Board's order.</summary>
     protected async Task<ILookup<int, ArticleRow>> Priorities() => (await Articles.Published(ArticleKind.Priority))
         .OrderBy(row => (-row.Text.Priority!.Year, row.Text.Priority.Rank)).ToLookup(row => row.Text.Priority!.Year);
+
+    protected async Task<MagazineIssue?> IssueOf(DateOnly? month) =>
+        month is { } first ? MagazineIssue.Of(first, await Articles.InIssue(first)) : null;
 }

@@ -16,7 +16,8 @@ public sealed record Score(int Law, int Vetoed, int WithGovernor, int Died)
         bills.Where(bill => bill.Fate != Fate.Open && IsSupported(bill) is not null)
             .GroupBy(bill => bill.Year).OrderByDescending(year => year.Key);
 
-    private static bool? IsSupported(PublicBill bill) => bill.Position is { } position ? LetterDecider.AsksToSign(position) : null;
+    /// <summary>False where the league opposed it, and null where it took neither side.</summary>
+    public static bool? IsSupported(PublicBill bill) => bill.Position is { } position ? LetterDecider.AsksToSign(position) : null;
 
     private static Score Of(IEnumerable<PublicBill> side)
     {

@@ -8,19 +8,20 @@ namespace CalCities.Collab.Front;
 public sealed record StandingPage(ArticleId Id, string Address, string Title, string Summary)
 {
     public static readonly StandingPage Welcome = new(new("welcome"), "/welcome", "Your city has a voice in Sacramento",
-        "City officials decide together what California’s cities say about new laws. Here is how to get involved.");
+        "City officials decide together where California’s cities stand on new laws. " +
+        "Follow a bill, join a committee or come to a briefing.");
 
     public static readonly StandingPage Mission = new(new("mission"), "/mission", "Mission, vision and beliefs",
         "What the league is and what it stands for.");
 
     public static readonly StandingPage Membership = new(new("membership"), "/membership", "Membership and benefits",
-        "When a city joins, all of its officials belong.");
+        "When a city joins, all of its officials become members.");
 
     public static readonly StandingPage Delivers = new(new("delivers"), "/delivers", "Cal Cities Delivers",
-        "What became of the bills the league supported and opposed, counted from the Legislature’s own records.");
+        "The funding, laws and local authority that cities won by working together.");
 
     public static readonly StandingPage Advocacy = new(new("advocacy"), "/advocacy", "Advocacy tools",
-        "How a bill becomes law, where you can act, and what is being heard this week.");
+        "How a bill becomes law, when to speak up, and what the Legislature is hearing this week.");
 
     public static readonly StandingPage Fppc = new(new("fppc"), "/fppc", "FPPC compliance",
         "The league’s campaign disclosures, posted under Government Code section 84222.5.");

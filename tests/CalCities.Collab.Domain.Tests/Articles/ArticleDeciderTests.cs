@@ -9,6 +9,7 @@ public sealed class ArticleDeciderTests
 {
     private static readonly Actor Staff = By.Person("staff", Duty.Staff), Member = By.Person("davis");
     private static readonly ArticleText News = new(ArticleKind.News, "Roads", "A new fund.", "It *passed*.", null, null);
+    private static readonly ArticleText Funding = News with { Kind = ArticleKind.Win, Win = new(2026, 250_000_000, []) };
     private static readonly FakeArticle None = new(new ArticleId("roads").Stream), Public = None.Given(new ArticleEvent.Published(News));
 
     [Fact]
@@ -43,9 +44,32 @@ public sealed class ArticleDeciderTests
             (News with { Kind = ArticleKind.Contact, Contact = new("Clerk", "916 555 0100", "clerk") }, ArticleRefusals.BadContact),
             (News with { Kind = ArticleKind.Contact, Contact = new("Clerk", "916 555 0100", "clerk@example.org") }, null),
             (News with { Kind = ArticleKind.Contact, Contact = new("Clerk", "916", "a..b@example.org") }, ArticleRefusals.BadContact),
+            (News with { Kind = ArticleKind.Win }, ArticleRefusals.BadWin),
+            (Funding with { Win = new(26, null, []) }, ArticleRefusals.BadWin),
+            (Funding with { Win = new(2026, null, [new("roads")]) }, ArticleRefusals.BadWin),
+            (Funding with { Win = new(2026, null, []) }, null),
+            (Funding with { Win = new(2026, 0, []) }, ArticleRefusals.BadAmount),
+            (Funding with { Win = new(2026, ArticleDecider.MaxDollars, []) }, null),
+            (Funding with { Win = new(2026, ArticleDecider.MaxDollars + 1, []) }, ArticleRefusals.BadAmount),
+            (News with { Kind = ArticleKind.Magazine, Issue = DateOnly.MaxValue }, ArticleRefusals.BadIssue),
         ];
         foreach (var (text, refusal) in cases)
             Assert.Equal(refusal, None.When(new ArticleCommand.Publish(text, 0), Staff).Decision.Refusal);
+    }
+
+    [Fact]
+    public void Each_kind_keeps_only_what_belongs_to_it_and_an_issue_is_a_month()
+    {
+        var day = new DateOnly(2026, 12, 18);
+        var all = Funding with { LeadsUntil = day, Issue = day, IsCoverStory = true };
+        ArticleText[] kept =
+        [
+            Funding,
+            News with { LeadsUntil = day },
+            News with { Kind = ArticleKind.Magazine, LeadsUntil = day, Issue = new(2026, 12, 1), IsCoverStory = true },
+        ];
+        foreach (var text in kept)
+            None.When(new ArticleCommand.Publish(all with { Kind = text.Kind }, 0), Staff).ThenRecorded(new ArticleEvent.Published(text));
     }
 
     [Fact]

@@ -70,7 +70,7 @@ public abstract partial class FrontDoorContract(SmallLeague league)
 
         var story = await Staff.Press(form, "Publish");
         Assert.Equal(story.Url, (await Staff.Press(form, "Publish")).Url);
-        Assert.Equal(["Roads & <b>", "It passed.", ""], (await Anyone.Read(story.Location.PathName)).Says("h1, .prose p"));
+        Assert.Equal(["Roads & <b>", "", "It passed."], (await Anyone.Read(story.Location.PathName)).Says("h1, .prose p"));
         Assert.Equal(new(1_440, 50), SKBitmap.DecodeBounds(await Anyone.GetByteArrayAsync(new Uri(picture, UriKind.Relative))).Size);
         Assert.Equal(["Roads & <b>"], await InFeed());
 
@@ -115,8 +115,11 @@ public abstract partial class FrontDoorContract(SmallLeague league)
             AsOf = SomeBills.Observed.AsOf.AddDays(200),
             History = SomeBills.Observed.History!.Value.Add(SomeBills.Action(2025, 10, 2, 5, "Chaptered.", null, null, null, "Chaptered")),
         }));
-        var results = await Anyone.Read("/delivers");
-        Assert.Equal(["Trees", "1 of 1", "No bills", "All bills", "1 of 1", "No bills"], results.Says("tbody tr > *"));
+        var results = await Anyone.Read("/delivers?year=2025");
+        Assert.Equal(["New law:"], results.Says(".figure"));
+        Assert.Equal(
+            ["Trees", "1 of 1", "None reached the Governor", "All bills", "1 of 1", "None reached the Governor"],
+            results.Says("tbody tr > *"));
     }
 
     [Fact]
