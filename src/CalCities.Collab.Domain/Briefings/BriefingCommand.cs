@@ -35,6 +35,14 @@ public abstract record BriefingCommand : ICommand
     [GenerateSerializer, Immutable, Alias("briefings.cancel")]
     public sealed record Cancel(AttendeeId Attendee) : BriefingCommand;
 
+    /// <summary>Staff restore a canceled registration, even after registration has closed.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.undo-cancel")]
+    public sealed record UndoCancel(AttendeeId Attendee) : BriefingCommand;
+
+    /// <summary>Staff correct what a certificate says, which attendees can't do once they have attended.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.correct-name")]
+    public sealed record CorrectName(AttendeeId Attendee, string Name, string Organization) : BriefingCommand;
+
     /// <summary>The hub frees the place, or the place in line, of a member who is suspended.</summary>
     [GenerateSerializer, Immutable, Alias("briefings.release")]
     public sealed record Release(AttendeeId Attendee) : BriefingCommand;
@@ -63,6 +71,14 @@ public abstract record BriefingCommand : ICommand
     [GenerateSerializer, Immutable, Alias("briefings.add-poll")]
     public sealed record AddPoll(string Words, ImmutableArray<string> Choices) : BriefingCommand;
 
+    /// <summary>Only while it is a draft.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.edit-poll")]
+    public sealed record EditPoll(int Poll, string Words, ImmutableArray<string> Choices) : BriefingCommand;
+
+    /// <summary>Only while it is a draft. The other polls keep their numbers.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.remove-poll")]
+    public sealed record RemovePoll(int Poll) : BriefingCommand;
+
     [GenerateSerializer, Immutable, Alias("briefings.set-poll")]
     public sealed record SetPoll(int Poll, bool IsOpen) : BriefingCommand;
 
@@ -82,9 +98,22 @@ public abstract record BriefingCommand : ICommand
     [GenerateSerializer, Immutable, Alias("briefings.note-present")]
     public sealed record NotePresent(ImmutableArray<AttendeeId> Attendees) : BriefingCommand;
 
-    /// <summary>For who listened without the live page, as the video provider's report shows.</summary>
+    /// <summary>Staff record attendance afterward, as the video provider's report shows it. Someone without a place gets one.</summary>
     [GenerateSerializer, Immutable, Alias("briefings.correct-minutes")]
-    public sealed record CorrectMinutes(AttendeeId Attendee, int Minutes) : BriefingCommand;
+    public sealed record CorrectMinutes(AttendeeId Attendee, int Minutes) : BriefingCommand
+    {
+        /// <summary>How many polls they answered; null leaves that as it is.</summary>
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public int? Polls { get; init; }
+
+        /// <summary>Who they are, in case they never registered.</summary>
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Particulars? Particulars { get; init; }
+    }
+
+    /// <summary>The hub gives a certificate the random number by which anyone can check it. The first number stays.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.issue-certificate")]
+    public sealed record IssueCertificate(AttendeeId Attendee, string Number) : BriefingCommand;
 
     [GenerateSerializer, Immutable, Alias("briefings.end")]
     public sealed record End : BriefingCommand;

@@ -6,13 +6,14 @@ namespace CalCities.Collab.Briefings;
 using static BriefingCommand;
 
 /// <summary>
-/// The rules of a briefing, in three parts: <see cref="Planning"/>, <see cref="Registering"/> and <see cref="TakingPart"/>.
+/// The rules of a briefing, in four parts: <see cref="Planning"/>, <see cref="Registering"/>, <see cref="TakingPart"/> and
+/// <see cref="Certifying"/>.
 /// </summary>
 public sealed class BriefingDecider : IDecider<BriefingView, BriefingCommand, BriefingEvent>
 {
     public static BriefingView Initial { get; } = new();
 
-    public static int FoldVersion => 2;
+    public static int FoldVersion => 3;
 
     internal static Decision<BriefingEvent> Nothing => Decision<BriefingEvent>.Accept();
 
@@ -27,9 +28,9 @@ public sealed class BriefingDecider : IDecider<BriefingView, BriefingCommand, Br
             (BriefingPhase.CalledOff or BriefingPhase.Over, Reach or End or Release or Restore) => Nothing,
             (not BriefingPhase.Live, NotePresent) => Nothing,
             (BriefingPhase.CalledOff, _) => BriefingRefusals.IsCalledOff,
-            (BriefingPhase.Over, CallOff or Enter or Cancel or Ask or VoteUp or AddPoll or SetPoll or AnswerPoll) =>
-                BriefingRefusals.IsOver,
-            (not BriefingPhase.Over, PublishRecap or CorrectMinutes) => BriefingRefusals.NotOver,
+            (BriefingPhase.Over, CallOff or Enter or Cancel or Ask or VoteUp) => BriefingRefusals.IsOver,
+            (BriefingPhase.Over, AddPoll or EditPoll or RemovePoll or SetPoll or AnswerPoll) => BriefingRefusals.IsOver,
+            (not BriefingPhase.Over, PublishRecap or CorrectMinutes or IssueCertificate) => BriefingRefusals.NotOver,
             (not BriefingPhase.Live, End or SetPoll or AnswerPoll) => BriefingRefusals.NotLive,
 
             (_, Announce c) => Planning.Announce(state, c, given.Time),
@@ -41,6 +42,7 @@ public sealed class BriefingDecider : IDecider<BriefingView, BriefingCommand, Br
             (_, Register c) => Registering.Register(state, c, given),
             (_, Enter c) => Registering.Enter(state, c.People, given.Time),
             (_, Cancel c) => Registering.Cancel(state, c.Attendee, given.Time),
+            (_, UndoCancel c) => Registering.UndoCancel(state, c.Attendee, given.Time),
             (_, Release c) => Registering.Release(state, c.Attendee, given.Time),
             (_, Restore c) => Registering.Restore(state, c.Attendee, given.Time),
             (_, SetModerator c) when state.Find(c.Attendee) is not { HasPlace: true } => BriefingRefusals.Gone,
@@ -50,15 +52,20 @@ public sealed class BriefingDecider : IDecider<BriefingView, BriefingCommand, Br
             (_, VoteUp c) => TakingPart.VoteUp(state, state.Of(given.Actor)!, c.Question),
             (_, Handle c) => TakingPart.Handle(state, new(c.Question, PlainText.Line(c.Topic), PlainText.Lines(c.Answer), c.IsHidden)),
             (_, AddPoll c) => TakingPart.AddPoll(state, c.Words, c.Choices),
-            (_, SetPoll c) when c.Poll < 1 || c.Poll > state.Polls.Length => BriefingRefusals.Gone,
+            (_, EditPoll c) => TakingPart.EditPoll(state, c),
+            (_, RemovePoll c) => TakingPart.RemovePoll(state, c.Poll),
+            (_, SetPoll c) when state.FindPoll(c.Poll) is null => BriefingRefusals.Gone,
             (_, SetPoll c) => new BriefingEvent.PollSet(c.Poll, c.IsOpen),
             (_, AnswerPoll c) => TakingPart.Answer(state, state.Of(given.Actor)!, c),
-            (_, GiveFloor c) when !state.Plan.Speakers.Contains(c.Speaker, StringComparer.Ordinal) => BriefingRefusals.Gone,
+            (_, GiveFloor c) when !state.Plan.AllSpeakers().Contains(c.Speaker, StringComparer.Ordinal) => BriefingRefusals.Gone,
             (_, GiveFloor c) => new BriefingEvent.FloorGiven(c.Speaker),
             (_, Share c) => TakingPart.Share(state, new(PlainText.Line(c.Link.Title), c.Link.Address.Trim())),
             (_, Unshare c) => state.Links.Any(link => link.Address == c.Address) ? new BriefingEvent.Unshared(c.Address) : Nothing,
             (_, NotePresent c) => TakingPart.NotePresent(state, c.Attendees, given.Time),
-            (_, CorrectMinutes c) => TakingPart.Correct(state, c),
+
+            (_, CorrectName c) => Certifying.CorrectName(state, c),
+            (_, CorrectMinutes c) => Certifying.RecordAttendance(state, c),
+            (_, IssueCertificate c) => Certifying.Issue(state, c),
             _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
     }

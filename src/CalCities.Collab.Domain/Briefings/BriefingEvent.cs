@@ -54,6 +54,12 @@ public abstract record BriefingEvent
     [GenerateSerializer, Immutable, Alias("briefings.poll-added.v1")]
     public sealed record PollAdded(string Words, ImmutableArray<string> Choices) : BriefingEvent;
 
+    [GenerateSerializer, Immutable, Alias("briefings.poll-edited.v1")]
+    public sealed record PollEdited(int Poll, string Words, ImmutableArray<string> Choices) : BriefingEvent;
+
+    [GenerateSerializer, Immutable, Alias("briefings.poll-removed.v1")]
+    public sealed record PollRemoved(int Poll) : BriefingEvent;
+
     [GenerateSerializer, Immutable, Alias("briefings.poll-set.v1")]
     public sealed record PollSet(int Poll, bool IsOpen) : BriefingEvent;
 
@@ -75,6 +81,12 @@ public abstract record BriefingEvent
 
     [GenerateSerializer, Immutable, Alias("briefings.minutes-corrected.v1")]
     public sealed record MinutesCorrected(AttendeeId Attendee, int Minutes) : BriefingEvent;
+
+    [GenerateSerializer, Immutable, Alias("briefings.polls-corrected.v1")]
+    public sealed record PollsCorrected(AttendeeId Attendee, int Polls) : BriefingEvent;
+
+    [GenerateSerializer, Immutable, Alias("briefings.certificate-issued.v1")]
+    public sealed record CertificateIssued(AttendeeId Attendee, string Number) : BriefingEvent;
 
     [GenerateSerializer, Immutable, Alias("briefings.ended.v1")]
     public sealed record Ended : BriefingEvent;

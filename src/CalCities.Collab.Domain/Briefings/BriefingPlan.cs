@@ -1,16 +1,42 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Briefings;
 
-/// <summary>What staff announce. Speakers: a line each. Video and Captions: links for those with a place; empty until known.</summary>
+/// <summary>
+/// What staff announce. Bill: of any session, whether or not the hub has it. Speakers: the presenters, a line each. Video and Captions:
+/// links for those with a place; empty until known.
+/// </summary>
 [GenerateSerializer, Immutable, Alias("briefings.plan")]
 public sealed record BriefingPlan(
     string Title, string Summary, BillId? Bill, DateTimeOffset Starts, int Minutes, ImmutableArray<string> Speakers,
     string Video, string Captions, Admission Admission, ImmutableArray<Credit> Credits, string Contact)
 {
+    /// <summary>Markdown. Without one, the summary is all that the page says.</summary>
+    [Id(11), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Description { get; init; }
+
+    /// <summary>As staff word it: "$40 for members". Null is free. The hub takes no payments.</summary>
+    [Id(12), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Price { get; init; }
+
+    /// <summary>As announced. Who may moderate in the room is <see cref="Registration.Moderates"/>.</summary>
+    [Id(13), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Moderator { get; init; }
+
+    [Id(14), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public BillId? Rulemaking { get; init; }
+
+    /// <summary>The hash of a picture in the file store.</summary>
+    [Id(15), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Cover { get; init; }
+
     public DateTimeOffset Ends => Starts.AddMinutes(Minutes);
+
+    /// <summary>The moderator, then the presenters.</summary>
+    public ImmutableArray<string> AllSpeakers() => Moderator is null ? Speakers : [Moderator, .. Speakers];
 }
 
 /// <summary>
@@ -43,7 +69,7 @@ public enum CreditKind
 [GenerateSerializer, Immutable, Alias("briefings.credit")]
 public sealed record Credit(CreditKind Kind, string Amount, int Minutes, int Polls)
 {
-    public bool IsEarnedBy(Registration one) => one.Minutes >= Minutes && one.PollAnswers.Count >= Polls;
+    public bool IsEarnedBy(Registration one) => one.Minutes >= Minutes && one.PollsAnswered >= Polls;
 }
 
 /// <summary>

@@ -10,7 +10,7 @@ public sealed class BriefingRights : IRights
 
     public static readonly Right Organize = new("any", ActorKinds.Staff, BriefingRefusals.OnlyStaff,
         "briefings.announce", "briefings.call-off", "briefings.enter", "briefings.set-moderator", "briefings.correct-minutes",
-        "briefings.publish-recap", "see briefing");
+        "briefings.undo-cancel", "briefings.correct-name", "briefings.publish-recap", "see briefing");
 
     public static readonly Right Register = new("open", People, BriefingRefusals.WhoAreYou, "briefings.register");
 
@@ -20,11 +20,11 @@ public sealed class BriefingRights : IRights
         new("one has a place", People, BriefingRefusals.NoPlace, "briefings.ask", "briefings.vote-up", "briefings.answer-poll");
 
     public static readonly Right Moderate = new("any", ActorKinds.Staff | ActorKinds.Chair, BriefingRefusals.OnlyModerators,
-        "briefings.handle", "briefings.add-poll", "briefings.set-poll", "briefings.give-floor", "briefings.share", "briefings.unshare",
-        "briefings.end");
+        "briefings.handle", "briefings.add-poll", "briefings.edit-poll", "briefings.remove-poll", "briefings.set-poll",
+        "briefings.give-floor", "briefings.share", "briefings.unshare", "briefings.end");
 
     public static readonly Right Count = new("any", ActorKinds.Rule | ActorKinds.Program, BriefingRefusals.OnlyTheHub,
-        "briefings.reach", "briefings.note-present", "briefings.release", "briefings.restore");
+        "briefings.reach", "briefings.note-present", "briefings.release", "briefings.restore", "briefings.issue-certificate");
 
     public static readonly Right See = new("its plan and recap, and one's own part", Relations.Anyone | ActorKinds.Guest,
         KernelRefusals.NoStanding, "see briefing");

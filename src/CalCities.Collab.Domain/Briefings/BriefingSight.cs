@@ -2,7 +2,10 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Briefings;
 
-/// <summary>Staff see who comes; everyone else only themselves. The room is for those with a place, until its recap is published.</summary>
+/// <summary>
+/// Staff see who comes; everyone else only themselves. The room is for those with a place, until its recap is published. A listener sees a
+/// poll's counts only after answering it, so that the counts don't sway the answer.
+/// </summary>
 public sealed class BriefingSight : IActorSight<BriefingView, BriefingEvent>
 {
     public static string StreamType => "briefing";
@@ -16,8 +19,17 @@ public sealed class BriefingSight : IActorSight<BriefingView, BriefingEvent>
     public static BriefingView For(Actor? who, BriefingView view)
     {
         var seen = For(BriefingRights.CircleOf(who, view), view);
-        return view.Of(who) is { } own ? seen with { People = seen.People.SetItem(own.Attendee.Value, own) } : seen;
+        if (view.Of(who) is not { } own)
+            return seen;
+        return seen with
+        {
+            People = seen.People.SetItem(own.Attendee.Value, own),
+            Polls = [.. seen.Polls.Select(poll => ShowsCounts(own, poll.Number) ? view.FindPoll(poll.Number)! : poll)],
+        };
     }
+
+    /// <summary>Whether this listener may see the counts of a poll. Moderators always do.</summary>
+    public static bool ShowsCounts(Registration? own, int poll) => own?.PollAnswers.ContainsKey(poll) is true;
 
     /// <summary>What all of a circle see alike.</summary>
     public static BriefingView For(Circle circle, BriefingView view)
@@ -30,7 +42,7 @@ public sealed class BriefingSight : IActorSight<BriefingView, BriefingEvent>
         view = view with
         {
             Questions = [.. view.Questions.Where(question => !question.IsHidden).Select(question => question with { By = "" })],
-            Polls = view.Polls.RemoveAll(poll => poll.IsOpen is null),
+            Polls = [.. view.Polls.Where(poll => poll.IsOpen is not null).Select(poll => poll with { Counts = [] })],
         };
         if (circle == Circle.Listeners)
             return view;

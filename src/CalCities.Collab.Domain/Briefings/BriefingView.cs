@@ -47,6 +47,7 @@ public sealed record BriefingView : IView<BriefingView, BriefingEvent>
 
     [Id(7)] public ImmutableArray<Question> Questions { get; init; } = [];
 
+    /// <summary>A poll has no counts for someone who may not see them yet.</summary>
     [Id(8)] public ImmutableArray<Poll> Polls { get; init; } = [];
 
     [Id(9)] public ImmutableArray<SharedLink> Links { get; init; } = [];
@@ -54,6 +55,9 @@ public sealed record BriefingView : IView<BriefingView, BriefingEvent>
     [Id(10)] public string Speaking { get; init; } = "";
 
     [Id(11)] public Recap? Recap { get; init; }
+
+    /// <summary>Removed drafts count too, so that no poll's number is used twice.</summary>
+    [Id(12)] public int PollsAdded { get; init; }
 
     public int Confirmed => Taken.Values.Sum();
 
@@ -65,6 +69,8 @@ public sealed record BriefingView : IView<BriefingView, BriefingEvent>
     public Registration? Find(AttendeeId attendee) => People.GetValueOrDefault(attendee.Value);
 
     public Registration? Of(Actor? who) => AttendeeId.Of(who) is { } attendee ? Find(attendee) : null;
+
+    public Poll? FindPoll(int number) => Polls.FirstOrDefault(poll => poll.Number == number);
 
     /// <summary>From 1.</summary>
     public int PlaceInLine(Registration one) => Waiting.IndexOf(one.Registered.Version) + 1;
@@ -97,15 +103,19 @@ public sealed record BriefingView : IView<BriefingView, BriefingEvent>
         BriefingEvent.VotedUp e => With(e.Attendee, one => one with { VotedFor = one.VotedFor.Add(e.Question) })
             .With(Questions[e.Question - 1] with { Votes = Questions[e.Question - 1].Votes + 1 }),
         BriefingEvent.Handled e => With(Questions[e.Question - 1] with { Topic = e.Topic, Answer = e.Answer, IsHidden = e.IsHidden }),
-        BriefingEvent.PollAdded e => this with { Polls = Polls.Add(Poll.Of(Polls.Length + 1, e.Words, e.Choices)) },
-        BriefingEvent.PollSet e => With(Polls[e.Poll - 1] with { IsOpen = e.IsOpen }),
-        BriefingEvent.PollAnswered e => Answer(Polls[e.Poll - 1], e),
+        BriefingEvent.PollAdded e => Add(Poll.Of(PollsAdded + 1, e.Words, e.Choices)),
+        BriefingEvent.PollEdited e => With(Poll.Of(e.Poll, e.Words, e.Choices)),
+        BriefingEvent.PollRemoved e => this with { Polls = Polls.RemoveAll(poll => poll.Number == e.Poll) },
+        BriefingEvent.PollSet e => With(FindPoll(e.Poll)! with { IsOpen = e.IsOpen }),
+        BriefingEvent.PollAnswered e => Answer(FindPoll(e.Poll)!, e),
         BriefingEvent.FloorGiven e => this with { Speaking = e.Speaker },
         BriefingEvent.Shared e => this with { Links = Links.RemoveAll(link => link.Address == e.Link.Address).Add(e.Link) },
         BriefingEvent.Unshared e => this with { Links = Links.RemoveAll(link => link.Address == e.Address) },
         BriefingEvent.Attended e => e.Attendees.Aggregate(this,
             (view, attendee) => view.With(attendee, one => one with { Minutes = one.Minutes + 1, LastMinute = e.Minute })),
         BriefingEvent.MinutesCorrected e => With(e.Attendee, one => one with { Minutes = e.Minutes, AreMinutesCorrected = true }),
+        BriefingEvent.PollsCorrected e => With(e.Attendee, one => one with { CorrectedPolls = e.Polls }),
+        BriefingEvent.CertificateIssued e => With(e.Attendee, one => one with { CertificateNumber = e.Number }),
         BriefingEvent.Ended => this with { HasEnded = true },
         BriefingEvent.RecapPublished e => this with { Recap = e.Recap },
         _ => throw new UnreachableException($"No view of {happened.GetType().Name}."),
@@ -141,6 +151,8 @@ public sealed record BriefingView : IView<BriefingView, BriefingEvent>
         return With(by.Attendee, one => one with { QuestionsAsked = one.QuestionsAsked + 1 }) with { Questions = Questions.Add(question) };
     }
 
+    private BriefingView Add(Poll poll) => this with { Polls = Polls.Add(poll), PollsAdded = poll.Number };
+
     private BriefingView Answer(Poll poll, BriefingEvent.PollAnswered e)
     {
         var hasAnswered = Find(e.Attendee)!.PollAnswers.TryGetValue(e.Poll, out var before);
@@ -153,5 +165,5 @@ public sealed record BriefingView : IView<BriefingView, BriefingEvent>
 
     private BriefingView With(Question question) => this with { Questions = Questions.SetItem(question.Number - 1, question) };
 
-    private BriefingView With(Poll poll) => this with { Polls = Polls.SetItem(poll.Number - 1, poll) };
+    private BriefingView With(Poll poll) => this with { Polls = [.. Polls.Select(one => one.Number == poll.Number ? poll : one)] };
 }

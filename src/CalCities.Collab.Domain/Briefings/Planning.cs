@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Briefings;
@@ -20,6 +21,14 @@ public static class Planning
     public const int MaxInList = 20;
 
     public const int MaxRecap = 30_000;
+
+    /// <summary>Three printed pages.</summary>
+    public const int MaxDescription = 10_000;
+
+    /// <summary>Two lines of the Register card.</summary>
+    public const int MaxPrice = 60;
+
+    private const int HashLength = 64;
 
     public static DateTimeOffset TimeOf(this BriefingPlan plan, Milestone milestone) => milestone switch
     {
@@ -43,7 +52,9 @@ public static class Planning
             return BriefingRefusals.ChangedMeanwhile;
         if (plan.Minutes is < 1 or > MaxMinutes || plan.Starts > now.AddYears(5) || (isRetimed && (isOver || plan.Ends <= now)))
             return BriefingRefusals.BadTime;
-        if ((AgainstWords(plan) ?? AgainstNumbers(plan, state.Confirmed)) is { } refusal)
+        // Attendance that is recorded afterward can exceed the places, which must not block later corrections.
+        var confirmed = Math.Min(state.Confirmed, before?.Admission.Places ?? 0);
+        if ((AgainstWords(plan) ?? AgainstPage(plan) ?? AgainstNumbers(plan, confirmed)) is { } refusal)
             return refusal;
         if (Renaming.Decide(state, plan, c.Renames ?? []) is not { } renamed)
             return BriefingRefusals.RenameUnclear;
@@ -76,7 +87,7 @@ public static class Planning
         var admission = plan.Admission;
         string[] lines =
         [
-            plan.Title, plan.Contact, admission.Contact, .. plan.Speakers, .. admission.Questions,
+            plan.Title, plan.Contact, admission.Contact, .. plan.AllSpeakers(), .. admission.Questions,
             .. admission.Partners.Select(partner => partner.Name), .. plan.Credits.Select(credit => credit.Amount),
         ];
         if (!PlainText.Fits(plan.Summary, MaxText) || !lines.All(line => PlainText.Fits(line, MaxLine)))
@@ -84,6 +95,19 @@ public static class Planning
         if (plan.Speakers.Length > MaxInList || admission.Questions.Length > MaxInList || admission.Partners.Length > MaxInList)
             return BriefingRefusals.TooMany;
         return new[] { plan.Video, plan.Captions }.All(link => link.Length == 0 || IsLink(link)) ? null : BriefingRefusals.BadLink;
+    }
+
+    private static Refusal? AgainstPage(BriefingPlan plan)
+    {
+        if (plan.Description is { Length: > MaxDescription })
+            return BriefingRefusals.LongDescription;
+        if (plan.Price is { Length: > MaxPrice })
+            return BriefingRefusals.LongPrice;
+        if (plan.Rulemaking is { Number.Kind: not MeasureKind.Rulemaking } or { Number: null })
+            return BriefingRefusals.NotARulemaking;
+        return plan.Cover is null || (plan.Cover.Length == HashLength && plan.Cover.All(char.IsAsciiHexDigitLower))
+            ? null
+            : BriefingRefusals.BadCover;
     }
 
     private static Refusal? AgainstNumbers(BriefingPlan plan, int confirmed)
@@ -104,10 +128,15 @@ public static class Planning
         _ => credit.Minutes >= 1,
     };
 
+    private static string? UnlessBlank(string text) => PlainText.IsBlank(text) ? null : text;
+
     internal static BriefingPlan Clean(BriefingPlan plan) => plan with
     {
         Title = PlainText.Line(plan.Title),
         Summary = PlainText.Line(plan.Summary),
+        Description = UnlessBlank(PlainText.Lines(plan.Description)),
+        Price = UnlessBlank(PlainText.Line(plan.Price)),
+        Moderator = UnlessBlank(PlainText.Line(plan.Moderator)),
         Bill = plan.Bill?.Number?.Id,
         Speakers = Lines(plan.Speakers),
         Video = plan.Video.Trim(),

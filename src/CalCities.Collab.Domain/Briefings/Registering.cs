@@ -79,6 +79,21 @@ public static class Registering
             ? ThenMoveUp(state, [new BriefingEvent.Canceled(attendee)], now)
             : BriefingDecider.Nothing;
 
+    /// <summary>They get a free place, or join the end of the line. After the end, staff record their attendance instead.</summary>
+    internal static Decision<BriefingEvent> UndoCancel(BriefingView state, AttendeeId attendee, DateTimeOffset now)
+    {
+        if (state.Find(attendee) is not { } one)
+            return BriefingRefusals.Gone;
+        if (one.Booking != Booking.Canceled)
+            return BriefingDecider.Nothing;
+        if (IsTooLate(state, now))
+            return BriefingRefusals.IsOver;
+        if (one.IsReleased)
+            return BriefingRefusals.IsSuspended;
+        List<BriefingEvent> ahead = [.. MovingUp(state, now)];
+        return Decision<BriefingEvent>.Accept([.. ahead, Book(ahead.Aggregate(state, Trying), attendee, one.Particulars, now)]);
+    }
+
     /// <summary>Someone who has begun to attend keeps their place, since their certificate depends on it.</summary>
     internal static Decision<BriefingEvent> Release(BriefingView state, AttendeeId attendee, DateTimeOffset now) =>
         state.Find(attendee) is { Booking: not Booking.Canceled, Minutes: 0 }
@@ -134,7 +149,7 @@ public static class Registering
     }
 
     /// <summary>Null where something is missing or too long. A partner or question that the plan doesn't have is left out.</summary>
-    private static Particulars? Clean(Particulars typed, Admission admission)
+    internal static Particulars? Clean(Particulars typed, Admission admission)
     {
         var replies = from question in admission.Questions
                       let answer = PlainText.Line(typed.Replies.FirstOrDefault(reply => reply?.Question == question)?.Answer)

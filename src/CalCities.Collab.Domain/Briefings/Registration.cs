@@ -39,5 +39,15 @@ public sealed record Registration(AttendeeId Attendee, Particulars Particulars, 
     /// <summary>Canceled because the member was suspended, not by anyone's choice.</summary>
     [Id(8)] public bool IsReleased { get; init; }
 
+    /// <summary>How many polls they answered, where staff have entered that afterward.</summary>
+    [Id(9)] public int? CorrectedPolls { get; init; }
+
+    /// <summary>Null until their certificate is first opened.</summary>
+    [Id(10)] public string? CertificateNumber { get; init; }
+
     public bool HasPlace => Booking == Booking.Confirmed;
+
+    public bool HasAttended => HasPlace && Minutes > 0;
+
+    public int PollsAnswered => CorrectedPolls ?? PollAnswers.Count;
 }

@@ -40,16 +40,34 @@ public static class TakingPart
 
     internal static Decision<BriefingEvent> AddPoll(BriefingView state, string words, ImmutableArray<string> choices)
     {
-        if (Poll.Typed(state.Polls.Length + 1, words, choices) is not { } poll)
+        if (Poll.Typed(state.PollsAdded + 1, words, choices) is not { } poll)
             return BriefingRefusals.BadPoll;
         return state.Polls.Length < Planning.MaxInList ? new BriefingEvent.PollAdded(poll.Words, poll.Choices) : BriefingRefusals.TooMany;
+    }
+
+    internal static Decision<BriefingEvent> EditPoll(BriefingView state, BriefingCommand.EditPoll c)
+    {
+        if (state.FindPoll(c.Poll) is not { } poll)
+            return BriefingRefusals.Gone;
+        if (poll.IsOpen is not null)
+            return BriefingRefusals.NotADraft;
+        return Poll.Typed(c.Poll, c.Words, c.Choices) is { } edited
+            ? new BriefingEvent.PollEdited(c.Poll, edited.Words, edited.Choices)
+            : BriefingRefusals.BadPoll;
+    }
+
+    internal static Decision<BriefingEvent> RemovePoll(BriefingView state, int number)
+    {
+        if (state.FindPoll(number) is not { } poll)
+            return BriefingDecider.Nothing;
+        return poll.IsOpen is null ? new BriefingEvent.PollRemoved(number) : BriefingRefusals.NotADraft;
     }
 
     internal static Decision<BriefingEvent> Answer(BriefingView state, Registration by, BriefingCommand.AnswerPoll c)
     {
         if (by.PollAnswers.Contains(new KeyValuePair<int, int>(c.Poll, c.Choice)))
             return BriefingDecider.Nothing;
-        if (state.Polls.ElementAtOrDefault(c.Poll - 1) is not { IsOpen: true } poll)
+        if (state.FindPoll(c.Poll) is not { IsOpen: true } poll)
             return BriefingRefusals.PollClosed;
         if (!poll.Allows([c.Choice]))
             return BriefingRefusals.Gone;
@@ -72,14 +90,5 @@ public static class TakingPart
         var uncounted = present.Distinct().Where(attendee => state.Find(attendee) is { HasPlace: true } one
             && one.LastMinute < minute && one.Minutes < state.Plan!.Minutes).ToImmutableArray();
         return uncounted.IsEmpty || now >= state.Plan!.Ends ? BriefingDecider.Nothing : new BriefingEvent.Attended(minute, uncounted);
-    }
-
-    internal static Decision<BriefingEvent> Correct(BriefingView state, BriefingCommand.CorrectMinutes c)
-    {
-        if (state.Find(c.Attendee) is not { HasPlace: true })
-            return BriefingRefusals.Gone;
-        if (c.Minutes < 0 || c.Minutes > state.Plan!.Minutes)
-            return BriefingRefusals.BadMinutes;
-        return new BriefingEvent.MinutesCorrected(c.Attendee, c.Minutes);
     }
 }

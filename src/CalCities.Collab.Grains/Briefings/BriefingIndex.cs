@@ -2,7 +2,9 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Briefings;
 
-/// <summary>Briefings, who is registered for them, and who is owed which email. Topic: <see cref="BriefingQueries.Topic"/>.</summary>
+/// <summary>
+/// Briefings, who is registered for them, who is owed which email, and certificates' numbers. Topic: <see cref="BriefingQueries.Topic"/>.
+/// </summary>
 internal sealed class BriefingIndex : IIndex
 {
     /// <summary>Beside the values of <see cref="Booking"/>: the booking of a member who lost it by being suspended.</summary>
@@ -10,9 +12,9 @@ internal sealed class BriefingIndex : IIndex
 
     public string Name => "briefings";
 
-    public int Version => 1;
+    public int Version => 2;
 
-    public IReadOnlyList<string> Tables => ["briefings", "briefing_people", "briefing_notices"];
+    public IReadOnlyList<string> Tables => ["briefings", "briefing_people", "briefing_notices", "briefing_certificates"];
 
     public void Project(Recorded<object> recorded, IndexBatch batch)
     {
@@ -21,11 +23,14 @@ internal sealed class BriefingIndex : IIndex
         {
             case BriefingEvent.Announced { Plan: var plan } e:
                 var (starts, ends) = (plan.Starts.ToUnixTimeMilliseconds(), plan.Ends.ToUnixTimeMilliseconds());
+                var (bill, rulemaking) = (plan.Bill?.Value ?? "", plan.Rulemaking?.Value ?? "");
                 batch.Run(
                     """
-                    insert into briefings (id, title, bill, starts, ends, called_off) values (@id, @title, @bill, @starts, @ends, 0)
-                    on conflict (id) do update set title = @title, bill = @bill, starts = @starts, ends = @ends
-                    """, new { id, title = plan.Title, bill = plan.Bill?.Value ?? "", starts, ends });
+                    insert into briefings (id, title, bill, rulemaking, cover, starts, ends, called_off)
+                    values (@id, @title, @bill, @rulemaking, @cover, @starts, @ends, 0)
+                    on conflict (id) do update set title = @title, bill = @bill, rulemaking = @rulemaking, cover = @cover, starts = @starts,
+                        ends = case when briefings.has_ended = 1 then briefings.ends else @ends end
+                    """, new { id, title = plan.Title, bill, rulemaking, cover = plan.Cover ?? "", starts, ends });
                 batch.Touch("all");
                 if (e.Moves)
                     TellAll(BriefingNews.Moved, upTo: Booking.Waiting);
@@ -36,7 +41,13 @@ internal sealed class BriefingIndex : IIndex
                 TellAll(BriefingNews.CalledOff, upTo: Booking.Waiting);
                 break;
             case BriefingEvent.Ended:
-                batch.Run("update briefings set ends = @at where id = @id", new { id, at });
+                batch.Run("update briefings set ends = @at, has_ended = 1 where id = @id", new { id, at });
+                batch.Touch("all");
+                break;
+            case BriefingEvent.CertificateIssued e:
+                batch.Run(
+                    "insert into briefing_certificates (briefing, attendee, number) values (@id, @attendee, @number)",
+                    new { id, attendee = e.Attendee.Value, number = e.Number });
                 break;
             case BriefingEvent.Registered { HasPlace: true } e:
                 Book(e.Attendee, Booking.Confirmed, BriefingNews.Confirmed);

@@ -6,7 +6,12 @@ using Dapper;
 
 namespace CalCities.Collab.Briefings;
 
-public sealed record BriefingRow(BriefingId Id, string Title, DateTimeOffset Starts, DateTimeOffset Ends, bool IsCalledOff);
+/// <summary>Cover: a picture's hash, or null.</summary>
+public sealed record BriefingRow(BriefingId Id, string Title, DateTimeOffset Starts, DateTimeOffset Ends, bool IsCalledOff, string? Cover)
+{
+    /// <summary>From its start until its announced end, or until its moderator ends it.</summary>
+    public bool IsLiveAt(DateTimeOffset now) => !IsCalledOff && Starts <= now && now < Ends;
+}
 
 /// <summary>The latest first.</summary>
 public sealed record BriefingList(ImmutableArray<BriefingRow> Rows)
@@ -34,7 +39,7 @@ public sealed record BriefingNotice(long Position, BriefingId Briefing, Attendee
 /// <summary>Briefings, from their index. Anyone may read the lists, but for a member's own.</summary>
 public sealed class BriefingQueries
 {
-    /// <summary>Told when one is announced, changed or called off.</summary>
+    /// <summary>Told when one is announced, changed, ended or called off.</summary>
     public const string Topic = "briefings/all";
 
     /// <summary>Some three years of them.</summary>
@@ -46,11 +51,28 @@ public sealed class BriefingQueries
 
     public Task<BriefingList> All() => List("", "");
 
-    public Task<BriefingList> On(BillId bill) => List("where bill = @key and called_off = 0", bill.Value);
+    /// <summary>Those about this bill or rulemaking.</summary>
+    public Task<BriefingList> On(BillId bill) => List("where (bill = @key or rulemaking = @key) and called_off = 0", bill.Value);
 
     /// <summary>Those in which they have a place.</summary>
     public Task<BriefingList> Of(MemberId member) =>
         List("where id in (select briefing from briefing_people where attendee = @key and booking = 0)", member.Value);
+
+    /// <summary>The rulemakings that a briefing can be about, the newest first.</summary>
+    public async Task<ImmutableArray<(BillId Id, string Subject)>> Rulemakings()
+    {
+        var rows = await database.Read(connection => connection.QueryAsync<(string Bill, string Subject)>(
+            "select bill, subject from bills where measure = 'RULE' order by years desc, number desc limit @MaxRows", new { MaxRows }));
+        return [.. rows.Select(row => (new BillId(row.Bill), row.Subject))];
+    }
+
+    /// <summary>Whose certificate has this number; null if none has.</summary>
+    public async Task<(BriefingId Briefing, AttendeeId Attendee)?> HolderOf(string number)
+    {
+        var (briefing, attendee) = await database.Read(connection => connection.QueryFirstOrDefaultAsync<(string?, string)>(
+            "select briefing, attendee from briefing_certificates where number = @number", new { number }));
+        return briefing is null ? null : (new BriefingId(briefing), new AttendeeId(attendee));
+    }
 
     /// <summary>All that is owed for events after a position and since a time, oldest first.</summary>
     public async Task<ImmutableArray<BriefingNotice>> Notices(long after, DateTimeOffset since)
@@ -76,9 +98,15 @@ public sealed class BriefingQueries
 
     private async Task<BriefingList> List(string where, string key)
     {
-        var rows = await database.Read(connection => connection.QueryAsync<(string Id, string Title, long Starts, long Ends, int Off)>(
-            $"select id, title, starts, ends, called_off from briefings {where} order by starts desc, id limit {MaxRows}", new { key }));
-        return new([.. rows.Select(row => new BriefingRow(new(row.Id), row.Title, At(row.Starts), At(row.Ends), row.Off == 1))]);
+        var sql = $"select id, title, starts, ends, called_off, cover from briefings {where} order by starts desc, id limit {MaxRows}";
+        var rows = await database.Read(connection =>
+            connection.QueryAsync<(string Id, string Title, long Starts, long Ends, int Off, string Cover)>(sql, new { key }));
+        return new(
+        [
+            .. from row in rows
+               let cover = row.Cover == "" ? null : row.Cover
+               select new BriefingRow(new(row.Id), row.Title, At(row.Starts), At(row.Ends), row.Off == 1, cover),
+        ]);
 
         static DateTimeOffset At(long milliseconds) => DateTimeOffset.FromUnixTimeMilliseconds(milliseconds);
     }

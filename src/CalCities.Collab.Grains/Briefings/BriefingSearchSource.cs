@@ -16,7 +16,8 @@ internal sealed class BriefingSearchSource : SearchSource<BriefingView, Briefing
     protected override IEnumerable<SearchDocument> Describe(BriefingView view, Recorded<BriefingEvent> recorded)
     {
         var plan = view.Plan!;
-        var text = SearchPassage.Of(SearchField.Text, [plan.Summary, .. plan.Speakers, view.Recap?.Summary ?? ""], plan.Title);
+        var text = SearchPassage.Of(
+            SearchField.Text, [plan.Summary, plan.Description ?? "", .. plan.AllSpeakers(), view.Recap?.Summary ?? ""], plan.Title);
         yield return new($"/briefings/{recorded.Stream.Key}", plan.Title, view.CalledOffFor is null ? "" : "Canceled",
             California.Day(plan.Starts), [SearchPassage.Heading(plan.Bill?.Number?.ToString() ?? ""), .. text]);
     }

@@ -1,6 +1,9 @@
+using CalCities.Collab.Articles;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Demo;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
@@ -8,14 +11,17 @@ using CalCities.Collab.Spreadsheets;
 
 namespace CalCities.Collab.Briefings;
 
-/// <summary>A briefing as files: an attendee's certificate, and the organizer's list of everyone.</summary>
+/// <summary>A briefing as files: its cover, an attendee's certificate, and the organizer's list of everyone.</summary>
 internal static class BriefingFiles
 {
     public static void MapBriefingFiles(this WebApplication app)
     {
-        app.MapGet("/briefings/{id}/certificate.pdf", OwnCertificate);
+        app.MapGet("/briefings/{id}/cover/{hash}.webp", Cover);
+        app.MapGet("/briefings/{id}/certificate.pdf", PrintCertificate);
         app.MapGet("/admin/briefings/{id}/people.csv", People);
     }
+
+    public static string AddressOfCover(BriefingId briefing, string hash) => $"/briefings/{briefing}/cover/{hash}.webp";
 
     /// <summary>The division of the city that someone named as their organization.</summary>
     public static async Task<Func<Registration, string>> Divisions(CityQueries cities, GroupQueries groups)
@@ -27,14 +33,24 @@ internal static class BriefingFiles
         return one => byCity[Particulars.PlaceIn(one.Particulars.Organization)].FirstOrDefault("Not a city");
     }
 
-    private static async Task<IResult> OwnCertificate(
-        HttpContext http, string id, Reception reception, PaperPress press, TimeProvider clock)
+    private static async Task<IResult> Cover(HttpContext http, string id, string hash, Reception reception, FileStore files)
     {
-        var who = await reception.WhoIs(http, new(id));
-        var briefing = await reception.Look(new(id), who);
-        return Certificate.Of(briefing, briefing.Of(who), clock.GetUtcNow()) is { } paper && press.Print(paper) is { } file
-            ? Results.File(file, "application/pdf", $"certificate-{id}.pdf")
-            : Results.NotFound();
+        if ((await reception.Look(new(id), who: null)).Plan?.Cover != hash)
+            return Results.NotFound();
+        if (await files.Read(Pictures.Kind, hash, http.RequestAborted) is not { } content || !Pictures.IsOne(content))
+            return Results.NotFound();
+        http.Response.Headers.CacheControl = "public, max-age=3600";
+        return Results.File(content, "image/webp");
+    }
+
+    private static async Task<IResult> PrintCertificate(
+        HttpContext http, string id, string? of, Reception reception, Certificates certificates, PaperPress press, Demonstration demo)
+    {
+        var certificate = await certificates.Open(new(id), await reception.WhoIs(http, new(id)), of ?? "", http.RequestAborted);
+        if (certificate is null || press.Fonts is not { } fonts)
+            return Results.NotFound();
+        var file = CertificatePdf.Of(certificate, http.Request.Host.ToString(), demo.IsOn, fonts);
+        return Results.File(file, "application/pdf", $"certificate-{id}.pdf");
     }
 
     private static async Task<IResult> People(
@@ -59,7 +75,7 @@ internal static class BriefingFiles
             rows.Add(
             [
                 who.Name, who.Organization, divisionOf(one), await reception.AddressOf(one.Attendee), who.Partner, one.Booking.ToString(),
-                Pacific.DateAndTime(one.Registered.At), BriefingWords.Needs(who), who.License, $"{one.Minutes}", $"{one.PollAnswers.Count}",
+                Pacific.DateAndTime(one.Registered.At), BriefingWords.Needs(who), who.License, $"{one.Minutes}", $"{one.PollsAnswered}",
                 .. plan.Credits.Select(credit => one.HasPlace && credit.IsEarnedBy(one) ? "Earned" : ""),
                 .. asked.Select(question => who.Replies.FirstOrDefault(reply => reply.Question == question)?.Answer),
             ]);

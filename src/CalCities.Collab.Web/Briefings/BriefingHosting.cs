@@ -15,7 +15,8 @@ internal sealed class BriefingAddresses : IRights
         new("any", Relations.Anyone, WebRefusals.NotFound,
             "page /briefings", "page /briefings/{Id}", "GET /briefings/{id}/pass/{secret}", "GET /briefings/{id}/calendar.ics",
             "page /briefings/{Id}/live", "GET /briefings/{id}/events", "POST /briefings/{id}/acts", "GET /briefings/{id}/video",
-            "page /briefings/{Id}/certificate", "GET /briefings/{id}/certificate.pdf"),
+            "page /briefings/{Id}/certificate", "GET /briefings/{id}/certificate.pdf", "page /certificates",
+            "GET /briefings/{id}/cover/{hash}.webp"),
         new("any", ActorKinds.Staff, BriefingRefusals.OnlyStaff,
             "page /admin/briefings", "page /admin/briefings/{Id}", "GET /admin/briefings/{id}/people.csv",
             "page /admin/briefings/{Id}/list"),
@@ -26,7 +27,7 @@ internal static class BriefingHosting
 {
     public static void AddBriefings(this WebApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<GuestPasses>().AddSingleton<Reception>().AddSingleton<BriefingRooms>();
+        builder.Services.AddSingleton<GuestPasses>().AddSingleton<Reception>().AddSingleton<BriefingRooms>().AddSingleton<Certificates>();
         builder.Services.AddSingleton<IMailSource, BriefingMailSource>().AddSingleton<IMailWriter, BriefingMailWriter>();
         builder.Services.AddSingleton<LinkLimits>().AddHostedService<SuspendedRegistrations>();
         builder.Services.AddSingleton<PassPresence>().AddHostedService(services => services.GetRequiredService<PassPresence>());

@@ -7,12 +7,14 @@ namespace CalCities.Collab.Briefings;
 
 /// <summary>The form that plans a briefing. Speakers, partners and questions are one to a line; credits are keyed by their kind.</summary>
 /// <param name="Rename">What became of each partner or question that registrations use and that was changed.</param>
+/// <param name="Cover">The hash of the cover so far. <paramref name="Picture"/> is a new one.</param>
 internal sealed record BriefingInput(
     string Title, string Summary, TimeOnly Time, int Minutes, string Bill, string Speakers, string Contact,
     int Places, TimeOnly ClosesAt, bool Guests, string Partners, string Questions, string Registration,
     Dictionary<string, string> Grants, Dictionary<string, int> MinutesNeeded, Dictionary<string, int> PollsNeeded,
     Dictionary<string, string> Rename, long Revision = 0, DateOnly Day = default, string Video = "", string Captions = "",
-    DateOnly? Closes = null, DateOnly? GuestsFrom = null, DateOnly? NeedsBy = null)
+    DateOnly? Closes = null, DateOnly? GuestsFrom = null, DateOnly? NeedsBy = null, string Description = "", string Price = "",
+    string Moderator = "", string Rulemaking = "", string Cover = "", bool RemoveCover = false, IFormFile? Picture = null)
 {
     private const int DaysForNeeds = 7;
 
@@ -26,11 +28,13 @@ internal sealed record BriefingInput(
         var admission = plan?.Admission;
         var partners = admission?.Partners.Select(one => one.Held > 0 ? $"{one.Name}: {one.Held}" : one.Name);
         return new(
-            plan?.Title ?? "", plan?.Summary ?? "", TimeOf(plan?.Starts) ?? new(10, 0), plan?.Minutes ?? 90, $"{plan?.Bill?.Number}",
+            plan?.Title ?? "", plan?.Summary ?? "", TimeOf(plan?.Starts) ?? new(10, 0), plan?.Minutes ?? 90, CitationOf(plan?.Bill),
             Text(plan?.Speakers), plan?.Contact ?? "", admission?.Places ?? 1000, TimeOf(admission?.Closes) ?? new(12, 0),
             admission?.TakesGuests ?? true, Text(partners), Text(admission?.Questions), admission?.Contact ?? "",
             ByKind((_, credit) => credit?.Amount ?? ""), ByKind((_, credit) => credit?.Minutes ?? 75),
-            ByKind((kind, credit) => credit?.Polls ?? (kind == CreditKind.Cpe ? 3 : 0)), []);
+            ByKind((kind, credit) => credit?.Polls ?? (kind == CreditKind.Cpe ? 3 : 0)), [],
+            Description: plan?.Description ?? "", Price: plan?.Price ?? "", Moderator: plan?.Moderator ?? "",
+            Rulemaking: plan?.Rulemaking?.Value ?? "", Cover: plan?.Cover ?? "");
 
         Dictionary<string, T> ByKind<T>(Func<CreditKind, Credit?, T> value) => Enum.GetValues<CreditKind>().ToDictionary(
             kind => kind.ToString(), kind => value(kind, plan?.Credits.FirstOrDefault(one => one.Kind == kind)), StringComparer.Ordinal);
@@ -54,6 +58,8 @@ internal sealed record BriefingInput(
         DateOnly? UnlessUsual(DateOnly date, int daysBefore) => date == day.AddDays(-daysBefore) ? null : date;
     }
 
+    public static string CitationOf(BillId? bill) => bill?.Number is { } number ? BillCitation.Of(number) : "";
+
     public bool HasNumbersOf(CreditKind kind) => MinutesNeeded.ContainsKey(kind.ToString()) && PollsNeeded.ContainsKey(kind.ToString());
 
     public BriefingPlan PlanFor(BillId? bill)
@@ -62,8 +68,15 @@ internal sealed record BriefingInput(
                       let key = kind.ToString()
                       where !string.IsNullOrWhiteSpace(Grants.GetValueOrDefault(key))
                       select new Credit(kind, Grants[key], MinutesNeeded.GetValueOrDefault(key), PollsNeeded.GetValueOrDefault(key));
-        return new(
-            Title, Summary, bill, Pacific.At(Day, Time), Minutes, Lines(Speakers), Video, Captions, Admission, [.. credits], Contact);
+        var starts = Pacific.At(Day, Time);
+        return new(Title, Summary, bill, starts, Minutes, Lines(Speakers), Video, Captions, Admission, [.. credits], Contact)
+        {
+            Description = Description,
+            Price = Price,
+            Moderator = Moderator,
+            Rulemaking = Rulemaking == "" ? null : new BillId(Rulemaking),
+            Cover = Cover == "" ? null : Cover,
+        };
     }
 
     private static TimeOnly? TimeOf(DateTimeOffset? at) => at is { } known ? Pacific.TimeOf(known) : null;

@@ -32,11 +32,11 @@ internal sealed class BriefingMailWriter(
 
             {plan.Title}
             {BriefingWords.When(plan)}
-            Online
+            Online{(plan.Price is null ? "" : $"\nPrice: {plan.Price}")}
 
             Your page{(isAhead && own.HasPlace ? ", where you ask questions and join" : "")}: {link}
             {(isAhead ? $"\nI can’t come: {link}?to=cancel\n" : "")}
-            Please don’t forward this email: its links act as you.
+            Please don’t forward this email. Anyone with these links can use or cancel your registration.
             Event policies: {origin}{BriefingWords.Policies}
             About registration: {plan.Admission.Contact}
             Other questions: {plan.Contact}
@@ -64,7 +64,7 @@ internal sealed class BriefingMailWriter(
             (_, _, BriefingPhase.Over or BriefingPhase.CalledOff) => null,
             (BriefingNews.Moved, _, _) => ("Changed", "The time or title of this briefing has changed. It is now:"),
             (BriefingNews.Waiting, Booking.Waiting, _) => ("Waiting list", FormattableString.Invariant(
-                $"All places are taken. You are number {briefing.PlaceInLine(own)} in line, and we will write if you get one.")),
+                $"All places are taken. You are number {briefing.PlaceInLine(own)} in line, and we will email you if a place opens up.")),
             (BriefingNews.Confirmed, Booking.Confirmed, _) => ("Registered", "You have a place."),
             (BriefingNews.MovedUp, Booking.Confirmed, _) => ("You have a place", "A place has opened up, and it is yours."),
             (BriefingNews.DayBefore, Booking.Confirmed, BriefingPhase.Coming) => ("Reminder", "Your briefing is coming up."),

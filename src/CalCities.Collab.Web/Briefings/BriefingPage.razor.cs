@@ -1,7 +1,9 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Library;
 using CalCities.Collab.Mail;
-using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
@@ -14,6 +16,12 @@ namespace CalCities.Collab.Briefings;
 public sealed partial class BriefingPage
 {
     private string? linkSent, shownLink;
+    private ImmutableArray<BillRow> subjects;
+    private ImmutableArray<Edition> policies;
+
+    [Inject] private BillQueries Bills { get; set; } = null!;
+
+    [Inject] private LibraryQueries Library { get; set; } = null!;
 
     [Inject] private GuestPasses Passes { get; set; } = null!;
 
@@ -39,24 +47,42 @@ public sealed partial class BriefingPage
     private string? Done => linkSent ?? (Asked("done"), Own) switch
     {
         ("saved", { HasPlace: true, Particulars.HasNeeds: true }) when Pacific.Day(Now) > Plan.Admission.NeedsBy =>
-            "Saved. It is too late to promise what you need, but staff will try. Please also tell the registration contact.",
+            "Saved. We can no longer guarantee the help you asked for, but staff will try. Please also tell the registration contact.",
         ("saved", { HasPlace: true }) => "Your registration is saved.",
         ("saved", { Booking: Booking.Waiting }) => "All places are taken. If one opens up for you, we will email you.",
         ("canceled", { Booking: Booking.Canceled }) => "Your registration is canceled. Thank you for letting us know.",
         _ => null,
     };
 
-    private string Places
+    private bool IsLive => Phase == BriefingPhase.Live;
+
+    /// <summary>Without those held for partners.</summary>
+    private int Free => Registering.Free(Briefing, "", Now);
+
+    private string Places => Free switch
     {
-        get
-        {
-            var free = Registering.Free(Briefing, "", Now);
-            var left = free > 0 ? $"{MeetingWords.Count(free, "place is", "places are")} open." : "There is a waiting list.";
-            return $"{left} Register by {Pacific.Appointment(Plan.Admission.Closes)}.";
-        }
-    }
+        0 => "No places left",
+        1 => "1 place left",
+        var free => FormattableString.Invariant($"{free:N0} places left"),
+    };
+
+    private string OfAllPlaces => Free > 0 ? FormattableString.Invariant($"of {Plan.Admission.Places:N0}") : "Join the waiting list.";
+
+    private int ShareTaken => 100 - (100 * Free / Plan.Admission.Places);
 
     private RegistrationInput Initial => RegistrationInput.Of(Own?.Particulars ?? OfAccount((Who as Actor.Person)?.Standing));
+
+    protected override async Task Load()
+    {
+        await base.Load();
+        if (!IsThere)
+            return;
+        subjects = await Bills.Named([.. new[] { Plan.Bill, Plan.Rulemaking }.OfType<BillId>()], Http.RequestAborted);
+        var editions = from document in await Library.All()
+                       where document.Latest.Shelf == Shelf.EventPolicies
+                       select Library.Find(document.Id, document.Latest.Number);
+        policies = [.. (await Task.WhenAll(editions)).OfType<Edition>()];
+    }
 
     private static Particulars OfAccount(Standing? standing) =>
         standing is null ? Particulars.Of("", "") : Particulars.Of(standing.Name ?? standing.Office, standing.City ?? "The league");
@@ -71,7 +97,9 @@ public sealed partial class BriefingPage
     private string Instead(Refusal against)
     {
         if (against == BriefingRefusals.IsOver)
-            return "This briefing is over. Those who attended get their certificate here.";
+            return Who is null
+                ? "This briefing is over. If you attended, you can get your certificate here."
+                : "This briefing is over, and we have no record that you attended. If you did, tell the registration contact.";
         if (against == BriefingRefusals.MembersFirst && Plan.Admission is { TakesGuests: true, GuestsFrom: { } day })
             return $"{against.Sentence} Everyone can register from {Pacific.Date(day)}.";
         return against.Sentence;

@@ -5,11 +5,18 @@ using CalCities.Collab.Live;
 namespace CalCities.Collab.Briefings;
 
 /// <summary>A room at one moment, and the way to the next. IsBeat: every line is to hear something, or proxies close it.</summary>
-internal sealed class RoomMoment(BriefingView view, RoomNews listeners, RoomNews moderators, bool isBeat, Task<RoomMoment> next)
+internal sealed class RoomMoment(
+    BriefingView view, BriefingPhase phase, RoomNews listeners, RoomNews moderators, bool isBeat, Task<RoomMoment> next)
 {
     public bool IsBeat => isBeat;
 
     public Task<RoomMoment> Next => next;
+
+    public BriefingPlan Plan => view.Plan!;
+
+    public bool IsOver => phase == BriefingPhase.Over;
+
+    public Registration? RegistrationOf(Actor who) => view.Of(who);
 
     public Circle CircleOf(Actor who) => BriefingRights.CircleOf(who, view);
 
@@ -84,7 +91,7 @@ internal sealed class BriefingRooms(
                     continue;
                 var (forListeners, forModerators, due) = (await listeners.Next(view, phase), await moderators.Next(view, phase), next);
                 (drawn, next, room.Latest) = ((version, phase), NewMoment(), due.Task);
-                due.SetResult(new(view, forListeners, forModerators, isBeat, next.Task));
+                due.SetResult(new(view, phase, forListeners, forModerators, isBeat, next.Task));
             }
         }
         catch (Exception failure) // Its listeners' lines end, and they come back to a new room.

@@ -1,3 +1,4 @@
+using System.Globalization;
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Shell;
@@ -13,6 +14,16 @@ internal static class BriefingWords
     public static string When(BriefingPlan plan) =>
         $"{Pacific.Day(plan.Starts).DayOfWeek}, {Pacific.DateAndTime(plan.Starts)} to {Pacific.Time(plan.Ends)} Pacific time";
 
+    /// <summary>"Thursday, October 5, 2023".</summary>
+    public static string Day(BriefingPlan plan) => Pacific.Day(plan.Starts).ToString("dddd, MMMM d, yyyy", CultureInfo.InvariantCulture);
+
+    /// <summary>"10:00 to 11:30 a.m. Pacific".</summary>
+    public static string Hours(BriefingPlan plan)
+    {
+        var (from, to) = (Pacific.Time(plan.Starts).Split(' '), Pacific.Time(plan.Ends));
+        return $"{(to.EndsWith(from[1], StringComparison.Ordinal) ? from[0] : string.Join(' ', from))} to {to} Pacific";
+    }
+
     public static string Of(CreditKind kind) => kind == CreditKind.Ethics ? "Ethics" : kind.ToString().ToUpperInvariant();
 
     public static string Of(Credit credit) => $"{Of(credit.Kind)}: {credit.Amount}";
@@ -20,6 +31,16 @@ internal static class BriefingWords
     public static string Requires(Credit credit) => credit.Polls > 0 ? Part(credit.Minutes, credit.Polls) : Minutes(credit.Minutes);
 
     public static string Part(int minutes, int polls) => $"{Minutes(minutes)} and {MeetingWords.Count(polls, "poll", "polls")}";
+
+    /// <summary>For staff's list of people.</summary>
+    public static string StatusOf(Registration one) => one switch
+    {
+        { IsReleased: true } => "canceled while suspended",
+        { Booking: Booking.Canceled } => "canceled",
+        { Booking: Booking.Waiting } => "waiting",
+        { Minutes: > 0 } => Part(one.Minutes, one.PollsAnswered),
+        _ => one.Moderates ? "moderator" : "",
+    };
 
     public static string Needs(Particulars of) => string.Join(", ",
         new[] { of.NeedsCaptions ? "captions" : "", of.NeedsInterpreter ? "interpreter" : "", of.OtherNeeds }.Where(need => need != ""));

@@ -1,34 +1,46 @@
 using System.Collections.Immutable;
-using CalCities.Collab.Papers;
 
 namespace CalCities.Collab.Briefings;
 
-/// <summary>A certificate of attendance.</summary>
-internal static class Certificate
+/// <summary>What a certificate of attendance says, the same on its page, in its PDF and where its number is checked.</summary>
+public sealed record Certificate(BriefingId Briefing, BriefingPlan Plan, Registration Holder, int PollsAsked)
 {
+    public const string Title = "Certificate of Attendance", Provider = "League of California Cities";
+
+    public string Name => Holder.Particulars.Name;
+
+    public string Number => CertificateNumbers.Printed(Holder.CertificateNumber!);
+
+    public string Affiliation => Holder.Particulars is { License: not "" } licensed
+        ? $"{licensed.Organization} · Bar or license number {licensed.License}"
+        : Holder.Particulars.Organization;
+
+    public string When => $"{BriefingWords.Day(Plan)}, {BriefingWords.Hours(Plan)}";
+
+    public ImmutableArray<string> Attendance => PollsAsked > 0 ? [Minutes, Polls] : [Minutes];
+
+    public ImmutableArray<string> Earned =>
+        [.. Plan.Credits.Where(credit => credit.IsEarnedBy(Holder)).Select(credit =>
+            $"{BriefingWords.Of(credit.Kind)} credit: {credit.Amount}")];
+
+    public ImmutableArray<string> NotEarned =>
+    [
+        .. from credit in Plan.Credits
+           where !credit.IsEarnedBy(Holder)
+           select $"{BriefingWords.Of(credit.Kind)} credit not earned: it requires {BriefingWords.Requires(credit)}",
+    ];
+
+    private string Minutes =>
+        FormattableString.Invariant($"Minutes present: {Holder.Minutes} of {Plan.Minutes}{ByStaff(Holder.AreMinutesCorrected)}");
+
+    private string Polls =>
+        FormattableString.Invariant($"Polls answered: {Holder.PollsAnswered} of {PollsAsked}{ByStaff(Holder.CorrectedPolls is not null)}");
+
     /// <summary>Null unless the briefing is over and they were there.</summary>
-    public static Paper? Of(BriefingView briefing, Registration? one, DateTimeOffset now)
-    {
-        if (one is not { HasPlace: true, Minutes: > 0, Particulars: var who } || briefing.PhaseAt(now) != BriefingPhase.Over)
-            return null;
-        var (plan, polls) = (briefing.Plan!, briefing.Polls.Count(poll => poll.IsOpen is not null));
-        var credits = new PaperPart.Table("Credit", ["Credit", "Requires", "Result"], [3, 3, 2],
-        [
-            .. from credit in plan.Credits
-               select ImmutableArray.Create(
-                   BriefingWords.Of(credit), BriefingWords.Requires(credit), credit.IsEarnedBy(one) ? "Earned" : "Not earned"),
-        ]);
-        return new("Certificate of attendance",
-        [
-            new PaperPart.Heading(1, who.Name),
-            PaperPart.Plain(who.License.Length > 0 ? $"{who.Organization}, bar or license number {who.License}" : who.Organization),
-            new PaperPart.Heading(2, plan.Title),
-            PaperPart.Plain($"Live online, scheduled for {BriefingWords.When(plan)}"),
-            PaperPart.Plain(FormattableString.Invariant(
-                $"Minutes present: {one.Minutes} of {plan.Minutes}{(one.AreMinutesCorrected ? ", as entered by league staff" : "")}")),
-            PaperPart.Plain(FormattableString.Invariant($"Polls answered: {one.PollAnswers.Count} of {polls}")),
-            .. new[] { credits }.Where(table => !table.Rows.IsEmpty),
-            PaperPart.Plain($"Provider: League of California Cities. Contact: {plan.Contact}"),
-        ]);
-    }
+    public static Certificate? Of(BriefingId id, BriefingView briefing, Registration? holder, DateTimeOffset now) =>
+        holder is { HasAttended: true } && briefing.PhaseAt(now) == BriefingPhase.Over
+            ? new(id, briefing.Plan!, holder, Math.Max(holder.PollsAnswered, briefing.Polls.Count(poll => poll.IsOpen is not null)))
+            : null;
+
+    private static string ByStaff(bool isCorrected) => isCorrected ? ", as entered by league staff" : "";
 }

@@ -1,5 +1,8 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Articles;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
@@ -10,10 +13,15 @@ public sealed partial class PlanBriefingPage
 {
     private BriefingPlan? model, edited;
     private long revision;
+    private ImmutableArray<(BillId Id, string Subject)> rulemakings;
 
     [Inject] private Reception Reception { get; set; } = null!;
 
     [Inject] private BillQueries Bills { get; set; } = null!;
+
+    [Inject] private BriefingQueries Briefings { get; set; } = null!;
+
+    [Inject] private FileStore Files { get; set; } = null!;
 
     protected override FormHandler[] Handlers => [On<BriefingInput>(Save)];
 
@@ -22,19 +30,24 @@ public sealed partial class PlanBriefingPage
     protected override async Task Load()
     {
         var known = await Reception.Look(new(Asked("id") + Asked("from")), new Actor.Person(Viewer!.Member, Viewer.Standing));
-        model = known.Plan;
+        (model, rulemakings) = (known.Plan, await Briefings.Rulemakings());
         if (Asked("id").Length > 0)
             (edited, revision) = (model, known.Changed.Version);
     }
 
     private async Task Save(BriefingInput form)
     {
+        form = await WithCover(form);
+        ShowForm(form);
         var number = form.Bill.Trim();
-        var bill = number == $"{model?.Bill?.Number}"
+        var bill = number == BriefingInput.CitationOf(model?.Bill)
             ? model?.Bill
-            : (await Bills.Numbered(number, Http.RequestAborted)).FirstOrDefault()?.Id;
+            : await BillCitation.Find(number, Bills, Pacific.Day(Now), Http.RequestAborted);
         if (bill is null && number.Length > 0)
-            RefuseField(nameof(form.Bill), $"The hub has no bill “{number}”. Check the number, or leave it empty.");
+        {
+            RefuseField(nameof(form.Bill),
+                $"The hub has no bill “{number}”. For a law from an earlier session, back to 1999, add its year, as in SB 54 (2022).");
+        }
         if (form.Day.Year is <= 2000 or >= 3000)
             Refuse(BriefingRefusals.BadTime);
         else if (form.Closes is { Year: < 2000 or > 3000 })
@@ -43,6 +56,25 @@ public sealed partial class PlanBriefingPage
             RefuseField(nameof(form.Closes), "Registration would already be closed. Enter a later closing date or time.");
         if (!IsRefused)
             await Announce(form, form.PlanFor(bill));
+    }
+
+    /// <summary>A new picture is stored at once and carried by its hash, since a browser forgets the file when a form is refused.</summary>
+    private async Task<BriefingInput> WithCover(BriefingInput form)
+    {
+        var cancel = Http.RequestAborted;
+        if (form.Picture is { Length: > 0 })
+        {
+            if (await Uploads.Read(form.Picture, cancel) is { } file && Pictures.ForTheWeb(file) is { } small)
+                return form with { Cover = await Files.Save(Pictures.Kind, small, cancel), RemoveCover = false };
+            RefuseField(nameof(form.Picture), Pictures.Wanted);
+            return form;
+        }
+        if (form.RemoveCover)
+            return form with { Cover = "", RemoveCover = false };
+        if (form.Cover == "" || form.Cover == model?.Cover || await Files.Renew(Pictures.Kind, form.Cover, cancel))
+            return form;
+        RefuseField(nameof(form.Picture), BriefingRefusals.BadCover.Sentence);
+        return form with { Cover = "" };
     }
 
     private async Task Announce(BriefingInput form, BriefingPlan plan)

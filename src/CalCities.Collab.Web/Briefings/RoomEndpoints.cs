@@ -66,7 +66,7 @@ internal static class RoomEndpoints
         ending.CancelAfter(ListenFor);
         try
         {
-            await Tell(response, rooms.Attend(new(id), attendee, ending.Token), who!, circle, ending.Token);
+            await Tell(response, rooms.Attend(new(id), attendee, ending.Token), new(who!, circle, http.RequestServices), ending.Token);
             await response.WriteAsync("event: reload\ndata:\n\n", ending.Token);
         }
         catch (OperationCanceledException)
@@ -77,20 +77,16 @@ internal static class RoomEndpoints
     }
 
     /// <summary>Ends when they are of another circle than they were.</summary>
-    private static async Task Tell(
-        HttpResponse to, IAsyncEnumerable<RoomMoment> moments, Actor who, Circle circle, CancellationToken cancel)
+    private static async Task Tell(HttpResponse to, IAsyncEnumerable<RoomMoment> moments, RoomLine line, CancellationToken cancel)
     {
-        var isFirst = true;
         await foreach (var moment in moments)
         {
-            // The first may have been drawn just before they got their place.
-            if (!isFirst && moment.CircleOf(who) != circle)
+            if (await line.Next(moment) is not { } events)
                 return;
-            if ((isFirst ? moment.For(circle).Whole.Value : moment.For(circle).Changes) is { Length: > 0 } news)
+            foreach (var news in events)
                 await to.BodyWriter.WriteAsync(news, cancel);
-            else if (moment.IsBeat)
+            if (events.Count == 0 && moment.IsBeat)
                 await to.WriteAsync(":\n\n", cancel);
-            isFirst = false;
         }
     }
 }

@@ -1,4 +1,4 @@
-// A briefing's room. The hub sends the parts that have changed as HTML, the same to everyone; presses go back without leaving the page.
+// A briefing's room. The hub sends the parts that have changed as HTML; presses go back without leaving the page.
 const { room } = document.getElementById('acts').dataset;
 const said = document.getElementById('said');
 const lost = 'Connection lost. Reconnecting …';
@@ -33,14 +33,14 @@ function show(id, html) {
   const sent = Object.assign(document.createElement('template'), { innerHTML: html }).content.firstElementChild;
   if (sent.dataset.says && !shown?.dataset.says) say(sent.dataset.says);
   if (shown) update(shown, sent);
-  else document.getElementById(id.startsWith('poll') ? 'polls' : 'questions').append(sent);
+  else document.getElementById(id.startsWith('question') ? 'questions' : 'polls').append(sent);
 }
 
 function listen() {
   const news = new EventSource(`${room}/events`);
   news.onmessage = ({ data }) => {
     const { isWhole, parts } = JSON.parse(data);
-    if (isWhole) for (const part of document.querySelectorAll('#questions > *')) if (!(part.id in parts)) part.remove();
+    if (isWhole) for (const part of document.querySelectorAll('#questions > *, #polls > .draft')) if (!(part.id in parts)) part.remove();
     if (said.textContent === lost) say('');
     for (const [id, html] of Object.entries(parts)) show(id, html);
     document.body.dataset.listening = '';
