@@ -29,7 +29,7 @@ public sealed class AccountTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(visitor.Page.GetByText("Passkey removed.")).ToBeVisibleAsync();
         await SignOut(visitor);
         await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Sign in with a passkey" }).ClickAsync();
-        await Assertions.Expect(visitor.Page.GetByText("The hub doesn’t know this passkey")).ToBeVisibleAsync();
+        await Assertions.Expect(visitor.Page.GetByText("This passkey wasn’t recognized")).ToBeVisibleAsync();
         await visitor.Leave();
     }
 

@@ -52,7 +52,7 @@ public sealed class ConsoleTests(DemonstrationHub hub, Chromium chromium)
             await Presses(Part(chair, "Vote").GetByRole(AriaRole.Button, new() { Name = "Yes", Exact = true }));
             foreach (var member in members)
                 await committee.Do(new MeetingCommand.Cast(vote, member, Choice.Yes, Wording: vote), Clerk);
-            await Assertions.Expect(bar).ToContainTextAsync("All are accounted for.");
+            await Assertions.Expect(bar).ToContainTextAsync("Everyone is accounted for.");
             await Steps("Close the vote");
             await Assertions.Expect(bar).ToContainTextAsync($"The {(vote == 1 ? "amendment" : "motion as amended")} is adopted, 5 to 0.");
         }

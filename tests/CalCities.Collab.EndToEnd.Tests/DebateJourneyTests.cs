@@ -83,7 +83,7 @@ public sealed class DebateJourneyTests(DemonstrationHub hub, Chromium chromium)
         await Expect(Part(director, "What our groups say")).ToContainTextAsync("LGBTQ");
         await Decide(president, director, place);
         await Expect(Part(member, "What happened")).ToContainTextAsync($"took the position “{Motion}”");
-        await Notified(officer, "and you can compare that with the view of the");
+        await Notified(officer, "Compare that with the view of the");
         await Expect(Part(officer, "Views on bills")).ToContainTextAsync("We will raise it with the author.");
         await Expect(Part(officer, "Views on bills")).ToContainTextAsync("Board");
         Assert.Empty(await officer.SeriousBarriers());

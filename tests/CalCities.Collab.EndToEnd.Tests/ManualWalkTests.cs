@@ -84,7 +84,7 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
 
         await using var chair = await Reader("eq-chair", member.Page.Url);
         await chair.Press("Agree", "More", "Pin", "More", "Hide");
-        await chair.Page.GetByLabel("Why is it hidden?").FillAsync("Off the subject.");
+        await chair.Page.GetByLabel("Why are you hiding it?").FillAsync("Off the subject.");
         await chair.Press("Hide this post");
         await chair.Finds("Hidden by");
         await chair.Press("More", "Show again", "Close thread", "Close this thread", "Reopen thread");

@@ -97,7 +97,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(chair, "Call item 5");
         await Use(keyboard, Button(keyboard, "No, none"));
         await Press(recused, "Yes, I have one …");
-        await recused.Page.GetByLabel("What interest? It goes into the record").FillAsync("My family owns land beside a landfill.");
+        await recused.Page.GetByLabel("Describe the interest for the record").FillAsync("My family owns land beside a landfill.");
         await Look("interests", chair, keyboard, phone, recused);
         await Press(recused, "Take no part in it");
         await Assertions.Expect(recused.Page.GetByText("You are recused", new() { Exact = true })).ToBeVisibleAsync();
@@ -224,7 +224,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(recused, "Leave the meeting");
         await ChangeOnTheRoll(clerk, WithoutDevice, "Left");
         await Assertions.Expect(keyboard.Page.GetByText("No quorum: 2 of 63 present, 3 needed")).ToBeVisibleAsync();
-        await Assertions.Expect(Part(keyboard, "On the floor")).ToContainTextAsync("only adjourn, recess, set the time to meet again, or call the absent");
+        await Assertions.Expect(Part(keyboard, "On the floor")).ToContainTextAsync("adjourn, recess, set a time to meet again, or call absentees");
         await Look("no-quorum", chair, keyboard, phone);
         await Press(chair, "Adjourn …");
         await Press(chair, "Yes, adjourn");

@@ -172,7 +172,7 @@ public sealed class PressTests(DemonstrationHub hub, Chromium chromium) : IClass
         await chair.Page.WaitForFunctionAsync("() => held.length > 0");
         await Press(chair, "Done");
         await finger.FreeTheLine();
-        await Assertions.Expect(Part(chair, "Speakers")).ToContainTextAsync("The speaker has changed, so that press did nothing.");
+        await Assertions.Expect(Part(chair, "Speakers")).ToContainTextAsync("The speaker has changed, so nothing was done.");
         Assert.Equal(new MeetingEvent.Recognised(3, 60), (await committee.News())[^1]);
     }
 

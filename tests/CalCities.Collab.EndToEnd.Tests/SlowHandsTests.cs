@@ -114,7 +114,7 @@ public sealed class SlowHandsTests(DemonstrationHub hub, Chromium chromium)
         }
 
         Assert.Equal([1, 1, 2, 2, 3, 3, 4, 4, 5, 5], counted);
-        await Assertions.Expect(member.Page.Locator(".stopped")).ToContainTextAsync("Two presses in a row");
+        await Assertions.Expect(member.Page.Locator(".stopped")).ToContainTextAsync("You pressed twice");
     }
 
     [Fact]

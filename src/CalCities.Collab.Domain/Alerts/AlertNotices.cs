@@ -29,7 +29,7 @@ public sealed class AlertNotices : INoticeRules<AlertEvent>
     private static NoticeAction[] Call(BillId bill, SubjectId subject, AlertEvent.Called e)
     {
         var asked = Audiences.AskedToActOn(bill).Below(KeyOf(e.Alert));
-        var sentence = $"The league asks you to act on {e.Number} and say what you did.";
+        var sentence = $"The league asks you to act on {e.Number} and report back.";
         var notice = new Notice(Called, subject, e.Number, sentence, $"/alerts/{bill}");
         return
         [

@@ -8,14 +8,18 @@ public static class AlertRefusals
     public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "Action alerts end automatically when the position changes. To end one sooner, withdraw it.");
     public static readonly Refusal NotAsked = new("NotAsked", "This alert wasn't sent to you. Tell league staff what you did in the bill's discussion.");
     public static readonly Refusal NothingInForce = new("NothingInForce", "An action alert needs a league position, and this bill has none. The Board decides, or staff take a position under existing policy.");
-    public static readonly Refusal Declined = new("Declined", "The Board was asked whether this position still stands and voted No. Ask the chair to reopen it for the next agenda; ask cities when the Board has decided.");
-    public static readonly Refusal Stale = new("Stale", "The bill was amended after the position was taken. Confirm first, on the bill's page, that the position still applies; then ask.");
-    public static readonly Refusal OnBallot = new("OnBallot", "This measure has qualified for the ballot. Public resources may not urge a vote on it (Government Code 54964), so nobody is asked to act.");
+    public static readonly Refusal Declined = new("Declined", "The Board was asked whether this position still stands and voted No. Ask the chair to reopen it for the next agenda; send an alert once the Board decides.");
+    public static readonly Refusal Stale = new("Stale", "The bill was amended after the position was taken. Confirm on the bill's page that it still applies, then send the alert.");
+    public static readonly Refusal OnBallot = new("OnBallot",
+        "This measure has qualified for the ballot. Public resources may not be used to urge a vote on it (Government Code 54964), "
+        + "so no alert can be sent.");
     public static readonly Refusal HasEnded = new("HasEnded", "The bill is no longer active, so action alerts are closed.");
-    public static readonly Refusal NothingToAsk = new("NothingToAsk", "The league's position is Watch, Neutral or No position: there is nothing to ask cities for. When the Board decides to support or oppose, ask then.");
+    public static readonly Refusal NothingToAsk = new("NothingToAsk",
+        "The league's position is Watch, Neutral or No position, so there is no action to request. "
+        + "Send an alert once the Board supports or opposes the bill.");
     public static readonly Refusal BadAsk = new("BadAsk", $"Say what they should do, in 1 to {AlertDecider.MaxAskLength} characters, such as: Call your senator and ask for an aye vote.");
     public static readonly Refusal BadDue = new("BadDue", "Choose a deadline within the next year.");
-    public static readonly Refusal Nobody = new("Nobody", $"Choose recipients: cities, divisions or groups with someone in them, {AlertDecider.MaxMembers} people at most.");
+    public static readonly Refusal Nobody = new("Nobody", $"Choose recipients: cities, divisions or groups that have members, up to {AlertDecider.MaxMembers} people.");
     public static readonly Refusal TooMany = new("TooMany", $"{AlertDecider.MaxAlerts} action alerts have gone out on this bill. Post anything more in its discussion.");
     public static readonly Refusal NotOpen = new("NotOpen", "That alert has ended. No action is needed.");
 }

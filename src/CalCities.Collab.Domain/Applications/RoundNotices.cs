@@ -25,7 +25,7 @@ public sealed class RoundNotices : INoticeRules<RoundEvent, RoundView>
         if (recorded.Event.News() is not var (applicant, words))
             yield break;
         var (subject, title) = (SubjectId.Of(recorded.Stream), view.Plan!.Title);
-        var sentence = $"Your application for “{title}” {StepOf(recorded.Event)}, and you can see where it stands.";
+        var sentence = $"Your application for “{title}” {StepOf(recorded.Event)}.";
         var step = new Notice(Step, subject, title, sentence, $"/apply/{recorded.Stream.Key}") { Excerpt = words };
         yield return new Tell(Audience.Of(applicant), step) { IncludesActor = true };
         if (recorded.Event.ComesTo() is not { } desk)

@@ -9,12 +9,12 @@ public static class RoundRefusals
         "Officials of member cities can apply. If that is you, ask league staff to check your account.");
     public static readonly Refusal OnlyItsOfficer = new("OnlyItsOfficer",
         "This is decided by the president of the appointing body, or by league staff.");
-    public static readonly Refusal OnlyTheGroup = new("OnlyTheGroup", "The hub records this by itself when the seat is filled.");
+    public static readonly Refusal OnlyTheGroup = new("OnlyTheGroup", "The hub records this automatically when the seat is filled.");
     public static readonly Refusal NotOneself = new("NotOneself",
         "You can’t decide on your own application. Ask league staff to enter the decision.");
     public static readonly Refusal AlreadyOpened = new("AlreadyOpened",
         "This round was already opened. Find it in the list of appointments.");
-    public static readonly Refusal NoSuchRound = new("NoSuchRound", "There is no such round of applications. Choose one from the list.");
+    public static readonly Refusal NoSuchRound = new("NoSuchRound", "That application round wasn’t found. Choose one from the list.");
     public static readonly Refusal BadTitle = new("BadTitle", $"Give a title of up to {RoundDecider.MaxTitleLength} characters.");
     public static readonly Refusal BadDays = new("BadDays",
         "Enter a first and a last day, in that order. The last day can’t be in the past.");

@@ -5,7 +5,7 @@ namespace CalCities.Collab.BillLists;
 public static class BillListRefusals
 {
     public static readonly Refusal NoSuchList = new("NoSuchList",
-        "There is no such list, or it isn’t shared with you. Choose one of your lists under My bills.");
+        "This list doesn’t exist or isn’t shared with you. Choose one of your lists under My bills.");
 
     public static readonly Refusal ListExists = new("ListExists", "This list was already created. Reload the page to create another.");
 
@@ -17,12 +17,12 @@ public static class BillListRefusals
         "Keep the list private, or share it with your own city or one of your groups.");
 
     public static readonly Refusal OnlyCreatorShares = new("OnlyCreatorShares",
-        "Only the person who created this list can change who has it. You can copy its bills to a list of your own.");
+        "Only the person who created this list can change its sharing. You can copy its bills to a list of your own.");
 
     public static readonly Refusal NotYoursToDelete = new("NotYoursToDelete",
         "Ask the person who created this list to delete it, or your city’s clerk or the group’s chair.");
 
-    public static readonly Refusal NoSuchBillToList = new("NoSuchBillToList", "The hub doesn’t know one of these bills. Check its number.");
+    public static readonly Refusal NoSuchBillToList = new("NoSuchBillToList", "One of these bills wasn’t found. Check its number.");
 
     public static readonly Refusal ListFull = new("ListFull", "A list holds up to 1,000 bills. Remove some, or start another list.");
 
@@ -41,7 +41,7 @@ public static class BillListRefusals
     public static readonly Refusal BadListPosition = new("BadListPosition", "Choose one of the positions offered, or none.");
 
     public static readonly Refusal OwnerLacksList = new("OwnerLacksList",
-        "That person doesn’t have this list. Choose someone it is shared with.");
+        "This list isn’t shared with that person. Choose someone who has access.");
 
     public static readonly Refusal OneViewAtATime = new("OneViewAtATime",
         "On a shared list, the open-meeting law counts a council or commission member’s notes and positions bill by bill. "

@@ -7,13 +7,13 @@ public static class BillRefusals
     public static readonly Refusal OnlyTheImport = new("OnlyTheImport",
         "Bills come from the Legislature's extract. Ask league staff to import it.");
     public static readonly Refusal OnlyStaff = new("OnlyStaff",
-        "League staff enter rulemakings, budget items, federal bills and ballot measures. Ask them for one that is missing.");
+        "League staff enter rulemakings, budget items, federal bills and ballot measures. Ask them to add one that is missing.");
     public static readonly Refusal NotByHand = new("NotByHand",
         "The Legislature's own bills come from its extract. Here you enter a rulemaking, a budget item, a federal bill or a ballot measure, with its number.");
     public static readonly Refusal EnteredAlready = new("EnteredAlready",
-        "A measure with this number is here already. Search for it, or choose another number.");
+        "A measure with this number already exists. Search for it, or choose another number.");
     public static readonly Refusal BadMeasure = new("BadMeasure",
-        $"Enter its subject and source, each in 1 to {BillDecider.MaxSubjectLength} characters; its page, if there is one, begins with https://.");
+        $"Enter a subject and source of up to {BillDecider.MaxSubjectLength} characters each. A link to its page must start with https://.");
     public static readonly Refusal CorrectedMeanwhile = new("CorrectedMeanwhile",
         "Someone else just changed this. Review their changes, then save again.");
     public static readonly Refusal EarlierVersion = new("EarlierVersion",
@@ -21,7 +21,7 @@ public static class BillRefusals
     public static readonly Refusal BadVersion = new("BadVersion",
         "Name the version, enter its date (today or earlier), and choose its file.");
     public static readonly Refusal BadNote = new("BadNote",
-        $"Say what happened, in 1 to {BillDecider.MaxActionLength} characters, and when (today or earlier).");
+        $"Say what happened (up to {BillDecider.MaxActionLength} characters) and when (today or earlier).");
     public static readonly Refusal OtherBill = new("OtherBill",
         "This is about a different bill. Check the extract's bill_id.");
     public static readonly Refusal NotABill = new("NotABill",

@@ -4,7 +4,7 @@ namespace CalCities.Collab.Following;
 
 public static class FollowingRefusals
 {
-    public static readonly Refusal NotYours = new("NotYours", "You can only change what you follow yourself. Sign in as yourself and follow from your own pages.");
+    public static readonly Refusal NotYours = new("NotYours", "You can’t change what someone else follows. Sign in to your own account.");
 
     public static readonly Refusal NothingToFollow = new("NothingToFollow", "You can’t follow this. It may have ended, or be private. Look for it on its group’s page.");
 

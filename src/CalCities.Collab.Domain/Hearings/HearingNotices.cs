@@ -60,7 +60,7 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
         var moment = bill.Entries.First(known => known.Entry == entry).Moment;
         if (!BillHeard.Ends(moment.Kind))
             return [];
-        var sentence = $"{bill.Number} {OutcomeOf(moment.Kind)} at the {TitleOf(hearing, view)}, and you can read the report.";
+        var sentence = $"{bill.Number} {OutcomeOf(moment.Kind)} at the {TitleOf(hearing, view)}. Read the report.";
         var notice = new Notice(Result, SubjectOf(bill.Bill), bill.Number, sentence, $"/hearings/{hearing}")
         {
             Excerpt = moment.InWords(),
@@ -74,7 +74,7 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
     {
         var interested = Audiences.FollowersOf(bill.Bill.Stream).Plus(Audiences.AskedToActOn(bill.Bill)).Among(Audiences.CityOfficials);
         var haveSent = Audiences.SendersOn(bill.Bill).Below(hearing.Committee).Linked();
-        var sentence = $"Letters on {bill.Number} are due soon, and your city can still send one.";
+        var sentence = $"Letters on {bill.Number} are due soon. Your city can still send one.";
         var caution = e.IsEstimate ? " This deadline is an estimate, so check the committee’s page." : "";
         var notice = new Notice(LetterDue, SubjectOf(bill.Bill), bill.Number, sentence, $"/letters/{bill.Bill}")
         {

@@ -7,28 +7,31 @@ public static class HearingRefusals
     public static readonly Refusal NoSuchHearing = new("NoSuchHearing", "Hearing not found. Choose one from the list of hearings.");
     public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "These details come from the Legislature's records. Staff can correct them on the hearing's page.");
     public static readonly Refusal OnlyStaff = new("OnlyStaff", "League staff keep the list of hearings. Tell them what is missing or wrong.");
-    public static readonly Refusal OnlyMembers = new("OnlyMembers", "Members of the league's bodies and staff report from hearings. Ask your city clerk if you should have a seat.");
+    public static readonly Refusal OnlyMembers = new("OnlyMembers", "Only group members and league staff can report from hearings. Ask your city clerk if you should have a seat.");
     public static readonly Refusal NotYours = new("NotYours", "Someone else reported this. Ask league staff to take it back if it is wrong.");
     public static readonly Refusal NoSuchBill = new("NoSuchBill", "Bill not found. Check its number.");
     public static readonly Refusal NotListed = new("NotListed", "This bill is not on the hearing's list. Ask league staff to add it.");
-    public static readonly Refusal InThePast = new("InThePast", "That day is over: its list can't be changed anymore. What happened in the room can still be reported by staff.");
-    public static readonly Refusal NotYet = new("NotYet", "This hearing has not begun. Report from the room on its day.");
+    public static readonly Refusal InThePast = new("InThePast", "That day has passed, so its list can't be changed. Staff can still report what happened.");
+    public static readonly Refusal NotYet = new("NotYet", "This hearing has not begun. You can report on the day of the hearing.");
     public static readonly Refusal NotUnderWay = new("NotUnderWay",
         "This hearing has not begun, so there is no result yet. If it has, report “Item is up” first; before the scheduled hour, " +
         "league staff must confirm that.");
     public static readonly Refusal CalledOff = new("CalledOff", "This hearing was canceled. If it is being held, tell league staff.");
     public static readonly Refusal Over = new("Over", "This hearing was days ago. Tell league staff what is missing, and they will add it.");
-    public static readonly Refusal BadWords = new("BadWords", $"That can't be recorded: words have {HearingDecider.MaxWordsLength} characters at most, and letters are due before the hearing.");
+    public static readonly Refusal BadWords = new("BadWords",
+        $"That can't be saved. Text is limited to {HearingDecider.MaxWordsLength} characters, and letters must be due before the hearing.");
     public static readonly Refusal DayMissing = new("DayMissing", "Enter the later date it was moved to.");
     public static readonly Refusal VotesMissing = new("VotesMissing", $"Give the ayes and the noes as they were called, each from 0 to {HearingDecider.MaxVotes}.");
     public static readonly Refusal TooFewAyes = new("TooFewAyes",
         "A motion needs more ayes than noes to pass. Are the two counts swapped? Correct them, or go back and report “Failed”.");
     public static readonly Refusal UnclearTime = new("UnclearTime",
         "Which time do you mean? Write it like “9:30 a.m.” or “1:30 p.m.”, or in words, like “Upon adjournment of Session”.");
-    public static readonly Refusal ResultIsIn = new("ResultIsIn", "The result on this bill is in already. If it is wrong, take it back first.");
-    public static readonly Refusal NothingToReconsider = new("NothingToReconsider", "Reconsideration is granted after a bill has failed. Report first that it failed.");
+    public static readonly Refusal ResultIsIn = new("ResultIsIn",
+        "This bill’s result has already been reported. If it is wrong, take it back first.");
+    public static readonly Refusal NothingToReconsider = new("NothingToReconsider", "Reconsideration is granted only after a bill fails. Report that it failed first.");
     public static readonly Refusal NoSuchEntry = new("NoSuchEntry", "That report was removed. Check the list again.");
     public static readonly Refusal NoSuchCommittee = new("NoSuchCommittee", "The Legislature has no committee with this code. Choose one from the list of committees.");
     public static readonly Refusal BadRule = new("BadRule", "Choose a day from the list, and enter a link to the committee’s page. It begins with https://.");
-    public static readonly Refusal TooMuch = new("TooMuch", $"A hearing holds {HearingDecider.MaxBills} bills and {HearingDecider.MaxEntries} reports at most. Tell league staff.");
+    public static readonly Refusal TooMuch = new("TooMuch",
+        $"A hearing can have up to {HearingDecider.MaxBills} bills and {HearingDecider.MaxEntries} reports. Tell league staff.");
 }

@@ -4,7 +4,7 @@ namespace CalCities.Collab.Kernel;
 public static class KernelRefusals
 {
     public static readonly Refusal CommandIdReused = new("CommandIdReused",
-        "Something else was already recorded from this form. What was recorded is shown; send yours again as a new one.");
+        "This form was already submitted with different content, which is shown. Send yours again as a new entry.");
     public static readonly Refusal BadCommandId = new("BadCommandId",
         "This request has an invalid id. Reload the page and try again.");
     public static readonly Refusal UnknownCommand = new("UnknownCommand",
@@ -14,7 +14,7 @@ public static class KernelRefusals
     public static readonly Refusal TooFast = new("TooFast",
         "Too many requests in one minute. Your text is safe. Wait a moment and send it again.");
     public static readonly Refusal DiskFull = new("DiskFull",
-        "The hub's disk is full, so this was not saved. Tell league staff, and send it again when they have made room.");
+        "The hub's disk is full, so this was not saved. Tell league staff, and send it again once they free up space.");
     public static readonly Refusal SignedOut = new("SignedOut",
         "You were signed out on this device. Sign in again: your text is kept here.");
     public static readonly Refusal TokenReadsOnly = new("TokenReadsOnly",

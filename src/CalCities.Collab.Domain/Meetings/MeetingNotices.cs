@@ -23,9 +23,9 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view) => recorded.Event switch
     {
         MeetingEvent.AgendaPosted e => [Agenda(view, e)],
-        MeetingEvent.Rearranged e => [TellBody(view, Changed, $"“{e.Title}” has changed, so check its time and place.", Schedule(view))],
+        MeetingEvent.Rearranged e => [TellBody(view, Changed, $"“{e.Title}” has changed. Check the time and place.", Schedule(view))],
         MeetingEvent.Cancelled e =>
-            [TellBody(view, Canceled, $"“{view.Plan!.Title}” is canceled, so take it off your calendar.", $"{Schedule(view)}: {e.Reason}")],
+            [TellBody(view, Canceled, $"“{view.Plan!.Title}” is canceled.", $"{Schedule(view)}: {e.Reason}")],
         MeetingEvent.VoteClosed e => Closed(view, e),
         MeetingEvent.ItemSent e => [Sent(view, e)],
         MeetingEvent.VoteVoided e => [new Retract(SubjectOf(view), KeyOf(e.Vote))],
@@ -38,7 +38,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     {
         var excerpt = FormattableString.Invariant($"{Schedule(view)}: {e.Items.Length} {(e.Items.Length == 1 ? "item" : "items")}");
         return e.Revision > 1
-            ? TellBody(view, AgendaRevised, $"The agenda for “{view.Plan!.Title}” was revised, so read it again.", excerpt)
+            ? TellBody(view, AgendaRevised, $"The agenda for “{view.Plan!.Title}” was revised.", excerpt)
             : TellBody(view, AgendaPosted, $"The agenda for “{view.Plan!.Title}” is posted and ready to read.", excerpt);
     }
 
@@ -52,7 +52,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
             [var only] when view.Plan!.Subject(only) is { } item => $"“{TitleOf(item)}”",
             _ => motion.Covers.IsEmpty ? "a motion" : "its consent calendar",
         };
-        var sentence = $"{view.Plan!.GroupName} voted on {matter}, and you can read the record.";
+        var sentence = $"{view.Plan!.GroupName} voted on {matter}. See the record.";
         return [TellBody(view, Result, sentence, e.Why.Sentences[0], KeyOf(e.Vote))];
     }
 
@@ -61,7 +61,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     {
         var (plan, done) = (view.Plan!, view.Session!.Votes.ResultOf(e.Vote)!);
         var sentence = FormattableString.Invariant(
-            $"Your ballot in vote {e.Vote} was corrected from {e.Was} to {e.Choice}, so tell the chair if that is wrong.");
+            $"Your ballot in vote {e.Vote} was corrected from {e.Was} to {e.Choice}. Tell the chair if that is wrong.");
         var notice = new Notice(BallotCorrected, SubjectOf(view), plan.Title, sentence, $"/meetings/{view.Meeting}");
         yield return new Tell(Audience.Of(done.Corrections[^1].Member), notice with { Excerpt = e.Reason, Group = plan.Group });
         if (done is { Voided: null, Motion.Kind: MotionKind.Main or MotionKind.Substitute })
@@ -71,7 +71,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     private static Tell Sent(MeetingView view, MeetingEvent.ItemSent e)
     {
         var (verb, result) = e.To.Meeting is null ? ("referred", "Referred") : ("postponed", "Postponed");
-        var sentence = $"{view.Plan!.GroupName} {verb} “{TitleOf(e.Item)}”, and you can read the record.";
+        var sentence = $"{view.Plan!.GroupName} {verb} “{TitleOf(e.Item)}”. See the record.";
         return TellBody(view, Result, sentence, $"{result} to {e.To.Name}.", KeyOf(e.Vote));
     }
 

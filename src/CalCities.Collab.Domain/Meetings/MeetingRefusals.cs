@@ -4,16 +4,16 @@ namespace CalCities.Collab.Meetings;
 
 public static class MeetingRefusals
 {
-    public static readonly Refusal NoSuchMeeting = new("NoSuchMeeting", "There is no such meeting. Choose one from the list of meetings.");
+    public static readonly Refusal NoSuchMeeting = new("NoSuchMeeting", "Meeting not found. Choose one from the list of meetings.");
     public static readonly Refusal OnlyPeople = new("OnlyPeople", "Sign in to take part in a meeting.");
     public static readonly Refusal AlreadyScheduled = new("AlreadyScheduled",
-        "This meeting is scheduled already. Change it, or schedule another.");
-    public static readonly Refusal NoSuchGroup = new("NoSuchGroup", "There is no such group now. Choose one from the list.");
+        "This meeting is already scheduled. Change it, or schedule another.");
+    public static readonly Refusal NoSuchGroup = new("NoSuchGroup", "That group wasn’t found or has ended. Choose one from the list.");
     public static readonly Refusal NotYourMeeting = new("NotYourMeeting",
         "A meeting and its agenda are managed by the group's chair, vice chair and clerk, and league staff. Ask one of them.");
     public static readonly Refusal OnlyTheChairPresides = new("OnlyTheChairPresides", "Only the chair or vice chair can do this.");
     public static readonly Refusal ProTemByClerk = new("ProTemByClerk",
-        "When neither chair nor vice chair is there, the body names who presides. The clerk or league staff enter it.");
+        "When neither chair nor vice chair is there, the body chooses who presides. The clerk or league staff record it.");
     public static readonly Refusal ChairIsHere = new("ChairIsHere",
         "The chair or vice chair is here and can preside. The body names someone else only when neither can.");
     public static readonly Refusal AnotherPresides = new("AnotherPresides", "Someone else is presiding. Take the chair first.");
@@ -26,22 +26,22 @@ public static class MeetingRefusals
         + "characters.");
     public static readonly Refusal InThePast = new("InThePast", "That time has passed. Choose a later one.");
     public static readonly Refusal BadReason = new("BadReason",
-        $"Say why in 1 to {MeetingLimits.MaxReasonLength} characters: the reason goes into the record.");
-    public static readonly Refusal NoSuchItem = new("NoSuchItem", "There is no such item on the agenda. It may have been removed.");
+        $"Give a reason of up to {MeetingLimits.MaxReasonLength} characters for the record.");
+    public static readonly Refusal NoSuchItem = new("NoSuchItem", "That item isn’t on the agenda. It may have been removed.");
     public static readonly Refusal NoSuchBill = new("NoSuchBill", "Bill not found. Choose one from the list of bills.");
-    public static readonly Refusal TooManyItems = new("TooManyItems", $"An agenda has {MeetingLimits.MaxItems} items at most.");
+    public static readonly Refusal TooManyItems = new("TooManyItems", $"An agenda can have up to {MeetingLimits.MaxItems} items.");
     public static readonly Refusal BadAttachment = new("BadAttachment",
         $"Give each attachment a name and an https:// link. An item can have up to {MeetingLimits.MaxAttachments}.");
     public static readonly Refusal HasProposedMotion = new("HasProposedMotion",
         "This item has a proposed motion, so it stays an action item on the same subject until the chair takes the motion off.");
     public static readonly Refusal BillHasProposedMotion = new("BillHasProposedMotion",
         "This agenda has a proposed motion on this bill, so the bill can’t be on the consent calendar. Change that item instead.");
-    public static readonly Refusal ItemDone = new("ItemDone", "That item has been called already and can't be changed anymore.");
+    public static readonly Refusal ItemDone = new("ItemDone", "That item has already been called and can't be changed.");
     public static readonly Refusal NamesNeeded = new("NamesNeeded",
-        "Someone is recused from or recorded separately on one item of the calendar, so the vote needs names: "
+        "Someone is recused from or recorded separately on one item of the calendar, so votes must be by name: "
         + "call the roll, or ask for unanimous consent.");
     public static readonly Refusal NotExcepted = new("NotExcepted",
-        "A separate vote can be recorded only on an item of the consent calendar that nobody has pulled, before the calendar is decided.");
+        "A separate vote can be recorded only on a consent item that nobody has pulled, before the calendar is decided.");
     public static readonly Refusal NothingToPost = new("NothingToPost", "The agenda has no items yet. Add one first.");
     public static readonly Refusal CalendarDecided = new("CalendarDecided",
         "The consent calendar has been voted on. Wait for the chair to call the next item.");
@@ -49,22 +49,22 @@ public static class MeetingRefusals
         "The consent calendar is adopted as recommended. "
         + "To move a different position, pull the item first.");
     public static readonly Refusal GoneSince = new("GoneSince",
-        "That item has gone to a later meeting since, so the vote stands. It is taken up there.");
+        "That item has since moved to a later meeting, so the vote stands. It is taken up there.");
     public static readonly Refusal HiddenVote = new("HiddenVote",
-        "The tally is hidden until the chair closes it, so nobody can be recorded separately on one item meanwhile. "
+        "The tally is hidden until the vote closes, so nobody can be recorded separately on one item until then. "
         + "Vote on the calendar as a whole, or ask the chair to void the vote.");
     public static readonly Refusal PulledSince = new("PulledSince",
-        "An item of the consent calendar was pulled since that vote, so the vote stands. "
+        "An item was pulled from the consent calendar after that vote, so the vote stands. "
         + "Move what is left of the calendar again, or move to reconsider.");
     public static readonly Refusal LastOfHiddenVote = new("LastOfHiddenVote",
         "A vote on the calendar was voided, and its ballots are hidden while it is pending. "
-        + "Without its last item it would be gone, so the chair can't pull that one: vote on it again, or let another member pull it.");
+        + "The chair can't pull its last remaining item. Vote on the calendar again, or let another member pull the item.");
     public static readonly Refusal NotConsent = new("NotConsent",
-        "Only an item of the consent calendar can be pulled from it, before the calendar is voted on.");
+        "Only a consent item can be pulled, and only before the vote on the consent calendar.");
     public static readonly Refusal BegunAlready = new("BegunAlready",
         "The meeting has been called to order: it can't be moved or canceled, and its roll can't be reopened. Adjourn it instead.");
     public static readonly Refusal NotSitting = new("NotSitting", "The meeting has not begun. The chair or clerk opens the roll first.");
-    public static readonly Refusal HasEnded = new("HasEnded", "This meeting has ended. Its record stays as it is.");
+    public static readonly Refusal HasEnded = new("HasEnded", "This meeting has ended. Its record can’t be changed.");
     public static readonly Refusal OfAnotherGroup = new("OfAnotherGroup", "Open the roll for the meeting's own group.");
     public static readonly Refusal NotNow = new("NotNow",
         "The meeting is not in session. This has to wait until the chair calls it to order or ends the recess.");
@@ -80,7 +80,7 @@ public static class MeetingRefusals
     public static readonly Refusal RecusedMeanwhile = new("RecusedMeanwhile",
         "A member recused from the current item can't take the seat during it. Take the seat when the item has ended.");
     public static readonly Refusal RecusalStands = new("RecusalStands",
-        "The item has ended, or a vote on it was closed since, so the recusal stands. "
+        "The item has ended, or a vote on it has closed, so the recusal stands. "
         + "If that vote was the last one, the chair can void it; then the recusal can be taken back.");
     public static readonly Refusal SeatedElsewhere = new("SeatedElsewhere",
         "Nobody can be checked in for two seats at once. Leave the other seat first.");
@@ -92,7 +92,7 @@ public static class MeetingRefusals
         "The quorum is lost, so the vote can't be closed. Wait for members to return, or void it and vote again when there is a quorum.");
     public static readonly Refusal TookPart = new("TookPart",
         "This member has already voted, moved or seconded, so the check-in stays in the record. Mark them as having left instead.");
-    public static readonly Refusal ListFull = new("ListFull", $"The list holds {MeetingLimits.MaxSpeakers} speakers at most.");
+    public static readonly Refusal ListFull = new("ListFull", $"The list can have up to {MeetingLimits.MaxSpeakers} speakers.");
     public static readonly Refusal OnTheListAlready = new("OnTheListAlready", "You are already on the speakers list.");
     public static readonly Refusal NoSuchSpeaker = new("NoSuchSpeaker", "That speaker is no longer on the list.");
     public static readonly Refusal NobodySpeaks = new("NobodySpeaks", "Nobody has the floor now.");
@@ -101,9 +101,9 @@ public static class MeetingRefusals
     public static readonly Refusal BadName = new("BadName",
         $"Enter the speaker's name and any affiliation, each up to {MeetingLimits.MaxNameLength} characters.");
     public static readonly Refusal BadWords = new("BadWords",
-        $"Say what is moved: a position, or words of 1 to {MeetingLimits.MaxWordsLength} characters. "
-        + "A conditional position names its condition.");
-    public static readonly Refusal TooManyNominees = new("TooManyNominees", $"Nominations take {MeetingLimits.MaxNominees} names at most.");
+        $"Enter the motion: a position, or wording of up to {MeetingLimits.MaxWordsLength} characters. "
+        + "A conditional position must state its condition.");
+    public static readonly Refusal TooManyNominees = new("TooManyNominees", $"There can be up to {MeetingLimits.MaxNominees} nominees.");
     public static readonly Refusal VotesOnNothing = new("VotesOnNothing",
         "This group shares information and takes no votes. Bring it up in a policy committee.");
     public static readonly Refusal TakesNoPositions = new("TakesNoPositions",
@@ -111,7 +111,7 @@ public static class MeetingRefusals
     public static readonly Refusal NoSuchMotion = new("NoSuchMotion", "That motion is no longer pending.");
     public static readonly Refusal NoSuchVote = new("NoSuchVote", "That vote is no longer open. Check what is on the floor now.");
     public static readonly Refusal WordingChanged = new("WordingChanged",
-        "The wording changed after this ballot was opened. Read the new words, then vote.");
+        "The wording changed after this ballot was opened. Read the new wording, then vote.");
     public static readonly Refusal BallotStands = new("BallotStands",
         "Your vote was already recorded, and it stands. To change it, press your choice again.");
     public static readonly Refusal NotByHands = new("NotByHands", "Only a show of hands is entered as a count.");
@@ -122,31 +122,31 @@ public static class MeetingRefusals
         + "First mark that they did not answer, and call them again after the others.");
     public static readonly Refusal VotedAlready = new("VotedAlready",
         "That member has voted, so the ballot stands. "
-        + "They can change it until the vote is closed, or the clerk enters the vote that they call out.");
+        + "They can change it until the vote is closed, or the clerk can enter the vote they call out.");
 
     public static readonly Refusal NotLastMotion = new("NotLastMotion",
         "Another motion was made after that one. The latest motion is taken up first.");
     public static readonly Refusal OnlyToBreakATie = new("OnlyToBreakATie",
-        "By this body's rule the presiding officer votes only to break a tie.");
+        "Under this body's rules, the presiding officer votes only to break a tie.");
 
     public static readonly Refusal NeedsLess = new("NeedsLess",
         "A motion can't need fewer votes than the body's rule requires. Choose that rule or a larger majority.");
     public static readonly Refusal VotedSince = new("VotedSince",
         "Another vote has just closed. Check its result, then put the motion to a vote.");
     public static readonly Refusal NotConsidered = new("NotConsidered",
-        "The body voted not to take up this item. To take it up after all, it first suspends the rules, while no item is up.");
+        "The body voted not to take up this item. To take it up anyway, it must first suspend the rules between items.");
     public static readonly Refusal AnotherItemIsUp = new("AnotherItemIsUp", "The meeting has moved to another item. Check the agenda.");
     public static readonly Refusal WindowWaits = new("WindowWaits", "A member asked for more time. Resume the time for objections first.");
     public static readonly Refusal AskedForTimeAlready = new("AskedForTimeAlready",
         "A member can ask for more time only once in a vote. Object instead, and the roll will be called.");
     public static readonly Refusal BadReminder = new("BadReminder",
-        $"A reminder comes in {MeetingLimits.MinSpeechSeconds} seconds to {MeetingLimits.MaxSpeechSeconds / 60} minutes from now.");
+        $"Set the reminder for {MeetingLimits.MinSpeechSeconds} seconds to {MeetingLimits.MaxSpeechSeconds / 60} minutes from now.");
     public static readonly Refusal NoSuchLaterMeeting = new("NoSuchLaterMeeting",
-        "An item goes to a later meeting of the same group that has not begun. Schedule it first, or choose another.");
+        "Choose a later meeting of this group that has not begun. If there is none, schedule one first.");
     public static readonly Refusal NoSuchBody = new("NoSuchBody",
-        "An item is referred to another group that takes votes. Choose one from the list.");
+        "An item can be referred only to another voting group. Choose one from the list.");
     public static readonly Refusal SentOn = new("SentOn",
-        "The body has referred or postponed this item. To take it up after all, void that vote, or suspend the rules while no item is up.");
+        "The body has referred or postponed this item. To take it up anyway, void that vote or suspend the rules between items.");
     public static readonly Refusal NotAwaitingCorrections = new("NotAwaitingCorrections",
         "These minutes were not approved as corrected, so there is nothing to finish. Correct them until a later meeting approves them.");
     public static readonly Refusal OnlyByTabling = new("OnlyByTabling", "An item comes from another meeting when it is tabled there.");
@@ -157,7 +157,7 @@ public static class MeetingRefusals
     public static readonly Refusal PaperIsARollCall = new("PaperIsARollCall",
         "A vote taken on paper is recorded by name. Enter it as a roll call.");
     public static readonly Refusal BadPaperTime = new("BadPaperTime",
-        $"Say when it was taken on paper: not in the future, and {MeetingLimits.MaxPaperDays} days ago at most.");
+        $"Enter when the paper vote was taken. It must be within the past {MeetingLimits.MaxPaperDays} days.");
     public static readonly Refusal OnlyTheClerkCorrects = new("OnlyTheClerkCorrects",
         "The clerk corrects the minutes. Tell the clerk what to change.");
     public static readonly Refusal OnlyTheHub = new("OnlyTheHub",
@@ -169,24 +169,24 @@ public static class MeetingRefusals
     public static readonly Refusal LineChanged = new("LineChanged",
         "Someone just corrected that line. Read the new text, then correct it.");
     public static readonly Refusal BadLine = new("BadLine",
-        $"Say how the line should read in 1 to {MeetingLimits.MaxWordsLength} characters.");
+        $"Enter the corrected line, up to {MeetingLimits.MaxWordsLength} characters.");
     public static readonly Refusal TooManyCorrections = new("TooManyCorrections",
-        $"The minutes of a meeting take {MeetingLimits.MaxCorrections} corrections at most.");
+        $"A meeting’s minutes can have up to {MeetingLimits.MaxCorrections} corrections.");
     public static readonly Refusal MinutesApproved = new("MinutesApproved",
-        "These minutes are approved and stand as they are. "
-        + "To change them, put it on the agenda of a later meeting and move there to amend something adopted.");
+        "These minutes are approved and can’t be edited. "
+        + "To change them, put a motion to amend something previously adopted on a later agenda.");
     public static readonly Refusal BusinessDone = new("BusinessDone",
         "The meeting has taken up business, so its opening can't be undone. Recess or adjourn it instead.");
     public static readonly Refusal QuorumIsBack = new("QuorumIsBack",
-        "There is a quorum again, so the vote goes on. Close it when everyone is accounted for.");
+        "There is a quorum again, so the vote continues. Close it when everyone is accounted for.");
     public static readonly Refusal OnlyByRoster = new("OnlyByRoster",
-        "The roll follows the group's roster by itself. Change the seat on the group's page.");
+        "The roll follows the group's roster automatically. Change the seat on the group's page.");
     public static readonly Refusal SeatHasVoted = new("SeatHasVoted",
-        "This seat's previous holder voted on this motion, and that ballot stands. The new member votes from the next vote on.");
+        "This seat's previous holder voted on this motion, and that ballot stands. The new member takes part starting with the next vote.");
     public static readonly Refusal NoSuchMinutes = new("NoSuchMinutes",
-        "There are no such minutes to approve. Choose a meeting of this group that has ended.");
+        "Those minutes weren’t found. Choose a meeting of this group that has ended.");
     public static readonly Refusal NotTheseMinutes = new("NotTheseMinutes",
-        "A motion approves the minutes that its item is about. Call the item of those minutes first.");
+        "Minutes are approved under their own agenda item. Call that item first.");
 
     /// <summary><see cref="NotPresent"/>, said to someone who acts for that member.</summary>
     public static Refusal NotPresentFor(string name) => new(NotPresent.Code, $"{name} is not present. Check them in on the roll first.");
@@ -206,5 +206,5 @@ public static class MeetingRefusals
         $"Not yet accounted for: {names}. Call them; then enter their vote, or say that they are not voting or can't be reached.");
 
     /// <summary>What a button was pressed on is not before the body any more.</summary>
-    public static Refusal MovedOn(string how) => new("MovedOn", $"{how}, so that press did nothing. Check what is shown now.");
+    public static Refusal MovedOn(string how) => new("MovedOn", $"{how}, so nothing was done. Check the page and try again.");
 }

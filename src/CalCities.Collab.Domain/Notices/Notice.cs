@@ -5,8 +5,8 @@ namespace CalCities.Collab.Notices;
 
 /// <summary>What members are told of one event.</summary>
 /// <param name="Title">What the subject is called: "AB 831".</param>
-/// <param name="Sentence">What happened, to what, and what the reader can do. It is also the subject line of its email.</param>
-/// <param name="Address">The page where the reader can do that.</param>
+/// <param name="Sentence">What happened, and the next step if it isn't obvious. It is also the subject line of its email.</param>
+/// <param name="Address">The page that the notice leads to.</param>
 public sealed record Notice(NoticeType Type, SubjectId Subject, string Title, string Sentence, string Address)
 {
     /// <summary>Two lines of a list on a phone.</summary>

@@ -48,7 +48,7 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
         {
             if (words?.Position is not null)
             {
-                var sentence = $"The league took a position on {view.Number}, and you can read what it asks.";
+                var sentence = $"The league took a position on {view.Number}.";
                 var excerpt = Notice.Shorten($"{words.InWords()} ({by})");
                 var notice = About(bill, view.Number, Taken, sentence) with { Excerpt = excerpt, Key = KeyOf(recorded.Version) };
                 yield return new Tell(Audiences.FollowersOf(subject), notice) { IncludesActor = true };
@@ -63,8 +63,8 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
     private static Tell AskForReview(BillId bill, PositionView view, PositionEvent.WentStale e)
     {
         var sentence = e.IsReplaced
-            ? $"{view.Number} became a different bill after the league took its position, so bring it before the body again."
-            : $"{view.Number} was amended after the league took its position, so check whether the position still applies.";
+            ? $"{view.Number} became a different bill after the league took its position. Bring it before the body again."
+            : $"{view.Number} was amended after the league took its position. Check whether the position still applies.";
         var word = view.InForce!;
         var excerpt = Notice.Shorten($"{word.Words.InWords()} ({word.By?.Name ?? "under existing policy"})");
         var notice = About(bill, view.Number, Stale, sentence) with { Excerpt = excerpt, Key = StaleKey };
@@ -78,7 +78,7 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
         var league = e.Asked is { Words.Position: { } asked }
             ? $"The league’s position was {InWords(asked)} ({e.Asked.Body ?? "under existing policy"})."
             : "The league had taken no position on its final text.";
-        var sentence = $"{e.Number}, which you worked on, {InWords(e.End)}, and you can read its history.";
+        var sentence = $"{e.Number}, which you worked on, {InWords(e.End)}.";
         var notice = About(bill, e.Number, Outcome, sentence) with { Key = OutcomeKey };
         yield return new Retract(notice.Subject, e.End.ToString(), participants);
         yield return new Retract(notice.Subject, NoticeKeys.LetterReminders);

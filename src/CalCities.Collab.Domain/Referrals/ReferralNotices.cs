@@ -32,7 +32,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
             ReferralEvent.Referred e =>
             [
                 new Tell(Audiences.ChairsOf(e.Committee), on.Notice(Referred, $"referred/{e.Committee}",
-                    $"{e.Number} was referred to {e.Name}, so you can start the debate.")),
+                    $"{e.Number} was referred to {e.Name}. You can start the debate.")),
             ],
             ReferralEvent.ReferralTakenBack e => [on.Retract($"referred/{e.Committee}")],
             ReferralEvent.Asked e => Ask(on, e, view),
@@ -49,7 +49,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
             [
                 on.Retract(CommentKey(e.Committee, e.Author)),
                 new Tell(Audience.Of(e.Author), on.Notice(Hidden, $"hidden/{e.Committee}/{e.Author}",
-                    $"Your comment on {view.Number} was hidden, and you can read why.")),
+                    $"Your comment on {view.Number} was hidden. Read why.")),
             ],
             ReferralEvent.CommentUnhidden e => [on.Retract($"hidden/{e.Committee}/{e.Author}")],
             ReferralEvent.OutcomeTold e => view.Views.Select((sent, item) => TellOutcome(on, sent, e.Decision) with { Item = item }),
@@ -74,7 +74,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
         var bodies = sent.ForBoard ? [GroupId.Board] : Array.Empty<GroupId>();
         var told = view.Committees.Select(referred => referred.Committee).Concat(bodies)
             .Aggregate((Audience)Audiences.Staff, (all, body) => all.Plus(Audiences.ChairsOf(body)));
-        var sentence = $"The {sent.Name} sent its view on {view.Number}, and you can read it.";
+        var sentence = $"The {sent.Name} sent its view on {view.Number}.";
         var excerpt = Notice.Shorten($"{ViewWords.Of(sent.Stance)}. {PlainText.Line(sent.Reasons)}".TrimEnd());
         return
         [
@@ -89,7 +89,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
         var key = $"view/{sent.Group}/motion";
         if (sent.MotionStands)
             return [on.Retract(key)];
-        var sentence = $"The motion behind the view of the {sent.Name} on {on.Number} no longer stands, so replace or withdraw the view.";
+        var sentence = $"The motion behind the view of the {sent.Name} on {on.Number} no longer stands. Replace or withdraw the view.";
         return [new Tell(Audiences.ChairsOf(sent.Group), on.Notice(MotionFell, key, sentence)) { IncludesActor = true }];
     }
 
@@ -99,7 +99,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
         var (key, excerpt) = ($"answer/{e.Group}/{e.Committee}", Notice.Shorten(PlainText.Line(e.Text)));
         if (sent.AnswerOf(e.Committee) is null)
             return [on.Retract(key)];
-        var sentence = $"The chair of {e.Name} answered the view of the {sent.Name} on {on.Number}, and you can read the answer.";
+        var sentence = $"The chair of {e.Name} answered the view of the {sent.Name} on {on.Number}.";
         var notice = on.Notice(Answered, FormattableString.Invariant($"{key}/{sent.Number}"), sentence) with { Excerpt = excerpt };
         return [new Revise(on.Subject, key, excerpt), new Tell(MembersOf(sent.Group), notice) { Once = new() }];
     }
@@ -107,7 +107,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
     private static Tell TellOutcome(About on, SentView sent, BodyDecision decision)
     {
         var result = ViewWords.Of(decision with { Words = decision.Words with { Condition = "", Text = "" } });
-        var sentence = $"{result} on {on.Number}, and you can compare that with the view of the {sent.Name}.";
+        var sentence = $"{result} on {on.Number}. Compare that with the view of the {sent.Name}.";
         var notice = on.Notice(Outcome, $"{OutcomeKey(decision.Said)}/{sent.Group}", sentence);
         return new(MembersOf(sent.Group), notice with { Excerpt = AnswersTo(sent), Address = $"/groups/{sent.Group}#views" })
         {
@@ -123,7 +123,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
         string.Join(' ', (sent?.Answers ?? []).Select(answer => $"The chair of {answer.Name} answered: {answer.Text}"))));
 
     private static Notice Comment(About on, ReferralEvent.Commented e) => on.Notice(Commented, CommentKey(e.Committee, e.Author),
-        $"{e.By.DisplayName} sent your committee a comment on {on.Number}, and you can read it.");
+        $"{e.By.DisplayName} sent your committee a comment on {on.Number}.");
 
     private static Audience MembersOf(GroupId group) =>
         Audiences.SeatsOf(group).Except(Audiences.WhoMuted(group)).Plus(Audiences.ChairsOf(group));

@@ -16,11 +16,11 @@ public static class ReferralRefusals
     public static readonly Refusal OnlyChairOrStaff = new("OnlyChairOrStaffHideComments",
         "Only the committee’s chair or league staff can hide a comment or show it again. Ask one of them.");
     public static readonly Refusal OnlyTheHub = new("OnlyTheHubChecksReferrals",
-        "The hub does this by itself after a vote. There is nothing for you to send.");
+        "This happens automatically after a vote. There is nothing for you to send.");
     public static readonly Refusal NoSuchBill = new("NoBillToRefer",
         "The hub doesn’t have this bill. Find it under Bills first.");
     public static readonly Refusal BillEnded = new("ReferredBillEnded",
-        "This bill has ended, so the league takes no more advice on it. Your text is still here to copy.");
+        "This bill is no longer active, so the league isn’t accepting advice on it. Your text is still here to copy.");
     public static readonly Refusal BoardDecided = new("BoardDecidedReferral",
         "The Board has already decided on this version of the bill. Your text is still here. "
         + "You can send it if the bill is amended or the Board takes it up again.");
@@ -44,18 +44,18 @@ public static class ReferralRefusals
     public static readonly Refusal BadPrint = new("BadViewVersion",
         "Choose the version of the bill that the group read.");
     public static readonly Refusal PrintAfterMotion = new("VersionAfterMotion",
-        "That version came out after the meeting. Choose the version that the group voted on, or send the view by its officers.");
+        "That version came out after the meeting. Choose the version that the group voted on, or send it as the officers’ view.");
     public static readonly Refusal NotAdopted = new("MotionNotAdopted",
-        "That is not a standing motion of this group on this bill: its vote may have been voided or reconsidered. "
-        + "Choose another motion, or send the view by its officers.");
+        "This group has no such motion in effect on this bill. The vote may have been voided or reconsidered. "
+        + "Choose another motion, or send it as the officers’ view.");
     public static readonly Refusal ViewChanged = new("ViewChanged",
-        "The group’s view was changed or withdrawn meanwhile. Your text is still here. Read what it says now, then try again.");
+        "The group’s view was just changed or withdrawn. Your text is still here. Read what it says now, then try again.");
     public static readonly Refusal BadText = new("BadCommentText",
         "Write your text in up to 3,000 characters.");
     public static readonly Refusal CommentsClosed = new("CommentsClosed",
         "The committee has already voted on this bill. Your text is still here. Your division or caucus can still send the Board a view.");
     public static readonly Refusal TooManyComments = new("TooManyComments",
-        "This bill has as many comments as the hub can take. Ask your division or caucus to include your point in its view.");
+        "This bill has reached its comment limit. Ask your division or caucus to include your point in its view.");
     public static readonly Refusal CommentHidden = new("CommentIsHidden",
         "Your comment was hidden, so it can’t be changed. Ask the committee’s chair or league staff to show it again.");
     public static readonly Refusal NoSuchComment = new("NoSuchComment",

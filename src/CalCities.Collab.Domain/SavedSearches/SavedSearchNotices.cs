@@ -34,7 +34,7 @@ public sealed class SavedSearchNotices : INoticeRules<SavedSearchEvent>
                 [new Tell(owner, new(Found, subject, e.Text, Sentence(e), AddressOf(e.Number)) { Excerpt = Notice.Shorten(Names(e)) })],
             SavedSearchEvent.Paused e =>
                 [new Tell(owner, new(Paused, subject, e.Text,
-                    $"Your saved search {Quoted(e.Text)} matches too many bills and is paused, so save a narrower one.",
+                    $"Your saved search {Quoted(e.Text)} matches too many bills and is paused. Save a narrower one.",
                     AddressOf(e.Number)))],
             _ => [],
         };
@@ -54,14 +54,14 @@ public sealed class SavedSearchNotices : INoticeRules<SavedSearchEvent>
 
     private static string Sentence(FoundBill found, string search) => found.Reason switch
     {
-        MatchReason.Replaced => $"{found.Name()} was gutted and amended, and now matches your saved search {search}, so read it.",
-        MatchReason.Amended => $"{found.Name()} was amended and now matches your saved search {search}, so check what changed.",
-        MatchReason.New => $"{found.Name()} is new and matches your saved search {search}, so read it.",
-        _ => $"{found.Name()} was updated and now matches your saved search {search}, so read it.",
+        MatchReason.Replaced => $"{found.Name()} was gutted and amended, and now matches your saved search {search}.",
+        MatchReason.Amended => $"{found.Name()} was amended and now matches your saved search {search}. See what changed.",
+        MatchReason.New => $"{found.Name()} is new and matches your saved search {search}.",
+        _ => $"{found.Name()} was updated and now matches your saved search {search}.",
     };
 
     private static string Sentence(SavedSearchEvent.Found found) => string.Create(CultureInfo.InvariantCulture,
-        $"{found.Count:N0} more bills match your saved search {Quoted(found.Text)}, so review them.");
+        $"{found.Count:N0} more bills match your saved search {Quoted(found.Text)}.");
 
     private static string Names(SavedSearchEvent.Found found)
     {

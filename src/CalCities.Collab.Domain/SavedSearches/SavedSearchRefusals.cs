@@ -7,7 +7,7 @@ public static class SavedSearchRefusals
     public static readonly Refusal NotYours = new("NotYours", "You can only change your own saved searches. Sign in as yourself.");
 
     public static readonly Refusal OnlyTheHub =
-        new("OnlyTheHub", "The hub checks saved searches by itself. Save one, and watch your inbox.");
+        new("OnlyTheHub", "Saved searches are checked automatically. Save one, and watch your inbox.");
 
     public static readonly Refusal BadText = new("BadText", "Enter the words to watch for, in up to 200 characters.");
 

@@ -46,7 +46,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
         Audience followers = Audiences.FollowersOf(head.Group.Stream);
         if (head.Bill is { } bill)
             followers = followers.Plus(Audiences.FollowersOf(bill.Stream));
-        var sentence = $"{head.By.DisplayName} opened the thread “{head.Title}”, which you can read and follow.";
+        var sentence = $"{head.By.DisplayName} opened the thread “{head.Title}”.";
         yield return new Tell(followers, About(view, Opened, sentence) with { Excerpt = head.GroupName });
         yield return new Join(Audiences.OpenerOf(SubjectOf(view)), Audience.Of(head.OpenedBy));
     }
@@ -58,11 +58,11 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
         var answered = new[] { post.InReplyTo, post.Quote?.Of }.OfType<PostId>().Select(view.Find).OfType<PostView>();
         yield return Mention(view, post, MentionedIn(post.Text!));
         yield return new Tell(Audience.Of(answered.Select(earlier => earlier.Author)),
-            About(view, post, Replied, $"{by} replied to you in “{title}”, where you can answer."));
+            About(view, post, Replied, $"{by} replied to you in “{title}”."));
         yield return new Tell(Audiences.FollowersOf(view.Id.Stream),
-            About(view, post, Posted, $"{by} posted in “{title}”, where you can read more."));
+            About(view, post, Posted, $"{by} posted in “{title}”."));
         yield return new Tell(Audiences.OpenerOf(SubjectOf(view)),
-            About(view, post, PostedInOwnThread, $"{by} posted in your thread “{title}”, where you can answer."));
+            About(view, post, PostedInOwnThread, $"{by} posted in your thread “{title}”."));
         if (view.Head.Bill is { } bill)
             yield return new Join(Audiences.ParticipantsIn(bill), Audience.Of(post.Author));
     }
@@ -81,7 +81,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
     {
         if (question.Answer is not { } answer)
             return [];
-        var notice = About(view, Answered, $"A question of yours in “{view.Head!.Title}” has an answer that you can read.");
+        var notice = About(view, Answered, $"Your question in “{view.Head!.Title}” was answered.");
         var askers = Audience.Of(question.Agreements.Select(agreement => agreement.Member).Append(question.Author));
         return [new Tell(askers, notice with { Address = $"/threads/{view.Id}#post-{answer}", Key = $"answer/{question.Id}/{answer}" })];
     }
@@ -91,7 +91,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
         var key = $"outcome/{view.Closing!.At.UtcTicks}";
         if (e.Text.Length == 0)
             return [new Retract(SubjectOf(view), key)];
-        var notice = About(view, Concluded, $"{e.By.DisplayName} closed “{view.Head!.Title}”, and you can read what came of it.");
+        var notice = About(view, Concluded, $"{e.By.DisplayName} closed “{view.Head!.Title}”. Read the outcome.");
         var excerpt = Notice.Shorten(e.Text);
         var tell = new Tell(Involved(view), notice with { Key = key, Excerpt = excerpt }) { Once = new() };
         return [new Revise(SubjectOf(view), key, excerpt), tell];
@@ -103,7 +103,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
 
     private static Tell Mention(ThreadView view, PostView post, IEnumerable<MemberId> members)
     {
-        var sentence = $"{post.By.DisplayName} mentioned you in “{view.Head!.Title}”, where you can reply.";
+        var sentence = $"{post.By.DisplayName} mentioned you in “{view.Head!.Title}”.";
         return new(Audience.Of(members), About(view, post, Mentioned, sentence) with { Key = MentionKeyOf(post.Id) });
     }
 
@@ -124,7 +124,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
     internal static bool MayRead(Standing standing, Notice notice) =>
         notice.Group is { } group && ThreadRights.MayRead(standing, group, notice.IsForGroupOnly ? Readers.GroupOnly : Readers.AllMembers);
 
-    private static string NewPosts(string count, string title) => $"You can catch up on {count} new posts in “{title}”.";
+    private static string NewPosts(string count, string title) => $"There are {count} new posts in “{title}”.";
 
     private static MemberId[] MentionedIn(Revision text) => [.. text.Mentions.Select(mention => mention.Member)];
 

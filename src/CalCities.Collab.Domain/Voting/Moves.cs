@@ -84,7 +84,7 @@ public static class Moves
             _ when floor.LacksOnlyRecused => Never("NoQuorum",
                 "without the recused members there is no quorum for this item. The chair finishes it, and it is postponed."),
             _ => floor.Quorum ? null
-                : Never("NoQuorum", "without a quorum the body may only adjourn, recess, fix the time to meet again, or call the absent."),
+                : Never("NoQuorum", "without a quorum the body may only adjourn, recess, fix the time to meet again, or call absentees."),
         };
 
         public Reason? PointOfOrder() => (floor.PointOfOrder, move.Act) switch
@@ -154,9 +154,9 @@ public static class Moves
                 who.Made ? null : Never("NotYours", "only the mover of the pending motion can withdraw it."),
                 !who.Chairs ? null : HiddenBallots(
                     "a vote on this motion was voided, and its ballots are hidden while the motion is pending. "
-                    + "So the chair can't withdraw it: vote on it again, or the clerk enters that its mover withdraws it."),
+                    + "So the chair can't withdraw it: vote on it again, or the clerk can record its mover's withdrawal."),
                 !rules.WithdrawnAtAnyTime && floor is { Top.Debated: true, LacksOnlyRecused: false } ? Order("BelongsToTheBody",
-                    "once it is debated a motion belongs to the body. The chair asks whether anyone objects.") : null),
+                    "once debate begins, a motion belongs to the body. The chair asks whether anyone objects.") : null),
             Act.OfferFriendlyAmendment => Some(
                 NothingMoved(),
                 who.Made ? null : Never("NotYours", "only the mover can accept a friendly amendment. Ask them, or move to amend."),

@@ -46,7 +46,7 @@ public static class TokenRefusals
 {
     public static readonly Refusal NoName = new("NoName", $"Name the token after the program that uses it, in 1 to {ITokenGrain.MaxNameLength} characters.");
     public static readonly Refusal BadEnd = new("BadEnd", "Choose an end date after today and within a year.");
-    public static readonly Refusal TooMany = new("TooMany", $"You have {ITokenGrain.MaxTokens} tokens, as many as one person may have. End one that is no longer used.");
+    public static readonly Refusal TooMany = new("TooMany", $"You have {ITokenGrain.MaxTokens} tokens, which is the limit. End one that you no longer use.");
 }
 
 /// <summary>A token as programs hold it, "cct.member.id.secret": it names the grain that keeps it, so that no table is needed to find it.</summary>

@@ -7,7 +7,7 @@ internal static class AccountRefusals
 {
     public static readonly Refusal NoAddress = new("NoAddress", "That isn’t an email address. Write it as name@city.gov.");
     public static readonly Refusal AddressTaken = new("AddressTaken",
-        "Someone has an account with this address already. Find them under Accounts.");
+        "An account with this address already exists. Find them under Accounts.");
     public static readonly Refusal NoOffice = new("NoOffice", "The office is missing, or longer than 80 characters.");
     public static readonly Refusal AdminsByAdmins = new("AdminsByAdmins", "Only an admin can make another admin. Ask one, or choose another duty.");
     public static readonly Refusal NobodyThere = new("NobodyThere", "This person wasn’t found, or has no email address. Search again.");

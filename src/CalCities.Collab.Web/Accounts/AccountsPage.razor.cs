@@ -57,7 +57,7 @@ public sealed partial class AccountsPage
             > 1 and <= MaxInvitedAtOnce and var count => $"{count} invitations are on their way.",
             _ => null,
         },
-        "suspended" => $"{name} is suspended: the account can’t be used until you reinstate it. Their briefing places go to others.",
+        "suspended" => $"{name} is suspended: the account can’t be used until you reinstate it. Their briefing spots go to others.",
         "reinstated" => $"{name} can sign in again.",
         "ended" => $"{name} is signed out everywhere, and their tokens and links are revoked. Open pages close within 30 seconds.",
         _ => null,
@@ -158,7 +158,7 @@ public sealed partial class AccountsPage
             await Grains.GetGrain<IAccessGrain>(member.Value).EndOthers(null);
         if (isActive && !IsRefused)
         {
-            Refuse($"This form was sent before, and {name} was reinstated since. To suspend them again, open their row below.");
+            Refuse($"This form was already sent, and {name} is now reinstated. To suspend them again, open their row below.");
             ShowForm(null);
         }
         Finish("suspended", member);
@@ -167,7 +167,7 @@ public sealed partial class AccountsPage
     private async Task Reinstate(MemberId member)
     {
         if (!await Change(member, new MemberCommand.Reinstate(), "reinstated") && !IsRefused)
-            Refuse($"This form was sent before, and {await NameOf(member)} was suspended since. To reinstate them, open their row below.");
+            Refuse($"This form was already sent, and {await NameOf(member)} is now suspended. To reinstate them, open their row below.");
         Finish("reinstated", member);
     }
 

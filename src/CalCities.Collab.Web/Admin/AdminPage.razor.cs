@@ -72,14 +72,14 @@ public sealed partial class AdminPage
 
         if (Database.StateFile is { } file && !File.Exists(file))
         {
-            yield return new("State file", Tone.Red, $"{Path.GetFileName(file)} is missing.", $"Gone with it: {StateLoss.Gone}.",
+            yield return new("State file", Tone.Red, $"{Path.GetFileName(file)} is missing.", $"Lost with it: {StateLoss.Gone}.",
                 $"{StateLoss.Remedy} Otherwise restart the hub: it makes a new one.");
             yield break;
         }
 
         // Members who can't write are told to turn to staff.
         if (Disk.IsFull)
-            yield return new("Hub", Tone.Red, "The disk is full: nothing can be saved.", "The hub goes on by itself when there is room.");
+            yield return new("Hub", Tone.Red, "The disk is full: nothing can be saved.", "The hub resumes once there is free space.");
         else if (all)
             yield return await Running();
         if (all)
@@ -109,7 +109,7 @@ public sealed partial class AdminPage
 
     private Check Replaced(DateTimeOffset found) => new("State file", Tone.Red,
         $"{Path.GetFileName(Database.StateFile)} was missing on {Pacific.DateAndTime(found)}, so the hub made a new one.",
-        $"Gone with it: {StateLoss.Gone}.", StateLoss.Remedy);
+        $"Lost with it: {StateLoss.Gone}.", StateLoss.Remedy);
 
     private async Task<Check> Backup()
     {

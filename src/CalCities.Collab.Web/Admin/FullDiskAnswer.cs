@@ -7,7 +7,7 @@ namespace CalCities.Collab.Admin;
 internal sealed class FullDiskAnswer : IExceptionHandler
 {
     public const string Sentence =
-        "The hub's disk is full, so it could not finish this. Tell league staff. When they have made room, go back and try again.";
+        "The hub's disk is full, so it could not finish this. Tell league staff. Once they free up space, go back and try again.";
 
     public async ValueTask<bool> TryHandleAsync(HttpContext httpContext, Exception exception, CancellationToken cancellationToken)
     {

@@ -15,9 +15,9 @@ internal static class AlertWords
     public static string Of(AlertEnd why) => why switch
     {
         AlertEnd.Withdrawn => "League staff withdrew this. No action is needed.",
-        AlertEnd.PositionChanged => "The league’s position has changed since. No action is needed.",
+        AlertEnd.PositionChanged => "The league’s position has since changed. No action is needed.",
         AlertEnd.Replaced => "The bill has been amended into a different bill. No action is needed.",
-        AlertEnd.OnBallot => "The measure has qualified for the ballot. Public resources may not urge a vote on it, so nobody is asked to act anymore.",
+        AlertEnd.OnBallot => "The measure has qualified for the ballot. Public resources can’t be used to urge a vote on it, so this alert has ended.",
         _ => "The bill is no longer active. Thank you to everyone who acted.",
     };
 

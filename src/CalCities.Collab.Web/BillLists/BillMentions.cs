@@ -71,7 +71,7 @@ internal sealed partial class BillMentions(RosterFindings findings)
         ImmutableArray<BillMention> all = [.. mentions.Take(MaxMentions + 1)];
         if (all.Length <= MaxMentions)
             return all;
-        findings.ProblemOfFile(all[^1].Line, "Up to 2,000 bill numbers are read at once. Split the list here.");
+        findings.ProblemOfFile(all[^1].Line, "You can add up to 2,000 bill numbers at once. Split the list here.");
         return [];
     }
 
@@ -83,12 +83,12 @@ internal sealed partial class BillMentions(RosterFindings findings)
         if (KindsOf(sheet) is not { } kinds)
         {
             if (sheet.Headings.Length > 1)
-                findings.Note("No column is headed “Bill”, so only bill numbers are read. Add headings to bring tags and notes along.");
+                findings.Note("No column is headed “Bill”, so only bill numbers are read. Add headings to import tags and notes too.");
             return Shown(sheet, Sheets.Rows(sheet.Source.Text)).SelectMany(row => InLine(row.Line, row.Cells));
         }
 
         foreach (var title in sheet.Titles)
-            findings.Note("What is above the headings is passed over.", title.Line);
+            findings.Note("Rows above the headings are skipped.", title.Line);
         var others = Enumerable.Range(0, kinds.Length).Where(column => kinds[column] == "" && sheet.CellsOf(column).Any()).ToList();
         if (others.Count > 0)
             findings.Note($"Columns that are not read: {string.Join(", ", others.Select(sheet.NameOf))}.");

@@ -91,7 +91,7 @@ internal sealed class BillsToAdd
             return meant[0];
         var text = hasLetters
             ? $"{mention.Written} exists in {meant.Length} sessions. Which do you mean?"
-            : $"“{mention.Written}” has no letters. Which bill do you mean?";
+            : $"“{mention.Written}” has no prefix, such as AB. Which bill do you mean?";
         var options = meant.Select(bill => new RosterOption(bill.Id.Value, Describe(bill))).Append(new(RosterFindings.Out, "Leave it out"));
         var answer = findings.Ask(new($"bill {mention.Written}{session}", text, [.. options]) { HasProposal = hasLetters }, mention.Line);
         open += answer is null ? 1 : 0;
@@ -127,7 +127,8 @@ internal sealed class BillsToAdd
             return null;
         var options = Enum.GetValues<Position>().Select(one => new RosterOption(one.ToString(), MotionText.Of(one))).ToList();
         var question = new RosterQuestion(
-            $"position {mention.Position}", $"Which position is “{BillColumns.Start(mention.Position)}”?", [.. options, new(None, "None")]);
+            $"position {mention.Position}", $"Which position is “{BillColumns.Start(mention.Position)}”?",
+            [.. options, new(None, "Not set")]);
         var name = options.Find(option => TypedName.Key(option.Words) == key)?.Value ?? findings.Ask(question, mention.Line);
         return Enum.TryParse<Position>(name, out var position) ? position : null;
     }

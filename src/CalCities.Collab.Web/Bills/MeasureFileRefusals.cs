@@ -7,5 +7,5 @@ namespace CalCities.Collab.Bills;
 internal static class MeasureFileRefusals
 {
     public static readonly Refusal NoFile = new("NoFile", $"Choose a file of up to {Uploads.SizeOf(MeasureEndpoints.TextKind.MaxBytes)}.");
-    public static readonly Refusal NotAText = new("NotAText", "A text is a PDF, a Word document (.docx) or plain text (.txt). Save it as one of these and choose it again.");
+    public static readonly Refusal NotAText = new("NotAText", "The file must be a PDF, Word (.docx) or plain text (.txt). Save it in one of these formats and try again.");
 }

@@ -15,7 +15,7 @@ namespace CalCities.Collab.Changes;
 /// <summary>What changed in a period for the bills of a list, as a paper.</summary>
 internal sealed class CouncilReport(BillListView list, ReportRequest asked, DateOnly today, PrintDesk desk)
 {
-    public const string NoSuchList = "There is no such list, or it is not shared with you. Choose one of your lists in My bills.";
+    public const string NoSuchList = "This list does not exist or is not shared with you. Choose one of your lists in My bills.";
 
     /// <summary>More changes than these hide the ones that matter.</summary>
     private const int MaxWithoutSummary = 4;
@@ -46,8 +46,8 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
         List<PaperPart> parts =
         [
             new PaperPart.Paragraph([new($"{Pacific.Date(asked.From)} to {Pacific.Date(asked.To)}. ", PaperLook.Bold), new(Count())]),
-            PaperPart.Plain($"Status, positions and next steps are as of {Pacific.Date(today)}. Steps have the Legislature’s own dates; "
-                + "a change to its hearing schedule has the day we learned of it. Routine steps are left out, except the latest."),
+            PaperPart.Plain($"Status, positions and next steps are as of {Pacific.Date(today)}. Actions show the Legislature’s dates; "
+                + "a hearing schedule change shows the day we learned of it. Routine steps are left out, except the latest."),
         ];
         if (changed.Count > 0)
             parts.Add(new PaperPart.Heading(1, "Bills that changed, most important first"));
@@ -113,13 +113,13 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
         return $"{number}{(isMixed ? $" of {number.SessionName()}" : "")}{authors}: {bill.Subject}".TrimEnd(' ', ':', '.');
     }
 
-    private static string Of(ListEntry entry) => entry.Position is { } position ? MotionText.Of(position) : "None";
+    private static string Of(ListEntry entry) => entry.Position is { } position ? MotionText.Of(position) : "Not set";
 
     private static string OfLeague(WatchedBill watched)
     {
         if (watched.League is not { InForce.Words.Position: { } position } league)
-            return watched.League?.Suspended is null ? "None" : "Being reconsidered";
-        var since = league.IsDeclined ? "The Board voted No since" : PositionWords.Since(league.FreshnessOn(watched.Bill.Prints));
+            return watched.League?.Suspended is null ? "None taken" : "Being reconsidered";
+        var since = league.IsDeclined ? "The Board has since voted No" : PositionWords.Since(league.FreshnessOn(watched.Bill.Prints));
         return since is null ? MotionText.Of(position) : $"{MotionText.Of(position)} ({char.ToLowerInvariant(since[0])}{since[1..]})";
     }
 

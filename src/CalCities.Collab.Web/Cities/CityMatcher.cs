@@ -56,7 +56,7 @@ internal sealed class CityMatcher
     /// <summary>Why a name that is neither sure nor near is no city, and what would work.</summary>
     public static string WhyNot(string typed) => IsCounty(typed)
         ? $"“{typed}” is a county, and the league’s members are cities. Name the person’s city."
-        : $"There is no city “{typed}”. Write it as the directory does.";
+        : $"There is no city “{typed}”. Spell it as in the directory.";
 
     private static bool IsCounty(string typed) => Words(typed).Contains("county", StringComparer.Ordinal);
 

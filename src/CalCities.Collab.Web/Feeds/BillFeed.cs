@@ -57,9 +57,9 @@ internal static class BillFeed
             var (declined, confirmed) = (position.Declined, position.Confirmed);
             var stale = declined is not null || position.FreshnessOn(bill.Prints) == Freshness.Fresh ? null : bill.Prints[0];
             var since = declined?.Heard ?? declined?.At ?? confirmed?.At ?? word.Heard ?? word.At;
-            var (mark, what) = declined is not null ? ("-declined", "Asked since whether it still stands, the Board voted No.")
-                : stale is not null ? ($"-{stale.Id}", "The bill was amended since, and nobody has said yet whether the position still applies.")
-                : ("", confirmed is null ? "" : "It still applies to the bill as amended since.");
+            var (mark, what) = declined is not null ? ("-declined", "The Board has since voted No on whether it still stands.")
+                : stale is not null ? ($"-{stale.Id}", "The bill has since been amended, and the position has not yet been confirmed.")
+                : ("", confirmed is null ? "" : "It still applies to the bill as amended.");
             var again = declined is null && confirmed is not null ? $"-{since.ToUnixTimeMilliseconds()}" : "";
             entries = entries.Append(new BillFeedEntry($"position-{word.Said.ToString("D9", CultureInfo.InvariantCulture)}{again}{mark}",
                 $"{bill.Number}: the league’s position {(declined is null ? "is" : "was")} {MotionText.Of(taken)}",

@@ -58,8 +58,8 @@ internal static class HearingWords
         ListedWords.Unsaid => "Its page does not say",
         ListedWords.PlainAlone => "Only support and oppose",
         ListedWords.OppositionToo => "Support and oppose; “Oppose unless amended” as opposition",
-        ListedWords.Conditions => "Support and oppose, also with conditions",
-        ListedWords.ConcernsToo => "Support and oppose, also with conditions, and concerns",
+        ListedWords.Conditions => "Support, oppose and conditional positions",
+        ListedWords.ConcernsToo => "Support, oppose, conditional positions and concerns",
         ListedWords.NoConditionalSupport => "Support and oppose; not “Support if amended” or concerns",
         _ => "Nobody’s position",
     };
@@ -68,7 +68,7 @@ internal static class HearingWords
     public static string? Warning(LetterRule rule, Position position) => rule.ListedAs(position) switch
     {
         Listed.AsOpposition => $"This committee lists “{MotionText.Of(position)}” as opposition.",
-        Listed.Not => $"This committee’s analysis does not list “{MotionText.Of(position)}”: a letter is filed, and is not named there.",
+        Listed.Not => $"This committee’s analysis does not list “{MotionText.Of(position)}”. Such a letter is filed but not listed.",
         Listed.Unsaid => $"This committee does not say whether its analysis lists “{MotionText.Of(position)}”. Ask its staff.",
         _ => null,
     };

@@ -33,7 +33,7 @@ internal static class FormLimits
             return;
         }
         await Refuse(http, StatusCodes.Status413PayloadTooLarge,
-            $"This form holds too much, so the hub did not take it. A form can send up to {Uploads.SizeOf(MaxText)} of text, and a file up "
+            $"This form is too large, so it was not submitted. A form can send up to {Uploads.SizeOf(MaxText)} of text, and a file up "
             + "to the size named beside its field. Go back, shorten the text or choose a smaller file, and send it again.");
     }
 

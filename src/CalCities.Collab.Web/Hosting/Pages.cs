@@ -79,6 +79,6 @@ public static class Pages
             pages.Enabled = false;
         if (http.Features.Get<IAntiforgeryValidationFeature>() is { IsValid: false } && response is { HasStarted: false, StatusCode: StatusCodes.Status400BadRequest })
             await FormLimits.Refuse(http, response.StatusCode,
-                "This form was open for too long, so the hub did not take it. Go back, reload the page and send it again.");
+                "This form expired, so it was not submitted. Go back, reload the page and send it again.");
     }
 }

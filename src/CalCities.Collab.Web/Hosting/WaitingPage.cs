@@ -10,7 +10,7 @@ namespace CalCities.Collab.Hosting;
 internal sealed class WaitingPage(Outage outage, ILogger<WaitingPage> logger)
 {
     private const string Returns = """
-        <p>Keep this page open. It tries again by itself, and opens your page when the hub is back.</p>
+        <p>Keep this page open. It retries automatically and opens your page when the hub is back.</p>
         <p><a href="">Try again now</a></p>
         """;
 

@@ -72,7 +72,7 @@ internal sealed class NoticeMailWriter(MailedNotices notices, IGrainFactory grai
             {origin}{InboxWords.Address(entry)}
 
             --
-            You got this because of your email settings, or because it is urgent. Everything is in your inbox: {origin}/inbox
+            You received this because of your email settings or because it is urgent. Everything is in your inbox: {origin}/inbox
             No more emails about “{InboxWords.Of(row.Kind)}”: {stop}
             Email settings: {origin}/me/notices
             """;

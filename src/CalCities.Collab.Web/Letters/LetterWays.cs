@@ -37,7 +37,7 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
             "Died" => "has died",
             _ => $"was {end.ToLowerInvariant()}",
         }),
-        _ when bill.Facts is not null => new(null, null, "The hub has no letters for measures like this one. Its official page says who takes comments.", []),
+        _ when bill.Facts is not null => new(null, null, "We offer no letters on this kind of measure. Its official page says where to send comments.", []),
         { House: "Governor" } => BeforeGovernor(bill, now),
         { Secondary: "E&E", Location: "Enrollment" } => bill.Number!.IsResolution ? new(null, null, $"{bill.Number} is adopted. Letters are closed.", []) : BeforeGovernor(bill, now),
         { House: { } house, Secondary: "Committee", Location: { } code } =>
@@ -96,10 +96,10 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
     private static LetterWay BeforeGovernor(BillView bill, DateTimeOffset now)
     {
         if (GovernorsClock.Of(bill) is not { } clock)
-            return new(Governor, null, "The bill is on its way to the Governor, who then has 12 days to sign or veto it, 30 at the end of the session. Write now.", []);
+            return new(Governor, null, "The bill is headed to the Governor, who then has 12 days to sign or veto it (30 at the end of the session). Write now.", []);
         var due = Pacific.EndOf(clock.By);
-        return due > now ? new(Governor, due, $"The Governor signs or vetoes it by {Pacific.Date(clock.By)}{(clock.IsCertain ? "" : ", or within 30 days after the Legislature’s recess began")}. Write now.", [])
-            : new(Governor, due, $"The Governor’s time ended on {Pacific.Date(clock.By)}{(clock.IsCertain ? "" : ", or ends 30 days after the Legislature’s recess began")}.",
+        return due > now ? new(Governor, due, $"The Governor’s deadline to act is {Pacific.Date(clock.By)}{(clock.IsCertain ? "" : ", or 30 days after the Legislature’s recess began")}. Write now.", [])
+            : new(Governor, due, $"The signing period ended on {Pacific.Date(clock.By)}{(clock.IsCertain ? "" : ", or ends 30 days after the Legislature’s recess began")}.",
                 ["The outcome will appear here when the Legislature reports it.", "Write to the author about follow-up legislation next session."]);
     }
 }

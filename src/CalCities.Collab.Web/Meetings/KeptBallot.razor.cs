@@ -14,8 +14,8 @@ namespace CalCities.Collab.Meetings;
 /// </summary>
 public sealed partial class KeptBallot : ScriptComponent
 {
-    private const string TooLate = "It waited for more than half an hour. If the vote is still open, press your choice again.";
-    private const string OtherSeat = "You no longer sit in that seat.";
+    private const string TooLate = "It couldn't be sent for over half an hour. If the vote is still open, press your choice again.";
+    private const string OtherSeat = "You no longer hold that seat.";
 
     private ElementReference root;
 

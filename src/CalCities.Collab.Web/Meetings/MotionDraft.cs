@@ -9,8 +9,8 @@ namespace CalCities.Collab.Meetings;
 public sealed class MotionDraft
 {
     public const string EffectMissing = "Choose what the motion does if it is adopted.";
-    public const string NothingChanged = "Nothing is changed yet. Edit the words of the motion.";
-    public const string Outdated = "The motion has changed since you began. Choose which words to continue with.";
+    public const string NothingChanged = "You haven't changed anything. Edit the motion's wording.";
+    public const string Outdated = "The motion has changed since you began. Choose which wording to continue with.";
 
     private const string WordsOnly = "words", Approve = "approve", ApproveAsCorrected = "approve-as-corrected";
 
@@ -47,7 +47,7 @@ public sealed class MotionDraft
             effects.AddRange(MotionText.Adoptable.Select(position => (position.ToString(), MotionText.Of(position))));
         if (MinutesUp(room) is not null)
             effects.AddRange([(Approve, "Approves the minutes"), (ApproveAsCorrected, "Approves the minutes as corrected")]);
-        return effects.Count == 0 ? [] : [.. effects, (WordsOnly, "Nothing beyond its words")];
+        return effects.Count == 0 ? [] : [.. effects, (WordsOnly, "No automatic effect")];
     }
 
     public void StartFrom(StatedMotion motion) =>

@@ -22,7 +22,7 @@ internal sealed record Spoken(int Vote, VoteMethod? Method, int Quarter, string 
         if (session is { Business.AsksRecusals: true, Vote: null, Business.IsForAction: true })
         {
             var called = MeetingWords.Calendar(room.Plan.CalendarUp(session)) ?? room.Subject;
-            return new(session.Votes.LastVote, null, 0, $"{called} is called. If you have an interest in it, say so now.", result);
+            return new(session.Votes.LastVote, null, 0, $"{called} is called. If you have a conflict of interest, say so now.", result);
         }
 
         if (session.Vote is not { } vote)

@@ -112,28 +112,29 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
     private static string Note(string name, DateTimeOffset made, long told, int threads, long events) => string.Create(CultureInfo.InvariantCulture,
         $"""
         The record of {name}
-        Made on {Pacific.DateAndTime(made)} (Pacific), with the places of acts up to position {told} of the hub's log.
+        Made on {Pacific.DateAndTime(made)} (Pacific), with log positions up to position {told} of the hub's log.
 
         What is here
-        threads/      {threads} threads, a file each, to read: what was written and done in them by those whose record this is.
-        events.json   The same {events} acts as the hub's log holds them, and acts outside threads: what was done, its stream and the version there,
-                      its position in the whole log, and its time (UTC).
+        threads/      {threads} threads, one readable file each, with what the people in this record wrote and did there.
+        events.json   The same {events} actions as the hub's log holds them, plus actions outside threads. Each lists what was done,
+                      its stream and version, its position in the whole log, and its time (UTC).
 
         What is not here
-        Other people's words. Where a post answers or quotes another's, only that person's office and the date are shown.
-        In the record of a city: what its officials follow, and the titles of threads that others opened. Its letters, its own positions and the
-        warnings of the open-meeting law that its officials took note of are in the copies that its own clerk makes.
-        So is what they did on shared lists of bills. Their private lists are only in their own records.
-        What was done in a meeting since a vote was opened there that is not closed yet, where the body hides its ballots until then, and meanwhile
-        the positions of all acts: they would count the ballots. The next export has them.
+        Other people's words. Where a post replies to or quotes someone else, only that person's office and the date are shown.
+        A city's record leaves out what its officials follow, and the titles of threads that others opened. Only copies made by
+        the city's own clerk include its letters, its own positions, the open-meeting warnings that its officials acknowledged,
+        and what they did on shared lists of bills. Their private lists are only in their own records.
+        While a vote with hidden ballots is open, everything done in that meeting since the vote opened is left out, as are the
+        log positions of all actions, which would reveal the number of ballots. A later export includes them.
 
         How long it is kept
-        Posts are kept; nothing vanishes. An edited post keeps every text it had. A withdrawn or hidden post stays in the record, with its words,
-        and is marked so here. The hub has no messages that delete themselves.
+        Posts are never deleted. An edited post keeps every version. A withdrawn or hidden post stays in the record, with its text,
+        and is labeled as such. The hub has no messages that delete themselves.
 
         How to check that it is complete
-        Every act has a position in the hub's log. Positions run from 1 without a gap and are never given twice, and each stream's versions do too;
-        the hub's log can be checked as a whole (its command "verify"). Two exports of the same record, up to the same position, hold the same acts.
+        Every action has a position in the hub's log. Positions start at 1, have no gaps and are never reused; the same is true of
+        each stream's versions. The "verify" command checks the whole log. Two exports of the same record, up to the same position,
+        contain the same actions.
 
         """);
 

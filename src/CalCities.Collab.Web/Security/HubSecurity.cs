@@ -60,9 +60,9 @@ internal static class HubSecurity
     }
 
     private static string WhyRefused(HttpRequest request) => !request.IsHttps && request.Headers.Origin == $"https://{request.Host}"
-        ? "The hub was not told that it is behind HTTPS, so it did not take this. Tell whoever runs it: " +
+        ? "The hub was not told that it is behind HTTPS, so it rejected this. Tell whoever runs it: " +
           "Hub:Address must be the address that you opened."
-        : "This request came from another site, so the hub did not take it.";
+        : "This request came from another site, so the hub rejected it.";
 
     // When the response starts, so that neither a page (Blazor would set a weaker policy) nor an error's clean slate takes them away.
     private static void SetHeaders(HttpContext http) => http.Response.OnStarting(static state =>

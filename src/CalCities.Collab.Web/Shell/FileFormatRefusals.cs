@@ -15,5 +15,5 @@ internal static class FileFormatRefusals
     public static readonly Refusal Damaged = new("Damaged", "It is damaged or incomplete. Open it and save it again.");
 
     public static Refusal TooLarge(long bytes, long limit) => new("TooLarge",
-        $"It has {FileFormats.SizeOf(bytes)}, and the limit is {Uploads.SizeOf(limit)}. Choose a smaller file, or link to it.");
+        $"It is {FileFormats.SizeOf(bytes)}, and the limit is {Uploads.SizeOf(limit)}. Choose a smaller file, or link to it.");
 }

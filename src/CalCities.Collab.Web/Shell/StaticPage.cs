@@ -13,7 +13,7 @@ namespace CalCities.Collab.Shell;
 /// </summary>
 public abstract class StaticPage : ComponentBase
 {
-    private const string UnknownForm = "This form is out of date, so the hub did not take it. Fill it in again.";
+    private const string UnknownForm = "This form is out of date, so it was not submitted. Fill it in again.";
 
     /// <summary>Null unless a form came with this request.</summary>
     internal Submission? Submission { get; private set; }

@@ -25,15 +25,15 @@ internal static class Mails
     public static OutgoingMail SignIn(MemberId member, string to, string origin, IssuedEntry issued, string returnUrl) => new(
         member, SignInKind, to, "Your sign-in link for CalCities Collab",
         $"""
-        You, or someone with your address, asked to sign in to CalCities Collab.
+        We received a request to sign in to CalCities Collab with your email address.
 
-        Open this link and press the button on its page:
+        Open this link, then press the button to sign in:
         {origin}/signin/link/{EntryToken.Of(member, issued.Secret)}{(returnUrl == "/" ? "" : $"?returnUrl={Uri.EscapeDataString(returnUrl)}")}
 
-        To sign in on another device, go to {origin}/signin/code there and type your address and this code:
+        To sign in on another device, go to {origin}/signin/code and enter your email address and this code:
         {issued.Code[..4]} {issued.Code[4..]}
 
-        Link and code work once, for 30 minutes. If you did not ask for this, do nothing: no one can sign in without this email.
+        The link and code work once and expire in 30 minutes. If you didn't request this, ignore it. No one can sign in without it.
         """, issued.Ends);
 
     public static OutgoingMail SignOnLinked(MemberId member, string to, string origin, string signOnName) => new(
@@ -48,12 +48,12 @@ internal static class Mails
     public static OutgoingMail Invitation(MemberId member, string to, string origin, IssuedEntry issued, string displayName) => new(
         member, InvitationKind, to, "You are invited to CalCities Collab",
         $"""
-        CalCities Collab is where city officials of California follow the Legislature's bills and debate them with each other. There is an account for you: {displayName}.
+        CalCities Collab is where California city officials follow and debate state legislation. An account has been created for you: {displayName}.
 
-        Open this link and press the button on its page:
+        Open this link, then press the button to sign in:
         {origin}/invitation/{EntryToken.Of(member, issued.Secret)}
 
-        The link works once, until {Pacific.Day(issued.Ends)}. After that, go to {origin}/signin and ask for a sign-in link with this address: there is no password.
+        The link works once, until {Pacific.Day(issued.Ends)}. After that, go to {origin}/signin and request a sign-in link for this address. No password is needed.
 
         If you did not expect this, you can ignore it.
         """, issued.Ends);

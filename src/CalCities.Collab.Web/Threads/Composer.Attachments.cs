@@ -11,7 +11,7 @@ namespace CalCities.Collab.Threads;
 // The files of a new post. Each is checked and stored when it is chosen, and then saved with the draft.
 public sealed partial class Composer
 {
-    private const string NotArrived = "It did not arrive. Check your connection, then attach it again.";
+    private const string NotArrived = "The upload failed. Check your connection, then attach it again.";
 
     private static readonly string FileLimits =
         $"{FileFormats.Wanted}. Up to {Attachment.MaxPerPost} files of {Uploads.SizeOf(Attachment.MaxBytes)} each.";
@@ -63,7 +63,7 @@ public sealed partial class Composer
         try
         {
             if (!await Desk.CountUpload())
-                return "You have attached many files just now. Wait ten minutes, then attach it again.";
+                return "You have attached too many files in a short time. Wait ten minutes, then attach it again.";
             var content = new byte[file.Size];
             await using (var stream = file.OpenReadStream(Attachment.MaxBytes, CancellationToken.None))
                 await stream.ReadExactlyAsync(content, CancellationToken.None);
@@ -108,7 +108,7 @@ public sealed partial class Composer
             try
             {
                 if (!await Files.RenewAttachment(Thread, Me, file))
-                    return $"“{file.Name}” has waited too long and is no longer stored. Remove it and attach it again.";
+                    return $"“{file.Name}” was attached too long ago and has expired. Remove it and attach it again.";
             }
             catch (Exception failure) // The database is away; the text stays in the box.
             {

@@ -70,7 +70,7 @@ public sealed partial class Composer
     public async Task<PostAnswer> PostIt(string? from, long revision, int count, string? stance, string[]? mentions)
     {
         if (isSending)
-            return new("It is being sent already.", key) { IsUnsure = true };
+            return new("It is already being sent.", key) { IsUnsure = true };
         if (Taken(revision, count, stance, mentions) is not { } draft)
             return new("That didn't go through. Your text is kept: send it again.", key);
         if (!string.Equals(from, key, StringComparison.Ordinal))
@@ -78,7 +78,7 @@ public sealed partial class Composer
             // The answer to what was sent last never reached the page: the connection was lost between.
             return string.Equals(from, sent.Key, StringComparison.Ordinal) && string.Equals(draft.Text, sent.Text, StringComparison.Ordinal)
                 ? new(null, key)
-                : new("What you sent before is posted already. If this is something new, send it again.", key);
+                : new("Your earlier text was already posted. If this is something new, send it again.", key);
         }
 
         isSending = true;
@@ -103,7 +103,7 @@ public sealed partial class Composer
                         Renew();   // another page of this member has posted under this draft's ids: this one needs its own
                     return new(refusal.Sentence, key);
                 default:
-                    return new("The hub can't say yet whether that was recorded.", key) { IsUnsure = true };
+                    return new("The hub can't confirm yet that this was saved.", key) { IsUnsure = true };
             }
         }
         finally

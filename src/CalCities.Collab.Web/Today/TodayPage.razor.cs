@@ -151,7 +151,7 @@ public sealed partial class TodayPage : LiveComponent
         (conversations, elsewhere, known) = (talk, others, true);
     }
 
-    private static string Words(int needs) => needs == 1 ? "one thing needs you" : $"{Number(needs)} things need you";
+    private static string Words(int needs) => needs == 1 ? "1 item needs your attention" : $"{Number(needs)} items need your attention";
 
     private static string Number(int count) => count switch { 2 => "two", 3 => "three", 4 => "four", 5 => "five", _ => count.ToString(CultureInfo.InvariantCulture) };
 }

@@ -7,7 +7,7 @@ const settles = 700, doubleClick = 400, remembered = 5000;
 const acting = 'button, [role="button"]', pressable = `${acting}, summary, a[href]`, fields = 'input, select, textarea';
 const clickable = `${pressable}, label, [type="checkbox"], [type="radio"]`;
 const pageChanged = 'The page changed just as you pressed, so nothing was done. Check it, then press again.';
-const pressedTwice = 'Two presses in a row: only the first one counted.';
+const pressedTwice = 'You pressed twice. Only the first one counted.';
 const notLive = 'This page is still connecting, so nothing was done. Press again in a moment.';
 let standing = new Map(), hasChanged = false, frame, lastPress, down;
 
@@ -265,7 +265,7 @@ if (panel) {
         failed: ['No connection', 'The hub can’t be reached from here. Check your network, then try again. Drafts are kept.', 'Try again', retry],
         rejected: ['The hub was restarted', 'Reloading this page. Drafts are kept.'],
         'resume-failed': ['The hub was restarted', 'Reloading this page. Drafts are kept.'],
-        paused: ['This page was paused', 'It was not used for a long time. Drafts are kept.', 'Continue', resume],
+        paused: ['This page was paused', 'It was idle for a long time. Drafts are kept.', 'Continue', resume],
     };
 
     const say = state => {

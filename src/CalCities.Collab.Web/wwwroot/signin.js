@@ -41,7 +41,7 @@ for (const form of document.querySelectorAll('form[data-passkey]')) {
         if (button.ariaDisabled) return;
         problem.hidden = true;
         if (!window.PublicKeyCredential) {
-            problem.textContent = 'This browser can’t use passkeys here. Use the link by email.';
+            problem.textContent = 'This browser can’t use passkeys here. Sign in with an email link.';
             problem.hidden = false;
             return;
         }
@@ -50,9 +50,9 @@ for (const form of document.querySelectorAll('form[data-passkey]')) {
             await answer(form);
             form.submit();
         } catch (failure) {
-            problem.textContent = failure?.name === 'InvalidStateError' ? 'This device has a passkey for your account already.'
+            problem.textContent = failure?.name === 'InvalidStateError' ? 'This device already has a passkey for your account.'
                 : failure?.name === 'Error' && failure.message ? failure.message
-                : 'The device didn’t provide a passkey. Try again, or use the link by email.';
+                : 'The device didn’t provide a passkey. Try again, or sign in with an email link.';
             problem.hidden = false;
         } finally {
             button.ariaDisabled = null;

@@ -150,7 +150,7 @@ export function compose(root, owner, { member, place, key, most, kept, text, sta
             tell(`Not ${done} yet: the hub can’t be reached. Keep this page open, and your text goes out as soon as the hub is back.`);
         } else {
             unanswered.forget();
-            tell(answer.refusal ?? (box.value === said ? null : `Your text is ${done} as it was when you pressed, without later changes.`));
+            tell(answer.refusal ?? (box.value === said ? null : `Your text is ${done} as you submitted it, without your later changes.`));
             if (answer.refusal || box.value !== said) changed();
             else clear();
         }

@@ -30,7 +30,7 @@ public sealed class BillNoticesTests
     {
         var actions = Listed("CX15-2025-03-18", HearingStanding.Moved);
 
-        const string Sentence = "The hearing on AB 9001 was moved, so check its new date.";
+        const string Sentence = "The hearing on AB 9001 was moved. Check the new date.";
         Assert.Equal(
             [$"tell followers/bill/{Trees}: {Sentence}", $"tell followers/committee/CX15 except followers/bill/{Trees}: {Sentence}"],
             actions.Lines());

@@ -34,7 +34,7 @@ public sealed class HearingNoticesTests
         Assert.Equal(
             [
                 $"retract report/{Id}/{Trees}/1", $"retract report/{Id}/{Trees}",
-                $"tell followers/bill/{Trees}: AB 9001 passed at the {Hearing}, and you can read the report.",
+                $"tell followers/bill/{Trees}: AB 9001 passed at the {Hearing}. Read the report.",
             ],
             Lines(reported.Given(new HearingEvent.Confirmed(1, Mayor))));
     }
@@ -83,7 +83,7 @@ public sealed class HearingNoticesTests
         [
             $"retract letters-due/CX15/{Id}",
             $"tell ((followers/bill/{Trees} and asked/{Trees}) among officials) except linked senders/{Trees}/CX15: "
-                + "Letters on AB 9001 are due soon, and your city can still send one.",
+                + "Letters on AB 9001 are due soon. Your city can still send one.",
         ], Lines(Reminded));
 
     [Fact]

@@ -123,7 +123,7 @@ public sealed class AbsenceTests
     public void The_chair_hears_of_regrets_and_the_member_of_the_excuse_until_it_is_undone()
     {
         var sent = Posted.Do(Ana, new MeetingCommand.SendRegrets());
-        Assert.Equal(["tell chairs/eq: Mayor, Arcata can’t attend “June meeting”, and you can excuse the absence."], Told(sent));
+        Assert.Equal(["tell chairs/eq: Mayor, Arcata can’t attend “June meeting”. You can excuse the absence."], Told(sent));
         Assert.Equal(["retract regrets-sent/m1"], Told(sent.Do(Ana, new MeetingCommand.TakeBackRegrets())));
         Assert.Equal(["tell m1: Your absence from “June meeting” is excused."], Told(sent.Do(Chair, ExcuseAna)));
         Assert.Equal(["retract absence-excused/m1"], Told(sent.Do(Chair, ExcuseAna).Do(Chair, UndoAna)));

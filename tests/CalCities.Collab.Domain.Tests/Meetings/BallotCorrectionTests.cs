@@ -50,7 +50,7 @@ public sealed class BallotCorrectionTests
             + "and Committee Clerk corrected it to No: Misheard", corrected.View().Record[^1].Text);
         corrected.When(Corrects(Ana, Choice.No), Clerk).ThenNothing();
         var told = NoticeLines.ActionsFor<MeetingNotices, MeetingEvent, MeetingView>(corrected.Log).Lines();
-        Assert.Equal("tell m1: Your ballot in vote 1 was corrected from Yes to No, so tell the chair if that is wrong.", told[0]);
+        Assert.Equal("tell m1: Your ballot in vote 1 was corrected from Yes to No. Tell the chair if that is wrong.", told[0]);
     }
 
     [Fact]

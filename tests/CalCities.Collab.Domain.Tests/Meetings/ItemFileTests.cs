@@ -162,7 +162,7 @@ public sealed class ItemFileTests
         Assert.Empty(Notices(Scheduled.Do(Clerk, new MeetingCommand.AddItem(Item(ItemKind.Action, "Air"))).Do(Staff, Attach(Memo, 1))));
         var told = Assert.IsType<NoticeAction.Tell>(Assert.Single(Notices(Posted.Do(Staff, Attach(Memo)))));
         Assert.Equal(
-            ("The packet for “June meeting” has a new file, so download it again.", "Item 4: Solid waste", "/meetings/june/packet"),
+            ("The packet for “June meeting” has a new file. Download it again.", "Item 4: Solid waste", "/meetings/june/packet"),
             (told.Notice.Sentence, told.Notice.Excerpt, told.Notice.Address));
 
         static IEnumerable<NoticeAction> Notices(FakeMeeting meeting) => FileNotices.When(meeting.Log[^1], meeting.View());

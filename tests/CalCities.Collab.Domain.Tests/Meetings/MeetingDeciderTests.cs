@@ -526,7 +526,7 @@ public sealed class MeetingDeciderTests
     public void Who_seconded_a_motion_agrees_to_other_words_too_and_the_chair_or_the_clerk_enters_it()
     {
         MeetingCommand.AmendFriendly watch = new(1, new MotionWords(Position.Watch, "", ""));
-        Debated.When(watch, Ana).ThenRefused(new("SeconderAgrees", "Rosenberg's Rules: the seconder has to agree too. The chair asks them, and enters the new words."));
+        Debated.When(watch, Ana).ThenRefused(new("SeconderAgrees", "Rosenberg's Rules: the seconder has to agree too. The chair asks them and enters the new words."));
         foreach (var person in new[] { Chair, Clerk })
             Assert.Equal("By consent of mover and seconder the motion reads “Watch”", Debated.Do(person, watch).View().Record[^1].Text);
         Assert.Equal("By consent of its mover the motion reads “Watch”", Unseconded.Do(Chair, new MeetingCommand.SettleSecond(1, GoesOn: true)).Do(Ana, watch).View().Record[^1].Text);

@@ -29,7 +29,7 @@ public sealed class PositionNoticesTests
     [Fact]
     public void Followers_see_only_the_position_in_force() => Assert.Equal(
         [
-            $"tell followers/bill/{Bill}: The league took a position on AB 831, and you can read what it asks.",
+            $"tell followers/bill/{Bill}: The league took a position on AB 831.",
             "retract position", "restore position/1",
         ], Lines(Taken));
 
@@ -54,8 +54,8 @@ public sealed class PositionNoticesTests
     public void A_stale_position_is_told_to_staff_and_the_chair_of_the_body_that_decides() => Assert.Equal(
         [
             "retract stale",
-            "tell (staff and chairs/board): AB 831 was amended after the league took its position, "
-                + "so check whether the position still applies.",
+            "tell (staff and chairs/board): AB 831 was amended after the league took its position. "
+                + "Check whether the position still applies.",
         ], Lines(Stale));
 
     [Fact]

@@ -23,7 +23,7 @@ public sealed class ReferralNoticesTests
     [Fact]
     public void Staff_and_the_committees_chair_are_told_of_a_view_and_the_Boards_president_of_a_late_one()
     {
-        const string Sentence = "The Latino Caucus sent its view on SB 54, and you can read it.";
+        const string Sentence = "The Latino Caucus sent its view on SB 54.";
 
         Assert.Equal(["retract asked/latino", "retract view/latino", $"tell (staff and chairs/eq): {Sentence}"], Actions(Sent).Lines());
         Assert.Equal($"tell ((staff and chairs/eq) and chairs/board): {Sentence}",
@@ -33,7 +33,7 @@ public sealed class ReferralNoticesTests
     [Fact]
     public void The_group_hears_the_recommendation_with_the_chairs_answer_and_then_the_Boards_decision()
     {
-        const string Next = "“Support if amended” on SB 54, and you can compare that with the view of the Latino Caucus.";
+        const string Next = "“Support if amended” on SB 54. Compare that with the view of the Latino Caucus.";
 
         Assert.Equal([$"tell {Caucus}: Environmental Quality recommends {Next}"], Actions(Told).Lines());
         Assert.Equal($"The chair of Environmental Quality answered: {Answer.Text}", ((NoticeAction.Tell)Actions(Told)[0]).Notice.Excerpt);
@@ -61,7 +61,7 @@ public sealed class ReferralNoticesTests
     {
         var notice = Assert.IsType<NoticeAction.Tell>(Assert.Single(Actions(Commented))).Notice;
 
-        Assert.Equal(("Council Member, Davis sent your committee a comment on SB 54, and you can read it.", ""),
+        Assert.Equal(("Council Member, Davis sent your committee a comment on SB 54.", ""),
             (notice.Sentence, notice.Excerpt));
         Assert.Equal([true, false], new[] { Chair, Vice }.Select(who => notice.Type.MayRead(who.Looking().Standing, notice)));
     }

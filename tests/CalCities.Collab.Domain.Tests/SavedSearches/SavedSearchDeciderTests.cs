@@ -75,7 +75,7 @@ public sealed class SavedSearchDeciderTests
     public void A_search_that_grows_too_broad_is_paused_once_until_it_can_be_checked_again()
     {
         var paused = MatchingOne.When(new Pause(1, 20), By.TheHub).ThenRecorded(new SavedSearchEvent.Paused(1, "e-bike", 20));
-        Assert.Equal("Your saved search “e-bike” matches too many bills and is paused, so save a narrower one.", NoticeOf(paused).Sentence);
+        Assert.Equal("Your saved search “e-bike” matches too many bills and is paused. Save a narrower one.", NoticeOf(paused).Sentence);
         paused.When(new Pause(1, 30), By.TheHub).ThenNothing();
         Assert.False(paused.When(new Check(1, 30, [Bill(1)], []), By.TheHub).After.State.Find(1)!.IsPaused);
     }
@@ -88,7 +88,7 @@ public sealed class SavedSearchDeciderTests
 
         var notice = NoticeOf(told);
         Assert.Equal(
-            ("302 more bills match your saved search “e-bike”, so review them.",
+            ("302 more bills match your saved search “e-bike”.",
                 "Gut and amend: AB 901. Amended: AB 900. New: AB 2, AB 3, AB 4, AB 5, AB 6, AB 7. And 294 more.", "/search/saved?search=1"),
             (notice.Sentence, notice.Excerpt, notice.Address));
         Assert.Equal((SavedSearchDecider.MaxListed, 302), (told.State.Find(1)!.Finds.Length, told.State.Find(1)!.FindCount));

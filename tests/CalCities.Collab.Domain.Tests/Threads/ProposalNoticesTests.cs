@@ -18,18 +18,18 @@ public sealed class ProposalNoticesTests
 
     [Fact]
     public void A_proposed_motion_is_told_to_all_who_are_in_the_debate() => Assert.Equal(
-        [$"tell {Involved}: Council Member, Arcata proposed a motion in {Title}, which you can read and suggest changes to."],
+        [$"tell {Involved}: Council Member, Arcata proposed a motion in {Title}. Read it and suggest changes."],
             Lines(Proposed));
 
     [Fact]
     public void A_suggestion_is_told_to_the_proposer() => Assert.Equal(
-        [$"tell eq-member-01: Council Member, Ojai suggested a change to your motion in {Title}, which you can accept or decline."],
+        [$"tell eq-member-01: Council Member, Ojai suggested a change to your motion in {Title}. You can accept or decline it."],
         Lines(Suggested));
 
     [Fact]
     public void An_accepted_change_is_told_to_its_author_and_to_those_whose_answer_it_outdates() => Assert.Equal(
         [
-            $"tell eq-member-02: Council Member, Arcata accepted your change to a motion in {Title}, where you can read the wording.",
+            $"tell eq-member-02: Council Member, Arcata accepted your change to a motion in {Title}.",
             $"tell eq-chair: A motion that you answered in {Title} has new wording. You can say whether you support it now.",
         ], Lines(Suggested.After(Author, new AcceptChange(1, 1, 1))));
 
@@ -46,7 +46,7 @@ public sealed class ProposalNoticesTests
     {
         var answered = Posted.After(Neighbour, Say(Second, "Who pays?", Stance.Question)).After(ViceChair, new Agree(Second))
             .After(Chair, new MarkAnswer(Second, First));
-        Assert.Equal([$"tell eq-vice-chair, eq-member-02: A question of yours in {Title} has an answer that you can read."],
+        Assert.Equal([$"tell eq-vice-chair, eq-member-02: Your question in {Title} was answered."],
             NoticeLines.ActionsFor<ThreadNotices, ThreadEvent, ThreadView>(answered.Log).Lines());
     }
 

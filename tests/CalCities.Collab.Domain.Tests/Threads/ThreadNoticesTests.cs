@@ -18,17 +18,17 @@ public sealed class ThreadNoticesTests
     [Fact]
     public void A_new_thread_is_told_to_the_followers_of_its_group_and_its_bill() => Assert.Equal(
         [
-            $"tell (followers/group/eq and followers/bill/{Sb54}): Mayor, Davis opened the thread {Title}, which you can read and follow.",
+            $"tell (followers/group/eq and followers/bill/{Sb54}): Mayor, Davis opened the thread {Title}.",
             "eq-chair join opener/thread/t1",
         ], Actions(Opened).Lines());
 
     [Fact]
     public void A_post_is_told_by_the_most_personal_reason_first_and_last_to_whoever_opened_the_thread() => Assert.Equal(
         [
-            $"tell clerk: Council Member, Ojai mentioned you in {Title}, where you can reply.",
-            $"tell eq-member-01: Council Member, Ojai replied to you in {Title}, where you can answer.",
-            $"tell followers/thread/t1: Council Member, Ojai posted in {Title}, where you can read more.",
-            $"tell opener/thread/t1: Council Member, Ojai posted in your thread {Title}, where you can answer.",
+            $"tell clerk: Council Member, Ojai mentioned you in {Title}.",
+            $"tell eq-member-01: Council Member, Ojai replied to you in {Title}.",
+            $"tell followers/thread/t1: Council Member, Ojai posted in {Title}.",
+            $"tell opener/thread/t1: Council Member, Ojai posted in your thread {Title}.",
             $"eq-member-02 join participants/{Sb54}",
         ], Actions(Answered).Lines());
 
@@ -37,7 +37,7 @@ public sealed class ThreadNoticesTests
         [
             "revise post/second: Ask @Staff",
             "retract post/second/mention from clerk",
-            $"tell staff: Council Member, Ojai mentioned you in {Title}, where you can reply.",
+            $"tell staff: Council Member, Ojai mentioned you in {Title}.",
         ], Actions(Answered.GivenBy(Neighbour, new ThreadEvent.Edited(Second, "Ask @Staff", [OfStaff]))).Lines());
 
     [Fact]

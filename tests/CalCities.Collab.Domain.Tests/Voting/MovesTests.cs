@@ -171,7 +171,7 @@ public sealed class MovesTests
                 Move.Make(MotionKind.FixTimeToAdjourn),
             ],
             InOrder(few, Chair));
-        Assert.Equal(Rosenberg + "without a quorum the body may only adjourn, recess, fix the time to meet again, or call the absent.", Why(few, Chair, Move.Of(Act.OpenRollCall)));
+        Assert.Equal(Rosenberg + "without a quorum the body may only adjourn, recess, fix the time to meet again, or call absentees.", Why(few, Chair, Move.Of(Act.OpenRollCall)));
 
         // Such a motion can be seconded and voted, though a quorum is missing.
         var adjourning = Course.After(RuleSet.Rosenberg, few, Move.Make(MotionKind.Adjourn));
@@ -227,7 +227,7 @@ public sealed class MovesTests
         Assert.Equal(Rosenberg + "only the mover of the pending motion can withdraw it.", Why(debated, Member, Move.Of(Act.Withdraw)));
         Assert.Null(Moves.Against(RuleSet.RobertSmallBoard, OnMain, Maker, Move.Of(Act.Withdraw)));
         Assert.Equal(
-            Robert + "once it is debated a motion belongs to the body. The chair asks whether anyone objects.",
+            Robert + "once debate begins, a motion belongs to the body. The chair asks whether anyone objects.",
             Moves.Against(RuleSet.RobertSmallBoard, debated, Maker, Move.Of(Act.Withdraw))?.Sentence);
     }
 

@@ -79,7 +79,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Equal([.. all.Where(news => news != MeetingNotices.AgendaRevised), GroupNotices.SeatGiven], await Seen(chair));
         Assert.Equal([GroupNotices.SeatGiven], (await Of(oakland)).Select(row => row.Type));
         var canceled = new Notice(MeetingNotices.Canceled, new("meeting/june"), "June meeting, later",
-            "“June meeting, later” is canceled, so take it off your calendar.", "/meetings/june");
+            "“June meeting, later” is canceled.", "/meetings/june");
         var excerpt = $"Environmental Quality, {California.Appointment(Soon.AddDays(1))}: No quorum";
         Assert.Equal(canceled with { Excerpt = excerpt, Group = Eq }, (await Of(follower))[0].Notice);
     }
@@ -131,7 +131,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.DoesNotContain(MeetingNotices.Result, (await Of(member)).Select(row => row.Type));
         await Do(chair, June, new MeetingCommand.CloseVote(1));
         var result = (await Of(member))[0];
-        Assert.Equal(("Environmental Quality voted on “Bins”, and you can read the record.", "Adopted: 2 Yes, 0 No."),
+        Assert.Equal(("Environmental Quality voted on “Bins”. See the record.", "Adopted: 2 Yes, 0 No."),
             (result.Notice.Sentence, result.Excerpt));
 
         await Do(chair, June, new MeetingCommand.VoidVote(1, "Called wrongly"));
@@ -153,7 +153,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Equal([ThreadNotices.Posted, GroupNotices.SeatGiven], (await Of(chair)).Select(row => row.Type));
         var first = (await Of(oakland))[1];
         var posted = new Notice(ThreadNotices.Posted, new("thread/rates"), "Rates",
-            "Council Member, Arcata posted in “Rates”, where you can read more.", "/threads/rates#post-one");
+            "Council Member, Arcata posted in “Rates”.", "/threads/rates#post-one");
         Assert.Equal(new(first.Position, 0, 2, first.At, posted with { Excerpt = "What of bins?", Key = "post/one", Group = Eq }), first);
 
         // Who is mentioned again by an edit was told already; who is mentioned only now is told now.
@@ -390,7 +390,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         foreach (var (who, city) in new[] { (debater, ""), (member, " Your city’s was Oppose."), (oakland, " Your city’s was Support.") })
         {
             var told = Assert.Single(await Of(who), IsEnd);
-            Assert.Equal("AB 9001, which you worked on, was chaptered, and you can read its history.", told.Notice.Sentence);
+            Assert.Equal("AB 9001, which you worked on, was chaptered.", told.Notice.Sentence);
             Assert.Equal($"The league’s position was Support (under existing policy).{city} {chaptered.History!.Value[^1].Text}",
                 told.Excerpt);
         }

@@ -53,7 +53,7 @@ public sealed partial class WaysInTests : IAsyncLifetime
         using var again = await other.Submit("/signin", "/signin/link", ("token", Token(link)));
         Assert.Equal("/signin?problem=LinkUsed", again.Headers.Location?.OriginalString);
         Assert.Contains("This link has been used", await Page(other, "/signin?problem=LinkUsed"), StringComparison.Ordinal);
-        Assert.Contains("isn’t a link that the hub has sent", await Page(other, "/signin/link/m-clerk.guess"), StringComparison.Ordinal);
+        Assert.Contains("This link isn’t valid", await Page(other, "/signin/link/m-clerk.guess"), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -44,7 +44,7 @@ public sealed class AlertsPageTests : PagesOnAHub
         await Type(page, "#ask-what", "Call your senator.");
         await Type(page, "#ask-day", TimeProvider.System.GetUtcNow().AddDays(9).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
         await Type(page, "#ask-cities", "Ojia");
-        await page.WaitForAssertionAsync(() => Assert.Contains("No member city is called Ojia. Check the spelling.", page.Markup, StringComparison.Ordinal), Patience);
+        await page.WaitForAssertionAsync(() => Assert.Contains("No member city is named Ojia. Check the spelling.", page.Markup, StringComparison.Ordinal), Patience);
         await Type(page, "#ask-cities", "");
         await page.InvokeAsync(() => page.FindAll("label.check").Single(label => Words(label) == "Sacramento Valley").QuerySelector("input")!.Change(true));
         await page.WaitForAssertionAsync(() => Assert.Contains("This goes to one person.", page.Markup, StringComparison.Ordinal), Patience);
@@ -59,7 +59,7 @@ public sealed class AlertsPageTests : PagesOnAHub
         Assert.Empty(other.FindAll(".card.due"));
         await SignIn(davis);
         var today = Render<TodayPage>();
-        await Shows(today, "h1", "Today one thing needs you");
+        await Shows(today, "h1", "Today 1 item needs your attention");
         await Shows(today, ".card.due b", "AB 9001: Call your senator.");
         var asked = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, Bill.Value));
         await asked.WaitForElementAsync(".choice button", Patience);

@@ -48,7 +48,7 @@ public sealed class BillsToAddTests
             [
                 "AB 306 (2025–26, Lee): Water.", "Line 3: AB 99 (2025–26, Lee): Water.",
                 "Line 2: AB 306. Only its first mention counts, on line 1.", "Line 4: AB 9999",
-                "Line 1: “12” has no letters. Which bill do you mean?", "Line 5: SB 5 exists in 2 sessions. Which do you mean?",
+                "Line 1: “12” has no prefix, such as AB. Which bill do you mean?", "Line 5: SB 5 exists in 2 sessions. Which do you mean?",
                 "Line 6: No bill number in “the water bill”.",
             ],
             (string[])

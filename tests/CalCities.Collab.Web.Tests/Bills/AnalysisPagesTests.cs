@@ -39,7 +39,7 @@ public sealed class AnalysisPagesTests(OneHost one) : IClassFixture<OneHost>
         var page = await Page(browser, $"{Bill}/analyses/1");
         Assert.Equal("Assembly Local Government analysis of SB 9002", Words(page, "h1"));
         Assert.Equal("<script> [struck: shall]", Words(page, "article"));
-        Assert.StartsWith("This is about an earlier text. The bill became a different one",
+        Assert.StartsWith("This analysis covers an earlier version. The bill was rewritten",
             Words(page, "main .stale"), StringComparison.Ordinal);
         Assert.StartsWith(AnalysisText.OtherFormat, Words(await Page(browser, $"{Bill}/analyses/2"), "article"), StringComparison.Ordinal);
 
@@ -52,7 +52,7 @@ public sealed class AnalysisPagesTests(OneHost one) : IClassFixture<OneHost>
         string[] others = [$"{Bill}/analyses/3", $"{Bill}/analyses/x", "/bills/202520260AB9001/analyses/1", "/bills/x/analyses/1"];
         foreach (var address in others)
         {
-            Assert.Equal("This analysis is not here", Words(await Page(browser, address), "h1"));
+            Assert.Equal("Analysis not found", Words(await Page(browser, address), "h1"));
             using var missing = await browser.Open($"{address}/original");
             Assert.Equal(HttpStatusCode.NotFound, missing.StatusCode);
         }

@@ -86,7 +86,8 @@ public sealed class BillDetailsTests : BunitContext
         var replaced = Bill.Versions[0] with { Id = "20250AB900198AMD", Order = 98, Action = "Amended Senate", Date = new DateOnly(2025, 6, 23), Subject = "Sweepstakes." };
         var page = Details(SomeBills.After(SomeBills.Observed, SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(112), Subject = replaced.Subject, Versions = [replaced, Bill.Versions[0]] }));
 
-        Assert.Equal(["Amended Senate Jun 23, 2025 ⚠ A different bill from here on (a “gut and amend”)", "Introduced Feb 19, 2025 Subject then: Street trees: grants."],
+        Assert.Equal(["Amended Senate Jun 23, 2025 ⚠ A different bill from here on (a “gut and amend”)",
+            "Introduced Feb 19, 2025 Subject at the time: Street trees: grants."],
             page.FindAll("section[aria-labelledby=versions] li").Select(Text));
     }
 

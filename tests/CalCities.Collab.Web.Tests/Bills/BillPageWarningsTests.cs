@@ -68,7 +68,7 @@ public sealed class BillPageWarningsTests : PagesOnAHub
 
     [Theory]
     [InlineData("1:30", "Saved. Lists and calendars show 1:30 p.m.")]
-    [InlineData("Upon adjournment", "Saved. Without a clock time, calendars show it as all day.")]
+    [InlineData("Upon adjournment", "Saved. With no start time, calendars show it as an all-day event.")]
     public async Task Staff_read_how_a_hearings_time_was_understood(string typed, string answer)
     {
         await SignIn(staff);

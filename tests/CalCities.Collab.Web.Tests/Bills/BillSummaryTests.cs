@@ -38,7 +38,7 @@ public sealed class BillSummaryTests : PagesOnAHub
         await Do(Bill, new BillCommand.Observe(SomeBills.Observed with { Words = [new("20250AB900199INT", hash, "")] }));
 
         await Shows(Render<BillPage>(parameters => parameters.Add(one => one.Id, Bill.Value)), ".digest p",
-            "Existing law.", "This bill would fund trees.", "The digest goes on in the bill’s text");
+            "Existing law.", "This bill would fund trees.", "The digest continues in the bill’s text");
     }
 
     private Task Amend(int order, string subject) => Do(Bill, new BillCommand.Observe(SomeBills.Observed with

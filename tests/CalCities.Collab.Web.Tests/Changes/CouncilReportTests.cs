@@ -52,14 +52,15 @@ public sealed class CouncilReportTests(OneHost one) : IClassFixture<OneHost>
         string[] expected =
         [
             "Bills that changed, most important first",
-            "AB 3 (Primero): Street trees: grants", "City’s position: None. League’s position: None.",
+            "AB 3 (Primero): Street trees: grants", "City’s position: Not set. League’s position: None taken.",
             "Apr 30, 2025: Vetoed. Vetoed by Governor.", "Status: Vetoed.",
             "AB 2 (Primero): Street trees: grants", "City’s position: Oppose. League’s position: Watch.",
             "Apr 1, 2025: Amended. In the Assembly. Now also adds Penal Code Section 337o.",
             "Status: Assembly Local Government Committee. "
                 + $"Next: Hearing in Assembly Local Government on {Pacific.Date(today.AddDays(1))}.",
             "Note: Ask Parks.", "Soon.",
-            "Bills without a change", "AB 1 (Primero): Street trees: grants", "Assembly Local Government Committee", "None", "None",
+            "Bills without a change", "AB 1 (Primero): Street trees: grants", "Assembly Local Government Committee",
+            "Not set", "None taken",
         ];
         Assert.Equal("Apr 1, 2025 to Apr 30, 2025. 2 of 3 bills changed.", lines[0]);
         Assert.Equal(expected, lines[2..]);

@@ -142,7 +142,7 @@ public sealed class CityPageTests : PagesOnAHub
     {
         await SignIn(mayor);
 
-        await Shows(Open(slug), "h1", "There is no such city");
+        await Shows(Open(slug), "h1", "City not found");
     }
 
     private IRenderedComponent<CityPage> Open(string slug) => Render<CityPage>(p => p.Add(page => page.Slug, slug));

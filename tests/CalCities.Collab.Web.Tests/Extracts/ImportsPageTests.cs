@@ -88,7 +88,7 @@ public sealed class ImportsPageTests : IAsyncLifetime
         using var sent = await Upload(admin, await File.ReadAllBytesAsync(extract.Zip(), Xunit.TestContext.Current.CancellationToken), token: "forged");
 
         Assert.Equal("/admin/imports?problem=TooLate", sent.Headers.Location?.ToString());
-        Assert.Contains("This page was open for too long", await Page(admin, "/admin/imports?problem=TooLate"), StringComparison.Ordinal);
+        Assert.Contains("This page expired", await Page(admin, "/admin/imports?problem=TooLate"), StringComparison.Ordinal);
         Assert.Empty(Directory.CreateDirectory(Inbox).GetFileSystemInfos());   // the hub makes the folder at its first look
     }
 

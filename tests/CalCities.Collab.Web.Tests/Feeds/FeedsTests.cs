@@ -151,7 +151,7 @@ public sealed class FeedsTests : IAsyncLifetime
 
         var told = Assert.Single(BillFeed.Of(SomeBills.After(SomeBills.Observed, Amended), [], new([]), position));
 
-        Assert.Equal(("AB 9001: the league’s position was Support", "Board of Directors. Support. Asked since whether it still stands, the Board voted No.", Soon.AddDays(2)), (told.Title, told.Words, told.At));
+        Assert.Equal(("AB 9001: the league’s position was Support", "Board of Directors. Support. The Board has since voted No on whether it still stands.", Soon.AddDays(2)), (told.Title, told.Words, told.At));
     }
 
     [Fact]
@@ -168,12 +168,12 @@ public sealed class FeedsTests : IAsyncLifetime
         await host.Do(Trees, new BillCommand.Observe(Amended));
         var feed = await Feed(address, entries: 2);
         Assert.Equal(["AB 9001: the league’s position is Support", "AB 9001: amended"], feed.Items.Select(item => item.Title.Text).Order(StringComparer.Ordinal).Reverse());
-        Assert.Contains("The bill was amended since", Assert.IsType<TextSyndicationContent>(feed.Items.Single(item => item.Title.Text.EndsWith("Support", StringComparison.Ordinal)).Content).Text, StringComparison.Ordinal);
+        Assert.Contains("has since been amended", Assert.IsType<TextSyndicationContent>(feed.Items.Single(item => item.Title.Text.EndsWith("Support", StringComparison.Ordinal)).Content).Text, StringComparison.Ordinal);
         Assert.Equal(feed.Items.Select(item => item.Id), (await Feed(address)).Items.Select(item => item.Id));
         Assert.Equal(3, feed.Items.Select(item => item.Id).Append(feed.Id).Distinct(StringComparer.Ordinal).Count());
 
         await Do(staff, PositionId.Of(Trees), new PositionCommand.Confirm("The grants are as before.", "Urban forests, p. 4"));
-        var confirmed = await Told("It still applies to the bill as amended since.");
+        var confirmed = await Told("It still applies to the bill as amended.");
         Assert.DoesNotContain(confirmed.Id, feed.Items.Select(item => item.Id).Append(taken.Id));
 
         var replaced = Amended.Versions!.Value[0] with { Id = "20250AB900197AMD", Order = 97, Subject = "Sweepstakes." };

@@ -88,7 +88,7 @@ public sealed class HearingPagesTests : PagesOnAHub
                 $"Senate CS75 hears it {HearingWords.Day(Later.Day)}.",
                 $"Letters due {HearingWords.Due(due)} ·",
                 $"Our committee must vote by {HearingWords.Due(LetterRule.VoteBy(due))}",
-                "⚠ This committee’s analysis does not list “Support if amended”: a letter is filed, and is not named there.",
+                "⚠ This committee’s analysis does not list “Support if amended”. Such a letter is filed but not listed.",
             ], page.FindAll(".vote-by p").Select(Words), StringComparer.Ordinal), Patience);
         Assert.Equal([Later.Day, Day], page.FindAll("td.day a").Select(a => new HearingId(a.GetAttribute("href")!.Split('/')[^1]).Day));
     }
@@ -103,7 +103,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await page.WaitForElementAsync("#say-position", Patience);
 
         await page.InvokeAsync(() => page.Find("#say-position").Change("SupportIfAmended"));
-        await Shows(page, ".warns", "⚠ This committee’s analysis does not list “Support if amended”: a letter is filed, and is not named there.");
+        await Shows(page, ".warns", "⚠ This committee’s analysis does not list “Support if amended”. Such a letter is filed but not listed.");
         await page.InvokeAsync(() => page.Find("#say-position").Change("Support"));
         await Shows(page, ".warns");
     }
@@ -326,7 +326,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await SignIn(davis);
         Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(davis), FollowingId.Of(davis), new("follow"), new FollowingCommand.Follow(SubjectId.OfCommittee("CX15"))));
 
-        await Shows(Render<FollowedList>(), "ul[aria-label=Followed] .grow", "Assembly Local Government Committee of the Legislature");
+        await Shows(Render<FollowedList>(), "ul[aria-label=Followed] .grow", "Assembly Local Government Legislative committee");
     }
 
     [Fact]
@@ -370,7 +370,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await page.WaitForElementAsync("#keep-bill", Patience);
 
         await List("9001");
-        await Shows(page, ".refusal", "More than one bill matches “9001”. Write it as on its page, for example SB 12.");
+        await Shows(page, ".refusal", "More than one bill matches “9001”. Enter it as it appears on the bill’s page, such as SB 12.");
         await List("sb9001");
         await Shows(page, "ol.agenda .name", "AB 9001", "SB 9001");
 
@@ -537,7 +537,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Shows(page, ".hearings .name", "Assembly Local Government");
 
         Services.GetRequiredService<NavigationManager>().NavigateTo("/hearings?day=2031-01-06");
-        await Shows(Render<HearingsPage>(), "p.empty", "No hearing is listed for Mon, Jan 6. Committees announce them a few days ahead, and the Legislature’s records reach the hub once a night.");
+        await Shows(Render<HearingsPage>(), "p.empty", "No hearing is listed for Mon, Jan 6. Committees announce them a few days ahead, and this list is updated from the Legislature nightly.");
     }
 
     private static HearingCommand.Observe Seen() => new("", [new("1:30 p.m.", "Room 447", "")], [new(Bill, null, HearingStanding.Set, null)]);

@@ -55,7 +55,7 @@ public sealed class InboxMailTests : IAsyncLifetime
     {
         var mail = await Mentioned("one");
 
-        Assert.Equal(("Mayor, Davis mentioned you in “Rates”, where you can reply.", "mayor@arcata.example"),
+        Assert.Equal(("Mayor, Davis mentioned you in “Rates”.", "mayor@arcata.example"),
             (mail.Subject, mail.To.Mailboxes.Single().Address));
         Assert.Contains("\nhttps://hub.example/threads/rates#post-one\n", mail.TextBody!.ReplaceLineEndings("\n"), StringComparison.Ordinal);
         Assert.Contains("Ask @Mayor, Arcata (one)", mail.TextBody, StringComparison.Ordinal);
@@ -66,7 +66,8 @@ public sealed class InboxMailTests : IAsyncLifetime
         using var anyone = await host.Browser(null);
         var opened = await anyone.GetAsync(new Uri(stop, UriKind.Relative), Cancel);
         var asked = await anyone.GetAsync(opened.Headers.Location, Cancel);
-        Assert.Contains("You will get no more emails about “Mentions of you”", WebUtility.HtmlDecode(await asked.Text()), StringComparison.Ordinal);
+        Assert.Contains("You will get no more emails about “Mentions and bills assigned to you”",
+            WebUtility.HtmlDecode(await asked.Text()), StringComparison.Ordinal);
         Assert.Equal(MailWay.AtOnce, (await Choices()).WayOf(InboxKind.Mentions));
         using var press = new FormUrlEncodedContent([new("List-Unsubscribe", "One-Click")]);
         var stopped = await anyone.PostAsync(new Uri(stop, UriKind.Relative), press, Cancel);
@@ -126,7 +127,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         await host.QueueLegacy("arcata", "digest", "mayor@arcata.example", "", $"{one} {two}");
         using var digest = await MimeMessage.LoadAsync((await Written()).FullName, Cancel);
 
-        Assert.Matches(@"(?s)\(two\).*No more emails about “Mentions of you”", notice.TextBody);
+        Assert.Matches(@"(?s)\(two\).*No more emails about “Mentions and bills assigned to you”", notice.TextBody);
         Assert.Matches(@"(?s)\(two\).*\(one\).*This is your daily digest", digest.TextBody);
     }
 

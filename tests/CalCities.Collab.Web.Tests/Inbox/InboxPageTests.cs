@@ -17,8 +17,8 @@ public sealed class InboxPageTests : PagesOnAHub
     private const string
         Titles = "ul[aria-label=Notifications] b",
         Joined = "You joined Environmental Quality as a member, so see what is coming up there.",
-        Mentioned = "Mayor, Davis mentioned you in “Rates”, where you can reply.",
-        TwoPosts = "You can catch up on 2 new posts in “Rates”.";
+        Mentioned = "Mayor, Davis mentioned you in “Rates”.",
+        TwoPosts = "There are 2 new posts in “Rates”.";
 
     private static readonly ThreadId Rates = new("rates");
     private GroupId eq;
@@ -51,7 +51,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(arcata);
         var (page, bell) = (Render<InboxPage>(), Render<Bell>());
-        await Shows(page, Titles, "New: Mayor, Davis posted in “Rates”, where you can read more.", $"New: {Joined}");
+        await Shows(page, Titles, "New: Mayor, Davis posted in “Rates”.", $"New: {Joined}");
         await Shows(bell, ".bell", "2");
         Assert.Equal("", bell.Find("[role=status]").TextContent);
 
@@ -105,7 +105,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await page.InvokeAsync(() => page.Find("button[aria-label^='Mark as read: Mayor, Davis mentioned']").Click());
 
         await Shows(page, Titles,
-            Mentioned, "New: Mayor, Davis replied to you in “Rates”, where you can answer.", $"New: {Joined}");
+            Mentioned, "New: Mayor, Davis replied to you in “Rates”.", $"New: {Joined}");
     }
 
     [Fact]

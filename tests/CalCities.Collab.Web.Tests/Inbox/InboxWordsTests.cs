@@ -35,7 +35,7 @@ public sealed class InboxWordsTests : BunitContext
         var oldest = Row(ThreadNotices.Posted, 2) with { HasEarlier = hasEarlier };
         var posts = new InboxEntry([Row(ThreadNotices.PostedInOwnThread, 3), oldest], true);
 
-        Assert.Equal($"You can catch up on {count} new posts in “AB 831”.", InboxWords.Text(posts));
+        Assert.Equal($"There are {count} new posts in “AB 831”.", InboxWords.Text(posts));
     }
 
     private static InboxRow Row(NoticeType type, long position, string sentence = "", string excerpt = "") =>

@@ -95,7 +95,7 @@ public sealed class LetterPagesTests : PagesOnAHub
         await Shows(page, ".card.due b", "AB 9001 to Assembly Local Government");
         await Shows(page, ".card.due .muted", "5:00 p.m.");
         await Shows(page, ".card.due button", "Draft letter: AB 9001");
-        await Shows(page, "h1", "Today one thing needs you");
+        await Shows(page, "h1", "Today 1 item needs your attention");
         await page.InvokeAsync(() => page.Find(".card.due button").Click());
         await page.WaitForAssertionAsync(() => Assert.EndsWith($"/letters/{Bill}/davis/1", Services.GetRequiredService<NavigationManager>().Uri, StringComparison.Ordinal), Patience);
         await Shows(page, ".card.due a", "Continue letter: AB 9001");
@@ -336,7 +336,7 @@ public sealed class LetterPagesTests : PagesOnAHub
 
         await Take("fees and local control stay");
 
-        await Shows(page, ".stale p", "This text was written for “Oppose unless amended: fees stay”. Cities are offered no sample until you write one for the current position.");
+        await Shows(page, ".stale p", "This text was written for “Oppose unless amended: fees stay”. Cities won’t see a sample until you write one for the current position.");
         await Shows(list, "#ready ~ ul li :is(.chip, .muted)", "◆▼ Oppose unless amended", "Not offered at the moment");
 
         async Task Take(string condition) => Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(staff), PositionId.Of(Bill), new($"take-{++sent}"),
@@ -358,7 +358,7 @@ public sealed class LetterPagesTests : PagesOnAHub
             Versions = SomeBills.Observed.Versions!.Value.Add(new BillVersion("20250AB900198AMD", 98, new DateOnly(2025, 3, 10), "Amended Assembly", "Schools: lunch.", null, null, null, null, null, null)),
         }));
 
-        await Shows(page, "section .stale p", "The bill was replaced by another subject after this text was written. Cities are offered no sample until you write one for the current position.");
+        await Shows(page, "section .stale p", "The bill was gutted and amended after this text was written. Cities won’t see a sample until you write one for the current position.");
         await Shows(list, "#ready ~ ul li .muted", "Not offered at the moment");
         await Write("We oppose {bill}.");
         await Shows(page, "section .stale p");

@@ -61,8 +61,8 @@ public sealed class LetterWayTests
     {
         { "Senate", "Floor", "Third Reading", "In Floor Process", "Senate", "The Senate votes on it next." },
         { "Assembly", "Desk", null, "Pending Referral", null, "No committee has the bill yet." },
-        { "Governor", null, null, "Enrolled", "Governor", "The bill is on its way to the Governor" },
-        { "Assembly", "E&E", "Enrollment", "Passed", "Governor", "The bill is on its way to the Governor" },
+        { "Governor", null, null, "Enrolled", "Governor", "The bill is headed to the Governor" },
+        { "Assembly", "E&E", "Enrollment", "Passed", "Governor", "The bill is headed to the Governor" },
         { "Assembly", "E&E", "Engrossing", "In Desk Process", null, "No committee has the bill yet." },
         { "Governor", null, null, "Vetoed", null, "AB 9001 was vetoed." },
         { "Secretary of State", null, null, "Chaptered", null, "AB 9001 is now law." },
@@ -87,8 +87,8 @@ public sealed class LetterWayTests
     }
 
     [Theory]
-    [InlineData("2025-05-14", "The Governor signs or vetoes it by May 14, 2025.", 0)]
-    [InlineData("2025-05-15", "The Governor’s time ended on May 14, 2025.", 2)]
+    [InlineData("2025-05-14", "The Governor’s deadline to act is May 14, 2025.", 0)]
+    [InlineData("2025-05-15", "The signing period ended on May 14, 2025.", 2)]
     public void The_Governor_s_days_are_counted_from_the_presentation(string today, string words, int still)
     {
         var bill = SomeBills.After(SomeBills.Observed with
@@ -138,7 +138,7 @@ public sealed class LetterWayTests
         var rule = LetterWay.Now(bill with { Number = bill.Number! with { Measure = "RULE" }, Place = Before("", null, null, "Under way"), Facts = new("Air Resources Board", "", null, "") }, default);
 
         Assert.Equal((null, "ACR 9001 is adopted. Letters are closed."), (adopted.To, adopted.Words));
-        Assert.Equal((null, "The hub has no letters for measures like this one. Its official page says who takes comments."), (rule.To, rule.Words));
+        Assert.Equal((null, "We offer no letters on this kind of measure. Its official page says where to send comments."), (rule.To, rule.Words));
     }
 
     [Theory]

@@ -44,7 +44,7 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     public async Task The_posted_agenda_is_anyone_s_and_nothing_of_it_is_told_before()
     {
         using var anyone = await host.Browser(null);
-        Assert.Contains("There is no such agenda", await Read(anyone, "/agendas/june"), StringComparison.Ordinal);
+        Assert.Contains("Agenda not found", await Read(anyone, "/agendas/june"), StringComparison.Ordinal);
         await Do(chair, new MeetingCommand.PostAgenda());
         await Do(chair, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Not yet posted", null, null, [])));
 
@@ -58,8 +58,8 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
         var revised = WebUtility.HtmlDecode(await Read(anyone, "/agendas/june"));
         Assert.Contains("What changed in revision 2", revised, StringComparison.Ordinal);
         Assert.Contains("<ins>2. Not yet posted · Action</ins>", revised, StringComparison.Ordinal);
-        Assert.Contains("There is no such agenda", await Read(anyone, "/agendas/nobody-s"), StringComparison.Ordinal);
-        Assert.Contains("There is no such agenda", await Read(anyone, "/agendas/UPPER..x"), StringComparison.Ordinal);
+        Assert.Contains("Agenda not found", await Read(anyone, "/agendas/nobody-s"), StringComparison.Ordinal);
+        Assert.Contains("Agenda not found", await Read(anyone, "/agendas/UPPER..x"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -78,8 +78,8 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
         Assert.Contains("The air", first, StringComparison.Ordinal);
         Assert.DoesNotMatch("Another name|The library|The water", first);
         Assert.DoesNotContain("This is an earlier agenda", await Read(anyone, "/agendas/june?revision=2"), StringComparison.Ordinal);
-        Assert.Contains("There is no such agenda", await Read(anyone, "/agendas/june?revision=3"), StringComparison.Ordinal);
-        Assert.Contains("There is no such agenda", await Read(anyone, "/agendas/june?revision=first"), StringComparison.Ordinal);
+        Assert.Contains("Agenda not found", await Read(anyone, "/agendas/june?revision=3"), StringComparison.Ordinal);
+        Assert.Contains("Agenda not found", await Read(anyone, "/agendas/june?revision=first"), StringComparison.Ordinal);
     }
 
     [Fact]

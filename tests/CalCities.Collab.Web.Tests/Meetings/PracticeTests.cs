@@ -69,7 +69,7 @@ public sealed class PracticeTests : IAsyncLifetime
         Assert.Contains("Practice meeting", minutes.MainDocumentPart!.Document!.InnerText, StringComparison.Ordinal);
         foreach (var file in Files)
             Assert.StartsWith("NotFound", await Get(other, $"/meetings/{practice}{file}"), StringComparison.Ordinal);
-        Assert.Contains("There is no such agenda", await Get(own, $"/agendas/{practice}"), StringComparison.Ordinal);
+        Assert.Contains("Agenda not found", await Get(own, $"/agendas/{practice}"), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -53,7 +53,7 @@ public sealed class PreparingTests : PagesOnAHub
         await Hub.CaughtUp();
         await Submit(page);
 
-        await Shows(page, "section > [role=status]", "These meetings were all scheduled already.");
+        await Shows(page, "section > [role=status]", "All of these meetings were already scheduled.");
         var rows = await Meetings();
         Assert.Equal([("January meeting", At(1, 15, 13).AddMinutes(30)), ("February meeting", At(2, 26)), ("August meeting", At(8, 27))],
             rows.Select(row => (row.Title, row.Starts)));

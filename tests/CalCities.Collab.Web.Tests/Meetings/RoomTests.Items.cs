@@ -72,7 +72,7 @@ public sealed partial class RoomTests
         var sits = Do(recused, Deputy, new MeetingCommand.CheckIn(Ana.Member, Deputy.Member, false));
         Assert.Equal("Not recorded yet.", Words(Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(sits, Deputy))).Find(".receipt")));
         var place = Render<MyPlace>(p => p.Add(c => c.Room, RoomOf(sits, Ana)));
-        Assert.Equal("You are recused from this item, and Deputy, Arcata sits in the seat for it. When the item has ended, check in again.", Words(place.Find("p")));
+        Assert.Equal("You are recused from this item, and Deputy, Arcata has your seat for it. When the item has ended, check in again.", Words(place.Find("p")));
         Assert.Empty(place.FindAll("button"));
 
         var voted = Do(sits, Deputy, new MeetingCommand.Cast(1, Ana.Member, Choice.Yes, 1));

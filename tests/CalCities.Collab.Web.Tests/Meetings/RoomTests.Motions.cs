@@ -51,7 +51,7 @@ public sealed partial class RoomTests
     [InlineData("san jose", "Mayor, San José", "Mayor, San José is chosen.")]
     [InlineData("fre", "Mayor, Fremont; Mayor, Fresno", "2 members match. Keep typing, or press Tab to go through them.")]
     [InlineData("ma", "Mayor, Malibu; Mayor, Davis; 5 more", "7 members match. Keep typing, or press Tab to go through them.")]
-    [InlineData("lodi", "", "Nobody taking part matches that.")]
+    [InlineData("lodi", "", "No participant matches that.")]
     public async Task Typing_finds_a_member_and_Enter_takes_only_a_single_match(string typed, string shown, string status)
     {
         var (meeting, people) = Hall(PickedCities);

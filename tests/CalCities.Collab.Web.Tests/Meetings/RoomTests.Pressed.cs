@@ -75,7 +75,7 @@ public sealed partial class RoomTests
             said.Add(spoken.Sentence);
         }
 
-        const string Asked = "Water is called. If you have an interest in it, say so now.";
+        const string Asked = "Water is called. If you have a conflict of interest, say so now.";
         Assert.StartsWith("Vote 1: adopted.", said[0], StringComparison.Ordinal);
         Assert.Equal([said[0], said[0], Asked, Asked], said);
         Assert.Equal("", Spoken.After(null, RoomOf(voted, Ana)).Sentence);   // nor to who comes later

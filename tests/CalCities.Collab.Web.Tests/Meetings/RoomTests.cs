@@ -95,7 +95,7 @@ public sealed partial class RoomTests : BunitContext
         var roll = Render<RollCard>(p => p.Add(c => c.Room, room));
 
         Assert.Empty(vote.FindAll(".hemicycle"));
-        Assert.Contains("The tally shows when the chair has closed the vote.", vote.Markup, StringComparison.Ordinal);
+        Assert.Contains("The tally appears after the chair closes the vote.", vote.Markup, StringComparison.Ordinal);
         Assert.DoesNotContain(" to vote", vote.Markup, StringComparison.Ordinal);
         Assert.Equal(["Seat", "Status"], roll.FindAll("thead th").Select(head => head.TextContent), StringComparer.Ordinal);
         Assert.Equal("Vote 1 is open. Roll call.", Spoken.After(null, room).Sentence);
@@ -259,7 +259,7 @@ public sealed partial class RoomTests : BunitContext
 
         var floor = Render<FloorCard>(p => p.Add(c => c.Room, RoomOf(left, Chair)));
 
-        Assert.Equal("There is no quorum. Until members return, the body may only adjourn, recess, set the time to meet again, or call the absent.", floor.Find(".refusal").TextContent);
+        Assert.Equal("There is no quorum. Until members return, the body may only adjourn, recess, set a time to meet again, or call absentees.", floor.Find(".refusal").TextContent);
         Assert.Equal(["Adjourn", "FixTimeToAdjourn", "Recess"],
             floor.FindAll("button[data-kind]:not([aria-disabled])").Select(button => button.GetAttribute("data-kind")!).Order(StringComparer.Ordinal), StringComparer.Ordinal);
     }

@@ -100,7 +100,7 @@ public sealed class DirectoryTests : PagesOnAHub
     [Theory]
     [InlineData("nobody")]
     [InlineData("a b/c")]
-    public async Task Someone_who_is_not_there_says_where_everyone_is(string id) => await Shows(Person(id), "h1", "There is no such person");
+    public async Task Someone_who_is_not_there_says_where_everyone_is(string id) => await Shows(Person(id), "h1", "Person not found");
 
     private IRenderedComponent<PersonPage> Person(string id) => Render<PersonPage>(p => p.Add(page => page.Id, id));
 }

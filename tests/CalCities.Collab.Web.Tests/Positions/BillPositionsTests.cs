@@ -280,7 +280,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         // What a later vote in the hub decides stays, whatever is entered of before.
         await Resolve(board, GroupPower.Decides, Position.Support);
         await Shows(Head(), ".chip, .warns", "▲ Support");
-        await Shows(page, "form[aria-label='A decision taken elsewhere'] p.small[role=status]:not(.done)", $"The decision of {Shell.Pacific.Date(TimeProvider.System.GetUtcNow())} is newer: it stays as it is, and this one is kept beside it.");
+        await Shows(page, "form[aria-label='A decision taken elsewhere'] p.small[role=status]:not(.done)", $"The decision of {Shell.Pacific.Date(TimeProvider.System.GetUtcNow())} is newer and stays in effect. This one is kept on record.");
 
         await page.InvokeAsync(() => page.Find("[id^=mistake-]").Change("It was another bill."));
         await page.InvokeAsync(() => page.Find("form[aria-label^='Take the entry back']").Submit());

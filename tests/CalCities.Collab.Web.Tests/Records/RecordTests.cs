@@ -58,7 +58,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         Assert.Equal([3, 4, 5, 6, 7], events.Select(e => e.GetProperty("version").GetInt32()));
         Assert.All(events, e => Assert.Equal("eq-member-03", e.GetProperty("member").GetString()));
         Assert.All(events, e => Assert.True(e.GetProperty("position").GetInt64() > 0 && e.GetProperty("time").GetDateTimeOffset() > default(DateTimeOffset)));
-        Assert.Contains("Posts are kept; nothing vanishes.", record["README.txt"], StringComparison.Ordinal);
+        Assert.Contains("Posts are never deleted.", record["README.txt"], StringComparison.Ordinal);
         Assert.Contains($"{record.Count - 2} threads", record["README.txt"], StringComparison.Ordinal);
     }
 

@@ -16,7 +16,7 @@ public sealed class KeptRostersTests(RosterLeague league) : IClassFixture<Roster
     [InlineData("02-first-last-columns.csv", NewAna, NewBen, AnaChairs, $"Public Safety: {Ben}, as member",
         "~ The column “Phone” is not kept.")]
     [InlineData("04-city-of-davis.csv", NewAna, AnaChairs)]
-    [InlineData("05-titles-above.csv", NewAna, AnaChairs, "~ Lines 1, 2: What is above the headings is passed over.")]
+    [InlineData("05-titles-above.csv", NewAna, AnaChairs, "~ Lines 1, 2: Rows above the headings are skipped.")]
     [InlineData("06-merged-committee-names.csv", NewAna, NewBen, NewCara, "Dan Ott, Mayor, Lodi: new, dan.ott@lodi.test",
         "Eve Lau, Council Member, Davis: new, eve.lau@davis.test", AnaChairs, $"Public Safety: {Ben}, as member",
         $"Public Safety: {Cara}, as member", "Environmental Quality: Dan Ott, Mayor, Lodi, as chair",
@@ -31,7 +31,7 @@ public sealed class KeptRostersTests(RosterLeague league) : IClassFixture<Roster
     [InlineData("20-committee-suffix.csv", NewAna, NewBen, AnaChairs, $"Housing, Community, and Economic Development: {Ben}, as member")]
     [InlineData("26-vacant-seat.csv", NewAna, AnaChairs, "~ Line 3: This seat in Public Safety is vacant, so nobody is added for it.")]
     [InlineData("54-real.xlsx", NewAna, $"Public Safety: {Ana}, as member", "~ The column “Term ends” is not kept.",
-        "~ Line 1: What is above the headings is passed over.")]
+        "~ Line 1: Rows above the headings are skipped.")]
     public async Task A_roster_is_read_as_it_is_meant(string file, params string[] said) =>
         Assert.Equal(said, await league.Says(Kept(file)));
 

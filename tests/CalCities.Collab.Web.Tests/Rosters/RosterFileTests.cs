@@ -34,8 +34,8 @@ public sealed class RosterFileTests
     [InlineData("email,office,Phone,,\nAna Ruiz <ana@b.example>,Mayor,555,,x,", 2,
         "The column “Phone” is not kept.", "The column “E” is not kept.")]
     [InlineData("Committee:,Water\nAsk staff@league.example\nname,email,office\nAna Ruiz,ana@b.example,Mayor\nname,email,office\nTotal,1", 4,
-        "Lines 1, 2: What is above the headings is passed over.", "Line 5: The headings are repeated here, and skipped.",
-        "Line 6: “Total” is no person’s row.")]
+        "Lines 1, 2: Rows above the headings are skipped.", "Line 5: The headings are repeated here, and skipped.",
+        "Line 6: “Total” doesn’t look like a person’s row.")]
     public void A_person_is_read_however_the_table_is_laid_out_and_what_is_assumed_is_said(string text, int line, params string[] notes)
     {
         var (lines, findings) = Read(text);
@@ -71,7 +71,7 @@ public sealed class RosterFileTests
 
         Assert.Equal(RosterFile.MaxRows, Read(rows.ToString()).Lines.Length);
         Assert.Equal(
-            ["Line 1: A file has 30,000 rows at most. Split it by group."],
+            ["Line 1: A file can have up to 30,000 rows. Split it by group."],
             Read(rows.Append("a@b.example\n").ToString()).Findings.Problems.Select(one => one.ToString()));
     }
 

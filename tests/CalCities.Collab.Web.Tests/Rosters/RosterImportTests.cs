@@ -121,7 +121,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
         await Do(hub, MemberId.OfEmail("new@davis.example"), new MemberCommand.Describe(null, "Mayor", "Davis", Duty.None));
         await hub.CaughtUp();
 
-        Assert.Equal("Mayor, Davis has been changed since. Undo takes back only what is still as the import left it; change the rest by hand.",
+        Assert.Equal("Mayor, Davis has changed since the import. Undo reverses only what hasn’t changed; edit the rest by hand.",
             await Import(hub).Undo(second, Staff, Caller.InProcess(Staff.Member), Cancel));
         await Do(hub, MemberId.OfEmail("new@davis.example"), new MemberCommand.Describe(null, "Council Member", "Davis", Duty.None));
         await hub.CaughtUp();
@@ -254,8 +254,8 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
     {
         { "nobody,,Mayor,Davis,,,,,,,", "Line 2, column email: “nobody” isn't an email address. Write it like mayor@city.example." },
         { ",,Mayor,Davis,,,,,,,", "Line 2, column email: This row names no one. Enter the person's email address." },
-        { "a@b.example,,,Davis,,,,,,,", "Line 2, column office: An office has 1 to 80 characters, such as Mayor." },
-        { "a@b.example,,Mayor,Reno,,,,,,,", "Line 2, column city: There is no city “Reno”. Write it as the directory does." },
+        { "a@b.example,,,Davis,,,,,,,", "Line 2, column office: Enter an office, such as Mayor, of up to 80 characters." },
+        { "a@b.example,,Mayor,Reno,,,,,,,", "Line 2, column city: There is no city “Reno”. Spell it as in the directory." },
         {
             "a@b.example,,Mayor,Davis,stff,,,,,,",
             "Line 2, column duty: There is no duty “stff”. Did you mean staff? Write none for an official of a city."
@@ -267,13 +267,13 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
             "a@b.example,,Mayor,,,council,,,,,",
             "Line 2, column body: A council or commission needs a city. Name the city, or write none here."
         },
-        { "a@b.example,,Mayor,Davis,,,zz,,,,", "Line 2, column group: There is no group “zz”. Write it as the page of groups does." },
+        { "a@b.example,,Mayor,Davis,,,zz,,,,", "Line 2, column group: There is no group “zz”. Spell it as on the Groups page." },
         { "a@b.example,,Mayor,Davis,,,,chair,,,", "Line 2, column group: A role needs a group. Name the group, or leave role and appointer empty." },
         { "a@b.example,,Mayor,Davis,,,eq,char,,,", "Line 2, column role: There is no role “char”. Did you mean chair? Roles are alternate, chair, clerk, delegate, guest, member, partner, seated alternate, vice chair." },
         { "a@b.example,,Mayor,Davis,,,eq,,sacramento-valey,,", "Line 2, column appointer: “sacramento-valey” appoints nobody to Environmental Quality. Did you mean Sacramento Valley?" },
         { "a@b.example,,Mayor,Davis,,,eq,,sacramento-valley,2026–27,", "Line 2, column term: This group has no next term planned. Leave it empty, or plan the term first." },
-        { "a@b.example,,Mayor,Davis,,,eq,alternate,sacramento-valley,,", "Line 2, column alternate_for: An alternate is named for a holder of the same appointer. Give the holder's email address." },
-        { "a@b.example,,Mayor,Davis,,,eq,alternate,sacramento-valley,,c@d.example", "Line 2, column alternate_for: That person holds no seat of the same appointer here. An alternate is named for one who does." },
+        { "a@b.example,,Mayor,Davis,,,eq,alternate,sacramento-valley,,", "Line 2, column alternate_for: An alternate needs a seat holder with the same appointer. Give the holder's email address." },
+        { "a@b.example,,Mayor,Davis,,,eq,alternate,sacramento-valley,,c@d.example", "Line 2, column alternate_for: An alternate stands in for someone with the same appointer. That person has no such seat." },
         {
             "a@b.example,,Mayor,Davis,,,eq,,sacramento-valley,,\nb@b.example,,Vice Mayor,Davis,,,eq,alternate,,,a@b.example",
             "Line 3, column appointer: An alternate for someone needs an appointer. Give both of them the same one."

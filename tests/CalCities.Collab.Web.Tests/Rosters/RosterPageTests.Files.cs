@@ -17,7 +17,7 @@ public sealed partial class RosterPageTests
     public async Task Accents_that_make_sense_both_ways_are_asked_about()
     {
         Assert.Equal(
-            ["? The file doesn’t say how its accents are saved. Which spelling is right? [Sol’s] [Solís]"],
+            ["? This file's accents can be read more than one way. Which spelling is right? [Sol’s] [Solís]"],
             await league.Says(FromMac("Ana Solís")));
         Assert.Equal(["Ana Solís, Mayor, Davis: new, a@x.example"], await league.Says(FromMac("Ana Solís"), "Solís"));
     }
@@ -41,7 +41,7 @@ public sealed partial class RosterPageTests
         rows = rows.Insert(rows.LastIndexOf("<row", StringComparison.Ordinal) + 4, " hidden='1'");
         var file = SomeWorkbook.Of([("All", $"<cols><col min='2' max='2' hidden='1'/></cols>{rows}"), (".Old", SomeWorkbook.Rows("x"))]);
         string[] notes =
-            ["~ The hidden sheet “.Old” is skipped.", "~ The column “Title” is hidden in the workbook, and is read all the same."];
+            ["~ The hidden sheet “.Old” is skipped.", "~ The column “Title” is hidden in the workbook, but is still read."];
 
         var asked = await league.Says(file);
         var (skipped, read) = (await league.Says(file, "Skip hidden rows"), await league.Says(file, "Read them too"));

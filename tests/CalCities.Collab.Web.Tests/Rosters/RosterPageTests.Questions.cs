@@ -26,7 +26,7 @@ public sealed partial class RosterPageTests
         "No seat", Mayor, "Mayor, Lodi: new, b@x.example", Seated)]
     [InlineData("2026 Public Safety Roster\nemail,office,city\na@x.example,Mayor,Davis",
         "? Line 3: A title names Public Safety. Are these its seats? [Yes, seat them] [No seat]",
-        "Yes, seat them", Mayor, Seated, "~ Line 1: What is above the headings is passed over.")]
+        "Yes, seat them", Mayor, Seated, "~ Line 1: Rows above the headings are skipped.")]
     public async Task Nothing_is_planned_until_the_question_is_answered(string text, string question, string press, params string[] said)
     {
         Assert.Equal([question], (await league.Says(text)).Where(line => line[0] != '~'));
@@ -35,7 +35,7 @@ public sealed partial class RosterPageTests
 
     [Fact]
     public async Task A_typed_answer_that_is_no_city_is_asked_again_with_the_reason() => Assert.Equal(
-        ["? Line 2: Which city is “Daviss”? There is no city “Reno”. Write it as the directory does. [Davis]"],
+        ["? Line 2: Which city is “Daviss”? There is no city “Reno”. Spell it as in the directory. [Davis]"],
         await league.Says("email,office,city\na@x.example,Mayor,Daviss", "Reno"));
 
     [Fact]
@@ -43,7 +43,7 @@ public sealed partial class RosterPageTests
     {
         var two = SomeWorkbook.Of([("A", Sheet("Lodi")), ("B", Sheet("Davis"))]);
 
-        Assert.Equal(["? The workbook has 2 sheets. Which one is imported? [A] [B]"], await league.Says(two));
+        Assert.Equal(["? The workbook has 2 sheets. Which one should be imported? [A] [B]"], await league.Says(two));
         Assert.Equal([Mayor], await league.Says(two, "B"));
         Assert.Equal([Mayor], await league.Says(SomeWorkbook.Of([("Notes", SomeWorkbook.Rows("Kept by staff")), ("B", Sheet("Davis"))])));
 
@@ -81,7 +81,7 @@ public sealed partial class RosterPageTests
             [Mayor, Next, "~ Line 2: The date is the first day of 2090–91, so the seat is in that term."],
             await league.Says($"{Row}10/9/2090"));
         Assert.Equal(
-            ["? Line 2: Which term of Community Services does Sep 10, 2090 mean? [The present term] [2090–91, from Oct 9, 2090]"],
+            ["? Line 2: Which term of Community Services does Sep 10, 2090 mean? [The current term] [2090–91, from Oct 9, 2090]"],
             await league.Says($"{Row}9/10/2090"));
     }
 

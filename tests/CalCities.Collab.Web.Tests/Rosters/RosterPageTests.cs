@@ -218,7 +218,7 @@ public sealed partial class RosterPageTests(RosterLeague league) : IClassFixture
         await own.CaughtUp();
 
         Console.WriteLine($"966 people: preview {read.TotalSeconds:0.0} s, with the import {watch.Elapsed.TotalSeconds:0.0} s");
-        Assert.Equal(["Nothing: the hub has all of this already."], (await Upload(file)).Says("[aria-labelledby=preview] .empty"));
+        Assert.Equal(["Nothing. The hub already has all of this."], (await Upload(file)).Says("[aria-labelledby=preview] .empty"));
     }
 
     private async Task<string> NameOf(string email)

@@ -124,7 +124,8 @@ public sealed class WrongAddressTests(RosterLeague league) : IClassFixture<Roste
         var page = await staff.Press(earlier, "Undo");
 
         Assert.Equal(Right, await AddressOf(mayor));
-        Assert.StartsWith("Mayor, Davis has been changed since.", Assert.Single(page.Says("main p.refusal")), StringComparison.Ordinal);
+        Assert.StartsWith("Mayor, Davis has changed since the import.",
+            Assert.Single(page.Says("main p.refusal")), StringComparison.Ordinal);
     }
 
     private static async Task<IDocument> Correct(HttpClient browser, MemberId member, string email)

@@ -15,7 +15,7 @@ namespace CalCities.Collab.SavedSearches;
 /// <summary>Saved searches on a real hub that imports the tests' extract, in which AB 9001 is about street trees.</summary>
 public abstract class SavedSearchCheckerContract : IAsyncLifetime
 {
-    private const string Replaced = "AB 9001 was gutted and amended, and now matches your saved search “e-bike”, so read it.";
+    private const string Replaced = "AB 9001 was gutted and amended, and now matches your saved search “e-bike”.";
 
     private readonly ExtractFolder folder = new();
     private TestHub hub = null!;
@@ -69,7 +69,7 @@ public abstract class SavedSearchCheckerContract : IAsyncLifetime
         await AddName(await hub.Join("staff", "Staff", null, Duty.Staff), "green", "street trees", "Arbor Week");
         await Import();
 
-        const string Both = "2 more bills match your saved search “green”, so review them.";
+        const string Both = "2 more bills match your saved search “green”.";
         Assert.Equal([Both], await Told());
         Assert.Equal("New: AB 9001, ACR 9003.", (await Rows(mayor))[0].Excerpt);
 
@@ -90,7 +90,7 @@ public abstract class SavedSearchCheckerContract : IAsyncLifetime
 
         folder.WithText(1, "Cities may plant a sycamore.");
         await Import();
-        Assert.Equal(["AB 9001 was updated and now matches your saved search “sycamore”, so read it."], await Told());
+        Assert.Equal(["AB 9001 was updated and now matches your saved search “sycamore”."], await Told());
     }
 
     [Fact]

@@ -24,7 +24,7 @@ public sealed class SavedSearchesPageTests(OneHost shared) : IClassFixture<OneHo
         var refused = await mayor.Press(await mayor.Read(Address), "Save this search", ("words", "?!"));
         Assert.Equal([$"words: {SavedSearchRefusals.BadText.Sentence}"], refused.Errors());
         refused = await mayor.Press(refused, "Save this search", ("words", "one two three four five six seven eight nine"));
-        Assert.Equal(["words: A search takes up to 8 words. Leave some out."], refused.Errors());
+        Assert.Equal(["words: A search can have up to 8 words. Leave some out."], refused.Errors());
 
         const string Search = "/search?q=parks+%26+trails";
         var saved = await mayor.Press(await mayor.Read(Search), "Tell me about new bills");

@@ -90,7 +90,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
         browser.DefaultRequestHeaders.Remove("Accept");
         using var bare = await browser.Open("/no/such/page");
 
-        Assert.Contains("<h1>There is no such page</h1>", await page.Text(), StringComparison.Ordinal);
+        Assert.Contains("<h1>Page not found</h1>", await page.Text(), StringComparison.Ordinal);
         Assert.Equal((HttpStatusCode.NotFound, ""), (bare.StatusCode, await bare.Text()));
     }
 
@@ -121,7 +121,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
         using var foreign = await browser.Open("/hubs/live/of-tests");
 
         Assert.Equal((HttpStatusCode.OK, HttpStatusCode.Forbidden), (own.StatusCode, foreign.StatusCode));
-        Assert.Equal("This request came from another site, so the hub did not take it.", await foreign.Text());
+        Assert.Equal("This request came from another site, so the hub rejected it.", await foreign.Text());
     }
 
     [Theory]
@@ -162,7 +162,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
         using var answer = await browser.PostAsync(new Uri(action, UriKind.Relative), content, TestContext.Current.CancellationToken);
 
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        Assert.Contains("<p>This form was open for too long, so the hub did not take it.", await answer.Text(), StringComparison.Ordinal);
+        Assert.Contains("<p>This form expired, so it was not submitted.", await answer.Text(), StringComparison.Ordinal);
         Assert.False(answer.Headers.Contains("Set-Cookie"));
     }
 

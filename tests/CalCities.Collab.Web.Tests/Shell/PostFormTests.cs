@@ -41,7 +41,7 @@ public sealed class PostFormTests(SmallLeague league) : IClassFixture<SmallLeagu
     {
         using var answer = await league.Staff.Post("/admin/filings", "page");
 
-        Assert.Equal(["This form is out of date, so the hub did not take it. Fill it in again."], await answer.Errors());
+        Assert.Equal(["This form is out of date, so it was not submitted. Fill it in again."], await answer.Errors());
     }
 
     private static string? ValueOf(IDocument page, string name) => page.QuerySelector($"main [name={name}]")!.GetAttribute("value");

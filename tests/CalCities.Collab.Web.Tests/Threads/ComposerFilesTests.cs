@@ -35,7 +35,7 @@ public sealed class ComposerFilesTests : PagesOnAHub
         var box = await Open();
         await Choose(box, new Chosen("video.pdf", null) { Size = 200 << 20 }, new Chosen("page.pdf", "<html>"u8.ToArray()));
         await Shows(box, ".refusal:not([hidden])",
-            "“video.pdf” was not attached. It has 200 MB, and the limit is 20 MB. Choose a smaller file, or link to it.",
+            "“video.pdf” was not attached. It is 200 MB, and the limit is 20 MB. Choose a smaller file, or link to it.",
             $"“page.pdf” was not attached. {FileFormatRefusals.OtherFormat.Sentence}".Replace(" .", ".", StringComparison.Ordinal));
         Assert.Empty(box.FindAll(".attached"));
     }

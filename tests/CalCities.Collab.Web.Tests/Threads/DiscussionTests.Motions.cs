@@ -85,7 +85,7 @@ public sealed partial class DiscussionTests
 
         await Tap(page, ".suggestion", "Accept");
         await Reads(page, "#motion-1 .option", "I can support this 0", "Only with a change 0", "I can’t 0");
-        await Reads(page, "#motion-1 .choices > p.muted", "Not counted: 2 members who answered only an earlier wording.");
+        await Reads(page, "#motion-1 .choices > p.muted", "Not counted: 2 members who answered only on earlier wording.");
         await Reads(page, "#motion-1 .choices .stale > p",
             "You answered “I can support this” before this change. Please answer again.");
         await Reads(page, ".suggestion .warns",

@@ -24,7 +24,7 @@ public sealed partial class DiscussionTests
         await hub.CaughtUp();
         var page = await Show(chair);
         Assert.Equal("Should rates follow costs?", Words(Region(page, "The question").QuerySelector(".words")!));
-        Assert.Contains("That takes two stances with 3 or more people each.", Words(Region(page, "Common ground")),
+        Assert.Contains("This requires two stances with 3 or more people each.", Words(Region(page, "Common ground")),
             StringComparison.Ordinal);
         Assert.Contains("Who pays? #8, Council Member, Arcata", Words(Region(page, "Open questions")), StringComparison.Ordinal);
 
@@ -33,7 +33,7 @@ public sealed partial class DiscussionTests
             await Do(person, new ThreadCommand.Agree(new("s1")));
         await Do(member, new ThreadCommand.MarkAnswer(new("q"), new("s1")));
         await page.WaitForAssertionAsync(
-            () => Assert.Equal("The one question has an answer.", Words(Region(page, "Open questions").QuerySelector("p")!)), Long);
+            () => Assert.Equal("The only question has been answered.", Words(Region(page, "Open questions").QuerySelector("p")!)), Long);
         Assert.Equal("3 ▲ For|0 ◆ If amended|3 ▼ Against", string.Join('|', page.FindAll(".sides li").Select(Words)));
         Assert.Contains("1 moved from For to Against.", Words(Region(page, "Where we stand")), StringComparison.Ordinal);
         Assert.Equal("“Point 1” #3, Mayor, City b ▲ For 2 of 3 ▼ Against 2 of 3", Words(page.Find(".points.common")));

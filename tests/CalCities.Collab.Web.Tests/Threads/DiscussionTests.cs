@@ -136,7 +136,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         Assert.Equal(new PostAnswer(null, composer.Instance.Key), await composer.InvokeAsync(() => composer.Instance.PostIt(key, 2, 1, "None", [])));
         await Hand(composer, 3, "Something else");
         Assert.Equal(
-            new PostAnswer("What you sent before is posted already. If this is something new, send it again.", composer.Instance.Key),
+            new PostAnswer("Your earlier text was already posted. If this is something new, send it again.", composer.Instance.Key),
             await composer.InvokeAsync(() => composer.Instance.PostIt(key, 3, 1, "None", [])));
         Assert.Equal([$"post-{key}"], page.FindAll("ol[aria-label=Posts] > li").Select(row => row.Id));
     }
@@ -298,7 +298,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         Assert.DoesNotContain(page.FindAll("button"), button => Words(button).Contains("thread", StringComparison.Ordinal));
 
         var stranger = await Show(new MemberId("follower"), "h1");
-        Assert.Equal("No such discussion", Words(stranger.Find("h1")));
+        Assert.Equal("Discussion not found", Words(stranger.Find("h1")));
     }
 
     [Fact]

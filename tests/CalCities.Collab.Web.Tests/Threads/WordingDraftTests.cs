@@ -23,7 +23,7 @@ public sealed class WordingDraftTests
 
     [Theory]
     [InlineData("", 0, 5, "Choose the position that this motion takes, or “Words only”.")]
-    [InlineData("words", 5, 5, "Conditions go with a position. Choose one, or move these words to the wording.")]
+    [InlineData("words", 5, 5, "Conditions require a position. Choose one, or move this text into the motion's wording.")]
     [InlineData("words", 0, 0, "Write the motion as it would be moved.")]
     [InlineData("SupportIfAmended", 0, 5, "Say how the bill should be amended.")]
     [InlineData("Support", 0, 1_001, "This has 1,001 characters. Shorten it to 1,000.")]

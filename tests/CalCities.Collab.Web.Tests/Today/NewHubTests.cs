@@ -73,17 +73,17 @@ public sealed class NewHubTests : IAsyncLifetime
         var mayor = await host.Join("mayor", "Mayor", "Davis");
         await host.Services.GetRequiredService<IAccountBook>().Keep([(mayor, "mayor@davis.example")], Cancel);
         await host.Do(new CityId("davis"), new CityCommand.Register("Davis", "Yolo", new("valley")));
-        Assert.Equal(["Name someone as staff"], await Done());
+        Assert.Equal(["Add a league staff member"], await Done());
 
         await host.Do(new CityId("davis"), new CityCommand.SizeBody(LocalBody.Council, 5));
         await host.Services.GetRequiredService<AccountDirectory>().NoteInvited(mayor, DateTimeOffset.UtcNow);
         foreach (var page in new[] { "mission", "membership" })
             await staff.Press(await staff.Read($"/admin/front/write?id={page}"), "Publish", ("body", "Words."));
-        Assert.Equal(["Name someone as staff", Councils, "Invite people"], await Done());
+        Assert.Equal(["Add a league staff member", Councils, "Invite people"], await Done());
 
         await staff.Press(await staff.Read("/admin/front/write?kind=Contact"), "Publish",
             ("title", "Dues"), ("summary", "Ask."), ("office", "Finance"), ("phone", "555 0100"), ("email", "dues@league.example"));
-        Assert.Equal(["Name someone as staff", Councils, "Invite people", "Fill the public pages"], await Done());
+        Assert.Equal(["Add a league staff member", Councils, "Invite people", "Fill the public pages"], await Done());
     }
 
     private static string[] DoneIn(IDocument guide) =>

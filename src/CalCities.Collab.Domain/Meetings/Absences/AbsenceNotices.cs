@@ -20,7 +20,7 @@ public sealed class AbsenceNotices : INoticeRules<MeetingEvent, MeetingView>
         MeetingEvent.RegretsSent e =>
         [
             new Tell(Audiences.ChairsOf(view.Plan!.Group),
-                About(view, Regrets, e.Seat, $"{e.By.DisplayName} can’t attend “{view.Plan.Title}”, and you can excuse the absence.")),
+                About(view, Regrets, e.Seat, $"{e.By.DisplayName} can’t attend “{view.Plan.Title}”. You can excuse the absence.")),
         ],
         MeetingEvent.Excused e =>
             [new Tell(Audience.Of(e.Seat), About(view, Excused, e.Seat, $"Your absence from “{view.Plan!.Title}” is excused."))],

@@ -20,5 +20,5 @@ public static class AbsenceRefusals
         "Only voting members of this group are expected at its meetings, so you don't need to send regrets.");
 
     public static readonly Refusal TooLateForRegrets = new("TooLateForRegrets",
-        "The roll is open already. Ask the chair or the clerk to excuse you.");
+        "The roll is already open. Ask the chair or the clerk to excuse you.");
 }

@@ -42,7 +42,7 @@ public static class Parliamentarian
             return reason;
         var actsAlone = seat?.Occupant == member && session.Roll.Presiding != member;
         if (move.Act is Act.OfferFriendlyAmendment && session.Top is { Second: not null } && actsAlone)
-            return Never(session, "SeconderAgrees", "the seconder has to agree too. The chair asks them, and enters the new words.");
+            return Never(session, "SeconderAgrees", "the seconder has to agree too. The chair asks them and enters the new words.");
         return null;
     }
 

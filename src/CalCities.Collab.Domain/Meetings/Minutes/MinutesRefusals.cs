@@ -8,13 +8,13 @@ public static class MinutesRefusals
     public static readonly Refusal BadParagraph = new("BadParagraph",
         FormattableString.Invariant($"Write the paragraph in 1 to {MinutesBlock.MaxLength:N0} characters. For more, add a second one."));
     public static readonly Refusal NoSuchPlace = new("NoSuchPlace",
-        "The minutes have no such place. Choose the heading or paragraph that the new one should follow.");
+        "That place in the minutes wasn't found. Choose the heading or paragraph that the new one should follow.");
     public static readonly Refusal NotEditable = new("NotEditable",
         "Headings, ballots and results can't be edited. Add a paragraph below instead.");
     public static readonly Refusal StillBeingWritten = new("StillBeingWritten",
         "The hub is still writing this paragraph. Edit it after the meeting has adjourned, or add a paragraph below it now.");
     public static readonly Refusal ParagraphChanged = new("ParagraphChanged",
-        "Someone just changed this paragraph. Read how it reads now, then save again.");
+        "Someone just changed this paragraph. Read the new text, then save again.");
     public static readonly Refusal ApprovedAsTheLog = new("ApprovedAsTheLog",
         "These minutes were approved as a log, line by line. Correct a line on the meeting's page, under Record.");
 }

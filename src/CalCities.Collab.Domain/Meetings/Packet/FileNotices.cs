@@ -16,7 +16,7 @@ public sealed class FileNotices : INoticeRules<MeetingEvent, MeetingView>
     {
         if (recorded.Event is not MeetingEvent.FileAttached e || view.Plan is not { Revision: > 0 } plan)
             return [];
-        var sentence = $"The packet for “{plan.Title}” has a new file, so download it again.";
+        var sentence = $"The packet for “{plan.Title}” has a new file. Download it again.";
         var excerpt = FormattableString.Invariant($"Item {plan.NumberOf(e.Item)}: {plan.Find(e.Item)!.Text.Title}");
         var key = FormattableString.Invariant($"files/{California.Day(recorded.Time):o}");
         var tell = MeetingNotices.TellBody(view, FileAdded, sentence, excerpt, key);

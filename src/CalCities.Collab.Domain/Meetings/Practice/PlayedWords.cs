@@ -17,7 +17,7 @@ public static class PlayedWords
             { Vote.Method: VoteMethod.Voice, Top: { } motion } => Voices(PlayedMembers.Count(session, motion)),
             { Vote: { Method: VoteMethod.RollCall } vote } when AwaitsChair(session, vote) => "You vote too: press Yes, No or Abstain.",
             { Vote: not null } or { Top: not null } or { Speakers.Speech.Speaker.Seat: null } => null,
-            { Business: { IsForAction: true, AsksRecusals: true } } => "No member names a conflict of interest.",
+            { Business: { IsForAction: true, AsksRecusals: true } } => "No member declares a conflict of interest.",
             { Item: not null, Business.Stage: Stage.PublicComment } => "Nobody from the public comes forward.",
             { Item: PracticeAgenda.ActionItem, Business.Stage: Stage.Report } => "Staff: “We recommend two workshops next year.”",
             _ => null,

@@ -5,10 +5,10 @@ namespace CalCities.Collab.Meetings;
 public static class PracticeRefusals
 {
     public static readonly Refusal OnlyChairsPractice =
-        new(nameof(OnlyChairsPractice), "Only a group’s chair or vice chair can start a practice meeting of it.");
+        new(nameof(OnlyChairsPractice), "Only a group’s chair or vice chair can start a practice meeting.");
 
     public static readonly Refusal TooManyPractices = new(nameof(TooManyPractices),
-        $"You can start {PracticeIds.MaxPerDay} practice meetings a day. Go on with one of today’s, or start another tomorrow.");
+        $"You can start {PracticeIds.MaxPerDay} practice meetings a day. Continue one of today’s, or start another tomorrow.");
 
     public static readonly Refusal PracticeKeepsItsTitle = new(nameof(PracticeKeepsItsTitle),
         "A practice meeting keeps its title, time and place. You can change its agenda.");

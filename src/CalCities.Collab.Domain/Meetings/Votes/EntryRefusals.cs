@@ -16,7 +16,7 @@ public static class EntryRefusals
     public static readonly Refusal NotEnteredBallot = new("NotEnteredBallot",
         "Only a ballot that was entered for a member can be corrected. To change any other, the body must reconsider the vote.");
     public static readonly Refusal TooManyBallotCorrections = new("TooManyBallotCorrections",
-        $"A vote can be corrected {BallotCorrection.MaxPerVote} times at most. Ask the body to vote again.");
+        $"A vote can be corrected up to {BallotCorrection.MaxPerVote} times. Ask the body to vote again.");
     public static readonly Refusal VoteUnderWay = new("VoteUnderWay",
         "This correction changes a result, and another vote is under way. Enter it as soon as that vote is closed.");
     public static readonly Refusal VoidsOtherwise = new("VoidsOtherwise",

@@ -26,23 +26,23 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
         return recorded.Event switch
         {
             ThreadEvent.Proposed e => [Say(ThreadNotices.Involved(view), Asked, e.Proposal,
-                $"{e.By.DisplayName} proposed a motion in “{title}”, which you can read and suggest changes to.")],
+                $"{e.By.DisplayName} proposed a motion in “{title}”. Read it and suggest changes.")],
             ThreadEvent.Reworded e => [Reworded(e.Proposal)],
             ThreadEvent.ChangeSuggested e => [Say(Audience.Of(Find(e.Proposal).Proposer), Changed, e.Proposal,
-                $"{e.By.DisplayName} suggested a change to your motion in “{title}”, which you can accept or decline.")],
+                $"{e.By.DisplayName} suggested a change to your motion in “{title}”. You can accept or decline it.")],
             ThreadEvent.ChangeAccepted e => [Decided(e.Proposal, e.Suggestion, e.By, "accepted"), Reworded(e.Proposal)],
             ThreadEvent.ChangeDeclined e => [Decided(e.Proposal, e.Suggestion, e.By, "declined")],
             ThreadEvent.ProposalWithdrawn e => [Say(Audience.Of(Find(e.Proposal).Proposer), Changed, e.Proposal,
-                $"{e.By.DisplayName} removed your proposed motion from “{title}”, where you can still read it.")],
+                $"{e.By.DisplayName} removed your proposed motion from “{title}”. You can still read it there.")],
             ThreadEvent.PollOpened e => [new Tell(ThreadNotices.Involved(view),
-                ThreadNotices.About(view, Asked, $"{e.By.DisplayName} started a straw poll in “{title}”, where you can see it.") with
+                ThreadNotices.About(view, Asked, $"{e.By.DisplayName} started a straw poll in “{title}”.") with
                 {
                     Address = $"/threads/{view.Id}#poll-{e.Poll}",
                 })],
             ThreadEvent.SentToAgenda e => [Say(Behind(e.Proposal), Sent, e.Proposal,
-                $"{e.By.DisplayName} sent a motion from “{title}” to the agenda, and you can see where it is.")],
+                $"{e.By.DisplayName} sent a motion from “{title}” to the agenda.")],
             ThreadEvent.TakenOffAgenda e => [Say(Behind(e.Proposal), Sent, e.Proposal,
-                $"{e.By.DisplayName} took a motion from “{title}” off the agenda, and you can go on discussing it.")],
+                $"{e.By.DisplayName} took a motion from “{title}” off the agenda. You can keep discussing it.")],
             ThreadEvent.BriefWithdrawn { Because: not null } e => [Say(Approvers(e.Proposal), BriefWithdrawn, e.Proposal,
                 $"The agenda’s brief on “{title}” cited a removed post and was withdrawn. You can correct it and approve it again.")],
             _ => [],
@@ -61,7 +61,7 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
 
         Tell Decided(int number, int suggestion, Byline by, string how) =>
             Say(Audience.Of(Find(number).Suggestions[suggestion - 1].Author), Changed, number,
-                $"{by.DisplayName} {how} your change to a motion in “{title}”, where you can read the wording.");
+                $"{by.DisplayName} {how} your change to a motion in “{title}”.");
 
         // Only those who answered the version just before, so a run of changes tells each member once.
         Tell Reworded(int number)

@@ -10,7 +10,7 @@ internal sealed record AnalysisText(ImmutableArray<AnalysisBlock> Blocks, string
         TooLong = "This analysis is too long to show here.",
         Damaged = "The hub can’t read this file. It may be damaged.",
         NoWords = "This file has no text that the hub can show.",
-        OtherFormat = "The hub can’t show a file of this format.";
+        OtherFormat = "The hub can’t show a file in this format.";
 
     /// <summary>Documents nest some twenty deep. Reading one that nests without end would overflow the stack.</summary>
     public const int MaxDepth = 100;

@@ -19,7 +19,7 @@ public static class AgendaFiles
     {
         var meeting = new MeetingId(id);
         if (!meeting.IsAcceptable || meeting.IsPractice || await MeetingFacts.Of(grains, meeting) is not { Revision: > 0 } posted)
-            return NotFound("There is no such agenda. The link may be wrong, or the agenda is not posted yet.");
+            return NotFound("Agenda not found. The link may be wrong, or the agenda is not posted yet.");
         return AsWord(AgendaPaper.Posted(posted), $"agenda-{meeting}");
     }
 

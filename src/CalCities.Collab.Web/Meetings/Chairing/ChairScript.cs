@@ -15,7 +15,7 @@ internal static class ChairScript
         if (room.Session is not { } session)
             return BeforeTheRoll(room);
         if (!room.IsSitting)
-            return new("", null) { Note = "The meeting is adjourned, and its minutes are written." };
+            return new("", null) { Note = "The meeting is adjourned, and the minutes are ready." };
         if (CheckIn(room, session) is { } checkIn)
             return checkIn;
         return session.Phase switch
@@ -50,7 +50,7 @@ internal static class ChairScript
         if (session.Roll.SeatOf(room.Me) is { } own)
         {
             var back = new Offer("I am back", new MeetingCommand.Return(own.Holder));
-            return own.IsPresent ? null : new("", back) { Note = "You have stepped out. The vice chair can take the chair meanwhile." };
+            return own.IsPresent ? null : new("", back) { Note = "You have stepped out. The vice chair can preside until you return." };
         }
 
         if (session.Roll.Find(room.Me) is not { } seat || session.IsKeptOut(seat, room.Me))
@@ -83,7 +83,7 @@ internal static class ChairScript
         {
             return new NextStep("I am recused from this item, and ask the vice chair to preside.", null)
             {
-                Note = "The vice chair presses “Take the chair”. Without one, the clerk enters whom the members name.",
+                Note = "The vice chair presses “Take the chair”. If there is none, members choose someone and the clerk enters the name.",
             }.Or(Offer.Of(Act.FinishItem, room));
         }
 
@@ -91,7 +91,7 @@ internal static class ChairScript
         {
             return new("Without the recused members we have no quorum for this item, so it is postponed.", Offer.Of(Act.FinishItem, room))
             {
-                Note = "If alternates check in for them, the item can go on.",
+                Note = "If alternates check in for them, the item can proceed.",
             };
         }
 

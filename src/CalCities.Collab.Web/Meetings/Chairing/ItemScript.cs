@@ -54,7 +54,7 @@ internal static class ItemScript
             return new NextStep("Nominations are now in order.", nominations) { Note = note }.Or(finish);
         return new NextStep(business.IsOnCalendar ? "Is there a motion to adopt the consent calendar?" : "Is there a motion?", null)
         {
-            Note = note.Length > 0 ? note : "Members move on their devices. Enter a spoken motion below.",
+            Note = note.Length > 0 ? note : "Members make motions on their devices. Enter a spoken motion below.",
         }.Or(OwesComment(session) ? OpenComment : null, finish);
     }
 

@@ -73,7 +73,7 @@ internal static class VoteScript
     {
         var awaited = SharedTally.Of(room.View).Awaited;
         if (awaited == 0)
-            return new("Does anyone wish to change their vote?", close) { Note = "All are accounted for." };
+            return new("Does anyone wish to change their vote?", close) { Note = "Everyone is accounted for." };
         return new($"The question is on the {question}. Please vote yes, no or abstain.", close with { IsWaiting = true })
         {
             Note = awaited == 1 && room.OwesBallot

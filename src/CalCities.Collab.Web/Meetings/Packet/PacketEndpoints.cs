@@ -9,9 +9,9 @@ namespace CalCities.Collab.Meetings;
 /// <summary>A meeting's packet and its items' files, for members and for the public.</summary>
 internal static class PacketEndpoints
 {
-    private const string NoPacket = "There is no such packet. The link may be wrong, or the agenda is not posted yet.";
+    private const string NoPacket = "Packet not found. The link may be wrong, or the agenda is not posted yet.";
     private const string NoFile = "This file is not available. If it is for members, sign in and open the link again.";
-    private const string Busy = "The hub is making other packets. Try again in a minute.";
+    private const string Busy = "The hub is busy preparing other packets. Try again in a minute.";
 
     public static string AddressOf(MeetingId meeting, bool isPublic) => $"/meetings/{meeting}/packet.pdf{(isPublic ? "?for=public" : "")}";
 

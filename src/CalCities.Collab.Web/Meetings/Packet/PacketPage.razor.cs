@@ -15,7 +15,7 @@ public sealed partial class PacketPage
         [(FileReaders.Members, "Members only"), (FileReaders.Public, "The public, once the agenda is posted")];
 
     private static readonly string Limits = string.Create(CultureInfo.InvariantCulture,
-        $"{FileFormats.Wanted}. Up to {ItemFile.MaxPerItem} files an item and {ItemFile.MaxPerMeeting} a meeting. A PDF can have "
+        $"{FileFormats.Wanted}. Up to {ItemFile.MaxPerItem} files per item and {ItemFile.MaxPerMeeting} per meeting. A PDF can have "
         + $"{PdfBinder.MaxPagesOfFile:N0} pages. The packet takes PDFs up to {PacketPress.MaxPages:N0} pages and "
         + $"{Uploads.SizeOf(PacketPress.MaxBytes)} in all, and links to every other file.");
 

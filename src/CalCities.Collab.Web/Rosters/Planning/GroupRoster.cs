@@ -59,7 +59,7 @@ internal sealed class GroupRoster(
                 continue;
             if (after.GetValueOrDefault(whose) is not { Counts: true } holder || holder.By != seat.By)
                 findings.Problem(line, "alternate_for",
-                    "That person holds no seat of the same appointer here. An alternate is named for one who does.");
+                    "An alternate stands in for someone with the same appointer. That person has no such seat.");
         }
     }
 

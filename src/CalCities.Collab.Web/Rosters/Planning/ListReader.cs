@@ -74,7 +74,7 @@ internal static class ListReader
 
         var lists = sheets.Where(sheet => sheet.IsRoster).ToList();
         var options = sheets.Select(sheet => new RosterOption(sheet.Name, sheet.Name));
-        var text = $"The workbook has {sheets.Length} sheets. {(offersAll ? "Which should be read?" : "Which one is imported?")}";
+        var text = $"The workbook has {sheets.Length} sheets. {(offersAll ? "Which should be read?" : "Which one should be imported?")}";
         var name = findings.Ask(new(SheetKey, text, [.. offersAll ? options.Append(new(AllSheets, "All sheets")) : options])
         {
             Answer = lists is [var only] && findings.Said(SheetKey) is null ? new(only.Name, only.Name) : null,
@@ -104,7 +104,7 @@ internal static class ListReader
         var options = readings.Select(one => new RosterOption(one.Encoding.CodePage.ToString(CultureInfo.InvariantCulture), one.Sample))
             .ToList();
         var isClear = readings[0].Faults * 2 < readings[1].Faults && findings.Said(EncodingKey) is null;
-        var question = new RosterQuestion(EncodingKey, "The file doesn’t say how its accents are saved. Which spelling is right?",
+        var question = new RosterQuestion(EncodingKey, "This file's accents can be read more than one way. Which spelling is right?",
             [.. options])
         {
             Answer = isClear ? options[0] : null,

@@ -51,7 +51,7 @@ internal sealed class RosterImport(
             case Outcome.Refused refused:
                 return refused.Refusal.Sentence;
             case Outcome.Unknown:
-                return "That may not have been saved. Press the button once more: it is safe.";
+                return "That may not have been saved. It is safe to press the button again.";
         }
 
         return Partly(await RunUndo(import.Id, await Plan(import, cancel), caller.Pass));
@@ -129,7 +129,7 @@ internal sealed class RosterImport(
     {
         if (!await addresses.Give(plan, session))
         {
-            await GiveUp(id, "Two people would have one email address. Give each their own.");
+            await GiveUp(id, "Two people would share an email address. Give each their own.");
             return;
         }
 
@@ -203,7 +203,7 @@ internal sealed class RosterImport(
         foreach (var change in plan.People)
             if (now.GetValueOrDefault(change.Member) is not { } row || PersonState.Of(row) != change.After || row.Member == by.Member
                 || HasMovedOn(change))
-                return $"{now.GetValueOrDefault(change.Member)?.DisplayName ?? change.After.Office} has been changed since. Undo takes back only what is still as the import left it; change the rest by hand.";
+                return $"{now.GetValueOrDefault(change.Member)?.DisplayName ?? change.After.Office} has changed since the import. Undo reverses only what hasn’t changed; edit the rest by hand.";
         foreach (var some in plan.Seats.GroupBy(seat => seat.Group))
         {
             var view = await topics.ReadGroup(some.Key);
@@ -211,7 +211,7 @@ internal sealed class RosterImport(
             {
                 var held = (seat.Term is null ? view.Seats : view.Next?.Name == seat.Term ? view.Next.Seats : null)?.GetValueOrDefault(seat.Member.Value);
                 if ((held is null ? null : SeatState.Of(held)) != seat.After)
-                    return $"A seat in {view.Name} has been changed since. Undo takes back only what is still as the import left it; change the rest by hand.";
+                    return $"A seat in {view.Name} has changed since the import. Undo reverses only what hasn’t changed; edit the rest by hand.";
             }
         }
 

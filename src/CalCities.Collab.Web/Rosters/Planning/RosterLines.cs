@@ -54,7 +54,7 @@ internal sealed class RosterLines(RosterSheet sheet, ImmutableArray<string> kind
         }
         NoteColumns();
         foreach (var title in sheet.Titles)
-            findings.Note("What is above the headings is passed over.", title.Line);
+            findings.Note("Rows above the headings are skipped.", title.Line);
 
         var lines = ImmutableArray.CreateBuilder<RosterLine>();
         var (group, city) = ("", "");
@@ -64,7 +64,7 @@ internal sealed class RosterLines(RosterSheet sheet, ImmutableArray<string> kind
             if (IsRemark(row))
             {
                 var remark = FirstCellOf(row);
-                findings.Note($"“{remark[..Math.Min(remark.Length, MaxQuoted)]}” is no person’s row.", row.Line);
+                findings.Note($"“{remark[..Math.Min(remark.Length, MaxQuoted)]}” doesn’t look like a person’s row.", row.Line);
                 (group, city, titles) = ("", "", [remark]);
                 continue;
             }
@@ -96,7 +96,7 @@ internal sealed class RosterLines(RosterSheet sheet, ImmutableArray<string> kind
             return $"The columns “{twice[0]}” and “{twice[1]}” hold the same thing. Set one to “Not kept” below.";
         if (sheet.Rows.IsEmpty)
             return "There is no row below the headings. Add a row for each person or seat.";
-        return sheet.Rows.Length > RosterFile.MaxRows ? $"A file has {RosterFile.MaxRows:N0} rows at most. Split it by group." : null;
+        return sheet.Rows.Length > RosterFile.MaxRows ? $"A file can have up to {RosterFile.MaxRows:N0} rows. Split it by group." : null;
     }
 
     private void NoteColumns()
@@ -108,7 +108,7 @@ internal sealed class RosterLines(RosterSheet sheet, ImmutableArray<string> kind
             else if (kind.Length > 0 && kind != sheet.Known.KindOf(sheet.Headings[column]))
                 findings.Note($"The column “{sheet.NameOf(column)}” is read as {sheet.Known.All.Single(one => one.Kind == kind).Label}.");
             if (kind.Length > 0 && sheet.Source.HiddenColumns.Contains(column))
-                findings.Note($"The column “{sheet.NameOf(column)}” is hidden in the workbook, and is read all the same.");
+                findings.Note($"The column “{sheet.NameOf(column)}” is hidden in the workbook, but is still read.");
         }
         if (kinds.Length == Sheets.MaxColumns)
             findings.Note($"Only the first {Sheets.MaxColumns} columns are read.");
@@ -134,7 +134,7 @@ internal sealed class RosterLines(RosterSheet sheet, ImmutableArray<string> kind
             findings.Problem(row.Line, null,
                 $"There are {row.Cells.Length} fields here and {kinds.Length} columns. Put quotes around a field that contains a comma.");
         else if (kinds.Zip(row.Cells).FirstOrDefault(cell => cell.First.Length > 0 && cell.Second.Length > MaxCell).First is { } tooLong)
-            findings.Problem(row.Line, tooLong, $"A cell has {MaxCell} characters at most. Shorten it, or look for a stray quote.");
+            findings.Problem(row.Line, tooLong, $"A cell can have up to {MaxCell} characters. Shorten it, or look for a stray quote.");
         else if (error is not null)
             findings.Problem(row.Line, column, $"This cell shows the error {error}. Fix its formula, or type the value.");
         else

@@ -175,7 +175,7 @@ internal sealed class RosterMatching(RosterSheet sheet, ImmutableArray<RosterLin
         var near = known.Groups.Near(said);
         if (near.IsEmpty)
         {
-            Problem(line, "group", $"There is no group “{said}”. Write it as the page of groups does.");
+            Problem(line, "group", $"There is no group “{said}”. Spell it as on the Groups page.");
             return false;
         }
         var options = near.Select(one => new RosterOption(one.Group.Value, one.Name));

@@ -40,9 +40,9 @@ internal sealed class RosterPeople(RosterKnown known, RosterFindings findings)
         after = after with { Body = BodyOf(line, Agreed(rows, "body", one => one["body"]), before, after) };
 
         if (rows[0].Said.Has("office") && office is not { Length: <= MemberDecider.MaxNameLength })
-            findings.Problem(line, "office", $"An office has 1 to {MemberDecider.MaxNameLength} characters, such as Mayor.");
+            findings.Problem(line, "office", $"Enter an office, such as Mayor, of up to {MemberDecider.MaxNameLength} characters.");
         if (name is { Length: > MemberDecider.MaxNameLength })
-            findings.Problem(line, "name", $"A name has {MemberDecider.MaxNameLength} characters at most.");
+            findings.Problem(line, "name", $"A name can have up to {MemberDecider.MaxNameLength} characters.");
         if (duty == Duty.CityClerk && city is null)
             findings.Problem(line, "city", "A city clerk needs a city. Enter one.");
         if (member == known.By.Member && duty != before?.Duty)

@@ -65,7 +65,7 @@ internal sealed class RosterSeats(ImmutableArray<MatchedLine> lines, RosterKnown
         if (Sheets.DayOf(said) is { } day)
             return WhenOf(line, group, day);
         Problem(line, "term", group.Next is { } next
-            ? $"The next term of this group is {next.Name}. Write that, or leave it empty for the present one."
+            ? $"The next term of this group is {next.Name}. Write that, or leave it empty for the current one."
             : "This group has no next term planned. Leave it empty, or plan the term first.");
         return null;
     }
@@ -84,7 +84,7 @@ internal sealed class RosterSeats(ImmutableArray<MatchedLine> lines, RosterKnown
             return Next;
         }
         var question = new RosterQuestion($"term:{group.Group}:{day:o}", $"Which term of {group.Name} does {Pacific.Date(day)} mean?",
-            [new(Present, "The present term"), new(Next, $"{next.Name}, from {Pacific.Date(next.Begins)}")]);
+            [new(Present, "The current term"), new(Next, $"{next.Name}, from {Pacific.Date(next.Begins)}")]);
         return findings.Ask(question, line.Line);
     }
 
@@ -107,7 +107,7 @@ internal sealed class RosterSeats(ImmutableArray<MatchedLine> lines, RosterKnown
             return seat;
         return (holder ?? held?.For) is { } whose
             ? seat with { For = whose }
-            : Problem(line, "alternate_for", "An alternate is named for a holder of the same appointer. Give the holder's email address.");
+            : Problem(line, "alternate_for", "An alternate needs a seat holder with the same appointer. Give the holder's email address.");
     }
 
     /// <summary>Empty for a seat that no appointer counts; null for a problem.</summary>

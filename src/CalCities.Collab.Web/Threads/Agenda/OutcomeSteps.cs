@@ -93,7 +93,7 @@ internal static class OutcomeSteps
     private static string CountOf(ItemResult result)
     {
         if (result.Kind == ItemResultKind.Reconsidered)
-            return "no result stands";
+            return "no current result";
         if (result.Count is not { } count)
             return result.IsByVoice ? "by voice vote" : "without objection";
         var abstaining = count.Abstain > 0 ? FormattableString.Invariant($", {count.Abstain} abstaining") : "";

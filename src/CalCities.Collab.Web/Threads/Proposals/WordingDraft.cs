@@ -63,7 +63,7 @@ public sealed class WordingDraft
         if (takesPositions && Effect.Length == 0)
             return ("Choose the position that this motion takes, or “Words only”.", "position");
         if (words.Position is null && words.Condition.Length > 0)
-            return ("Conditions go with a position. Choose one, or move these words to the wording.", "conditions");
+            return ("Conditions require a position. Choose one, or move this text into the motion's wording.", "conditions");
         if (NeedsConditions && PlainText.IsBlank(words.Condition))
             return ("Say how the bill should be amended.", "conditions");
         if (words.Condition.Length > Proposal.MaxLength)
