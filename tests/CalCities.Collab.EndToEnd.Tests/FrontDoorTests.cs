@@ -163,9 +163,9 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
         await Shows(chair, ".motion .passage", Old);
 
         await using var staff = await (await HubSession.SignIn(hub.Address, "staff")).Connect(TestContext.Current.CancellationToken);
-        var (policy, last) = DemoLibrary.All[^1];
-        var next = new DocumentCommand.AddEdition(last.Head with { Number = 3 }, "# One\nNew words.\n# Two\nNew words.");
-        Assert.Equal(ExecuteAnswer.Recorded, (await staff.Execute(policy.Stream, "next", next, default)).Outcome);
+        var head = new EditionHead(3, Shelf.StandingPolicies, "Summary of Existing Policy and Guiding Principles", new(2024, 5, 10));
+        var next = new DocumentCommand.AddEdition(head, "# One\nNew words.\n# Two\nNew words.");
+        Assert.Equal(ExecuteAnswer.Recorded, (await staff.Execute(new DocumentId("policy").Stream, "next", next, default)).Outcome);
 
         await Do(new MeetingCommand.OpenVote(1, VoteMethod.HandCount), new MeetingCommand.EnterHands(1, seated.Count, 0, 0));
         await Do(new MeetingCommand.CloseVote(1));

@@ -17,14 +17,17 @@ public sealed class Limits
 }
 
 /// <summary>A token bucket a person and pace on this host.</summary>
-internal sealed class TokenBuckets(IOptions<Limits> limits, TimeProvider clock)
+public sealed class TokenBuckets(IOptions<Limits> limits, TimeProvider clock)
 {
     /// <summary>Beyond this many, buckets that have filled up again are forgotten: a full one is the same as none.</summary>
     private const int ForgetBeyond = 10_000;
 
     private readonly ConcurrentDictionary<(MemberId, Pace), TokenBucket> buckets = new();
 
-    public bool TryTake(MemberId member, Pace pace)
+    /// <summary>For a demonstration whose clock steps through months in seconds.</summary>
+    public void Refill() => buckets.Clear();
+
+    internal bool TryTake(MemberId member, Pace pace)
     {
         if (buckets.Count > ForgetBeyond)
             foreach (var (key, bucket) in buckets)

@@ -1,4 +1,5 @@
-using System.Globalization;
+using CalCities.Collab.Security;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace CalCities.Collab.Demo;
 
@@ -7,8 +8,42 @@ namespace CalCities.Collab.Demo;
 public sealed record Demonstration(bool IsOn)
 {
     /// <summary>What the settings say.</summary>
-    public static bool Asked(IConfiguration settings) =>
-        settings["Demo:Enabled"] is { Length: > 0 } said
-            ? bool.Parse(said.ToLower(CultureInfo.InvariantCulture))
-            : string.IsNullOrEmpty(settings.GetConnectionString("Hub")) && string.IsNullOrEmpty(settings["Hub:Address"]);
+    public static bool Asked(IConfiguration settings) => Switch(settings, "Demo:Enabled")
+        ?? (string.IsNullOrEmpty(settings.GetConnectionString("Hub")) && string.IsNullOrEmpty(settings["Hub:Address"]));
+
+    internal static bool? Switch(IConfiguration settings, string name) => settings[name] is { Length: > 0 } said ? bool.Parse(said) : null;
+}
+
+internal static class DemonstrationHosting
+{
+    /// <summary>Orleans times its own work by the real clock, also while the hub's is in the past.</summary>
+    private static readonly string[] OrleansClocks =
+    [
+        TimeProviderNames.Grains, TimeProviderNames.Messaging, TimeProviderNames.SystemTimers, TimeProviderNames.Membership,
+        TimeProviderNames.GrainDirectory,
+    ];
+
+    /// <summary>Fills the hub before it answers, where settings ask for a demonstration. After AddCluster.</summary>
+    /// <exception cref="StartRefusedException">Actors are asked for in a real hub.</exception>
+    public static void AddDemonstration(this IHostApplicationBuilder builder)
+    {
+        var (services, hasActors) = (builder.Services, Demonstration.Switch(builder.Configuration, "Demo:Actors"));
+        if (!Demonstration.Asked(builder.Configuration))
+        {
+            if (hasActors is true)
+                throw new StartRefusedException("Demo:Actors works only in a demonstration. Remove it, or set it to false.");
+            return;
+        }
+
+        var real = services.Last(service => service.ServiceType == typeof(TimeProvider) && !service.IsKeyedService)
+            .ImplementationInstance as TimeProvider ?? TimeProvider.System;
+        var clock = new DemoClock(real);
+        services.RemoveAll<TimeProvider>().AddSingleton<TimeProvider>(clock).AddSingleton(clock);
+        foreach (var name in OrleansClocks)
+            services.AddKeyedSingleton(name, real);
+        services.AddSingleton(new DemoFiles(DemoFiles.BesideTheProgram, Demonstration.Switch(builder.Configuration, "Demo:Small") is true));
+        services.AddSingleton<DemoPlayer>().AddSingleton<DemoUpcoming>().AddHostedService<DemoFill>();
+        if (hasActors is not false)
+            services.AddSingleton<DemoAudience>().AddSingleton<DemoStage>().AddHostedService<DemoActors>();
+    }
 }

@@ -11,13 +11,13 @@ public sealed record Tour(string Id, string Title, string Task, string Persona, 
     public const string Claim = "tour";
 
     public static readonly Tour Council = new("council", "Follow a bill as a council member",
-        "Follow it, join the debate and start a letter.", "eq-member-12", $"/bills/{DemoPositions.Bill("SB594")}");
+        "Follow it, join the debate and start a letter.", "eq-member-12", $"/bills/{TourSteps.Followed}");
 
     public static readonly Tour Chair = new("chair", "Chair a committee meeting",
         "Run a practice meeting, from the call to order to the minutes.", "eq-chair", "/meetings");
 
     public static readonly Tour Staff = new("staff", "Work as league staff",
-        "Take a position and put it on the public pages.", "staff", $"/bills/{DemoPositions.Bill("SB569")}");
+        "Take a position and put it on the public pages.", "staff", $"/bills/{TourSteps.Advised}");
 
     public static ImmutableArray<Tour> All { get; } = [Council, Chair, Staff];
 

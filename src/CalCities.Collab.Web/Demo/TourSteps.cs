@@ -13,7 +13,8 @@ namespace CalCities.Collab.Demo;
 /// <summary>The steps of each tour, from what has happened so far. The last is never done: it says what one has achieved.</summary>
 internal static class TourSteps
 {
-    public static readonly BillId Followed = DemoPositions.Bill("SB594"), Advised = DemoPositions.Bill("SB569");
+    public static readonly BillId Followed = new("202520260SB594"), Opposed = new("202520260AB306"), Advised = new("202520260SB569");
+    public static readonly ArticleId Homelessness = new("2026-homelessness");
     public static readonly ThreadId Debate = new("sb594-landfills");
 
     public static TourStep[] OfCouncil(MemberId me, FollowingView? following, ThreadView? debate, CityLetters? letters) =>
@@ -22,7 +23,7 @@ internal static class TourSteps
             "Press “Follow” just below Status to hear when SB 594 moves."),
         new(debate?.Posts.Any(post => post.Author == me || post.Agreements.Any(one => one.Member == me)) is true, $"/threads/{Debate}",
             "Your committee is debating it. Press “Agree” under a post, or write your own."),
-        new(letters is { Letters.IsEmpty: false }, $"/bills/{DemoLetters.Bill}",
+        new(letters is { Letters.IsEmpty: false }, $"/bills/{Opposed}",
             "The league already opposes another bill, AB 306. Press “Write our city’s letter”."),
         new(false, "/roadmap", "Your letter is started. Your roadmap shows what else a newcomer can do."),
     ];
@@ -33,9 +34,9 @@ internal static class TourSteps
             "Scroll to Positions. Open “Staff: write the plain summary” and say what SB 569 does."),
         new(position?.InForce is not null, Tour.Staff.Start,
             "Open “Staff: recommend, or take a position”, and take one under existing policy."),
-        new(priority?.Text?.Priority?.Bills.Contains(Advised) is true, ArticleWords.EditOf(DemoArticles.Homelessness),
+        new(priority?.Text?.Priority?.Bills.Contains(Advised) is true, ArticleWords.EditOf(Homelessness),
             "Type SB 569 into the bills of the priority on homelessness, and publish."),
-        new(false, $"/priorities/{DemoArticles.Homelessness}", "The public now sees the bill and your position under this priority."),
+        new(false, $"/priorities/{Homelessness}", "The public now sees the bill and your position under this priority."),
     ];
 
     /// <summary>

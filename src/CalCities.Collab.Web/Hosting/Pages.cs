@@ -4,6 +4,7 @@ using CalCities.Collab.Security;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Components.Server.Circuits;
 using Microsoft.AspNetCore.Diagnostics;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using MudBlazor.Services;
 
 namespace CalCities.Collab.Hosting;
@@ -21,7 +22,7 @@ public static class Pages
         builder.WebHost.UseStaticWebAssets();
         // Unpublished, the framework would look for edits at each request, and send the files uncompressed and not to be cached.
         builder.Configuration["ReloadStaticAssetsAtRuntime"] ??= "false";
-        builder.Services.AddSingleton(TimeProvider.System);
+        builder.Services.TryAddSingleton(TimeProvider.System);
         builder.Services.AddSingleton(new Demonstration(Demonstration.Asked(builder.Configuration)));
         builder.AddSecurity();
         builder.Services.AddRazorComponents().AddInteractiveServerComponents(circuits =>

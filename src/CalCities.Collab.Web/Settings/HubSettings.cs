@@ -32,6 +32,10 @@ internal static class HubSettings
             "The name in Hub:Address, and this computer’s own."),
         new("Demo:Enabled", "Demonstration content, and sign-in as anyone. The hub then listens on this computer only.", "false",
             "On while neither a database nor Hub:Address is set.") { Form = Form.Switch },
+        new("Demo:Small", "Fills the demonstration with a dozen bills and a few groups’ business, as tests do.", "true",
+            "It has all of its content.") { Form = Form.Switch },
+        new("Demo:Actors", "Other officials write, report and vote while someone is looking. A real hub refuses to start with it.", "false",
+            "On in a demonstration.") { Form = Form.Switch },
 
         new("Mail:Host", "The mail server.", "smtp.example.org", "Invitations, sign-in links, notices and digests wait unsent.")
         { IsExpected = true, Needs = ["Mail:From"] },

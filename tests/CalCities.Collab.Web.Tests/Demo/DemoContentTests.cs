@@ -1,13 +1,20 @@
+using System.Globalization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Threads;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Security;
+using YamlDotNet.RepresentationModel;
 
 namespace CalCities.Collab.Demo;
 
 [Quick]
 public sealed class DemoContentTests
 {
+    private static readonly DemoFiles Files = new(DemoFiles.BesideTheProgram, isSmall: false);
+    private static readonly DemoContent Content = Files.Read(new(new(2027, 3, 9), California.At(new(2027, 3, 9), new(10, 0))));
+    private static readonly BillObservation[] Bills = [.. Content.Bills.Select(bill => bill.Observation(Content))];
+
     [Fact]
     public void A_persona_sits_in_the_division_of_the_citys_county()
     {
@@ -45,12 +52,7 @@ public sealed class DemoContentTests
             Personas.All.SelectMany(persona => persona.Seats).Select(seat => seat.Group.Value).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));
 
     [Fact]
-    public void Every_committee_that_holds_a_hearing_has_a_name() =>
-        Assert.Empty(DemoHearings.Around(new(2026, 4, 14)).Select(act => act.Hearing.Committee)
-            .Except(DemoBills.All.SelectMany(bill => bill.Committees ?? []).Select(committee => committee.Code), StringComparer.Ordinal));
-
-    [Fact]
-    public void Bills_say_what_the_Legislature_said_of_number_subject_author_and_day()
+    public void Bills_say_what_the_Legislature_said_of_number_subject_and_author()
     {
         if (Repository.Shared("data", "derived", "bills_20250308_joined.csv") is not { } path)
         {
@@ -58,77 +60,119 @@ public sealed class DemoContentTests
             return;
         }
 
-        var official = File.ReadLines(path).Skip(1).ToDictionary(line => line[..line.IndexOf(',', StringComparison.Ordinal)], StringComparer.Ordinal);
+        var official = File.ReadLines(path).Skip(1)
+            .ToDictionary(line => line.Split(',')[0], line => line.Replace("\"", "", StringComparison.Ordinal), StringComparer.Ordinal);
         Assert.Empty(
-            from bill in DemoBills.All
-            where bill.Number.Number < 2_000    // later numbers are of 2026
-            where !official.TryGetValue(bill.Number.Id.Value, out var line)
-                || !line.StartsWith($"{bill.Number.Id},{bill.Number},{bill.Subject},{string.Join("; ", bill.Authors!.Value.Select(author => author.Name))},", StringComparison.Ordinal)
-            select bill.Number);
+            from bill in Content.Bills
+            where bill.History[0].StartsWith("2025", StringComparison.Ordinal)
+            let said = $"{bill.Bill},{bill.Bill.Number},{bill.Subject},{string.Join("; ", bill.Authors.Select(author => author.Last))},"
+            where !official.GetValueOrDefault(bill.Bill.Value, "").StartsWith(said, StringComparison.Ordinal)
+            select said);
     }
 
     [Fact]
-    public void Every_bill_can_be_observed_and_leaves_out_the_two_that_imports_are_tried_with()
+    public void There_are_sixty_bills_without_the_two_that_imports_are_tried_with()
     {
-        var views = DemoBills.All.Select(seen => (seen, Decided: BillDecider.Decide(BillView.Unknown, new BillCommand.Observe(seen), new Circumstances(new Actor.Program("demo"), default, []))));
-
-        Assert.All(views, bill => Assert.Null(bill.Decided.Refusal));
-        Assert.DoesNotContain(DemoBills.All, bill => bill.Number.ToString() is "AB 831" or "AB 1656");
-        Assert.InRange(DemoBills.All.Length, 12, 20);
-        Assert.Distinct(DemoBills.All.Select(bill => bill.Number));
-        Assert.True(DemoBills.All.Select(bill => (bill.Place.House, bill.Place.Secondary, bill.Place.Status)).Distinct().Count() >= 5, "Bills stand in different stages.");
+        Assert.InRange(Bills.Length, 60, 100);
+        Assert.Distinct(Bills.Select(bill => bill.Number));
+        Assert.DoesNotContain(Bills, bill => bill.Number.ToString() is "AB 831" or "AB 1656");
     }
 
     [Fact]
-    public void A_bills_last_action_says_where_it_is_and_its_prints_count_down_from_the_first() =>
-        Assert.All(DemoBills.All, bill =>
-        {
-            var last = bill.History!.Value[^1];
-            Assert.Equal((last.House, last.Secondary, last.Location, last.Status), (bill.Place.House, bill.Place.Secondary, bill.Place.Location, bill.Place.Status));
-            Assert.Equal(bill.History.Value.Select(action => action.Date).Order(), bill.History.Value.Select(action => action.Date));
-            Assert.Equal(99, bill.Versions!.Value[^1].Order);
-            Assert.Equal(bill.Versions.Value.Select(version => version.Order).Order(), bill.Versions.Value.Select(version => version.Order));
-            Assert.Equal(bill.Versions.Value.Select(version => version.Date).OrderDescending(), bill.Versions.Value.Select(version => version.Date));
-            Assert.All(bill.Versions.Value, version => Assert.Equal(bill.Number, BillNumber.OfVersion(version.Id)));
-        });
+    public void A_bills_history_is_in_order_and_its_prints_count_down_from_the_first() => Assert.All(Bills, bill =>
+    {
+        var (history, versions) = (bill.History!.Value, bill.Versions!.Value);
+        Assert.Equal(history.Select(action => action.Date).Order(), history.Select(action => action.Date));
+        Assert.Equal(99, versions[^1].Order);
+        Assert.Equal(versions.Select(version => version.Order).Distinct().Order(), versions.Select(version => version.Order));
+        Assert.All(versions, version => Assert.Equal(bill.Number, BillNumber.OfVersion(version.Id)));
+    });
 
     [Fact]
-    public void The_picture_of_a_bills_way_passes_over_no_policy_committee_and_no_floor() =>
+    public void The_picture_of_a_bills_way_passes_over_no_policy_committee_and_no_floor() => Assert.Empty(
+        from seen in Bills
+        let told = new FakeAggregate<BillDecider, BillView, BillCommand, BillEvent>(seen.Number.Id.Stream)
+        from step in BillSteps.Of(told.When(new BillCommand.Observe(seen), By.TheHub).After.State)
+        where step.State == StepState.PassedOver && !step.Name.EndsWith("fiscal", StringComparison.Ordinal)
+        select $"{seen.Number}: {step.Name}");
+
+    [Theory]
+    [InlineData("2026-12-25")]
+    [InlineData("2026-12-27")]
+    [InlineData("2027-01-04")]
+    [InlineData("2027-03-15")]
+    [InlineData("2027-11-24")]
+    public void Whenever_it_is_started_the_past_is_on_working_days_at_waking_hours_and_so_are_its_meetings(string day)
+    {
+        var first = DateOnly.Parse(day, CultureInfo.InvariantCulture);
+        var calendar = new DemoCalendar(first, California.At(first, new(3, 0)));
+        var content = Files.Read(calendar);
+        var past = content.History().Where(act => act.At < calendar.Now.AddHours(-3) || act.At > calendar.Now).ToList();
+
+        Assert.Empty(past.Where(act => act.At <= calendar.Beginning || act.At > calendar.Now).Select(act => $"{act.To} {act.At}"));
         Assert.Empty(
-            from seen in DemoBills.All
-            let view = BillDecider.Decide(BillView.Unknown, new BillCommand.Observe(seen), new Circumstances(new Actor.Program("demo"), default, [])).Events
-                .Aggregate(BillView.Unknown, (view, e) => BillView.Fold(view, new Recorded<BillEvent>(seen.Number.Id.Stream, 1, 0, new CommandId("observe"), 0, new ActorName(null, "demo"), default, e)))
-            from step in BillSteps.Of(view)
-            where step.State == StepState.PassedOver && !step.Name.EndsWith("fiscal", StringComparison.Ordinal)
-            select $"{seen.Number}: {step.Name}");
-
-    [Fact]
-    public void Threads_stand_on_bills_in_five_committees_on_topics_and_in_the_Board_and_show_all_that_a_thread_can_do()
-    {
-        var acts = DemoThreads.All.SelectMany(thread => thread.Acts).Select(act => act.Command).ToList();
-        var opened = acts.OfType<ThreadCommand.Open>().ToList();
-
-        Assert.Superset(new HashSet<string>(["eq", "hced", "gtlr", "rt", "tcpw"], StringComparer.Ordinal),
-            opened.Where(open => open.Bill is not null).Select(open => open.Group.Value).ToHashSet(StringComparer.Ordinal));
-        Assert.Superset(new HashSet<string>(["coastal-cities-group", "board"], StringComparer.Ordinal),
-            opened.Where(open => open.Bill is null).Select(open => open.Group.Value).ToHashSet(StringComparer.Ordinal));
-        Assert.Equal([Readers.GroupOnly, Readers.AllMembers], opened.Select(open => open.Readers).Distinct().Order());
-        Assert.Equal(Enum.GetValues<Stance>(), acts.OfType<ThreadCommand.Post>().Select(post => post.Stance).Distinct().Order());
-        Assert.Contains(acts, act => act is ThreadCommand.Post { InReplyTo: not null, Quote: not null });
-        Assert.Contains(acts, act => act is ThreadCommand.Post { Mentions.Length: > 0 });
-        Assert.Contains(acts, act => act is ThreadCommand.Agree);
-        Assert.Contains(acts, act => act is ThreadCommand.Pin);
-        Assert.Contains(acts, act => act is ThreadCommand.Edit);
-        Assert.All(DemoThreads.All, thread => Assert.InRange(thread.Acts.Count(act => act.Command is ThreadCommand.Post), 4, 25));
+            from time in past.Select(act => act.At).Concat(content.Meetings.Select(meeting => meeting.Starts))
+            where !California.IsBusinessDay(California.Day(time)) || California.Local(time).Hour is < 7 or > 21
+            select time);
     }
 
     [Fact]
-    public void Nobody_writes_faster_than_the_hub_takes_from_one_person()
+    public void Every_group_with_members_has_a_next_meeting_that_comes_again_and_a_conversation()
     {
-        var limits = new Limits();
-        var acts = DemoThreads.All.SelectMany(thread => thread.Acts).ToList();
+        var groups = Personas.All.SelectMany(persona => persona.Seats).Select(seat => seat.Group).Distinct().ToList();
 
-        Assert.True(acts.Where(act => ((ICommand)act.Command).Pace == Pace.Writing).CountBy(act => act.By).Max(by => by.Value) <= limits.WritingPerMinute);
-        Assert.True(acts.CountBy(act => act.By).Max(by => by.Value) <= limits.OrdinaryPerMinute);
+        Assert.Empty(groups.Except(Content.Meetings.Where(one => one.Starts > Content.Now && one.Every > 0).Select(one => one.Group)));
+        Assert.Empty(groups.Except(Content.Threads.Select(thread => thread.Group)));
+    }
+
+    [Fact]
+    public void An_agenda_recommends_what_staff_say_on_the_bills_own_page()
+    {
+        var said = (from script in Content.Scripts
+                    from act in script.Acts
+                    let words = act.Do switch
+                    {
+                        PositionCommand.Recommend one => one.Words,
+                        PositionCommand.TakeUnderPolicy one => one.Words,
+                        _ => null,
+                    }
+                    where words is not null
+                    select (Bill: script.Stream.Key, Words: words)).ToHashSet();
+
+        Assert.Empty(
+            from item in Content.Meetings.SelectMany(meeting => meeting.Items)
+            where item is { Bill: not null, Recommends: not null } && !said.Contains((item.Bill.Value.Value, item.Recommends))
+            select item.Title);
+    }
+
+    [Fact]
+    public void Later_posts_are_by_members_whom_no_tour_needs() => Assert.Empty(
+        from thread in Content.Threads
+        from post in thread.Later
+        where !Cast.Of(thread.Group).Contains(post.By) || !new DemoMoment(Content.Now, []).IsFree(post.By)
+        select $"{thread.Id}: {post.By}");
+
+    [Theory]
+    [InlineData("2026-12-24", 1, "2026-12-28")]
+    [InlineData("2026-12-27", -1, "2026-12-24")]
+    [InlineData("2026-12-27", 5, "2027-01-04")]
+    [InlineData("2026-12-27", 0, "2026-12-27")]
+    public void Days_are_counted_without_weekends_and_holidays(string from, int days, string to) => Assert.Equal(
+        DateOnly.Parse(to, CultureInfo.InvariantCulture), DemoCalendar.Shift(DateOnly.Parse(from, CultureInfo.InvariantCulture), days));
+
+    [Theory]
+    [InlineData("scripts:\n- stream: thread/a\n  acts:\n  - { by: nobody, do: threads.close }", "line 4: There is no persona “nobody”.")]
+    [InlineData("scripts:\n- stream: thread/a\n  acts:\n  - { do: threads.shout }", "line 4: “threads.shout” is no command.")]
+    [InlineData("scripts:\n- stream: thread/a\n  color: red", "line 2: DemoScript has no field “color”.")]
+    [InlineData("meetings:\n- title: A", "line 2: “Id” is missing.")]
+    public void A_mistake_in_a_file_is_named_with_its_line(string text, string expected)
+    {
+        var yaml = new YamlStream();
+        yaml.Load(new StringReader(text));
+        var reader = new DemoReader("a.yaml", new(Content.FirstDay, Content.Now), name => name);
+
+        var refused = Assert.Throws<StartRefusedException>(() => reader.Read<DemoContent>(yaml.Documents[0].RootNode));
+
+        Assert.Equal($"The demonstration could not be filled: a.yaml, {expected}", refused.Message);
     }
 }

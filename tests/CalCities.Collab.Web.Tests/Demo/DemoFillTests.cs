@@ -15,14 +15,31 @@ namespace CalCities.Collab.Demo;
 
 public sealed class DemoFillTests : IDisposable
 {
-    private static readonly (string, string) On = ("Demo:Enabled", "true");
+    private static readonly (string, string)[] On = [("Demo:Enabled", "true"), ("Demo:Small", "true"), ("Demo:Actors", "false")];
 
     private readonly string folder = Directory.CreateTempSubdirectory("collab-demo-").FullName;
 
     private string Database(string name) => $"Data Source={Path.Combine(folder, name)}";
 
-    private static DemoFill Fill(TestHub hub, IDoor door) =>
-        new(door, hub.Grains, hub.Services.GetRequiredService<FileStore>(), TimeProvider.System);
+    /// <summary>A hub with the demonstration's clock, which the test fills itself.</summary>
+    private static Task<TestHub> Unfilled(string database) => TestHub.Start(database, host =>
+    {
+        host.AddDemonstration();
+        host.Services.Remove(host.Services.Single(service => !service.IsKeyedService && service.ImplementationType == typeof(DemoFill)));
+    }, On);
+
+    private static DemoFill Fill(TestHub hub, IDoor door)
+    {
+        var player = ActivatorUtilities.CreateInstance<DemoPlayer>(hub.Services, door);
+        var upcoming = ActivatorUtilities.CreateInstance<DemoUpcoming>(hub.Services, player);
+        return ActivatorUtilities.CreateInstance<DemoFill>(hub.Services, door, player, upcoming);
+    }
+
+    private static DemoContent ContentOf(TestHub hub)
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        return hub.Services.GetRequiredService<DemoFiles>().Read(new(California.Day(now), now));
+    }
 
     [Fact]
     public async Task A_demonstration_is_full_when_its_host_has_started_and_a_second_start_adds_nothing()
@@ -37,15 +54,15 @@ public sealed class DemoFillTests : IDisposable
             Assert.Equal(
                 League.Groups.Select(group => (group.Name, group.Kind)),
                 await Task.WhenAll(League.Groups.Select(async group => await Fact<GroupFact>(hub, group.Group.Stream) is { } fact ? (fact.Name, fact.Kind) : default)));
-            Assert.Equal("Environmental Quality: next meeting", (await Fact<MeetingFact>(hub, DemoMeetings.All[0].Meeting.Stream))?.Title);
-            Assert.Equal(
-                DemoBills.All.Select(bill => (bill.Number.ToString(), bill.Subject)),
-                await Task.WhenAll(DemoBills.All.Select(async bill => await Fact<BillFact>(hub, bill.Number.Id.Stream) is { } fact ? (fact.Number, fact.Subject) : default)));
+            var content = ContentOf(hub);
+            foreach (var meeting in content.Meetings)
+                Assert.Equal(meeting.Title, (await Fact<MeetingFact>(hub, meeting.Stream))?.Title);
+            foreach (var bill in content.Bills)
+                Assert.Equal(bill.Subject, (await Fact<BillFact>(hub, bill.Bill.Stream))?.Subject);
             Assert.Equal(Position.Watch, (await Fact<PositionFact>(hub, PositionId.Of(new("202520260SB72")).Stream))?.Words.Position);
-            Assert.Equal(
-                DemoThreads.All.Select(thread => thread.Acts.Length + (thread.Thread == DemoPassages.Thread ? DemoPassages.Posts : 0)
-                    + thread.Acts.Count(act => act.Command is ThreadCommand.SendToAgenda { Brief.Length: > 0 })),
-                await Task.WhenAll(DemoThreads.All.Select(async thread => (await Events<ThreadEvent>(hub, thread.Thread.Stream)).Length)));
+            var posts = (await hub.Grains.GetGrain<IThreadGrain>("sb594-landfills").ReadAfter(0)).Events
+                .Where(recorded => recorded.Event is ThreadEvent.Posted).Select(recorded => recorded.Time).Distinct().ToList();
+            Assert.Equal((22, content.Threads[0].Posts[0].At), (posts.Count, posts[0]));
             Assert.Equal(483, (await hub.Services.GetRequiredService<CityQueries>().All(TestContext.Current.CancellationToken)).Length);
             var worded = (await hub.Grains.GetGrain<IBillGrain>("202520260AB1018").ReadAfter(0)).Events
                 .Aggregate(BillView.Unknown, BillView.Fold);
@@ -66,9 +83,9 @@ public sealed class DemoFillTests : IDisposable
     public async Task A_fill_that_is_cut_off_again_and_again_ends_as_one_that_never_was()
     {
         await using var whole = await TestHub.Start(Database("whole.db"), host => host.AddDemonstration(), On);
-        await using var cut = await TestHub.Start(Database("cut.db"));
+        await using var cut = await Unfilled(Database("cut.db"));
 
-        foreach (var commands in (int[])[1, 150, 420, 900, 1_500, 1_600, 1_700])
+        foreach (var commands in (int[])[1, 150, 1_500, 3_500, 4_700, 5_000])
         {
             using var door = new ClosingDoor(cut.Door, commands);
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Fill(cut, door).StartAsync(door.Closed));
@@ -92,9 +109,18 @@ public sealed class DemoFillTests : IDisposable
     }
 
     [Fact]
+    public async Task A_real_hub_does_not_start_with_actors()
+    {
+        var refused = await Assert.ThrowsAsync<StartRefusedException>(
+            () => TestHub.Start(Database("real.db"), host => host.AddDemonstration(), ("Demo:Actors", "true")));
+
+        Assert.Equal("Demo:Actors works only in a demonstration. Remove it, or set it to false.", refused.Message);
+    }
+
+    [Fact]
     public async Task A_demonstration_in_a_database_that_holds_something_else_says_what_stands_against_it()
     {
-        await using var hub = await TestHub.Start(Database("other.db"));
+        await using var hub = await Unfilled(Database("other.db"));
         await hub.Found("eq", "Another group of this name");
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Fill(hub, hub.Door).StartAsync(CancellationToken.None));
@@ -104,7 +130,7 @@ public sealed class DemoFillTests : IDisposable
 
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
-    /// <summary>All that is in the log of the demonstration's streams: what happened and by whom, in the order of the stream where one person after the other acts.</summary>
+    /// <summary>All that is in the log of the demonstration's streams: what happened, and by whom.</summary>
     private static async Task<IReadOnlyList<string>> All(TestHub hub)
     {
         List<string> all = [];
@@ -112,10 +138,10 @@ public sealed class DemoFillTests : IDisposable
             all.AddRange((await Events<GroupEvent>(hub, group.Group.Stream)).Order(StringComparer.Ordinal));
         foreach (var persona in Personas.All)
             all.AddRange((await Events<MemberEvent>(hub, new MemberId(persona.Slug).Stream)).Order(StringComparer.Ordinal));
-        foreach (var bill in DemoBills.All)
-            all.AddRange(await Events<BillEvent>(hub, bill.Number.Id.Stream));
-        foreach (var thread in DemoThreads.All)
-            all.AddRange(await Events<ThreadEvent>(hub, thread.Thread.Stream));
+        foreach (var bill in ContentOf(hub).Bills)
+            all.AddRange(await Events<BillEvent>(hub, bill.Bill.Stream));
+        foreach (var thread in ContentOf(hub).Threads)
+            all.AddRange((await Events<ThreadEvent>(hub, thread.Id.Stream)).Order(StringComparer.Ordinal));
         return all;
     }
 

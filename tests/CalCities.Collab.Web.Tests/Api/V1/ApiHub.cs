@@ -133,7 +133,7 @@ public sealed class ApiHub : IAsyncLifetime
         var app = Program.Build(
         [
             "--Demo:Enabled=true", "--urls=http://127.0.0.1:0", $"--ConnectionStrings:Hub=Data Source={Path.Combine(folder, "collab.db")}",
-            "--Limits:WritingPerMinute=100000", "--Limits:OrdinaryPerMinute=100000",
+            "--Demo:Small=true", "--Demo:Actors=false", "--Limits:WritingPerMinute=100000", "--Limits:OrdinaryPerMinute=100000",
             .. quiet.Select(category => $"--Logging:LogLevel:{category}=None"),
         ], SharedByHosts.GiveTo);
         await app.StartAsync();

@@ -130,6 +130,7 @@ bills:
   - 2025-07-07 suspense
   - 2025-08-29 do-pass 7-0
   - 2025-08-29 second-reading
+  - 2025-09-04 passed-unamended 39-0
   - 2025-09-08 enrolled 94
   - 2025-09-11 to-governor
   - 2025-10-03 chaptered ch286 93
@@ -380,6 +381,7 @@ bills:
   - 2025-06-11 referred CS83
   - 2025-06-25 do-pass CS61 4-0
   - 2025-07-08 second-reading
+  - 2025-09-08 passed-unamended 36-0
   - 2025-09-10 enrolled 98
   - 2025-09-15 to-governor
   - 2025-10-10 chaptered ch553 97
@@ -640,6 +642,7 @@ bills:
   - 2025-05-21 referred CS59
   - 2025-06-10 do-pass CS61 13-0
   - 2025-07-01 second-reading
+  - 2025-07-03 passed-unamended 35-0
   - 2025-07-08 enrolled 96
   - 2025-07-11 to-governor
   - 2025-07-14 chaptered ch36 95
@@ -733,6 +736,7 @@ bills:
   - 2025-05-14 referred CS60
   - 2025-06-12 do-pass CS61 6-0
   - 2025-07-01 second-reading
+  - 2025-09-02 passed-unamended 38-1
   - 2025-09-04 enrolled 98
   - 2025-09-09 to-governor
   - 2025-10-06 chaptered ch368 97
@@ -751,6 +755,7 @@ bills:
   - 2025-07-14 suspense
   - 2025-08-29 do-pass 7-0
   - 2025-08-29 second-reading
+  - 2025-09-04 passed-unamended 39-0
   - 2025-09-08 enrolled 97
   - 2025-09-11 to-governor
   - 2025-10-03 chaptered ch261 96
@@ -769,6 +774,7 @@ bills:
   - 2025-07-08 do-pass CX25 17-0
   - 2025-08-20 do-pass 15-0
   - 2025-08-21 second-reading
+  - 2025-09-04 passed-unamended 78-0
   - 2025-09-08 enrolled 97
   - 2025-09-10 to-governor
   - 2025-10-13 chaptered ch758 96

@@ -1,0 +1,25 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Demo;
+
+/// <summary>What actors do next in one stream, and how many seconds they rest after it.</summary>
+internal sealed record DemoCue(ImmutableArray<(MemberId By, ICommand Command)> Acts, int Rest)
+{
+    /// <summary>For the bar under the banner. Empty for what is too small, or not for all members to read.</summary>
+    public string News { get; init; } = "";
+
+    public static DemoCue Of(MemberId by, ICommand command, int rest) => new([(by, command)], rest);
+}
+
+/// <summary>Who is looking, and when.</summary>
+internal sealed record DemoMoment(DateTimeOffset Now, ImmutableArray<DemoVisitor> Visitors)
+{
+    public bool IsVisitor(MemberId member) => Visitors.Any(visitor => visitor.Member == member);
+
+    /// <summary>Whether actors may act as this persona. A tour's steps are left for whoever takes it.</summary>
+    public bool IsFree(MemberId member) => !IsVisitor(member) && Tour.All.All(tour => tour.Persona != member.Value);
+
+    public bool IsOpen(string page) => Visitors.Any(visitor => visitor.Page == page);
+}

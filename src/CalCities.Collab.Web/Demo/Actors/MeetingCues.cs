@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Demo;
+
+/// <summary>The live meeting goes from one roll call to the next. It stops in the middle of a vote until somebody watches.</summary>
+internal static class MeetingCues
+{
+    /// <summary>Enough to show a vote under way, with most of it still to come.</summary>
+    public const int UnwatchedBallots = 8;
+
+    /// <summary>Seconds between the last actor's ballot and the result, in which a visitor can check in and vote.</summary>
+    private const int LastCall = 30;
+
+    /// <summary>Null while the actors wait for a visitor.</summary>
+    public static DemoCue? Next(MeetingView view, DemoMoment moment)
+    {
+        if (view.State is not Meeting.Sitting(var plan, { Phase: Phase.InSession, Roll.Presiding: { } chair } session))
+            return null;
+        if (session.Vote is { } vote)
+        {
+            var waiting = Waiting(session, vote);
+            if (!moment.IsOpen($"/meetings/{view.Meeting}") && vote.Ballots.Count >= UnwatchedBallots)
+                return null;
+            if (waiting.Any(moment.IsFree))
+                return Ballots(vote, [.. waiting.Where(moment.IsFree)]);
+            if (waiting.Any(moment.IsVisitor))
+                return null;
+        }
+
+        return moment.IsVisitor(chair) ? null : OfChair(plan, session, chair, moment);
+    }
+
+    /// <summary>Ends a meeting that everybody has left.</summary>
+    public static DemoCue? End(MeetingView view)
+    {
+        if (view is not { IsSitting: true, Session: { Roll.Presiding: { } chair } session })
+            return null;
+        ICommand[] voided = session.Vote is { } vote ? [new MeetingCommand.VoidVote(vote.Vote, "The meeting ran out of time")] : [];
+        return new([.. voided.Append(new MeetingCommand.Adjourn()).Select(command => (chair, command))], Rest: 0);
+    }
+
+    private static DemoCue Ballots(BallotBox vote, List<MemberId> actors)
+    {
+        var ballots = actors.Take(2).Select((seat, place) =>
+            (seat, (ICommand)new MeetingCommand.Cast(vote.Vote, seat, ChoiceOf(actors.Count - place + vote.Vote), vote.Wording)));
+        return new([.. ballots], Rest: actors.Count <= 2 ? LastCall : 0);
+
+        static Choice ChoiceOf(int turn) => turn % 6 == 0 ? Choice.No : turn % 17 == 0 ? Choice.Abstain : Choice.Yes;
+    }
+
+    private static DemoCue? OfChair(MeetingPlan plan, Session session, MemberId chair, DemoMoment moment)
+    {
+        if (session.Vote is { } vote)
+        {
+            return Waiting(session, vote) is { IsEmpty: false } gone
+                ? DemoCue.Of(chair, new MeetingCommand.MarkAllSilent(vote.Vote, gone), rest: 1)
+                : DemoCue.Of(chair, new MeetingCommand.CloseVote(vote.Vote), rest: 8);
+        }
+
+        if (session.Top is { } motion)
+        {
+            return DemoCue.Of(chair, new MeetingCommand.OpenVote(motion.Motion, VoteMethod.RollCall), rest: 1) with
+            {
+                News = $"{plan.GroupName} is voting: {plan.Find(session.Item ?? 0)?.Text.Title}",
+            };
+        }
+
+        var called = plan.Items.FirstOrDefault(item => !session.Business.IsFinished(item.Item) && item.Item != session.Item);
+        if (called is not { Text.Recommends: { } words })
+            return DemoCue.Of(chair, new MeetingCommand.Adjourn(), rest: 60) with { News = $"{plan.GroupName} has adjourned" };
+        var members = session.Taking.Select(seat => seat.Holder).Where(seat => seat != chair && moment.IsFree(seat)).Skip(called.Item * 2);
+        return members.ToList() is not [var mover, var second, ..] ? null : new(
+        [
+            (chair, new MeetingCommand.CallItem(called.Item)),
+            (chair, new MeetingCommand.OpenStage(Stage.PublicComment)),
+            (chair, new MeetingCommand.MakeMotion(mover, MotionKind.Main, words) { SecondedBy = second }),
+        ], Rest: 4);
+    }
+
+    private static ImmutableArray<MemberId> Waiting(Session session, BallotBox vote) =>
+        [.. session.Taking.Select(seat => seat.Holder).Where(seat => !vote.HasAnswered(seat))];
+}

@@ -1,0 +1,24 @@
+namespace CalCities.Collab.Demo;
+
+/// <summary>The hub's clock in a demonstration. While that is filled, it shows a time in the past. Timers run as usual.</summary>
+internal sealed class DemoClock(TimeProvider real) : TimeProvider
+{
+    private const long Present = 0;
+
+    private long shownTicks = Present;
+
+    public override long TimestampFrequency => real.TimestampFrequency;
+
+    /// <summary>Stands still at this time. One that has yet to come is the present.</summary>
+    public void StepTo(DateTimeOffset time) => Volatile.Write(ref shownTicks, time < real.GetUtcNow() ? time.UtcTicks : Present);
+
+    public void ReturnToPresent() => Volatile.Write(ref shownTicks, Present);
+
+    public override DateTimeOffset GetUtcNow() =>
+        Volatile.Read(ref shownTicks) is not Present and var ticks ? new(ticks, TimeSpan.Zero) : real.GetUtcNow();
+
+    public override long GetTimestamp() => real.GetTimestamp();
+
+    public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+        real.CreateTimer(callback, state, dueTime, period);
+}

@@ -1,0 +1,57 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+
+namespace CalCities.Collab.Demo;
+
+/// <summary>A real bill as it stood on its last day here. Its texts and analyses, if it has any, are made up.</summary>
+internal sealed record DemoBill(
+    BillId Bill, string Subject, ImmutableArray<DemoAuthor> Authors, ImmutableArray<string> History, ImmutableArray<DemoText> Texts,
+    ImmutableArray<DemoAnalysis> Analyses)
+{
+    /// <summary>What an extract of its last day would have said.</summary>
+    public BillObservation Observation(DemoContent content)
+    {
+        var number = Bill.Number ?? throw new FormatException($"{Bill} is no bill of the Legislature.");
+        var told = new BillChronicle(number, content.Committees);
+        foreach (var step in History)
+            told.Add(step);
+        var authors = Authors.Select((author, place) =>
+            new BillAuthor(author.Last, number.Origin, Authorship.Author, place == 0, author.District, author.Party)
+            {
+                FullName = $"{author.First} {author.Last}",
+            });
+        return told.Observation(Subject, [.. authors]);
+    }
+
+    /// <summary>Stores its texts and analyses first.</summary>
+    public async Task<BillCommand> Command(DemoContent content, DemoPlayer player, CancellationToken cancel)
+    {
+        var seen = Observation(content);
+        foreach (var (order, text) in Texts)
+        {
+            var print = seen.Versions!.Value.Single(version => version.Order == order);
+            seen = seen with { Words = [.. seen.Words ?? [], new(print.Id, await player.Store.SaveBillText(text, cancel), text.Relating)] };
+        }
+
+        foreach (var (index, one) in Analyses.Index())
+        {
+            var hash = await player.Store.Save(AnalysisFiles.Kind, player.Files.Bytes(one.File), cancel);
+            seen = seen with { Analyses = [.. seen.Analyses ?? [], new(index + 1, one.Date, one.House, one.Committee, one.Version, hash)] };
+        }
+
+        return new BillCommand.Observe(seen);
+    }
+}
+
+/// <summary>Last is the name that the Legislature uses; the district is of the house where the bill began.</summary>
+internal sealed record DemoAuthor(string First, string Last, int District, string Party);
+
+/// <summary>A committee's code and name in the Legislature's extract, and its short form in a bill's history.</summary>
+internal sealed record DemoCommittee(string Code, string Name, string Short)
+{
+    public Committee Committee => new(Code, Code[1] == 'S' ? "Senate" : "Assembly", Name);
+}
+
+internal sealed record DemoText(int Print, BillText Text);
+
+internal sealed record DemoAnalysis(DateOnly Date, string House, string Committee, DateOnly Version, string File);

@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Letters;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Demo;
+
+/// <summary>Staff's sample letter on a bill, and the letters that cities send on the days after.</summary>
+internal sealed record DemoLetters(
+    BillId Bill, DateTimeOffset At, string Sample, Addressee To, ImmutableArray<DemoAnswer> Answers, ImmutableArray<MemberId> Writers)
+    : IDemoScene
+{
+    private const int Days = 8;
+
+    /// <summary>Each city has a legislative platform that its council adopted.</summary>
+    private static readonly Authority Platform = new(AuthorityKind.Platform, new(2025, 1, 21));
+
+    public IEnumerable<DemoAct> Play(DemoContent content) => Writers.SelectMany(Letter)
+        .Prepend(new(At, Cast.Staff, SampleLetterId.Of(Bill).Stream, new SampleCommand.Write(Sample)));
+
+    private IEnumerable<DemoAct> Letter(MemberId writer, int place)
+    {
+        var (persona, day) = (Cast.PersonaOf(writer), 1 + (place % Days));
+        var at = DemoCalendar.Shift(At, day, new(9 + (day * 3 % 8), day * 7));
+        LetterCommand[] commands =
+        [
+            new LetterCommand.Begin(To, LetterPaper.Letterhead(persona.City!)),
+            .. Answers.Select(answer => new LetterCommand.Fill(1, answer.Field, answer.Texts[place % answer.Texts.Length])),
+            new LetterCommand.Fill(1, LetterText.Signer, persona.Office),
+            new LetterCommand.Authorise(1, Platform),
+            new LetterCommand.Finish(1),
+            new LetterCommand.MarkSent(1, California.Day(at)),
+        ];
+        return commands.Select(command => new DemoAct(at, writer, CityLettersId.Of(CityId.OfName(persona.City!), Bill).Stream, command));
+    }
+}
+
+/// <summary>What cities write into one field of the sample, by turns.</summary>
+internal sealed record DemoAnswer(string Field, ImmutableArray<string> Texts);

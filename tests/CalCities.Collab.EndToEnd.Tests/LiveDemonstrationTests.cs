@@ -1,0 +1,37 @@
+using Microsoft.Playwright;
+using static CalCities.Collab.OnPage;
+using static Microsoft.Playwright.Assertions;
+
+namespace CalCities.Collab;
+
+/// <summary>The demonstration as README's first command starts it: whole, and with its actors.</summary>
+public sealed class LiveDemonstrationTests(Chromium chromium)
+{
+    [Fact]
+    public async Task One_visitor_in_one_browser_is_answered_in_a_debate_and_votes_and_follows_a_hearing()
+    {
+        await using var host = await HostProcess.Start(null, "--Demo:Small=false", "--Demo:Actors=true");
+        await using var visitor = await chromium.Visit(host.Address, new(Width: 390, Height: 844));
+        await visitor.SignIn("eq-member-12", "/threads/sb594-landfills");
+        var others = visitor.Page.GetByRole(AriaRole.Complementary, new() { Name = "Others in the demonstration" });
+        await Expect(others.GetByRole(AriaRole.Link)).ToBeVisibleAsync();
+
+        await visitor.WritingBox().FillAsync("Our council would support this.");
+        await visitor.PostButton().ClickAsync();
+        await Expect(visitor.Posts()).ToContainTextAsync("Thanks for adding this.");
+
+        await visitor.Page.GotoAsync("/meetings");
+        await visitor.Page.GetByRole(AriaRole.Main).GetByRole(AriaRole.Link, new() { Name = "special meeting" }).First.ClickAsync();
+        await Press(visitor, "I am in the room");
+        await Press(visitor, "Yes");
+        await Expect(visitor.Page.Locator(".result summary").First).ToContainTextAsync("adopted");
+
+        await visitor.Page.GotoAsync("/hearings");
+        await Press(visitor, "Pause");
+        await Expect(others).ToContainTextAsync("The other officials are paused.");
+        await Expect(visitor.Page.GetByRole(AriaRole.Region, new() { Name = "Live:" }).First).ToBeVisibleAsync();
+        Assert.Empty(await visitor.SeriousBarriers());
+        await visitor.Leave();
+        Assert.DoesNotContain("refused", host.Output, StringComparison.Ordinal);
+    }
+}

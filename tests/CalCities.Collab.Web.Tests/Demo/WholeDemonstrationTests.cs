@@ -1,0 +1,182 @@
+using CalCities.Collab.Groups;
+using CalCities.Collab.Hearings;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Testing;
+using CalCities.Collab.Threads;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
+namespace CalCities.Collab.Demo;
+
+/// <summary>The demonstration with all of its content. The test turns the clock, and lets the actors act a second at a time.</summary>
+[SystemTest]
+public sealed class WholeDemonstrationTests : IDisposable
+{
+    private static readonly MemberId Visitor = new("eq-member-12");
+    private static readonly ThreadId Debate = new("sb594-landfills");
+
+    private readonly string folder = Migrated.Folder();
+    private readonly LaterClock clock = new();
+    private readonly DemoAudience audience = new();
+    private IServiceProvider services = null!;
+    private DemoStage stage = null!;
+    private DemoActors actors = null!;
+    private string page = "/bills";
+
+    private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task It_has_a_past_and_others_act_while_someone_looks_and_a_month_later_there_is_still_something_ahead()
+    {
+        // So that the test's minutes stay within one day.
+        var now = clock.GetUtcNow();
+        clock.Later = California.At(California.Day(now).AddDays(1), new(10, 0)) - now;
+        await using (var first = await Start())
+        {
+            await ThePastIsWhole();
+            await NobodyActsUnseenOrPaused();
+            using (audience.Enter(() => new(Visitor, page), () => { }))
+            {
+                await AColleagueAnswersOnce();
+                await TheVoteWaitsForTheVisitor();
+                await EverythingComesToAnEnd();
+            }
+
+            await first.StopAsync(Cancel);
+        }
+
+        clock.Later += TimeSpan.FromDays(31);
+        await using var later = await Start();
+        var meetings = (await Get<MeetingQueries>().All(Cancel)).Coming(clock.GetUtcNow());
+        Assert.DoesNotContain(meetings, row => California.Day(row.Starts) < California.Day(clock.GetUtcNow()));
+        Assert.Empty(Personas.All.SelectMany(persona => persona.Seats).Select(seat => seat.Group).Except(meetings.Select(row => row.Group)));
+        foreach (var hearing in Content().Hearings.Where(hearing => hearing.IsLive).Take(1))
+            Assert.NotNull((await stage.Read<HearingSight, HearingView, HearingEvent>(hearing.Stream, Cancel)).View?.UpNow);
+        await later.StopAsync(Cancel);
+    }
+
+    public void Dispose()
+    {
+        actors?.Dispose();
+        Directory.Delete(folder, recursive: true);
+    }
+
+    private async Task ThePastIsWhole()
+    {
+        var (content, player) = (Content(), Get<DemoPlayer>());
+        var held = content.Meetings.Where(meeting => meeting.Starts < content.Now).SelectMany(meeting => meeting.Items).ToList();
+        Assert.InRange(held.Count(item => item.Approves is not null), 8, 100);
+        foreach (var minutes in held.Select(item => item.Approves).OfType<MeetingId>())
+            Assert.True(await player.Ask(minutes.Stream) is { Fact: MeetingFact { HasApprovedMinutes: true } }, minutes.Value);
+        foreach (var item in held.Where(item => item.Docket))
+            Assert.Equal(item.Moved, ((PositionFact?)(await player.Ask(PositionId.Of(item.Bill!.Value).Stream)).Fact)?.Words);
+        foreach (var hearing in content.Hearings.Where(hearing => !hearing.IsLive))
+            Assert.NotEqual(0, (await player.Ask(hearing.Stream)).Version);
+    }
+
+    private async Task NobodyActsUnseenOrPaused()
+    {
+        var head = await Head();
+        await Pass(seconds: 3);
+        audience.Pause(true);
+        using (audience.Enter(() => new(Visitor, $"/threads/{Debate}"), () => { }))
+            await Pass(seconds: 10);
+        audience.Pause(false);
+        Assert.Equal((head, null), (await Head(), audience.News));
+    }
+
+    private async Task AColleagueAnswersOnce()
+    {
+        page = $"/threads/{Debate}";
+        await Send(Debate, new ThreadCommand.Post(new("mine"), null, null, Stance.For, "Our council would support this.", []));
+        await Pass(seconds: 200);
+
+        var view = (await stage.Read<ThreadSight, ThreadView, ThreadEvent>(Debate.Stream, Cancel)).View!;
+        var mine = view.Find(new("mine"))!;
+        Assert.Single(view.Posts, post => post.InReplyTo == mine.Id);
+        Assert.NotEmpty(mine.Agreements);
+        Assert.Equal(mine.Number + 1 + Content().Threads.Single(thread => thread.Id == Debate).Later.Length, view.Posts.Count);
+        Assert.Single(view.Posts, post => post.Author == Visitor);
+    }
+
+    private async Task TheVoteWaitsForTheVisitor()
+    {
+        var meeting = Assert.Single((await Get<MeetingQueries>().Voting(Cancel)).Rows).Meeting;
+        Assert.Equal(MeetingCues.UnwatchedBallots, (await Session()).Vote!.Ballots.Count);
+
+        page = $"/meetings/{meeting}";
+        await Send(meeting, new MeetingCommand.CheckIn(Visitor, Visitor, IsRemote: true));
+        await Pass(seconds: 90);
+        var waiting = await Session();
+        Assert.Equal([Visitor], waiting.Taking.Select(seat => seat.Holder).Where(seat => !waiting.Vote!.HasAnswered(seat)));
+
+        await Send(meeting, new MeetingCommand.Cast(1, Visitor, Choice.Yes, Wording: 1));
+        await Pass(seconds: 1);
+        Assert.True(Assert.Single((await Session()).Results).IsAdopted);
+
+        async Task<Session> Session() => (await stage.Read<MeetingSight, MeetingView, MeetingEvent>(meeting.Stream, Cancel)).View!.Session!;
+    }
+
+    /// <summary>The hearing is heard to its last bill, and the meeting adjourns once it is deserted.</summary>
+    private async Task EverythingComesToAnEnd()
+    {
+        var hearing = Content().Hearings.First(one => one.IsLive);
+        page = "/hearings";
+        await Pass(seconds: 30);
+        Assert.All((await stage.Read<HearingSight, HearingView, HearingEvent>(hearing.Stream, Cancel)).View!.Bills,
+            bill => Assert.True(bill.IsDone));
+
+        clock.Later += TimeSpan.FromMinutes(11);
+        audience.Pause(true);
+        await Pass(seconds: 1);
+        Assert.DoesNotContain((await Get<MeetingQueries>().Of(new GroupId("eq"), Cancel)).Rows, row => row.IsLive);
+    }
+
+    private async Task Pass(int seconds)
+    {
+        for (var second = 0; second < seconds; second++)
+        {
+            clock.Later += TimeSpan.FromSeconds(1);
+            await actors.Act(Cancel);
+        }
+
+        await Get<DemoPlayer>().CatchUp(Cancel);
+    }
+
+    private async Task Send<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand =>
+        Assert.IsType<Outcome.Recorded>(
+            await Get<IDoor>().Execute(Caller.InProcess(Visitor), to, new(Guid.NewGuid().ToString("N")), command, Cancel));
+
+    private T Get<T>() where T : notnull => services.GetRequiredService<T>();
+
+    /// <summary>Counts only what people can send, since deadlines pass by themselves.</summary>
+    private async Task<long> Head() => (await Get<DemoPlayer>().Ask(Debate.Stream)).Version
+        + (await Get<DemoPlayer>().Ask(Content().Hearings.First(hearing => hearing.IsLive).Stream)).Version;
+
+    private DemoContent Content() => Get<DemoFiles>().Read(new(California.Day(clock.GetUtcNow()), clock.GetUtcNow()));
+
+    private async Task<WebApplication> Start()
+    {
+        var app = Program.Build(
+        [
+            "--Demo:Enabled=true", "--Demo:Actors=false", "--urls=http://127.0.0.1:0", "--Logging:LogLevel:Default=Warning",
+            "--Limits:WritingPerMinute=100000", "--Limits:OrdinaryPerMinute=100000",
+            $"--ConnectionStrings:Hub=Data Source={Path.Combine(folder, "collab.db")}",
+        ], exchange =>
+        {
+            SharedByHosts.GiveTo(exchange);
+            var turned = new DemoClock(clock);
+            exchange.RemoveAll<TimeProvider>().AddSingleton<TimeProvider>(turned).AddSingleton(turned);
+        });
+        await app.StartAsync(Cancel);
+        services = app.Services;
+        stage = ActivatorUtilities.CreateInstance<DemoStage>(services, audience);
+        actors?.Dispose();
+        actors = ActivatorUtilities.CreateInstance<DemoActors>(services, audience, stage);
+        return app;
+    }
+}
