@@ -25,7 +25,7 @@ internal sealed class RoomMoment(
 
 /// <summary>The briefings that someone on this host has open. Each is drawn once for all of them, and notes who is present.</summary>
 internal sealed class BriefingRooms(
-    LiveTopics topics, IDoor door, IServiceProvider services, TimeProvider clock, ILogger<BriefingRooms> logger)
+    LiveTopics topics, IDoor door, IServiceScopeFactory scopes, TimeProvider clock, ILogger<BriefingRooms> logger)
 {
     /// <summary>A thousand votes in a second are four messages to each listener.</summary>
     private static readonly TimeSpan DrawEvery = TimeSpan.FromMilliseconds(250);
@@ -77,7 +77,10 @@ internal sealed class BriefingRooms(
         try
         {
             await topic.Ready;
-            RoomDrawing listeners = new(id, Circle.Listeners, services), moderators = new(id, Circle.Moderators, services);
+            // A renderer asks for scoped services, which the Development environment refuses outside a scope.
+            await using var scope = scopes.CreateAsyncScope();
+            var listeners = new RoomDrawing(id, Circle.Listeners, scope.ServiceProvider);
+            var moderators = new RoomDrawing(id, Circle.Moderators, scope.ServiceProvider);
             var (drawn, beat) = (default((long, BriefingPhase)), clock.GetTimestamp());
             for (; IsAttended(id, room); await Task.Delay(DrawEvery, clock))
             {
