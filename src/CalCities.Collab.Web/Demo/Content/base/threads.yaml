@@ -9,75 +9,78 @@ threads:
   - at: -9 09:05
     by: eq-chair
     text: >-
-      Welcome. SB 594 would hold back the permit for a new landfill until the local enforcement agency has held a public hearing and
-      found that the site doesn't put an unfair burden on a community that carries too much already.
+      Welcome, everyone. Under SB 594, a new landfill couldn't get its permit until the local enforcement agency holds a public hearing
+      and finds that the site won't put an unfair burden on a community that's already overburdened.
 
 
-      Please say by Friday:
+      Before we meet, please weigh in:
 
 
-      1. whether a city should support the hearing,
+      1. Should cities support the hearing requirement?
 
-      2. who is able to make that finding,
+      2. Who's in a position to make that finding?
 
-      3. where you stand.
+      3. Where do you stand on the bill?
   - by: eq-vice-chair
     stance: For
     text: >-
-      A hearing before the permit, not after it, is what residents ask us for. I would support it, and ask for clear words on how the
+      Residents keep asking us for a hearing before the permit is issued, not after. I'd support it and ask for clear language on how the
       finding is made.
   - by: eq-member-07
     stance: IfAmended
     agree: [eq-vice-chair, eq-member-05, eq-member-11, eq-member-20, eq-member-25, eq-member-31, eq-member-01, eq-member-02,
       eq-member-13, eq-member-14, eq-member-17]
-    text: |
-      Speaking as public works: an enforcement agency inspects sites. It **doesn't** have the data to compare communities.
+    text: >-
+      From the public works side: an enforcement agency inspects sites. It **doesn't** have the data to compare one community with
+      another.
 
-      Ask that the state name the map and the measure. Then the finding is a look at a table.
+
+      Let's ask the state to define which communities count as overburdened. Then the agency just checks the site against the state's map.
   - by: eq-member-17
     stance: IfAmended
     reply: 3
-    quote: Ask that the state name the map and the measure.
-    text: That would settle it for me. Without a measure each finding ends in court.
+    quote: ask the state to define which communities count as overburdened
+    text: That would settle it for me. Without a standard definition, every one of these findings ends up in court.
   - by: eq-member-25
     reply: 3
-    text: And a fee that covers the hearing. In a small county the agency is two people.
+    text: We also need a fee so the applicant covers the cost of the hearing. In a small county, the whole agency might be two people.
   - by: eq-member-14
     stance: Against
     agree: [eq-member-13, eq-member-29, eq-member-30]
     text: >-
-      Every year that a new site waits is a year of longer hauls, and the rates show it. We have to divert organics *and* have somewhere
-      to put the rest. I would oppose until there is a deadline for the hearing.
+      Every year a new site is delayed means another year of longer hauls, and ratepayers pick up the tab. We have to divert organics
+      *and* have somewhere to put the rest. I'm opposed until there's a deadline for the hearing.
   - by: eq-member-02
     stance: For
     agree: [eq-member-01, eq-member-18, eq-member-19]
     text: >-
-      Hauling over a mountain road is our life already. I still want people near the site to be heard first. A deadline and a hearing
-      don't exclude each other.
+      We know all about long hauls up here, and I still want the neighbors to be heard first. There's no reason we can't have both a
+      hearing and a deadline.
   - by: eq-member-30
     stance: Against
     reply: 6
-    text: The same for the southern valley. At the least, extensions of a site that exists should be left out in so many words.
+    text: Same concern in the south valley. At a minimum, the bill should spell out that expansions of existing sites are exempt.
   - at: -7 09:40
     by: staff
     agree: [eq-chair, eq-member-07, eq-member-17]
     text: >-
-      A summary so far, for @{eq-chair} and @{eq-vice-chair}:
+      Here's where things stand, for @{eq-chair} and @{eq-vice-chair}:
 
 
-      - most support a hearing before the permit;
+      - Most of you support a hearing before the permit.
 
-      - public works asks for a map and a measure that the state names;
+      - Public works wants the state to define which communities count as overburdened.
 
-      - several ask for a deadline, a fee, and clear words on extensions.
+      - Several of you want a deadline, a fee, and clear language on expansions.
 
 
-      Existing policy supports local hearings and asks for money with every new duty, so *support if amended* and *oppose unless
-      amended* are both open to the committee.
+      Existing policy supports local hearings and calls for funding with any new mandate, so the committee could go with either *support
+      if amended* or *oppose unless amended*.
   - at: -6 09:15
     by: eq-member-10
     stance: Question
-    text: Does the finding bind the state board, or can it issue the permit all the same? It decides how much the hearing is worth.
+    text: >-
+      Is the finding binding on the state, or can the permit be issued anyway? If it's only advisory, I'm not sure the hearing does much.
   - at: -6 11:50
     by: eq-member-11
     stance: IfAmended
@@ -85,37 +88,38 @@ threads:
   - at: -6 14:05
     by: eq-member-01
     stance: For
-    text: People learn of a landfill when the trucks arrive. One evening’s hearing is not much to ask.
+    text: Too often, people find out about a landfill when the trucks show up. One evening hearing isn't much to ask.
   - by: eq-member-18
     stance: For
-    text: I support it as written. The notice should go out in the languages that the neighbors speak.
+    text: I support it as written. The notice should go out in the languages the neighbors speak.
   - by: eq-member-13
     stance: Against
-    text: A site already takes years of review. One more finding is one more thing to sue over.
+    text: Siting already takes years of review. One more finding is just one more thing to sue over.
   - by: eq-member-29
     stance: Against
-    text: If no new site can open, the trash goes over the county line, and so does the burden.
+    text: If nobody can open a new site, the trash just gets trucked to the next county and becomes their neighborhoods' problem.
   - by: staff
     reply: 10
     text: As we read the bill, the permit can’t be issued without the finding.
   - by: eq-member-19
     stance: Question
     agree: [eq-member-13, eq-member-29, eq-member-30]
-    text: Does it cover adding a cell to a landfill that is already open?
+    text: Does this apply to adding a cell at a landfill that's already open?
   - by: eq-member-20
     stance: IfAmended
     agree: [eq-member-07, eq-member-11, eq-member-30, eq-member-31]
-    text: Give the agency a deadline for the hearing. Then delay is no reason to oppose.
+    text: Let's give the agency a deadline to hold the hearing. That should take care of the concern about delay.
   - by: eq-member-30
     stance: IfAmended
     reply: 18
-    text: With a deadline, I would move from against to support if amended.
+    text: If we get a deadline, I'd move from oppose to support if amended.
   - by: eq-member-05
     stance: Question
-    text: What happens to applications that were filed before the bill takes effect?
+    text: What happens to applications that are already in the pipeline when the bill takes effect?
   - by: eq-member-31
     stance: IfAmended
-    text: The measure, the deadline and the fee. I would like to see that as a motion.
+    text: >-
+      Sounds like we have three asks: the definition, the deadline and the fee. Can someone write that up as a motion?
   acts:
   - { at: -7 11:30, by: eq-chair, do: threads.pin, with: { id: p9 } }
   - at: -6 16:45
@@ -151,7 +155,7 @@ threads:
     with:
       proposal: 1
       version: 1
-      reason: Mailing costs more than the room.
+      reason: Mailing the notices will cost more than the hearing itself.
       words:
         position: SupportIfAmended
         condition: >-
@@ -189,7 +193,37 @@ threads:
   - at: -1 15:40
     by: eq-member-17
     do: threads.post
-    with: { id: p22, body: The proposed motion says what we have been saying. I can support it with either deadline. }
+    with: { id: p22, body: The proposed motion covers what we've been saying. I can support it with either deadline. }
+  later:
+  - by: eq-member-27
+    stance: IfAmended
+    text: >-
+      Just caught up, and I think the motion gets it right. If the state gives us the definition, staff can make that finding and defend
+      it. Without one, we're guessing.
+  - by: eq-member-24
+    stance: Against
+    reply: 6
+    text: >-
+      This is where I am too. Even with a deadline, somebody will sue over the finding, and we're the ones who have to explain the rate
+      increase.
+  - by: eq-member-39
+    stance: For
+    text: >-
+      I hear the concern about rates, but the same neighborhoods keep getting the trucks and the smell. I'd have a hard time telling them
+      one hearing is too much trouble.
+  - by: eq-member-15
+    stance: IfAmended
+    reply: 18
+    text: >-
+      Agreed, but 90 days is tight once you add translation and mailing. Could we start the clock when the application is deemed complete?
+  - by: eq-member-26
+    stance: Question
+    text: Has anyone talked to the author's office? I'd like to know which of our three amendments they'd actually take before we vote.
+  - by: eq-member-21
+    stance: IfAmended
+    text: >-
+      I came in leaning oppose, but you've talked me into support if amended. Let's get this to the Board while there's still time to
+      change the bill.
 
 - id: sb79-clean-up
   group: hced
@@ -200,39 +234,52 @@ threads:
   - at: -48 10:20
     by: hced-chair
     text: >-
-      SB 79 is law. The committee will not debate it again here. What we need for January is a short list of repairs that cities on both
-      sides of the question can sign.
+      SB 79 is law, and we're not going to relitigate it here. What we need for our next meeting is a short list of fixes that cities can
+      sign on to no matter where they stood on the bill.
 
 
-      Please bring **one** repair each, and say which words are unclear.
+      Please bring **one** fix each, and point to the language that's unclear.
   - by: hced-member-27
     stance: IfAmended
     agree: [hced-member-17, hced-member-35, hced-member-36]
     text: >-
-      The distance to a stop: from the platform, the gate or the edge of the station lot? Planners in two neighboring cities should not
-      get two answers for one building.
+      How do we measure the distance to a stop? From the platform, the gate or the edge of the station parking lot? Planners in
+      neighboring cities shouldn't get two different answers for the same building.
   - by: hced-member-17
     stance: IfAmended
     agree: [hced-member-01, hced-member-27, hced-member-28, hced-member-34]
-    text: Local alternative plans. We need to know how long the state may take to review one, and what holds at the counter while it does.
+    text: >-
+      Local alternative plans. We need to know how long the state has to review one, and which rules apply at the counter in the meantime.
   - by: hced-vice-chair
     reply: 3
-    quote: how long the state may take to review one
-    text: Yes. A deadline for the state, and silence counts as approval. That is what we are held to.
+    quote: how long the state has to review one
+    text: Yes. Give the state a deadline, and if they miss it, the plan is deemed approved. That's the standard they hold us to.
   - by: hced-member-05
     stance: Question
-    text: What happens to a project when the bus route that qualified it is cut? I have not found an answer in the text.
+    text: What happens to a project if the bus route that qualified it gets cut? I can't find an answer in the bill.
   - by: hced-member-11
     stance: For
     agree: [hced-member-03, hced-member-12, hced-member-32]
-    text: We should say plainly that homes near stations are a good thing, and then ask for repairs. We will be heard better.
+    text: We should say up front that housing near transit is a good thing, and then ask for the fixes. We'll get a much better reception.
   - by: hced-member-09
-    text: Most of the state is not touched by this bill today. Please keep the list short enough that a desert city can sign it too.
+    text: This bill doesn't affect most of the state right now. Please keep the list short enough that a desert city can sign on too.
   - by: hced-member-01
     stance: IfAmended
-    text: Fire access. Let the fire marshal's written finding count as an objective standard.
+    text: Mine is fire access. A written finding from the fire marshal should count as an objective standard.
   acts:
   - { by: hced-chair, do: threads.pin, with: { id: p1 } }
+  later:
+  - by: hced-member-35
+    stance: IfAmended
+    reply: 2
+    text: I'd take one official map from the regional agency. Then nobody has to argue about measurements at the counter.
+  - by: hced-member-22
+    stance: Question
+    text: Are water and sewer on anyone's list? I'm not clear on what we do when a site qualifies but the mains can't handle it.
+  - by: hced-member-15
+    text: >-
+      If we can only get two fixes, I'd pick the distance question and the review deadline. Both should be easy to explain to a
+      legislator.
 
 - id: ab650-after-the-veto
   group: hced
@@ -243,25 +290,33 @@ threads:
     by: hced-vice-chair
     agree: [hced-chair, hced-member-07, hced-member-14, hced-member-16]
     text: >-
-      The veto was not about the earlier start for housing elements. It was about the duty on the department to write the missing text
-      for us. I suggest that we split the two and bring the calendar back alone.
+      The veto wasn't about starting housing elements earlier. It was about making HCD write the missing language for us. I suggest we
+      split the two and bring back the timeline as its own bill.
   - by: hced-member-07
     stance: For
-    text: Agreed. Six more months before the draft is due would do more for us than any letter.
+    text: Agreed. Six more months to get the draft in would help us more than any review letter.
   - by: hced-member-28
     stance: IfAmended
     agree: [hced-member-25, hced-member-30]
     text: >-
-      Keep one half of the other part: the department should list everything that is missing in the *first* letter. It doesn't have to
-      write the text.
+      I'd keep one piece of the other half: HCD should have to list everything that's missing in the *first* letter. They don't have to
+      write the language for us.
   - by: hced-member-25
     reply: 3
-    quote: list everything that is missing in the *first* letter
-    text: One complete list, once. That costs the state nothing.
+    quote: list everything that's missing in the *first* letter
+    text: Exactly. Just give us the whole list up front. It wouldn't cost the state a thing.
   - by: hced-chair
     stance: For
     text: >-
-      I will put this on the January agenda as two items: the calendar, and the complete first letter. @{staff}, could you draft both?
+      I'll put this on our next agenda as two items: the timeline and the complete first letter. @{staff}, could you draft both?
+  later:
+  - by: hced-member-17
+    stance: For
+    reply: 3
+    text: It would help to keep the same reviewer from start to finish, too. A new reviewer usually means a new set of comments.
+  - by: hced-member-14
+    stance: Question
+    text: Do we know if the author is willing to carry it again? I'd want to find out before we spend much time drafting.
 
 - id: sb707-getting-ready
   group: gtlr
@@ -271,39 +326,49 @@ threads:
   - at: -26 08:45
     by: gtlr-chair
     text: >-
-      Councils of cities with 30,000 people and more must now offer the public a telephone or video line, translate agendas where a
-      language group is large enough, and have a policy for the day when the line fails.
+      Cities of 30,000 or more now have to offer phone or video access to council meetings, translate agendas where a language group is
+      large enough, and adopt a policy for when the connection goes down.
 
 
-      This thread is for practice, not for debate. What worked, and what would you tell a clerk who starts on it?
+      Let's keep this thread practical and skip the debate. What's worked for you, and what would you tell a clerk who's just getting
+      started?
   - by: gtlr-member-07
     agree: [gtlr-chair, gtlr-vice-chair, gtlr-member-05, gtlr-member-17, gtlr-member-27]
-    text: |
-      From a clerk's desk, in the order in which it hurt:
+    text: |-
+      From the clerk's office, biggest headaches first:
 
-      1. the policy for interruptions: write it first, the rest follows from it;
-      2. a second person beside the clerk to watch the line;
-      3. translation: agree on the deadline with the translator **before** you agree on it with the departments.
+      1. The disruption policy. Write it first, because everything else depends on it.
+      2. Staffing. You need a second person next to the clerk to monitor the line.
+      3. Translation. Work out the deadline with your translator **before** you give the departments theirs.
   - by: gtlr-member-17
     stance: Question
-    text: We are far below 30,000. Does anybody our size do this by choice, and with how many people?
+    text: We're well under 30,000. Is anybody our size doing this voluntarily? How many staff does it take?
   - by: gtlr-member-27
     reply: 3
-    text: A telephone line alone is little work. Video with comments is a second person at every meeting.
+    text: Phone only isn't much work. If you take public comment by video, plan on a second person at every meeting.
   - by: gtlr-member-06
     agree: [gtlr-member-07, gtlr-member-21]
     text: >-
-      The recess is the part that councils forget. When the line drops one waits and tries to restore it before going on. Put a clock
+      The part councils forget is the recess. If the line drops, you have to stop and try to restore it before you move on. Put a clock
       where the chair can see it.
   - by: clerk
     text: >-
-      For the record of the league's own meetings I keep a template of the interruption policy. Ask me for it; I will also post it in
-      this group.
+      I have a template disruption policy that we use for the league's own meetings. Happy to send it to anyone who asks, and I'll post it
+      in this group too.
   - by: gtlr-member-12
     agree: [gtlr-member-07, clerk]
-    text: Read the roll-call vote aloud, name by name. People on the telephone can't see hands.
+    text: Read roll-call votes out loud, name by name. People on the phone can't see a show of hands.
   acts:
   - { by: gtlr-chair, do: threads.pin, with: { id: p2 } }
+  later:
+  - by: gtlr-member-25
+    text: Do a dry run and have IT pull the plug halfway through. You don't want the first test to be a packed public hearing.
+  - by: gtlr-member-33
+    stance: Question
+    text: Who's checking your translated agendas? I'm nervous about posting something nobody on staff can read.
+  - by: gtlr-member-27
+    reply: 5
+    text: Give the mayor a short script for the recess, too, and note the times in the minutes.
 
 - id: ab1018-automated-decisions
   group: gtlr
@@ -314,45 +379,55 @@ threads:
   - at: -18 11:10
     by: gtlr-vice-chair
     text: >-
-      A person would have to be told when an automated system decides on a job, a home or a benefit, and could have it corrected. Cities
-      buy such systems. What would we ask for?
+      Under this bill, people would have to be told when an automated system makes a decision about a job, housing or benefits, and they
+      could ask to have it corrected. Cities buy these systems too. What should we ask for?
   - by: gtlr-member-37
     stance: IfAmended
     agree: [gtlr-member-15, gtlr-member-25, gtlr-member-35]
     text: >-
-      Hiring first. Most screening tools come with the job portal that a city rents. The maker knows how it works; we don't. The duty to
-      test it should be the maker's.
+      My first concern is hiring. Most screening tools come bundled with the job portal a city subscribes to. The vendor knows how they
+      work and we don't, so the testing should be on the vendor.
   - by: gtlr-member-05
     stance: Against
-    text: Notices for every ranking of applications would drown what matters. I would oppose until small uses are left out.
+    text: >-
+      If we send a notice every time software ranks applications, the important ones will get buried. I'm opposed unless minor uses are
+      exempt.
   - by: gtlr-member-16
     stance: For
     agree: [gtlr-chair, gtlr-member-11, gtlr-member-22]
-    text: If a machine turns somebody down, a person should be able to say why. I would hold us to that with or without a law.
+    text: If software turns somebody down, someone at City Hall should be able to explain why. I'd hold us to that with or without a law.
   - by: gtlr-member-25
     stance: IfAmended
     reply: 3
-    quote: until small uses are left out
-    text: A threshold, then. By the number of people decided on, not by the size of the city.
+    quote: unless minor uses are exempt
+    text: How about a threshold? I'd base it on how many people are affected, not on the size of the city.
   - by: gtlr-member-07
     stance: Question
-    text: Is the notice itself a public record? If so the retention schedule needs a line for it.
+    text: Is the notice itself a public record? If so, we'll need to add it to our retention schedules.
   - by: gtlr-member-16
     id: stayed
     passage: { print: 95, words: A person whom a sample system turns down may ask that an employee of the city decide again. }
-    text: This is the sentence that matters to me. Keep it, whatever else goes.
+    text: This is the sentence I care about most. Whatever else gets cut, it needs to stay in.
   - by: gtlr-member-25
     id: changed
     passage: { print: 95, words: A city shall review each sample system every year and publish its findings. }
-    text: Every year and every city is more than a small staff can do.
+    text: An annual review in every city is more than a small staff can handle.
   - by: gtlr-member-37
     id: removed
     passage: { print: 95, words: The maker of a sample system shall give its test results to each customer free of charge. }
-    text: Can we ask for this back? Without it we review what we can't see.
+    text: Can we ask to have this put back in? Without the test results, we have nothing to review.
   - by: staff
     id: attached
     file: { name: Questions for a vendor, file: vendor-questions.pdf }
-    text: Here are questions to put to a vendor before a city signs.
+    text: Here are some questions to ask a vendor before your city signs a contract.
+  later:
+  - by: gtlr-member-35
+    stance: IfAmended
+    reply: 2
+    text: Agreed, and it needs to cover existing contracts. We won't have much leverage with a vendor in the middle of a term.
+  - by: gtlr-member-10
+    stance: Question
+    text: Has anyone taken inventory of what they're already using? I suspect some of this came in with routine software updates.
 
 - id: sb346-ordinance
   group: rt
@@ -363,31 +438,44 @@ threads:
   - at: -11 14:25
     by: rt-chair
     text: >-
-      A city may now require short-term rental platforms to report where the rentals are. It needs an ordinance of its own. Who has one
-      in draft, and what would you leave out?
+      Cities can now require short-term rental platforms to report where the rentals are, but you have to adopt your own ordinance first.
+      Who has a draft going, and what would you leave out?
   - by: rt-member-05
     stance: For
     text: >-
-      The report is the point: parcel by parcel, so that the tax can be checked against the listing. We would start with that and leave
-      the fines for later.
+      The reporting is what matters most. With parcel-level data, we can check TOT payments against the listings. We'd start there and
+      save the fines for later.
   - by: rt-member-17
     stance: For
     agree: [rt-chair, rt-member-07, rt-member-27]
-    text: "From finance: ask for a file, not for paper, and say in the ordinance which columns. Otherwise each platform sends its own."
+    text: >-
+      A tip from finance: require an electronic file, and spell out the columns in the ordinance. Otherwise every platform will send you a
+      different format.
   - by: rt-member-19
     stance: Question
     agree: [rt-member-18, rt-member-35]
-    text: Can several small cities share one ordinance and one contract for the audit? Alone it costs more than it brings.
+    text: Could several small cities share one ordinance and one contract for the audit? On our own, it might cost more than it brings in.
   - by: rt-member-20
     reply: 4
     quote: share one ordinance and one contract
-    text: I would join. @{rt-member-01}, would yours?
+    text: I'd be interested. @{rt-member-01}, would your city want in?
   - by: rt-member-01
     reply: 4
-    text: Yes, if the ordinance text comes first and the contract after it.
+    text: Yes, as long as we settle the ordinance language first and then do the contract.
   - by: staff
     agree: [rt-chair, rt-member-05]
-    text: We will put a model ordinance on the agenda, with the list of columns as an attachment. Please send us drafts that exist.
+    text: We'll put a model ordinance on the agenda and attach the list of columns. If you already have a draft, please send it our way.
+  later:
+  - by: rt-member-27
+    reply: 3
+    text: Ask for the listing URL along with the parcel number. It'll save you a lot of time matching up duplicates.
+  - by: rt-member-35
+    stance: Question
+    text: How would this work for a city that already has a collection agreement with a platform? Would it have to be renegotiated?
+  - by: rt-member-18
+    stance: For
+    reply: 4
+    text: I'd take that to my council. It would be a lot easier if one city held the contract and billed the rest of us.
 
 - id: ab2443-last-resort
   group: tcpw
@@ -398,40 +486,42 @@ threads:
   - at: -8 08:50
     by: tcpw-chair
     text: >-
-      AB 470 was held in 2025, and AB 2443 takes up its subject. Before the next round the committee should know what it wants.
-      Mountain, coast and valley, please speak up.
+      AB 470 was held in 2025, and AB 2443 picks up the same issue. We should know what we want before the next round. I'd like to hear
+      from mountain, coastal and valley cities alike.
   - by: tcpw-member-17
     stance: Against
     agree: [tcpw-member-02, tcpw-member-09, tcpw-member-24]
     text: >-
-      When the power is out for three days the copper line is what still rings. *Well served* on a map is not the same as a call that
-      goes through behind a ridge.
+      When the power's been out for three days, the copper line is the only phone that still works. A map can say we're *well served*, but
+      try getting a call out from behind a ridge.
   - by: tcpw-member-10
     stance: IfAmended
     text: >-
-      In a built-up area nobody misses the old line. I could support it where three networks really overlap, if the state draws the map
-      and cities may contest it.
+      In urban areas, hardly anyone would miss the old lines. I could support this where three networks really do overlap, as long as the
+      state draws the map and cities can contest it.
   - by: tcpw-member-30
     stance: IfAmended
     reply: 3
-    quote: cities may contest it
-    text: The right to contest is the heart of it. Give us 90 days and a hearing, and I move from against to this.
+    quote: cities can contest it
+    text: That's the key for me. Give us 90 days and a hearing to challenge the map, and I'd drop my opposition.
   - by: tcpw-member-24
     stance: Against
     agree: [tcpw-member-07, tcpw-member-17]
-    text: Alarm lines, elevators, gates and pumps hang on copper too. Somebody has to pay to change them, and it should not be the city.
+    text: >-
+      Don't forget that alarms, elevators, gates and pumps run on copper too. Somebody has to pay to convert them, and it shouldn't be the
+      city.
   - by: tcpw-vice-chair
     stance: IfAmended
     agree: [tcpw-chair, tcpw-member-10, tcpw-member-16, tcpw-member-25, tcpw-member-30]
     text: >-
-      Three conditions then: a map that cities can contest, backup power for as long as the old line had it, and the cost of changing
-      public alarm lines.
+      So I'm hearing three conditions: a map cities can contest, backup power that lasts as long as the old line's did, and carriers
+      paying to convert public alarm lines.
   - by: tcpw-member-01
     stance: IfAmended
     text: I can support those three.
   - by: tcpw-member-02
     stance: Question
-    text: Would the map be made once or every few years? Coverage changes after each fire.
+    text: Would the map be drawn once or updated every few years? Coverage changes after every fire.
   acts:
   - { by: tcpw-chair, do: threads.pin, with: { id: p6 } }
   - at: -4 10:10
@@ -454,6 +544,19 @@ threads:
       brief: >-
         Rural members rely on copper lines when the power is out. Urban members could accept a change where networks overlap.
         The three conditions of the motion drew the most agreement. This was a discussion, not a vote.
+  later:
+  - by: tcpw-member-40
+    stance: Against
+    reply: 2
+    text: That's my worry too. I can't support pulling any lines until we know the replacement will work during an evacuation.
+  - by: tcpw-member-25
+    stance: IfAmended
+    text: >-
+      The three conditions work for me. I'd also want plenty of notice before a cutoff, so we can reach seniors with medical alert
+      devices.
+  - by: tcpw-member-07
+    stance: Question
+    text: Who takes down the old wire once it's retired? I don't want it left hanging in our right-of-way.
 
 - id: sb569-caltrans
   group: cs
@@ -465,23 +568,31 @@ threads:
     by: cs-chair
     stance: For
     text: >-
-      A liaison, one agreement instead of a permit for each visit, and payment if the Legislature appropriates it. I would support this.
-      What should an agreement hold?
+      This bill gives us a Caltrans liaison, one agreement instead of a permit for every visit, and reimbursement if the Legislature funds
+      it. I'm inclined to support. What should these agreements include?
   - by: cs-member-05
     stance: For
     agree: [cs-chair, cs-member-01, cs-member-25]
-    text: A day by which somebody answers. Outreach workers can plan around a week; they can't plan around *as soon as possible*.
+    text: A firm response time. Outreach workers can plan around a week. They can't plan around *as soon as possible*.
   - by: cs-member-14
     stance: IfAmended
     agree: [cs-member-30, cs-member-36]
-    text: The payment is only a promise. I would ask that a city may leave the agreement when it isn't paid.
+    text: The reimbursement isn't guaranteed. I'd ask for language that lets a city leave the agreement if it doesn't get paid.
   - by: cs-vice-chair
     stance: IfAmended
     reply: 3
-    text: With that sentence many more cities would sign.
+    text: A lot more cities would sign with that in there.
   - by: cs-member-10
     stance: For
-    text: And let outreach come first in the text, before cleaning. It is the order in which it works.
+    text: I'd also like the agreement to put outreach ahead of cleanup. It works a lot better in that order.
+  later:
+  - by: cs-member-07
+    stance: For
+    reply: 5
+    text: Yes, and give outreach teams enough notice to line up shelter beds. Otherwise people just move to the next on-ramp.
+  - by: cs-member-25
+    stance: Question
+    text: Who's liable if one of our employees gets hurt in the state right-of-way? Our risk pool is going to ask.
 
 - id: sea-level-rise-plans
   group: coastal-cities-group
@@ -490,29 +601,45 @@ threads:
   posts:
   - at: -42 15:05
     by: eq-member-04
-    text: |
-      Every city on the coast needs a sea level rise plan by 2034. We all ask the same questions of the same consultants. Let us share:
+    text: >-
+      Every coastal city needs a sea level rise plan by 2034, and we're all asking the same consultants the same questions. Let's compare
+      notes on:
 
-      - the scope of work,
-      - what the modeling cost and who paid for it,
-      - what you would not buy again.
+
+      - your scope of work
+
+      - what the modeling cost and who paid for it
+
+      - what you wouldn't pay for again
   - by: eq-member-01
     agree: [eq-member-04, eq-member-06, eq-member-36, rt-member-01]
     text: >-
-      Start with the assets that can't move: pump stations, outfalls, the coast road. A list with heights on one page helps more than a
-      thick report.
+      Start with the assets you can't move, like pump stations, outfalls and the coast road. A one-page list with elevations is more
+      useful than a thick report.
   - by: eq-member-05
     stance: Question
-    text: Has anyone done the plan together with a neighbor? Sand doesn't stop at the city limit.
+    text: Has anyone done a joint plan with a neighboring city? Sand doesn't stop at the city limit.
   - by: eq-member-06
     reply: 3
     quote: Sand doesn't stop at the city limit.
-    text: I would like that. One model for the whole cell, and a chapter for each city.
+    text: I'd be up for that. We could do one model for the whole littoral cell, with a chapter for each city.
   - by: eq-member-02
     agree: [eq-member-01, eq-member-04]
-    text: On a bay it is groundwater that comes up first, not the waves. Put it in the scope of work by name, or you will not get it.
+    text: >-
+      If you're on a bay, rising groundwater will hit you before the waves do. Call it out in the scope of work or it won't get studied.
   - by: cs-member-01
-    text: Ask that the data be yours, in a format that your own staff can open.
+    text: Make sure the contract says you own the data, and get it in a format your own staff can open.
+  later:
+  - by: rt-member-20
+    text: Bring in Coastal Commission staff before you finalize the scope. It's a lot cheaper than redoing the modeling later.
+  - by: tcpw-member-19
+    stance: Question
+    text: >-
+      How are you handling things the city doesn't own, like the highway and the rail line? I'm not sure how far we can get without those
+      agencies.
+  - by: rt-member-05
+    reply: 3
+    text: A joint plan could make for a stronger grant application, too. Just decide early who the lead agency is.
 
 - id: shared-building-official
   group: rural-city-information-exchange
@@ -522,20 +649,28 @@ threads:
   - at: -22 10:40
     by: eq-member-09
     text: >-
-      Has anyone here shared a building official with a neighboring city or the county? I am looking for an agreement to read, and for
-      what went wrong.
+      Has anyone here shared a building official with a neighboring city or the county? I'd love to see a sample agreement and hear what
+      went wrong.
   - by: ps-member-02
     agree: [eq-member-09, gtlr-member-14]
-    text: Fix the days of the week in the agreement, not the hours. People ask for the day.
+    text: >-
+      Put set days of the week in the agreement, not just a number of hours. Contractors want to know what day the inspector's in town.
   - by: tcpw-member-17
-    text: Agree whose software is used before you agree on the money.
+    text: Figure out whose permit software you'll use before you start talking money.
   - by: gtlr-member-14
     stance: Question
-    text: Who signs the certificate when the official is on vacation? That will be the first question.
+    text: Who signs the certificate of occupancy when the official is on vacation? That's the first thing my council will ask.
   - by: eq-member-25
     reply: 4
     agree: [eq-member-09]
-    text: A deputy by name in both cities. Otherwise a house stands finished for two weeks.
+    text: Name a backup in both cities. Otherwise you'll have a finished house sitting empty for two weeks.
+  later:
+  - by: board-member-55
+    text: Spell out who pays for drive time and mileage. With cities this far apart, it adds up fast.
+  - by: rt-member-18
+    reply: 1
+    text: >-
+      Check with your risk pool before you sign. You'll want it in writing which city is on the hook if an inspection misses something.
 
 - id: board-how-we-decide
   group: board
@@ -545,26 +680,33 @@ threads:
   - at: -80 09:20
     by: board-president
     text: >-
-      When a recommendation comes from a committee I would like one page: the vote, the minority's reason, and what would change the
-      committee's mind. Do directors want anything else?
+      When a committee sends us a recommendation, I'd like a one-pager with the vote, why the minority disagreed, and what would change
+      the committee's mind. Directors, is there anything you'd add?
   - by: board-member-07
     stance: For
     agree: [board-president, board-member-05, board-member-17, board-member-31]
     text: >-
-      The version of the bill that the committee had before it. A bill may have changed between the two meetings, and we should know it
+      Which version of the bill the committee was looking at. Bills get amended between their meeting and ours, and we should know that
       before we vote.
   - by: board-member-21
     stance: For
     agree: [board-president, board-member-41]
-    text: And which committees looked at it. When two disagree we should hear both on the same day.
+    text: Also which committees reviewed it. If two of them disagree, we should hear from both at the same meeting.
   - by: board-member-10
     stance: Question
-    text: Does the page go to all members or to the Board alone?
+    text: Would the one-pager go to all members or just the Board?
   - by: board-president
     reply: 4
-    text: To all members, once the Board has decided. Before that it is the committee's paper.
+    text: All members, once the Board has decided. Until then it's the committee's working document.
   - by: staff
-    text: We can have the page ready with the agenda for the next meeting.
+    text: We can have that ready to go out with the next agenda.
+  later:
+  - by: board-member-15
+    stance: For
+    text: Could we add a line on the fiscal impact to cities? Even a rough sense would help.
+  - by: board-member-32
+    reply: 1
+    text: I'd like to know how the small cities voted. A lopsided count can hide the fact that they were all on one side.
 
 - id: latino-landfills
   group: latino
@@ -573,15 +715,22 @@ threads:
   posts:
   - at: -5 12:15
     by: gtlr-member-36
-    text: Staff ask what we think of SB 594. What should the committee hear from us?
+    text: Staff is asking where we stand on SB 594. What do we want the committee to hear from us?
   - by: cs-member-36
     stance: For
-    text: Support. People who live next to a site should be heard before it has its permit.
+    text: I'd support it. People who live next to a site should get a say before the permit is issued.
   - by: tcpw-member-36
     stance: For
     reply: 2
     agree: [gtlr-member-36]
-    text: And the notice should come in the languages that the neighborhood speaks.
+    text: Agreed, and the notices should go out in the languages spoken in the neighborhood.
+  later:
+  - by: rt-member-36
+    stance: For
+    text: Let's also ask for an evening hearing close to the site, with interpreters. Most people can't take off work to testify.
+  - by: hced-member-36
+    stance: Question
+    text: Would the notices go to renters or just property owners? If it's only owners, we'll miss a lot of the neighbors.
 
 - id: central-valley-hauling
   group: central-valley
@@ -590,11 +739,19 @@ threads:
   posts:
   - at: -5 09:40
     by: board-member-23
-    text: Environmental Quality takes up SB 594 soon. What would it mean for your rates?
+    text: Environmental Quality is taking up SB 594 soon. What would it mean for your rates?
   - by: board-member-11
     stance: IfAmended
-    text: A hearing is fair. A hearing without a deadline means longer hauls for years.
+    text: A hearing is fair, but without a deadline we could be stuck with longer hauls for years.
   - by: gtlr-member-27
     stance: IfAmended
     reply: 2
-    text: I would also leave out the expansion of a site that is already open.
+    text: I'd also exempt expansions of sites that are already open.
+  later:
+  - by: cs-member-12
+    stance: Question
+    text: Has anyone asked their hauler what a longer trip would do to rates? I'd like to give the committee something concrete.
+  - by: tcpw-member-27
+    stance: IfAmended
+    reply: 2
+    text: It's not just rates. Longer hauls put more heavy trucks on our roads, so I'd push for the deadline too.
