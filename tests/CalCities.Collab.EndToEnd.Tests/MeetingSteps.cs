@@ -53,8 +53,8 @@ internal static class MeetingSteps
         Part(visitor, "Agenda").Locator("li").Filter(new() { HasText = words })
         .First.EvaluateAsync<int>("item => [...item.parentElement.children].indexOf(item) + 1");
 
-    /// <summary>From the roll to the result of a roll call, with two who say yes to the motion that is ready.</summary>
-    public static async Task Decide(Visitor chair, Visitor member, int item)
+    /// <summary>From the roll to an open roll call on the motion that is ready.</summary>
+    public static async Task OpenTheVote(Visitor chair, Visitor member, int item)
     {
         await Press(chair, "Open the roll");
         await Press(chair, "Yes, open the roll now");
@@ -69,6 +69,12 @@ internal static class MeetingSteps
             .First.ClickAsync();
         await Press(chair, "Second");
         await Press(chair, "Open the roll call");
+    }
+
+    /// <summary>From the roll to the result of a roll call, with two who say yes to the motion that is ready.</summary>
+    public static async Task Decide(Visitor chair, Visitor member, int item)
+    {
+        await OpenTheVote(chair, member, item);
         await Assertions.Expect(member.Page).ToHaveTitleAsync(new Regex("^● Vote now · .+ · CalCities Collab$"));
         await Press(member, "Yes");
         await Assertions.Expect(member.Page).ToHaveTitleAsync(new Regex("^[^●]+$"));

@@ -21,7 +21,7 @@ internal sealed record DemoContent(
 
     /// <summary>All that happened before the first start, after the bills came in.</summary>
     public IEnumerable<DemoAct> History() =>
-        DemoAct.Numbered("past", [.. Scripts, .. Threads, .. Meetings, .. Letters], this);
+        DemoAct.Numbered("past", [.. Scripts, .. Threads, .. Meetings, .. Letters, .. Hearings.Where(one => one.Day < FirstDay)], this);
 
     /// <summary>What comes again when it has passed, in the same order whatever the calendar.</summary>
     public ImmutableArray<IRecurringScene> Recurring() =>

@@ -126,7 +126,9 @@ public static class Personas
         IEnumerable<Appointer> own = seat is { Role: Role.Chair or Role.ViceChair } && seat.Group == Board
             ? [Appointer.Officers]
             : [.. persona.Seats.Where(other => other.Group != seat.Group).Select(other => new Appointer(other.Group.Value)), Appointer.AtLarge, Appointer.TenLargest, Appointer.President];
-        foreach (var by in own)
+        // The Board is full, so its last directors take whichever of its 57 seats are left.
+        var others = League.Allotments.Where(seats => seats.Group == seat.Group && seat.Group == Board).Select(seats => seats.By);
+        foreach (var by in own.Concat(others))
         {
             if (left.GetValueOrDefault((seat.Group, by)) is not > 0)
                 continue;

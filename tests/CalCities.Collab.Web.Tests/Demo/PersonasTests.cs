@@ -68,6 +68,7 @@ public sealed class PersonasTests
 
         Assert.All(Personas.Seats.Where(seat => seat.By is not null).GroupBy(seat => (seat.Seat.Group, seat.By!.Value)), seats => Assert.InRange(seats.Count(), 1, allotted[seats.Key]));
         Assert.Empty(Personas.Seats.Where(seat => Committees.Contains(seat.Seat.Group.Value, StringComparer.Ordinal) && seat.By is null));
+        Assert.Empty(Personas.Seats.Where(seat => seat.Seat.Group == Personas.Board && seat.By is null));
     }
 
     [Fact]

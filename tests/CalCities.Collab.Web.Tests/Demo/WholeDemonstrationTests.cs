@@ -105,8 +105,8 @@ public sealed class WholeDemonstrationTests : IDisposable
 
     private async Task TheVoteWaitsForTheVisitor()
     {
-        var meeting = Assert.Single((await Get<MeetingQueries>().Voting(Cancel)).Rows).Meeting;
-        Assert.Equal(MeetingCues.UnwatchedBallots, (await Session()).Vote!.Ballots.Count);
+        var meeting = Assert.Single((await Get<MeetingQueries>().All(Cancel)).Rows, row => row.IsLive).Meeting;
+        Assert.Equal(0, (await Session()).Votes.LastVote);
 
         page = $"/meetings/{meeting}";
         await Send(meeting, new MeetingCommand.CheckIn(Visitor, Visitor, IsRemote: true));

@@ -6,12 +6,9 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Demo;
 
-/// <summary>The live meeting goes from one roll call to the next. It stops in the middle of a vote until somebody watches.</summary>
+/// <summary>The live meeting goes from one roll call to the next. A vote opens only while somebody has its page open.</summary>
 internal static class MeetingCues
 {
-    /// <summary>Enough to show a vote under way, with most of it still to come.</summary>
-    public const int UnwatchedBallots = 8;
-
     /// <summary>Seconds between the last actor's ballot and the result, in which a visitor can check in and vote.</summary>
     private const int LastCall = 30;
 
@@ -23,12 +20,14 @@ internal static class MeetingCues
         if (session.Vote is { } vote)
         {
             var waiting = Waiting(session, vote);
-            if (!moment.IsOpen($"/meetings/{view.Meeting}") && vote.Ballots.Count >= UnwatchedBallots)
-                return null;
             if (waiting.Any(moment.IsFree))
                 return Ballots(vote, [.. waiting.Where(moment.IsFree)]);
             if (waiting.Any(moment.IsVisitor))
                 return null;
+        }
+        else if (session.Top is not null && !moment.IsOpen($"/meetings/{view.Meeting}"))
+        {
+            return null;
         }
 
         return moment.IsVisitor(chair) ? null : OfChair(plan, session, chair, moment);
@@ -78,7 +77,7 @@ internal static class MeetingCues
             (chair, new MeetingCommand.CallItem(called.Item)),
             (chair, new MeetingCommand.OpenStage(Stage.PublicComment)),
             (chair, new MeetingCommand.MakeMotion(mover, MotionKind.Main, words) { SecondedBy = second }),
-        ], Rest: 4);
+        ], Rest: 4) { News = $"{plan.GroupName} is about to vote: {called.Text.Title}" };
     }
 
     private static ImmutableArray<MemberId> Waiting(Session session, BallotBox vote) =>

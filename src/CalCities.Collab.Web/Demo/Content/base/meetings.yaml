@@ -2,7 +2,7 @@ meetings:
 - id: eq-next
   group: eq
   title: "Environmental Quality: next meeting"
-  starts: +4 10:00
+  starts: +5 10:00
   scheduled: -15 11:00
   posted: -2 15:00
   every: 60
