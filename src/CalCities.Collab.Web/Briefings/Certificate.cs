@@ -7,6 +7,9 @@ public sealed record Certificate(BriefingId Briefing, BriefingPlan Plan, Registr
 {
     public const string Title = "Certificate of Attendance", Provider = "League of California Cities";
 
+    /// <summary>On the certificate itself, since a printed one has no banner.</summary>
+    public const string MadeUp = "From a demonstration. This briefing and this certificate are made up.";
+
     public string Name => Holder.Particulars.Name;
 
     public string Number => CertificateNumbers.Printed(Holder.CertificateNumber!);

@@ -61,7 +61,7 @@ internal static class CertificatePdf
         yield return new($"Check it at {host}/certificates", 10.5f, Ink);
         yield return new($"Questions about this certificate: {certificate.Plan.Contact}", 10.5f, Ink);
         if (isDemonstration)
-            yield return new("From a demonstration. This briefing and this certificate are made up.", 10.5f, Brown, IsBold: true, Above: 8);
+            yield return new(Certificate.MadeUp, 10.5f, Brown, IsBold: true, Above: 8);
     }
 
     /// <summary>Broken between words. A word that is wider than the page is set smaller.</summary>
