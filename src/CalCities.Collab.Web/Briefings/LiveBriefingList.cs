@@ -10,12 +10,14 @@ public abstract class LiveBriefingList : LiveComponent
     private static readonly TimeSpan MaxWait = TimeSpan.FromDays(1);
 
     private ITimer? timer;
+    private DateTimeOffset? drawnAt;
 
     [Inject] protected BriefingQueries Briefings { get; set; } = null!;
 
     protected IndexWatch<BriefingList>? Listed { get; set; }
 
-    protected DateTimeOffset Now => Clock.GetUtcNow();
+    /// <summary>One time for a whole drawing. The next wait counts from it, since a start can pass before the browser confirms.</summary>
+    protected DateTimeOffset Now => drawnAt ??= Clock.GetUtcNow();
 
     [Inject] private TimeProvider Clock { get; set; } = null!;
 
@@ -27,8 +29,11 @@ public abstract class LiveBriefingList : LiveComponent
             timer = Clock.CreateTimer(_ => _ = InvokeAsync(StateHasChanged), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
             Gone.Register(timer.Dispose);
         }
-        var now = Now;
-        var waits = from row in Listed?.Result?.Coming(now) ?? [] select (row.Starts > now ? row.Starts : row.Ends) - now;
+        var (drawn, now) = (Now, Clock.GetUtcNow());
+        var waits = from row in Listed?.Result?.Coming(drawn) ?? []
+                    let next = row.Starts > drawn ? row.Starts : row.Ends
+                    select next > now ? next - now : TimeSpan.Zero;
+        drawnAt = null;
         timer.Change(waits.Append(MaxWait).Min(), Timeout.InfiniteTimeSpan);
     }
 }

@@ -13,7 +13,7 @@ scripts:
     do: bills.note
     with: { on: -15, text: "Draft regulations are open for public comment. (The dates here are made up for the demonstration.)" }
 
-- stream: briefing/sb54-packaging
+- stream: briefing/sb54-packaging-law
   every: 20
   until: +7
   acts:
@@ -26,7 +26,7 @@ scripts:
         summary: Producers will pay for more of what goes in the recycling cart. Learn what changes, and how to weigh in on the rules.
         description: >-
           Cities and their ratepayers have always paid to get rid of packaging that they had no say in. SB 54 (Allen, 2022) moves much
-          of that bill to the companies that make it.
+          of that cost to the companies that make it.
 
 
           By 2032, single-use packaging and plastic food ware sold in California must be recyclable or compostable. Producers must
@@ -241,14 +241,18 @@ scripts:
     with:
       recap:
         recording: https://video.example.org/sb79-recording
-        summary: |
+        summary: >-
           Both planners said the same thing: start with the map. Until you know which stops qualify and which parcels are near them, the
           council can’t weigh its options, and residents will assume the worst.
 
+
           Three things to do next:
 
+
           - Ask your regional planning agency which of your stops qualify.
+
           - Compare what the law allows on those parcels with your current zoning. Some may already meet it.
+
           - Hold a study session on whether to write a local plan.
 
 - stream: briefing/testifying
@@ -289,13 +293,17 @@ scripts:
     with:
       recap:
         recording: https://video.example.org/testifying-recording
-        summary: |
+        summary: >-
           Lead witnesses usually get about two minutes. Everyone else gives only a name, a city and a position. Check with league staff
           beforehand so you know which you’ll be.
 
+
           - Say your position in the first sentence.
+
           - Give one example from your own city, with a number in it.
+
           - Send your letter before the committee’s deadline, so that your city is listed in the analysis.
+
           - Keep the whole day free. Bills are rarely heard in the order you expect.
 
 threads:
@@ -310,7 +318,7 @@ threads:
     text: >-
       CalRecycle is taking comments on its draft regulations for SB 54, the packaging law. The law says producers have to cover our
       added costs. The regulations will decide which costs count and how we get paid. Tell us what your city needs, and we’ll draft
-      the league’s comments from this thread. There’s also a [briefing on the law](/briefings/sb54-packaging) coming up.
+      the league’s comments from this thread. There’s also a [briefing on the law](/briefings/sb54-packaging-law) coming up.
   - by: eq-member-17
     agree: [eq-member-07, eq-member-27, eq-member-05, eq-member-11]
     text: >-
