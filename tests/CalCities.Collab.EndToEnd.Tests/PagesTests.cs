@@ -45,7 +45,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
                 "/mission", "/membership", "/member-cities?q=davis", "/league", "/league?kind=divisions", "/league/eq", "/league/latino",
                 "/priorities/2026-housing", "/news", "/magazine", "/magazine → /news/", "/delivers → /delivers/", "/contact",
                 "/library?q=water", "/library/policy/1/2.1",
-                "/fppc", "/apply", "/briefings",
+                "/fppc", "/apply", "/briefings", "/certificates",
             ]),
         ],
     };
