@@ -10,6 +10,7 @@ using CalCities.Collab.Extracts;
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Filings;
 using CalCities.Collab.Front;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Hosting;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
@@ -57,6 +58,7 @@ internal sealed partial class Program
         builder.AddInbox();               // read marks and emails of notices; after accounts and live
         builder.AddBriefings();           // passes for guests, their mails, and live rooms without circuits
         builder.AddFeeds();               // calendars, Atom and events by secret addresses
+        builder.AddGroups();              // an older league gets the new starting descriptions
         builder.AddBills();
         builder.AddSavedSearches();       // checked when bills have changed
         builder.AddFront();

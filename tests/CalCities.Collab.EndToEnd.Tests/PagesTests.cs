@@ -39,10 +39,11 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         ["nobody"] =
         [
             "/signin", "/signin/code", "/signin/sent", "/agendas/eq-next", "/access", "/welcome", "/league/hced", "/league/board",
+            "/league?kind=divisions", "/league/coastal-cities-group",
             "/priorities", "/delivers", "/advocacy", "/library/policy", "/briefings/water-targets",
             .. Effort.Of<string[]>(gate: [], full:
             [
-                "/mission", "/membership", "/member-cities?q=davis", "/league", "/league?kind=divisions", "/league/eq", "/league/latino",
+                "/mission", "/membership", "/member-cities?q=davis", "/league", "/league?kind=departments", "/league/eq", "/league/latino",
                 "/priorities/2026-housing", "/news", "/magazine", "/magazine → /news/", "/delivers → /delivers/", "/contact",
                 "/library?q=water", "/library/policy/1/2.1",
                 "/fppc", "/apply", "/briefings", "/certificates",

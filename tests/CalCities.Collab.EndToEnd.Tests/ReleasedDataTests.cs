@@ -35,7 +35,9 @@ public sealed class ReleasedDataTests(Chromium chromium)
 
         await using (var upgrading = await HostProcess.Start(database))
         {
-            Assert.Equal(["7735"], await database.Rows("select cast(min(position) as text) from checkpoints where name like 'index:%'"));
+            // The upgrade adds events of its own, for the groups' sentences.
+            Assert.Equal(["0"], await database.Rows(
+                "select cast(count(*) as text) from checkpoints where name like 'index:%' and position < 7735"));
             Assert.StartsWith("The database was upgraded: 0027-words-of-members, ", upgrading.Output, StringComparison.Ordinal);
         }
 

@@ -66,6 +66,17 @@ public abstract record GroupCommand : ICommand
     [GenerateSerializer, Immutable, Alias("groups.set-open")]
     public sealed record SetOpen(bool IsOpen) : GroupCommand;
 
+    /// <summary>Says which cities an exchange is for, or which job titles a department. Nobody loses a seat by it.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.set-eligibility")]
+    public sealed record SetEligibility(Eligibility Eligibility) : GroupCommand;
+
+    /// <summary>
+    /// Brings what a group began with up to date after an upgrade, and leaves what staff wrote: the sentence is replaced only if it is one
+    /// of FormerScopes, and the eligibility is set only if it never was.
+    /// </summary>
+    [GenerateSerializer, Immutable, Alias("groups.update-defaults")]
+    public sealed record UpdateDefaults(ImmutableArray<string> FormerScopes, string Scope, Eligibility? Eligibility) : GroupCommand;
+
     /// <summary>An official of this city takes a seat in an open group.</summary>
     [GenerateSerializer, Immutable, Alias("groups.join")]
     public sealed record Join(CityId City) : GroupCommand;

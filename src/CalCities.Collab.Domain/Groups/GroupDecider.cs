@@ -61,6 +61,10 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
     /// <summary>Its threads count no heads: no soundings and no straw polls.</summary>
     [Id(10)]
     public bool SoundingsAreOff { get; init; }
+
+    /// <summary>Null until it is first set.</summary>
+    [Id(11)]
+    public Eligibility? Eligibility { get; init; }
 }
 
 /// <summary>A seat that someone holds: appointed by whom (null: counted by no appointer), and for an alternate whose holder's.</summary>
@@ -91,6 +95,9 @@ public abstract record Body
         /// <summary>Its meetings under way, whose rolls follow its seats.</summary>
         [Id(20)]
         public ImmutableArray<MeetingId> Sitting { get; init; } = [];
+
+        [Id(21)]
+        public string Scope { get; init; } = "";
     }
 
     [GenerateSerializer, Immutable, Alias("groups.state.ended")]
@@ -118,7 +125,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static Body Initial => new Body.Unfounded();
-    public static int FoldVersion => 5;
+    public static int FoldVersion => 6;
 
     public static Decision<GroupEvent> Decide(Body state, GroupCommand command, Circumstances given) =>
         SittingMeetings.Tell(state, Rule(state, command, given));
@@ -145,6 +152,8 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
                 : g.Known.Rules == c.Rules ? Decision<GroupEvent>.Accept() : new GroupEvent.RulesSet(c.Rules),
             (Body.Founded g, GroupCommand.Allot c) => Allot(g, c),
             (Body.Founded g, GroupCommand.SetOpen c) => Joining.SetOpen(g.Known, c.IsOpen),
+            (Body.Founded g, GroupCommand.SetEligibility c) => Joining.SetEligibility(g.Known, c.Eligibility),
+            (Body.Founded g, GroupCommand.UpdateDefaults c) => UpdateDefaults(g, c),
             (Body.Founded g, GroupCommand.Join c) => Joining.Join(g, (Actor.Person)given.Actor, given.Fact<CityFact>(c.City.Stream)),
             (Body.Founded g, GroupCommand.Leave) => Joining.Leave(g, ((Actor.Person)given.Actor).Member),
 
@@ -176,12 +185,13 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         (state, recorded.Event) switch
         {
             (Body.Unfounded, GroupEvent.Founded e) => new Body.Founded(new GroupId(recorded.Stream.Key), new GroupFact(e.Name, e.Kind), PowerOf(e.Kind), NoSeats,
-                ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal), null),
-            (Body.Founded g, GroupEvent.Renamed e) => g with { Known = g.Known with { Name = e.Name } },
+                ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal), null) with { Scope = e.Scope },
+            (Body.Founded g, GroupEvent.Renamed e) => g with { Known = g.Known with { Name = e.Name }, Scope = e.Scope },
             (Body.Founded g, GroupEvent.Empowered e) => g with { Power = e.Power },
             (Body.Founded g, GroupEvent.SoundingsAllowed e) => g with { Known = g.Known with { SoundingsAreOff = !e.Allowed } },
             (Body.Founded g, GroupEvent.GuardSet e) => g with { Known = g.Known with { Guard = e.Mode } },
             (Body.Founded g, GroupEvent.OpenSet e) => g with { Known = g.Known with { IsOpen = e.IsOpen } },
+            (Body.Founded g, GroupEvent.EligibilitySet e) => g with { Known = g.Known with { Eligibility = e.Eligibility } },
             (Body.Founded g, GroupEvent.RulesSet e) => g with { Known = g.Known with { Rules = e.Rules } },
             (Body.Founded g, GroupEvent.Allotted e) => g with { Allotments = e.Seats == 0 ? g.Allotments.Remove(e.Appointer.Value) : g.Allotments.SetItem(e.Appointer.Value, e.Seats) },
             (Body.Founded g, GroupEvent.SeatFilled e) => g with { Seats = g.Seats.SetItem(e.Member.Value, new Held(e.Role, null, null)) },
@@ -230,6 +240,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static Refusal? Forbidden(Body state, GroupCommand command, Actor actor) => command switch
     {
         GroupCommand.BeginTerm => GroupRights.BeginTerm.Against(Relations.Of(actor)),
+        GroupCommand.UpdateDefaults => GroupRights.UpdateDefaults.Against(Relations.Of(actor)),
         GroupCommand.Appoint c => GroupRights.Appoint.Against(GroupRights.To(actor, c.Appointer)),
         GroupCommand.VacateSeat c => GroupRights.Appoint.Against(GroupRights.To(actor, SeatOf(state, c.Member)?.By)),
         GroupCommand.VacateNext c => GroupRights.Appoint.Against(GroupRights.To(actor, NextSeatOf(state, c.Member)?.By)),
@@ -249,6 +260,18 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static Held? SeatOf(Body state, MemberId member) => member.Value is { } key && state is Body.Founded g ? g.Seats.GetValueOrDefault(key) : null;
 
     private static Held? NextSeatOf(Body state, MemberId member) => member.Value is { } key && state is Body.Founded { Next: { } next } ? next.Seats.GetValueOrDefault(key) : null;
+
+    private static Decision<GroupEvent> UpdateDefaults(Body.Founded g, GroupCommand.UpdateDefaults c)
+    {
+        if ((Unnamed(g.Known.Name, c.Scope) ?? c.Eligibility?.Against(g.Known.Kind)) is { } refusal)
+            return refusal;
+        List<GroupEvent> events = [];
+        if (g.Scope != c.Scope && c.FormerScopes.Contains(g.Scope, StringComparer.Ordinal))
+            events.Add(new GroupEvent.Renamed(g.Known.Name, c.Scope));
+        if (g.Known.Eligibility is null && c.Eligibility is not null)
+            events.Add(new GroupEvent.EligibilitySet(c.Eligibility));
+        return Decision<GroupEvent>.Accept([.. events]);
+    }
 
     private static Decision<GroupEvent> Allot(Body.Founded g, GroupCommand.Allot c) =>
         !c.Appointer.IsAcceptable ? GroupRefusals.BadAppointer

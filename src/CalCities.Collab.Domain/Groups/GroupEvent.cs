@@ -33,6 +33,9 @@ public abstract record GroupEvent
     [GenerateSerializer, Immutable, Alias("groups.open-set.v1")]
     public sealed record OpenSet(bool IsOpen) : GroupEvent;
 
+    [GenerateSerializer, Immutable, Alias("groups.eligibility-set.v1")]
+    public sealed record EligibilitySet(Eligibility Eligibility) : GroupEvent;
+
     [GenerateSerializer, Immutable, Alias("groups.allotted.v1")]
     public sealed record Allotted(Appointer Appointer, int Seats) : GroupEvent;
 

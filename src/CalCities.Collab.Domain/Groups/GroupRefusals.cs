@@ -33,9 +33,17 @@ public static class GroupRefusals
     public static readonly Refusal NeverOpen = new("NeverOpen", "Only divisions, departments, caucuses and exchanges can be open to join.");
     public static readonly Refusal NotOpen = new("NotOpen", "This group isn’t open to join. Ask league staff for a seat.");
     public static readonly Refusal OnlyOfficials = new("OnlyOfficials",
-        "Officials of member cities can join. If that is you, ask league staff to check your account.");
+        "Only officials of member cities can join. If you are one, ask league staff to check your account.");
     public static readonly Refusal OtherDivision = new("OtherDivision",
         "Your city is in another division. Find it in the list of member cities.");
+    public static readonly Refusal OtherCity = new("OtherCity",
+        "Your city isn’t on this group’s list. If it should be, ask league staff to add it.");
+    public static readonly Refusal OtherOffice = new("OtherOffice",
+        "Your job title isn’t on this department’s list. If you do this work, ask league staff to add you.");
+    public static readonly Refusal NoSuchList = new("NoSuchList", "Only an exchange can list cities, and only a department job titles.");
+    public static readonly Refusal BadCities = new("BadCities", $"List up to {Eligibility.MaxCities} cities, each one once.");
+    public static readonly Refusal BadTitles = new("BadTitles",
+        $"List up to {Eligibility.MaxTitles} job titles, such as City Clerk, each of up to {Eligibility.MaxTitleLength} characters.");
     public static readonly Refusal OfficeFilled = new("OfficeFilled", "That office is filled. Vacate it on the group’s page first.");
     public static readonly Refusal AskToLeave = new("AskToLeave", "To give up this seat, ask whoever appointed you, or league staff.");
 }

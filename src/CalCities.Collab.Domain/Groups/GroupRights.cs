@@ -9,7 +9,7 @@ public sealed class GroupRights : IRights
 {
     public static readonly Right Keep = new("any", ActorKinds.Program | ActorKinds.Admin | ActorKinds.Staff, GroupRefusals.OnlyTheHub,
         "groups.found", "groups.rename", "groups.empower", "groups.set-guard", "groups.set-rules", "groups.allot",
-        "groups.set-open", "groups.plan-term", "groups.merge", "groups.retire");
+        "groups.set-open", "groups.set-eligibility", "groups.plan-term", "groups.merge", "groups.retire");
 
     public static readonly Right AllowSoundings = new("any",
         ActorKinds.Program | ActorKinds.Admin | ActorKinds.Staff | ActorKinds.Chair | ActorKinds.ViceChair, GroupRefusals.OnlyChairOrStaff,
@@ -33,10 +33,12 @@ public sealed class GroupRights : IRights
 
     public static readonly Right BeginTerm = new("any", ActorKinds.Program | ActorKinds.Rule, GroupRefusals.OnlyTheHub, "groups.begin-term");
 
+    public static readonly Right UpdateDefaults = new("any", ActorKinds.Program, GroupRefusals.OnlyTheHub, "groups.update-defaults");
+
     public static readonly Right See = new("any", Relations.Everyone | ActorKinds.ApiToken, KernelRefusals.NoStanding, "see group");
 
     public static ImmutableArray<Right> Rows { get; } =
-        [Keep, AllowSoundings, AllotVote, Fill, Appoint, Join, Leave, ByRule, BeginTerm, See];
+        [Keep, AllowSoundings, AllotVote, Fill, Appoint, Join, Leave, ByRule, BeginTerm, UpdateDefaults, See];
 
     public static bool MayKeep(Standing standing) => Keep.Allows(Relations.Of(standing));
 

@@ -21,6 +21,11 @@ public sealed record GroupView(
     /// <summary>Its present name and all earlier ones.</summary>
     public ImmutableList<string> Names { get; init; } = [];
 
+    /// <summary>Its present sentence and all earlier ones.</summary>
+    public ImmutableList<string> Scopes { get; init; } = [];
+
+    public Eligibility Eligibility { get; init; } = Eligibility.Everyone;
+
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static GroupView Blank(StreamId stream) =>
@@ -41,6 +46,7 @@ public sealed record GroupView(
             {
                 Name = e.Name,
                 Names = [e.Name],
+                Scopes = [e.Scope],
                 Kind = e.Kind,
                 Scope = e.Scope,
                 Power = GroupDecider.PowerOf(e.Kind),
@@ -50,6 +56,7 @@ public sealed record GroupView(
             {
                 Name = e.Name,
                 Names = view.Names.Add(e.Name),
+                Scopes = view.Scopes.Add(e.Scope),
                 Scope = e.Scope,
                 History = view.Name == e.Name ? view.History : view.Past(recorded, $"Renamed from {view.Name}"),
             },
@@ -57,6 +64,7 @@ public sealed record GroupView(
             GroupEvent.GuardSet e => view with { Guard = e.Mode },
             GroupEvent.SoundingsAllowed e => view with { SoundingsAreOff = !e.Allowed },
             GroupEvent.OpenSet e => view with { IsOpen = e.IsOpen },
+            GroupEvent.EligibilitySet e => view with { Eligibility = e.Eligibility },
             GroupEvent.RulesSet e => view with { Rules = e.Rules },
             GroupEvent.Allotted e => view with { Allotments = e.Seats == 0 ? view.Allotments.Remove(e.Appointer.Value) : view.Allotments.SetItem(e.Appointer.Value, e.Seats) },
             GroupEvent.SeatFilled e => view with { Seats = view.Seats.SetItem(e.Member.Value, new Held(e.Role, null, null)) },
@@ -93,9 +101,11 @@ public sealed class GroupSight : IActorSight<GroupView, GroupEvent>
 
     public static GroupView? For(Viewer viewer, GroupView view) => view;
 
-    /// <summary>Guests and the public get only the group's names.</summary>
+    /// <summary>Guests and the public get only the group's names and sentences.</summary>
     public static GroupView For(Actor? who, GroupView view) =>
-        who is null or Actor.Guest ? GroupView.Blank(view.Group.Stream) with { Name = view.Name, Names = view.Names } : view;
+        who is null or Actor.Guest
+            ? GroupView.Blank(view.Group.Stream) with { Name = view.Name, Names = view.Names, Scopes = view.Scopes }
+            : view;
 
     public static Recorded<GroupEvent>? For(Viewer viewer, GroupView view, Recorded<GroupEvent> recorded) =>
         recorded.Event is GroupEvent.ApplicantAnswered or GroupEvent.MeetingNoted or GroupEvent.SeatsChangedInMeeting ? null : recorded;

@@ -14,6 +14,37 @@ public static class Joining
     /// <summary>Only what could be taken again by joining.</summary>
     public static bool MayLeave(GroupFact group, Held seat) => group.IsOpen && seat is { Role: Role.Member, By: null };
 
+    /// <summary>
+    /// Why someone can't join; null if they can. The decider and every page that offers Join ask this.
+    /// <paramref name="home"/> is the fact of their city.
+    /// </summary>
+    public static Refusal? Against(GroupId id, GroupFact group, MemberId member, Standing standing, CityFact? home)
+    {
+        if (group.HasEnded)
+            return GroupRefusals.Ended;
+        if (!group.IsOpen)
+            return GroupRefusals.NotOpen;
+        if (standing.Home is not { } city || !GroupRights.Join.Allows(standing.To(city)) || home is not { IsMember: true })
+            return GroupRefusals.OnlyOfficials;
+        if (group.Kind == GroupKind.Division && home.Division != id)
+            return GroupRefusals.OtherDivision;
+        if (group.Seats.ContainsKey(member.Value))
+            return null;
+        var eligible = group.Eligibility ?? Eligibility.Everyone;
+        if (!eligible.Includes(city))
+            return GroupRefusals.OtherCity;
+        if (!eligible.IncludesOffice(standing.Office))
+            return GroupRefusals.OtherOffice;
+        return group.Seats.Count >= GroupDecider.MaxSeats ? GroupRefusals.Full : null;
+    }
+
+    internal static Decision<GroupEvent> SetEligibility(GroupFact group, Eligibility eligibility)
+    {
+        if (eligibility.Against(group.Kind) is { } refusal)
+            return refusal;
+        return eligibility.IsSameAs(group.Eligibility) ? Decision<GroupEvent>.Accept() : new GroupEvent.EligibilitySet(eligibility);
+    }
+
     internal static Decision<GroupEvent> SetOpen(GroupFact group, bool isOpen)
     {
         if (!MayBeOpen(group.Kind))
@@ -23,17 +54,11 @@ public static class Joining
 
     internal static Decision<GroupEvent> Join(Body.Founded group, Actor.Person official, CityFact? city)
     {
-        if (!group.Known.IsOpen)
-            return GroupRefusals.NotOpen;
-        if (city is not { IsMember: true })
-            return GroupRefusals.OnlyOfficials;
-        if (group.Known.Kind == GroupKind.Division && city.Division != group.Id)
-            return GroupRefusals.OtherDivision;
-        if (group.Seats.ContainsKey(official.Member.Value))
-            return Decision<GroupEvent>.Accept();
-        if (group.Seats.Count >= GroupDecider.MaxSeats)
-            return GroupRefusals.Full;
-        return new GroupEvent.SeatFilled(official.Member, Role.Member);
+        if (Against(group.Id, group.Known with { Seats = group.Seats }, official.Member, official.Standing, city) is { } refusal)
+            return refusal;
+        return group.Seats.ContainsKey(official.Member.Value)
+            ? Decision<GroupEvent>.Accept()
+            : new GroupEvent.SeatFilled(official.Member, Role.Member);
     }
 
     internal static Decision<GroupEvent> Leave(Body.Founded group, MemberId member)

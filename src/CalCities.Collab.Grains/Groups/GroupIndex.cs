@@ -32,6 +32,10 @@ internal sealed class GroupIndex : IIndex
                 Update("power = @power", new { slug = recorded.Stream.Key, power = (int)e.Power });
                 break;
 
+            case GroupEvent.EligibilitySet e:
+                Update("cities = @cities", new { slug = recorded.Stream.Key, cities = e.Eligibility.Cities.Length });
+                break;
+
             case GroupEvent.TermBegun e:
                 Update("term = @term", new { slug = recorded.Stream.Key, term = e.Name });
                 break;

@@ -14,6 +14,9 @@ public sealed record GroupRow(GroupId Group, string Name, GroupKind Kind, string
 
     /// <summary>Merged or retired.</summary>
     public bool HasEnded { get; init; }
+
+    /// <summary>How many cities its <see cref="Eligibility"/> lists.</summary>
+    public int Cities { get; init; }
 }
 
 /// <summary>A person in a roster: name where one is known, "Mayor", "Davis" (null for the league's own people), who appointed them, and for an alternate whose holder's.</summary>
@@ -53,13 +56,19 @@ public sealed class GroupQueries
     /// <summary>All groups by kind and name; those that have ended only when asked for.</summary>
     public Task<ImmutableArray<GroupRow>> All(bool withEnded = false) => database.Read(async connection =>
     {
-        var rows = await connection.QueryAsync<(string Slug, string Name, long Kind, string Scope, long Seats, long Power, long Ended)>(
+        var rows = await connection
+            .QueryAsync<(string Slug, string Name, long Kind, string Scope, long Seats, long Power, long Ended, long Cities)>(
             """
-            select slug, name, cast(kind as bigint), scope, (select count(*) from seats_list s where s.group_slug = g.slug), cast(power as bigint), cast(ended as bigint)
+            select slug, name, cast(kind as bigint), scope, (select count(*) from seats_list s where s.group_slug = g.slug),
+                cast(power as bigint), cast(ended as bigint), cities
             from groups_list g where ended = 0 or @ended = 1 order by kind, name
             """, new { ended = withEnded ? 1 : 0 });
-        return rows.Select(row => new GroupRow(new(row.Slug), row.Name, (GroupKind)row.Kind, row.Scope, (int)row.Seats) { Power = (GroupPower)row.Power, HasEnded = row.Ended == 1 })
-            .OrderBy(group => group.Kind).ThenBy(group => group.Name, SearchText.Alphabetical).ToImmutableArray();
+        return rows.Select(row => new GroupRow(new(row.Slug), row.Name, (GroupKind)row.Kind, row.Scope, (int)row.Seats)
+        {
+            Power = (GroupPower)row.Power,
+            HasEnded = row.Ended == 1,
+            Cities = (int)row.Cities,
+        }).OrderBy(group => group.Kind).ThenBy(group => group.Name, SearchText.Alphabetical).ToImmutableArray();
     });
 
     /// <summary>A group's roster: chair, vice chair, then by city.</summary>

@@ -11,10 +11,11 @@ public sealed record GroupFamily(GroupKind Kind, string Slug, string Title, stri
         new(GroupKind.PolicyCommittee, "committees", "Policy committees", "Debate bills and recommend positions to the Board."),
         new(GroupKind.Division, "divisions", "Regional divisions", "Meet the officials and legislators of your region."),
         new(GroupKind.Department, "departments", "Departments", "Learn from people who do your job in other cities."),
-        new(GroupKind.Caucus, "caucuses", "Caucuses", "Speak for a community, with a seat on the Board."),
-        new(GroupKind.Exchange, "exchanges", "Coastal and rural cities", "Work with cities that face what yours does."),
+        new(GroupKind.Caucus, "caucuses", "Caucuses",
+            "Connect with officials who share your background or support your community."),
+        new(GroupKind.Exchange, "exchanges", "Coastal and rural cities", "Work with cities that face the same challenges as yours."),
         new(GroupKind.Board, "board", "Board of Directors", "Adopts the league’s priorities and positions."),
-        new(GroupKind.GeneralAssembly, "assembly", "General Assembly", "One vote for each member city, once a year."),
+        new(GroupKind.GeneralAssembly, "assembly", "General Assembly", "Each member city gets one vote at the Annual Conference."),
     ];
 
     public string Address => $"/league?kind={Slug}";

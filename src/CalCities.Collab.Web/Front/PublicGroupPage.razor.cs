@@ -27,6 +27,13 @@ public sealed partial class PublicGroupPage
     private RosterRow[] leaders = [];
     private PublicBill[] adopted = [];
     private Passage[] policies = [];
+    private string[] directors = [];
+    private ImmutableArray<CityRow> cities = [];
+    private string? introduction;
+    private Refusal? hindrance;
+
+    /// <summary>The viewer's own division or department, where this one isn't theirs.</summary>
+    private GroupRow? instead;
 
     [Parameter, EditorRequired] public required string Slug { get; set; }
 
@@ -48,8 +55,6 @@ public sealed partial class PublicGroupPage
 
     private GroupFamily Family => GroupFamily.Of(known.Kind)!;
 
-    private (string Title, string[] Names) Listed { get; set; }
-
     private Held? Seat => Viewer is null ? null : known.Seats.GetValueOrDefault(Viewer.Member.Value);
 
     private string? Done => (Asked("done"), Seat) switch
@@ -61,8 +66,10 @@ public sealed partial class PublicGroupPage
 
     private string WayIn => known switch
     {
-        { IsOpen: true, Kind: GroupKind.Division } => "Every official of its member cities can join.",
-        { IsOpen: true } => "Every official of a member city can join. Other members of the league will see that you belong.",
+        { IsOpen: true, Kind: GroupKind.Division } => "Any official of a member city in this division can join.",
+        { IsOpen: true, Eligibility.Titles.IsEmpty: false } => "Officials who do this work for a member city can join.",
+        { IsOpen: true, Eligibility.Cities.IsEmpty: false } => "Any official of a member city listed below can join.",
+        { IsOpen: true } => "Any official of a member city can join. Other league members will see your name on the roster.",
         { Kind: GroupKind.PolicyCommittee } => "Anyone may listen and comment at its meetings. To serve on it, apply for an appointment.",
         { Kind: GroupKind.Board } => "Directors come from the divisions, departments, caucuses and largest cities, or serve at large.",
         { Kind: GroupKind.GeneralAssembly } => "Each member city’s council names a voting delegate. Ask your city clerk.",
@@ -71,21 +78,30 @@ public sealed partial class PublicGroupPage
 
     protected override async Task Load()
     {
-        group = (await Groups.All()).FirstOrDefault(row => row.Group.Value == Slug && GroupFamily.Of(row.Kind) is not null);
+        var groups = await Groups.All();
+        group = groups.FirstOrDefault(row => row.Group.Value == Slug && GroupFamily.Of(row.Kind) is not null);
         if (group is not { Group: var id })
             return;
         known = (GroupFact)(await Grains.GetGrain<IGroupGrain>(Slug).Tell()).Fact!;
         text = await TextOf(StandingPage.Of(group));
+        var view = await Topics.ReadAs<GroupSight, GroupView, GroupEvent>(id.Stream, who: null);
+        // The page's form begins with the group's sentence of that day. Only a summary that staff wrote themselves adds anything.
+        introduction = view.Scopes.Contains(text.Summary) ? null : text.Summary;
+        if (Viewer is not null && Seat is null && known.IsOpen)
+        {
+            hindrance = await JoinOffer.Against(Grains, id, Viewer);
+            if (hindrance == GroupRefusals.OtherDivision || hindrance == GroupRefusals.OtherOffice)
+                instead = (await JoinOffer.OpenTo(Grains, groups.Where(row => row.Kind == known.Kind), Viewer)).FirstOrDefault();
+        }
+
         next = PublicMeeting.Coming(await Meetings.Of(id, Http.RequestAborted), Now).FirstOrDefault();
         var open = (await Rounds.Ahead(Now)).Where(one => one.Plan.IsOpenAt(Now));
         rounds = [.. open.Where(one => one.Plan.Groups.Contains(id) && !one.Plan.IsMetBy(Seat))];
 
         var roster = await Groups.Roster(id == GroupId.Assembly ? GroupId.Board : id);
-        var cities = (await Cities.All(Http.RequestAborted)).Where(city => city.Division == id && city.IsMember);
+        cities = known.Kind is GroupKind.Division or GroupKind.Exchange ? await Cities.All(Http.RequestAborted) : [];
         leaders = [.. roster.Where(row => row.Role is Role.Chair or Role.ViceChair)];
-        Listed = id == GroupId.Board
-            ? ("Board members", [.. roster.Where(RosterPart.Counts).Select(row => row.DisplayName)])
-            : ("Member cities", [.. cities.Select(city => city.Name)]);
+        directors = id == GroupId.Board ? [.. roster.Where(RosterPart.Counts).Select(row => row.DisplayName)] : [];
 
         var said = from bill in await Record.All()
                    from word in bill.Adopted
@@ -94,14 +110,13 @@ public sealed partial class PublicGroupPage
                    let status = $"Voted {Pacific.Date(word.At)} · {bill.Status}"
                    select new PublicBill(bill.Id, bill.Subject, status) { Position = word.Position };
         adopted = [.. said.Take(MaxPositions)];
-        policies = known.Kind == GroupKind.PolicyCommittee ? await ChaptersOf(id) : [];
+        policies = known.Kind == GroupKind.PolicyCommittee ? await ChaptersOf(view) : [];
     }
 
     /// <summary>The first paragraph of each. An edition is never changed, so it may name the committee as it was called then.</summary>
-    private async Task<Passage[]> ChaptersOf(GroupId committee)
+    private async Task<Passage[]> ChaptersOf(GroupView committee)
     {
-        var group = await Topics.ReadAs<GroupSight, GroupView, GroupEvent>(committee.Stream, who: null);
-        string[] names = [.. group.Names.Select(SearchText.Of)];
+        string[] names = [.. committee.Names.Select(SearchText.Of)];
         return
         [
             .. from edition in await Library.Current()

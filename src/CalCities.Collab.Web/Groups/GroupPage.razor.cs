@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Front;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Referrals;
@@ -24,10 +26,12 @@ public sealed partial class GroupPage : LiveComponent
     private (ThreadList? Threads, ReferralList? Referred) counted;
     private ImmutableDictionary<ThreadId, int> unread = ImmutableDictionary<ThreadId, int>.Empty;
     private ImmutableArray<BillRow> bills = [];
+    private ImmutableArray<CityRow> cities = [];
 
     [Parameter, EditorRequired] public required string Slug { get; set; }
 
     [Inject] private GroupQueries Groups { get; set; } = null!;
+    [Inject] private CityQueries Cities { get; set; } = null!;
     [Inject] private ThreadQueries Threads { get; set; } = null!;
     [Inject] private MeetingQueries Meetings { get; set; } = null!;
     [Inject] private ReferralQueries Referrals { get; set; } = null!;
@@ -74,6 +78,7 @@ public sealed partial class GroupPage : LiveComponent
         looked = true;
         if (view is null)
             return;
+        cities = view.Kind is GroupKind.Division or GroupKind.Exchange ? await Cities.All(Gone) : [];
         threads = await WatchIndex(ThreadQueries.TopicOf(id), "rows", cancel => Threads.Of(id, cancel), ThreadList.For);
         meetings = await WatchIndex(MeetingQueries.TopicOf(id), "rows", cancel => Meetings.Of(id, cancel), (_, all) => all);
         referred = await WatchIndex(ReferralQueries.TopicOf(id), "referred", cancel => Referrals.ReferredTo(id, cancel), (_, all) => all);
@@ -107,9 +112,10 @@ public sealed partial class GroupPage : LiveComponent
         return true;
     }
 
-    private static string NoMeeting =>
-        "No meeting is scheduled. The group’s chair or clerk can schedule one; " +
-        "until then, prepare in a thread.";
+    private static string NoMeeting => "No meeting is scheduled. The group’s chair or clerk can schedule one.";
+
+    private PublicMeeting? NextMeeting =>
+        meetings?.Result is { } all ? PublicMeeting.Coming(all, Clock.GetUtcNow()).FirstOrDefault() : null;
 
     private IReadOnlyList<MeetingRow>? MeetingsByDay =>
         meetings?.Result is { } all ? [.. all.Coming(Clock.GetUtcNow()), .. all.Past(Clock.GetUtcNow())] : null;

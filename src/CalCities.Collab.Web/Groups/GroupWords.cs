@@ -1,4 +1,7 @@
+using System.Globalization;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
+using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Groups;
 
@@ -37,6 +40,21 @@ internal static class GroupWords
         Role.Delegate => "Delegate",
         _ => "Member",
     };
+
+    /// <summary>"61 cities" for a group that lists them, otherwise "42 members".</summary>
+    public static string SizeOf(GroupRow group) => group switch
+    {
+        { Cities: > 0 } => MeetingWords.Count(group.Cities, "city", "cities"),
+        { Seats: > 0 } => MeetingWords.Count(group.Seats, "member", "members"),
+        _ => "No members yet",
+    };
+
+    /// <summary>A group's last line in a list: its size, and its next meeting if one is scheduled.</summary>
+    public static string Facts(string size, DateTimeOffset? next) => next is { } starts ? $"{size} · {NextMeeting(starts)}" : size;
+
+    /// <summary>"Next meeting Jan 12".</summary>
+    public static string NextMeeting(DateTimeOffset starts) =>
+        string.Create(CultureInfo.InvariantCulture, $"Next meeting {Pacific.Day(starts):MMM d}");
 
     /// <summary>What the guard does in this group's threads, for whoever sets it.</summary>
     public static string Of(GuardMode mode) => mode switch

@@ -30,7 +30,10 @@ internal static class LeagueSeed
             return 0;   // Staff created it themselves, and who may join it is their choice.
         if (group.Group == Rural)
             position = await door.Send(group.Group, $"empower-{group.Group}", new GroupCommand.Empower(GroupPower.Shares), cancel);
-        if (group.Group == Rural || group.Kind is GroupKind.Caucus or GroupKind.Division)
+        // Before it opens, so that it is never open to everyone.
+        if (group.Eligibility is { } eligibility)
+            position = await door.Send(group.Group, $"eligibility-{group.Group}", new GroupCommand.SetEligibility(eligibility), cancel);
+        if (Joining.MayBeOpen(group.Kind))
             position = await door.Send(group.Group, $"open-{group.Group}", new GroupCommand.SetOpen(true), cancel);
         // Sent together, appended together.
         var allotted = await Task.WhenAll(League.Allotments.Where(seats => seats.Group == group.Group)

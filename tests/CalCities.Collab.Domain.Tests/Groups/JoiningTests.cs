@@ -11,6 +11,7 @@ public sealed class JoiningTests
 {
     private static readonly Actor Official = By.Person("davis"), Staff = By.Person("staff", Duty.Staff);
     private static readonly GroupCommand.Join Join = new(new("davis"));
+    private static readonly Eligibility Fiscal = new([], ["Finance Director", "City Treasurer"]);
     private static readonly CityFact Davis = new("Davis", new("valley"), IsMember: true, ImmutableSortedDictionary<string, int>.Empty);
 
     [Fact]
@@ -46,6 +47,83 @@ public sealed class JoiningTests
         led.When(Join, Official).ThenNothing();
         led.When(new GroupCommand.Leave(), Official).ThenRefused(GroupRefusals.AskToLeave);
     }
+
+    [Theory]
+    [InlineData("Finance Director", true)]
+    [InlineData("director of finance", true)]
+    [InlineData("Director, Finance", true)]
+    [InlineData("Interim Deputy Finance Director", true)]
+    [InlineData("Town Treasurer", true)]
+    [InlineData("City Clerk/City Treasurer", true)]
+    [InlineData("Assistant City Manager and Finance Director", true)]
+    [InlineData("Finance Director (Acting)", true)]
+    [InlineData("Assistant to the Finance Director", false)]
+    [InlineData("Finance Director’s Assistant", false)]
+    [InlineData("Finance Commissioner", false)]
+    [InlineData("Director", false)]
+    [InlineData("Deputy", false)]
+    [InlineData("Mayor", false)]
+    public void An_official_joins_the_department_of_their_own_office_and_no_other(string office, bool joins)
+    {
+        var decided = Department.When(Join, Holding(office));
+
+        if (joins)
+            decided.ThenRecorded(new GroupEvent.SeatFilled(new("davis"), Role.Member));
+        else
+            decided.ThenRefused(GroupRefusals.OtherOffice);
+    }
+
+    [Fact]
+    public void A_group_of_cities_takes_only_their_officials_and_a_member_stays_when_the_list_changes()
+    {
+        var coast = Group("coast", GroupKind.Exchange).Given(new GroupEvent.OpenSet(true));
+        var (without, both) = (new Eligibility([new("ojai")], []), new Eligibility([new("ojai"), new("davis")], []));
+        Set(coast, without).ThenRecorded(new GroupEvent.EligibilitySet(without)).When(Join, Official).ThenRefused(GroupRefusals.OtherCity);
+
+        var joined = Set(coast, both).After.When(Join, Official).ThenRecorded(new GroupEvent.SeatFilled(new("davis"), Role.Member));
+        Set(joined, new([new("ojai"), new("davis")], [])).ThenNothing();
+        Set(joined, without).ThenRecorded(new GroupEvent.EligibilitySet(without)).When(Join, Official).ThenNothing();
+    }
+
+    [Fact]
+    public void Only_staff_set_the_lists_which_must_suit_the_kind_of_group_and_have_limits()
+    {
+        var coast = Group("coast", GroupKind.Exchange);
+        Department.When(new GroupCommand.SetEligibility(Fiscal), Official).ThenRefused(GroupRefusals.OnlyTheHub);
+        Set(coast, Fiscal).ThenRefused(GroupRefusals.NoSuchList);
+        Set(Department, new([new("davis")], [])).ThenRefused(GroupRefusals.NoSuchList);
+
+        ImmutableArray<CityId> cities = [.. Enumerable.Range(0, Eligibility.MaxCities).Select(number => new CityId($"c{number}"))];
+        Assert.Null(Set(coast, new(cities, [])).Decision.Refusal);
+        ImmutableArray<CityId>[] badCities = [cities.Add(new("davis")), [new("Davis!")], [default], [new("davis"), new("davis")]];
+        Assert.All(badCities, bad => Set(coast, new(bad, [])).ThenRefused(GroupRefusals.BadCities));
+
+        ImmutableArray<string> titles = [.. Enumerable.Repeat(new string('a', Eligibility.MaxTitleLength), Eligibility.MaxTitles)];
+        Assert.Null(Set(Department, new([], titles)).Decision.Refusal);
+        ImmutableArray<string>[] badTitles = [titles.Add("Mayor"), [titles[0] + "a"], ["Deputy"], ["?"], [null!]];
+        Assert.All(badTitles, bad => Set(Department, new([], bad)).ThenRefused(GroupRefusals.BadTitles));
+    }
+
+    [Fact]
+    public void An_upgrade_replaces_a_starting_sentence_and_fills_an_unset_list_but_leaves_what_staff_wrote()
+    {
+        var update = new GroupCommand.UpdateDefaults(["Generic."], "Its own.", Fiscal);
+        var old = Group("fiscal", GroupKind.Department).Given(new GroupEvent.Renamed("Finance", "Generic."));
+        old.When(update, Staff).ThenRefused(GroupRefusals.OnlyTheHub);
+
+        old.When(update, By.TheHub).ThenRecorded(new GroupEvent.Renamed("Finance", "Its own."), new GroupEvent.EligibilitySet(Fiscal))
+            .When(update, By.TheHub).ThenNothing();
+        old.Given(new GroupEvent.Renamed("Finance", "By staff."), new GroupEvent.EligibilitySet(Eligibility.Everyone))
+            .When(update, By.TheHub).ThenNothing();
+    }
+
+    private static FakeGroup Department =>
+        Group("fiscal", GroupKind.Department).Given(new GroupEvent.EligibilitySet(Fiscal), new GroupEvent.OpenSet(true));
+
+    private static Actor.Person Holding(string office) => new(new("davis"), new(office, "Davis", Duty.None, []));
+
+    private static FakeGroup.Decided Set(FakeGroup group, Eligibility eligibility) =>
+        group.When(new GroupCommand.SetEligibility(eligibility), Staff);
 
     private static FakeGroup Open(string division) => Group(division, GroupKind.Division).Given(new GroupEvent.OpenSet(true));
 

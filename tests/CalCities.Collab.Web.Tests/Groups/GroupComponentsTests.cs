@@ -10,26 +10,27 @@ public sealed class GroupComponentsTests : BunitContext
 {
     private static readonly GroupRow Eq = new(new("eq"), "Environmental Quality", GroupKind.PolicyCommittee, "Air and water.", 42);
     private static readonly GroupRow Ps = new(new("ps"), "Public Safety", GroupKind.PolicyCommittee, "Fire and police.", 1);
-    private static readonly GroupRow Bay = new(new("east-bay"), "East Bay", GroupKind.Division, "Cities of one region.", 0);
-    private static readonly GroupRow Coast = new(new("peninsula"), "Peninsula", GroupKind.Division, "Cities of one region.", 7);
+    private static readonly GroupRow Bay = new(new("east-bay"), "East Bay", GroupKind.Division, "Two counties.", 0);
+    private static readonly GroupRow Coast = new(new("coast"), "Coast", GroupKind.Exchange, "Sea level rise.", 7) { Cities = 61 };
 
     [Fact]
-    public void Groups_stand_by_kind_with_what_they_deal_with_and_ones_own_are_marked()
+    public void Groups_are_listed_by_kind_with_their_sentence_size_and_next_meeting_and_ones_own_come_first()
     {
-        var directory = Render<GroupDirectory>(p => p.Add(d => d.Groups, [Eq, Ps, Bay, Coast]).Add(d => d.Seats, [new Seat(Eq.Group, Role.Chair)]));
+        var directory = Render<GroupDirectory>(p => p.Add(d => d.Groups, [Eq, Ps, Bay, Coast]).Add(d => d.Seats, [new Seat(Eq.Group, Role.Chair)])
+            .Add(d => d.Meetings, [new(Ps.Group, Ps.Name, new(2030, 1, 10, 18, 0, 0, TimeSpan.Zero), null)]));
 
-        Assert.Equal(["Your groups", "Policy committees", "Regional divisions"],
+        Assert.Equal(["Your groups", "Policy committees", "Regional divisions", "Exchanges"],
             directory.FindAll("h2").Select(heading => heading.TextContent), StringComparer.Ordinal);
         Assert.Equal(
             [
-                "/groups/eq: Environmental Quality | 42 members | Chair",
-                "/groups/ps: Public Safety | Fire and police. | 1 member",
-                "/groups/east-bay: East Bay | no members yet",
-                "/groups/peninsula: Peninsula | 7 members",
+                "/groups/eq: Environmental Quality | Chair | Air and water. | 42 members",
+                "/groups/ps: Public Safety | Fire and police. | 1 member · Next meeting Jan 10",
+                "/groups/east-bay: East Bay | Two counties. | No members yet",
+                "/groups/coast: Coast | Sea level rise. | 61 cities",
             ],
             directory.FindAll("a").Select(row => $"{row.GetAttribute("href")}: "
                 + string.Join(" | ", row.QuerySelectorAll("b, .line, .chip").Select(part => part.TextContent.Trim()))));
-        Assert.Equal("Cities of one region.", directory.Find("section + section p").TextContent);
+        Assert.Equal(["C"], directory.FindAll("[data-initials]").Select(mark => mark.GetAttribute("data-initials")));
     }
 
     [Fact]

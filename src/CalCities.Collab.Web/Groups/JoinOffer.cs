@@ -1,0 +1,27 @@
+using CalCities.Collab.Cities;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Groups;
+
+/// <summary>Asks <see cref="Joining.Against"/> for a page, with the facts that the decider would get.</summary>
+internal static class JoinOffer
+{
+    /// <summary>Null if pressing Join would work.</summary>
+    public static async Task<Refusal?> Against(IGrainFactory grains, GroupId id, Viewer viewer)
+    {
+        if ((await grains.GetGrain<IGroupGrain>(id.Value).Tell()).Fact is not GroupFact group)
+            return GroupRefusals.NotFounded;
+        var home = viewer.Standing.Home is { } city && StreamId.TryParse(city.Stream.ToString(), out _)
+            ? (await grains.GetGrain<ICityGrain>(city.Value).Tell()).Fact as CityFact
+            : null;
+        return Joining.Against(id, group, viewer.Member, viewer.Standing, home);
+    }
+
+    /// <summary>Those of these groups that the viewer can join or has joined.</summary>
+    public static async Task<List<GroupRow>> OpenTo(IGrainFactory grains, IEnumerable<GroupRow> groups, Viewer viewer)
+    {
+        var asked = await Task.WhenAll(groups.Where(row => Joining.MayBeOpen(row.Kind))
+            .Select(async row => (Row: row, Refusal: await Against(grains, row.Group, viewer))));
+        return [.. asked.Where(one => one.Refusal is null).Select(one => one.Row)];
+    }
+}
