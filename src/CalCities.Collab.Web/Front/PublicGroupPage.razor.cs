@@ -86,7 +86,9 @@ public sealed partial class PublicGroupPage
         text = await TextOf(StandingPage.Of(group));
         var view = await Topics.ReadAs<GroupSight, GroupView, GroupEvent>(id.Stream, who: null);
         // The page's form begins with the group's sentence of that day. Only a summary that staff wrote themselves adds anything.
-        introduction = view.Scopes.Contains(text.Summary) ? null : text.Summary;
+        introduction = view.Scopes.Concat(LeagueUpgrade.FormerScopes).Contains(text.Summary, StringComparer.Ordinal)
+            ? null
+            : text.Summary;
         if (Viewer is not null && Seat is null && known.IsOpen)
         {
             hindrance = await JoinOffer.Against(Grains, id, Viewer);

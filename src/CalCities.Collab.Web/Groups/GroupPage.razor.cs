@@ -15,6 +15,9 @@ namespace CalCities.Collab.Groups;
 /// <summary>One group: its threads, the bills they are about, its meetings and who sits in it.</summary>
 public sealed partial class GroupPage : LiveComponent
 {
+    /// <summary>A longer list starts out folded on a phone, where it would push the meetings far down.</summary>
+    private const int BillsOnPhones = 3;
+
     private Watch<GroupView>? group;
     private IndexWatch<ThreadList>? threads;
     private IndexWatch<MeetingList>? meetings;

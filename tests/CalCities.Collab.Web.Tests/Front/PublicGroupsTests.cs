@@ -46,10 +46,10 @@ public sealed class PublicGroupsTests(SmallLeague league) : IClassFixture<SmallL
         var (article, text) = (new ArticleId("group.eq"), new ArticleText(ArticleKind.Page, "EQ", "Air and water.", "", null, null));
         await league.ByStaff(article, new ArticleCommand.Publish(text, 0));
         await league.ByStaff(SmallLeague.Eq, new GroupCommand.Rename("Environmental Quality", "Air, water and waste."));
-        Assert.Equal(["Air, water and waste."], (await league.Anyone.Read("/league/eq")).Says("h1 + p, main p.card"));
+        Assert.Equal(["Air, water and waste."], (await league.Anyone.Read("/league/eq")).Says("h1 + p, #introduction"));
 
         await league.ByStaff(article, new ArticleCommand.Publish(text with { Summary = "Our own words." }, 1));
-        Assert.Equal(["Air, water and waste.", "Our own words."], (await league.Anyone.Read("/league/eq")).Says("h1 + p, main p.card"));
+        Assert.Equal(["Air, water and waste.", "Our own words."], (await league.Anyone.Read("/league/eq")).Says("h1 + p, #introduction"));
     }
 
     private async Task<GroupId> Create(string slug, string name, GroupKind kind, Eligibility eligibility)
