@@ -38,8 +38,12 @@ internal static class MeetingCues
     {
         if (view is not { IsSitting: true, Session: { Roll.Presiding: { } chair } session })
             return null;
-        ICommand[] voided = session.Vote is { } vote ? [new MeetingCommand.VoidVote(vote.Vote, "The meeting ran out of time")] : [];
-        return new([.. voided.Append(new MeetingCommand.Adjourn()).Select(command => (chair, command))], Rest: 0);
+        List<(MemberId, ICommand)> acts = [];
+        if (session.Vote is { } vote)
+            acts.Add((chair, new MeetingCommand.VoidVote(vote.Vote, "The meeting ran out of time")));
+        acts.AddRange(session.Business.Motions.Reverse()
+            .Select(motion => (motion.Mover, (ICommand)new MeetingCommand.WithdrawMotion(motion.Motion))));
+        return new([.. acts, (chair, new MeetingCommand.Adjourn())], Rest: 0);
     }
 
     private static DemoCue Ballots(BallotBox vote, List<MemberId> actors)

@@ -18,7 +18,7 @@ internal sealed record DemoBill(
         var authors = Authors.Select((author, place) =>
             new BillAuthor(author.Last, number.Origin, Authorship.Author, place == 0, author.District, author.Party)
             {
-                FullName = $"{author.First} {author.Last}",
+                FullName = $"{author.First} {author.Last}".Trim(),
             });
         return told.Observation(Subject, [.. authors]);
     }
@@ -43,7 +43,7 @@ internal sealed record DemoBill(
     }
 }
 
-/// <summary>Last is the name that the Legislature uses; the district is of the house where the bill began.</summary>
+/// <summary>Last is the name that the Legislature uses, which is the whole name where two share a surname.</summary>
 internal sealed record DemoAuthor(string First, string Last, int District, string Party);
 
 /// <summary>A committee's code and name in the Legislature's extract, and its short form in a bill's history.</summary>

@@ -485,7 +485,7 @@ bills:
   - 2026-01-27 passed 40-0
 - bill: AB 476
   subject: Metal theft.
-  authors: [{ first: Mark, last: González, district: 54, party: DEM }]
+  authors: [{ last: Mark González, district: 54, party: DEM }]
   history:
   - 2025-02-10 introduced
   - 2025-02-24 referred CX33
@@ -575,7 +575,7 @@ bills:
   - 2025-08-25 suspense
 - bill: AB 647
   subject: Abandoned recreational vehicles.
-  authors: [{ first: Mark, last: González, district: 54, party: DEM }]
+  authors: [{ last: Mark González, district: 54, party: DEM }]
   history:
   - 2025-02-13 introduced
   - 2025-03-28 referred CX10 CX15
@@ -852,7 +852,7 @@ bills:
   - 2025-06-18 amended 96 CX13
 - bill: AB 259
   subject: "Open meetings: local agencies: teleconferences."
-  authors: [{ first: Blanca, last: Rubio, district: 48, party: DEM }]
+  authors: [{ last: Blanca Rubio, district: 48, party: DEM }]
   history:
   - 2025-01-16 introduced
   - 2025-02-10 referred CX15
