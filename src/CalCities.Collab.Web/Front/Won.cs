@@ -5,6 +5,8 @@ namespace CalCities.Collab.Front;
 /// <summary>A win as lists show it. Figure: the money or the result that leads, if there is one. Address: of its own page.</summary>
 public sealed record Won(int Year, string? Figure, string Title, string Summary, string? Address)
 {
+    public bool IsFunding => Figure is ['$', ..];
+
     /// <summary>
     /// By year, the latest first. Staff's come first, by their funding. Then each bill that went the league's way and is in none of those.
     /// </summary>
