@@ -86,7 +86,7 @@ scripts:
       text:
         kind: Page
         title: Coastal Cities Group
-        summary: Cities in the coastal zone work on the coast's own matters. It takes no positions of its own.
+        summary: Coastal cities work together on sea level rise, land use and their dealings with the Coastal Commission.
         body: >-
           Cities in the coastal zone share a second planning authority, the Coastal Commission. Here they compare notes on permits, sea
           level rise and public access. Six regions each have two seats on the group’s Leadership Committee.
@@ -100,10 +100,10 @@ scripts:
       text:
         kind: Page
         title: Rural City Information Exchange
-        summary: Small and rural cities learn from each other. It takes no votes.
+        summary: Small and rural cities swap practical ideas for getting big jobs done with a small staff.
         body: >-
-          In a small city, one person often does three jobs. Members suggest the topics, and whoever has tried something tells the
-          others how it went.
+          In a small city, one person often does three jobs. Members choose the topics and share what has worked for them, and
+          what hasn’t.
 
 - stream: article/2026-housing
   acts:
