@@ -7,7 +7,7 @@ namespace CalCities.Collab.Groups;
 internal sealed class GroupIndex : IIndex
 {
     public string Name => "groups";
-    public int Version => 2;
+    public int Version => 3;
     public IReadOnlyList<string> Tables => ["groups_list", "seats_list"];
 
     public void Project(Recorded<object> recorded, IndexBatch batch)
