@@ -53,9 +53,10 @@ public sealed class WholeDemonstrationTests : IDisposable
         await using var later = await Start();
         var meetings = (await Get<MeetingQueries>().All(Cancel)).Coming(clock.GetUtcNow());
         Assert.DoesNotContain(meetings, row => California.Day(row.Starts) < California.Day(clock.GetUtcNow()));
-        Assert.Empty(Personas.All.SelectMany(persona => persona.Seats).Select(seat => seat.Group).Except(meetings.Select(row => row.Group)));
-        foreach (var hearing in Content().Hearings.Where(hearing => hearing.IsLive).Take(1))
-            Assert.NotNull((await stage.Read<HearingSight, HearingView, HearingEvent>(hearing.Stream, Cancel)).View?.UpNow);
+        var groups = Personas.All.SelectMany(persona => persona.Seats).Select(seat => seat.Group);
+        Assert.Empty(groups.Except(meetings.Where(row => row.Stage == MeetingStage.Planned).Select(row => row.Group)));
+        var hearing = Content().Hearings.First(one => one.IsLive);
+        Assert.NotNull((await stage.Read<HearingSight, HearingView, HearingEvent>(hearing.Stream, Cancel)).View?.UpNow);
         await later.StopAsync(Cancel);
     }
 
