@@ -171,16 +171,18 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         await visitor.Leave();
     }
 
-    [Fact]
-    public async Task Every_link_of_the_public_bar_is_in_sight_at_any_width()
+    [Theory]
+    [InlineData("/contact")]
+    [InlineData("/me")]
+    public async Task Every_link_of_the_bar_is_in_sight_at_any_width_even_in_a_short_window(string page)
     {
         await using var visitor = await chromium.Visit(hub.Address);
-        await visitor.Page.GotoAsync("/contact");
+        await visitor.SignIn("eq-chair", page);
         foreach (var width in new[] { 320, 390, 641, 901, 1180, 1920 })
         {
-            await visitor.See(new(width));
+            await visitor.See(new(width, 400));
             Assert.Empty(await visitor.Page.EvaluateAsync<string[]>("""
-                [...document.querySelectorAll('.bar a')].filter(link => {
+                [...document.querySelectorAll('.bar > a, .bar nav a')].filter(link => {
                     const { left, right, width } = link.getBoundingClientRect();
                     return width < 44 || left < 0 || right > innerWidth || link.scrollWidth > link.clientWidth;
                 }).map(link => `${link.textContent} at ${innerWidth}`)
