@@ -3,7 +3,6 @@ using AngleSharp.Dom;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Front;
 using CalCities.Collab.Library;
-using CalCities.Collab.Shell;
 using Microsoft.Extensions.DependencyInjection;
 using SkiaSharp;
 using UglyToad.PdfPig;
