@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Security.Cryptography;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Security;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
@@ -56,6 +57,12 @@ internal sealed class DemoFiles(string root, bool isSmall)
         var each = parsed.Value.Select(file => new DemoReader(file.Name, calendar, HashOfPicture).Read<DemoContent>(file.Node));
         return each.Aggregate((all, more) => all.And(more)) with { FirstDay = calendar.FirstDay, Now = calendar.Now };
     }
+
+    /// <summary>
+    /// Parses the files and compiles their readers on the processor that is idle while the host starts. A mistake in a file is reported
+    /// by the next <see cref="Read"/>.
+    /// </summary>
+    public void ReadAhead(DateTimeOffset now) => Task.Run(() => Read(new(California.Day(now), now))).Ignore();
 
     public byte[] Bytes(string name) => File.ReadAllBytes(Path.Combine(root, "files", name));
 

@@ -63,12 +63,11 @@ internal sealed class DemoFill(
 
     private async Task Fill(DemoCalendar calendar, bool isResumed, CancellationToken cancel)
     {
-        var reading = Task.Run(() => player.Files.Read(calendar), cancel);
+        var content = player.Files.Read(calendar);
         try
         {
             clock.StepTo(calendar.Beginning);
             await Found(calendar.FirstDay, cancel);
-            var content = await reading;
             await Task.WhenAll(player.Files.Pictures.Select(picture => player.Store.Save(Pictures.Kind, picture, cancel)));
             await AllOf(content.Bills.Select(bill => Observe(bill, content)), cancel);
             await player.CatchUp(cancel);

@@ -41,7 +41,9 @@ internal static class DemonstrationHosting
         services.RemoveAll<TimeProvider>().AddSingleton<TimeProvider>(clock).AddSingleton(clock);
         foreach (var name in OrleansClocks)
             services.AddKeyedSingleton(name, real);
-        services.AddSingleton(new DemoFiles(DemoFiles.BesideTheProgram, Demonstration.Switch(builder.Configuration, "Demo:Small") is true));
+        var files = new DemoFiles(DemoFiles.BesideTheProgram, Demonstration.Switch(builder.Configuration, "Demo:Small") is true);
+        files.ReadAhead(real.GetUtcNow());
+        services.AddSingleton(files);
         services.AddSingleton<DemoPlayer>().AddSingleton<DemoUpcoming>().AddHostedService<DemoFill>();
         if (hasActors is not false)
             services.AddSingleton<DemoAudience>().AddSingleton<DemoStage>().AddHostedService<DemoActors>();
