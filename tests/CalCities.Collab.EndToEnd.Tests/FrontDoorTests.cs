@@ -67,7 +67,7 @@ public sealed class FrontDoorTests(DemonstrationHub hub, Chromium chromium) : IC
         await phone.Page.ClickAsync("main a[href='/briefings/water-targets']");
         await phone.Page.GetByLabel("Your email address").FillAsync("clerk@county.example");
         await Press(phone, "Email me my link");
-        await Follow(phone, "Open the link that the email would hold");
+        await Follow(phone, "Open the link we would have emailed");
         await phone.Page.GetByLabel("Your name").FillAsync("County Clerk");
         await phone.Page.GetByLabel("City or organization").FillAsync("Yolo County");
         await Press(phone, "Accept and register");

@@ -10,7 +10,7 @@ public static class BriefingRefusals
     public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "The hub records this by itself.");
     public static readonly Refusal WhoAreYou = new("WhoAreYou", "Sign in, or open the link from your email.");
     public static readonly Refusal NoPlace = new("NoPlace", "You need a confirmed place for this. See the briefing’s page.");
-    public static readonly Refusal NoSuchBriefing = new("NoSuchBriefing", "There is no such briefing. Choose one from the list.");
+    public static readonly Refusal NoSuchBriefing = new("NoSuchBriefing", "Briefing not found. Choose one from the list.");
     public static readonly Refusal ChangedMeanwhile = new("ChangedMeanwhile",
         "This briefing was created or changed while you were writing. Open it in a new tab and edit it there.");
     public static readonly Refusal RenameUnclear = new("RenameUnclear",
@@ -28,9 +28,9 @@ public static class BriefingRefusals
     public static readonly Refusal BadClosing = new("BadClosing",
         "Registration must close by the end of the briefing, and after it opens to non-members.");
     public static readonly Refusal BadPlaces = new("BadPlaces",
-        $"Enter 1 to {Planning.MaxPlaces:N0} places: no fewer than are confirmed, or than partners hold together.");
+        $"Enter 1 to {Planning.MaxPlaces:N0} places: enough for everyone confirmed and for all places held for partners.");
     public static readonly Refusal BadCredit = new("BadCredit",
-        "A credit needs its minutes, within the briefing’s length: at least 15 for AICP, and 50 with three polls for CPE.");
+        "Enter each credit’s minutes, up to the briefing’s length: at least 15 for AICP, and 50 with three polls for CPE.");
     public static readonly Refusal BadLink = new("BadLink", "Enter the whole link, starting with https://.");
     public static readonly Refusal TooMany = new("TooMany", "This list is full. Remove something, or ask league staff.");
     public static readonly Refusal IsCalledOff = new("IsCalledOff", "This briefing is canceled. See the list for others.");
@@ -49,7 +49,7 @@ public static class BriefingRefusals
         "This member’s account is suspended. Reinstate the account, and the registration comes back with it.");
     public static readonly Refusal BadText = new("BadText", $"Write 1 to {Planning.MaxText:N0} characters.");
     public static readonly Refusal EnoughQuestions = new("EnoughQuestions",
-        $"The limit is {TakingPart.MaxOwnQuestions} questions each and {TakingPart.MaxQuestions} in all. Vote for one that is close.");
+        $"The limit is {TakingPart.MaxOwnQuestions} questions each and {TakingPart.MaxQuestions} in all. Vote for a similar one.");
     public static readonly Refusal Gone = new("Gone", "That is no longer there. Reload the page.");
     public static readonly Refusal BadPoll = new("BadPoll",
         $"A poll needs a question and 2 to {Poll.MaxChoices} different choices, one on each line.");

@@ -5,15 +5,15 @@ namespace CalCities.Collab.Groups;
 public static class GroupRefusals
 {
     public static readonly Refusal AlreadyFounded = new("AlreadyFounded", "A group with this name already exists.");
-    public static readonly Refusal NotFounded = new("NotFounded", "There is no such group. Choose one from the list of groups.");
+    public static readonly Refusal NotFounded = new("NotFounded", "Group not found. Choose one from the list of groups.");
     public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "Only league staff can edit groups and their seats.");
     public static readonly Refusal OnlyChairOrStaff =
         new("OnlyChairOrStaff", "Only the group’s chair, its vice chair or league staff can turn soundings on or off.");
     public static readonly Refusal OnlyItsAppointer = new("OnlyItsAppointer", "A seat is filled and vacated by the presiding officer of the body that appoints to it, or by league staff.");
     public static readonly Refusal OnlyThePresident = new("OnlyThePresident", "A body appoints members and their alternates. Chair, vice chair and all others are named by the league's president or staff.");
-    public static readonly Refusal SeatOfAnother = new("SeatOfAnother", "That person holds a seat here that another appointer has filled. Ask that one, or league staff.");
+    public static readonly Refusal SeatOfAnother = new("SeatOfAnother", "Another body appointed that person to this group. Ask that body or league staff.");
     public static readonly Refusal NameMissing = new("NameMissing", $"A group needs a name of 1 to {GroupDecider.MaxNameLength} characters.");
-    public static readonly Refusal ScopeTooLong = new("ScopeTooLong", $"Say what the group deals with in {GroupDecider.MaxScopeLength} characters at most.");
+    public static readonly Refusal ScopeTooLong = new("ScopeTooLong", $"Keep the group's purpose to {GroupDecider.MaxScopeLength} characters or fewer.");
     public static readonly Refusal SeatVacant = new("SeatVacant", "That person holds no seat in this group.");
     public static readonly Refusal OnlyCitiesVote = new("OnlyCitiesVote", "In the General Assembly each member city has one vote. Enter its delegates on the city's page.");
     public static readonly Refusal Full = new("Full", $"A group has {GroupDecider.MaxSeats} seats at most.");
@@ -23,9 +23,9 @@ public static class GroupRefusals
     public static readonly Refusal ChairLeftOut = new("ChairLeftOut", "A chair who votes only to break a tie is present without voting. Also choose “Members who don’t vote count as present”.");
     public static readonly Refusal BadRules = new("BadRules", "Meeting rules need a quorum and a share that can be reached, up to ten minutes for objections, and up to sixty days' notice.");
     public static readonly Refusal NoAllotment = new("NoAllotment", "This body has no seats to fill in this group.");
-    public static readonly Refusal AllotmentFull = new("AllotmentFull", "All seats of this appointer are filled. Vacate one first.");
+    public static readonly Refusal AllotmentFull = new("AllotmentFull", "This appointer has no seats left. Vacate one first.");
     public static readonly Refusal AlternateForNobody = new("AlternateForNobody", "For an alternate, choose a seat holder with the same appointer. For other roles, choose none.");
-    public static readonly Refusal NoTermPlanned = new("NoTermPlanned", "No next term is planned. Say when it begins first.");
+    public static readonly Refusal NoTermPlanned = new("NoTermPlanned", "No next term is planned. Set its start date first.");
     public static readonly Refusal BadTerm = new("BadTerm", $"A term has a name of 1 to {GroupDecider.MaxTermLength} characters, such as 2026–27, and begins in the future.");
     public static readonly Refusal IntoItself = new("IntoItself", "Choose a different group to merge into.");
     public static readonly Refusal ReasonMissing = new("ReasonMissing", $"Say why in 1 to {GroupDecider.MaxReasonLength} characters: the reason is shown on the group's page.");
@@ -40,7 +40,7 @@ public static class GroupRefusals
         "Your city isn’t on this group’s list. If it should be, ask league staff to add it.");
     public static readonly Refusal OtherOffice = new("OtherOffice",
         "Your job title isn’t on this department’s list. If you do this work, ask league staff to add you.");
-    public static readonly Refusal NoSuchList = new("NoSuchList", "Only an exchange can list cities, and only a department job titles.");
+    public static readonly Refusal NoSuchList = new("NoSuchList", "Only exchanges can list cities. Only departments can list job titles.");
     public static readonly Refusal BadCities = new("BadCities", $"List up to {Eligibility.MaxCities} cities, each one once.");
     public static readonly Refusal BadTitles = new("BadTitles",
         $"List up to {Eligibility.MaxTitles} job titles, such as City Clerk, each of up to {Eligibility.MaxTitleLength} characters.");

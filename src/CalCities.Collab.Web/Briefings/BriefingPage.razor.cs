@@ -152,7 +152,7 @@ public sealed partial class BriefingPage
     private async Task SendLink(LinkRequestInput form)
     {
         if (EmailAddress.Read(form.Email) is not { } email)
-            RefuseField(nameof(form.Email), "Enter a whole email address, such as clerk@example.org.");
+            RefuseField(nameof(form.Email), "Enter a complete email address, such as clerk@example.org.");
         else if (!Mail.Value.IsSet && !Demonstration.IsOn)
             Refuse($"This hub can’t send email yet. Please tell {Plan.Admission.Contact}.");
         else

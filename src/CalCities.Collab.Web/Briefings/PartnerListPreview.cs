@@ -116,7 +116,7 @@ internal sealed record PartnerListPreview(ListPreview File, ImmutableArray<Partn
         (string Column, string Text)[] texts =
             [("name", name), ("organization", organization), ("needs", needs), ("license", line["license"])];
         if (Array.Find(texts, one => one.Text.Length > Planning.MaxLine).Column is { } tooLong)
-            return Skipped(tooLong, $"The row of {email} has a text of more than {Planning.MaxLine} characters. Shorten it.");
+            return Skipped(tooLong, $"The row for {email} has a cell longer than {Planning.MaxLine} characters. Shorten it.");
         return Particulars.Of(name, organization, partner) with { OtherNeeds = needs, License = line["license"] };
 
         Particulars? Skipped(string column, string why)

@@ -35,7 +35,7 @@ internal static class TourSteps
         new(position?.InForce is not null, Tour.Staff.Start,
             "Open “Staff: recommend, or take a position”, and take one under existing policy."),
         new(priority?.Text?.Priority?.Bills.Contains(Advised) is true, ArticleWords.EditOf(Homelessness),
-            "Type SB 569 into the bills of the priority on homelessness, and publish."),
+            "Add SB 569 to the homelessness priority’s bills, and publish."),
         new(false, $"/priorities/{Homelessness}", "The public now sees the bill and your position under this priority."),
     ];
 

@@ -137,7 +137,7 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
 
         var page = Render<GroupPage>(p => p.Add(g => g.Slug, slug));
 
-        await Shows(page, "h1", "There is no such group");
+        await Shows(page, "h1", "Group not found");
     }
 
     private static Task Shows(IRenderedComponent<IComponent> page, string selector, string text) =>
