@@ -36,6 +36,7 @@ public sealed class ReadmeAnimationTests(DemonstrationHub hub, Chromium chromium
         await Post(member).GetByRole(AriaRole.Button, new() { Name = "More" }).ClickAsync();
         await Post(member).GetByRole(AriaRole.Button, new() { Name = "Propose a motion" }).ClickAsync();
         await Press(member, "Propose this motion");
+        await Motions(chair).GetByRole(AriaRole.Button, new() { Name = "Proposed motions" }).ClickAsync();
         await Frame("The post becomes a motion.", Wording(member), Wording(chair));
 
         await Press(chair, "Send to the agenda");

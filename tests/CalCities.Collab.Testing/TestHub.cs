@@ -7,6 +7,7 @@ using CalCities.Collab.Kernel.Notebooks;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using CalCities.Collab.SignIn;
+using Dapper;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.DataProtection;
@@ -109,6 +110,14 @@ public sealed class TestHub : IAsyncDisposable
             if (await store.Head() == head)
                 return;
         }
+    }
+
+    /// <summary>How many events the log has, once the rules have caught up, without those of one kind.</summary>
+    public async Task<long> CountEventsExcept(string kind)
+    {
+        await CaughtUp();
+        return await Services.GetRequiredService<IHubDatabase>()
+            .Read(connection => connection.ExecuteScalarAsync<long>("select count(*) from events where kind <> @kind", new { kind }));
     }
 
     /// <summary>What a browser of a member's holds after signing in, at any host on this hub's database.</summary>

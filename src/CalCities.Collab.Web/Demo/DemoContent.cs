@@ -43,7 +43,7 @@ internal sealed class DemoFiles(string root, bool isSmall)
 
     private readonly Lazy<ImmutableArray<(string Name, YamlNode Node)>> parsed = new(() =>
     [
-        .. from folder in isSmall ? ["base"] : (string[])["base", "more"]
+        .. from folder in (string[])["base", isSmall ? "small" : "more"]
            from path in Directory.GetFiles(Path.Combine(root, folder), "*.yaml").Order(StringComparer.Ordinal)
            select Parse($"{folder}/{Path.GetFileName(path)}", path),
     ]);

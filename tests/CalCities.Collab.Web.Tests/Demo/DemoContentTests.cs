@@ -146,6 +146,19 @@ public sealed class DemoContentTests
     }
 
     [Fact]
+    public void A_bill_is_in_one_hearing_of_the_committee_that_has_it_or_of_the_house_where_it_waits_for_one()
+    {
+        var heard = Content.Hearings.SelectMany(hearing => hearing.Bills, (hearing, bill) => (Hearing: hearing.Id, Bill: bill)).ToList();
+
+        Assert.Distinct(heard.Select(one => one.Bill));
+        Assert.Empty(
+            from one in heard
+            let place = Bills.Single(bill => bill.Number.Id == one.Bill).Place
+            where place.Location != one.Hearing.Committee && (place.Status, place.House) != ("Pending Referral", one.Hearing.House)
+            select one);
+    }
+
+    [Fact]
     public void Later_posts_are_by_members_whom_no_tour_needs() => Assert.Empty(
         from thread in Content.Threads
         from post in thread.Later

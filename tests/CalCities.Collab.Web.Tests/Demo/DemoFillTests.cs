@@ -44,7 +44,7 @@ public sealed class DemoFillTests : IDisposable
     [Fact]
     public async Task A_demonstration_is_full_when_its_host_has_started_and_a_second_start_adds_nothing()
     {
-        long head;
+        long count;
         await using (var hub = await TestHub.Start(Database("a.db"), host => host.AddDemonstration(), On))
         {
             Assert.Equal(
@@ -72,11 +72,11 @@ public sealed class DemoFillTests : IDisposable
                 var text = await hub.Services.GetRequiredService<FileStore>().ReadBillText(print.Text);
                 Assert.Contains("made up", text?.Title, StringComparison.Ordinal);
             }
-            head = await Head(hub);
+            count = await Count(hub);
         }
 
         await using var again = await TestHub.Start(Database("a.db"), host => host.AddDemonstration(), On);
-        Assert.Equal(head, await Head(again));
+        Assert.Equal(count, await Count(again));
     }
 
     [Fact, SystemTest]
@@ -97,7 +97,7 @@ public sealed class DemoFillTests : IDisposable
         await whole.CaughtUp();
         await cut.CaughtUp();
         Assert.Equal(await All(whole), await All(cut));
-        Assert.Equal(await Head(whole), await Head(cut));
+        Assert.Equal(await Count(whole), await Count(cut));
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public sealed class DemoFillTests : IDisposable
     {
         await using var hub = await TestHub.Start(Database("off.db"), host => host.AddDemonstration());
 
-        Assert.Equal(0, await Head(hub));
+        Assert.Equal(0, await Count(hub));
     }
 
     [Fact]
@@ -158,11 +158,8 @@ public sealed class DemoFillTests : IDisposable
     private static async Task<TFact?> Fact<TFact>(TestHub hub, StreamId stream) where TFact : Fact =>
         (await hub.Grains.GetGrain<ITellingGrain>(GrainId.Create(stream.Type, stream.Key)).Tell()).Fact as TFact;
 
-    private static async Task<long> Head(TestHub hub)
-    {
-        await hub.CaughtUp();
-        return (await hub.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitFor(0)).Shared;
-    }
+    /// <summary>Without the live briefing's start, which a deadline records up to a second after the fill.</summary>
+    private static Task<long> Count(TestHub hub) => hub.CountEventsExcept("briefings.reached.v1");
 
     private static string Told(string slug, string office, string? city, Duty duty, IEnumerable<Seat> seats) =>
         $"{slug}: {office}, {city}, {duty}, {string.Join(' ', seats.Select(seat => $"{seat.Group}/{seat.Role}").Order(StringComparer.Ordinal))}";

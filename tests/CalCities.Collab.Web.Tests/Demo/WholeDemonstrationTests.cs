@@ -127,7 +127,7 @@ public sealed class WholeDemonstrationTests : IDisposable
     {
         var hearing = Content().Hearings.First(one => one.IsLive);
         page = "/hearings";
-        await Pass(seconds: 30);
+        await Pass(seconds: 120);
         Assert.All((await stage.Read<HearingSight, HearingView, HearingEvent>(hearing.Stream, Cancel)).View!.Bills,
             bill => Assert.True(bill.IsDone));
 

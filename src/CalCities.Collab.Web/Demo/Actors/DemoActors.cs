@@ -15,6 +15,9 @@ internal sealed class DemoActors(
 
     private static readonly TimeSpan Typing = TimeSpan.FromSeconds(5), BetweenOtherThreads = TimeSpan.FromSeconds(45);
 
+    /// <summary>Time enough to post the live meeting's agenda before it starts.</summary>
+    private static readonly TimeSpan Notice = TimeSpan.FromSeconds(20);
+
     /// <summary>The live meeting adjourns when nobody has looked for this long.</summary>
     private static readonly TimeSpan Deserted = TimeSpan.FromMinutes(10);
 
@@ -118,7 +121,7 @@ internal sealed class DemoActors(
             if (view is { IsSitting: false })
                 continue;
             if (view is null)
-                await Begin(plan with { Id = id, Starts = moment.Now.AddMinutes(1) }, moment, cancel);
+                await Begin(plan with { Id = id, Starts = moment.Now + Notice }, moment, cancel);
             else if (MeetingCues.Next(view, moment) is { } cue)
                 await stage.Play(cue, id.Stream, version, $"/meetings/{id}", moment, cancel);
             return;

@@ -19,13 +19,14 @@ internal static class HearingCues
             return null;
 
         var item = bill.Item ?? 1;
+        var isAmended = bill.Entries.Any(entry => entry.Moment.Kind == MomentKind.AmendmentAccepted);
         Moment next = bill.Last?.Moment.Kind switch
         {
             null => new(MomentKind.ItemUp, null, null, ""),
             MomentKind.ItemUp => new(MomentKind.AuthorPresents, null, null, ""),
             MomentKind.AuthorPresents when item % 3 == 2 => new(MomentKind.AmendmentAccepted, null, null, ""),
             MomentKind.RollOpened => new(MomentKind.VotesSoFar, 3, item % 2, ""),
-            MomentKind.VotesSoFar => new(MomentKind.Passed, 5 + (item % 2), item % 2, "Do pass"),
+            MomentKind.VotesSoFar => new(MomentKind.Passed, 5 + (item % 2), item % 2, isAmended ? "Do pass as amended" : "Do pass"),
             _ => new(MomentKind.RollOpened, null, null, ""),
         };
         var reporter = moment.IsVisitor(Cast.Staff) ? Cast.Of(new("eq"), Role.Member).First(moment.IsFree) : Cast.Staff;

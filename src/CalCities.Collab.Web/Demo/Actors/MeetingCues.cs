@@ -17,6 +17,8 @@ internal static class MeetingCues
     {
         if (view.State is not Meeting.Sitting(var plan, { Phase: Phase.InSession, Roll.Presiding: { } chair } session))
             return null;
+        if (!plan.InTime)
+            return End(view);
         if (session.Vote is { } vote)
         {
             var waiting = Waiting(session, vote);
@@ -33,7 +35,7 @@ internal static class MeetingCues
         return moment.IsVisitor(chair) ? null : OfChair(plan, session, chair, moment);
     }
 
-    /// <summary>Ends a meeting that everybody has left.</summary>
+    /// <summary>Ends a meeting that everybody has left, or whose agenda came too late to be acted on.</summary>
     public static DemoCue? End(MeetingView view)
     {
         if (view is not { IsSitting: true, Session: { Roll.Presiding: { } chair } session })

@@ -7,7 +7,7 @@ scripts:
 # This member's inbox shows a hearing's result and a letter deadline.
 - stream: following/eq-member-09
   acts:
-  - { at: -1 17:30, by: eq-member-09, do: following.follow, with: { subject: bill/202520260SB72 } }
+  - { at: -4 17:30, by: eq-member-09, do: following.follow, with: { subject: bill/202520260SB72 } }
   - { by: eq-member-09, do: following.follow, with: { subject: bill/202520260AB306 } }
 
 # Without SB 594, which a tour asks to follow.

@@ -291,6 +291,3 @@ threads:
     text: Add defensible space to that. It's hard to separate from the building requirements in practice.
   - by: eq-member-31
     text: This is what I needed, thank you. I'll lead with fire and heat, and acknowledge the cost concern up front.
-
-hearings:
-- { committee: CS64, day: today, time: now, room: "State Capitol, Room 112", bills: [AB 762, AB 1153, AB 609, AB 66, AB 647] }

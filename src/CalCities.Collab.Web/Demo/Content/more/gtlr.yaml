@@ -336,9 +336,3 @@ letters:
     - We tell utility customers about rebates and payment assistance. We would need a legal opinion before sending those notices.
     - The cost of compliance would come from the same general fund that pays for public safety and parks.
   writers: [gtlr-member-05, gtlr-member-02, gtlr-member-25, cs-member-05, gtlr-member-11, gtlr-member-35, rt-member-15, gtlr-member-01]
-
-hearings:
-- { committee: CX13, day: +4, time: 9 a.m., room: "State Capitol, Room 437", bills: [SB 84], every: 20 }
-- { committee: CS53, day: +7, time: "1:30 p.m.", room: "1021 O Street, Room 2100", bills: [AB 1337, AB 750], every: 20 }
-- { committee: CX15, day: today, time: now, room: "State Capitol, Room 447", bills: [SB 16, SB 828, SB 239, SB 74, SB 490] }
-- { committee: CS61, day: today, time: now, room: "1021 O Street, Room 2200", bills: [AB 340, AB 1109, AB 300, AB 654, AB 1198, AB 1383] }

@@ -326,6 +326,3 @@ threads:
     text: >-
       To add to my earlier note, look at parking requirements for a change of use. They can stop a deal before it ever reaches the
       council.
-
-hearings:
-- { committee: CS75, day: today, time: now, room: "1021 O Street, Room 1200", bills: [AB 956, AB 736, AB 11, AB 557, AB 748, AB 609] }

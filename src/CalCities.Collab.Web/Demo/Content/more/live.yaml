@@ -14,7 +14,7 @@ liveMeeting:
   title: "Environmental Quality: special meeting"
   isSpecial: true
   starts: now
-  place: { video: "https://video.example.org/environmental-quality", hasCaptions: true }
+  place: { address: "1400 K Street, Sacramento", video: "https://video.example.org/environmental-quality", hasCaptions: true }
   items:
   - kind: Action
     title: Survey on organic waste costs
@@ -54,20 +54,3 @@ scripts:
         noticeHours: 72
         specialNoticeHours: 0
         allowsVoiceVote: true
-
-# So that the week of a first start has had hearings, also when that is on a weekend.
-hearings:
-- committee: CS53
-  day: -2
-  time: 1:30 p.m.
-  room: 1021 O Street, Room 2100
-  bills: [AB 1337]
-  acts:
-  - { at: -2 14:40, by: staff, do: hearings.report, with: { bill: AB 1337, moment: { kind: TestimonyOnly } } }
-- committee: CX19
-  day: -3
-  time: 2:30 p.m.
-  room: 1021 O Street, Room 1100
-  bills: [SB 296]
-  acts:
-  - { at: -3 15:10, by: staff, do: hearings.report, with: { bill: SB 296, moment: { kind: TestimonyOnly } } }

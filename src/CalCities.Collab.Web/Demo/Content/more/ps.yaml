@@ -313,6 +313,3 @@ letters:
     - Our economy depends on visitors, so a disaster would cut our revenue just as our costs went up.
     - Residents who can't afford repairs often leave for good. Early help would keep them in the community.
   writers: [ps-member-02, ps-member-11, ps-member-38, ps-member-21, ps-member-25, ps-member-05, ps-member-09, ps-member-18]
-
-hearings:
-- { committee: CS48, day: +11, time: "9:30 a.m.", room: "1021 O Street, Room 1200", bills: [AB 262], every: 20 }

@@ -257,6 +257,3 @@ threads:
     text: For very small cities I'd add a dollar minimum. A percentage of a small budget may not cover one well failure.
   - by: rt-member-19
     text: Very helpful. I'll ask our finance staff to bring back two scenarios before we argue about the number again.
-
-hearings:
-- { committee: CX19, day: +9, time: "2:30 p.m.", room: "State Capitol, Room 126", bills: [SB 296, SB 723], every: 20 }

@@ -265,6 +265,3 @@ threads:
     text: Make sure the estimate is current before you reject the bid. Sometimes the bidder is right.
   - by: tcpw-member-12
     text: I'll ask our engineer to make those calls and talk to the county about a joint bid.
-
-hearings:
-- { committee: CS59, day: today, time: now, room: "1021 O Street, Room 2100", bills: [AB 1421, AB 431, AB 891, AB 647, AB 66] }

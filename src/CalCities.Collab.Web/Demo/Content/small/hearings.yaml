@@ -1,4 +1,4 @@
-# None of these is held in truth.
+# The hearings that tests work with. None of them is held in truth.
 hearings:
 - committee: CX16
   day: today
