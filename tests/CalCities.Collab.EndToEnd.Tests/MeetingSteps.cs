@@ -60,6 +60,7 @@ internal static class MeetingSteps
         await Press(chair, "Yes, open the roll now");
         await Press(chair, "I am in the room");
         await Press(member, "I am in the room");
+        await Assertions.Expect(chair.Page.GetByRole(AriaRole.Main)).ToContainTextAsync(new Regex(@"2 of \d+ present"));
         await Press(chair, "Call to order");
         await Press(chair, "Yes, call to order now");
         await Press(chair, $"Call item {item}");

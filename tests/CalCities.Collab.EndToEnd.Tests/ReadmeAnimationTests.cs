@@ -56,8 +56,8 @@ public sealed class ReadmeAnimationTests(DemonstrationHub hub, Chromium chromium
         await Press(member, "Yes");
         await chairsYes.ClickAsync();
         await Press(chair, "Close the vote");
-        await Expect(Result(member)).ToContainTextAsync("adopted");
-        await Frame("Adopted, and on its way to the Board.", Result(member), Result(chair));
+        var announced = Part(chair, "Next step").GetByText("The motion is adopted");
+        await Frame("Adopted, and on its way to the Board.", Part(member, "Vote").GetByText("Vote 1: adopted"), announced);
 
         async Task Frame(string caption, ILocator ofMember, ILocator ofChair)
         {
@@ -90,6 +90,4 @@ public sealed class ReadmeAnimationTests(DemonstrationHub hub, Chromium chromium
     private static ILocator Motions(Visitor visitor) => visitor.Page.GetByRole(AriaRole.Region, new() { Name = "Proposed motions" });
 
     private static ILocator Wording(Visitor visitor) => Motions(visitor).GetByText(Typed).First;
-
-    private static ILocator Result(Visitor visitor) => visitor.Page.Locator(".result summary").First;
 }
