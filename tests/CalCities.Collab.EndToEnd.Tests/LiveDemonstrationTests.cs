@@ -16,22 +16,36 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         var others = visitor.Page.GetByRole(AriaRole.Complementary, new() { Name = "Others in the demonstration" });
         await Expect(others.GetByRole(AriaRole.Link)).ToBeVisibleAsync();
 
+        // A press on something that has just moved doesn't count, so the others wait while the visitor aims.
+        await Pause();
         await visitor.WritingBox().FillAsync("Our council would support this.");
         await visitor.PostButton().ClickAsync();
+        await Expect(visitor.WritingBox()).ToBeEmptyAsync();
+        await Press(visitor, "Resume");
         await Expect(visitor.Posts()).ToContainTextAsync("Thanks for adding this.");
 
         await visitor.Page.GotoAsync("/meetings");
-        await visitor.Page.GetByRole(AriaRole.Main).GetByRole(AriaRole.Link, new() { Name = "special meeting" }).First.ClickAsync();
+        var meeting = visitor.Page.GetByRole(AriaRole.Main).GetByRole(AriaRole.Link, new() { Name = "special meeting" }).First;
+        await Expect(meeting).ToBeVisibleAsync();
+        await Pause();
+        await meeting.ClickAsync();
         await Press(visitor, "I am in the room");
+        await Expect(Button(visitor, "I am in the room")).ToBeHiddenAsync();
+        await Press(visitor, "Resume");
         await Press(visitor, "Yes");
-        await Expect(visitor.Page.Locator(".result summary").First).ToContainTextAsync("adopted");
+        await Expect(visitor.Page.Locator(".result summary").First).ToContainTextAsync("Vote 1: adopted");
 
+        await Pause();
         await visitor.Page.GotoAsync("/hearings");
-        await Press(visitor, "Pause");
-        await Expect(others).ToContainTextAsync("The other officials are paused.");
         await Expect(visitor.Page.GetByRole(AriaRole.Region, new() { Name = "Live:" }).First).ToBeVisibleAsync();
         Assert.Empty(await visitor.SeriousBarriers());
         await visitor.Leave();
         Assert.DoesNotContain("refused", host.Output, StringComparison.Ordinal);
+
+        async Task Pause()
+        {
+            await Press(visitor, "Pause");
+            await Expect(others).ToContainTextAsync("The other officials are paused.");
+        }
     }
 }

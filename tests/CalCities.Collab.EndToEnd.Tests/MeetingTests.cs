@@ -86,7 +86,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
 
         // The pulled item, by a show of hands.
         await Press(chair, "Next: 4. AB 306: building standards");
-        await Move(clerk, WithoutDevice, OnPhone, "Move the staff recommendation: Watch");
+        await Move(clerk, WithoutDevice, OnPhone, "Move the staff recommendation: Oppose");
         await Press(chair, "Show of hands");
         await Part(clerk, "Clerk").GetByLabel("Yes", new() { Exact = true }).FillAsync("5");
         await Press(clerk, "Enter the count");

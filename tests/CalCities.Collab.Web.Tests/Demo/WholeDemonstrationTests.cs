@@ -94,7 +94,7 @@ public sealed class WholeDemonstrationTests : IDisposable
     {
         page = $"/threads/{Debate}";
         await Send(Debate, new ThreadCommand.Post(new("mine"), null, null, Stance.For, "Our council would support this.", []));
-        await Pass(seconds: 200);
+        await Pass(seconds: 260);
 
         var view = (await stage.Read<ThreadSight, ThreadView, ThreadEvent>(Debate.Stream, Cancel)).View!;
         var mine = view.Find(new("mine"))!;
