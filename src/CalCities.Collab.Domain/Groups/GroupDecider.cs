@@ -185,7 +185,10 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         (state, recorded.Event) switch
         {
             (Body.Unfounded, GroupEvent.Founded e) => new Body.Founded(new GroupId(recorded.Stream.Key), new GroupFact(e.Name, e.Kind), PowerOf(e.Kind), NoSeats,
-                ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal), null) with { Scope = e.Scope },
+                ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal), null)
+            {
+                Scope = e.Scope,
+            },
             (Body.Founded g, GroupEvent.Renamed e) => g with { Known = g.Known with { Name = e.Name }, Scope = e.Scope },
             (Body.Founded g, GroupEvent.Empowered e) => g with { Power = e.Power },
             (Body.Founded g, GroupEvent.SoundingsAllowed e) => g with { Known = g.Known with { SoundingsAreOff = !e.Allowed } },

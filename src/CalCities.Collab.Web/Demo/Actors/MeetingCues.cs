@@ -83,7 +83,10 @@ internal static class MeetingCues
             (chair, new MeetingCommand.CallItem(called.Item)),
             (chair, new MeetingCommand.OpenStage(Stage.PublicComment)),
             (chair, new MeetingCommand.MakeMotion(mover, MotionKind.Main, words) { SecondedBy = second }),
-        ], Rest: 4) { News = $"{plan.GroupName} is about to vote: {called.Text.Title}" };
+        ], Rest: 4)
+        {
+            News = $"{plan.GroupName} is about to vote: {called.Text.Title}",
+        };
     }
 
     private static ImmutableArray<MemberId> Waiting(Session session, BallotBox vote) =>
