@@ -1,4 +1,4 @@
-// node bench/first-look.mjs ADDRESS [RUNS [PORT]]
+// node bench/first-look.mjs ADDRESS [RUNS [PORT [PATH...]]]
 // The main pages of a demonstration that runs on this machine, on a phone with a slow line and an empty cache.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -8,7 +8,7 @@ import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-const [address, runs = 3, port = 0] = process.argv.slice(2);
+const [address, runs = 3, port = 0, ...paths] = process.argv.slice(2);
 if (!URL.canParse(address) || !(runs >= 1)) {
   console.error('node bench/first-look.mjs ADDRESS [RUNS [PORT]]   ADDRESS of a demonstration, RUNS of each page (3), PORT of the relay');
   process.exit(2);
@@ -90,8 +90,9 @@ function watch() {
   const main = () => document.querySelector('.foot') && document.querySelector('main');
   const heading = () => main()?.querySelector('h1')?.textContent;
   const isFilled = () => heading() && !main().querySelector('.skeleton');
+  const isLive = () => main().hasAttribute('data-live') || document.body.hasAttribute('data-listening');
   const firstPaint = () => performance.getEntriesByName('first-contentful-paint')[0].startTime;
-  window.opened = Promise.all([from(isFilled, () => painted('')), from(() => isFilled() && main().hasAttribute('data-live'))])
+  window.opened = Promise.all([from(isFilled, () => painted('')), from(() => isFilled() && isLive())])
     .then(([filled, live]) => [Math.max(filled, firstPaint()), live]);
   window.goTo = async href => {
     const [left, began] = [heading(), performance.now()];
@@ -99,6 +100,8 @@ function watch() {
     return await from(() => isFilled() && heading() !== left) - began;
   };
 }
+
+const isWatched = path => /^\/hearings\/C[^/]*$|\/watch$/.test(path);
 
 async function measure(path, next, cookies) {
   const { browserContextId } = await ask('Target.createBrowserContext');
@@ -121,7 +124,8 @@ async function measure(path, next, cookies) {
   onPainted = () => { bytesAtPaint = bytesSoFar(); };
   await tell('Page.navigate', { url: origin + path });
   const [painted, live] = await valueOf('opened'), bytes = bytesSoFar();
-  const toNext = await valueOf(`goTo(${JSON.stringify(next)})`);
+  // A page without a circuit leaves by a new request, and so does a link to one.
+  const toNext = [path, next].some(isWatched) ? NaN : await valueOf(`goTo(${JSON.stringify(next)})`);
   await ask('Target.disposeBrowserContext', { browserContextId });
   return [painted, bytesAtPaint / 1000, live, bytes / 1000, toNext];
 }
@@ -145,7 +149,7 @@ async function aHearing(cookies) {
 
 try {
   const cookies = await signIn();
-  const pages = [
+  const pages = paths.length ? paths : [
     '/', '/bills', '/bills/202520260AB306', '/threads/sb594-landfills', '/hearings', await aHearing(cookies), '/meetings',
     '/meetings/eq-next', '/groups', '/groups/eq', '/meetings/eq-next/screen', '/directory', '/inbox', '/letters',
   ];
@@ -155,7 +159,7 @@ try {
     const rows = [];
     for (let run = 0; run < runs; run++) rows.push(await measure(path, pages[(at + 1) % pages.length], cookies));
     const medians = rows[0].map((_, column) => rows.map(row => row[column]).sort((one, other) => one - other)[(runs - 1) >> 1]);
-    console.log(`| \`${path}\` | ${medians.map(Math.round).join(' | ')} |`);
+    console.log(`| \`${path}\` | ${medians.map(one => Math.round(one) || '').join(' | ')} |`);
   }
 } finally {
   ask('Browser.close');   // it may end without an answer

@@ -19,7 +19,7 @@ internal static class Followers
     public static async Task Measure(int followers)
     {
         using var socketIo = await Peer.OfSocketIo();
-        using var bare = await Peer.OfSignalR();
+        using var bare = await Peer.OfThisProgram("bare-hub");
         await using var hall = await Hall.Open(followers, 1);
         var thread = Hall.ThreadOf(1);
         await using Audience ofOurs = new(followers), ofBare = new(followers), ofSocketIo = new(followers);

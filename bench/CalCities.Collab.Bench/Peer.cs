@@ -20,8 +20,8 @@ internal sealed class Peer(Process process, Uri address) : IDisposable
     }
 
     /// <summary>With the same settings of the runtime as the hub, so that only the code differs.</summary>
-    public static Task<Peer> OfSignalR() =>
-        Start(new("dotnet", [typeof(BareHub).Assembly.Location, "bare-hub"]) { Environment = { ["DOTNET_gcServer"] = "1" } });
+    public static Task<Peer> OfThisProgram(string server) =>
+        Start(new("dotnet", [typeof(BareHub).Assembly.Location, server]) { Environment = { ["DOTNET_gcServer"] = "1" } });
 
     /// <summary>Installed below artifacts, by npm.</summary>
     public static async Task<Peer> OfSocketIo()

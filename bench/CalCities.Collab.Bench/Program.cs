@@ -12,6 +12,8 @@ return args switch
     ["followers", var followers] when Number(followers, Followers.Fewest, Followers.Most) is { } many =>
         await Printed(() => Followers.Measure(many)),
     ["bare-hub", var port] => await BareHub.Serve(port),
+    ["bare-stream", var port] => await BareStream.Serve(port),
+    ["watchers", var watchers] when Number(watchers, 1, Watchers.Most) is { } many => await Printed(() => Watchers.Measure(many)),
     ["ballots"] => await Printed(() => Ballots.Measure(Ballots.Usual, Ballots.UsualFollowers)),
     ["ballots", var electors, var followers] when Number(electors, Ballots.Fewest, Ballots.Most) is { } many && Number(followers, 0, many) is { } following =>
         await Printed(() => Ballots.Measure(many, following)),
@@ -46,6 +48,7 @@ static int Usage()
         bench followers [FOLLOWERS]         /hubs/live beside a bare SignalR hub and Socket.IO: up to {Followers.Most} followers
         bench ballots [ELECTORS FOLLOWERS]  one vote through the hub: up to {Ballots.Most} electors, and programs that follow the tally
         bench roll-call [ELECTORS GUESTS]   one vote before live meeting pages
+        bench watchers WATCHERS             one vote before a gallery, beside a bare event stream and Socket.IO: up to {Watchers.Most}
         bench extract [BILLS [DATABASE]]    imports of a made session: up to {Extracts.Usual} bills, on SQLite or an empty PostgreSQL
         bench search TIMES STORE            searches in one and in up to {Searches.MostTimes} sessions, on SQLite or PostgreSQL
         """));

@@ -11,6 +11,7 @@ using CalCities.Collab.Feeds;
 using CalCities.Collab.Filings;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Hearings;
 using CalCities.Collab.Hosting;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
@@ -20,6 +21,7 @@ using CalCities.Collab.Live;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Papers;
+using CalCities.Collab.Push;
 using CalCities.Collab.Records;
 using CalCities.Collab.Rosters;
 using CalCities.Collab.SavedSearches;
@@ -56,7 +58,8 @@ internal sealed partial class Program
         builder.AddAdmin();               // denials noted in the audit
         builder.AddRecords();             // exports of what people wrote
         builder.AddInbox();               // read marks and emails of notices; after accounts and live
-        builder.AddBriefings();           // passes for guests, their mails, and live rooms without circuits
+        builder.AddPush();                // the same notices on phones and desktops
+        builder.AddBriefings();           // passes for guests, their emails, and attendance
         builder.AddFeeds();               // calendars, Atom and events by secret addresses
         builder.AddGroups();              // an older league gets the new starting descriptions
         builder.AddBills();
@@ -64,6 +67,8 @@ internal sealed partial class Program
         builder.AddFront();
         builder.AddPapers();              // fonts for what is written as PDF
         builder.AddPackets();             // agenda packets, each made once a host
+        builder.AddWatchingMeetings();    // the gallery and the wall
+        builder.AddWatchingHearings();
         builder.AddPages();
         builder.AddHealth();
         builder.AddTelemetry();           // the log's form, and metrics where a collector is named
@@ -81,6 +86,8 @@ internal sealed partial class Program
         app.MapRecords();
         app.MapAgendas();
         app.MapMeetings();
+        app.MapWatchingMeetings();
+        app.MapWatchingHearings();
         app.MapPackets();
         app.MapLetters();
         app.MapInbox();

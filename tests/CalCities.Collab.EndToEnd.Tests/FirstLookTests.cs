@@ -27,7 +27,7 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
         [
             ("eq-chair",
             [
-                "/bills", "/bills/202520260SB594", "/hearings", "/hearings → /hearings/C", "/hearings/letters", "/meetings",
+                "/bills", "/bills/202520260SB594", "/hearings", "/hearings/letters", "/meetings",
                 "/meetings/eq-next/screen", "/groups", "/groups/eq", "/directory", "/cities/davis", "/people/eq-chair", "/threads/new",
                 "/threads/there-is-none",
             ]),

@@ -13,11 +13,14 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
     private static readonly HearingId Today = HearingId.Of("CX16", California.Day(TimeProvider.System.GetUtcNow()));
 
     [Fact]
-    public async Task Two_follow_a_hearing_live_while_a_third_works_the_desk_on_a_phone()
+    public async Task Three_follow_a_hearing_live_while_a_fourth_works_the_desk_on_a_phone()
     {
         await using var onBill = await Enter("eq-member-11", $"/bills/{Bill}", new());
         await using var onBoard = await Enter("follower", "/hearings", new());
-        await using var desk = await Enter("eq-member-12", $"/hearings/{Today}", new(390, 844));
+        await using var desk = await Enter("eq-member-12", $"/hearings/{Today}/report", new(390, 844));
+        await using var watching = await Enter("eq-member-15", $"/hearings/{Today}", new(390, 844));
+        var stream = watching.Page.GetByRole(AriaRole.Link, new() { Name = "Assembly video" });
+        await stream.FocusAsync();
         var hearings = onBill.Page.GetByRole(AriaRole.Region, new() { Name = "Hearings" });
         var board = onBoard.Page.GetByRole(AriaRole.Region, new() { Name = "Live: Assembly Natural Resources" });
         await Assertions.Expect(hearings).ToContainTextAsync("Live hearing");
@@ -30,6 +33,10 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
         await Tap("Item is up");
         await Assertions.Expect(hearings).ToContainTextAsync("Item is up");
         await Assertions.Expect(board.GetByRole(AriaRole.Heading, new() { Name = "AB 306" })).ToBeVisibleAsync();
+
+        await Assertions.Expect(OnPage.Part(watching, "Now")).ToContainTextAsync("Up now: AB 306");
+        await Assertions.Expect(watching.Page.Locator("#said")).ToContainTextAsync("AB 306: Item is up");
+        await Assertions.Expect(stream).ToBeFocusedAsync();
 
         await Tap("Roll opened");
         await OnPage.Press(desk, "Votes so far");
@@ -44,7 +51,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
         await desk.Picture("hearing-asked-390");
         await OnPage.Press(desk, "Yes, report it");
 
-        foreach (var told in new[] { hearings, board })
+        foreach (var told in new[] { hearings, board, OnPage.Part(watching, "Bills in file order") })
         {
             await Assertions.Expect(told).ToContainTextAsync("Passed 9–4");
         }
@@ -55,7 +62,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
         await onBill.Picture("hearing-bill");
         await onBoard.Picture("hearing-board");
         await desk.Picture("hearing-desk-390");
-        foreach (var visitor in new[] { onBill, onBoard, desk })
+        foreach (var visitor in new[] { onBill, onBoard, desk, watching })
         {
             Assert.Empty(await visitor.SeriousBarriers());
             await visitor.Leave();
@@ -71,7 +78,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_moment_of_a_hearing_waits_in_the_writing_box_of_the_bills_discussion()
     {
-        await using var member = await Enter("eq-member-13", $"/hearings/{Today}", new());
+        await using var member = await Enter("eq-member-13", $"/hearings/{Today}/report", new());
         var heard = member.Page.Locator("ol.agenda > li").Filter(new() { Has = member.Page.GetByRole(AriaRole.Link, new() { Name = "SB 594" }) });
         await member.Page.WaitForLoadStateAsync(LoadState.NetworkIdle);
         await heard.Locator("details").EvaluateAsync("details => details.open = true");   // open already while the bill is up
@@ -85,7 +92,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_note_that_is_being_typed_is_there_again_when_the_page_had_to_be_loaded_again()
     {
-        await using var member = await Enter("eq-member-14", $"/hearings/{Today}", new());
+        await using var member = await Enter("eq-member-14", $"/hearings/{Today}/report", new());
         var heard = member.Page.Locator("ol.agenda > li").Filter(new() { Has = member.Page.GetByRole(AriaRole.Link, new() { Name = "SB 594" }) });
         await Open();
         await heard.GetByLabel("Only you see this").FillAsync("Ask about haulers.");

@@ -130,8 +130,10 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await member.Press("Hearings");
         await member.Sees("Next week");
         await member.Pick("Assembly Natural Resources");
-        await member.Sees("Something else");
+        await member.Finds("Bills in file order");
         await member.Picture("hearing");
+        await member.Press("Report from the room");
+        await member.Sees("Something else");
         await member.PressBeside("AB 306", "Report");
         await member.Finds("Report on AB 306");
         await member.Press("Item is up");

@@ -96,7 +96,12 @@ public abstract record BriefingCommand : ICommand
 
     /// <summary>A host says who has the live page open now.</summary>
     [GenerateSerializer, Immutable, Alias("briefings.note-present")]
-    public sealed record NotePresent(ImmutableArray<AttendeeId> Attendees) : BriefingCommand;
+    public sealed record NotePresent(ImmutableArray<AttendeeId> Attendees) : BriefingCommand
+    {
+        /// <summary>When that host last started, woke or got its database back.</summary>
+        [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public DateTimeOffset? UpSince { get; init; }
+    }
 
     /// <summary>Staff record attendance afterward, as the video provider's report shows it. Someone without a place gets one.</summary>
     [GenerateSerializer, Immutable, Alias("briefings.correct-minutes")]

@@ -13,7 +13,7 @@ public sealed class BriefingDecider : IDecider<BriefingView, BriefingCommand, Br
 {
     public static BriefingView Initial { get; } = new();
 
-    public static int FoldVersion => 3;
+    public static int FoldVersion => 4;
 
     internal static Decision<BriefingEvent> Nothing => Decision<BriefingEvent>.Accept();
 
@@ -61,7 +61,7 @@ public sealed class BriefingDecider : IDecider<BriefingView, BriefingCommand, Br
             (_, GiveFloor c) => new BriefingEvent.FloorGiven(c.Speaker),
             (_, Share c) => TakingPart.Share(state, new(PlainText.Line(c.Link.Title), c.Link.Address.Trim())),
             (_, Unshare c) => state.Links.Any(link => link.Address == c.Address) ? new BriefingEvent.Unshared(c.Address) : Nothing,
-            (_, NotePresent c) => TakingPart.NotePresent(state, c.Attendees, given.Time),
+            (_, NotePresent c) => TakingPart.NotePresent(state, c, given.Time),
 
             (_, CorrectName c) => Certifying.CorrectName(state, c),
             (_, CorrectMinutes c) => Certifying.RecordAttendance(state, c),

@@ -79,6 +79,10 @@ public abstract record BriefingEvent
     [GenerateSerializer, Immutable, Alias("briefings.attended.v1")]
     public sealed record Attended(long Minute, ImmutableArray<AttendeeId> Attendees) : BriefingEvent;
 
+    /// <summary>The hub was away for these minutes, the last of which is named. They count for those who waited for it.</summary>
+    [GenerateSerializer, Immutable, Alias("briefings.outage-credited.v1")]
+    public sealed record OutageCredited(int Minutes, long LastMinute, ImmutableArray<AttendeeId> Attendees) : BriefingEvent;
+
     [GenerateSerializer, Immutable, Alias("briefings.minutes-corrected.v1")]
     public sealed record MinutesCorrected(AttendeeId Attendee, int Minutes) : BriefingEvent;
 

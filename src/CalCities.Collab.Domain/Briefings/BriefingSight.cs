@@ -31,6 +31,23 @@ public sealed class BriefingSight : IActorSight<BriefingView, BriefingEvent>
     /// <summary>Whether this listener may see the counts of a poll. Moderators always do.</summary>
     public static bool ShowsCounts(Registration? own, int poll) => own?.PollAnswers.ContainsKey(poll) is true;
 
+    /// <summary>Null for someone who is not let into the room.</summary>
+    public static RoomAudience? AudienceOf(Actor? who, BriefingView view)
+    {
+        var (circle, own) = (BriefingRights.CircleOf(who, view), view.Of(who));
+        if (circle != Circle.Listeners)
+            return circle == Circle.Public ? null : new(Circle.Moderators, Answered: 0);
+        return new(circle, view.Polls.Index().Sum(poll => ShowsCounts(own, poll.Item.Number) ? 1L << poll.Index : 0));
+    }
+
+    /// <summary>What all of an audience see alike.</summary>
+    public static BriefingView For(RoomAudience audience, BriefingView view)
+    {
+        var seen = For(audience.Circle, view);
+        var answered = view.Polls.Where((_, place) => (audience.Answered & (1L << place)) != 0).ToDictionary(poll => poll.Number);
+        return seen with { Polls = [.. seen.Polls.Select(poll => answered.GetValueOrDefault(poll.Number, poll))] };
+    }
+
     /// <summary>What all of a circle see alike.</summary>
     public static BriefingView For(Circle circle, BriefingView view)
     {
@@ -55,3 +72,8 @@ public sealed class BriefingSight : IActorSight<BriefingView, BriefingEvent>
         };
     }
 }
+
+/// <summary>Those who see the same of a room.</summary>
+/// <param name="Answered">A bit for each of the view's polls whose counts they have earned by answering.</param>
+[System.Runtime.InteropServices.StructLayout(System.Runtime.InteropServices.LayoutKind.Auto)]
+public readonly record struct RoomAudience(Circle Circle, long Answered);

@@ -9,6 +9,13 @@ namespace CalCities.Collab.Briefings;
 [GenerateSerializer, Immutable, Alias("briefings.question")]
 public sealed record Question(int Number, string Words, string By, int Votes, string Topic, string Answer, bool IsHidden);
 
+/// <summary>The last minute in which anyone was counted as present, and those around the last gap. Minutes count from 1970.</summary>
+[GenerateSerializer, Immutable, Alias("briefings.counted-minutes")]
+public sealed record CountedMinutes(long Last, long BeforeGap, long AfterGap)
+{
+    public CountedMinutes With(long minute) => minute > Last + 1 ? new(minute, Last, minute) : this with { Last = Math.Max(Last, minute) };
+}
+
 public enum BriefingPhase
 {
     Coming,
@@ -58,6 +65,8 @@ public sealed record BriefingView : IView<BriefingView, BriefingEvent>
 
     /// <summary>Removed drafts count too, so that no poll's number is used twice.</summary>
     [Id(12)] public int PollsAdded { get; init; }
+
+    [Id(13)] public CountedMinutes Counted { get; init; } = new(0, 0, 0);
 
     public int Confirmed => Taken.Values.Sum();
 
@@ -111,8 +120,10 @@ public sealed record BriefingView : IView<BriefingView, BriefingEvent>
         BriefingEvent.FloorGiven e => this with { Speaking = e.Speaker },
         BriefingEvent.Shared e => this with { Links = Links.RemoveAll(link => link.Address == e.Link.Address).Add(e.Link) },
         BriefingEvent.Unshared e => this with { Links = Links.RemoveAll(link => link.Address == e.Address) },
-        BriefingEvent.Attended e => e.Attendees.Aggregate(this,
+        BriefingEvent.Attended e => e.Attendees.Aggregate(this with { Counted = Counted.With(e.Minute) },
             (view, attendee) => view.With(attendee, one => one with { Minutes = one.Minutes + 1, LastMinute = e.Minute })),
+        BriefingEvent.OutageCredited e => e.Attendees.Aggregate(this, (view, attendee) =>
+            view.With(attendee, one => one with { Minutes = one.Minutes + e.Minutes, LastMinute = e.LastMinute })),
         BriefingEvent.MinutesCorrected e => With(e.Attendee, one => one with { Minutes = e.Minutes, AreMinutesCorrected = true }),
         BriefingEvent.PollsCorrected e => With(e.Attendee, one => one with { CorrectedPolls = e.Polls }),
         BriefingEvent.CertificateIssued e => With(e.Attendee, one => one with { CertificateNumber = e.Number }),

@@ -84,11 +84,30 @@ public static class TakingPart
     }
 
     /// <summary>Only the announced minutes count: a page left open afterward earns nothing.</summary>
-    internal static Decision<BriefingEvent> NotePresent(BriefingView state, ImmutableArray<AttendeeId> present, DateTimeOffset now)
+    internal static Decision<BriefingEvent> NotePresent(BriefingView state, BriefingCommand.NotePresent c, DateTimeOffset now)
     {
-        var minute = now.ToUnixTimeSeconds() / 60;
-        var uncounted = present.Distinct().Where(attendee => state.Find(attendee) is { HasPlace: true } one
-            && one.LastMinute < minute && one.Minutes < state.Plan!.Minutes).ToImmutableArray();
-        return uncounted.IsEmpty || now >= state.Plan!.Ends ? BriefingDecider.Nothing : new BriefingEvent.Attended(minute, uncounted);
+        var uncounted = c.Attendees.Distinct().Where(attendee => state.Find(attendee) is { HasPlace: true } one
+            && one.LastMinute < MinuteOf(now) && one.Minutes < state.Plan!.Minutes).ToImmutableArray();
+        var isCounted = !uncounted.IsEmpty && now < state.Plan!.Ends;
+        BriefingEvent[] attended = isCounted ? [new BriefingEvent.Attended(MinuteOf(now), uncounted)] : [];
+        return Decision<BriefingEvent>.Accept([.. CreditOutage(state, uncounted, c.UpSince, now), .. attended]);
     }
+
+    /// <summary>
+    /// Minutes in which the hub counted nobody, before this host came back, go to those who were present until then and are back
+    /// within a minute of the first.
+    /// </summary>
+    private static BriefingEvent[] CreditOutage(
+        BriefingView state, ImmutableArray<AttendeeId> present, DateTimeOffset? upSince, DateTimeOffset now)
+    {
+        var gap = state.Counted.With(MinuteOf(now));
+        if (upSince is not { } back || MinuteOf(now) > gap.AfterGap + 1)
+            return [];
+        var end = Math.Min(Math.Min(gap.AfterGap, MinuteOf(back) + 1), MinuteOf(state.Plan!.Ends));
+        var returned = present.RemoveAll(one => state.Find(one) is not { LastMinute: > 0 and var last } || last != gap.BeforeGap);
+        var minutes = end - gap.BeforeGap - 1;
+        return minutes < 1 || returned.IsEmpty ? [] : [new BriefingEvent.OutageCredited((int)minutes, end - 1, returned)];
+    }
+
+    private static long MinuteOf(DateTimeOffset time) => time.ToUnixTimeSeconds() / 60;
 }

@@ -31,6 +31,10 @@ public sealed record BodyRules(
     [Id(140), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AllowsVoiceVote { get; init; }
 
+    /// <summary>Anyone may watch its meetings in the gallery, without signing in. Unlike the other rules, it applies at once.</summary>
+    [Id(141), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasPublicGallery { get; init; }
+
     /// <summary>The league's own rules: Rosenberg's, a majority of the seats present, more Yes than No, notice as the Brown Act has it.</summary>
     public static BodyRules OfTheLeague { get; } = new(
         RulesOfOrder.Rosenberg, QuorumRule.MajorityOfSeats, Threshold.Majority, TieRule.Fails, NotVotingIsPresent: true, UnreachableIsPresent: false, ChairBreaksTies: false,

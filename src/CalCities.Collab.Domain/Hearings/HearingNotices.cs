@@ -12,7 +12,10 @@ namespace CalCities.Collab.Hearings;
 /// <summary>Tells of reports from the hearing room, and of letters that are due soon.</summary>
 public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
 {
-    public static readonly NoticeType Result = new("hearing-result", InboxKind.Bills, NoticeType.AnyMember);
+    public static readonly NoticeType Result = new("hearing-result", InboxKind.Bills, NoticeType.AnyMember) { IsPushed = true };
+
+    public static readonly NoticeType Next =
+        new("bill-is-next", InboxKind.Bills, NoticeType.AnyMember) { IsPushed = true, IsFleeting = true };
 
     public static readonly NoticeType ReportWaits =
         new("report-waits", InboxKind.Reviews, (Standing standing, Notice _) => HearingRights.MayKeep(standing))
@@ -29,13 +32,16 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
         var (hearing, subject) = (new HearingId(recorded.Stream.Key), SubjectId.Of(recorded.Stream));
         return recorded.Event switch
         {
-            HearingEvent.Reported { IsConfirmed: false } e => [AskStaff(hearing, view, e)],
-            HearingEvent.Reported e => TellResult(hearing, view, e.Entry),
+            HearingEvent.Reported { IsConfirmed: false } e => [AskStaff(hearing, view, e), .. TellNext(hearing, view, e)],
+            HearingEvent.Reported e => [.. TellResult(hearing, view, e.Entry), .. TellNext(hearing, view, e)],
             HearingEvent.Confirmed e =>
                 [new Retract(subject, ReportKey(hearing, view, e.Entry)), .. TellResult(hearing, view, e.Entry)],
             HearingEvent.Struck e =>
-                from about in new[] { subject, SubjectOf(BillOf(view, e.Entry).Bill) }
-                select new Retract(about, ReportKey(hearing, view, e.Entry)),
+            [
+                .. from about in new[] { subject, SubjectOf(BillOf(view, e.Entry).Bill) }
+                   select new Retract(about, ReportKey(hearing, view, e.Entry)),
+                .. UndoNext(hearing, view, BillOf(view, e.Entry)),
+            ],
             HearingEvent.LettersDueSoon e => e.Bills.SelectMany((bill, item) => Remind(hearing, view, e, view.Find(bill)!, item)),
             // A reminder that names another deadline, or a bill that won't be heard, would mislead.
             HearingEvent.LetterReminderSet => StopReminding(hearing, view, view.Bills.Select(bill => bill.Bill)),
@@ -52,6 +58,30 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
         var notice = new Notice(ReportWaits, SubjectId.Of(hearing.Stream), title, sentence, $"/hearings/{hearing}");
         return new(Audiences.Staff, notice with { Excerpt = $"{number}: {e.Moment.InWords()}", Key = ReportKey(hearing, view, e.Entry) });
     }
+
+    /// <summary>A bill that comes up is no longer next. Followers of the one after it are told, without waiting for staff.</summary>
+    private static IEnumerable<NoticeAction> TellNext(HearingId hearing, HearingView view, HearingEvent.Reported e)
+    {
+        var bill = view.Find(e.Bill)!;
+        if (bill.Entries.Count(entry => entry.StruckBy is null) == 1)
+            yield return new Retract(SubjectOf(e.Bill), NextKey(hearing));
+        if (bill.CameUp != e.Entry || view.Waiting().FirstOrDefault() is not { } next)
+            yield break;
+        var sentence = $"{next.Number} is next at the {TitleOf(hearing, view)}.";
+        var notice = new Notice(Next, SubjectOf(next.Bill), next.Number, sentence, $"/hearings/{hearing}")
+        {
+            Excerpt = $"{bill.Number} is up now. Committees sometimes take bills out of order.",
+            Key = NextKey(hearing),
+        };
+        yield return new Tell(Audiences.FollowersOf(next.Bill.Stream), notice) { Item = 1, Once = new() };
+    }
+
+    /// <summary>The bill had not come up after all, so the one after it was not next.</summary>
+    private static IEnumerable<NoticeAction> UndoNext(HearingId hearing, HearingView view, BillHeard bill) => bill.Last is null
+        ? view.Waiting().SkipWhile(one => one != bill).Skip(1).Take(1).Select(after => new Retract(SubjectOf(after.Bill), NextKey(hearing)))
+        : [];
+
+    private static string NextKey(HearingId hearing) => $"next/{hearing}";
 
     /// <summary>Once a result is confirmed, earlier reports on the bill no longer need staff.</summary>
     private static NoticeAction[] TellResult(HearingId hearing, HearingView view, int entry)

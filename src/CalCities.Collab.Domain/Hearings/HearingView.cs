@@ -26,6 +26,23 @@ public sealed record HearingView(string Committee, ImmutableArray<Sitting> Sitti
     /// <summary>The bill that came up last; once it is done, one that is still spoken of, as when a call is lifted. Null where nothing says that one goes on.</summary>
     public BillHeard? UpNow => new[] { Bills.MaxBy(bill => bill.CameUp), Bills.MaxBy(bill => bill.Last?.Entry) }.FirstOrDefault(bill => bill is { Last: not null, IsDone: false, Official: null });
 
+    /// <summary>The bills that have not come up, in file order from the last one that did. Those that were passed over come last.</summary>
+    public IEnumerable<BillHeard> Waiting()
+    {
+        var last = Bills.MaxBy(bill => bill.CameUp) is { CameUp: not null } came ? Bills.IndexOf(came) : 0;
+        return Bills.Skip(last).Concat(Bills.Take(last))
+            .Where(bill => bill is { Standing: HearingStanding.Set, Last: null, Official: null });
+    }
+
+    /// <summary>Members' reports that staff have yet to confirm, oldest first. A confirmed result settles those before it.</summary>
+    public IEnumerable<(BillHeard Bill, HearingEntry Entry)> Unconfirmed() =>
+        from bill in Bills
+        where bill is { Official: null } and not { IsDone: true, Last.IsConfirmed: true }
+        from entry in bill.Entries
+        where entry is { IsConfirmed: false, StruckBy: null }
+        orderby entry.Entry
+        select (bill, entry);
+
     public BillHeard? Find(BillId bill) => Bills.FirstOrDefault(heard => heard.Bill == bill);
 
     /// <summary>By when letters must be there: as staff say of this hearing, otherwise by the committee's rule.</summary>
@@ -137,5 +154,20 @@ public sealed class HearingSight : ISight<HearingView, HearingEvent>
 
     public static HearingView? For(Viewer viewer, HearingView view) => view == HearingView.Nothing ? null : view;
 
+    /// <summary>Null for the public.</summary>
+    public static HearingAudience? AudienceOf(Actor? who)
+    {
+        if (who is not Actor.Person person)
+            return null;
+        return HearingRights.MayKeep(person.Standing) ? HearingAudience.Staff : HearingAudience.Members;
+    }
+
     public static Recorded<HearingEvent>? For(Viewer viewer, HearingView view, Recorded<HearingEvent> recorded) => recorded;
+}
+
+/// <summary>Both see the same hearing. Staff are also shown how many reports wait for them.</summary>
+public enum HearingAudience
+{
+    Members,
+    Staff,
 }

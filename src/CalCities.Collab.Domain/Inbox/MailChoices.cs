@@ -33,11 +33,17 @@ public sealed record MailChoices(ImmutableDictionary<InboxKind, MailWay> Ways, b
     /// <summary>How this row goes: at once only what needs the member now, so of meetings those of a body that they sit in, and what would be too late in the digest.</summary>
     public MailWay WayOf(InboxRow row, bool sits)
     {
+        if (row.Type.IsFleeting)
+            return MailWay.Never;
         var way = WayOf(row.Kind);
         if (way is MailWay.AtOnce && row.Kind is InboxKind.Meetings && !sits)
             way = MailWay.InDigest;
         return way is not MailWay.InDigest ? way : !HasDigest ? MailWay.Never : row.Due <= MailTimes.InDigest(row.At, this) ? MailWay.AtOnce : way;
     }
+
+    /// <summary>Whether this row goes to the member's devices now. What falls in quiet hours would be old when they end.</summary>
+    public bool Pushes(InboxRow row, DateTimeOffset now) =>
+        row.Type.IsPushed && WayOf(row.Kind) != MailWay.Never && MailTimes.AtOnce(now, this) == now;
 
     /// <summary>One click turns a kind off, and nothing else.</summary>
     public MailChoices Without(InboxKind kind) => this with { Ways = Ways.SetItem(kind, MailWay.Never) };

@@ -17,6 +17,14 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     public static readonly NoticeType Canceled = AgendaPosted with { Name = "meeting-canceled" };
     public static readonly NoticeType Result = new("vote-result", InboxKind.Results, MayRead) { CoversWholeLog = true };
     public static readonly NoticeType BallotCorrected = new("ballot-corrected", InboxKind.Results, MayRead) { StandsAlone = true };
+    public static readonly NoticeType VoteOpen = new("vote-open", InboxKind.Meetings, MayRead)
+    {
+        StandsAlone = true,
+        IsPushed = true,
+        IsFleeting = true,
+    };
+
+    private const string OpenVote = "open-vote";
 
     public static int Version => 1;
 
@@ -26,9 +34,11 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
         MeetingEvent.Rearranged e => [TellBody(view, Changed, $"“{e.Title}” has changed. Check the time and place.", Schedule(view))],
         MeetingEvent.Cancelled e =>
             [TellBody(view, Canceled, $"“{view.Plan!.Title}” is canceled.", $"{Schedule(view)}: {e.Reason}")],
-        MeetingEvent.VoteClosed e => Closed(view, e),
+        MeetingEvent.VoteOpened { Method: VoteMethod.RollCall, TakenOnPaper: null } or MeetingEvent.Objected
+            or MeetingEvent.RollCallDemanded => [CallToVote(view)],
+        MeetingEvent.VoteClosed e => [.. Closed(view, e), StopCalling(view)],
         MeetingEvent.ItemSent e => [Sent(view, e)],
-        MeetingEvent.VoteVoided e => [new Retract(SubjectOf(view), KeyOf(e.Vote))],
+        MeetingEvent.VoteVoided e => [new Retract(SubjectOf(view), KeyOf(e.Vote)), StopCalling(view)],
         MeetingEvent.BallotCorrected e => Corrected(view, e),
         MeetingEvent.Resolved e => e.On.Select(on => new Join(Audiences.ParticipantsIn(on.Bill), VotersOn(view, e.Vote, on.Item))),
         _ => [],
@@ -41,6 +51,20 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
             ? TellBody(view, AgendaRevised, $"The agenda for “{view.Plan!.Title}” was revised.", excerpt)
             : TellBody(view, AgendaPosted, $"The agenda for “{view.Plan!.Title}” is posted and ready to read.", excerpt);
     }
+
+    /// <summary>Those who have checked in, also if they have stepped out: they are the ones who would miss it.</summary>
+    private static Tell CallToVote(MeetingView view)
+    {
+        var (plan, session) = (view.Plan!, view.Session!);
+        var voters = session.Roll.Seats.Values
+            .Where(seat => seat.Attendance is Attendance.Present or Attendance.SteppedOut && !session.IsOut(seat));
+        var sentence = $"A vote is open in “{plan.Title}”. Vote now.";
+        var notice = new Notice(VoteOpen, SubjectOf(view), plan.Title, sentence, $"/meetings/{view.Meeting}#ballot");
+        var occupants = Audience.Of(voters.Select(seat => seat.Occupant).OfType<MemberId>());
+        return new(occupants, notice with { Key = OpenVote, Group = plan.Group });
+    }
+
+    private static Retract StopCalling(MeetingView view) => new(SubjectOf(view), OpenVote);
 
     /// <summary>Only a main motion or its substitute decides anything outside the meeting.</summary>
     private static NoticeAction[] Closed(MeetingView view, MeetingEvent.VoteClosed e)

@@ -31,6 +31,31 @@ public sealed class MeetingSight : IActorSight<MeetingView, MeetingEvent>
         return HiddenIn(view.State).Any() ? HiddenTally.Cut(view, own: null, keepsRoll: false) : view;
     }
 
+    /// <summary>A null viewer is the public, which the caller has let in. Null for someone who may not know of the meeting.</summary>
+    public static MeetingAudience? AudienceOf(Viewer? viewer, MeetingView view)
+    {
+        if (viewer is null)
+            return view.Plan is null || view.Meeting.IsPractice ? null : MeetingAudience.Public;
+        if (!MaySee(viewer, view))
+            return null;
+        return view.Session is { Rules.Tally: TallyPolicy.AfterOwnVote } && HiddenIn(view.State).Any() && MaySeeTally(viewer, view)
+            ? MeetingAudience.Voters
+            : MeetingAudience.Members;
+    }
+
+    /// <summary>What all of an audience see alike. It holds nobody's own ballot while a tally is hidden.</summary>
+    public static MeetingView For(MeetingAudience audience, MeetingView view)
+    {
+        if (!HiddenIn(view.State).Any() || (audience == MeetingAudience.Voters && view.Session!.Rules.Tally == TallyPolicy.AfterOwnVote))
+            return view;
+        return HiddenTally.Cut(view, own: null, keepsRoll: false);
+    }
+
+    /// <summary>Whether this person has no seat or duty in a meeting that is under way, and so is sent to its gallery.</summary>
+    public static bool OnlyWatches(Viewer viewer, MeetingView view) =>
+        view is { IsSitting: true, Meeting.IsPractice: false, Plan.Group: var group } && viewer.Standing.RoleIn(group) is null
+        && !MeetingRights.MayKeep(viewer.Standing, group) && SeatOf(viewer, view) is null;
+
     public static Recorded<MeetingEvent>? For(Viewer viewer, MeetingView view, Recorded<MeetingEvent> recorded) =>
         MaySee(viewer, view) && recorded.Version <= ToldUpTo(viewer, view) ? recorded : null;
 

@@ -20,6 +20,12 @@ public sealed record NoticeType(string Name, InboxKind Kind, Func<Standing, Noti
     /// <summary>Its email waits a moment, so that the author can correct a mistake first.</summary>
     public bool WaitsForEdits { get; init; }
 
+    /// <summary>It also goes to the devices on which the member has turned notifications on.</summary>
+    public bool IsPushed { get; init; }
+
+    /// <summary>It is over before an email would be read, so none is sent.</summary>
+    public bool IsFleeting { get; init; }
+
     /// <summary>
     /// True only for types that released versions sent, which are told from the start of the log. Any other type begins where a hub's log
     /// ended when the hub first ran it.

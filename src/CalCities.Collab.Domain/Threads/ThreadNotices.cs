@@ -14,7 +14,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
         new("thread-opened", InboxKind.Threads, MayRead) { StandsAlone = true, CoversWholeLog = true };
 
     public static readonly NoticeType Mentioned =
-        new("mentioned", InboxKind.Mentions, MayRead) { StandsAlone = true, WaitsForEdits = true, CoversWholeLog = true };
+        new("mentioned", InboxKind.Mentions, MayRead) { StandsAlone = true, WaitsForEdits = true, IsPushed = true, CoversWholeLog = true };
 
     public static readonly NoticeType Replied = new("replied", InboxKind.Replies, MayRead) { StandsAlone = true, CoversWholeLog = true };
 

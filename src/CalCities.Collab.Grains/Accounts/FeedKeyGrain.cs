@@ -2,7 +2,10 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Accounts;
 
-/// <summary>What opens a member's feeds without a session; its key is the member's id. Only the latest matters, so it is Orleans grain storage and no log.</summary>
+/// <summary>
+/// What opens a member's feeds, or a meeting's wall, without a session; its key is the member's id, or "wall/" and the meeting's.
+/// Only the latest matters, so it is Orleans grain storage and no log.
+/// </summary>
 [Alias("feeds.IFeedKeyGrain")]
 public interface IFeedKeyGrain : IGrainWithStringKey
 {

@@ -23,7 +23,7 @@ internal sealed class HearingIndex : IIndex
 
     public string Name => "hearings";
 
-    public int Version => 8;
+    public int Version => 9;
 
     public IReadOnlyList<string> Tables => ["hearings_list", "hearing_bills", "hearing_reports", "hearing_minded", "letter_rules"];
 
@@ -116,7 +116,16 @@ internal sealed class HearingIndex : IIndex
                         });
                 break;
             case HearingEvent.Reported e:
-                batch.Run("insert into hearing_reports (hearing, entry, bill, at) values (@id, @entry, @bill, @at)", new { id, entry = e.Entry, bill = e.Bill.Value, at = recorded.Time.ToUnixTimeMilliseconds() });
+                batch.Run(
+                    "insert into hearing_reports (hearing, entry, bill, at, is_result) values (@id, @entry, @bill, @at, @isResult)",
+                    new
+                    {
+                        id,
+                        entry = e.Entry,
+                        bill = e.Bill.Value,
+                        at = recorded.Time.ToUnixTimeMilliseconds(),
+                        isResult = BillHeard.Ends(e.Moment.Kind) ? 1 : 0,
+                    });
                 break;
             case HearingEvent.Struck e:
                 batch.Run("delete from hearing_reports where hearing = @id and entry = @entry", new { id, entry = e.Entry });

@@ -31,7 +31,11 @@ public sealed record HearingRow(
     /// <summary>A hearing may end after midnight; what is told in the morning was missed the day before.</summary>
     private static readonly TimeSpan Night = TimeSpan.FromHours(5);
 
-    public bool IsLive(DateTimeOffset now) => Heard is { } heard && now - heard < Silence && (California.Day(heard) == Hearing.Day || California.Day(heard - Night) == Hearing.Day);
+    /// <summary>Every bill that was to be heard has its result.</summary>
+    public bool IsOver { get; init; }
+
+    public bool IsLive(DateTimeOffset now) => !IsOver && Heard is { } heard && now - heard < Silence
+        && (California.Day(heard) == Hearing.Day || California.Day(heard - Night) == Hearing.Day);
 }
 
 /// <summary>Some hearings, by day and hour.</summary>
@@ -113,6 +117,9 @@ public sealed class HearingQueries
             select h.id as Id, coalesce(nullif(h.name, ''), c.name, h.code) as Name, case when h.staff_clock is null then h.clock when h.staff_clock < 0 then null else h.staff_clock end as Clock,
                 coalesce(nullif(h.staff_room, ''), h.room) as Room, h.cancelled as Cancelled, h.letters_due as LettersDue,
                 (select max(r.at) from hearing_reports r join hearing_bills b on b.hearing = r.hearing and b.bill = r.bill where r.hearing = h.id and b.standing = 0) as Heard,
+                (select count(*) from hearing_bills b where b.hearing = h.id and b.standing = 0 and 1 = (
+                    select is_result from hearing_reports r where r.hearing = b.hearing and r.bill = b.bill order by entry desc limit 1
+                )) as Results,
                 (select count(*) from hearing_bills b where b.hearing = h.id and b.standing = 0) as Bills
             from hearings_list h left join {BillQueries.LatestCommittees} c on c.code = h.code
             where {hearings} order by h.day, coalesce(case when h.staff_clock >= 0 then h.staff_clock when h.staff_clock is null then h.clock end, 1440), h.id limit @limit
@@ -155,6 +162,7 @@ public sealed class HearingQueries
         public long? LettersDue { get; init; }
         public long? Heard { get; init; }
         public long Bills { get; init; }
+        public long Results { get; init; }
 
         public HearingRow ToHearingRow(LetterRules rules, IEnumerable<BillRow> bills)
         {
@@ -163,7 +171,8 @@ public sealed class HearingQueries
             return new(hearing, hearing.IsFloor ? $"{hearing.House} floor" : $"{hearing.House} {Name}", Clock is { } clock ? new TimeOnly(clock / 60, clock % 60) : null, Room, Cancelled == 1,
                 LettersDue is { } due ? DateTimeOffset.FromUnixTimeMilliseconds(due) : rule.DueFor(hearing.Day), LettersDue is not null || rule.IsKnown,
                 Heard is { } heard ? DateTimeOffset.FromUnixTimeMilliseconds(heard) : null, (int)Bills,
-                [.. bills.Select(row => row.ToBillRow())]);
+                [.. bills.Select(row => row.ToBillRow())])
+            { IsOver = Bills > 0 && Results == Bills };
         }
     }
 

@@ -97,6 +97,19 @@ public sealed class InboxQueries
             return rows.Select(row => (new MemberId(row.Member), row.First)).ToImmutableArray();
         }, cancel);
 
+    /// <summary>Who got a notice of a type that is pushed, between two positions.</summary>
+    internal Task<ImmutableArray<MemberId>> ToPush(long after, long until) => database.Read(async connection =>
+    {
+        var types = NoticeTypes.ByName.Values.Where(type => type.IsPushed).Select(type => type.Name).ToArray();
+        var members = await connection.QueryAsync<string>(
+            $"""
+            select distinct i.member from inbox_notices n cross join inbox i
+            where n.position > @after and n.position <= @until and {Dialect.Among(database.IsPostgres, "n.type", "@types")}
+                and i.position = n.position and i.notice = n.number
+            """, new { after, until, types });
+        return members.Select(member => new MemberId(member)).ToImmutableArray();
+    });
+
     /// <summary>The position up to which the inbox is built; null before it has begun.</summary>
     internal Task<long?> Reached(CancellationToken cancel = default) =>
         database.Read(connection => connection.QuerySingleOrDefaultAsync<long?>(new CommandDefinition(

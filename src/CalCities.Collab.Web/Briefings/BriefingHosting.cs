@@ -27,10 +27,10 @@ internal static class BriefingHosting
 {
     public static void AddBriefings(this WebApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<GuestPasses>().AddSingleton<Reception>().AddSingleton<BriefingRooms>().AddSingleton<Certificates>();
+        builder.Services.AddSingleton<GuestPasses>().AddSingleton<Reception>().AddSingleton<Certificates>();
         builder.Services.AddSingleton<IMailSource, BriefingMailSource>().AddSingleton<IMailWriter, BriefingMailWriter>();
         builder.Services.AddSingleton<LinkLimits>().AddHostedService<SuspendedRegistrations>();
-        builder.Services.AddSingleton<PassPresence>().AddHostedService(services => services.GetRequiredService<PassPresence>());
+        builder.Services.AddSingleton<RoomAttendance>().AddHostedService(services => services.GetRequiredService<RoomAttendance>());
     }
 
     public static void MapBriefings(this WebApplication app)

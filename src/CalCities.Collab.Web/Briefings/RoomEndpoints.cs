@@ -1,5 +1,5 @@
-using CalCities.Collab.Feeds;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Http.Extensions;
@@ -9,9 +9,6 @@ namespace CalCities.Collab.Briefings;
 /// <summary>What a briefing's live page talks to: its events, its presses, and the way to the video.</summary>
 internal static class RoomEndpoints
 {
-    /// <summary>Then the page comes back by itself, and is asked again who it is.</summary>
-    private static readonly TimeSpan ListenFor = TimeSpan.FromMinutes(10);
-
     public static void MapRooms(this WebApplication app)
     {
         app.MapGet("/briefings/{id}/events", Listen);
@@ -39,54 +36,21 @@ internal static class RoomEndpoints
             ? Results.Redirect(UriHelper.Encode(new Uri(video)))
             : Results.LocalRedirect($"/briefings/{Uri.EscapeDataString(id)}");
 
-    private static async Task Listen(
-        HttpContext http, string id, Reception reception, BriefingRooms rooms, OpenStreams streams, Presence presence,
-        PassPresence passes, IHostApplicationLifetime host)
+    private static Task Listen(
+        HttpContext http, string id, Reception reception, RoomAttendance attendance, Broadcasts broadcasts, IGrainFactory grains)
     {
-        var (who, response) = (await reception.WhoIs(http, new(id)), http.Response);
-        var briefing = await reception.Look(new(id), who);
-        var circle = BriefingRights.CircleOf(who, briefing);
-        (response.ContentType, response.Headers["X-Accel-Buffering"]) = ("text/event-stream", "no");
-        if (briefing.Plan is null || circle == Circle.Public || AttendeeId.Of(who) is not { } attendee)
-        {
-            await response.WriteAsync("event: reload\ndata:\n\n", http.RequestAborted);
-            return;
-        }
-        using var place = streams.TryOpen(new(attendee.Value));
-        if (place is null)
-        {
-            response.StatusCode = StatusCodes.Status429TooManyRequests;
-            return;
-        }
+        Circle? first = null;
+        return broadcasts.Serve<BriefingView, BriefingEvent, RoomAudience>(http, new RoomShow(new(id), attendance), Admit);
 
-        using var watched = who is Actor.Person
-            ? presence.Watch(http.User.Caller(), http.Abort)
-            : passes.Watch(reception.PassOf(http, new(id))!, http.Abort);
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, host.ApplicationStopping);
-        ending.CancelAfter(ListenFor);
-        try
+        // The page has other forms for another circle, so it is loaded again.
+        async Task<Admitted?> Admit()
         {
-            await Tell(response, rooms.Attend(new(id), attendee, ending.Token), new(who!, circle, http.RequestServices), ending.Token);
-            await response.WriteAsync("event: reload\ndata:\n\n", ending.Token);
-        }
-        catch (OperationCanceledException)
-        {
-            if (ending.IsCancellationRequested)
-                await response.WriteAsync("event: again\ndata:\n\n", CancellationToken.None);
-        }
-    }
-
-    /// <summary>Ends when they are of another circle than they were.</summary>
-    private static async Task Tell(HttpResponse to, IAsyncEnumerable<RoomMoment> moments, RoomLine line, CancellationToken cancel)
-    {
-        await foreach (var moment in moments)
-        {
-            if (await line.Next(moment) is not { } events)
-                return;
-            foreach (var news in events)
-                await to.BodyWriter.WriteAsync(news, cancel);
-            if (events.Count == 0 && moment.IsBeat)
-                await to.WriteAsync(":\n\n", cancel);
+            var who = await reception.WhoIs(http, new(id));
+            if (who is Actor.Person && !await Presence.Holds(grains, http.User.Caller()))
+                return null;
+            var briefing = await reception.Look(new(id), who);
+            var circle = BriefingRights.CircleOf(who, briefing);
+            return briefing.Plan is not null && circle != Circle.Public && circle == (first ??= circle) ? new(who) : null;
         }
     }
 }

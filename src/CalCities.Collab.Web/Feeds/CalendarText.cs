@@ -54,6 +54,18 @@ internal sealed record CalendarEntry(string Id, int Changes, DateTimeOffset Chan
             string.Join("; ", view.When.Select(HearingWords.Of)), hearing.Hearing.IsFloor ? "" : HearingWords.LettersDue(hearing), $"/hearings/{hearing.Hearing}")
         { AllOf = hearing.Clock is null ? hearing.Hearing.Day : null };
     }
+
+    /// <summary>The deadline for letters to this hearing, as an entry of its own.</summary>
+    public CalendarEntry ForLettersTo(HearingRow hearing) => this with
+    {
+        Id = $"letters-{hearing.Hearing}",
+        Title = $"Letters due on {Title}",
+        Starts = hearing.LettersDue,
+        Length = null,
+        AllOf = null,
+        Place = "",
+        Words = $"For the hearing on {HearingWords.Day(hearing.Hearing.Day)}{HearingWords.IfGuessed(hearing)}.",
+    };
 }
 
 /// <summary>Entries as calendars read them (RFC 5545).</summary>

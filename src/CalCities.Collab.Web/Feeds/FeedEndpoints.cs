@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
 using System.Text;
@@ -10,7 +9,6 @@ using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
-using CalCities.Collab.Members;
 using CalCities.Collab.Shell;
 using Microsoft.Net.Http.Headers;
 
@@ -22,20 +20,13 @@ namespace CalCities.Collab.Feeds;
 /// </summary>
 internal static class FeedEndpoints
 {
-    /// <summary>Event streams that one member may have open on a host: some screens, and a program or two.</summary>
-    internal const int MaxStreams = 10;
-
     /// <summary>Committees announce their hearings some days ahead, a few some weeks.</summary>
     private const int DaysOfHearings = 45;
 
     /// <summary>So often a quiet stream says that it lives, and its key is asked again.</summary>
     private static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(20);
 
-    public static void AddFeeds(this WebApplicationBuilder builder)
-    {
-        builder.Services.AddSingleton<FeedKeys>();
-        builder.Services.AddSingleton<OpenStreams>();
-    }
+    public static void AddFeeds(this WebApplicationBuilder builder) => builder.Services.AddSingleton<FeedKeys>();
 
     public static void MapFeeds(this WebApplication app)
     {
@@ -64,8 +55,12 @@ internal static class FeedEndpoints
                 if (followed.Count == 0)
                     continue;
                 var hearing = await topics.Read<HearingSight, HearingView, HearingEvent>(row.Hearing.Stream, viewer, http.RequestAborted);
-                if (hearing is { View: { } view, ChangedAt: { } changed })
-                    entries.Add(CalendarEntry.Of(row, followed, view, hearing.Version, changed));
+                if (hearing is not { View: { } view, ChangedAt: { } changed })
+                    continue;
+                var heard = CalendarEntry.Of(row, followed, view, hearing.Version, changed);
+                entries.Add(heard);
+                if (!row.Hearing.IsFloor)
+                    entries.Add(heard.ForLettersTo(row));
             }
 
             return Calendar(http, "CalCities Collab", [.. entries, .. await BriefingsOf(http, viewer, clock.GetUtcNow())]);
@@ -94,7 +89,7 @@ internal static class FeedEndpoints
             http.Response.RegisterForDisposeAsync(reader);
             if (await reader.Read() is null)
                 return Results.NotFound();
-            if (open.TryOpen(viewer.Member) is not { } place)
+            if (open.TryOpen(viewer.Member.Value, http.Connection.RemoteIpAddress) is not { } place)
                 return Results.StatusCode(StatusCodes.Status429TooManyRequests);
             http.Response.RegisterForDispose(place);
             return TypedResults.ServerSentEvents(Events(reader, async () => await keys.Open(key) is not null, http.Request.Headers["Last-Event-ID"].ToString(), clock, ending.Token));
@@ -139,33 +134,4 @@ internal static class FeedEndpoints
         Results.Bytes(content, type, entityTag: new EntityTagHeaderValue($"\"{Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(content).AsSpan(0, 16))}\""));
 
     private static string OriginOf(HttpContext http) => $"{http.Request.Scheme}://{http.Request.Host}";
-}
-
-/// <summary>How many event streams each member has open on this host.</summary>
-internal sealed class OpenStreams
-{
-    private readonly Dictionary<MemberId, int> open = [];
-
-    /// <summary>A place for one more, until it is disposed; null when there are too many.</summary>
-    public IDisposable? TryOpen(MemberId member)
-    {
-        lock (open)
-        {
-            if (open.GetValueOrDefault(member) >= FeedEndpoints.MaxStreams)
-                return null;
-            open[member] = open.GetValueOrDefault(member) + 1;
-        }
-
-        return new Place(this, member);
-    }
-
-    private sealed class Place(OpenStreams streams, MemberId member) : IDisposable
-    {
-        public void Dispose()
-        {
-            lock (streams.open)
-                if (--streams.open[member] == 0)
-                    streams.open.Remove(member);
-        }
-    }
 }

@@ -10,6 +10,8 @@ internal sealed class HearingPageRights : IRights
     public static ImmutableArray<Right> Rows { get; } =
     [
         new("any", Relations.SignedIn, WebRefusals.SignInFirst,
-            "page /hearings", "page /hearings/{Id}", "page /hearings/letters", "page /hearings/letters/{Committee}"),
+            "page /hearings", "page /hearings/{Id}", "page /hearings/letters", "page /hearings/letters/{Committee}",
+            "page /hearings/{Id}/report"),
+        new("any", Relations.Anyone, WebRefusals.NotFound, "GET /hearings/{id}/watch/events"),
     ];
 }

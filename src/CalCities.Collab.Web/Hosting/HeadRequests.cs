@@ -26,5 +26,6 @@ internal static class HeadRequests
 
     /// <summary>A stream would stay open for nobody, and a briefing's would count its reader as present.</summary>
     private static bool IsEndless(PathString path) => OriginCheck.IsLive(path)
-        || path.Value?.ToLowerInvariant().TrimEnd('/').Split('/') is ["", "briefings" or "feeds", _, .., "events"];
+        || path.Value?.ToLowerInvariant().TrimEnd('/').Split('/')
+            is ["", "briefings" or "feeds" or "hearings" or "meetings", _, .., "events"];
 }

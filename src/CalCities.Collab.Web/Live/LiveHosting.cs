@@ -14,6 +14,7 @@ public static class LiveHosting
         services.AddSingleton<ILiveSource, ClusterSource>();
         services.AddSingleton(provider => new LiveTopics(
             provider.GetRequiredService<ILiveSource>(), provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<ILogger<LiveTopics>>()));
+        services.AddSingleton<OpenStreams>().AddSingleton<Broadcasts>();
         services.AddScoped<CircuitLine>();
         services.AddScoped<CircuitHandler>(provider => provider.GetRequiredService<CircuitLine>());
         services.AddHostedService<FollowWithHosts>();

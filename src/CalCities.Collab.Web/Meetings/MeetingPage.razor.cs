@@ -78,6 +78,7 @@ public sealed partial class MeetingPage : LiveComponent
     [Inject] private MeetingQueries Meetings { get; set; } = null!;
     [Inject] private CityQueries Cities { get; set; } = null!;
     [Inject] private TimeProvider Clock { get; set; } = null!;
+    [Inject] private NavigationManager Navigation { get; set; } = null!;
 
     protected override async Task Follow()
     {
@@ -90,6 +91,9 @@ public sealed partial class MeetingPage : LiveComponent
 
         watch = await Watch<MeetingSight, MeetingView, MeetingEvent>(id.Stream, present: true);
         looked = true;
+        var wantsAll = new Uri(Navigation.Uri).Query.Contains("view=full", StringComparison.Ordinal);
+        if (watch is { View: { } view, Viewer: { } viewer } && MeetingSight.OnlyWatches(viewer, view) && !wantsAll)
+            Navigation.NavigateTo($"/meetings/{id}/watch", forceLoad: true, replace: true);
         if (watch.View?.Plan is { } plan)
             roster = await WatchIndex($"groups/{plan.Group}", "roster", async cancel => SeatNames.Of(await Named(plan.Group), await Cities.All(cancel), await Groups.All()), (_, found) => found);
         if (watch is { View.Plan.Group: var group, Viewer.Standing: var standing } && MeetingRights.MayKeep(standing, group))

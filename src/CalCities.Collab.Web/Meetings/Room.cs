@@ -29,6 +29,10 @@ public sealed record Room(
         view, viewer.Member, viewer.Standing, now, SeatNames.None, System.Collections.Frozen.FrozenSet<string>.Empty,
         (_, _) => throw new InvalidOperationException("This room is only looked at."));
 
+    /// <summary>The same for a part that a whole audience shares: nobody in particular is looking.</summary>
+    public static Room ForAudience(MeetingAudience audience, MeetingView view, DateTimeOffset now) =>
+        ForLooking(MeetingSight.For(audience, view), new(new(""), new("", null, Duty.Follower, [])), now);
+
     public MeetingPlan Plan => View.Plan!;
 
     /// <summary>Null before the roll is opened.</summary>

@@ -18,5 +18,5 @@ internal static class Csp
     // base-uri 'none' would block Blazor's <base>; MudBlazor writes style attributes, hence 'unsafe-inline' for styles alone.
     public static string Policy(string nonce) =>
         $"default-src 'none'; script-src 'self' 'nonce-{nonce}'; style-src 'self' 'unsafe-inline'; font-src 'self'; connect-src 'self'; " +
-        "img-src 'self' data:; base-uri 'self'; form-action 'self'; frame-ancestors 'none'; object-src 'none'";
+        "manifest-src 'self'; img-src 'self' data:; base-uri 'self'; form-action 'self'; frame-ancestors 'none'; object-src 'none'";
 }

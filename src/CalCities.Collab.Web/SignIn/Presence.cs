@@ -9,19 +9,19 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 namespace CalCities.Collab.SignIn;
 
 /// <summary>
-/// Whether those who have something open (a page's circuit, a program's connection) may still have it: their session holds and they have
-/// standing. Asked for each of them every ten seconds; who may not is told once. What can't be asked now is asked the next time: the door
+/// Whether those who have something open (a circuit, an event stream, a connection) may still have it: their session holds and they have
+/// standing. Asked for each of them every eight seconds; who may not is told once. What can't be asked now is asked the next time: the door
 /// asks again at every command anyway.
 /// </summary>
 internal sealed class Presence(Func<Caller, Task<bool>> holds, TimeProvider clock, ILogger<Presence> logger) : BackgroundService
 {
-    /// <summary>Two rounds are less than the thirty seconds in which an open page must be dead.</summary>
-    public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
+    /// <summary>With the asking itself, whoever loses the right gets nothing after ten seconds.</summary>
+    public static readonly TimeSpan Every = TimeSpan.FromSeconds(8);
 
     /// <summary>A room of three thousand is asked in a second, without crowding out what people do.</summary>
     private const int AtOnce = 16;
 
-    private readonly ConcurrentDictionary<Opened, Caller> open = new();
+    private readonly ConcurrentDictionary<Opened, object> open = new();
 
     public Presence(IGrainFactory grains, TimeProvider clock, ILogger<Presence> logger) : this(caller => Holds(grains, caller), clock, logger)
     {
@@ -30,10 +30,13 @@ internal sealed class Presence(Func<Caller, Task<bool>> holds, TimeProvider cloc
     public int Count => open.Count;
 
     /// <summary>Asks for this caller from now on, until what is returned is disposed or they may not be here any more.</summary>
-    public IDisposable Watch(Caller caller, Action ended)
+    public IDisposable Watch(Caller caller, Action ended) => Watch(caller, () => holds(caller), ended);
+
+    /// <summary>The same with a question of its own. Of those with equal keys, one is asked for all.</summary>
+    public IDisposable Watch(object key, Func<Task<bool>> ask, Action ended)
     {
-        var opened = new Opened(this, ended);
-        open[opened] = caller;
+        var opened = new Opened(this, ask, ended);
+        open[opened] = key;
         return opened;
     }
 
@@ -49,12 +52,12 @@ internal sealed class Presence(Func<Caller, Task<bool>> holds, TimeProvider cloc
         {
             try
             {
-                if (await holds(those.Key))
+                if (await those.First().Key.Ask())
                     return;
             }
             catch (Exception failure) // A host that restarts, a database that is away.
             {
-                logger.LogWarning(failure, "It can't be asked now whether {Member} is still signed in.", those.Key.Member);
+                logger.LogWarning(failure, "It can't be asked now whether {Member} is still signed in.", (those.Key as Caller?)?.Member);
                 return;
             }
 
@@ -63,17 +66,21 @@ internal sealed class Presence(Func<Caller, Task<bool>> holds, TimeProvider cloc
         });
 
     /// <summary>Whether someone is signed in and has standing, by what the server knows now.</summary>
-    public static async Task<bool> Holds(IGrainFactory grains, Caller caller)
-    {
-        if (caller.Pass is null || caller.Member.Value is not { Length: > 0 })
-            return false;
-        var standing = StandingOf(grains, caller.Member);
-        return await grains.GetGrain<IAccessGrain>(caller.Member.Value).StateOf(caller.Pass) is not PassState.Ended && await standing is not null;
-    }
+    public static async Task<bool> Holds(IGrainFactory grains, Caller caller) => await PersonOf(grains, caller) is not null;
 
     /// <summary>The standing that a member has now; null for nobody and for those who may not act.</summary>
     public static async Task<Standing?> StandingOf(IGrainFactory grains, MemberId member) =>
         Kernel.StreamId.TryParse(member.Stream.ToString(), out _) && (await grains.GetGrain<ITellingGrain>(GrainId.Create("member", member.Value)).Tell()).Fact is MemberFact fact ? fact.Standing : null;
+
+    /// <summary>Who this is now. Null for the public, a session that has ended and a suspended account.</summary>
+    public static async Task<Actor.Person?> PersonOf(IGrainFactory grains, Caller caller)
+    {
+        if (caller is not { Pass: { } pass, Member.Value.Length: > 0 })
+            return null;
+        if (await grains.GetGrain<IAccessGrain>(caller.Member.Value).StateOf(pass) is PassState.Ended)
+            return null;
+        return await StandingOf(grains, caller.Member) is { } standing ? new(caller.Member, standing) : null;
+    }
 
     /// <summary>Null for the public, and for a suspended account.</summary>
     public static async Task<Viewer?> ViewerOf(IGrainFactory grains, ClaimsPrincipal user) =>
@@ -81,8 +88,10 @@ internal sealed class Presence(Func<Caller, Task<bool>> holds, TimeProvider cloc
             ? new(member, standing)
             : null;
 
-    private sealed class Opened(Presence presence, Action ended) : IDisposable
+    private sealed class Opened(Presence presence, Func<Task<bool>> ask, Action ended) : IDisposable
     {
+        public Task<bool> Ask() => ask();
+
         public void End()
         {
             if (presence.open.TryRemove(this, out _))

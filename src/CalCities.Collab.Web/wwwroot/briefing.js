@@ -1,56 +1,7 @@
-// A briefing's room. The hub sends the parts that have changed as HTML; presses go back without leaving the page.
+// A briefing's room: presses go to the hub without leaving the page.
+import { say } from './watch.js';
+
 const { room } = document.getElementById('acts').dataset;
-const said = document.getElementById('said');
-const lost = 'Connection lost. Reconnecting …';
-
-let fading;
-function say(words, stays) {
-  clearTimeout(fading);
-  if (said.textContent !== words) said.textContent = words;
-  if (!stays) fading = setTimeout(() => { said.textContent = ''; }, 8000);
-}
-
-// Changes a part in place, so that the focus, typed text, what is unfolded and one's own marks stay.
-function update(shown, sent) {
-  if (shown.nodeName !== sent.nodeName) return shown.replaceWith(sent);
-  if (shown.nodeType !== Node.ELEMENT_NODE) {
-    if (shown.data !== sent.data) shown.data = sent.data;
-    return;
-  }
-  for (const name of new Set([...shown.getAttributeNames(), ...sent.getAttributeNames()])) {
-    if (name === 'open' || name === 'aria-pressed' || shown.getAttribute(name) === sent.getAttribute(name)) continue;
-    if (sent.hasAttribute(name)) shown.setAttribute(name, sent.getAttribute(name));
-    else shown.removeAttribute(name);
-  }
-  const [before, now] = [[...shown.childNodes], [...sent.childNodes]];
-  now.forEach((child, at) => before[at] ? update(before[at], child) : shown.append(child));
-  for (const gone of before.slice(now.length)) gone.remove();
-}
-
-function show(id, html) {
-  const shown = document.getElementById(id);
-  if (html === null) return shown?.remove();
-  const sent = Object.assign(document.createElement('template'), { innerHTML: html }).content.firstElementChild;
-  if (sent.dataset.says && !shown?.dataset.says) say(sent.dataset.says);
-  if (shown) update(shown, sent);
-  else document.getElementById(id.startsWith('question') ? 'questions' : 'polls').append(sent);
-}
-
-function listen() {
-  const news = new EventSource(`${room}/events`);
-  news.onmessage = ({ data }) => {
-    const { isWhole, parts } = JSON.parse(data);
-    if (isWhole) for (const part of document.querySelectorAll('#questions > *, #polls > .draft')) if (!(part.id in parts)) part.remove();
-    if (said.textContent === lost) say('');
-    for (const [id, html] of Object.entries(parts)) show(id, html);
-    document.body.dataset.listening = '';
-  };
-  const again = pause => { news.close(); setTimeout(listen, pause); };
-  news.addEventListener('again', () => again(0));
-  news.addEventListener('reload', () => { news.close(); location.reload(); });
-  news.onerror = () => { say(lost, true); again(1000 + Math.random() * 4000); };
-}
-listen();
 
 // One after another: the last answer pressed is the one that counts.
 let sending = Promise.resolve();

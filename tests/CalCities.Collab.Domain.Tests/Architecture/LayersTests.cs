@@ -104,7 +104,7 @@ public sealed class LayersTests
     /// <summary>A watch may lag behind a command that was just acknowledged, so whoever answers once calls Read or ReadAs.</summary>
     [Fact]
     public void Beside_live_components_only_connections_that_stay_open_follow_a_stream() =>
-        Assert.Equal(["BillReader", "BriefingRooms", "HubStream`4", "Tallies"],
+        Assert.Equal(["BillReader", "HubStream`4", "Tallies"],
             (from call in CallsOutsideLive
              where call.Method is { DeclaringType.Name: "LiveTopics", Name: "Watch" or "Open" or "Join" }
              select call.Caller.Name).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal));

@@ -24,6 +24,43 @@ public sealed class BriefingCorrectionsTests
 
     private static readonly FakeBriefing Over = Live.When(new End(), Staff).After;
 
+    /// <summary>"a" is counted in minute 0, and is back in minute 10 on a host that has been up since some minute.</summary>
+    [Theory]
+    [InlineData(10, false, 11), InlineData(4, false, 6), InlineData(-30, false, 2), InlineData(10, true, 2)]
+    public void Minutes_in_which_the_hub_was_away_count_and_those_in_which_a_listener_was_do_not(int upSince, bool wentOn, int minutes)
+    {
+        var room = wentOn ? Live.At(Starts.AddMinutes(5)).When(new NotePresent([new("b")]), By.TheHub).After : Live;
+        var back = new NotePresent([new("a")]) { UpSince = Starts.AddMinutes(upSince) };
+
+        room = room.At(Starts.AddMinutes(10)).When(back, By.TheHub).After;
+
+        Assert.Equal(minutes, room.State.Find(new("a"))!.Minutes);
+        room.When(back, By.TheHub).ThenNothing();
+    }
+
+    [Fact]
+    public void An_outage_counts_for_someone_who_is_back_after_another_but_not_for_a_newcomer()
+    {
+        var room = Live.At(Starts.AddMinutes(10));
+        foreach (var attendee in new[] { "b", "a" })
+            room = room.When(new NotePresent([new(attendee)]) { UpSince = Starts.AddMinutes(10) }, By.TheHub).After;
+
+        Assert.Equal((11, 1), (room.State.Find(new("a"))!.Minutes, room.State.Find(new("b"))!.Minutes));
+    }
+
+    [Fact]
+    public void Each_person_s_audience_sees_the_polls_as_that_person_does()
+    {
+        var view = Live.When(new AnswerPoll(1, 0), A).After.State;
+
+        foreach (var who in new[] { A, B, Staff })
+            Assert.Equal([.. BriefingSight.For(who, view).Polls], PollsOf(BriefingSight.AudienceOf(who, view)!.Value));
+        Assert.NotEqual(BriefingSight.AudienceOf(A, view), BriefingSight.AudienceOf(B, view));
+        Assert.Null(BriefingSight.AudienceOf(By.Person("c"), view));
+
+        List<Voting.Poll> PollsOf(RoomAudience audience) => [.. BriefingSight.For(audience, view).Polls];
+    }
+
     [Fact]
     public void A_plan_keeps_its_paragraphs_and_leaves_out_what_is_blank()
     {

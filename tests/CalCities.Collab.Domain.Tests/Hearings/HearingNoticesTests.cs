@@ -30,7 +30,7 @@ public sealed class HearingNoticesTests
         var reported = Listed.Given(new HearingEvent.Reported(1, Trees, new(MomentKind.Passed, 7, 1, ""), false, Mayor));
 
         Assert.Equal([$"tell staff: Mayor, Davis reported on AB 9001 from the {Hearing}, and is waiting for you to confirm it."],
-            Lines(reported));
+            Lines(reported).Except([$"retract next/{Id}"]));
         Assert.Equal(
             [
                 $"retract report/{Id}/{Trees}/1", $"retract report/{Id}/{Trees}",
@@ -43,7 +43,19 @@ public sealed class HearingNoticesTests
     [InlineData(MomentKind.Failed, true), InlineData(MomentKind.OnSuspense, true), InlineData(MomentKind.PulledByAuthor, true)]
     [InlineData(MomentKind.ItemUp, false), InlineData(MomentKind.OnCall, false)]
     public void Of_staff_s_own_reports_only_a_result_is_told(MomentKind kind, bool isTold) =>
-        Assert.Equal(isTold, Lines(Listed.Given(new HearingEvent.Reported(1, Trees, new(kind, null, null, ""), true, Mayor))).Length > 0);
+        Assert.Equal(isTold, Lines(Listed.Given(new HearingEvent.Reported(1, Trees, new(kind, null, null, ""), true, Mayor)))
+            .Any(line => line.StartsWith("tell", StringComparison.Ordinal)));
+
+    [Fact]
+    public void When_a_bill_comes_up_the_followers_of_the_next_are_told_until_that_is_taken_back()
+    {
+        var up = List(Listed, Taxes, HearingStanding.Set)
+            .Given(new HearingEvent.Reported(1, Trees, new(MomentKind.ItemUp, null, null, ""), true, Mayor));
+
+        Assert.Contains(Lines(up), line => line.Contains($"followers/bill/{Taxes}: SB 9002 is next at the", StringComparison.Ordinal));
+        Assert.Empty(Lines(up.Given(new HearingEvent.Reported(2, Trees, new(MomentKind.RollOpened, null, null, ""), true, Mayor))));
+        Assert.Contains($"retract next/{Id}", Lines(up.Given(new HearingEvent.Struck(1, Mayor))));
+    }
 
     [Fact]
     public void A_reminder_is_set_once_and_sent_once_two_business_days_ahead()

@@ -87,7 +87,7 @@ public sealed class BillPageWarningsTests : PagesOnAHub
         var hearing = HearingId.Of("CX15", Today.AddDays(-1));
         await Do(hearing, new HearingCommand.Observe("", [new("9 a.m.", "", "")], [new(Bill, null, HearingStanding.Set, null)]));
         await SignIn(staff);
-        var page = Render<HearingPage>(p => p.Add(c => c.Id, hearing.Value));
+        var page = Render<HearingReportPage>(p => p.Add(c => c.Id, hearing.Value));
         await Press(page, "Report on AB 9001");
 
         await Report("Passed", "3", "9");

@@ -5,6 +5,7 @@ using CalCities.Collab.Front;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using CalCities.Collab.Shell;
+using CalCities.Collab.SignIn;
 using Microsoft.Extensions.DependencyInjection;
 using MimeKit;
 
@@ -131,7 +132,7 @@ public sealed partial class BriefingPagesTests(BriefingPagesTests.MailingLeague 
         await browser.Read(await LinkOfMember(office, toGuests: false));
         using var limit = new CancellationTokenSource(Effort.Patience);
         using var events = new StreamReader(await browser.GetStreamAsync($"{Page}/events", limit.Token));
-        var presence = league.Host.Services.GetRequiredService<PassPresence>();
+        var presence = league.Host.Services.GetRequiredService<Presence>();
         await presence.AskAll(limit.Token);
         await league.ByStaff(id, new BriefingCommand.Share(new("Slides", "https://slides.example/")));
         while (!(await events.ReadLineAsync(limit.Token))!.Contains("slides.example", StringComparison.Ordinal))
@@ -140,7 +141,7 @@ public sealed partial class BriefingPagesTests(BriefingPagesTests.MailingLeague 
         await ShutOut(office, how);
         await presence.AskAll(limit.Token);
 
-        await Assert.ThrowsAnyAsync<IOException>(() => events.ReadToEndAsync(limit.Token));
+        Assert.EndsWith("event: reload\ndata:\n\n", await events.ReadToEndAsync(limit.Token), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -96,6 +96,10 @@ public sealed class FeedsTests : IAsyncLifetime
         await Do(davis, FollowingId.Of(davis), new FollowingCommand.Follow(SubjectId.Of(Trees.Stream)));
         var listed = await Hearing();
         Assert.Equal(("AB 9001: Assembly Local Government", false, "CONFIRMED"), (listed.Summary, listed.Start!.HasTime, listed.Status));
+        var letters = (await Calendar($"/feeds/{await Key()}/calendar.ics")).Events
+            .Single(entry => entry.Uid!.StartsWith("letters-", StringComparison.Ordinal));
+        var due = LetterRules.Initial.Of("CX15").DueFor(hearing.Day).UtcDateTime;
+        Assert.Equal(("Letters due on AB 9001: Assembly Local Government", due), (letters.Summary, letters.Start!.AsUtc));
 
         await Do(staff, hearing, new HearingCommand.Arrange(new("1:30 p.m.", "Room 447", "", null, false)));
         var timed = await Hearing();

@@ -24,7 +24,7 @@ public sealed class HearingAwayTests : PagesOnAHub
         log.Of<HearingEvent>(hearing.Stream).Append(member, new HearingEvent.Listed(ListSource.Extract, [new(SomeBills.Number.Id, "AB 9001", null, HearingStanding.Set, null, HearingStanding.Set)], null));
         log.BeforeCall = () => throw new TimeoutException();
         await SignIn(member);
-        var (page, board) = (Render<HearingPage>(p => p.Add(x => x.Id, hearing.Value)), Render<HearingNow>(p => p.Add(x => x.Hearing, hearing)));
+        var (page, board) = (Render<HearingReportPage>(p => p.Add(x => x.Id, hearing.Value)), Render<HearingNow>(p => p.Add(x => x.Hearing, hearing)));
         var bill = Render<BillPage>(p => p.Add(x => x.Id, SomeBills.Number.Id.Value));
         await Until(() => board.FindAll(".notice").Count > 0);
         Assert.Equal(("Loading the hearing …", "Loading the bill …"), (page.Find(".skeleton").TextContent, bill.Find(".skeleton").TextContent));

@@ -247,7 +247,7 @@ public sealed class HearingPagesTests : PagesOnAHub
     public async Task What_a_member_reports_is_marked_until_staff_confirm_it_and_the_official_count_stands_above_it()
     {
         Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(staff), PositionId.Of(Bill), new("take"), new PositionCommand.TakeUnderPolicy(new(Position.Support, "", ""), "p. 3")));
-        await Report(Bill, MomentKind.ItemUp);
+        await Do(Today, new HearingCommand.Observe("", null, [new(new("202520260AB1"), 99, HearingStanding.Set, null)]));   // still to come
         await Report(Bill, MomentKind.Passed, davis);
         await Hub.CaughtUp();
         await SignIn(davis);
@@ -545,16 +545,16 @@ public sealed class HearingPagesTests : PagesOnAHub
     private async Task Report(BillId bill, MomentKind kind, MemberId? by = null) =>
         Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(by ?? staff), Today, new CommandId(Guid.NewGuid().ToString("N")), (HearingCommand)new HearingCommand.Report(bill, new(kind, null, null, ""))));
 
-    private IRenderedComponent<HearingPage> Open(HearingId hearing) => Render<HearingPage>(p => p.Add(x => x.Id, hearing.Value));
+    private IRenderedComponent<HearingReportPage> Open(HearingId id) => Render<HearingReportPage>(p => p.Add(x => x.Id, id.Value));
 
-    private static IEnumerable<string> Buttons(IRenderedComponent<HearingPage> page) =>
+    private static IEnumerable<string> Buttons(IRenderedComponent<HearingReportPage> page) =>
         page.FindAll("button:not([aria-disabled])").Select(Words);
 
-    private static async Task Press(IRenderedComponent<HearingPage> page, string name)
+    private static async Task Press(IRenderedComponent<HearingReportPage> page, string name)
     {
         await page.WaitForAssertionAsync(() => Assert.Contains(name, Buttons(page), StringComparer.Ordinal), Patience);
         await page.InvokeAsync(() => page.FindAll("button").First(button => Words(button) == name).Click());
     }
 
-    private static Task Type(IRenderedComponent<HearingPage> page, string selector, string text) => page.InvokeAsync(() => page.Find(selector).Change(text));
+    private static Task Type(IRenderedComponent<HearingReportPage> page, string selector, string text) => page.InvokeAsync(() => page.Find(selector).Change(text));
 }

@@ -5,7 +5,7 @@ using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Hearings;
 
-/// <summary>A time that staff type is shown as it was understood.</summary>
+/// <summary>What staff do on a hearing's page.</summary>
 public sealed class HearingTimeTests : PagesOnAHub
 {
     private static readonly BillId Bill = SomeBills.Number.Id;
@@ -21,7 +21,7 @@ public sealed class HearingTimeTests : PagesOnAHub
     [Fact]
     public async Task A_time_without_its_half_of_the_day_is_shown_with_it()
     {
-        var page = Render<HearingPage>(p => p.Add(x => x.Id, Later.Value));
+        var page = Render<HearingReportPage>(p => p.Add(x => x.Id, Later.Value));
         await page.WaitForElementAsync("#keep-time", Patience);
 
         await page.InvokeAsync(() => page.Find("#keep-time").Change("1:30"));
@@ -30,5 +30,22 @@ public sealed class HearingTimeTests : PagesOnAHub
 
         await page.WaitForAssertionAsync(
             () => Assert.Contains("1:30 p.m. · Room 126", Words(page.Find(".wrap")), StringComparison.Ordinal), Patience);
+    }
+
+    [Fact]
+    public async Task Staff_confirm_a_member_s_report_from_their_queue()
+    {
+        var today = HearingId.Of("CS75", California.Day(TimeProvider.System.GetUtcNow()));
+        await Do(today, new HearingCommand.Observe("", [], [new(Bill, null, HearingStanding.Set, null)]));
+        HearingCommand report = new HearingCommand.Report(Bill, new(MomentKind.ItemUp, null, null, ""));
+        var mayor = await Hub.Join("mayor", "Mayor", "Davis", Duty.None);
+        Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(mayor), today, new("up"), report));
+        var page = Render<HearingReportPage>(p => p.Add(x => x.Id, today.Value));
+        await Shows(page, "#queue b", $"{SomeBills.Number}: Item is up");
+
+        await page.InvokeAsync(() => page.Find("#queue button").Click());
+
+        await Shows(page, "#queue-title", "Reports to confirm 0");
+        await Shows(page, ".moments .line", "confirmed by staff");
     }
 }

@@ -9,6 +9,7 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Api;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Feeds;
+using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
@@ -44,8 +45,9 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
     [
         ("the room, with ballots, hemicycle, spoken tally and minutes", true, who => Seen(who.Room)),
         ("the room's screen", true, who => Seen(who.Screen)),
-        ("the room's first look", true, async who => (await who.Browser.FirstLook("/meetings/june")).InnerHtml),
+        ("the room's first look", true, async who => (await who.Browser.FirstLook("/meetings/june?view=full")).InnerHtml),
         ("the screen's first look", true, async who => (await who.Browser.FirstLook("/meetings/june/screen")).InnerHtml),
+        ("the gallery", true, async who => (await who.Browser.Read("/meetings/june/watch")).QuerySelector("main")!.InnerHtml),
         ("Today", false, who => Seen(who.Today)),
         ("the list of meetings", false, who => Seen(who.Meetings)),
         ("the minutes' page", true, async who => Tags().Replace(await who.Browser.GetStringAsync(new Uri("/meetings/june/record", UriKind.Relative), Cancel), " ")),

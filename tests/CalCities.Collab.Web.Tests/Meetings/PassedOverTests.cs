@@ -93,7 +93,7 @@ public sealed class PassedOverTests : PagesOnAHub
         await Report(MomentKind.ItemUp);
         await Hub.Grains.GetGrain<IHearingNotesGrain>(guest.Value).Keep(new(hearing, bills[1], 1, "Ours"));
         await SignIn(guest);
-        var page = Render<HearingPage>(p => p.Add(x => x.Id, hearing.Value));
+        var page = Render<HearingReportPage>(p => p.Add(x => x.Id, hearing.Value));
         await Shows(page, "ol.agenda .now .note", "Your note: Ours");   // what a page loads last
         var before = page.FindComponents<Unchanged>().Select(row => row.Instance.ChildContent).ToList();
 

@@ -30,14 +30,16 @@ public sealed class WholeHost : IAsyncDisposable
     public IGrainFactory Grains => Services.GetRequiredService<IGrainFactory>();
     public Uri Address => new(Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.Single());
 
-    public static async Task<WholeHost> Start(params string[] settings)
+    public static Task<WholeHost> Start(params string[] settings) => StartWith(_ => { }, settings);
+
+    public static async Task<WholeHost> StartWith(Action<IServiceCollection> exchange, params string[] settings)
     {
         var folder = Migrated.Folder();
         var app = Program.Build(
         [
             "--urls=http://127.0.0.1:0", "--Demo:Enabled=false", $"--ConnectionStrings:Hub=Data Source={Path.Combine(folder, "collab.db")}",
             "--applicationName=CalCities.Collab.Web", "--Logging:Console:LogLevel:Default=None", "--Logging:Console:LogLevel:Microsoft=None", "--Logging:Console:LogLevel:Orleans=None", "--Limits:WritingPerMinute=1000000", "--Limits:OrdinaryPerMinute=1000000", .. settings,
-        ], SharedByHosts.GiveTo);
+        ], SharedByHosts.GiveTo + exchange);
         await app.StartAsync(Xunit.TestContext.Current.CancellationToken);
         SharedByHosts.TakeFrom(app.Services);
         return new WholeHost(app, folder);

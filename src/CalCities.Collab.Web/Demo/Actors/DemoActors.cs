@@ -1,5 +1,6 @@
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Threads;
 using static System.FormattableString;
@@ -9,7 +10,7 @@ namespace CalCities.Collab.Demo;
 /// <summary>While someone is looking at a demonstration, other personas write, report from a hearing and vote.</summary>
 internal sealed class DemoActors(
     DemoAudience audience, DemoStage stage, DemoFiles files, MeetingQueries meetings, IGrainFactory grains, TimeProvider clock,
-    ILogger<DemoActors> logger) : PeriodicJob(TimeSpan.FromSeconds(1), clock, logger)
+    Broadcasts broadcasts, ILogger<DemoActors> logger) : PeriodicJob(TimeSpan.FromSeconds(1), clock, logger)
 {
     private const int MeetingsADay = 3, ThreadsAtOnce = 8;
 
@@ -32,7 +33,8 @@ internal sealed class DemoActors(
     /// <summary>Does what is due this second.</summary>
     internal async Task Act(CancellationToken cancel)
     {
-        var moment = new DemoMoment(Clock.GetUtcNow(), audience.Visitors);
+        var watching = broadcasts.Members().Select(one => new DemoVisitor(one.Member, $"/{one.Stream.Type}s/{one.Stream.Key}"));
+        var moment = new DemoMoment(Clock.GetUtcNow(), [.. audience.Visitors, .. watching]);
         var day = California.Day(moment.Now);
         if (mayBeInSession && moment.Now - lastLook > Deserted)
             await EndMeetings(Content(), moment, cancel);

@@ -30,7 +30,7 @@ internal static class HearingCues
             _ => new(MomentKind.RollOpened, null, null, ""),
         };
         var reporter = moment.IsVisitor(Cast.Staff) ? Cast.Of(new("eq"), Role.Member).First(moment.IsFree) : Cast.Staff;
-        var isWatched = moment.IsOpen("/") || moment.IsOpen("/hearings") || moment.IsOpen($"/hearings/{hearing}");
+        var isWatched = new[] { "/", "/hearings", $"/hearings/{hearing}", $"/hearings/{hearing}/report" }.Any(moment.IsOpen);
         return DemoCue.Of(reporter, new HearingCommand.Report(bill.Bill, next), rest: isWatched ? 12 : 30) with
         {
             News = $"{bill.Number} in {view.Committee}: {next.InWords()}",

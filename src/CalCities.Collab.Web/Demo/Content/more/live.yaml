@@ -54,3 +54,4 @@ scripts:
         noticeHours: 72
         specialNoticeHours: 0
         allowsVoiceVote: true
+        hasPublicGallery: true

@@ -1,0 +1,58 @@
+using System.Collections.Frozen;
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Positions;
+
+namespace CalCities.Collab.Hearings;
+
+/// <summary>A bill of a hearing as every watcher sees it. Position is null where the league has none.</summary>
+public sealed record BillInFile(BillHeard Heard, int Item, string Subject, string Status, WatchedPosition? Position)
+{
+    /// <summary>The id of the element that shows its status, which a member's own list repeats.</summary>
+    public string StatusId => $"status-{Heard.Bill}";
+}
+
+/// <summary>The league's position on a bill, with the bill's versions, which say whether it was amended since.</summary>
+public sealed record WatchedPosition(PositionView View, ImmutableArray<BillPrint> Prints);
+
+/// <summary>What is known of a hearing's bills beside the hearing itself. Row is null for a hearing that no list has.</summary>
+internal sealed record HearingBackground(
+    HearingRow? Row, FrozenDictionary<BillId, string> Subjects, FrozenDictionary<BillId, WatchedPosition> Positions);
+
+/// <summary>A hearing as every watcher sees it.</summary>
+public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile? UpNow, BillInFile? Next, bool IsLive, bool IsOver)
+{
+    /// <summary>Further back, a bill's row would change with every result of a suspense file.</summary>
+    private const int MaxCounted = 50;
+
+    /// <summary>The bill with the latest report.</summary>
+    public BillInFile? Latest => Bills.Where(bill => bill.Heard.Last is not null).MaxBy(bill => bill.Heard.Last!.Entry);
+
+    internal static WatchedHearing Of(HearingView view, HearingBackground background, DateTimeOffset now)
+    {
+        var isOver = view.Bills.Any(bill => bill.Last is not null || bill.Official is not null)
+            && view.Bills.All(bill => bill.Standing != HearingStanding.Set || bill.IsDone || bill.Official is not null);
+        var heard = view.Bills.Where(bill => bill.Standing == HearingStanding.Set).Max(bill => bill.Last?.At);
+        var isLive = background.Row is { } row && (row with { Heard = heard, IsOver = isOver }).IsLive(now);
+        var up = isLive ? view.UpNow : null;
+        var places = (isLive ? view.Waiting() : []).Index().ToDictionary(waiting => waiting.Item.Bill, waiting => waiting.Index);
+        ImmutableArray<BillInFile> bills =
+        [
+            .. view.Bills.Select((bill, place) => new BillInFile(
+                bill, place + 1, background.Subjects.GetValueOrDefault(bill.Bill, ""),
+                bill == up ? "Up now" : StatusOf(bill, places.GetValueOrDefault(bill.Bill, -1)),
+                background.Positions.GetValueOrDefault(bill.Bill))),
+        ];
+        var next = bills.FirstOrDefault(bill => places.GetValueOrDefault(bill.Heard.Bill, -1) == 0);
+        return new(bills, bills.FirstOrDefault(bill => bill.Heard == up), next, isLive, isOver);
+    }
+
+    private static string StatusOf(BillHeard bill, int waitingBefore) => waitingBefore switch
+    {
+        0 => "Next",
+        > 0 and < MaxCounted => $"{waitingBefore + 1} bills away",
+        >= MaxCounted => $"More than {MaxCounted} bills away",
+        _ when bill.Standing != HearingStanding.Set => HearingWords.Of(bill.Standing, bill.MovedTo),
+        _ => HearingWords.LastOf(bill),
+    };
+}

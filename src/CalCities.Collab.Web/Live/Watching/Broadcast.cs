@@ -1,0 +1,97 @@
+using System.Threading.Channels;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Live;
+
+/// <summary>One show on this host, whatever its view.</summary>
+internal abstract class Broadcast : IWatcher
+{
+    private readonly Channel<bool> wake =
+        Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+
+    /// <summary>Guarded by <see cref="Broadcasts"/>.</summary>
+    public HashSet<Watcher> Watchers { get; } = [];
+
+    public abstract StreamId Stream { get; }
+
+    public void Changed() => wake.Writer.TryWrite(true);
+
+    /// <summary>Runs until <paramref name="watchers"/> fills its list with nobody.</summary>
+    public abstract Task Run(Action<List<Watcher>> watchers, IServiceProvider services);
+
+    protected ValueTask<bool> NextChange() => wake.Reader.ReadAsync();
+}
+
+/// <summary>Renders a show once for each audience that is watching, and writes the same bytes to all of them.</summary>
+internal sealed class Broadcast<TView, TEvent, TAudience>(IShow<TView, TAudience> show, LiveTopics topics, Outage outage) : Broadcast
+    where TView : class, IView<TView, TEvent>
+    where TAudience : struct
+{
+    /// <summary>Heartbeats, slow readers and parts that follow the clock are looked after this often.</summary>
+    private static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
+
+    /// <summary>Resting after each round, and longer for a larger crowd, leaves the processors to the ballots.</summary>
+    private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(25), RestForEachPage = TimeSpan.FromMicroseconds(8);
+
+    private Dictionary<TAudience, Frame> frames = [];
+
+    public override StreamId Stream => show.Stream;
+
+    public override async Task Run(Action<List<Watcher>> watchers, IServiceProvider services)
+    {
+        var (topic, renderer) = (topics.Join<TView, TEvent>(Stream, this), new PartRenderer(services));
+        try
+        {
+            await using var ticking = topics.Clock.CreateTimer(_ => Changed(), null, Tick, Tick);
+            topic.TellAtOnce(this);
+            await topic.Ready;
+            List<Watcher> watching = [];
+            for (watchers(watching); watching.Count > 0; watchers(watching))
+            {
+                var hasNewcomer = watching.Exists(watcher => watcher.IsNew);
+                var (view, isBehind) = (topic.Now.View, topic.State != LiveState.Live || outage.IsOn);
+                show.Attended(watching.Select(watcher => watcher.Who), hasNewcomer, view, topics.Clock.GetUtcNow());
+                var sent = await SendToAll(watching, view, isBehind, renderer);
+                await Task.Delay(Rest + (sent * RestForEachPage), topics.Clock);
+                await NextChange();
+            }
+        }
+        finally
+        {
+            topic.Leave(this);
+        }
+    }
+
+    private async Task<int> SendToAll(List<Watcher> watching, TView view, bool isBehind, PartRenderer renderer)
+    {
+        var (clock, before, sent) = (topics.Clock, frames, 0);
+        var (now, timestamp) = (clock.GetUtcNow(), clock.GetTimestamp());
+        frames = [];
+        renderer.NextRound();
+        foreach (var watcher in watching)
+        {
+            var who = watcher.Who;
+            if (show.AudienceOf(who, view) is not { } audience)
+            {
+                watcher.End(Broadcasts.Reload);
+                continue;
+            }
+
+            if (!frames.TryGetValue(audience, out var frame))
+            {
+                var fresh = await renderer.FrameOf(await show.PartsFor(audience, view, now));
+                frames[audience] = frame = before.GetValueOrDefault(audience) is { } last && last.LooksLike(fresh) ? last : fresh;
+            }
+
+            if (watcher.IsBusy)
+                continue;
+            byte[] own = [];
+            if (show.OwnPart(who, view, now) is { } part && !part.Shows.Equals(watcher.OwnShows))
+                (own, watcher.OwnShows) = (Frame.EventOf(part.Id, await renderer.Render(part)), part.Shows);
+            if (watcher.Send(frame, own, isBehind, clock, timestamp))
+                sent++;
+        }
+
+        return sent;
+    }
+}

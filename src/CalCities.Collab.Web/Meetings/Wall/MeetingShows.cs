@@ -1,0 +1,41 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>A meeting's gallery. Only its tally is rendered again for a ballot, and not even that while the tally is hidden.</summary>
+internal sealed record GalleryShow(MeetingId Meeting) : IShow<MeetingView, MeetingAudience>
+{
+    public StreamId Stream => Meeting.Stream;
+
+    public static Part[] PartsOf(Room room) =>
+    [
+        Part.Of<GalleryFloor>("floor", (room.View.LastPublic, room.View.IsCut), (nameof(GalleryFloor.Room), room)),
+        Part.Of<GalleryTally>("count", TallyOf(room.View), (nameof(GalleryTally.Room), room)),
+    ];
+
+    /// <summary>Changes when what this view shows of the tally does.</summary>
+    public static object TallyOf(MeetingView view) => (view.IsCut ? view.LastPublic : view.Version, view.IsCut);
+
+    public MeetingAudience? AudienceOf(Actor? who, MeetingView view) =>
+        MeetingSight.AudienceOf(who is Actor.Person person ? new(person.Member, person.Standing) : null, view);
+
+    public ValueTask<IEnumerable<Part>> PartsFor(MeetingAudience audience, MeetingView view, DateTimeOffset now) =>
+        new(PartsOf(Room.ForAudience(audience, view, now)));
+}
+
+/// <summary>A meeting's wall, for whoever has its link. It shows what the public may see, whoever is signed in there.</summary>
+internal sealed record WallShow(MeetingId Meeting, Uri Origin) : IShow<MeetingView, MeetingAudience>
+{
+    public StreamId Stream => Meeting.Stream;
+
+    public static Uri OriginOf(HttpRequest request) => new($"{request.Scheme}://{request.Host}");
+
+    public MeetingAudience? AudienceOf(Actor? who, MeetingView view) => MeetingSight.AudienceOf(null, view);
+
+    public ValueTask<IEnumerable<Part>> PartsFor(MeetingAudience audience, MeetingView view, DateTimeOffset now)
+    {
+        var room = Room.ForAudience(audience, view, now);
+        return new([Part.Of<Wall>("wall", GalleryShow.TallyOf(room.View), (nameof(Wall.Room), room), (nameof(Wall.Origin), Origin))]);
+    }
+}

@@ -1,0 +1,51 @@
+using System.Security.Cryptography;
+using System.Text;
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.SignIn;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Says who may watch a meeting: members and sometimes the public in its gallery, and a link's holder on its wall.</summary>
+internal sealed class Usher(IGrainFactory grains)
+{
+    /// <summary>Twenty of these are 98 bits, and can be typed on a projector's computer.</summary>
+    private const string Letters = "abcdefghjkmnpqrstvwxyz23456789";
+
+    /// <summary>Reads a meeting as a member without a seat sees it.</summary>
+    public static Actor AsNobody { get; } = new Actor.Program("gallery");
+
+    /// <summary>A member's right to this meeting is the sight's to judge. The public is let in once an agenda is posted.</summary>
+    public async Task<Admitted?> ToGallery(Caller caller, MeetingId id)
+    {
+        if (!id.IsAcceptable || id.IsPractice)
+            return null;
+        if (await Presence.PersonOf(grains, caller) is { } person)
+            return new(person);
+        return await PublicAgenda.Read(grains, id) is { } meeting && await IsPublic(meeting.Group) ? new(null) : null;
+    }
+
+    public async Task<bool> IsPublic(GroupId group) => await FactOf(group.Stream) is GroupFact { Rules.HasPublicGallery: true };
+
+    public async Task<Admitted?> ToWall(MeetingId id, string key)
+    {
+        if (!id.IsAcceptable || await FactOf(id.Stream) is not MeetingFact || await WallKey(id) is not { } kept)
+            return null;
+        return CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(kept), Encoding.UTF8.GetBytes(key)) ? new(null) : null;
+    }
+
+    /// <summary>Null while the wall has no link.</summary>
+    public Task<string?> WallKey(MeetingId id) => KeyOf(id).Key();
+
+    /// <summary>A link that there is stays.</summary>
+    public Task MakeWallKey(MeetingId id) => KeyOf(id).KeyOr(RandomNumberGenerator.GetString(Letters, 20));
+
+    public Task EndWallKey(MeetingId id) => KeyOf(id).End();
+
+    private IFeedKeyGrain KeyOf(MeetingId id) => grains.GetGrain<IFeedKeyGrain>($"wall/{id}");
+
+    private async Task<Fact?> FactOf(StreamId stream) =>
+        (await grains.GetGrain<ITellingGrain>(GrainId.Create(stream.Type, stream.Key)).Tell()).Fact;
+}

@@ -1,0 +1,110 @@
+// Keeps a page without a circuit up to date. The hub sends the parts that have changed as HTML, and a heartbeat every five seconds.
+//   data-into="id"      on a part that comes and goes: the list that it belongs in
+//   data-says="words"   on a part: announced when the words change
+//   data-copy-of="id"   on a personal element: it repeats the text of that shared one
+//   data-while-live     on words that are true only while the page is connected
+const watch = document.getElementById('watch'), problem = watch.firstElementChild, said = document.getElementById('said');
+const longestSilence = 12_000;
+const problems = {
+  lost: 'Connection lost, so this page may be out of date. Reconnecting …',
+  behind: 'The hub can’t reach its records, so this page may be out of date. It will catch up by itself.',
+  full: 'This page is not live, because too many are open. Close some of your other tabs, and it will connect.',
+};
+
+let fading;
+export function say(words, stays) {
+  clearTimeout(fading);
+  if (said.textContent !== words) said.textContent = words;
+  if (!stays) fading = setTimeout(() => { said.textContent = ''; }, 8000);
+}
+
+function setState(state) {
+  const words = problems[state] ?? '';
+  if (problem.textContent !== words) [problem.textContent, problem.hidden] = [words, !words];
+  document.body.toggleAttribute('data-listening', !words);
+  for (const claim of document.querySelectorAll('.chip.live, [data-while-live]')) claim.toggleAttribute('hidden', !!words);
+}
+
+const isAlike = (one, other) => one.nodeName === other.nodeName && one.id === other.id;
+
+// Changes a part in place, so that the focus, a selection, typed text, what is unfolded and one's own marks stay.
+function update(shown, sent) {
+  if (shown.nodeType !== Node.ELEMENT_NODE) {
+    if (shown.data !== sent.data) shown.data = sent.data;
+    return;
+  }
+  for (const name of new Set([...shown.getAttributeNames(), ...sent.getAttributeNames()])) {
+    if (name === 'open' || name === 'aria-pressed' || shown.getAttribute(name) === sent.getAttribute(name)) continue;
+    if (sent.hasAttribute(name)) shown.setAttribute(name, sent.getAttribute(name));
+    else shown.removeAttribute(name);
+  }
+  if (shown.localName === 'count-down') return;
+  const before = [...shown.childNodes], wanted = [...sent.childNodes];
+  while (wanted.length) {
+    const child = wanted.shift();
+    const isWantedLater = node => node.nodeType === Node.ELEMENT_NODE && wanted.some(later => isAlike(node, later));
+    while (before.length && !isAlike(before[0], child) && !isWantedLater(before[0])) before.shift().remove();
+    if (before.length && isAlike(before[0], child)) update(before.shift(), child);
+    else shown.insertBefore(child, before[0] ?? null);
+  }
+  for (const gone of before) gone.remove();
+}
+
+// A shared part may have been rendered long before it is sent, so its clocks are set by the hub's present time.
+let hubIsAheadBy = 0;
+function show(id, html) {
+  const shown = document.getElementById(id);
+  if (html === null) return shown?.remove();
+  const sent = Object.assign(document.createElement('template'), { innerHTML: html }).content.firstElementChild;
+  for (const clock of sent.querySelectorAll('count-down')) clock.setAttribute('now', new Date(Date.now() + hubIsAheadBy).toISOString());
+  if (sent.dataset.says && sent.dataset.says !== shown?.dataset.says) say(sent.dataset.says);
+  if (shown) update(shown, sent);
+  else document.getElementById(sent.dataset.into)?.append(sent);
+}
+
+function patch({ isWhole, parts }) {
+  if (isWhole) for (const part of document.querySelectorAll('[data-into]')) if (!(part.id in parts)) part.remove();
+  for (const [id, html] of Object.entries(parts)) show(id, html);
+  for (const copy of document.querySelectorAll('[data-copy-of]')) {
+    const words = document.getElementById(copy.dataset.copyOf)?.textContent ?? '';
+    if (copy.textContent !== words) copy.textContent = words;
+  }
+}
+
+let events, timer;
+function stop() {
+  events?.close();
+  clearTimeout(timer);
+}
+
+// Jitter: a hall that lost one host doesn't return in the same instant.
+function retry(state) {
+  stop();
+  setState(state);
+  timer = setTimeout(connect, 1000 + Math.random() * 4000);
+}
+
+function expectMore() {
+  clearTimeout(timer);
+  timer = setTimeout(retry, longestSilence, 'lost');
+}
+
+function connect() {
+  stop();
+  if (document.hidden && !('stays' in watch.dataset)) return;
+  let state = 'live';
+  events = new EventSource(watch.dataset.events);
+  const on = (name, take) => events.addEventListener(name, ({ data }) => { expectMore(); take(data); });
+  on('time', now => { hubIsAheadBy = Date.parse(now) - Date.now(); });
+  on('message', data => { patch(JSON.parse(data)); setState(state); });
+  on('beat', now => setState(state = now));
+  on('full', () => retry('full'));
+  on('reload', () => { stop(); location.reload(); });
+  for (const name of ['again', 'error']) on(name, () => retry('lost'));
+  expectMore();
+}
+
+if (!('stays' in watch.dataset)) document.addEventListener('visibilitychange', connect);
+addEventListener('pagehide', stop);
+addEventListener('pageshow', ({ persisted }) => { if (persisted) connect(); });
+connect();

@@ -1,0 +1,62 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Following;
+using CalCities.Collab.Front;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.Members;
+using CalCities.Collab.Records;
+using CalCities.Collab.Security;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace CalCities.Collab.Hearings;
+
+/// <summary>A hearing's page, from its first report to its last result.</summary>
+public sealed class WatchingTests(OneHost one) : IClassFixture<OneHost>
+{
+    private static readonly BillId First = new("202520260AB1"), Second = new("202520260AB2"), Mine = SomeBills.Number.Id;
+    private static readonly HearingId Today = HearingId.Of("CX15", California.Day(TimeProvider.System.GetUtcNow()));
+
+    [Fact]
+    public async Task A_watcher_sees_what_is_up_and_how_far_their_bill_is_and_live_ends_with_the_last_result()
+    {
+        var host = one.Host;
+        var (mayor, staff) = (await host.Join("mayor", "Mayor", "Davis"), await host.Join("staff", "Legislative staff", null, Duty.Staff));
+        await host.Do(Mine, new BillCommand.Observe(SomeBills.Observed));
+        SeenBill[] file = [.. new[] { First, Second, Mine }.Select((bill, at) => new SeenBill(bill, at + 1, HearingStanding.Set, null))];
+        await host.Do(Today, new HearingCommand.Observe("Local Government", [new("", "Room 447", "")], [.. file]));
+        await Do(mayor, FollowingId.Of(mayor), new FollowingCommand.Follow(SubjectId.Of(Mine.Stream)));
+        await Report(mayor, First, MomentKind.ItemUp);
+        using HttpClient phone = await host.Browser(mayor), desk = await host.Browser(staff);
+
+        var page = await phone.Read($"/hearings/{Today}");
+        Assert.Equal(["Live", "Up now: AB 1", "Next: AB 2"], page.Says("#now .chip, #now h2, #now [id^=next] > :first-child"));
+        Assert.Equal(["2 bills away"], page.Says("[data-copy-of]"));
+        Assert.Empty(page.Says("#to-confirm"));
+        Assert.Equal(["Confirm 1 report"], (await desk.Read($"/hearings/{Today}")).Says("#to-confirm"));
+
+        using var watched = await HeardStream.Open(phone, $"/hearings/{Today}/watch/events");
+        Assert.DoesNotMatch("data-copy-of|to-confirm", watched.First);
+        await Report(staff, First, MomentKind.Held);
+        await Report(staff, Second, MomentKind.Held);
+        Assert.True(await IsListedAsLive());
+        await Report(staff, Mine, MomentKind.Held);
+        Assert.DoesNotContain("chip live", await watched.Until("Ended"), StringComparison.Ordinal);
+        Assert.False(await IsListedAsLive());
+
+        await Do(staff, Today, new HearingCommand.Strike(4));
+        Assert.True(await IsListedAsLive());
+    }
+
+    private async Task<bool> IsListedAsLive() =>
+        (await one.Host.Services.GetRequiredService<HearingQueries>().Of(Mine)).Rows.Single().IsLive(TimeProvider.System.GetUtcNow());
+
+    private Task Report(MemberId by, BillId bill, MomentKind kind) =>
+        Do(by, Today, new HearingCommand.Report(bill, new(kind, null, null, "")));
+
+    private async Task Do<TCommand, TEvent>(MemberId by, IAggregateId<TCommand, TEvent> to, TCommand command)
+        where TCommand : class, ICommand
+    {
+        Assert.IsType<Outcome.Recorded>(await one.Host.Door.Execute(Caller.InProcess(by), to, new($"{Guid.NewGuid():N}"), command));
+        await one.Host.CaughtUp(await one.Host.Services.GetRequiredService<RecordQueries>().Head(default));
+    }
+}

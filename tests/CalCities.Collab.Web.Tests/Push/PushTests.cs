@@ -1,0 +1,90 @@
+using System.Buffers.Text;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Front;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Notices;
+using CalCities.Collab.Security;
+using CalCities.Collab.Threads;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace CalCities.Collab.Push;
+
+public sealed class PushTests
+{
+    private static readonly MailChoices NoQuietHours = MailChoices.Usual with { QuietFrom = 0, QuietUntil = 0 };
+
+    [Fact]
+    public void The_test_s_browser_reads_the_example_of_RFC_8291() => Assert.Equal("When I grow up, I want to be a watermelon",
+        PushService.Decrypt(Base64Url.DecodeFromChars(
+            "DGv6ra1nlYgDCS1FRnbzlwAAEABBBP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A_"
+            + "yl95bQpu6cVPTpK4Mqgkf1CXztLVBSt2Ks3oZwbuwXPXLWyouBWLVWGNWQexSgSxsj_Qulcy4a-fN")));
+
+    [Theory]
+    [InlineData("https://fcm.googleapis.com/fcm/send/x", true), InlineData("https://web.push.apple.com/x", true)]
+    [InlineData("https://updates.push.services.mozilla.com/wpush/v2/x", true), InlineData("https://wns2.notify.windows.com/w/?x", true)]
+    [InlineData("http://fcm.googleapis.com/x", false), InlineData("https://fcm.googleapis.com:8443/x", false)]
+    [InlineData("https://fcm.googleapis.com.example.org/x", false), InlineData("https://fcm.googleapis.com@example.org/x", false)]
+    [InlineData("https://notpush.apple.com/x", false), InlineData("https://127.0.0.1/x", false), InlineData("", false)]
+    public void Only_the_browsers_own_push_services_are_allowed(string endpoint, bool isAllowed) =>
+        Assert.Equal(isAllowed, new PushServices().Allow(endpoint));
+
+    [Theory]
+    [InlineData(12, MailWay.InDigest, true), InlineData(12, MailWay.Never, false), InlineData(22, MailWay.AtOnce, false)]
+    public void A_push_follows_the_member_s_choices_and_quiet_hours_and_a_fleeting_one_is_no_email(int hour, MailWay way, bool isPushed)
+    {
+        var now = California.At(new(2025, 3, 26), new(hour, 0));
+        var row = new InboxRow(1, 0, 1, now, new Notice(Hearings.HearingNotices.Next, new("bill/x"), "AB 1", "AB 1 is next.", "/"));
+        var choices = MailChoices.Usual with { Ways = MailChoices.Usual.Ways.Add(InboxKind.Bills, way) };
+
+        Assert.Equal((isPushed, MailWay.Never), (choices.Pushes(row, now), choices.WayOf(row, sits: true)));
+    }
+
+    [Fact]
+    public async Task A_phone_hears_of_a_vote_and_of_a_mention_without_a_word_of_its_group_only_thread_until_it_signs_out()
+    {
+        await using var service = await PushService.Start();
+        await using var host = await WholeHost.StartWith(services => services.AddSingleton(new PushServices(service.Address)));
+        var (body, sender) = (await SittingBody.On(host), host.Services.GetRequiredService<PushSender>());
+        await host.Grains.GetGrain<IInboxGrain>(body.Ana.Value).Choose(NoQuietHours);
+        using HttpClient phone = await host.Browser(body.Ana), lost = await host.Browser(body.Ana);
+        Assert.StartsWith("The hub can’t send", (await TurnOn(phone, "https://push.example/x")).Single(), StringComparison.Ordinal);
+        await TurnOn(phone, $"{service.Address}phone");
+        await TurnOn(lost, $"{service.Address}gone");
+
+        await body.OpenVote();
+        var vote = await service.Next();
+        var thread = new ThreadId("private");
+        await body.Do(body.Ben, thread, new ThreadCommand.Open(body.Group, null, "Secret title", Readers.GroupOnly));
+        var post = new ThreadCommand.Post(new("p1"), null, null, Stance.None, "Secret words, @Mayor, Arcata", [body.Ana]);
+        await body.Do(body.Ben, thread, post);
+        var mention = await service.Next();
+
+        Assert.Equal(new("A vote is open in “June meeting”. Vote now.", "", $"/meetings/{body.Meeting}#ballot"), Read(vote.Text));
+        Assert.Equal(("You were mentioned", "Open the hub to read it."), (Read(mention.Text).Title, Read(mention.Text).Body));
+        Assert.True(IsSignedBy(vote.Authorization, (await sender.Keys()).Public));
+        Assert.Equal([$"{service.Address}phone"], (await sender.DevicesOf(body.Ana)).Select(device => device.Endpoint));
+        await host.Grains.GetGrain<IAccessGrain>(body.Ana.Value).EndOthers(null);
+        Assert.Empty(await sender.DevicesOf(body.Ana));
+    }
+
+    private static PushText Read(string json) => JsonSerializer.Deserialize<PushText>(json, JsonSerializerOptions.Web)!;
+
+    private static async Task<string[]> TurnOn(HttpClient browser, string endpoint) => (await browser.Press(
+        await browser.Read("/me/devices"), "Turn on notifications",
+        ("endpoint", endpoint), ("key", PushService.PublicKey), ("secret", PushService.Secret))).Says(".refusal:not([hidden])");
+
+    /// <summary>The header is "vapid t=TOKEN, k=KEY" (RFC 8292).</summary>
+    private static bool IsSignedBy(string authorization, string key)
+    {
+        var token = authorization.Split('=', ',')[1];
+        var end = token.LastIndexOf('.');
+        using var signer = ECDsa.Create(PushService.PointOf(Base64Url.DecodeFromChars(key)));
+        var signature = Base64Url.DecodeFromChars(token.AsSpan(end + 1));
+        return signer.VerifyData(Encoding.ASCII.GetBytes(token[..end]), signature, HashAlgorithmName.SHA256);
+    }
+}
