@@ -248,11 +248,11 @@ public sealed class HearingPagesTests : PagesOnAHub
     {
         Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(staff), PositionId.Of(Bill), new("take"), new PositionCommand.TakeUnderPolicy(new(Position.Support, "", ""), "p. 3")));
         await Do(Today, new HearingCommand.Observe("", null, [new(new("202520260AB1"), 99, HearingStanding.Set, null)]));   // still to come
+        await Report(Bill, MomentKind.ItemUp);
         await Report(Bill, MomentKind.Passed, davis);
         await Hub.CaughtUp();
         await SignIn(davis);
         var (week, board, page) = (Render<HearingsThisWeek>(p => p.Add(x => x.IsLive, true)), Render<HearingNow>(p => p.Add(x => x.Hearing, Today)), Open(Today));
-
         await Shows(week, ".chip.live", "Live");
         await Say("Passed (reported, not confirmed)");
         await Report(Bill, MomentKind.Passed);

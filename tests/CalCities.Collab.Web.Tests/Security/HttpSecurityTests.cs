@@ -29,7 +29,8 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
         Assert.Equal(Always, names.Select(name => string.Join('|', answer.Headers.GetValues(name))), StringComparer.Ordinal);
         var policy = Assert.Single(answer.Headers.GetValues("Content-Security-Policy"));
         Assert.Equal(
-            "default-src 'none'; script-src 'self' 'nonce-*'; style-src 'self' 'unsafe-inline'; font-src 'self'; connect-src 'self'; img-src 'self' data:; " +
+            "default-src 'none'; script-src 'self' 'nonce-*'; style-src 'self' 'unsafe-inline'; font-src 'self'; connect-src 'self'; " +
+            "manifest-src 'self'; img-src 'self' data:; " +
             "base-uri 'self'; form-action 'self'; frame-ancestors 'none'; object-src 'none'",
             Nonce().Replace(policy, "'nonce-*'"));
         Assert.False(answer.Headers.Contains("Server"));

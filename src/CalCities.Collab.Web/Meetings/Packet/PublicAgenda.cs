@@ -1,3 +1,4 @@
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Meetings;
@@ -13,6 +14,9 @@ internal static class PublicAgenda
         var told = await grains.GetGrain<ITellingGrain>(GrainId.Create(id.Stream.Type, id.Stream.Key)).Tell();
         return told.Fact is MeetingFact { Revision: > 0 } meeting ? meeting : null;
     }
+
+    public static async Task<bool> HasPublicGallery(IGrainFactory grains, GroupId group) =>
+        (await grains.GetGrain<IGroupGrain>(group.Value).Tell()).Fact is GroupFact { Rules.HasPublicGallery: true };
 
     /// <summary>The files that anyone may download, each once and under its latest posted name.</summary>
     public static IEnumerable<ItemFile> FilesIn(IEnumerable<PostedAgenda> postings) => postings.Reverse()

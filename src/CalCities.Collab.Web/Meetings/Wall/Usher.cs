@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using CalCities.Collab.Accounts;
-using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.SignIn;
@@ -24,14 +23,15 @@ internal sealed class Usher(IGrainFactory grains)
             return null;
         if (await Presence.PersonOf(grains, caller) is { } person)
             return new(person);
-        return await PublicAgenda.Read(grains, id) is { } meeting && await IsPublic(meeting.Group) ? new(null) : null;
+        var meeting = await PublicAgenda.Read(grains, id);
+        return meeting is not null && await PublicAgenda.HasPublicGallery(grains, meeting.Group) ? new(null) : null;
     }
-
-    public async Task<bool> IsPublic(GroupId group) => await FactOf(group.Stream) is GroupFact { Rules.HasPublicGallery: true };
 
     public async Task<Admitted?> ToWall(MeetingId id, string key)
     {
-        if (!id.IsAcceptable || await FactOf(id.Stream) is not MeetingFact || await WallKey(id) is not { } kept)
+        if (!id.IsAcceptable || id.IsPractice || (await grains.GetGrain<IMeetingGrain>(id.Value).Tell()).Fact is null)
+            return null;
+        if (await WallKey(id) is not { } kept)
             return null;
         return CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(kept), Encoding.UTF8.GetBytes(key)) ? new(null) : null;
     }
@@ -45,7 +45,4 @@ internal sealed class Usher(IGrainFactory grains)
     public Task EndWallKey(MeetingId id) => KeyOf(id).End();
 
     private IFeedKeyGrain KeyOf(MeetingId id) => grains.GetGrain<IFeedKeyGrain>($"wall/{id}");
-
-    private async Task<Fact?> FactOf(StreamId stream) =>
-        (await grains.GetGrain<ITellingGrain>(GrainId.Create(stream.Type, stream.Key)).Tell()).Fact;
 }
