@@ -83,6 +83,8 @@ internal static class MeetingSteps
         await Press(chair, "Close the vote");
         await Assertions.Expect(member.Page.Locator(".result summary").First).ToContainTextAsync("Vote 1: adopted");
         await Press(chair, "Finish the item");
+        // The button that adjourns during an item is replaced when the item ends, and its question goes with it.
+        await Assertions.Expect(Button(chair, "Finish the item")).ToHaveCountAsync(0);
         await Press(chair, "Adjourn …");
         await Press(chair, "Yes, adjourn");
     }

@@ -365,7 +365,7 @@ public abstract class BillImportContract : IAsyncLifetime
     public async Task Bills_are_found_by_number_in_any_spelling_by_words_and_by_where_they_are()
     {
         await Import();
-
+        await hub.CaughtUp();   // an import doesn't wait for the search index
         foreach (var (search, found) in Searches.Select(row => row.Data))
             Assert.Equal((search, string.Join(", ", found)), (search, string.Join(", ", (await Queries.Find(search)).Rows.Select(b => b.Number))));
         Assert.Equal([new("CX29", "Assembly", "Budget"), new Committee("CX15", "Assembly", "Local Government")], await Queries.CommitteesWithBills());
