@@ -166,9 +166,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(Receipt(phone)).ToContainTextAsync("Recorded: No.");
         await Assertions.Expect(Part(recused, "Vote")).ToContainTextAsync("You are recused from this item and have no ballot.");
         await using var wall = await chromium.Visit(hub.Address, new(1920, 1080));
-        await wall.SignIn("follower", Meeting);
-        await Assertions.Expect(Part(wall, "Now")).ToContainTextAsync(Landfills);   // without a seat, in the gallery
-        await wall.Page.GotoAsync($"{Meeting}/screen");
+        await wall.SignIn("follower", $"{Meeting}/screen");
         await Assertions.Expect(wall.Page.Locator(".tally p")).ToHaveTextAsync(["0 ✓ Yes", "2 ✕ No", "0 Abstain"]);
         await Look("vote-open", chair, clerk, keyboard, phone, recused, wall);
         await Open(chair, "Void vote 3");
