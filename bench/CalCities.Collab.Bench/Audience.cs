@@ -14,6 +14,9 @@ internal sealed class Audience(int followers) : IAsyncDisposable
 
     private static ReadOnlySpan<byte> BeforeNumber => "Bench post number "u8;
 
+    /// <summary>The length of the shortest message that held a post.</summary>
+    public int PostBytes { get; private set; } = int.MaxValue;
+
     /// <summary>Connects them all. Each says the greeting when it has heard the cue (at once without one), then waits for a word.</summary>
     public async Task Gather(Func<int, Task<Line>> open, string greeting, string greeted, string? cue = null)
     {
@@ -75,6 +78,8 @@ internal sealed class Audience(int followers) : IAsyncDisposable
         // Socket.IO's ping, and its answer.
         if (message is [(byte)'2'])
             _ = line.Send("3"u8.ToArray());
+        if (message.Length < PostBytes && message.IndexOf(BeforeNumber) >= 0)
+            PostBytes = message.Length;
         // Ours holds a post's words twice, as written and as plain text.
         for (var last = 0; message.IndexOf(BeforeNumber) is >= 0 and var at;)
         {

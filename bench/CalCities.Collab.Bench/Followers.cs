@@ -11,6 +11,10 @@ internal static class Followers
 
     private const int Turns = 4;
     private const int PostsATurn = 200;
+
+    /// <summary>About what a peer puts around a post.</summary>
+    private const int Envelope = 48;
+
     private const string End = "\u001e";
     private const string Greeting = $$"""{"protocol":"json","version":1}{{End}}""";
 
@@ -32,9 +36,10 @@ internal static class Followers
         Server[] servers =
         [
             new("`/hubs/live`", ofOurs, _ => hall.Post(thread), () => hall.Host.ProcessorTime),
-            new("bare SignalR hub", ofBare, number => ofBare.Say($$"""{"type":1,"target":"Post","arguments":[{{Json(number)}}]}{{End}}"""),
+            new("bare SignalR hub", ofBare,
+                number => ofBare.Say($$"""{"type":1,"target":"Post","arguments":[{{Json(number, ofOurs)}}]}{{End}}"""),
                 () => bare.ProcessorTime),
-            new("Socket.IO", ofSocketIo, number => ofSocketIo.Say($"""42["post",{Json(number)}]"""), () => socketIo.ProcessorTime),
+            new("Socket.IO", ofSocketIo, number => ofSocketIo.Say($"""42["post",{Json(number, ofOurs)}]"""), () => socketIo.ProcessorTime),
         ];
         for (var turn = 0; turn < Turns; turn++)
         {
@@ -42,8 +47,8 @@ internal static class Followers
                 await server.TakeTurn(2 + (turn * PostsATurn));
         }
 
-        var table = new Table($"{((double)followers).Whole()} followers, 20 posts a second", "p50 of each turn, ms", "p99, ms",
-            "server's processor in a turn of 10 s, s");
+        var table = new Table($"{((double)followers).Whole()} followers, 20 posts a second of {ofOurs.PostBytes} bytes",
+            "p50 of each turn, ms", "p99, ms", "server's processor in a turn of 10 s, s");
         foreach (var server in servers)
         {
             table.Row(server.Name, Each(turn => turn.Middle.Whole()), Each(turn => turn.Late.Whole()), Each(turn => turn.Spent.Ratio()));
@@ -52,7 +57,9 @@ internal static class Followers
         }
     }
 
-    private static string Json(int number) => JsonSerializer.Serialize(Hall.Body(number));
+    /// <summary>The post, filled up to the length of the hub's message, which also holds its plain text, author and time.</summary>
+    private static string Json(int number, Audience ours) =>
+        JsonSerializer.Serialize(Hall.Body(number).PadRight(ours.PostBytes - Envelope));
 
     private sealed record Figures(double Middle, double Late, double Spent);
 
