@@ -16,6 +16,7 @@ using CalCities.Collab.Hosting;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Live;
 using CalCities.Collab.Mail;
@@ -63,6 +64,7 @@ internal sealed partial class Program
         builder.AddFeeds();               // calendars, Atom and events by secret addresses
         builder.AddGroups();              // an older league gets the new starting descriptions
         builder.AddBills();
+        builder.AddLegislators();         // voting records, and Open States' files
         builder.AddSavedSearches();       // checked when bills have changed
         builder.AddFront();
         builder.AddPapers();              // fonts for what is written as PDF
@@ -90,6 +92,7 @@ internal sealed partial class Program
         app.MapWatchingHearings();
         app.MapPackets();
         app.MapLetters();
+        app.MapLegislators();
         app.MapInbox();
         app.MapFeeds();
         app.MapMeasures();

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
 
@@ -12,13 +14,38 @@ public abstract record AlertCommand : ICommand
 {
     private AlertCommand() { }
 
-    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => this is Answer or Withdraw ? [] : [new BillId(to.Key).Stream, PositionId.Of(new(to.Key)).Stream];
+    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => this switch
+    {
+        Call or Review => [new BillId(to.Key).Stream, PositionId.Of(new(to.Key)).Stream],
+        NoteVote => [LegislatureId.California.Stream],
+        _ => [],
+    };
 
     Pace ICommand.Pace => this is Call ? Pace.Writing : Pace.Ordinary;
 
     /// <summary>Asks these people to act until an instant. To: what staff chose them by ("Sacramento Valley", "Davis").</summary>
     [GenerateSerializer, Immutable, Alias("alerts.call")]
-    public sealed record Call(string Ask, DateTimeOffset Due, ImmutableArray<string> To, ImmutableArray<AskedMember> Members) : AlertCommand;
+    public sealed record Call(string Ask, DateTimeOffset Due, ImmutableArray<string> To, ImmutableArray<AskedMember> Members) : AlertCommand
+    {
+        /// <summary>Set where each is asked to call their own legislators.</summary>
+        [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public CallScript? Script { get; init; }
+    }
+
+    /// <summary>Corrects what an open alert asks, and its talking points if it has a script.</summary>
+    [GenerateSerializer, Immutable, Alias("alerts.reword")]
+    public sealed record Reword(int Alert, string Ask, string Points) : AlertCommand;
+
+    /// <summary>"I called", with what they heard. The latest report on a legislator counts.</summary>
+    [GenerateSerializer, Immutable, Alias("alerts.report-call")]
+    public sealed record ReportCall(int Alert, LegislatorId Legislator, Heard Heard, string Note) : AlertCommand;
+
+    [GenerateSerializer, Immutable, Alias("alerts.take-back-call")]
+    public sealed record TakeBackCall(int Alert, LegislatorId Legislator) : AlertCommand;
+
+    /// <summary>The Legislature has voted on the bill. By the hub's rule alone.</summary>
+    [GenerateSerializer, Immutable, Alias("alerts.note-vote")]
+    public sealed record NoteVote(RollCall RollCall) : AlertCommand;
 
     /// <summary>What the member did; the latest word counts.</summary>
     [GenerateSerializer, Immutable, Alias("alerts.answer")]
@@ -34,7 +61,12 @@ public abstract record AlertCommand : ICommand
 
 /// <summary>Someone who is asked, and the division that their city belongs to; empty for the league's own people.</summary>
 [GenerateSerializer, Immutable, Alias("alerts.asked-member")]
-public sealed record AskedMember(MemberId Member, string Division);
+public sealed record AskedMember(MemberId Member, string Division)
+{
+    /// <summary>Whom they are asked to call; null in an alert without a script.</summary>
+    [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<CallTarget>? Calls { get; init; }
+}
 
 /// <summary>What someone did who was asked to act.</summary>
 [GenerateSerializer, Alias("alerts.answer-kind")]

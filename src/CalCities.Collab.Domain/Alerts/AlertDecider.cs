@@ -22,7 +22,7 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
 
     public static AlertView Initial => AlertView.Nothing;
 
-    public static int FoldVersion => 2;
+    public static int FoldVersion => 3;
 
     public static Decision<AlertEvent> Decide(AlertView state, AlertCommand command, Circumstances given)
     {
@@ -30,8 +30,10 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
         var league = given.Fact<PositionFact>(PositionId.Of(bill).Stream);
         switch (command, given.Actor)
         {
-            case (AlertCommand.Review, not Actor.Policy):
+            case (AlertCommand.Review or AlertCommand.NoteVote, not Actor.Policy):
                 return AlertRefusals.OnlyTheHub;
+            case (AlertCommand.NoteVote c, _):
+                return CallRules.NoteVote(state, c.RollCall, given);
             case (AlertCommand.Review c, _):
                 return Decision<AlertEvent>.Accept([.. from alert in state.Open
                                                        let why = c.HasEnded ? AlertEnd.MeasureEnded : league?.OnBallot.Length > 0 ? AlertEnd.OnBallot
@@ -40,6 +42,10 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
                                                        where why is not null
                                                        select new AlertEvent.Ended(alert.Id, why.Value, null)]);
 
+            case (AlertCommand.ReportCall c, var caller):
+                return CallRules.Report(state, c, caller);
+            case (AlertCommand.TakeBackCall c, var caller):
+                return CallRules.TakeBack(state, c, caller);
             case (AlertCommand.Answer c, Actor.Person by) when state.Find(c.Alert) is { } alert && AlertRights.Answer.Allows(AlertRights.To(by.Standing, by.Member, [alert])):
                 return !Enum.IsDefined(c.Done) || alert.End is not null ? AlertRefusals.NotOpen
                     : alert.AnswerOf(by.Member) == c.Done ? Decision<AlertEvent>.Accept()
@@ -51,6 +57,8 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
                 return AlertRefusals.OnlyStaff;
             case (AlertCommand.Withdraw c, Actor.Person by):
                 return state.Find(c.Alert) is { End: null } ? new AlertEvent.Ended(c.Alert, AlertEnd.Withdrawn, Byline.Of(by.Standing, GroupId.Board)) : AlertRefusals.NotOpen;
+            case (AlertCommand.Reword c, Actor.Person by):
+                return CallRules.Reword(state, c, by);
             case (AlertCommand.Call c, Actor.Person by):
                 return Call(state, c, by, given, given.Fact<BillFact>(bill.Stream), league);
             default:
@@ -58,20 +66,29 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
         }
     }
 
+    /// <summary>Why no alert can go out on this measure now; null if one can.</summary>
+    public static Refusal? Against(BillFact? bill, PositionFact? league) =>
+        bill is null || league is null ? AlertRefusals.NothingInForce
+        : league.OnBallot.Length > 0 ? AlertRefusals.OnBallot
+        : bill.HasEnded ? AlertRefusals.HasEnded
+        : !PositionFact.Asks(league.Words.Position) ? AlertRefusals.NothingToAsk
+        : league.IsDeclined ? AlertRefusals.Declined
+        : !league.IsFreshOn(bill.Prints) ? AlertRefusals.Stale
+        : null;
+
     private static Decision<AlertEvent> Call(AlertView state, AlertCommand.Call c, Actor.Person by, Circumstances given, BillFact? bill, PositionFact? league)
     {
+        if (Against(bill, league) is { } obstacle)
+            return obstacle;
         var ask = PlainText.Line(c.Ask);
-        return bill is null || league is null ? AlertRefusals.NothingInForce
-            : league.OnBallot.Length > 0 ? AlertRefusals.OnBallot
-            : bill.HasEnded ? AlertRefusals.HasEnded
-            : !PositionFact.Asks(league.Words.Position) ? AlertRefusals.NothingToAsk
-            : league.IsDeclined ? AlertRefusals.Declined
-            : !league.IsFreshOn(bill.Prints) ? AlertRefusals.Stale
-            : PlainText.IsBlank(ask) || ask.Length > MaxAskLength ? AlertRefusals.BadAsk
+        return PlainText.IsBlank(ask) || ask.Length > MaxAskLength ? AlertRefusals.BadAsk
             : c.Due <= given.Time || c.Due - given.Time > Furthest ? AlertRefusals.BadDue
             : c.Members.IsDefaultOrEmpty || c.Members.Length > MaxMembers || c.To.IsDefaultOrEmpty || c.Members.DistinctBy(member => member.Member).Count() < c.Members.Length ? AlertRefusals.Nobody
             : state.Alerts.Length >= MaxAlerts ? AlertRefusals.TooMany
-            : new AlertEvent.Called(state.Alerts.Length + 1, bill.Number, league.Words, ask, c.Due, [.. c.To.Select(PlainText.Line)], c.Members, Byline.Of(by.Standing, GroupId.Board));
+            : CallRules.Against(c) is { } refusal ? refusal
+            : new AlertEvent.Called(state.Alerts.Length + 1, bill!.Number, league!.Words, ask, c.Due, [.. c.To.Select(PlainText.Line)],
+                c.Members, Byline.Of(by.Standing, GroupId.Board))
+            { Script = c.Script is { } script ? script with { Points = CallRules.Points(script.Points) } : null };
     }
 
     public static AlertView Fold(AlertView state, Recorded<AlertEvent> recorded) => AlertView.Fold(state, recorded);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
-using System.Globalization;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Meetings;
 
 namespace CalCities.Collab.Alerts;
@@ -15,9 +16,26 @@ public abstract record AlertEvent
     [GenerateSerializer, Immutable, Alias("alerts.called.v1")]
     public sealed record Called(int Alert, string Number, MotionWords Words, string Ask, DateTimeOffset Due, ImmutableArray<string> To, ImmutableArray<AskedMember> Members, Byline By) : AlertEvent
     {
-        /// <summary>"By Jun 3, 5:00 p.m.: Call your senator".</summary>
-        public string InWords => string.Create(CultureInfo.InvariantCulture, $"By {California.Local(Due):MMM d, h:mm} {(California.Local(Due).Hour < 12 ? "a.m." : "p.m.")}: {Ask}");
+        [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public CallScript? Script { get; init; }
+
+        public string InWords => Collab.Alerts.Alert.InWords(Due, Ask);
     }
+
+    [GenerateSerializer, Immutable, Alias("alerts.reworded.v1")]
+    public sealed record Reworded(int Alert, string Ask, string Points, Byline By) : AlertEvent;
+
+    /// <summary>It also answers the alert with Called.</summary>
+    [GenerateSerializer, Immutable, Alias("alerts.call-reported.v1")]
+    public sealed record CallReported(int Alert, LegislatorId Legislator, Heard Heard, string Note, Byline By) : AlertEvent, ISigned;
+
+    /// <param name="IsUnanswered">That call was the member's only answer to the alert.</param>
+    [GenerateSerializer, Immutable, Alias("alerts.call-taken-back.v1")]
+    public sealed record CallTakenBack(int Alert, LegislatorId Legislator, bool IsUnanswered) : AlertEvent;
+
+    /// <param name="Changed">The legislators whose vote is new, or another than was recorded before.</param>
+    [GenerateSerializer, Immutable, Alias("alerts.voted.v1")]
+    public sealed record Voted(int Alert, CallResult Result, ImmutableArray<LegislatorId> Changed) : AlertEvent;
 
     [GenerateSerializer, Immutable, Alias("alerts.answered.v1")]
     public sealed record Answered(int Alert, AlertAnswer Done, Byline By) : AlertEvent, ISigned;
@@ -40,4 +58,6 @@ public enum AlertEnd
     MeasureEnded = 3,
     /// <summary>The measure was made another one ("gut and amend"): nobody is asked to act on what it was about.</summary>
     Replaced = 4,
+    /// <summary>The vote that the calls were about has been taken.</summary>
+    Voted = 5,
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Following;
@@ -8,19 +9,23 @@ using static CalCities.Collab.Notices.NoticeAction;
 
 namespace CalCities.Collab.Alerts;
 
-/// <summary>Tells whoever an action alert asks, until the alert ends.</summary>
-public sealed class AlertNotices : INoticeRules<AlertEvent>
+/// <summary>Tells whoever an action alert asks, until the alert ends; and those who called, how their legislator voted.</summary>
+public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
 {
     public static readonly NoticeType Called = new("action-alert", InboxKind.Alerts, NoticeType.AnyMember) { CoversWholeLog = true };
 
+    public static readonly NoticeType Voted = new("legislator-voted", InboxKind.Alerts, NoticeType.AnyMember) { StandsAlone = true };
+
     public static int Version => 1;
 
-    public static IEnumerable<NoticeAction> When(Recorded<AlertEvent> recorded)
+    public static IEnumerable<NoticeAction> When(Recorded<AlertEvent> recorded, AlertView view)
     {
         var (bill, subject) = (new BillId(recorded.Stream.Key), SubjectId.Of(recorded.Stream));
         return recorded.Event switch
         {
             AlertEvent.Called e => Call(bill, subject, e),
+            AlertEvent.Reworded e => [new Revise(subject, KeyOf(e.Alert), Alert.InWords(view.Find(e.Alert)!.Due, e.Ask))],
+            AlertEvent.Voted e => TellCallers(bill, subject, view, e),
             AlertEvent.Ended e => [new Retract(subject, KeyOf(e.Alert)), new Leave(Audiences.AskedToActOn(bill).Below(KeyOf(e.Alert)))],
             _ => [],
         };
@@ -30,12 +35,42 @@ public sealed class AlertNotices : INoticeRules<AlertEvent>
     {
         var asked = Audiences.AskedToActOn(bill).Below(KeyOf(e.Alert));
         var sentence = $"The league asks you to act on {e.Number} and report back.";
-        var notice = new Notice(Called, subject, e.Number, sentence, $"/alerts/{bill}");
-        return
-        [
-            new Join(asked, Audience.Of(e.Members.Select(one => one.Member))),
-            new Tell(asked, notice with { Excerpt = e.InWords, Key = KeyOf(e.Alert), Due = e.Due }),
-        ];
+        var notice = new Notice(Called, subject, e.Number, sentence, $"/alerts/{bill}")
+        { Excerpt = e.InWords, Key = KeyOf(e.Alert), Due = e.Due };
+        var join = new Join(asked, Audience.Of(e.Members.Select(one => one.Member)));
+        if (e.Script is null)
+            return [join, new Tell(asked, notice)];
+        var tells = from one in e.Members
+                    group one.Member by NamesOf(one.Calls!.Value) into callers
+                    let call = $"The league asks you to call {callers.Key} about {e.Number}."
+                    select new Tell(Audience.Of(callers), notice with { Sentence = call });
+        return [join, .. tells];
+    }
+
+    private static string NamesOf(ImmutableArray<CallTarget> targets) => targets switch
+    {
+        [var only] => only.Name,
+        [var first, var second] => $"{first.Name} and {second.Name}",
+        _ => string.Create(CultureInfo.InvariantCulture, $"{targets.Length} of your city’s legislators"),
+    };
+
+    private static IEnumerable<NoticeAction> TellCallers(BillId bill, SubjectId subject, AlertView view, AlertEvent.Voted e)
+    {
+        var alert = view.Find(e.Alert)!;
+        var outcome = e.Result.Passed switch { true => "It passed", false => "It failed", null => "The vote was" };
+        var excerpt = string.Create(CultureInfo.InvariantCulture, $"{outcome} {e.Result.Ayes} to {e.Result.Noes}. Thank you for calling.");
+        foreach (var (item, legislator) in e.Changed.Index())
+        {
+            var key = $"vote/{KeyOf(e.Alert)}/{legislator}";
+            yield return new Retract(subject, key);
+            var callers = alert.Reports.Where(report => report.Legislator == legislator).Select(report => report.Member).ToList();
+            if (callers.Count == 0 || e.Result.VoteOf(legislator) is not { } ballot)
+                continue;
+            var name = alert.TargetsOf(callers[0]).First(target => target.Legislator == legislator).Name;
+            var sentence = $"{name} {TargetVote.InWords(ballot)} on {view.Number}.";
+            var notice = new Notice(Voted, subject, view.Number, sentence, $"/alerts/{bill}");
+            yield return new Tell(Audience.Of(callers), notice with { Excerpt = excerpt, Key = key }) { Item = item };
+        }
     }
 
     private static string KeyOf(int alert) => alert.ToString(CultureInfo.InvariantCulture);

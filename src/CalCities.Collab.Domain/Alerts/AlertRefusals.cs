@@ -22,4 +22,11 @@ public static class AlertRefusals
     public static readonly Refusal Nobody = new("Nobody", $"Choose recipients: cities, divisions or groups that have members, up to {AlertDecider.MaxMembers} people.");
     public static readonly Refusal TooMany = new("TooMany", $"{AlertDecider.MaxAlerts} action alerts have gone out on this bill. Post anything more in its discussion.");
     public static readonly Refusal NotOpen = new("NotOpen", "That alert has ended. No action is needed.");
+    public static readonly Refusal NobodyToCall = new("NobodyToCall", "Name the committee or floor, and a legislator for each person.");
+    public static readonly Refusal BadPoints = new("BadPoints",
+        $"Give talking points, one on each line, in up to {CallRules.MaxPointsLength} characters.");
+    public static readonly Refusal BadReport = new("BadReport",
+        $"Choose what you heard, and keep the note to {CallRules.MaxNoteLength} characters.");
+    public static readonly Refusal OnlyDivisionOfficers = new("OnlyDivisionOfficers",
+        "Coverage is for a division’s president and vice president, and for league staff. The bill’s page lists the letters sent.");
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 
@@ -7,17 +8,24 @@ namespace CalCities.Collab.Alerts;
 /// <summary>Who may do what with action alerts: staff ask, whoever is asked answers for themselves, and only staff see who answered what.</summary>
 public sealed class AlertRights : IRights
 {
-    public static readonly Right Call = new("any", ActorKinds.Staff, AlertRefusals.OnlyStaff, "alerts.call", "alerts.withdraw") { Never = ActorKinds.Admin | ActorKinds.Follower };
+    public static readonly Right Call =
+        new("any", ActorKinds.Staff, AlertRefusals.OnlyStaff, "alerts.call", "alerts.reword", "alerts.withdraw")
+        { Never = ActorKinds.Admin | ActorKinds.Follower };
 
-    public static readonly Right Answer = new("one was asked", ActorKinds.Oneself, AlertRefusals.NotAsked, "alerts.answer");
+    public static readonly Right Answer =
+        new("one was asked", ActorKinds.Oneself, AlertRefusals.NotAsked, "alerts.answer", "alerts.report-call", "alerts.take-back-call");
 
-    public static readonly Right Review = new("any", ActorKinds.Rule, AlertRefusals.OnlyTheHub, "alerts.review");
+    public static readonly Right Review = new("any", ActorKinds.Rule, AlertRefusals.OnlyTheHub, "alerts.review", "alerts.note-vote");
 
     public static readonly Right See = new("any", ActorKinds.Staff | ActorKinds.Oneself | ActorKinds.ApiToken, AlertRefusals.NotAsked, "see alert");
 
     public static ImmutableArray<Right> Rows { get; } = [Call, Answer, Review, See];
 
     public static bool MayCall(Standing standing) => Call.Allows(Relations.Of(standing));
+
+    /// <summary>Whether they may see which of a division's cities have written or called.</summary>
+    public static bool MaySeeCoverage(Standing standing, GroupId division) =>
+        MayCall(standing) || standing.RoleIn(division) is Role.Chair or Role.ViceChair;
 
     internal static ActorKinds To(Standing standing, MemberId member, IEnumerable<Alert> alerts) =>
         Relations.Of(standing) | (alerts.Any(alert => alert.Asks(member)) ? ActorKinds.Oneself : ActorKinds.Nobody);

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using System.Globalization;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 
@@ -20,7 +22,14 @@ public sealed record AlertView(string Number, ImmutableArray<Alert> Alerts) : IV
 
     public static AlertView Fold(AlertView view, Recorded<AlertEvent> recorded) => recorded.Event switch
     {
-        AlertEvent.Called e => new(e.Number, view.Alerts.Add(new(e.Alert, e.Words, e.Ask, e.Due, e.To, e.Members, e.By, recorded.Time, Alert.NoAnswers, null))),
+        AlertEvent.Called e => new(e.Number, view.Alerts.Add(
+            new(e.Alert, e.Words, e.Ask, e.Due, e.To, e.Members, e.By, recorded.Time, Alert.NoAnswers, null) { Script = e.Script })),
+        AlertEvent.Reworded e => view.With(e.Alert, alert =>
+            alert with { Ask = e.Ask, Script = alert.Script is { } script ? script with { Points = e.Points } : null }),
+        AlertEvent.CallReported e => view.With(e.Alert, alert =>
+            alert.With(new CallReport(recorded.Actor.Member!.Value, e.Legislator, e.Heard, e.Note, e.By, recorded.Time))),
+        AlertEvent.CallTakenBack e => view.With(e.Alert, alert => alert.Without(recorded.Actor.Member!.Value, e)),
+        AlertEvent.Voted e => view.With(e.Alert, alert => alert with { Result = e.Result }),
         AlertEvent.Answered e => view.With(e.Alert, alert => alert with { Answers = alert.Answers.SetItem(recorded.Actor.Member!.Value.Value, e.Done) }),
         AlertEvent.Ended e => view.With(e.Alert, alert => alert with { End = e.Why }),
         _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
@@ -37,6 +46,25 @@ public sealed record Alert(
 {
     public static ImmutableSortedDictionary<string, AlertAnswer> NoAnswers { get; } = ImmutableSortedDictionary.Create<string, AlertAnswer>(StringComparer.Ordinal);
 
+    /// <summary>Set where each is asked to call their own legislators.</summary>
+    [Id(10)]
+    public CallScript? Script { get; init; }
+
+    [Id(11)]
+    public ImmutableArray<CallReport> Reports { get; init; } = [];
+
+    [Id(12)]
+    public CallResult? Result { get; init; }
+
+    /// <summary>"By Jun 3, 5:00 p.m.: Call your senator".</summary>
+    public static string InWords(DateTimeOffset due, string ask) => string.Create(CultureInfo.InvariantCulture,
+        $"By {California.Local(due):MMM d, h:mm} {(California.Local(due).Hour < 12 ? "a.m." : "p.m.")}: {ask}");
+
+    public ImmutableArray<CallTarget> TargetsOf(MemberId member) => Members.FirstOrDefault(asked => asked.Member == member)?.Calls ?? [];
+
+    public CallReport? ReportOf(MemberId member, LegislatorId legislator) =>
+        Reports.FirstOrDefault(report => (report.Member, report.Legislator) == (member, legislator));
+
     public bool Asks(MemberId member) => Members.Any(asked => asked.Member == member);
 
     public AlertAnswer? AnswerOf(MemberId member) => Answers.TryGetValue(member.Value, out var done) ? done : null;
@@ -51,6 +79,20 @@ public sealed record Alert(
     {
         Members = Members.RemoveAll(asked => asked.Member != member),
         Answers = AnswerOf(member) is { } own ? NoAnswers.Add(member.Value, own) : NoAnswers,
+        Reports = Reports.RemoveAll(report => report.Member != member),
+        Result = Result?.For(TargetsOf(member)),
+    };
+
+    internal Alert With(CallReport report) => this with
+    {
+        Reports = Reports.RemoveAll(other => (other.Member, other.Legislator) == (report.Member, report.Legislator)).Add(report),
+        Answers = Answers.SetItem(report.Member.Value, AlertAnswer.Called),
+    };
+
+    internal Alert Without(MemberId member, AlertEvent.CallTakenBack e) => this with
+    {
+        Reports = Reports.RemoveAll(report => (report.Member, report.Legislator) == (member, e.Legislator)),
+        Answers = e.IsUnanswered ? Answers.Remove(member.Value) : Answers,
     };
 }
 
@@ -75,7 +117,13 @@ public sealed class AlertSight : ISight<AlertView, AlertEvent>
         : recorded.Event switch
         {
             AlertEvent.Called e when e.Members.Any(asked => asked.Member == viewer.Member) => recorded with { Event = e with { Members = e.Members.RemoveAll(asked => asked.Member != viewer.Member) } },
-            AlertEvent.Answered when recorded.Actor.Member == viewer.Member => recorded,
+            AlertEvent.Answered or AlertEvent.CallReported or AlertEvent.CallTakenBack
+                when recorded.Actor.Member == viewer.Member => recorded,
+            AlertEvent.Reworded e when view.Find(e.Alert)?.Asks(viewer.Member) == true => recorded,
+            AlertEvent.Voted e when view.Find(e.Alert)?.TargetsOf(viewer.Member) is { IsEmpty: false } own => recorded with
+            {
+                Event = new AlertEvent.Voted(e.Alert, e.Result.For(own), [.. e.Changed.Intersect(own.Select(one => one.Legislator))]),
+            },
             AlertEvent.Ended e when view.Find(e.Alert)?.Asks(viewer.Member) == true => recorded,
             _ => null,
         };

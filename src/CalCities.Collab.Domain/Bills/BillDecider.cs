@@ -9,7 +9,7 @@ namespace CalCities.Collab.Bills;
 public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEvent>
 {
     public static BillView Initial => BillView.Unknown;
-    public static int FoldVersion => 8;
+    public static int FoldVersion => 9;
 
     public static Decision<BillEvent> Decide(BillView state, BillCommand command, Circumstances given) =>
         command is not (BillCommand.Observe or BillCommand.EndSession) ? ByHand(state, command, given) : (state, command) switch
@@ -135,6 +135,7 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
     {
         Motion = seen.Motion ?? (seen.MotionId == before.MotionId ? before.Motion : null),
         File = seen.File ?? before.File,
+        Display = seen.MotionId == before.MotionId && (seen.Motion ?? before.Motion) is not null ? before.Display : seen.Display,
         Passed = seen.Passed ?? before.Passed,
         Votes = seen.Votes ?? before.Votes,
     };

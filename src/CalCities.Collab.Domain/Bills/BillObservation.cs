@@ -157,6 +157,16 @@ public sealed record RollCall(
     string Location, DateOnly Date, int Sequence, long MotionId, string? Motion, string? File,
     int Ayes, int Noes, int NotVoting, bool? Passed, ImmutableArray<RollCallVote>? Votes)
 {
+    /// <summary>The motion's id of the demonstration's roll calls, which no extract can have. An import removes them.</summary>
+    public const long MadeUp = -1;
+
+    /// <summary>What the floor's display said. Null where the motion is known, which says the same.</summary>
+    [Id(11), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Display { get; init; }
+
+    [JsonIgnore]
+    public RollCallKind Kind => RollCallMotions.KindOf(Motion ?? Display);
+
     public bool IsSameAs(RollCall other) =>
         (Location, Date, Sequence, MotionId) == (other.Location, other.Date, other.Sequence, other.MotionId);
 }

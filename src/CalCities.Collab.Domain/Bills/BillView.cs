@@ -74,8 +74,13 @@ public sealed record BillView(
     public static BillView Fold(BillView view, Recorded<BillEvent> recorded)
     {
         var next = Fold(view, recorded.Event, recorded.Time);
+        if (RemovesMadeUpVotes(recorded.Event, recorded.Actor))
+            next = next with { RollCalls = next.RollCalls.RemoveAll(call => call.MotionId == RollCall.MadeUp) };
         return MarksAsImported(recorded.Event, recorded.Actor) is { } isImported ? next with { IsImported = isImported } : next;
     }
+
+    public static bool RemovesMadeUpVotes(BillEvent happened, ActorName by) =>
+        happened is BillEvent.Observed && by.Program == ImportProgram;
 
     /// <summary>A bill is imported from when an import introduces it until the demonstration takes it over. Null: no change.</summary>
     public static bool? MarksAsImported(BillEvent happened, ActorName by) => (happened, by.Program) switch

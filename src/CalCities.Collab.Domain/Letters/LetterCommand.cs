@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
 
@@ -13,7 +14,7 @@ public abstract record LetterCommand : ICommand
 
     ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) =>
         this is StandApart or Begin or Finish && new CityLettersId(to.Key).Bill is var bill
-            ? [bill.Stream, PositionId.Of(bill).Stream, SampleLetterId.Of(bill).Stream] : [];
+            ? [bill.Stream, PositionId.Of(bill).Stream, SampleLetterId.Of(bill).Stream, LegislatureId.California.Stream] : [];
 
     /// <summary>The city has a position of its own, which is not the league's, and by which authority.</summary>
     [GenerateSerializer, Immutable, Alias("letters.stand-apart")]

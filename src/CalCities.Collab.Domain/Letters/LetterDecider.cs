@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
 
@@ -46,7 +48,7 @@ public sealed class LetterDecider : IDecider<CityLetters, LetterCommand, LetterE
             LetterCommand.Finish c => state.Find(c.Letter) is { Stage: LetterStage.Finished } ? Decision<LetterEvent>.Accept() : Draft(state, c.Letter, letter =>
                 state.Against(letter, bill!, league) is { } refusal ? refusal
                 : letter.Missing.ToArray() is { Length: > 0 } missing ? LetterRefusals.Unfilled(missing)
-                : new LetterEvent.Finished(c.Letter, Cited(bill!), by)),
+                : new LetterEvent.Finished(c.Letter, Cited(bill!) with { Copies = CopiesFor(id.City, LegislatureFact.In(given)) }, by)),
 
             LetterCommand.Reopen c => state.Find(c.Letter)?.Stage switch
             {
@@ -75,13 +77,11 @@ public sealed class LetterDecider : IDecider<CityLetters, LetterCommand, LetterE
     public static Citation Cited(BillFact bill) =>
         bill.Prints.FirstOrDefault() is { } print ? new(bill.Number, bill.Authors, bill.Subject, print.Id, print.Action, print.Date) : new(bill.Number, bill.Authors, bill.Subject, "", "", null);
 
+    public static string? CopiesFor(CityId city, Legislature legislature) =>
+        string.Join("; ", legislature.Representing(city).Select(person => person.TitledName)) is { Length: > 0 } names ? names : null;
+
     /// <summary>What the Governor is asked by who has this position: to sign (true), to veto (false), or nothing that they could do.</summary>
-    public static bool? AsksToSign(Position position) => position switch
-    {
-        Position.Support or Position.Sponsor => true,
-        Position.Oppose or Position.OpposeUnlessAmended => false,
-        _ => null,
-    };
+    public static bool? AsksToSign(Position position) => PositionFact.AsksForAye(position);
 
     private static Decision<LetterEvent> StandApart(CityLetters state, LetterCommand.StandApart c, Circumstances given, BillFact bill, PositionFact? league, Byline by) =>
         c.Words?.AsPosition(MaxConditionLength) is not { } words ? LetterRefusals.BadWords

@@ -78,4 +78,9 @@ public sealed record Authority(AuthorityKind Kind, DateOnly On);
 
 /// <summary>What a letter is on: the measure as it was when the letter was finished. Print: the version's id, its action ("Amended Senate") and day; empty where none was known.</summary>
 [GenerateSerializer, Immutable, Alias("letters.citation")]
-public sealed record Citation(string Number, string Authors, string Subject, string Print, string Action, DateOnly? Printed);
+public sealed record Citation(string Number, string Authors, string Subject, string Print, string Action, DateOnly? Printed)
+{
+    /// <summary>The city's own legislators, who get a copy; null where the hub knew of none.</summary>
+    [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Copies { get; init; }
+}

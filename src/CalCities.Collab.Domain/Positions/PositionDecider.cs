@@ -207,6 +207,14 @@ public sealed record PositionFact(string Number, MotionWords Words, GroupId? Gro
     /// <summary>Whether someone who has this position asks the Legislature for anything: with the others go neither letters nor alerts.</summary>
     public static bool Asks(Position? position) => position is not (null or Position.Neutral or Position.Watch or Position.NoPosition or Position.PendingReview);
 
+    /// <summary>True if the position asks for an aye and false for a no. Null for those that ask for neither, such as Watch.</summary>
+    public static bool? AsksForAye(Position position) => position switch
+    {
+        Position.Support or Position.Sponsor => true,
+        Position.Oppose or Position.OpposeUnlessAmended => false,
+        _ => null,
+    };
+
     /// <summary>A position as a city says it that shares it: it supports what the league sponsors.</summary>
     public static MotionWords Shared(MotionWords words) => words.Position is Position.Sponsor ? words with { Position = Position.Support } : words;
 

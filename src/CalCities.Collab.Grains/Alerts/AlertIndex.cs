@@ -2,12 +2,12 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Alerts;
 
-/// <summary>Who is asked to act and has not answered. Topics: a member's id.</summary>
+/// <summary>Who is asked to act and has not answered, and the answers. Topics: a member's id.</summary>
 internal sealed class AlertIndex : IIndex
 {
     public string Name => "alerts";
-    public int Version => 1;
-    public IReadOnlyList<string> Tables => ["alerts", "alert_members"];
+    public int Version => 2;
+    public IReadOnlyList<string> Tables => ["alerts", "alert_members", "alert_answers"];
 
     public void Project(Recorded<object> recorded, IndexBatch batch)
     {
@@ -26,8 +26,20 @@ internal sealed class AlertIndex : IIndex
                 break;
 
             case AlertEvent.Answered e when recorded.Actor.Member is { } member:
-                batch.Run("delete from alert_members where member = @member and bill = @bill and alert = @alert", new { member = member.Value, bill, alert = e.Alert });
-                batch.Touch(member.Value);
+                Answer(batch, bill, e.Alert, member.Value, e.Done);
+                break;
+
+            case AlertEvent.CallReported e when recorded.Actor.Member is { } member:
+                Answer(batch, bill, e.Alert, member.Value, AlertAnswer.Called);
+                break;
+
+            case AlertEvent.CallTakenBack { IsUnanswered: true } e when recorded.Actor.Member is { } member:
+                Answer(batch, bill, e.Alert, member.Value, null);
+                break;
+
+            case AlertEvent.Reworded e:
+                batch.Run("update alerts set ask = @Ask where bill = @bill and alert = @Alert", new { bill, e.Alert, e.Ask });
+                batch.TouchFound("select member from alert_members where bill = @key", bill);
                 break;
 
             case AlertEvent.Ended e:
@@ -35,5 +47,16 @@ internal sealed class AlertIndex : IIndex
                 batch.TouchFound("select member from alert_members where bill = @key", bill);
                 break;
         }
+    }
+
+    private static void Answer(IndexBatch batch, string bill, int alert, string member, AlertAnswer? done)
+    {
+        var row = new { bill, alert, member, done = (int?)done };
+        batch.Run("delete from alert_members where member = @member and bill = @bill and alert = @alert", row);
+        batch.Run("delete from alert_answers where member = @member and bill = @bill and alert = @alert", row);
+        batch.Run(done is null
+            ? "insert into alert_members (member, bill, alert) values (@member, @bill, @alert)"
+            : "insert into alert_answers (member, bill, alert, done) values (@member, @bill, @alert, @done)", row);
+        batch.Touch(member);
     }
 }

@@ -32,4 +32,12 @@ public sealed class AlertQueries
             where m.member = @member and a.ended = 0 and a.due > @now order by a.due, a.bill, a.alert limit @limit
             """, new { member = member.Value, now = now.ToUnixTimeMilliseconds(), limit = MaxRows }, cancellationToken: cancel)))
             .Select(row => new AlertRow(new(row.Bill), (int)row.Alert, row.Number, row.Ask, DateTimeOffset.FromUnixTimeMilliseconds(row.Due)))]), cancel);
+
+    /// <summary>Everyone's answers on a bill. The caller checks who may see them.</summary>
+    public Task<ILookup<MemberId, AlertAnswer>> AnswersOn(BillId bill, CancellationToken cancel = default) => database.Read(async db =>
+    {
+        var rows = await db.QueryAsync<(string Member, long Done)>(new CommandDefinition(
+            "select member, cast(done as bigint) from alert_answers where bill = @Value", new { bill.Value }, cancellationToken: cancel));
+        return rows.ToLookup(row => new MemberId(row.Member), row => (AlertAnswer)row.Done);
+    }, cancel);
 }

@@ -217,7 +217,8 @@ internal sealed partial class ExtractReader
         Of(rollCalls, row.Text("bill_id")).Add(new RollCallRow(
             row.Text("location_code"), row.Moment("vote_date_time"), row.Count("vote_date_seq"), row.Number("motion_id"),
             row.OptionalCount("ayes") ?? 0, row.OptionalCount("noes") ?? 0, row.OptionalCount("abstain") ?? 0,
-            row.OptionalText("vote_result") switch { "(PASS)" => true, "(FAIL)" => false, _ => null }, row.OptionalText("file_location"), []));
+            row.OptionalText("vote_result") switch { "(PASS)" => true, "(FAIL)" => false, _ => null }, row.OptionalText("file_location"), [])
+        { Display = row.OptionalText("display_lines") });
         return null;
     }
 
@@ -319,10 +320,15 @@ internal sealed partial class ExtractReader
            let row = same.Last()
            let votes = row.Votes.OrderBy(v => v.Order).ThenBy(v => v.Vote.Name, StringComparer.Ordinal).Select(v => v.Vote).ToImmutableArray()
            select new RollCall(row.Location, same.Key.Date, row.Sequence, row.MotionId, motions.GetValueOrDefault(row.MotionId), FileOf(row.File),
-               row.Ayes, row.Noes, row.NotVoting, row.Passed, votes.IsEmpty ? null : votes) into rollCall
+               row.Ayes, row.Noes, row.NotVoting, row.Passed, votes.IsEmpty ? null : votes)
+           { Display = motions.ContainsKey(row.MotionId) ? null : Displayed(row.Display) } into rollCall
            orderby rollCall.Date, rollCall.Sequence, rollCall.MotionId
            select rollCall,
     ];
+
+    /// <summary>The lines of a floor's display as one, without the item's number on the file, which comes first.</summary>
+    private static string? Displayed(string? lines) =>
+        BillAction.Collapse(FileNumber().Replace(Tags().Replace(lines ?? "", " "), "")) is { Length: > 0 } words ? words : null;
 
     /// <summary>A file is told by name or by code; a code that no table explains tells nothing.</summary>
     private string? FileOf(string? told) =>
@@ -349,9 +355,18 @@ internal sealed partial class ExtractReader
     [GeneratedRegex(@"\A[AS]F[0-9]{4}\z", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex FileCode();
 
+    [GeneratedRegex("<[^>]*>", RegexOptions.CultureInvariant, Timeout.Infinite)]
+    private static partial Regex Tags();
+
+    [GeneratedRegex(@"\A\s*(?:File \d+|F# *\d+|W/O Reference to File)?(?:\s*\d\w\w Ex\b)?", RegexOptions.None, Timeout.Infinite)]
+    private static partial Regex FileNumber();
+
     private sealed record BillRow(BillNumber Number, DateTime AsOf, string? LatestVersion, BillPlace Place);
 
     private sealed record RollCallRow(
         string Location, DateTime At, int Sequence, long MotionId, int Ayes, int Noes, int NotVoting, bool? Passed, string? File,
-        List<(int Order, RollCallVote Vote)> Votes);
+        List<(int Order, RollCallVote Vote)> Votes)
+    {
+        public string? Display { get; init; }
+    }
 }

@@ -33,4 +33,12 @@ internal sealed class AlertAudience(GroupQueries groups, CityQueries cities, Mem
                 select new AskedMember(member.Member, home is null ? "" : names.GetValueOrDefault(home.Division, ""))]
         );
     }
+
+    /// <summary>The officials of these cities, each with their own city's legislators to call.</summary>
+    public async Task<ImmutableArray<AskedMember>> Calling(Dictionary<CityId, ImmutableArray<CallTarget>> calls)
+    {
+        var (_, asked) = await Of(ImmutableHashSet<GroupId>.Empty, calls.Keys.ToHashSet());
+        var people = await members.Everyone();
+        return [.. asked.Select(one => one with { Calls = calls[people[one.Member].Home!.Value] })];
+    }
 }

@@ -9,7 +9,7 @@ internal sealed class AlertPageRights : IRights
 {
     public static ImmutableArray<Right> Rows { get; } =
     [
-        new("any", Relations.SignedIn, WebRefusals.SignInFirst, "page /alerts/{Bill}"),
+        new("any", Relations.SignedIn, WebRefusals.SignInFirst, "page /alerts/{Bill}", "page /alerts/{Bill}/coverage"),
         new("any", ActorKinds.Staff, AlertRefusals.OnlyStaff, "page /alerts/{Bill}/answers"),
     ];
 }

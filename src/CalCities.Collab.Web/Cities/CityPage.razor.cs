@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Conversations;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
@@ -16,6 +17,7 @@ public sealed partial class CityPage : LiveComponent
     internal const int AtFirst = 30;
 
     private Watch<CityView>? city;
+    private Watch<LegislatureView>? legislature;
     private IndexWatch<Officials>? officials;
     private IndexWatch<ConversationList>? conversations;
     private IndexWatch<RosterRow[]>? assembly;
@@ -45,6 +47,7 @@ public sealed partial class CityPage : LiveComponent
             return;
         }
 
+        legislature = await Watch<LegislatureSight, LegislatureView, LegislatureEvent>(LegislatureId.California.Stream);
         city = await Watch<CitySight, CityView, CityEvent>(Id.Stream);
         looked = true;
         if (view is null)

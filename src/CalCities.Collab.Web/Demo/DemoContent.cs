@@ -17,6 +17,9 @@ internal sealed record DemoContent(
     /// <summary>The day from which its dates count.</summary>
     public DateOnly FirstDay { get; init; }
 
+    /// <summary>It has no roll calls.</summary>
+    public bool IsSmall { get; init; }
+
     /// <summary>When it was read.</summary>
     public DateTimeOffset Now { get; init; }
 
@@ -55,7 +58,7 @@ internal sealed class DemoFiles(string root, bool isSmall)
     public DemoContent Read(DemoCalendar calendar)
     {
         var each = parsed.Value.Select(file => new DemoReader(file.Name, calendar, HashOfPicture).Read<DemoContent>(file.Node));
-        return each.Aggregate((all, more) => all.And(more)) with { FirstDay = calendar.FirstDay, Now = calendar.Now };
+        return each.Aggregate((all, more) => all.And(more)) with { FirstDay = calendar.FirstDay, Now = calendar.Now, IsSmall = isSmall };
     }
 
     /// <summary>

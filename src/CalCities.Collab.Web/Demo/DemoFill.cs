@@ -3,6 +3,7 @@ using CalCities.Collab.Articles;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
 
@@ -69,6 +70,7 @@ internal sealed class DemoFill(
             clock.StepTo(calendar.Beginning);
             await Found(calendar.FirstDay, cancel);
             await Task.WhenAll(player.Files.Pictures.Select(picture => player.Store.Save(Pictures.Kind, picture, cancel)));
+            await SeatLegislators(content, cancel);
             await AllOf(content.Bills.Select(bill => Observe(bill, content)), cancel);
             await player.CatchUp(cancel);
             foreach (var minute in content.History().GroupBy(act => act.At).OrderBy(acts => acts.Key))
@@ -87,6 +89,16 @@ internal sealed class DemoFill(
         }
 
         await Join(Follower)(cancel);
+    }
+
+    /// <summary>Not where an extract was imported first: the ids would be those of real legislators.</summary>
+    private async Task SeatLegislators(DemoContent content, CancellationToken cancel)
+    {
+        var known = ((await player.Ask(LegislatureId.California.Stream)).Fact as LegislatureFact)?.View.Legislators ?? [];
+        if (known.Any(person => person.Latest.First.Length > 0))
+            return;
+        await Send(LegislatureId.California, "seats", DemoLegislature.Members, cancel);
+        await Send(LegislatureId.California, "details", DemoLegislature.Details(content), cancel);
     }
 
     /// <summary>The league's groups and cities, and the personas in their seats.</summary>

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.IO.Compression;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Library;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
@@ -54,10 +55,10 @@ public static class LetterFiles
     }
 
     /// <summary>A letter on paper: as it was finished, or a draft as it would read now. Against: what stands against finishing it now.</summary>
-    internal static Paper PaperOf(Letter letter, BillFact bill, Refusal? against, DateTimeOffset now) =>
+    internal static Paper PaperOf(Letter letter, BillFact bill, Refusal? against, DateTimeOffset now, string? copies) =>
         (letter.Stage as LetterStage.Sent)?.Before is { } sent ? LetterPaper.Of(letter, sent.Cites, Pacific.Day(sent.At))
         : letter.Stage is LetterStage.Finished finished ? LetterPaper.Of(letter, finished.Cites, Pacific.Day(finished.At), against)
-        : LetterPaper.Of(letter, LetterDecider.Cited(bill), Pacific.Day(now));
+        : LetterPaper.Of(letter, LetterDecider.Cited(bill) with { Copies = copies }, Pacific.Day(now));
 
     /// <summary>A letter as who asks may read it now; null when there is none that they may read.</summary>
     private static async Task<Paper?> Look(LiveTopics topics, HttpContext http, CityLettersId id, string number, TimeProvider clock)
@@ -71,8 +72,9 @@ public static class LetterFiles
         if (letters?.Find(letter) is not { } found || bill.View is not { } view || BillDecider.Tell(view) is not BillFact measure)
             return null;
         var against = letters.Against(found, measure, PositionDecider.Tell(position ?? PositionView.Nothing) as PositionFact);
+        var copies = LetterDecider.CopiesFor(id.City, await topics.Legislature(cancel));
         var library = http.RequestServices.GetRequiredService<LibraryQueries>();
-        return await library.WithCited(PaperOf(found, measure, against, clock.GetUtcNow()));
+        return await library.WithCited(PaperOf(found, measure, against, clock.GetUtcNow(), copies));
     }
 
     private static string FileOf(LetterRow row, bool asPdf) => string.Create(CultureInfo.InvariantCulture, $"{row.City}-{row.Letter}.{(asPdf ? "pdf" : "docx")}");

@@ -3,6 +3,7 @@ using System.Globalization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Live;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Positions;
@@ -29,6 +30,7 @@ public sealed partial class LetterPage : LiveComponent
     private KeptFields? fields;
     private Watch<CityLetters>? letters;
     private Watch<BillView>? bill;
+    private Watch<LegislatureView>? legislature;
     private Watch<PositionView>? position;
     private IndexWatch<HearingList>? hearings;
     private IndexWatch<LetterRules>? rules;
@@ -56,7 +58,8 @@ public sealed partial class LetterPage : LiveComponent
         : Letter with { Answers = Letter.Answers.SetItems(typed.Where(answer => !IsOfAuthority(answer.Key))), Authority = typed.Keys.Any(IsOfAuthority) ? Typed() : Letter.Authority };
 
     private string[] Missing => [.. Now.Missing];
-    private Paper Paper => LetterFiles.PaperOf(Now, Measure, Against, Clock.GetUtcNow());
+    private Paper Paper => LetterFiles.PaperOf(Now, Measure, Against, Clock.GetUtcNow(),
+        LetterDecider.CopiesFor(Id.City, (legislature?.View ?? LegislatureView.Empty).Lookup()));
 
     /// <summary>Whether the bill has left whom the letter is to.</summary>
     private bool IsPassedBy => !Measure.HasEnded && hearings?.Result is { } known && !LetterWay.All(bill!.View!, Clock.GetUtcNow(), known).Any(to => (to.Kind, to.Code) == (Letter!.To.Kind, Letter.To.Code));
@@ -86,6 +89,7 @@ public sealed partial class LetterPage : LiveComponent
             position = await Watch<PositionSight, PositionView, PositionEvent>(PositionId.Of(Id.Bill).Stream);
             hearings = await WatchIndex(HearingQueries.TopicOf(Id.Bill), "rows", cancel => Hearings.Of(Id.Bill, cancel), static (_, all) => all);
             rules = await WatchIndex(HearingQueries.TopicOfLetterRules, "all", Hearings.LetterRules, static (_, all) => all);
+            legislature = await Watch<LegislatureSight, LegislatureView, LegislatureEvent>(LegislatureId.California.Stream);
             bill = await Watch<BillSight, BillView, BillEvent>(Id.Bill.Stream);
         }
 

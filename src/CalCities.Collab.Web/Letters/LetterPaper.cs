@@ -43,6 +43,7 @@ internal static class LetterPaper
         PaperPart.Plain(" "),
         PaperPart.Plain(Or(letter.Answer(LetterText.Signer), "Who signs")),
         PaperPart.Plain(Or(letter.Answer(LetterText.City), "Your city’s name")),
+        .. cites.Copies is { } copies ? [PaperPart.Plain($"cc: {copies}")] : Array.Empty<PaperPart>(),
     ]);
 
     /// <summary>A sample as cities will meet it.</summary>

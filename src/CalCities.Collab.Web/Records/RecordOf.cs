@@ -4,8 +4,10 @@ using CalCities.Collab.BillLists;
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Conversations;
+using CalCities.Collab.Counts;
 using CalCities.Collab.Following;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Members;
 using CalCities.Collab.Roadmaps;
@@ -65,6 +67,9 @@ internal sealed class RecordOf
                 return who == person;
             // What someone follows, searches, applies or registers for, or notes is theirs alone.
             if (recorded.Event is FollowingEvent or RoundEvent or RoadmapEvent or BriefingEvent or SavedSearchEvent)
+                return false;
+            // Only staff, and who wrote it, may see these.
+            if (recorded.Event is AcquaintanceEvent or CountEvent)
                 return false;
             if (recorded.Event is BillListEvent happened && !IsOnSharedList(happened))
                 return false;

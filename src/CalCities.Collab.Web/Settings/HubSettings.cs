@@ -73,6 +73,8 @@ internal static class HubSettings
         new("Backups:At", "When, in California time.", "03:15", "02:30") { Form = Form.Time },
         new("Backups:Keep", "Of how many days they are kept.", "30", "14") { Form = Form.Number(1) },
 
+        new("OpenStates:Address", "The zip or CSV of legislators’ offices and committees that staff download.",
+            "https://data.openstates.org/people/current/ca.csv", "The zip of Open States’ repository of people.") { Form = Form.Link },
         new("Extracts:Folder", "The folder whose zips of the Legislature’s extract are imported.", "/var/lib/collab/extracts",
             "extracts beside the SQLite file, else data/extracts."),
         new("Extracts:Address", "The zip to download each day. {day} stands for Mon, Tue and so on.",

@@ -130,7 +130,7 @@ public sealed class LayersTests
                                                                   where IsId(type) || typeof(Fact).IsAssignableFrom(type)
                                                                       || type.Namespace is "CalCities.Collab.Notices"
                                                                       || type == typeof(BillSpelling) || type == typeof(SpelledBill)
-                                                                      || type == typeof(Threads.PostWords)
+                                                                      || type == typeof(Threads.PostWords) || type == typeof(RollCall)
                                                                   select type);
 
     /// <summary>Events, with all that is reached through their properties.</summary>

@@ -16,6 +16,9 @@ internal sealed class BillChronicle(BillNumber bill, ImmutableArray<DemoCommitte
     private Chapter? chapter;
     private DateOnly day;
 
+    /// <summary>One for each step that has a count.</summary>
+    public List<RollCall> RollCalls { get; } = [];
+
     private string OtherHouse => house == "Senate" ? "Assembly" : "Senate";
 
     private Where Last => new(history[^1].House, history[^1].Secondary, history[^1].Location, history[^1].Status);
@@ -27,9 +30,15 @@ internal sealed class BillChronicle(BillNumber bill, ImmutableArray<DemoCommitte
         day = DateOnly.ParseExact(words[0], "yyyy-MM-dd", CultureInfo.InvariantCulture);
         DemoCommittee[] to = [.. words[2..].Where(word => word[0] == 'C').Select(Named)];
         var print = words.FirstOrDefault(word => word.All(char.IsAsciiDigit));
-        var count = words[2..].Select(word => word.Split('-')).FirstOrDefault(parts => parts.Length == 2) is [var ayes, var noes]
-            ? $" (Ayes {ayes}. Noes {noes}.)"
-            : "";
+        var count = "";
+        if (words[2..].Select(word => word.Split('-')).FirstOrDefault(parts => parts.Length == 2) is [var ayes, var noes])
+        {
+            count = $" (Ayes {ayes}. Noes {noes}.)";
+            var committee = words[1] is "do-pass" ? known.FirstOrDefault(one => one.Code == Last.Location) : null;
+            if (committee is not null || words[1] is not "do-pass")
+                RollCalls.Add(DemoLegislature.RollCall(bill, house, committee, day, int.Parse(ayes, null), int.Parse(noes, null)));
+        }
+
         committees.AddRange(to.Except(committees));
         var inChapter = words.FirstOrDefault(word => word is ['c', 'h', >= '0' and <= '9', ..])?[2..];
         Print(words[1], print is null ? null : int.Parse(print, CultureInfo.InvariantCulture));

@@ -20,7 +20,7 @@ internal sealed record DemoBill(
             {
                 FullName = $"{author.First} {author.Last}".Trim(),
             });
-        return told.Observation(Subject, [.. authors]);
+        return told.Observation(Subject, [.. authors]) with { RollCalls = content.IsSmall ? null : [.. told.RollCalls] };
     }
 
     /// <summary>Stores its texts and analyses first.</summary>
@@ -47,7 +47,8 @@ internal sealed record DemoBill(
 internal sealed record DemoAuthor(string First, string Last, int District, string Party);
 
 /// <summary>A committee's code and name in the Legislature's extract, and its short form in a bill's history.</summary>
-internal sealed record DemoCommittee(string Code, string Name, string Short)
+/// <param name="Districts">Its made-up members; without them, the demonstration picks some.</param>
+internal sealed record DemoCommittee(string Code, string Name, string Short, ImmutableArray<int> Districts)
 {
     public Committee Committee => new(Code, Code[1] == 'S' ? "Senate" : "Assembly", Name);
 }

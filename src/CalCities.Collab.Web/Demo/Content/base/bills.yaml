@@ -2,7 +2,8 @@
 committees:
 - { code: CX25, name: Appropriations, short: APPR. }
 - { code: CX09, name: Higher Education, short: HIGHER ED. }
-- { code: CX10, name: Housing and Community Development, short: H. & C.D. }
+- { code: CX10, name: Housing and Community Development, short: H. & C.D.,
+    districts: [4, 27, 36, 30, 47, 74, 2, 12, 21, 41, 1, 32] }
 - { code: CX13, name: Judiciary, short: JUD. }
 - { code: CX15, name: Local Government, short: L. GOV. }
 - { code: CX16, name: Natural Resources, short: NAT. RES. }

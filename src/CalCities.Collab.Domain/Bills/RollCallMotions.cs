@@ -1,0 +1,59 @@
+using System.Text.RegularExpressions;
+
+namespace CalCities.Collab.Bills;
+
+/// <summary>What a roll call decided.</summary>
+public enum RollCallKind
+{
+    /// <summary>The Legislature hasn't published the motion, or it has a form that the hub doesn't know.</summary>
+    Unknown = 0,
+
+    /// <summary>An aye advances the bill: do pass, third reading, consent, concurrence.</summary>
+    OnTheBill = 1,
+
+    /// <summary>An amendment, a referral, the suspense file, reconsideration and the like.</summary>
+    Procedural = 2,
+}
+
+/// <summary>Tells votes on a bill from procedural ones by the words of the motion. Only known forms count as votes on the bill.</summary>
+public static partial class RollCallMotions
+{
+    private const RegexOptions Options = RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture;
+
+    private const string Measure = @"([AS][A-Z]{1,2}|HR)(X\d)? ?\d+";
+
+    /// <summary>A legislator or committee, as floors cut them short: "Boerner Horvath et a", "B. &amp; F.R. (Skinner)".</summary>
+    private const string Name = @"[\w.,'’()&-]+( [\w.,'’()&-]+){0,6}";
+
+    public static RollCallKind KindOf(string? motion)
+    {
+        var words = BillAction.Collapse(motion ?? "");
+        if (Procedural().IsMatch(words))
+            return RollCallKind.Procedural;
+        return InCommittee().IsMatch(words) || OnAssemblyFloor().IsMatch(words) || OnSenateFloor().IsMatch(words)
+            ? RollCallKind.OnTheBill
+            : RollCallKind.Unknown;
+    }
+
+    [GeneratedRegex(
+        @"\b(motions?|reconsider\w*|suspense|amend by|amendments? set|table|appeal|rescind\w*|inactive|withdraw\w*|postpone\w*|waive\w*"
+        + @"|suspend\w*|recommit\w*|taken up|be returned|rules? \d+)\b|\A(be )?re-?refer", Options, Timeout.Infinite)]
+    private static partial Regex Procedural();
+
+    [GeneratedRegex(
+        @"\A(do pass|be adopted)\b|\A(with recommendation: )?that (the )?(senate|assembly) amendments be concurred in\b",
+        Options, Timeout.Infinite)]
+    private static partial Regex InCommittee();
+
+    [GeneratedRegex(
+        $@"\A{Measure}( {Name})? ((assembly|senate) third reading|third reading urgency|concurrence in senate amendments"
+        + $@"|concurrence - urgency added|consent calendar second day)( by {Name})?( regular session| \w+ extraordinary session)?\z",
+        Options, Timeout.Infinite)]
+    private static partial Regex OnAssemblyFloor();
+
+    [GeneratedRegex(
+        $@"\A(((assembly|senate) 3rd reading|consent calendar( 2nd)?|special consent( #\d+)?|w/o ref\. to file) {Measure}( {Name})?"
+        + $@"( by {Name})?( urgency clause)?|unfinished business {Measure}( {Name})?( urgency clause)? concurrence)\z",
+        Options, Timeout.Infinite)]
+    private static partial Regex OnSenateFloor();
+}

@@ -1,0 +1,16 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Counts;
+
+public sealed class CountRights : IRights
+{
+    public static readonly Right SetLean = new("any", ActorKinds.Staff, CountRefusals.OnlyStaff, "counts.set-lean");
+
+    public static readonly Right See = new("any", ActorKinds.Staff | ActorKinds.ApiToken, CountRefusals.OnlyStaff, "see count");
+
+    public static ImmutableArray<Right> Rows { get; } = [SetLean, See];
+
+    public static bool MaySee(Standing standing) => See.Allows(Relations.Of(standing));
+}

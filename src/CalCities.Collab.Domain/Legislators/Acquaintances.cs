@@ -1,0 +1,110 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Legislators;
+
+/// <summary>The officials who know one legislator well, by that legislator's id.</summary>
+[GenerateSerializer, Immutable, Alias("acquaintances.id")]
+public readonly record struct AcquaintancesId(string Value) : IAggregateId<AcquaintanceCommand, AcquaintanceEvent>
+{
+    public StreamId Stream => new("acquaintances", Value);
+
+    public static AcquaintancesId Of(LegislatorId legislator) => new(legislator.Value);
+
+    public override string ToString() => Value;
+}
+
+[GenerateSerializer, Alias("acquaintances.command")]
+public abstract record AcquaintanceCommand : ICommand
+{
+    private AcquaintanceCommand() { }
+
+    ImmutableArray<StreamId> ICommand.Needs => this is Note ? [LegislatureId.California.Stream] : [];
+
+    /// <summary>"I know this legislator well." How: may be empty.</summary>
+    [GenerateSerializer, Immutable, Alias("acquaintances.note")]
+    public sealed record Note(string How) : AcquaintanceCommand;
+
+    [GenerateSerializer, Immutable, Alias("acquaintances.remove")]
+    public sealed record Remove : AcquaintanceCommand;
+}
+
+[GenerateSerializer, Alias("acquaintances.event")]
+public abstract record AcquaintanceEvent
+{
+    private AcquaintanceEvent() { }
+
+    [GenerateSerializer, Immutable, Alias("acquaintances.noted.v1")]
+    public sealed record Noted(MemberId Member, string How, Byline By) : AcquaintanceEvent;
+
+    [GenerateSerializer, Immutable, Alias("acquaintances.removed.v1")]
+    public sealed record Removed(MemberId Member) : AcquaintanceEvent;
+}
+
+/// <summary>Each official's latest note.</summary>
+[GenerateSerializer, Immutable, Alias("acquaintances.view")]
+public sealed record AcquaintanceView(ImmutableArray<AcquaintanceEvent.Noted> Notes) : IView<AcquaintanceView, AcquaintanceEvent>
+{
+    public static AcquaintanceView Nobody { get; } = new([]);
+
+    public AcquaintanceEvent.Noted? Of(MemberId member) => Notes.FirstOrDefault(note => note.Member == member);
+
+    public static AcquaintanceView Blank(StreamId stream) => Nobody;
+
+    public static AcquaintanceView Fold(AcquaintanceView view, Recorded<AcquaintanceEvent> recorded) => recorded.Event switch
+    {
+        AcquaintanceEvent.Noted e => new(view.Notes.RemoveAll(note => note.Member == e.Member).Add(e)),
+        AcquaintanceEvent.Removed e => new(view.Notes.RemoveAll(note => note.Member == e.Member)),
+        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
+    };
+}
+
+public sealed class AcquaintanceDecider : IDecider<AcquaintanceView, AcquaintanceCommand, AcquaintanceEvent>
+{
+    /// <summary>A sentence or two.</summary>
+    public const int MaxNoteLength = 300;
+
+    public static AcquaintanceView Initial => AcquaintanceView.Nobody;
+
+    public static int FoldVersion => 1;
+
+    public static Decision<AcquaintanceEvent> Decide(AcquaintanceView state, AcquaintanceCommand command, Circumstances given)
+    {
+        if (given.Actor is not Actor.Person by || !LegislatorRights.MayKnow(by.Standing))
+            return LegislatorRefusals.OnlyOfficials;
+        if (command is not AcquaintanceCommand.Note note)
+            return state.Of(by.Member) is null ? Decision<AcquaintanceEvent>.Accept() : new AcquaintanceEvent.Removed(by.Member);
+        var how = PlainText.Line(note.How);
+        if (LegislatureFact.In(given).Find(new(given.To.Key)) is null)
+            return LegislatorRefusals.NoSuchLegislator;
+        if (how.Length > MaxNoteLength)
+            return LegislatorRefusals.BadNote;
+        if (state.Of(by.Member)?.How == how)
+            return Decision<AcquaintanceEvent>.Accept();
+        return new AcquaintanceEvent.Noted(by.Member, how, Byline.Of(by.Standing, GroupId.Board));
+    }
+
+    public static AcquaintanceView Fold(AcquaintanceView state, Recorded<AcquaintanceEvent> recorded) =>
+        AcquaintanceView.Fold(state, recorded);
+
+    public static Fact? Tell(AcquaintanceView state) => null;
+}
+
+/// <summary>Staff see all notes, and an official their own.</summary>
+public sealed class AcquaintanceSight : ISight<AcquaintanceView, AcquaintanceEvent>
+{
+    public static string StreamType => "acquaintances";
+
+    public static bool NumbersAnswers => false;
+
+    public static AcquaintanceView? For(Viewer viewer, AcquaintanceView view) =>
+        SeesAll(viewer) ? view : view.Of(viewer.Member) is { } own ? new([own]) : null;
+
+    public static Recorded<AcquaintanceEvent>? For(Viewer viewer, AcquaintanceView view, Recorded<AcquaintanceEvent> recorded) =>
+        SeesAll(viewer) || recorded.Actor.Member == viewer.Member ? recorded : null;
+
+    private static bool SeesAll(Viewer viewer) => LegislatorRights.SeeWhoKnows.Allows(Relations.Of(viewer.Standing));
+}

@@ -1,0 +1,117 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Legislators;
+
+/// <summary>Answers questions about a <see cref="LegislatureView"/>. Made once for each view.</summary>
+public sealed class Legislature
+{
+    private readonly Dictionary<LegislatorId, Legislator> byId;
+    private readonly Dictionary<District, Legislator> sitting = [];
+    private readonly Dictionary<(string Years, Chamber Chamber, string Name), Legislator?> byName = [];
+    private readonly ILookup<(string Years, Chamber Chamber, string Name), NameLink> links;
+    private readonly Dictionary<string, string> keys = new(StringComparer.Ordinal);
+    private readonly Dictionary<CityId, CityDistricts> districts;
+    private readonly ILookup<District, CityId> cities;
+
+    internal Legislature(LegislatureView view)
+    {
+        View = view;
+        byId = view.Legislators.ToDictionary(person => person.Id);
+        var terms = view.Legislators.SelectMany(person => person.Terms, (person, term) => (Person: person, Term: term)).ToList();
+        Sessions = [.. terms.Select(held => held.Term.Years).Distinct(StringComparer.Ordinal).OrderDescending(StringComparer.Ordinal)];
+        foreach (var (person, term) in terms)
+        {
+            if (term.IsSitting && term.Years == Sessions[0])
+                sitting[term.District] = person;
+            foreach (var name in term.Names)
+            {
+                var key = (term.Years, term.District.Chamber, keys[name] = SearchText.Of(name));
+                byName[key] = byName.TryGetValue(key, out var other) && other?.Id != person.Id ? null : person;
+            }
+        }
+
+        links = view.Links.OrderBy(link => link.From).ToLookup(link => (link.Years, link.Chamber, SearchText.Of(link.Name)));
+        districts = view.Districts.Concat(Map2021.Cities).DistinctBy(city => city.City).ToDictionary(city => city.City);
+        cities = districts.Values.SelectMany(city => city.All(), (city, district) => (city.City, District: district))
+            .ToLookup(pair => pair.District, pair => pair.City);
+        Committees = [.. Corrected(view).OrderBy(one => one.Chamber).ThenBy(one => one.Name, SearchText.Alphabetical)];
+    }
+
+    public LegislatureView View { get; }
+
+    /// <summary>The latest first, as "20252026".</summary>
+    public ImmutableArray<string> Sessions { get; }
+
+    /// <summary>With staff's corrections, and without members who have left.</summary>
+    public ImmutableArray<LegislativeCommittee> Committees { get; }
+
+    /// <summary>Those in office in the latest session, by house and district.</summary>
+    public IEnumerable<Legislator> Sitting =>
+        sitting.OrderBy(seat => (seat.Key.Chamber, seat.Key.Number)).Select(seat => seat.Value);
+
+    public Legislator? Find(LegislatorId id) => byId.GetValueOrDefault(id);
+
+    /// <summary>Null for a vacant seat.</summary>
+    public Legislator? In(District district) => sitting.GetValueOrDefault(district);
+
+    public bool IsSitting(Legislator person) => In(person.Latest.District)?.Id == person.Id;
+
+    /// <summary>Whom a name in a roll call or among a bill's authors means. Null unless it is sure: nobody or several have it.</summary>
+    /// <param name="chamber">Null where it can be either house.</param>
+    public Legislator? Named(string years, Chamber? chamber, string name, DateOnly day)
+    {
+        if (chamber is not { } house)
+        {
+            var (assembly, senate) = (Named(years, Chamber.Assembly, name, day), Named(years, Chamber.Senate, name, day));
+            return assembly is null ? senate : senate is null ? assembly : null;
+        }
+
+        var key = (years, house, keys.GetValueOrDefault(name) ?? SearchText.Of(name));
+        if (links.Count > 0 && links[key].LastOrDefault(link => !(link.From > day)) is { } linked)
+            return Find(linked.Legislator);
+        return byName.GetValueOrDefault(key);
+    }
+
+    public CityDistricts DistrictsOf(CityId city) => districts.GetValueOrDefault(city) ?? new(city, [], []);
+
+    public IEnumerable<CityId> CitiesIn(District district) => cities[district];
+
+    public IEnumerable<Legislator> Representing(CityId city) => DistrictsOf(city).All().Select(In).OfType<Legislator>();
+
+    public LegislativeCommittee? Committee(Chamber chamber, string name)
+    {
+        var key = LegislativeCommittee.KeyOf(chamber, name);
+        return Committees.FirstOrDefault(committee => committee.Key == key);
+    }
+
+    public IEnumerable<(LegislativeCommittee Committee, CommitteeRole Role)> SeatsOf(Legislator person) =>
+        from committee in Committees
+        from member in committee.Members
+        where member.Legislator == person.Id
+        select (committee, member.Role);
+
+    private IEnumerable<LegislativeCommittee> Corrected(LegislatureView view)
+    {
+        var corrections = view.SeatCorrections.ToLookup(seat => seat.Key, StringComparer.Ordinal);
+        var byHand = view.SeatCorrections.Select(seat => new LegislativeCommittee(seat.Chamber, seat.Committee, []));
+        foreach (var committee in view.ImportedCommittees.Concat(byHand).DistinctBy(one => one.Key, StringComparer.Ordinal))
+        {
+            var members = committee.Members;
+            foreach (var seat in corrections[committee.Key])
+            {
+                if (Find(seat.Legislator) is not { } person)
+                    continue;
+                members = members.RemoveAll(member => member.Legislator == person.Id
+                    || (member.Legislator is null && SearchText.Of(member.Name) == SearchText.Of(person.Name)));
+                members = members.Add(new(person.Id, person.Name, seat.Role));
+            }
+
+            yield return committee with { Members = [.. members.Where(member => Serves(member, committee.Chamber))] };
+        }
+    }
+
+    private bool Serves(CommitteeMember member, Chamber chamber) => member.Role != CommitteeRole.NotAMember
+        && (member.Legislator is not { } id || (Find(id) is { } person && IsSitting(person) && person.Latest.District.Chamber == chamber));
+}

@@ -1,0 +1,88 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Legislators;
+
+/// <summary>Legislators of all sessions, their committees, and the districts that were set in place of <see cref="Map2021"/>.</summary>
+[GenerateSerializer, Immutable, Alias("legislators.view")]
+public sealed record LegislatureView(
+    ImmutableArray<Legislator> Legislators, int LastId, ImmutableArray<LegislativeCommittee> ImportedCommittees,
+    DateTimeOffset? CommitteesImportedAt, ImmutableArray<SeatCorrection> SeatCorrections, ImmutableArray<NameLink> Links,
+    ImmutableArray<CityDistricts> Districts) : IView<LegislatureView, LegislatureEvent>
+{
+    private static readonly Memo<LegislatureView, Legislature> Lookups = new();
+
+    public static LegislatureView Empty { get; } = new([], 0, [], null, [], [], []);
+
+    /// <summary>The same, arranged for looking things up.</summary>
+    public Legislature Lookup() => Lookups.Get(this, view => new(view));
+
+    public static LegislatureView Blank(StreamId stream) => Empty;
+
+    public static LegislatureView Fold(LegislatureView view, Recorded<LegislatureEvent> recorded) => recorded.Event switch
+    {
+        LegislatureEvent.Seated e => view.Seat(e.Legislator, e.Term),
+        LegislatureEvent.TermMoved e => view.Move(e),
+        LegislatureEvent.ContactsImported e => e.Contacts.Aggregate(view, (before, one) =>
+            before.With(one.Legislator, person => person with { OpenStatesId = one.OpenStatesId, Imported = one.Contact })),
+        LegislatureEvent.CommitteesImported e => view with { ImportedCommittees = e.Committees, CommitteesImportedAt = recorded.Time },
+        LegislatureEvent.ContactCorrected e => view.With(e.Legislator, person => person with { Corrections = e.Corrections }),
+        LegislatureEvent.SeatCorrected e => view with
+        {
+            SeatCorrections = Put(view.SeatCorrections, e.Seat, e.IsRemoved,
+                other => (other.Key, other.Legislator) == (e.Seat.Key, e.Seat.Legislator)),
+        },
+        LegislatureEvent.NameLinked e => view with { Links = Put(view.Links, e.Link, e.IsRemoved, e.Link.Replaces) },
+        LegislatureEvent.DistrictsSet e => view with { Districts = [.. e.Cities.Concat(view.Districts).DistinctBy(city => city.City)] },
+        _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
+    };
+
+    internal LegislatureView Seat(LegislatorId id, Term term)
+    {
+        if (!Legislators.Any(person => person.Id == id))
+            return this with { Legislators = Legislators.Add(new(id, [term], "", Contact.None, Contact.None)), LastId = LastId + 1 };
+        return With(id, person => person with
+        {
+            Terms = [.. person.Terms.RemoveAll(term.IsSeatOf).Add(term).OrderBy(one => one.Years, StringComparer.Ordinal)
+                .ThenBy(one => one.IsSitting)],
+        });
+    }
+
+    /// <summary>Two terms in one seat and session become one, with the names of both. Someone without a term is gone.</summary>
+    private LegislatureView Move(LegislatureEvent.TermMoved e)
+    {
+        var same = Legislators.FirstOrDefault(person => person.Id == e.To)?.Terms.FirstOrDefault(e.Term.IsSeatOf) ?? e.Term;
+        var joined = (same.IsSitting ? same : e.Term) with { Names = [.. same.Names.Union(e.Term.Names, StringComparer.Ordinal)] };
+        var moved = Seat(e.To, joined).With(e.From, person => person with { Terms = person.Terms.RemoveAll(e.Term.IsSeatOf) });
+        return moved with { Legislators = moved.Legislators.RemoveAll(person => person.Terms.IsEmpty) };
+    }
+
+    private LegislatureView With(LegislatorId id, Func<Legislator, Legislator> change) =>
+        this with { Legislators = [.. Legislators.Select(person => person.Id == id ? change(person) : person)] };
+
+    private static ImmutableArray<T> Put<T>(ImmutableArray<T> all, T one, bool isRemoved, Predicate<T> isReplaced) =>
+        isRemoved ? all.RemoveAll(isReplaced) : all.RemoveAll(isReplaced).Add(one);
+}
+
+/// <summary>What other slices may know: who a name in a roll call is, and who represents a city.</summary>
+[GenerateSerializer, Immutable, Alias("legislators.fact")]
+public sealed record LegislatureFact(LegislatureView View) : Fact
+{
+    public Legislature Legislature => View.Lookup();
+
+    public static Legislature In(Circumstances given) =>
+        (given.Fact<LegislatureFact>(LegislatureId.California.Stream)?.View ?? LegislatureView.Empty).Lookup();
+}
+
+/// <summary>All of it is public.</summary>
+public sealed class LegislatureSight : IActorSight<LegislatureView, LegislatureEvent>
+{
+    public static string StreamType => "legislature";
+
+    public static LegislatureView? For(Viewer viewer, LegislatureView view) => view;
+
+    public static LegislatureView For(Actor? who, LegislatureView view) => view;
+
+    public static Recorded<LegislatureEvent>? For(Viewer viewer, LegislatureView view, Recorded<LegislatureEvent> recorded) => recorded;
+}

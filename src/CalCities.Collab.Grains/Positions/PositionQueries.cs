@@ -1,0 +1,26 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Meetings;
+using Dapper;
+
+namespace CalCities.Collab.Positions;
+
+/// <summary>The league's positions across bills, from their index. Every member may read them.</summary>
+public sealed class PositionQueries
+{
+    private readonly IHubDatabase database;
+
+    internal PositionQueries(IHubDatabase database) => this.database = database;
+
+    /// <summary>Which position was in force when on each of a session's bills, the oldest first.</summary>
+    public Task<ILookup<BillId, PositionPeriod>> Periods(string years, CancellationToken cancel = default) => database.Read(async db =>
+    {
+        const string Select = """
+            select bill, since, cast(position as bigint), prints from position_periods where bill >= @years and bill < @until order by since
+            """;
+        var rows = await db.QueryAsync<(string Bill, long Since, long? Position, string Prints)>(
+            new CommandDefinition(Select, new { years, until = $"{years}A" }, cancellationToken: cancel));
+        return rows.ToLookup(row => new BillId(row.Bill),
+            row => new PositionPeriod(new(row.Since, TimeSpan.Zero), (Position?)row.Position, [.. row.Prints.Split(' ')]));
+    }, cancel);
+}

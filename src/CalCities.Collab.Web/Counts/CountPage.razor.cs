@@ -1,0 +1,147 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Alerts;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Hearings;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
+using CalCities.Collab.Letters;
+using CalCities.Collab.Live;
+using CalCities.Collab.Members;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Shell;
+using Microsoft.AspNetCore.Components;
+
+namespace CalCities.Collab.Counts;
+
+/// <summary>Staff's count of a bill in a committee or on a floor, live.</summary>
+public sealed partial class CountPage : LiveComponent
+{
+    private readonly Sending sending = new();
+    private readonly Dictionary<string, int> order = new(StringComparer.Ordinal);
+    private Dictionary<LegislatorId, VotingRecord> records = [];
+    private Dictionary<string, ImmutableArray<AcquaintanceEvent.Noted>> known = new(StringComparer.Ordinal);
+    private ImmutableArray<CityRow> cities = [];
+    private Watch<BillView>? bill;
+    private Watch<CountView>? leans;
+    private Watch<LegislatureView>? legislature;
+    private Watch<PositionView>? position;
+    private Watch<AlertView>? alerts;
+    private IndexWatch<LetterList>? letters;
+    private IndexWatch<HearingList>? hearings;
+    private IndexWatch<ImmutableDictionary<MemberId, MemberRow>>? people;
+    private Venue? venue;
+    private bool looked;
+
+    [Parameter, EditorRequired] public required string Id { get; set; }
+
+    [SupplyParameterFromQuery(Name = "at")] private string? At { get; set; }
+
+    [Inject] private LetterQueries Letters { get; set; } = null!;
+    [Inject] private HearingQueries Hearings { get; set; } = null!;
+    [Inject] private MemberQueries Members { get; set; } = null!;
+    [Inject] private CityQueries Cities { get; set; } = null!;
+    [Inject] private VotingRecords Records { get; set; } = null!;
+    [Inject] private LiveTopics Views { get; set; } = null!;
+    [Inject] private TimeProvider Clock { get; set; } = null!;
+
+    private bool MaySee => bill?.Viewer is { } viewer && CountRights.MaySee(viewer.Standing);
+
+    private Legislature Legislature => (legislature?.View ?? LegislatureView.Empty).Lookup();
+
+    private ImmutableDictionary<MemberId, MemberRow> People => people?.Result ?? [];
+
+    private IEnumerable<HearingRow> Coming => (hearings?.Result?.Rows ?? []).Where(row =>
+        !row.IsCancelled && row.Hearing.Day >= Pacific.Day(Clock.GetUtcNow())
+        && row.Bills.Any(one => one.Bill.Value == Id && one.Standing == HearingStanding.Set)).OrderBy(row => row.Hearing.Day);
+
+    private List<Venue> Venues => Venue.AllOf(bill!.View!, Coming);
+
+    protected override async Task Follow()
+    {
+        var id = new BillId(Id);
+        bill = id.Number is { Kind: null } ? await Watch<BillSight, BillView, BillEvent>(id.Stream) : null;
+        venue = null;
+        if (MaySee && bill!.View is not null)
+            await FollowCount(id);
+        looked = true;
+    }
+
+    private async Task FollowCount(BillId id)
+    {
+        leans = await Watch<CountSight, CountView, CountEvent>(CountId.Of(id).Stream);
+        legislature = await Watch<LegislatureSight, LegislatureView, LegislatureEvent>(LegislatureId.California.Stream);
+        position = await Watch<PositionSight, PositionView, PositionEvent>(PositionId.Of(id).Stream);
+        alerts = await Watch<AlertSight, AlertView, AlertEvent>(AlertId.Of(id).Stream);
+        letters = await WatchIndex(LetterQueries.TopicOf(id), "sent", cancel => Letters.SentOn(id, cancel), static (_, all) => all);
+        hearings = await WatchIndex(HearingQueries.TopicOf(id), "rows", cancel => Hearings.Of(id, cancel), static (_, all) => all);
+        people = await WatchIndex(MemberQueries.TopicOfAll, "everyone", Members.Everyone, static (_, all) => all);
+        cities = await Cities.All(Gone);
+        records = await Records.Of(id.Number!.Years, Legislature, Gone);
+        // It stays when the bill moves on, so that whoever is watching sees the result.
+        venue = Venues.Find(one => one.Location == At) ?? Venues[0];
+        order.Clear();
+        var members = Count()!.Rows.Select(row => row.Person).OfType<Legislator>().ToList();
+        var notes = await Task.WhenAll(members.Select(person =>
+            Views.Read<AcquaintanceSight, AcquaintanceView, AcquaintanceEvent>(AcquaintancesId.Of(person.Id).Stream, bill!.Viewer, Gone)));
+        known = members.Zip(notes).ToDictionary(one => one.First.Id.Value, one => one.Second.View?.Notes ?? [], StringComparer.Ordinal);
+    }
+
+    private VoteCount? Count()
+    {
+        if (venue is null || bill?.View is not { } view)
+            return null;
+        var count = VoteCount.Of(view, venue, Legislature, leans?.View ?? CountView.Empty);
+        var sent = alerts?.View?.Alerts ?? [];
+        var outreach = new Outreach(letters?.Result?.Rows ?? [], sent, People);
+        var reports = sent.SelectMany(alert => alert.Reports).ToLookup(report => report.Legislator);
+        return count with { Rows = [.. count.Rows.Select(row => row.Person is { } person ? WithCities(row, person) : row)] };
+
+        CountRow WithCities(CountRow row, Legislator person) => row with
+        {
+            Cities = [.. MemberCities.Of(person, Legislature, cities).Select(city => outreach.Of(city, person.Id))],
+            Reports = [.. reports[person.Id]],
+        };
+    }
+
+    /// <summary>The undecided first, as of the page's opening: a row must not move away when its lean is set.</summary>
+    private IEnumerable<CountRow> InOrder(VoteCount count)
+    {
+        var byDoubt = count.Rows.OrderBy(row => row.Lean switch { Lean.Unknown => 0, Lean.LeaningYes or Lean.LeaningNo => 1, _ => 2 });
+        foreach (var row in byDoubt.ThenBy(row => row.Person?.Latest.District.Number))
+            order.TryAdd(row.Key, order.Count);
+        return count.Rows.OrderBy(row => order[row.Key]);
+    }
+
+    private Refusal? Obstacle(BillView view) => AlertDecider.Against(
+        BillDecider.Tell(view) as BillFact, PositionDecider.Tell(position?.View ?? PositionView.Nothing) as PositionFact);
+
+    private DateOnly? VoteDay(VoteCount count) =>
+        count.Result?.Date ?? Coming.FirstOrDefault(row => row.Hearing.Committee == count.Venue.Location)?.Hearing.Day;
+
+    private VotingRecord RecordOf(CountRow row) =>
+        row.Person is { } one ? records.GetValueOrDefault(one.Id, VotingRecord.None) : VotingRecord.None;
+
+    private string AddressOf(Venue other) => $"/bills/{Id}/count?at={other.Location}";
+
+    private Task SetLean(CountCommand.SetLean set) =>
+        sending.Send<CountCommand>(set, (id, command) => Execute(CountId.Of(new(Id)), id, command), "");
+
+    private static string OutcomeOf(RollCall result) => result.Passed switch { true => "Passed", false => "Failed", null => "Voted" };
+
+    private static List<(string, string, string, string)> LeanSeats(VoteCount count) =>
+    [
+        .. from row in count.Rows
+           orderby Array.IndexOf(CountWords.Leans, row.Lean)
+           select (row.Name, CountWords.Sign(row.Lean), CountWords.Of(row.Lean), row.Lean.ToString().ToLowerInvariant()),
+    ];
+
+    private static List<(string, string, string, string)> VoteSeats(VoteCount count) =>
+    [
+        .. from row in count.Rows
+           where row.Voted is not null
+           let ballot = row.Voted!.Value
+           orderby ballot != Ballot.Aye, ballot == Ballot.No
+           select (row.Name, CountWords.Sign(ballot), CountWords.Of(ballot), ballot.ToString().ToLowerInvariant()),
+    ];
+}

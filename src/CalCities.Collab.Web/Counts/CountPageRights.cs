@@ -1,0 +1,11 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Security;
+
+namespace CalCities.Collab.Counts;
+
+/// <summary>The page itself tells others that counts are for staff; the sight gives them nothing.</summary>
+internal sealed class CountPageRights : IRights
+{
+    public static ImmutableArray<Right> Rows { get; } = [new("any", Relations.SignedIn, WebRefusals.SignInFirst, "page /bills/{Id}/count")];
+}

@@ -1,0 +1,53 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Alerts;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Legislators;
+using CalCities.Collab.Letters;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Counts;
+
+/// <summary>What a city has done toward one legislator. IsAsked: an open alert asks it to call them.</summary>
+public sealed record CityEffort(CityRow City, bool Wrote, bool Called, bool IsAsked)
+{
+    public bool HasActed => Wrote || Called;
+}
+
+/// <summary>Which cities have written on a bill, and which have called whom.</summary>
+internal sealed class Outreach
+{
+    private readonly HashSet<CityId> wrote;
+    private readonly HashSet<(CityId, LegislatorId?)> called = [];
+    private readonly HashSet<(CityId, LegislatorId)> asked = [];
+
+    /// <summary>A letter for a city's own, different position is no letter for the league's.</summary>
+    public Outreach(IEnumerable<LetterRow> sent, ImmutableArray<Alert> alerts, IReadOnlyDictionary<MemberId, MemberRow> people)
+    {
+        wrote = [.. sent.Where(letter => !letter.IsOwn).Select(letter => letter.City)];
+        foreach (var alert in alerts)
+        {
+            var reports = alert.Reports.ToLookup(report => report.Member);
+            foreach (var member in alert.Members)
+            {
+                if (people.GetValueOrDefault(member.Member)?.Home is { } city)
+                    Take(alert, member, city, [.. reports[member.Member]]);
+            }
+        }
+    }
+
+    public CityEffort Of(CityRow city, LegislatorId legislator) => new(city, wrote.Contains(city.City),
+        called.Contains((city.City, legislator)) || called.Contains((city.City, null)), asked.Contains((city.City, legislator)));
+
+    private void Take(Alert alert, AskedMember member, CityId city, List<CallReport> reports)
+    {
+        var answer = alert.AnswerOf(member.Member);
+        if (answer == AlertAnswer.LetterSent)
+            wrote.Add(city);
+        if (alert.End is null)
+            asked.UnionWith((member.Calls ?? []).Select(target => (city, target.Legislator)));
+        called.UnionWith(reports.Select(report => (city, (LegislatorId?)report.Legislator)));
+        // An answer that names nobody counts for all whom they were asked to call, or else for all of the city's legislators.
+        if (answer is AlertAnswer.Called or AlertAnswer.Met && reports.Count == 0)
+            called.UnionWith(member.Calls?.Select(target => (city, (LegislatorId?)target.Legislator)) ?? [(city, null)]);
+    }
+}

@@ -1,0 +1,110 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
+using CalCities.Collab.Positions;
+using Ballot = CalCities.Collab.Bills.Ballot;
+
+namespace CalCities.Collab.Alerts;
+
+using FakeAlerts = FakeAggregate<AlertDecider, AlertView, AlertCommand, AlertEvent>;
+
+public sealed class CallRulesTests
+{
+    private static readonly BillId Bill = new("202520260AB9");
+    private static readonly Actor Staff = By.Person("staff", Duty.Staff), Davis = By.Person("davis"), Merced = By.Person("merced");
+    private static readonly CallTarget Primero = new(new("1"), "Uno Primero"), Segundo = new(new("2"), "Dos Segundo");
+    private static readonly PositionFact Support = new("AB 9", new(Position.Support, "", ""), GroupId.Board, "");
+    private static readonly AlertCommand.ReportCall Report = new(1, Primero.Legislator, Heard.Undecided, "Worried about the cost.");
+
+    private static readonly AlertCommand.Call Ask = new("Ask for a yes.", By.Start.AddDays(3), ["Cities"],
+        [new(new("davis"), "") { Calls = [Primero] }, new(new("merced"), "") { Calls = [Segundo] }])
+    { Script = new("CX10", "Housing", " One.\r\n\r\nTwo. ") };
+
+    private static readonly RollCall Vote = new("CX10", California.Day(By.Start), 1, 7, "Do pass.", null, 1, 1, 0, false,
+        [new("Primero", Ballot.Aye), new("Segundo", Ballot.No)]);
+
+    private static readonly FakeAlerts Ready = new FakeAlerts(AlertId.Of(Bill).Stream).Knowing(Bill.Stream, new BillFact("AB 9", "Trees."))
+        .Knowing(PositionId.Of(Bill).Stream, Support)
+        .Knowing(LegislatureId.California.Stream, new LegislatureFact(SomeLegislators.OfThree));
+
+    private static readonly FakeAlerts Asked = Ready.When(Ask, Staff).After, Called = Asked.When(Report, Davis).After;
+
+    [Fact]
+    public void Each_is_told_whom_to_call_and_those_who_called_hear_the_vote_and_its_correction()
+    {
+        var voted = Noted(Called, Vote);
+        var changed = Noted(Noted(voted, Vote), Vote with { Votes = [new("Primero", Ballot.NotVoting), new("Segundo", Ballot.No)] });
+
+        Assert.Equal(
+        [
+            "davis: The league asks you to call Uno Primero about AB 9.", "merced: The league asks you to call Dos Segundo about AB 9.",
+            "davis: Uno Primero voted aye on AB 9.", "davis: Uno Primero did not vote on AB 9.",
+        ], Told(changed));
+        Assert.Equal((AlertEnd.Voted, "One.\nTwo."), (voted.State.Alerts[0].End, voted.State.Alerts[0].Script!.Points));
+    }
+
+    [Fact]
+    public void Another_body_an_earlier_day_a_procedural_motion_and_a_later_vote_are_not_its_result()
+    {
+        RollCall[] others =
+        [
+            Vote with { Location = "CX15" }, Vote with { Date = Vote.Date.AddDays(-1) }, Vote with { Motion = "Placed on suspense file" },
+            Vote with { Motion = null },
+        ];
+
+        Assert.All(others, other => Called.When(new AlertCommand.NoteVote(other), By.Rule).ThenNothing());
+        Noted(Called, Vote).When(new AlertCommand.NoteVote(Vote with { Sequence = 2, Ayes = 2 }), By.Rule).ThenNothing();
+        Called.When(new AlertCommand.Withdraw(1), Staff).After.When(new AlertCommand.NoteVote(Vote), By.Rule).ThenNothing();
+        Called.When(new AlertCommand.NoteVote(Vote), Staff).ThenRefused(AlertRefusals.OnlyTheHub);
+    }
+
+    [Fact]
+    public void Whoever_is_asked_learns_nothing_of_other_legislators_or_callers()
+    {
+        var voted = Noted(Called, Vote);
+        var events = voted.Log.Select(recorded => AlertSight.For(Merced.Looking(), voted.State, recorded)?.Event).OfType<AlertEvent>();
+
+        var seen = string.Concat(events.Select(Kinds.Write)) + Kinds.Write(AlertSight.For(Merced.Looking(), voted.State)!);
+
+        Assert.Contains("Segundo", seen, StringComparison.Ordinal);
+        Assert.All(["Primero", "\"1\"", "davis", "cost"], secret => Assert.DoesNotContain(secret, seen, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_call_counts_once_and_can_be_taken_back()
+    {
+        var undone = Called.When(new AlertCommand.TakeBackCall(1, Primero.Legislator), Davis).After.State.Alerts[0];
+
+        Called.When(Report, Davis).ThenNothing();
+        Assert.Equal(AlertAnswer.Called, Called.State.Alerts[0].AnswerOf(new("davis")));
+        Assert.Equal((null, 0), (undone.AnswerOf(new("davis")), undone.Reports.Length));
+        Asked.When(Report, Merced).ThenRefused(AlertRefusals.NotAsked);
+        Asked.When(Report with { Note = new('a', CallRules.MaxNoteLength + 1) }, Davis).ThenRefused(AlertRefusals.BadReport);
+        Noted(Asked, Vote).When(Report, Davis).ThenRefused(AlertRefusals.NotOpen);
+    }
+
+    [Fact]
+    public void Calls_need_a_legislator_for_each_and_talking_points_which_staff_can_correct()
+    {
+        var reworded = Asked.When(new AlertCommand.Reword(1, "Ask for an aye.", "Three."), Staff).After.State.Alerts[0];
+
+        Assert.Equal(("Ask for an aye.", "Three."), (reworded.Ask, reworded.Script!.Points));
+        Asked.When(new AlertCommand.Reword(1, "Ask.", "Three."), Davis).ThenRefused(AlertRefusals.OnlyStaff);
+        Ready.When(Ask with { Members = [new(new("davis"), "")] }, Staff).ThenRefused(AlertRefusals.NobodyToCall);
+        Ready.When(Ask with { Script = Ask.Script! with { Points = " " } }, Staff).ThenRefused(AlertRefusals.BadPoints);
+        Ready.KnowingNow(PositionId.Of(Bill).Stream, Support with { OnBallot = "Proposition 1" }).When(Ask, Staff)
+            .ThenRefused(AlertRefusals.OnBallot);
+    }
+
+    private static FakeAlerts Noted(FakeAlerts alerts, RollCall call) => alerts.When(new AlertCommand.NoteVote(call), By.Rule).After;
+
+    private static IEnumerable<string> Told(FakeAlerts alerts) =>
+        from recorded in alerts.Log
+        let view = alerts.Log.Take((int)recorded.Version).Aggregate(AlertView.Nothing, AlertView.Fold)
+        from tell in AlertNotices.When(recorded, view).OfType<NoticeAction.Tell>()
+        select $"{string.Join(' ', ((Audience.Listed)tell.To).Entries)}: {tell.Notice.Sentence}";
+}
