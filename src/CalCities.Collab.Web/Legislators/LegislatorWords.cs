@@ -41,6 +41,6 @@ internal static class LegislatorWords
 
     /// <summary>Choices of a list, by surname.</summary>
     public static IEnumerable<(string Value, string Words)> Choices(IEnumerable<Legislator> people) =>
-        from person in people.OrderBy(person => person.Latest.Last, Kernel.SearchText.Alphabetical)
+        from person in people.OrderBy(person => person.Latest.First == "" ? "" : person.Latest.Last, Kernel.SearchText.Alphabetical)
         select (person.Id.Value, $"{person.Name}, {person.Latest.District}");
 }

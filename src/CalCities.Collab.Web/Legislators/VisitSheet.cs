@@ -10,10 +10,10 @@ namespace CalCities.Collab.Legislators;
 internal static class VisitSheet
 {
     /// <summary>What fits on the page beside the longest lists of committees and cities.</summary>
-    public const int MaxVotes = 14;
+    public const int MaxVotes = 10;
 
     private const int MaxListLength = 380;
-    private const int MaxSubjectLength = 42;
+    private const int MaxSubjectLength = 56;
 
     public static Paper Of(Legislature legislature, Legislator person, string years, VotingRecord record, ImmutableArray<CityRow> cities)
     {
@@ -35,14 +35,17 @@ internal static class VisitSheet
             return new(person.TitledName, parts);
         var caption = counted.Count > MaxVotes ? $"The latest {MaxVotes} votes; the hub has all of them" : "The votes that count";
         var table = new PaperPart.Table(
-            caption, ["Bill", "Subject", "Date", "League", "Vote"], [9, 36, 13, 22, 11], [.. counted.Take(MaxVotes).Select(Row)]);
+            caption, ["Bill", "Subject", "When", "League", "Vote"], [11, 30, 22, 17, 20],
+            [.. counted.Take(MaxVotes).Select(Row)]);
         return new(person.TitledName, parts.Add(table)) { IsCompact = true };
     }
 
     private static ImmutableArray<string> Row(RecordedVote vote) =>
     [
-        $"{vote.RollCall.Bill.Number}", Cut(vote.RollCall.Subject, MaxSubjectLength), Pacific.Date(vote.RollCall.Day),
-        MotionText.Of(vote.Position!.Value), vote.VoteInWords,
+        $"{vote.RollCall.Bill.Number}", Cut(vote.RollCall.Subject, MaxSubjectLength),
+        $"{Pacific.Date(vote.RollCall.Day)}, {(vote.RollCall.Location[0] == 'C' ? "committee" : "floor")}",
+        MotionText.Of(vote.Position!.Value),
+        vote.VoteInWords + vote.Verdict switch { Verdict.With => ", with us", Verdict.Against => ", against us", _ => "" },
     ];
 
     private static ImmutableArray<PaperPart> Line(string label, string text) => string.IsNullOrWhiteSpace(text)
