@@ -22,6 +22,7 @@ return args switch
         when Number(electors, RollCall.Fewest, Ballots.Most) is { } many && Number(guests, 1, Ballots.Most) is { } looking =>
         await Printed(() => RollCall.Measure(many, looking, 0)),
     ["votes"] => await Printed(VotePages.Measure),
+    ["ranked"] => await Printed(RankedBallots.Measure),
     ["extract"] => await Printed(() => Extracts.Measure(Extracts.Usual, null)),
     ["extract", var bills] when Number(bills, Extracts.Fewest, Extracts.Usual) is { } many => await Printed(() => Extracts.Measure(many, null)),
     ["extract", var bills, var database] when Number(bills, Extracts.Fewest, Extracts.Usual) is { } many => await Printed(() => Extracts.Measure(many, database)),
@@ -52,6 +53,7 @@ static int Usage()
         bench watchers WATCHERS             one vote before a gallery, beside a bare event stream and Socket.IO: up to {Watchers.Most}
         bench extract [BILLS [DATABASE]]    imports of a made session: up to {Extracts.Usual} bills, on SQLite or an empty PostgreSQL
         bench votes                         the pages of legislators and counts, with 800,000 votes
+        bench ranked                        476 delegates rank eight candidates at once, beside a roll call
         bench search TIMES STORE            searches in one and in up to {Searches.MostTimes} sessions, on SQLite or PostgreSQL
         """));
     return 2;

@@ -6,6 +6,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Changes;
 using CalCities.Collab.Demo;
+using CalCities.Collab.Elections;
 using CalCities.Collab.Extracts;
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Filings;
@@ -93,6 +94,7 @@ internal sealed partial class Program
         app.MapPackets();
         app.MapLetters();
         app.MapLegislators();
+        app.MapElections();
         app.MapInbox();
         app.MapFeeds();
         app.MapMeasures();

@@ -33,6 +33,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/bills/new", $"/alerts/{Bill}", $"/letters/{Bill}/sample", "/groups/general-assembly", "/admin/front/write?id=2026-housing",
             "/bills/202520260AB306/count", "/legislators", "/legislators/4", "/admin/legislators", $"/alerts/{Bill}/coverage",
             "/admin/briefings/water-targets", "/briefings/water-targets/live",
+            "/elections/latino-officers", "/groups/latino/election", "/meetings/eq-next/credentials",
             .. Effort.Of<string[]>(gate: [], full: ["/admin/front", "/admin/library", "/admin/filings", "/admin/rounds", "/appointments"]),
         ],
         ["admin"] = ["/design", "/admin", "/admin/imports", "/admin/setup", "/admin/councils?division=imperial-county",

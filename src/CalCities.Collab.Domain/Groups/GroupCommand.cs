@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using CalCities.Collab.Applications;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Elections;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
@@ -87,6 +88,10 @@ public abstract record GroupCommand : ICommand
     /// <summary>An appointment from a round of applications, which is answered by an event whether or not the seat can be given.</summary>
     [GenerateSerializer, Immutable, Alias("groups.seat-applicant")]
     public sealed record SeatApplicant(RoundId Round, MemberId Member, Role Role, Appointer By, bool NextTerm) : GroupCommand;
+
+    /// <summary>The term of an election's winners begins. By the hub's rule alone.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.seat-elected")]
+    public sealed record SeatElected(ElectionId Election, ImmutableArray<ElectedOfficer> Officers) : GroupCommand;
 
     /// <summary>Takes someone off the roster that the next term begins with.</summary>
     [GenerateSerializer, Immutable, Alias("groups.vacate-next")]

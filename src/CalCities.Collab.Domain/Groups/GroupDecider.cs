@@ -98,6 +98,9 @@ public abstract record Body
 
         [Id(21)]
         public string Scope { get; init; } = "";
+
+        [Id(22)]
+        public ImmutableArray<ElectedOfficer> Officers { get; init; } = [];
     }
 
     [GenerateSerializer, Immutable, Alias("groups.state.ended")]
@@ -125,7 +128,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static Body Initial => new Body.Unfounded();
-    public static int FoldVersion => 6;
+    public static int FoldVersion => 7;
 
     public static Decision<GroupEvent> Decide(Body state, GroupCommand command, Circumstances given) =>
         SittingMeetings.Tell(state, Rule(state, command, given));
@@ -163,6 +166,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded, GroupCommand.FillSeat c) => new GroupEvent.SeatFilled(c.Member, c.Role),
 
             (Body.Founded g, GroupCommand.SeatDelegation c) => SeatDelegation(g, c),
+            (Body.Founded g, GroupCommand.SeatElected c) => ElectedOfficers.Seat(g, c),
 
             (Body.Founded { Next: null }, GroupCommand.Appoint { NextTerm: true } or GroupCommand.VacateNext) => GroupRefusals.NoTermPlanned,
             (Body.Founded g, GroupCommand.Appoint c) => Appoint(g, c, given.Actor),
@@ -208,6 +212,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded g, GroupEvent.MeetingNoted { IsSitting: true } e) => g with { Sitting = [.. g.Sitting.Union([e.Meeting])] },
             (Body.Founded g, GroupEvent.MeetingNoted e) => g with { Sitting = g.Sitting.Remove(e.Meeting) },
             (Body.Founded g, GroupEvent.TermBegun) => g with { Next = null },
+            (Body.Founded g, GroupEvent.OfficersSeated e) => g with { Officers = e.Officers },
             (Body.Founded g, GroupEvent.Merged or GroupEvent.Retired) => new Body.Ended(g.Known with { HasEnded = true }),
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
@@ -250,7 +255,8 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         GroupCommand.FillSeat or GroupCommand.SeatDelegation => GroupRights.Fill.Against(Relations.Of(actor)),
         GroupCommand.Allot { Appointer.IsCity: true } => GroupRights.AllotVote.Against(Relations.Of(actor)),
         GroupCommand.Join c => GroupRights.Join.Against(actor is Actor.Person person ? person.Standing.To(c.City) : ActorKinds.Nobody),
-        GroupCommand.SeatApplicant or GroupCommand.NoteMeeting => GroupRights.ByRule.Against(Relations.Of(actor)),
+        GroupCommand.SeatApplicant or GroupCommand.SeatElected or GroupCommand.NoteMeeting =>
+            GroupRights.ByRule.Against(Relations.Of(actor)),
         GroupCommand.Leave => GroupRights.Leave.Against(actor is Actor.Person ? ActorKinds.Oneself : ActorKinds.Nobody),
         GroupCommand.AllowSoundings => GroupRights.AllowSoundings.Against(
             actor is Actor.Person by && state is Body.Founded g ? by.Standing.To(g.Id) : Relations.Of(actor)),

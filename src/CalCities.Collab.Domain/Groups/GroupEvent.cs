@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Applications;
+using CalCities.Collab.Elections;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 
@@ -52,6 +53,12 @@ public abstract record GroupEvent
     /// <summary>Hindrance: why they have no seat; null when they have it.</summary>
     [GenerateSerializer, Immutable, Alias("groups.applicant-answered.v1")]
     public sealed record ApplicantAnswered(RoundId Round, MemberId Member, string? Hindrance) : GroupEvent;
+
+    /// <param name="Officers">All who hold an elected office now.</param>
+    /// <param name="Missed">Winners who had left the group.</param>
+    [GenerateSerializer, Immutable, Alias("groups.officers-seated.v1")]
+    public sealed record OfficersSeated(ElectionId Election, ImmutableArray<ElectedOfficer> Officers, ImmutableArray<ElectedOfficer> Missed)
+        : GroupEvent;
 
     [GenerateSerializer, Immutable, Alias("groups.term-planned.v1")]
     public sealed record TermPlanned(string Name, DateTimeOffset Begins) : GroupEvent;

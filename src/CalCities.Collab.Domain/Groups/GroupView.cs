@@ -26,6 +26,11 @@ public sealed record GroupView(
 
     public Eligibility Eligibility { get; init; } = Eligibility.Everyone;
 
+    /// <summary>As of the last election. <see cref="Officers"/> leaves out those who have gone since.</summary>
+    public ImmutableArray<ElectedOfficer> Elected { get; init; } = [];
+
+    public ImmutableArray<ElectedOfficer> Officers() => ElectedOfficers.Serving(Elected, Seats);
+
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static GroupView Blank(StreamId stream) =>
@@ -79,6 +84,12 @@ public sealed record GroupView(
                 Term = e.Name,
                 Next = null,
                 History = view.Past(recorded, e.HeldOver ? $"Term {e.Name} began with the previous members, since no one had been appointed" : $"Term {e.Name} began"),
+            },
+            GroupEvent.OfficersSeated e => view with
+            {
+                Elected = e.Officers,
+                History = view.Past(recorded, "Elected officers took office"
+                    + string.Concat(e.Missed.Select(one => $"; the winner for {one.Title} had left the group"))),
             },
             GroupEvent.Merged e => view with { End = new GroupEnd(e.Into, null), History = view.Past(recorded, "Merged into another group") },
             GroupEvent.Retired e => view with { End = new GroupEnd(null, e.Reason), History = view.Past(recorded, $"Retired: {e.Reason}") },

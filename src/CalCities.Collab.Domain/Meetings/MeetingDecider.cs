@@ -19,6 +19,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
     {
         (_, MeetingCommand.ApproveMinutes c) => MinutesRules.ApproveMinutes(state, c, given),
         (_, MeetingCommand.UndoApproval c) => MinutesRules.UndoApproval(state, c, given),
+        (var actor, MeetingCommand.ReportElection c) => CredentialRules.ReportElection(state, c, actor),
         (Actor.Person person, _) => Decide(new Turn(state, person, given), command),
         (Actor.Policy, MeetingCommand.TakeOver c) => TablingRules.TakeOver(state, c),
         (Actor.Policy, MeetingCommand.HandBack c) => TablingRules.HandBack(state, c),
@@ -68,6 +69,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         _ when turn.Meeting is Meeting.Planned => MeetingRefusals.NotSitting,
         MeetingCommand.CloseRoll => RollRules.CloseRoll(turn),
         MeetingCommand.CheckIn c => AttendanceRules.CheckIn(turn, c),
+        MeetingCommand.HandOver c => CredentialRules.HandOver(turn, c),
         MeetingCommand.StepOut c => AttendanceRules.StepOut(turn, c),
         MeetingCommand.Return c => AttendanceRules.Return(turn, c),
         MeetingCommand.Leave c => AttendanceRules.Leave(turn, c),
@@ -83,6 +85,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.CorrectBallot c => CorrectionRules.CorrectBallot(turn, c),
 
         _ when turn.Session.Phase != Phase.InSession => MeetingRefusals.NotNow,
+        MeetingCommand.ReportCredentials => CredentialRules.Report(turn),
         MeetingCommand.CallItem c => ItemRules.CallItem(turn, c),
         MeetingCommand.OpenStage c => ItemRules.OpenStage(turn, c),
         MeetingCommand.FinishItem c => ItemRules.FinishItem(turn, c),
@@ -158,6 +161,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         BusinessReopened => Parts.Business,
         LineCorrected or MinutesApproved or CorrectionsFinished or ApprovalUndone => Parts.Minutes,
         ParagraphAdded or ParagraphEdited or ParagraphRemoved => Parts.Minutes,
+        Reported => Parts.None,
         Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,   // news for other streams
         _ => throw new UnreachableException($"No part for {happened.GetType().Name}."),
     };

@@ -57,6 +57,8 @@ internal static class ProgramCommands
     private static Command Tree(string[] settings, Func<string[], Task> serve)
     {
         var mailTo = new Option<string>("--mail-to") { Description = "Also send a test email to this address.", HelpName = "address" };
+        var ballots = new Argument<string>("file.blt");
+        var lots = new Option<int[]>("--lot") { Description = "The candidate who was drawn for a tie.", HelpName = "number" };
         var root = new Command("collab", About)
         {
             new HelpOption(),
@@ -69,6 +71,8 @@ internal static class ProgramCommands
             Does(new("verify", "Check the log and the lists made of it."), _ => KeepingCommands.Verify(Quiet(settings))),
             Takes("backup", "Write the whole database to a new file.", "new-file", KeepingCommands.BackUp),
             Takes("restore", "Put a backup into an empty database.", "backup-file", KeepingCommands.Restore),
+            Does(new("count", "Count ranked ballots by Scottish STV.") { ballots, lots },
+                parsed => Elections.Recount.Run(parsed.GetRequiredValue(ballots), parsed.GetValue(lots) ?? [], Console.Out, Console.Error)),
         };
         return Does(root, _ => Serve());
 

@@ -5,6 +5,7 @@ using CalCities.Collab.Briefings;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Conversations;
 using CalCities.Collab.Counts;
+using CalCities.Collab.Elections;
 using CalCities.Collab.Following;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Legislators;
@@ -70,6 +71,9 @@ internal sealed class RecordOf
                 return false;
             // Only staff, and who wrote it, may see these.
             if (recorded.Event is AcquaintanceEvent or CountEvent)
+                return false;
+            // A city's export would show its officials' ballots before the close.
+            if (recorded.Event is ElectionEvent.BallotCast)
                 return false;
             if (recorded.Event is BillListEvent happened && !IsOnSharedList(happened))
                 return false;

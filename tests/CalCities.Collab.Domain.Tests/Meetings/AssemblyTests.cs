@@ -80,6 +80,22 @@ public sealed class AssemblyTests
         named.Do(President, new MeetingCommand.TakeTheChair()).Do(President, new MeetingCommand.CallItem(1));
     }
 
+    [Fact]
+    public void The_desk_hands_a_city_s_vote_to_its_alternate_in_one_step_but_not_during_a_vote()
+    {
+        var handOver = new MeetingCommand.HandOver(Davis.Member, Davis.Member, OfDavisToo.Member);
+        var handed = InSession.Do(Clerk, handOver);
+
+        Assert.Equal(OfDavisToo.Member, handed.Now().Roll.Find(Davis.Member)!.Occupant);
+        handed.When(handOver, Clerk).ThenNothing();
+        Put(InSession).When(handOver, Clerk).ThenRefused(CredentialRules.Frozen);
+        InSession.When(handOver with { From = null }, Clerk).ThenRefused(CredentialRules.ChangedHands);
+        InSession.When(handOver, Ojai).ThenRefused(CredentialRules.OnlyTheDesk);
+        InSession.When(handOver with { To = Ojai.Member }, Clerk).ThenRefused(MeetingRefusals.NotItsAlternate);
+        Assert.EndsWith("Represented: 3 of 5 member cities, 1 of them by an alternate. A quorum is 3, and is present.",
+            handed.Do(Clerk, new MeetingCommand.ReportCredentials()).View().Record[^1].Text, StringComparison.Ordinal);
+    }
+
     private static FakeMeeting Put(FakeMeeting meeting) => meeting.Do(President, new MeetingCommand.CallItem(1)).Do(Davis, new MeetingCommand.MakeMotion(Davis.Member, MotionKind.Main, Resolved))
         .Do(Ojai, new MeetingCommand.SecondMotion(1, Ojai.Member)).Do(President, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
 

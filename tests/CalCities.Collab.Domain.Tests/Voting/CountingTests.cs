@@ -205,50 +205,5 @@ public sealed class CountingTests
     public void An_item_off_the_agenda_needs_two_thirds_of_those_present_or_all_where_fewer_than_two_thirds_are(int present, int membership, int over) =>
         Assert.Equal(over == 2 ? OffAgenda.TwoThirdsOfPresent : OffAgenda.AllPresent, OffAgenda.Threshold(present, membership));
 
-    [Fact]
-    public void Whoever_has_more_than_half_of_the_ballots_is_elected()
-    {
-        Papers For(int number, params ImmutableArray<string> names) => new(names, Unreadable: false, number);
-        var unreadable = new Papers([], Unreadable: true, 2);
-
-        var one = Elections.Of(1, [For(12, "Ana"), For(9, "Bo"), For(5)]);
-        Assert.Equal((21, 11, 0), (one.Cast, one.Needed, one.SeatsLeft));
-        Assert.Equal(["Ana"], one.Elected);
-        Assert.Null(one.Next);
-
-        var spoiled = Elections.Of(1, [For(12, "Ana"), For(9, "Bo"), For(1, "Ana", "Bo"), unreadable]);
-        Assert.Equal((24, 13), (spoiled.Cast, spoiled.Needed));
-        Assert.Empty(spoiled.Elected);
-        Assert.Equal("Vote again: nobody has more than half of the ballots, and nobody drops out.", spoiled.Next);
-
-        var two = Elections.Of(2, [For(10, "Ana", "Bo"), For(6, "Cy", "Ana"), For(1, "Ana", "Ana")]);
-        Assert.Equal([new("Ana", 17), new("Bo", 10), new("Cy", 6)], two.Votes);
-        Assert.Equal(["Ana", "Bo"], two.Elected);
-    }
-
-    [Fact]
-    public void A_tie_across_the_last_seat_elects_none_of_those_tied()
-    {
-        var three = Elections.Of(3, 40, [new("Ana", 30), new("Bo", 25), new("Cy", 25), new("Di", 25)]);
-        Assert.Equal(["Ana"], three.Elected);
-        Assert.Equal("Vote again for 2 seats, between all who are left.", three.Next);
-
-        var two = Elections.Of(2, 40, [new("Ana", 30), new("Bo", 25), new("Cy", 25)]);
-        Assert.Equal("Vote again for 1 seat, between all who are left.", two.Next);
-
-        // More have a majority than there are seats: those with most are elected.
-        Assert.Equal(["Cy", "Ana"], Elections.Of(2, 40, [new("Ana", 25), new("Bo", 24), new("Cy", 26)]).Elected);
-    }
-
-    [Fact]
-    public void Nobody_votes_where_there_is_a_seat_for_everyone_who_stands_and_the_bylaws_ask_for_no_ballot()
-    {
-        Assert.Equal((true, 0), Elections.ByAcclamation(2, ["Ana", "Bo"], ballotRequired: false) is { } both ? (both.ByAcclamation, both.SeatsLeft) : default);
-        Assert.Equal(1, Elections.ByAcclamation(2, ["Ana"], ballotRequired: false)?.SeatsLeft);
-        Assert.Null(Elections.ByAcclamation(1, ["Ana", "Bo"], ballotRequired: false));
-        Assert.Null(Elections.ByAcclamation(1, ["Ana"], ballotRequired: true));
-        Assert.Null(Elections.ByAcclamation(1, [], ballotRequired: false));
-    }
-
     private static VotingRule Asked(Threshold threshold) => VotingRule.Of(threshold, QuorumRule.NotAsked, "the case");
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using CalCities.Collab.Elections;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Voting;
@@ -212,47 +213,36 @@ internal sealed partial class VectorCase
     {
         var seats = Number("seats") ?? 1;
         if (given["nominees"] is JsonArray nominees)
-        {
-            return Elections.ByAcclamation(seats, [.. nominees.Select(name => name!.GetValue<string>())], Flag("ballot_required_by_bylaws")) is { } unopposed
-                ? Told(unopposed)
-                : new() { ["elected"] = new JsonArray(), ["method"] = "ballot" };
-        }
-
-        if (given["votes"] is JsonObject votes)
-        {
-            return Told(Elections.Of(seats, Number("voters") ?? throw new FormatException("no voters"), [.. votes.Select(pair => new CandidateVotes(pair.Key, pair.Value!.GetValue<int>()))]));
-        }
-
-        return given["ballots"] is JsonObject ballots
-            ? Told(Elections.Of(
-                seats,
-                [
-                    .. ballots.Select(pair => pair.Key switch
-                    {
-                        "<blank>" => new Papers([], Unreadable: false, pair.Value!.GetValue<int>()),
-                        "<unintelligible>" or "<illegal>" => new Papers([], Unreadable: true, pair.Value!.GetValue<int>()),
-                        var names when names.StartsWith('<') => throw new FormatException($"unknown ballot {names}"),
-                        var names => new Papers([.. names.Split('+')], Unreadable: false, pair.Value!.GetValue<int>()),
-                    }),
-                ]))
-            : throw new FormatException("no ballots");
-    }
-
-    private static JsonObject Told(Election election)
-    {
+            return Unopposed(seats, [.. nominees.Select(name => name!.GetValue<string>())]);
+        var counts = (given["votes"] ?? given["ballots"] ?? throw new FormatException("no ballots")).AsObject();
+        var names = counts.SelectMany(pair => pair.Key.Split('+')).Where(name => name[0] != '<').Distinct(StringComparer.Ordinal).ToList();
+        var contest = new Contest(ElectionMethod.Majority, seats, [.. Enumerable.Range(0, names.Count)], TieBreak.VoteAgain, []);
+        var result = Number("voters") is { } voters && given["votes"] is not null
+            ? ElectionCount.Of(contest, voters, counts.ToDictionary(pair => names.IndexOf(pair.Key), pair => (int)pair.Value!))
+            : ElectionCount.Of(contest, counts.Select(pair => new Pile(
+                pair.Key[0] == '<' ? [] : [.. pair.Key.Split('+').Select(name => names.IndexOf(name))], (int)pair.Value!,
+                IsSpoiled: pair.Key is "<unintelligible>" or "<illegal>")));
         var told = new JsonObject
         {
-            ["cast"] = election.Cast,
-            ["needed"] = election.Needed,
-            ["elected"] = new JsonArray([.. election.Elected.Select(name => (JsonNode)name)]),
-            ["method"] = election.ByAcclamation ? "acclamation" : "ballot",
+            ["cast"] = result.Cast,
+            ["needed"] = result.Needed,
+            ["elected"] = new JsonArray([.. result.Elected.Select(number => (JsonNode)names[number])]),
+            ["method"] = "ballot",
         };
-        if (election.Next is not null)
-        {
-            told["next"] = election.Seats == 1 ? "reballot" : $"reballot for {election.SeatsLeft} {(election.SeatsLeft == 1 ? "seat" : "seats")} between all remaining";
-        }
-
+        if (seats - result.Elected.Length is > 0 and var left)
+            told["next"] = seats == 1 ? "reballot" : $"reballot for {left} {(left == 1 ? "seat" : "seats")} between all remaining";
         return told;
+    }
+
+    private JsonObject Unopposed(int seats, string[] names)
+    {
+        var election = Election.Unplanned with
+        {
+            Plan = SomeElection.Plan with { Offices = [new("Director", seats, default)], NeedsBallot = Flag("ballot_required_by_bylaws") },
+            Nominees = [.. names.Select((name, place) => new Nominee(place + 1, 0, new(name), name, false, "", NomineeState.Accepted))],
+        };
+        var elected = new JsonArray([.. election.Unopposed().Select(number => (JsonNode)election.NameOf(number))]);
+        return new() { ["elected"] = elected, ["method"] = elected.Count > 0 ? "acclamation" : "ballot" };
     }
 
     private static JsonObject Told(Tally tally) => new()

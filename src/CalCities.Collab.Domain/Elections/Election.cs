@@ -1,0 +1,169 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Elections;
+
+[GenerateSerializer, Alias("elections.nominee-state")]
+public enum NomineeState
+{
+    Nominated = 0,
+    Accepted = 1,
+    Withdrawn = 2,
+    Elected = 3,
+}
+
+[GenerateSerializer, Immutable, Alias("elections.nominee")]
+public sealed record Nominee(int Number, int Office, MemberId Member, string Name, bool IsSlate, string Statement, NomineeState State);
+
+[GenerateSerializer, Alias("elections.round-state")]
+public enum RoundState
+{
+    Open = 0,
+    Closed = 1,
+    Declared = 2,
+    Voided = 3,
+}
+
+/// <summary>One round of voting. Ballots are by elector; <see cref="ElectionSight"/> takes out those that a viewer may not see.</summary>
+[GenerateSerializer, Immutable, Alias("elections.round")]
+public sealed record VotingRound(
+    int Number, RoundState State, DateTimeOffset? Closes, ImmutableSortedSet<string> Electors, ImmutableArray<Race> Races,
+    ImmutableSortedSet<string> Waiting, ImmutableSortedDictionary<string, ElectionEvent.BallotCast> Ballots)
+{
+    /// <summary>For each race, all that was cast, without names. Empty until the close.</summary>
+    [Id(7)]
+    public ImmutableArray<ImmutableArray<Pile>> Piles { get; init; } = [];
+
+    /// <summary>Those who had withdrawn at the close.</summary>
+    [Id(8)]
+    public ImmutableArray<int> Withdrawn { get; init; } = [];
+
+    [Id(9)]
+    public ImmutableArray<ElectionEvent.LotEntered> Lots { get; init; } = [];
+
+    [Id(10)]
+    public ElectionEvent.Declared? Result { get; init; }
+
+    [Id(11)]
+    public string VoidedFor { get; init; } = "";
+
+    /// <summary>How many ballots have come back.</summary>
+    [Id(12)]
+    public int Returned { get; init; }
+
+    public Contest ContestOf(Race race, TieBreak ties) => new(race.Method, race.Seats, race.Candidates.RemoveRange(Withdrawn), ties,
+        [.. Lots.Where(lot => lot.Office == race.Office).Select(lot => lot.Drawn)]);
+
+    public ImmutableArray<Pile> PilesOf(Race race) => Piles[Races.TakeWhile(one => one.Office != race.Office).Count()];
+
+    internal VotingRound With(ElectionEvent.BallotCast ballot)
+    {
+        var ballots = Ballots.SetItem(ballot.Elector, ballot);
+        return this with { Ballots = ballots, Waiting = Waiting.Remove(ballot.Elector), Returned = ballots.Count };
+    }
+
+    internal VotingRound Closed(ImmutableArray<ImmutableArray<Pile>> papers, ImmutableArray<int> withdrawn) => this with
+    {
+        State = RoundState.Closed,
+        Withdrawn = withdrawn,
+        Piles = papers.IsEmpty ? [.. Races.Select((_, race) => Piled(race))] : papers,
+        Returned = papers.IsEmpty ? Returned : papers.Max(piles => piles.Sum(pile => pile.Count)),
+    };
+
+    /// <summary>Sorted by what they say: in the order of electors they would tell who cast them.</summary>
+    private ImmutableArray<Pile> Piled(int race) =>
+    [
+        .. Ballots.Values.GroupBy(ballot => string.Join(' ', ballot.Marks[race]), ballot => ballot.Marks[race], StringComparer.Ordinal)
+            .OrderBy(same => same.Key, StringComparer.Ordinal).Select(same => new Pile(same.First(), same.Count())),
+    ];
+}
+
+/// <summary>An election, for deciding and for pages. Plan is null before there is one, and Report until it has ended.</summary>
+[GenerateSerializer, Immutable, Alias("elections.view")]
+public sealed record Election(
+    ElectionPlan? Plan, string GroupName, ImmutableArray<Nominee> Nominees, ImmutableArray<VotingRound> Rounds, string? Report)
+    : IView<Election, ElectionEvent>
+{
+    public static Election Unplanned { get; } = new(null, "", [], [], null);
+
+    /// <summary>The round that is open, or closed and not yet declared.</summary>
+    public VotingRound? Current => Rounds is [.., { State: RoundState.Open or RoundState.Closed } last] ? last : null;
+
+    public bool TakesNominations => Report is null && Plan is { Question: null } && Rounds.All(round => round.State == RoundState.Voided);
+
+    public Nominee? Find(int nominee) => Nominees.ElementAtOrDefault(nominee - 1);
+
+    public string NameOf(int mark) => Plan?.Question is null ? Find(mark)!.Name : mark == Question.Yes ? "Yes" : "No";
+
+    public int SeatsLeft(int office) =>
+        Plan!.Offices[office].Seats - Nominees.Count(one => (one.Office, one.State) == (office, NomineeState.Elected));
+
+    /// <summary>What the next round would be about.</summary>
+    public ImmutableArray<Race> NextRaces()
+    {
+        if (Plan!.Question is not null)
+            return [new(0, 1, ElectionMethod.Plurality, [Question.Yes, Question.No])];
+        var before = Rounds.LastOrDefault(round => round.Result is not null)?.Result;
+        var method = before is not null && Plan.Method == ElectionMethod.TopTwo ? ElectionMethod.Plurality : Plan.Method;
+        return
+        [
+            .. from nominee in Nominees
+               where nominee.State == NomineeState.Accepted && SeatsLeft(nominee.Office) > 0
+               where before?.Again.Contains(nominee.Number) != false
+               group nominee.Number by nominee.Office into candidates
+               orderby candidates.Key
+               select new Race(candidates.Key, SeatsLeft(candidates.Key), method, [.. candidates]),
+        ];
+    }
+
+    /// <summary>Those who can be declared elected without a vote.</summary>
+    public ImmutableArray<int> Unopposed() =>
+        Plan is not { Question: null, NeedsBallot: false } || Current is not null || Report is not null
+            ? []
+            : [.. NextRaces().Where(race => race.Candidates.Length <= race.Seats).SelectMany(race => race.Candidates)];
+
+    public ElectionResult Count(VotingRound round, Race race) => ElectionCount.Of(round.ContestOf(race, Plan!.Ties), round.PilesOf(race));
+
+    public static Election Blank(StreamId stream) => Unplanned;
+
+    public static Election Fold(Election view, Recorded<ElectionEvent> recorded) => view.After(recorded.Event);
+
+    internal Election After(ElectionEvent happened) => happened switch
+    {
+        ElectionEvent.Planned e => this with { Plan = e.Plan, GroupName = e.GroupName },
+        ElectionEvent.Nominated e => this with
+        {
+            Nominees = Nominees.Add(new(e.Nominee, e.Office, e.Member, e.Name, e.IsSlate, "", NomineeState.Nominated)),
+        },
+        ElectionEvent.Accepted e => With([e.Nominee], one => one with { State = NomineeState.Accepted, Statement = e.Statement }),
+        ElectionEvent.Withdrawn e => With([e.Nominee], one => one with { State = NomineeState.Withdrawn }),
+        ElectionEvent.Acclaimed e => Elect(e.Nominees),
+        ElectionEvent.Opened e => this with { Rounds = Rounds.Add(NewRound(e)) },
+        ElectionEvent.BallotCast e => WithLast(Rounds[^1].With(e)),
+        ElectionEvent.Reminded => this,
+        ElectionEvent.Closed e => WithLast(Rounds[^1].Closed(
+            e.Papers, [.. Nominees.Where(one => one.State == NomineeState.Withdrawn).Select(one => one.Number)])),
+        ElectionEvent.LotEntered e => WithLast(Rounds[^1] with { Lots = Rounds[^1].Lots.Add(e) }),
+        ElectionEvent.Declared e => Elect(e.Elected).WithLast(Rounds[^1] with { State = RoundState.Declared, Result = e }),
+        ElectionEvent.Voided e => WithLast(Rounds[^1] with { State = RoundState.Voided, VoidedFor = e.Reason }),
+        ElectionEvent.Finished e => this with { Report = e.Report },
+        _ => throw new UnreachableException($"No view of {happened.GetType().Name}."),
+    };
+
+    private static VotingRound NewRound(ElectionEvent.Opened e)
+    {
+        var electors = e.Electors.ToImmutableSortedSet(StringComparer.Ordinal);
+        return new(e.Round, RoundState.Open, e.Closes, electors, e.Races, electors,
+            ImmutableSortedDictionary.Create<string, ElectionEvent.BallotCast>(StringComparer.Ordinal));
+    }
+
+    private Election Elect(ImmutableArray<int> nominees) => With(nominees, one => one with { State = NomineeState.Elected });
+
+    private Election With(ImmutableArray<int> nominees, Func<Nominee, Nominee> change) =>
+        this with { Nominees = [.. Nominees.Select(one => nominees.Contains(one.Number) ? change(one) : one)] };
+
+    private Election WithLast(VotingRound round) => this with { Rounds = Rounds.SetItem(Rounds.Length - 1, round) };
+}

@@ -1,0 +1,82 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Elections;
+
+/// <summary>Everything that can be asked of an election. Offices count from 0; nominees and rounds of voting from 1.</summary>
+[GenerateSerializer, Alias("elections.command")]
+public abstract record ElectionCommand : ICommand
+{
+    private ElectionCommand() { }
+
+    ImmutableArray<StreamId> ICommand.Needs => [.. Named().Where(stream => StreamId.TryParse(stream.ToString(), out _))];
+
+    bool ICommand.NeedsParents => this is Open;
+
+    /// <summary>Creates it, or corrects it before voting opens.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.plan-election")]
+    public sealed record Plan(ElectionPlan Terms) : ElectionCommand;
+
+    /// <param name="IsSlate">By the nominating committee, and not from the floor.</param>
+    [GenerateSerializer, Immutable, Alias("elections.nominate")]
+    public sealed record Nominate(int Office, MemberId Member, bool IsSlate) : ElectionCommand;
+
+    /// <summary>The nominee accepts, or corrects their statement.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.accept")]
+    public sealed record Accept(int Nominee, string Statement) : ElectionCommand;
+
+    [GenerateSerializer, Immutable, Alias("elections.withdraw")]
+    public sealed record Withdraw(int Nominee) : ElectionCommand;
+
+    /// <summary>Declares these nominees elected: all who are unopposed, as the officer saw them.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.acclaim")]
+    public sealed record Acclaim(ImmutableArray<int> Nominees) : ElectionCommand;
+
+    /// <summary>Opens the next round of voting.</summary>
+    /// <param name="Closes">Null: an officer closes it.</param>
+    /// <param name="Electors">The cities that vote, or in a meeting those present. Otherwise empty: all who hold a seat vote.</param>
+    [GenerateSerializer, Immutable, Alias("elections.open")]
+    public sealed record Open(int Round, DateTimeOffset? Closes, ImmutableArray<string> Electors) : ElectionCommand;
+
+    /// <param name="Marks">For each race of the round, nominees in order of preference. None is a blank.</param>
+    /// <param name="City">The city whose vote it is, where cities vote.</param>
+    [GenerateSerializer, Immutable, Alias("elections.cast")]
+    public sealed record Cast(int Round, ImmutableArray<ImmutableArray<int>> Marks, CityId? City) : ElectionCommand;
+
+    [GenerateSerializer, Immutable, Alias("elections.remind")]
+    public sealed record Remind(int Round) : ElectionCommand;
+
+    [GenerateSerializer, Immutable, Alias("elections.close")]
+    public sealed record Close(int Round) : ElectionCommand;
+
+    /// <summary>Enters the paper ballots of each race, which closes the round.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.enter-papers")]
+    public sealed record EnterPapers(int Round, ImmutableArray<ImmutableArray<Pile>> Piles) : ElectionCommand;
+
+    /// <param name="Lot">Which lot of the race it is, from 0, so that one draw is never entered twice.</param>
+    [GenerateSerializer, Immutable, Alias("elections.enter-lot")]
+    public sealed record EnterLot(int Round, int Office, int Lot, int Drawn) : ElectionCommand;
+
+    /// <summary>Makes a round's result final.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.declare")]
+    public sealed record Declare(int Round) : ElectionCommand;
+
+    /// <summary>Sets a round aside before its result is declared.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.void")]
+    public sealed record VoidRound(int Round, string Reason) : ElectionCommand;
+
+    /// <summary>Ends it with the seats that are filled so far, or cancels it if none is.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.end")]
+    public sealed record EndEarly : ElectionCommand;
+
+    private IEnumerable<StreamId> Named() => this switch
+    {
+        Plan c => [c.Terms.Group.Stream, .. c.Terms.Meeting is { } meeting ? [meeting.Stream] : Array.Empty<StreamId>()],
+        Nominate c => [c.Member.Stream],
+        Cast { City: { } city } => [city.Stream],
+        _ => [],
+    };
+}

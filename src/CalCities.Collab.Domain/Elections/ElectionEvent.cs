@@ -1,0 +1,67 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Elections;
+
+/// <summary>Everything that can have happened in an election. Kinds are added, never changed.</summary>
+[GenerateSerializer, Alias("elections.event")]
+public abstract record ElectionEvent
+{
+    private ElectionEvent() { }
+
+    [GenerateSerializer, Immutable, Alias("elections.planned.v1")]
+    public sealed record Planned(ElectionPlan Plan, string GroupName, Byline By) : ElectionEvent;
+
+    [GenerateSerializer, Immutable, Alias("elections.nominated.v1")]
+    public sealed record Nominated(int Nominee, int Office, MemberId Member, string Name, bool IsSlate, Byline By) : ElectionEvent;
+
+    [GenerateSerializer, Immutable, Alias("elections.accepted.v1")]
+    public sealed record Accepted(int Nominee, string Statement) : ElectionEvent;
+
+    [GenerateSerializer, Immutable, Alias("elections.withdrawn.v1")]
+    public sealed record Withdrawn(int Nominee) : ElectionEvent;
+
+    [GenerateSerializer, Immutable, Alias("elections.acclaimed.v1")]
+    public sealed record Acclaimed(ImmutableArray<int> Nominees, Byline By) : ElectionEvent;
+
+    /// <param name="Electors">Ids of members, or of cities.</param>
+    [GenerateSerializer, Immutable, Alias("elections.opened.v1")]
+    public sealed record Opened(int Round, DateTimeOffset? Closes, ImmutableArray<string> Electors, ImmutableArray<Race> Races, Byline By)
+        : ElectionEvent;
+
+    /// <summary>It takes the place of the elector's earlier ballot in that round.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.ballot-cast.v1")]
+    public sealed record BallotCast(int Round, string Elector, ImmutableArray<ImmutableArray<int>> Marks, Byline By) : ElectionEvent;
+
+    [GenerateSerializer, Immutable, Alias("elections.reminded.v1")]
+    public sealed record Reminded(int Round) : ElectionEvent;
+
+    /// <param name="Papers">For each race; empty unless the vote was on paper.</param>
+    [GenerateSerializer, Immutable, Alias("elections.closed.v1")]
+    public sealed record Closed(int Round, ImmutableArray<ImmutableArray<Pile>> Papers) : ElectionEvent;
+
+    [GenerateSerializer, Immutable, Alias("elections.lot-entered.v1")]
+    public sealed record LotEntered(int Round, int Office, int Drawn, Byline By) : ElectionEvent;
+
+    /// <param name="Again">Who is on the next ballot.</param>
+    /// <param name="Report">The result in sentences, as it was declared.</param>
+    [GenerateSerializer, Immutable, Alias("elections.declared.v1")]
+    public sealed record Declared(
+        int Round, ImmutableArray<int> Elected, ImmutableArray<int> Again, ImmutableArray<string> Report, Byline By) : ElectionEvent;
+
+    [GenerateSerializer, Immutable, Alias("elections.voided.v1")]
+    public sealed record Voided(int Round, string Reason, Byline By) : ElectionEvent;
+
+    /// <summary>Nothing more is voted on. It carries what the group and the meeting need to know.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.finished.v1")]
+    public sealed record Finished(
+        GroupId Group, MeetingId? Meeting, ImmutableArray<ElectedOfficer> Officers, DateOnly? TermBegins, string Report) : ElectionEvent;
+}
+
+/// <summary>One office on the ballot of one round. A runoff is counted by plurality.</summary>
+[GenerateSerializer, Immutable, Alias("elections.race")]
+public sealed record Race(int Office, int Seats, ElectionMethod Method, ImmutableArray<int> Candidates);

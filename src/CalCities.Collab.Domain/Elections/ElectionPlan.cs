@@ -1,0 +1,116 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Elections;
+
+/// <param name="Role">Chair, ViceChair, or Member for an office that gives a title and no rights.</param>
+[GenerateSerializer, Immutable, Alias("elections.office")]
+public sealed record Office(string Title, int Seats, Role Role);
+
+[GenerateSerializer, Alias("elections.question-rule")]
+public enum QuestionRule
+{
+    Majority = 0,
+    TwoThirds = 1,
+
+    /// <summary>The Board's written consent: every director must agree (Corp. Code 7211(b)).</summary>
+    Unanimous = 2,
+}
+
+/// <summary>A proposed action, answered like one office whose candidates are <see cref="Yes"/> and <see cref="No"/>.</summary>
+[GenerateSerializer, Immutable, Alias("elections.question")]
+public sealed record Question(string Text, QuestionRule Rule)
+{
+    public const int Yes = 1;
+    public const int No = 2;
+
+    public bool IsCarried(int yes, int no, int electors) => yes >= Rule switch
+    {
+        QuestionRule.Unanimous => electors,
+        QuestionRule.TwoThirds => Threshold.TwoThirds.Needed(yes + no),
+        _ => Threshold.Majority.Needed(yes + no),
+    };
+}
+
+/// <summary>What is voted on, by whom and how. It has offices or a question. It is frozen when voting first opens.</summary>
+/// <param name="ByCity">Each member city has one vote, and not each seat.</param>
+/// <param name="Quorum">Ballots that must come back, blank ones included.</param>
+/// <param name="NeedsBallot">The bylaws allow no election without a vote.</param>
+/// <param name="TermBegins">Null: winners are seated at once.</param>
+/// <param name="Meeting">Set where those present in this meeting vote.</param>
+/// <param name="Inspectors">They enter paper ballots and lots. Without any, league staff do.</param>
+[GenerateSerializer, Immutable, Alias("elections.plan")]
+public sealed record ElectionPlan(
+    GroupId Group, string Title, ImmutableArray<Office> Offices, Question? Question, bool ByCity, ElectionMethod Method, TieBreak Ties,
+    bool OnPaper, int Quorum, bool NeedsBallot, DateOnly? TermBegins, MeetingId? Meeting, ImmutableArray<MemberId> Inspectors)
+{
+    public const int MaxTitleLength = 120;
+    public const int MaxOffices = 12;
+    public const int MaxSeats = 20;
+
+    /// <summary>As many as a group has seats.</summary>
+    public const int MaxElectors = 5_000;
+
+    /// <summary>A bylaws amendment of two pages.</summary>
+    public const int MaxQuestionLength = 5_000;
+
+    public bool IsConsent => Question?.Rule == QuestionRule.Unanimous;
+
+    /// <summary>The notice that Corp. Code 7513 and 7211(b) ask for, without the deadline. Empty for an election.</summary>
+    public string Terms => Question?.Rule switch
+    {
+        null => "",
+        QuestionRule.Unanimous => "It is adopted only if every director consents. Each answer is recorded by name and is final.",
+        var rule => FormattableString.Invariant($"At least {Quorum} ballots must come back for a quorum. It needs ")
+            + $"{(rule == QuestionRule.TwoThirds ? "two thirds" : "a majority")} of the Yes and No votes. A ballot can’t be revoked.",
+    };
+
+    internal ElectionPlan Cleaned() => this with
+    {
+        Title = PlainText.Line(Title),
+        Offices = [.. Offices.Select(office => office with { Title = PlainText.Line(office.Title) })],
+        Question = Question is null ? null : Question with { Text = PlainText.Lines(Question.Text).Trim() },
+        Inspectors = [.. Inspectors.Distinct()],
+    };
+
+    internal Refusal? Against(GroupFact group)
+    {
+        if (!PlainText.Fits(Title, MaxTitleLength))
+            return ElectionRefusals.BadTitle;
+        if (Quorum is < 1 or > MaxElectors)
+            return ElectionRefusals.BadQuorum;
+        if (Inspectors.Length is not (0 or 1 or 3))
+            return ElectionRefusals.BadInspectors;
+        if (ByCity ? group.Kind is not (GroupKind.Division or GroupKind.GeneralAssembly) : group.Kind == GroupKind.GeneralAssembly)
+            return ElectionRefusals.BadElectors;
+        return Question is { } question ? Against(question, group.Kind) : AgainstOffices();
+    }
+
+    private Refusal? Against(Question question, GroupKind kind)
+    {
+        if (!PlainText.Fits(question.Text, MaxQuestionLength) || !Enum.IsDefined(question.Rule)
+            || !Offices.IsEmpty || OnPaper || Meeting is not null)
+            return ElectionRefusals.BadQuestion;
+        var hasMembers = kind is GroupKind.Division or GroupKind.Department or GroupKind.Caucus or GroupKind.GeneralAssembly;
+        return (IsConsent ? kind == GroupKind.Board : hasMembers) ? null : ElectionRefusals.NotInWriting;
+    }
+
+    private Refusal? AgainstOffices()
+    {
+        if (Offices.Length is 0 or > MaxOffices || !Offices.All(IsOffice)
+            || Offices.Where(one => one.Role == Role.Chair).Sum(one => one.Seats) > 1
+            || Offices.DistinctBy(office => SearchText.Of(office.Title), StringComparer.Ordinal).Count() < Offices.Length)
+            return ElectionRefusals.BadOffices;
+        var isForOneSeat = Method is ElectionMethod.TopTwo or ElectionMethod.InstantRunoff;
+        if (!Enum.IsDefined(Method) || !Enum.IsDefined(Ties) || (isForOneSeat && Offices.Any(office => office.Seats > 1)))
+            return ElectionRefusals.BadMethod;
+        return TermBegins is { Year: < 2000 or > 2200 } ? ElectionRefusals.BadTerm : null;
+    }
+
+    private static bool IsOffice(Office office) => PlainText.Fits(office.Title, MaxTitleLength) && office.Seats is >= 1 and <= MaxSeats
+        && office.Role is Role.Chair or Role.ViceChair or Role.Member;
+}

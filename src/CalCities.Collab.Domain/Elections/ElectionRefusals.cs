@@ -1,0 +1,65 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Elections;
+
+public static class ElectionRefusals
+{
+    public static readonly Refusal OnlyOfficers = new("OnlyOfficers",
+        "Only the group’s officers, its clerk and league staff run an election. Ask one of them.");
+    public static readonly Refusal OnlyItsMembers = new("OnlyItsMembers", "Only the group’s members nominate. Join it, or ask a member.");
+    public static readonly Refusal OnlyTheNominee = new("OnlyTheNominee",
+        "Only the nominee can answer, or the clerk or league staff for them.");
+    public static readonly Refusal OnlyInspectors = new("OnlyInspectors",
+        "Only the inspectors enter paper ballots and lots; without any, league staff do.");
+    public static readonly Refusal NoVote = new("NoVote",
+        "You have no vote in this round. The voters were set when it opened. Ask the clerk.");
+    public static readonly Refusal NoSuchElection = new("NoSuchElection",
+        "There is no such election or group. Find it on the group’s page.");
+    public static readonly Refusal BadTitle = new("BadTitle", $"Give it a title of up to {ElectionPlan.MaxTitleLength} characters.");
+    public static readonly Refusal BadQuorum = new("BadQuorum",
+        "Enter how many ballots must come back: at least 1, and no more than there are voters.");
+    public static readonly Refusal BadInspectors = new("BadInspectors",
+        "Name one inspector or three, or none. An inspector can’t be a candidate.");
+    public static readonly Refusal BadElectors = new("BadElectors",
+        "Cities vote in the General Assembly, and may in a division. Elsewhere members vote.");
+    public static readonly Refusal BadQuestion = new("BadQuestion",
+        $"State the proposed action in up to {ElectionPlan.MaxQuestionLength} characters, with no offices, paper or meeting.");
+    public static readonly Refusal NotInWriting = new("NotInWriting",
+        "Committees act only in meetings, and the Board also by unanimous consent. Put this on an agenda.");
+    public static readonly Refusal BadOffices = new("BadOffices",
+        $"List 1 to {ElectionPlan.MaxOffices} different offices, each with 1 to {ElectionPlan.MaxSeats} seats. Only one can preside.");
+    public static readonly Refusal BadMethod = new("BadMethod",
+        "A runoff fills one seat. For an office with several, choose another method.");
+    public static readonly Refusal BadTerm = new("BadTerm", "Enter the day on which the term begins, or leave it empty.");
+    public static readonly Refusal Frozen = new("Frozen",
+        "The plan can’t change now, nor the offices once someone is nominated. End this election and plan another.");
+    public static readonly Refusal HasEnded = new("HasEnded", "This election has ended. Plan another to vote again.");
+    public static readonly Refusal NominationsClosed = new("NominationsClosed",
+        "Nominations closed when voting opened, or that office is filled.");
+    public static readonly Refusal NotEligible = new("NotEligible",
+        "Nominate someone who has a seat in this group and isn’t an inspector.");
+    public static readonly Refusal OneOffice = new("OneOffice", "One person stands for one office. Withdraw the other nomination first.");
+    public static readonly Refusal TooManyNominees = new("TooManyNominees",
+        $"An election takes {NominationRules.MaxNominees} nominations. Hold another for the remaining offices.");
+    public static readonly Refusal BadStatement = new("BadStatement",
+        $"Keep the statement to {NominationRules.MaxStatementLength} characters.");
+    public static readonly Refusal TooLateToWithdraw = new("TooLateToWithdraw",
+        "The votes are counted. Someone who won’t serve tells league staff, who free the office.");
+    public static readonly Refusal Changed = new("Changed", "The election has moved on since you looked. Look again.");
+    public static readonly Refusal NoCandidates = new("NoCandidates", "Nobody has accepted a nomination yet.");
+    public static readonly Refusal NotInSession = new("NotInSession",
+        "This vote is taken in a meeting of the group. Post its agenda in time, and call it to order first.");
+    public static readonly Refusal BadDeadline = new("BadDeadline",
+        "Choose a closing time within the next 90 days. A written ballot needs one; a consent has none.");
+    public static readonly Refusal NotOpen = new("NotOpen", "Voting has closed, so this ballot was not counted.");
+    public static readonly Refusal OnPaper = new("OnPaper", "This vote is on paper. The inspectors enter the ballots, which closes it.");
+    public static readonly Refusal BadBallot = new("BadBallot",
+        "Mark only candidates on this ballot, each once, and no more than it allows.");
+    public static readonly Refusal Final = new("Final", "Your answer is recorded, and the law doesn’t let you change it.");
+    public static readonly Refusal NotYet = new("NotYet", "Voting stays open until its closing time, unless everyone has voted.");
+    public static readonly Refusal BadPapers = new("BadPapers",
+        "Enter each race’s ballots, with its candidates only, and no more ballots than there are voters.");
+    public static readonly Refusal NoQuorum = new("NoQuorum", "Too few ballots came back. Void this round, and open another.");
+    public static readonly Refusal LotDue = new("LotDue", "A tie has stopped the count. The inspectors draw a lot and enter it first.");
+    public static readonly Refusal BadReason = new("BadReason", $"Say why, in up to {RoundRules.MaxReasonLength} characters.");
+}

@@ -1,0 +1,65 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Elections;
+
+/// <summary>Who stands for an office.</summary>
+public static class NominationRules
+{
+    public const int MaxNominees = 200;
+    public const int MaxStatementLength = 2_000;
+
+    /// <summary>Whoever nominates themselves has accepted.</summary>
+    internal static Decision<ElectionEvent> Nominate(Election state, ElectionCommand.Nominate c, Actor.Person by, Circumstances given)
+    {
+        var plan = state.Plan!;
+        if (!state.TakesNominations || c.Office < 0 || c.Office >= plan.Offices.Length || state.SeatsLeft(c.Office) == 0)
+            return ElectionRefusals.NominationsClosed;
+        if (given.Fact<MemberFact>(c.Member.Stream)?.Standing is not { } nominee || plan.Inspectors.Contains(c.Member)
+            || nominee.RoleIn(plan.Group) is not (Role.Member or Role.Chair or Role.ViceChair or Role.Delegate))
+            return ElectionRefusals.NotEligible;
+        if (state.Nominees.Any(one => (one.Office, one.Member) == (c.Office, c.Member) && one.State != NomineeState.Withdrawn))
+            return ElectionDecider.Unchanged;
+        if (state.Nominees.Length >= MaxNominees)
+            return ElectionRefusals.TooManyNominees;
+        var nominated = new ElectionEvent.Nominated(
+            state.Nominees.Length + 1, c.Office, c.Member, nominee.DisplayName, c.IsSlate, Byline.Of(by.Standing, plan.Group));
+        if (c.Member != by.Member)
+            return nominated;
+        return Stands(state, c.Member)
+            ? ElectionRefusals.OneOffice
+            : Decision<ElectionEvent>.Accept(nominated, new ElectionEvent.Accepted(nominated.Nominee, ""));
+    }
+
+    internal static Decision<ElectionEvent> Accept(Election state, ElectionCommand.Accept c, Actor.Person by)
+    {
+        if (state.Find(c.Nominee) is not { } nominee || !ElectionRights.MayAnswer(by.Member, by.Standing, state.Plan!, nominee))
+            return ElectionRefusals.OnlyTheNominee;
+        if (!state.TakesNominations || state.SeatsLeft(nominee.Office) == 0
+            || nominee.State is NomineeState.Withdrawn or NomineeState.Elected)
+            return ElectionRefusals.NominationsClosed;
+        var statement = PlainText.Lines(c.Statement).Trim();
+        if (statement.Length > MaxStatementLength)
+            return ElectionRefusals.BadStatement;
+        if (nominee.State == NomineeState.Nominated && Stands(state, nominee.Member))
+            return ElectionRefusals.OneOffice;
+        if ((nominee.State, nominee.Statement) == (NomineeState.Accepted, statement))
+            return ElectionDecider.Unchanged;
+        return new ElectionEvent.Accepted(c.Nominee, statement);
+    }
+
+    /// <summary>Also while a round is open: ballots for them then pass to the next choice, or count for nobody.</summary>
+    internal static Decision<ElectionEvent> Withdraw(Election state, ElectionCommand.Withdraw c, Actor.Person by)
+    {
+        if (state.Find(c.Nominee) is not { } nominee || !ElectionRights.MayAnswer(by.Member, by.Standing, state.Plan!, nominee))
+            return ElectionRefusals.OnlyTheNominee;
+        if (nominee.State == NomineeState.Withdrawn)
+            return ElectionDecider.Unchanged;
+        if (nominee.State == NomineeState.Elected || state.Current is { State: RoundState.Closed })
+            return ElectionRefusals.TooLateToWithdraw;
+        return new ElectionEvent.Withdrawn(c.Nominee);
+    }
+
+    private static bool Stands(Election state, MemberId member) =>
+        state.Nominees.Any(one => one.Member == member && one.State is NomineeState.Accepted or NomineeState.Elected);
+}

@@ -1,0 +1,69 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using static System.FormattableString;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>The credentials desk: who holds each seat's vote, and the report on that.</summary>
+public static class CredentialRules
+{
+    public static readonly Refusal OnlyTheDesk = new("OnlyTheDesk", "Only the chair and the clerk keep credentials. Ask at the desk.");
+    public static readonly Refusal Frozen = new("CredentialsFrozen", "No vote changes hands while one is open. Wait for the close.");
+    public static readonly Refusal ChangedHands = new("ChangedHands", "This vote has just changed hands. Look again.");
+
+    public static string Report(Session session)
+    {
+        var present = session.Roll.Seats.Values.Where(seat => seat.IsPresent).ToList();
+        var (alternates, units) = (present.Count(seat => seat.Occupant != seat.Holder), session.Roll.IsByCity ? "member cities" : "seats");
+        return Invariant($"Represented: {present.Count} of {session.Roll.Filled} {units}, {alternates} of them by an alternate. ")
+            + Invariant($"A quorum is {session.QuorumNeeded}, and is {(session.HasQuorum ? "" : "not ")}present.");
+    }
+
+    internal static Decision<MeetingEvent> HandOver(Turn turn, MeetingCommand.HandOver c)
+    {
+        if (turn.LacksInGroup(CredentialRights.Keep) is { } refusal)
+            return refusal;
+        if (turn.Roll.Find(c.Seat) is not { } seat)
+            return MeetingRefusals.NoSuchSeat;
+        var holding = seat.IsOccupied ? seat.Occupant : null;
+        if (holding == c.To)
+            return Decision<MeetingEvent>.Accept();
+        if (turn.Session.Vote is not null)
+            return Frozen;
+        if (holding != c.From)
+            return ChangedHands;
+        if (turn.Given.Fact<MemberFact>(c.To.Stream) is not { } next || (c.To != seat.Holder && !seat.Seat.Alternates.Contains(c.To)))
+            return MeetingRefusals.NotItsAlternate;
+        if (turn.Roll.SeatOf(c.To) is { } other && other != seat)
+            return MeetingRefusals.SeatedElsewhere;
+        if (turn.Session.IsKeptOut(seat, c.To))
+            return MeetingRefusals.RecusedMeanwhile;
+        var arrived = new MeetingEvent.CheckedIn(c.Seat, c.To, Byline.Of(next.Standing, turn.Plan.Group), IsRemote: false);
+        return holding is null ? arrived : Decision<MeetingEvent>.Accept(new MeetingEvent.Left(c.Seat), arrived);
+    }
+
+    internal static Decision<MeetingEvent> Report(Turn turn) => turn.LacksInGroup(CredentialRights.Keep) is { } refusal
+        ? refusal
+        : new MeetingEvent.Reported("Credentials report", Report(turn.Session));
+
+    /// <summary>Approved minutes stay as they are; the election's own page still has its result.</summary>
+    internal static Decision<MeetingEvent> ReportElection(Meeting meeting, MeetingCommand.ReportElection c, Actor actor)
+    {
+        if (CredentialRights.ReportElection.Against(Relations.Of(actor)) is { } refusal)
+            return refusal;
+        return meeting is Meeting.Sitting or Meeting.Adjourned && meeting.ItsPlan.Minutes.Approved is null
+            ? new MeetingEvent.Reported("Election", PlainText.Line(c.Words))
+            : Decision<MeetingEvent>.Accept();
+    }
+}
+
+public sealed class CredentialRights : IRights
+{
+    public static readonly Right Keep = new("any", ActorKinds.Chair | ActorKinds.ViceChair | ActorKinds.CommitteeClerk,
+        CredentialRules.OnlyTheDesk, "meetings.hand-over", "meetings.report-credentials");
+
+    public static readonly Right ReportElection = new("any", ActorKinds.Rule, MeetingRefusals.OnlyTheHub, "meetings.report-election");
+
+    public static ImmutableArray<Right> Rows { get; } = [Keep, ReportElection];
+}

@@ -1,0 +1,40 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Elections;
+
+/// <summary>Each group's elections and how far they are. Topics: a group's id.</summary>
+internal sealed class ElectionIndex : IIndex
+{
+    public string Name => "elections";
+    public int Version => 1;
+    public IReadOnlyList<string> Tables => ["elections"];
+
+    public void Project(Recorded<object> recorded, IndexBatch batch)
+    {
+        var election = recorded.Stream.Key;
+        if (recorded.Event is ElectionEvent.Planned { Plan: var plan })
+        {
+            batch.Run(
+                """
+                insert into elections (election, group_id, meeting, title, stage, place)
+                values (@election, @body, @meeting, @Title, 0, @Position)
+                on conflict (election) do update set meeting = excluded.meeting, title = excluded.title
+                """, new { election, body = plan.Group.Value, meeting = plan.Meeting?.Value ?? "", plan.Title, recorded.Position });
+            batch.Touch(plan.Group.Value);
+        }
+        else if (StageAfter(recorded.Event) is { } stage)
+        {
+            batch.Run("update elections set stage = @stage where election = @election", new { election, stage = (int)stage });
+            batch.TouchFound("select group_id from elections where election = @key", election);
+        }
+    }
+
+    private static ElectionStage? StageAfter(object happened) => happened switch
+    {
+        ElectionEvent.Opened => ElectionStage.Voting,
+        ElectionEvent.Closed => ElectionStage.Counted,
+        ElectionEvent.Declared or ElectionEvent.Voided => ElectionStage.Preparing,
+        ElectionEvent.Finished => ElectionStage.Ended,
+        _ => null,
+    };
+}

@@ -1,0 +1,46 @@
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Elections;
+
+/// <summary>Elections in plain words.</summary>
+internal static class ElectionWords
+{
+    public static string Of(ElectionMethod method) => method switch
+    {
+        ElectionMethod.Majority => "Majority, voting again until someone has one",
+        ElectionMethod.Plurality => "Plurality: the most votes win",
+        ElectionMethod.TopTwo => "Majority, or a runoff between the top two",
+        ElectionMethod.Approval => "Approval: vote for as many as you like",
+        ElectionMethod.InstantRunoff => "Instant runoff, with ranked ballots",
+        _ => "Single transferable vote (Scottish rules), with ranked ballots",
+    };
+
+    public static string Of(ElectionStage stage) => stage switch
+    {
+        ElectionStage.Voting => "Voting is open",
+        ElectionStage.Counted => "Voting has closed",
+        ElectionStage.Ended => "Ended",
+        _ => "Before the vote",
+    };
+
+    public static string Of(NomineeState state) => state switch
+    {
+        NomineeState.Accepted => "Candidate",
+        NomineeState.Withdrawn => "Withdrew",
+        NomineeState.Elected => "Elected",
+        _ => "Hasn’t answered",
+    };
+
+    /// <summary>"President", "Director, 3 seats".</summary>
+    public static string Of(Office office, int seats) =>
+        seats == 1 ? office.Title : FormattableString.Invariant($"{office.Title}, {seats} seats");
+
+    public static string Of(Election election, Race race) =>
+        election.Plan!.Question is null ? Of(election.Plan.Offices[race.Office], race.Seats) : "Your answer";
+
+    public static bool IsRanked(Race race) => race.Method is ElectionMethod.InstantRunoff or ElectionMethod.Stv;
+
+    /// <summary>One race of a ballot.</summary>
+    public static string Of(Election election, IReadOnlyCollection<int> marks) =>
+        marks.Count == 0 ? "blank" : string.Join("; ", marks.Select(election.NameOf));
+}

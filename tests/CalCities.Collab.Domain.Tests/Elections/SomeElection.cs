@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Elections;
+
+using FakeElection = FakeAggregate<ElectionDecider, Election, ElectionCommand, ElectionEvent>;
+
+/// <summary>A caucus of five that elects a president. Its first three members stand.</summary>
+internal static class SomeElection
+{
+    public static readonly GroupId Caucus = new("caucus");
+    public static readonly Actor Staff = By.Person("staff", Duty.Staff), Outsider = By.Person("outsider");
+
+    public static readonly ImmutableArray<Actor.Person> Voters =
+        [.. "abcde".Select(slug => (Actor.Person)By.Person($"{slug}", new Seat(Caucus, Role.Member)))];
+
+    public static readonly ElectionPlan Plan = new(
+        Caucus, "Officers", [new("President", 1, Role.Chair)], null, false, ElectionMethod.Plurality, TieBreak.Lot, false, 2, false, null,
+        null, []);
+
+    public static readonly ElectionCommand.Open Open = new(1, null, []);
+
+    public static FakeElection Blank(GroupKind kind = GroupKind.Caucus)
+    {
+        var seats = Voters.ToImmutableSortedDictionary(one => one.Member.Value, _ => new Held(Role.Member, null, null));
+        var known = new FakeElection(new ElectionId("officers").Stream)
+            .Knowing(Caucus.Stream, new GroupFact("Caucus", kind) { Seats = seats });
+        return Voters.Aggregate(known, (election, one) => election.Knowing(one.Member.Stream, new MemberFact(one.Standing)));
+    }
+
+    public static FakeElection Planned(ElectionPlan plan) => Blank().Do(new ElectionCommand.Plan(plan));
+
+    public static FakeElection Nominated(ElectionPlan plan) => Voters.Take(3)
+        .Aggregate(Planned(plan), (election, one) => election.Do(new ElectionCommand.Nominate(0, one.Member, false), one));
+
+    public static ElectionCommand.Cast Ballot(params ImmutableArray<int> marks) => new(1, [marks], null);
+
+    /// <summary>The first so many members vote, each for one candidate, and the round closes.</summary>
+    public static FakeElection Voted(this FakeElection open, params int[] choices)
+    {
+        var round = open.State.Rounds.Length;
+        return choices.Index().Aggregate(open, (election, one) => election.Do(Ballot(one.Item) with { Round = round }, Voters[one.Index]))
+            .Do(new ElectionCommand.Close(round), By.Rule);
+    }
+
+    public static FakeElection Do(this FakeElection election, ElectionCommand command, Actor? actor = null)
+    {
+        var decided = election.When(command, actor ?? Staff);
+        Assert.Null(decided.Decision.Refusal);
+        return decided.After;
+    }
+
+    public static void Refuses(this FakeElection election, ElectionCommand command, Refusal refusal, Actor? actor = null) =>
+        election.When(command, actor ?? Staff).ThenRefused(refusal);
+}

@@ -1,0 +1,68 @@
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace CalCities.Collab;
+
+/// <summary>A caucus elects its president. It has a hub of its own, since the roster changes.</summary>
+public sealed class ElectionTests(Chromium chromium)
+{
+    [Fact]
+    public async Task Three_stand_and_rank_each_other_and_after_a_lot_the_winner_presides()
+    {
+        await using var database = await HubDatabase.ForDemonstration();
+        await using var host = await HostProcess.Start(database, DemonstrationHub.Settings);
+        await using var staff = await chromium.Visit(host.Address);
+        await staff.SignIn("staff", "/groups/womens/election");
+        await staff.Page.GetByLabel("Title", new() { Exact = true }).FillAsync("Election of the president");
+        await staff.Page.GetByLabel("Method").SelectOptionAsync("InstantRunoff");
+        await Press(staff, "Save the plan");
+        await Expect(staff.Page.GetByText("Nobody is nominated yet.")).ToBeVisibleAsync();
+
+        await using var first = await Stand(host, "eq-member-39", staff.Page.Url);
+        await using var second = await Stand(host, "rt-member-39", staff.Page.Url);
+        await using var third = await Stand(host, "ps-member-39", staff.Page.Url);
+        await Expect(staff.Page.GetByText("Candidate", new() { Exact = true })).ToHaveCountAsync(3);
+        await Press(staff, "Open voting");
+        await Rank(first, "1", "2");
+        await Rank(second, "2", "3");
+        Assert.Empty(await third.SeriousBarriers());
+        await Rank(third, "3", "1");
+        await Expect(staff.Page.GetByText("3 of 7 have voted.")).ToBeVisibleAsync();
+        await Expect(staff.Page.GetByText("First choices.")).ToHaveCountAsync(0);
+
+        await Press(staff, "Close voting");
+        await Expect(first.Page.GetByText("The count waits for the inspectors’ lot.")).ToBeVisibleAsync();
+        await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Drawn:" }).Last.ClickAsync();
+        await Press(staff, "Declare the result");
+        await Expect(second.Page.GetByText("A tie was settled by lot.")).ToBeVisibleAsync();
+        Assert.Empty(await second.SeriousBarriers());
+        var ballots = await second.Page.APIRequest.GetAsync($"{second.Page.Url}/ballots.blt?round=1&office=0");
+        Assert.StartsWith("3 1\n1 1 2 0\n1 2 3 0\n1 3 1 0\n0\n", await ballots.TextAsync(), StringComparison.Ordinal);
+
+        // Only the group's officers may plan an election, so the link shows that the winner is seated.
+        await first.Page.GotoAsync("/groups/womens");
+        await Expect(first.Page.GetByRole(AriaRole.Link, new() { Name = "Plan an election" })).ToBeVisibleAsync();
+        await Task.WhenAll(staff.Leave(), first.Leave(), second.Leave(), third.Leave());
+    }
+
+    private static Task Press(Visitor visitor, string button) =>
+        visitor.Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
+
+    private static async Task Rank(Visitor voter, string first, string second)
+    {
+        await voter.Page.GetByLabel("Choice 1").SelectOptionAsync(first);
+        await voter.Page.GetByLabel("Choice 2").SelectOptionAsync(second);
+        await voter.Page.GetByRole(AriaRole.Button, new() { Name = "Cast ballot" }).DblClickAsync();
+        await Expect(voter.Page.GetByText("Your ballot is recorded.")).ToBeVisibleAsync();
+    }
+
+    private async Task<Visitor> Stand(HostProcess host, string persona, string election)
+    {
+        var member = await chromium.Visit(host.Address, new(390, 844));
+        await member.SignIn(persona, new Uri(election).AbsolutePath);
+        await member.Page.GetByText("Nominate someone").ClickAsync();
+        await Press(member, "Nominate myself");
+        await Expect(member.Page.GetByText("Your nomination")).ToBeVisibleAsync();
+        return member;
+    }
+}
