@@ -28,7 +28,7 @@ public sealed class ElectionTests(Chromium chromium)
         Assert.Empty(await third.SeriousBarriers());
         await Rank(third, "3", "1");
         await Expect(staff.Page.GetByText("3 of 7 have voted.")).ToBeVisibleAsync();
-        await Expect(staff.Page.GetByText("First choices.")).ToHaveCountAsync(0);
+        await Expect(staff.Page.GetByText("first choices are counted")).ToHaveCountAsync(0);
 
         await Press(staff, "Close voting");
         await Expect(first.Page.GetByText("The count waits for the inspectors’ lot.")).ToBeVisibleAsync();

@@ -40,10 +40,8 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
         var join = new Join(asked, Audience.Of(e.Members.Select(one => one.Member)));
         if (e.Script is null)
             return [join, new Tell(asked, notice)];
-        var tells = from one in e.Members
-                    group one.Member by NamesOf(one.Calls!.Value) into callers
-                    let call = $"The league asks you to call {callers.Key} about {e.Number}."
-                    select new Tell(Audience.Of(callers), notice with { Sentence = call });
+        var tells = e.Members.GroupBy(one => NamesOf(one.Calls!.Value), one => one.Member, StringComparer.Ordinal).Select(callers =>
+            new Tell(Audience.Of(callers), notice with { Sentence = $"The league asks you to call {callers.Key} about {e.Number}." }));
         return [join, .. tells];
     }
 

@@ -217,7 +217,8 @@ internal sealed partial class ExtractReader
         Of(rollCalls, row.Text("bill_id")).Add(new RollCallRow(
             row.Text("location_code"), row.Moment("vote_date_time"), row.Count("vote_date_seq"), row.Number("motion_id"),
             row.OptionalCount("ayes") ?? 0, row.OptionalCount("noes") ?? 0, row.OptionalCount("abstain") ?? 0,
-            row.OptionalText("vote_result") switch { "(PASS)" => true, "(FAIL)" => false, _ => null }, row.OptionalText("file_location"), [])
+            row.OptionalText("vote_result") switch { "(PASS)" => true, "(FAIL)" => false, _ => null },
+            row.OptionalText("file_location"), [])
         { Display = row.OptionalText("display_lines") });
         return null;
     }

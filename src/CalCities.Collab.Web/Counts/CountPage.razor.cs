@@ -19,7 +19,7 @@ public sealed partial class CountPage : LiveComponent
 {
     private readonly Sending sending = new();
     private readonly Dictionary<string, int> order = new(StringComparer.Ordinal);
-    private Dictionary<LegislatorId, VotingRecord> records = [];
+    private ImmutableDictionary<LegislatorId, VotingRecord> records = [];
     private Dictionary<string, ImmutableArray<AcquaintanceEvent.Noted>> known = new(StringComparer.Ordinal);
     private ImmutableArray<CityRow> cities = [];
     private Watch<BillView>? bill;
@@ -55,7 +55,7 @@ public sealed partial class CountPage : LiveComponent
         !row.IsCancelled && row.Hearing.Day >= Pacific.Day(Clock.GetUtcNow())
         && row.Bills.Any(one => one.Bill.Value == Id && one.Standing == HearingStanding.Set)).OrderBy(row => row.Hearing.Day);
 
-    private List<Venue> Venues => Venue.AllOf(bill!.View!, Coming);
+    private List<Venue> Venues => [.. Venue.AllOf(bill!.View!, Coming)];
 
     protected override async Task Follow()
     {
@@ -124,7 +124,7 @@ public sealed partial class CountPage : LiveComponent
 
     private string AddressOf(Venue other) => $"/bills/{Id}/count?at={other.Location}";
 
-    private Task SetLean(CountCommand.SetLean set) =>
+    private Task<bool> SetLean(CountCommand.SetLean set) =>
         sending.Send<CountCommand>(set, (id, command) => Execute(CountId.Of(new(Id)), id, command), "");
 
     private static string OutcomeOf(RollCall result) => result.Passed switch { true => "Passed", false => "Failed", null => "Voted" };

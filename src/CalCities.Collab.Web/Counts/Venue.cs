@@ -12,7 +12,7 @@ public sealed record Venue(string Location, Chamber Chamber, string Name)
     public string InWords => LegislatorWords.Body(Location, Name);
 
     /// <summary>The next first: its committee, those that have it on an agenda, the floors, and then where it has been.</summary>
-    public static List<Venue> AllOf(BillView bill, IEnumerable<HearingRow> coming)
+    public static IEnumerable<Venue> AllOf(BillView bill, IEnumerable<HearingRow> coming)
     {
         var heard = coming.ToList();
         var (here, there) = (bill.Place?.House is "Senate" or "Assembly" ? bill.Place.House : bill.Number!.Origin) == "Senate"

@@ -1,5 +1,4 @@
 using System.Text;
-using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Voting;

@@ -38,9 +38,11 @@ internal static class ElectionWords
     public static string Of(Election election, Race race) =>
         election.Plan!.Question is null ? Of(election.Plan.Offices[race.Office], race.Seats) : "Your answer";
 
-    public static bool IsRanked(Race race) => race.Method is ElectionMethod.InstantRunoff or ElectionMethod.Stv;
+    public static bool IsRanked(Race race) => IsRanked(race.Method);
+
+    public static bool IsRanked(ElectionMethod method) => method is ElectionMethod.InstantRunoff or ElectionMethod.Stv;
 
     /// <summary>One race of a ballot.</summary>
     public static string Of(Election election, IReadOnlyCollection<int> marks) =>
-        marks.Count == 0 ? "blank" : string.Join("; ", marks.Select(election.NameOf));
+        marks.Count == 0 ? "blank" : string.Join(IsRanked(election.Plan!.Method) ? ", then " : "; ", marks.Select(election.NameOf));
 }

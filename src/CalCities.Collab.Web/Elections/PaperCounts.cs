@@ -9,7 +9,7 @@ namespace CalCities.Collab.Elections;
 internal static partial class PaperCounts
 {
     /// <summary>The piles, or else what is wrong. Candidates are written by their place on the ballot, from 1.</summary>
-    public static (ImmutableArray<Pile> Piles, string? Wrong) Read(string text, Race race)
+    public static (ImmutableArray<Pile> Piles, string? Wrong) Read(string text, Race race, int voters)
     {
         List<Pile> piles = [];
         foreach (var (index, line) in text.ReplaceLineEndings("\n").Split('\n').Index().Where(line => line.Item.Trim() != ""))
@@ -28,7 +28,10 @@ internal static partial class PaperCounts
                 piles.Add(new([.. marks.Select(mark => race.Candidates[mark - 1])], count, found.Groups["spoiled"].Success));
         }
 
-        return ([.. piles], null);
+        var total = piles.Sum(pile => pile.Count);
+        return total > voters
+            ? ([], string.Create(CultureInfo.InvariantCulture, $"That is {total} ballots, but only {voters} may vote. Count again."))
+            : ([.. piles], null);
     }
 
     [GeneratedRegex(@"\A\s*(?<count>[0-9]{1,5})\s*[:x×]\s*(blanks?|(?<spoiled>spoil(ed|t))|(?>(?<mark>[0-9]{1,3})[\s,;>]*)+)\s*\z",

@@ -55,7 +55,7 @@ public sealed class VotingRecord(ImmutableArray<RecordedVote> votes)
         $"With the league on {With} of {Total} vote{(Total == 1 ? "" : "s")}, against on {Against}, and not voting on {NotVoting}.");
 
     /// <summary>The record of each legislator who has voted. A name that can't be linked counts for nobody.</summary>
-    public static Dictionary<LegislatorId, VotingRecord> OfAll(
+    public static ImmutableDictionary<LegislatorId, VotingRecord> OfAll(
         string years, Legislature legislature, IEnumerable<ListedRollCall> calls, ILookup<BillId, PositionPeriod> periods,
         ILookup<BillId, BillPrint> prints)
     {
@@ -77,7 +77,7 @@ public sealed class VotingRecord(ImmutableArray<RecordedVote> votes)
             }
         }
 
-        return all.ToDictionary(one => one.Key, one => new VotingRecord([.. one.Value]));
+        return all.ToImmutableDictionary(one => one.Key, one => new VotingRecord([.. one.Value]));
     }
 
     private static Verdict? WhyLeftOut(ListedRollCall call, PositionPeriod? period, ImmutableArray<BillPrint> prints)
@@ -98,7 +98,8 @@ public sealed class VotingRecord(ImmutableArray<RecordedVote> votes)
 /// <summary>Reads a session's voting records. They are for members: the caller checks that.</summary>
 internal sealed class VotingRecords(RollCallQueries rollCalls, PositionQueries positions)
 {
-    public async Task<Dictionary<LegislatorId, VotingRecord>> Of(string years, Legislature legislature, CancellationToken cancel) =>
+    public async Task<ImmutableDictionary<LegislatorId, VotingRecord>> Of(
+        string years, Legislature legislature, CancellationToken cancel) =>
         VotingRecord.OfAll(years, legislature, await rollCalls.OnLeagueBills(years, cancel), await positions.Periods(years, cancel),
             await rollCalls.PrintsOfLeagueBills(years, cancel));
 }

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Voting;
 

@@ -30,8 +30,9 @@ public sealed class RecountTests
     {
         var race = new Race(0, 1, ElectionMethod.InstantRunoff, [4, 7]);
 
-        Assert.Equal(["12 of 7 4", "3 of ", "1 spoiled"], PaperCounts.Read("12: 2, 1\n\n3: blank\n1: Spoiled", race).Piles
+        Assert.Equal(["12 of 7 4", "3 of ", "1 spoiled"], PaperCounts.Read("12: 2, 1\n\n3: blank\n1: Spoiled", race, 16).Piles
             .Select(pile => pile.IsSpoiled ? $"{pile.Count} spoiled" : $"{pile.Count} of {string.Join(' ', pile.Marks)}"));
-        Assert.StartsWith("Line 2", PaperCounts.Read("12: 2\n3: 7", race).Wrong, StringComparison.Ordinal);
+        Assert.StartsWith("Line 2", PaperCounts.Read("12: 2\n3: 7", race, 16).Wrong, StringComparison.Ordinal);
+        Assert.StartsWith("That is 17 ballots", PaperCounts.Read("17: 2", race, 16).Wrong, StringComparison.Ordinal);
     }
 }

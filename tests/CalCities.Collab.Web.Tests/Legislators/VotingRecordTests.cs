@@ -101,7 +101,7 @@ public sealed class VotingRecordTests
 
         bool IsPassage(string[] call) => call[1].EndsWith("FLOOR", StringComparison.Ordinal)
             && string.CompareOrdinal(call[2][..10], prints[call[0]].Day) >= 0
-            && !new[] { "Motion", "Amend", "2nd Reading" }.Any(word => call[13].Contains(word, StringComparison.Ordinal));
+            && !"Motion|Amend|2nd Reading".Split('|').Any(word => call[13].Contains(word, StringComparison.Ordinal));
 
         static bool Supports(string bill) => bill[^1] % 3 != 0;
     }

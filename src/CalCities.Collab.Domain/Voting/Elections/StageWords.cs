@@ -7,7 +7,7 @@ public static class StageWords
     {
         var step = stage switch
         {
-            { Kind: StageKind.First } => contest.IsRanked ? "First choices." : "Votes.",
+            { Kind: StageKind.First } => contest.IsRanked ? "The first choices are counted." : "The votes are counted.",
             { Kind: StageKind.Surplus } => $"The surplus of {Names(stage.From, nameOf)} goes to the next choices on those ballots.",
             { From.Length: 1 } => $"{Names(stage.From, nameOf)} is last and is excluded. Those ballots go to their next choices.",
             _ => $"{Names(stage.From, nameOf)} are last and are excluded. Those ballots go to their next choices.",

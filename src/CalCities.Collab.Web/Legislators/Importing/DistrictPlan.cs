@@ -26,7 +26,8 @@ internal sealed partial class DistrictPlan
     public DistrictPlan(byte[] file, CityMatcher cities, Legislature legislature)
     {
         this.cities = cities;
-        if (Sheets.Of(file).Count(sheet => !sheet.IsHidden && Read(sheet.Text)) == 0)
+        var tables = Sheets.Of(file).Where(sheet => !sheet.IsHidden && Read(sheet.Text)).ToList();
+        if (tables.Count == 0)
             Notes.Add("No table of districts was found. It needs the headings City, Assembly and Senate, or City, House and District.");
         List<CityDistricts> changed = [];
         foreach (var city in found.Keys.Select(key => key.City).Except(damaged).OrderBy(city => city.Name, SearchText.Alphabetical))

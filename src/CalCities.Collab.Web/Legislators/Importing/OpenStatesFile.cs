@@ -74,8 +74,7 @@ internal sealed class OpenStatesFile
         {
             using var stream = entry.Open();
             var bytes = new byte[Math.Min(entry.Length, MaxEntryBytes + 1)];
-            stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
-            ReadOne(entry.Name, bytes);
+            ReadOne(entry.Name, bytes[..stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false)]);
         }
 
         return true;
@@ -136,7 +135,8 @@ internal sealed class OpenStatesFile
     /// <summary>By their role that has no end, or else the one that ends last.</summary>
     private void AddPerson(YamlMappingNode root)
     {
-        var role = Items(root, "roles").Where(IsCalifornian).MaxBy(one => Text(one, "end_date") is [_, ..] day ? day : "9999");
+        var role = Items(root, "roles").Where(IsCalifornian)
+            .MaxBy(one => Text(one, "end_date") is [_, ..] day ? day : "9999", StringComparer.Ordinal);
         AddPerson(
             Text(root, "id"), Text(root, "name"), Text(root, "family_name"), Text(role, "type"), Text(role, "district"), Offices(root));
     }
