@@ -1,4 +1,5 @@
 using Microsoft.Playwright;
+using static CalCities.Collab.OnPage;
 using static Microsoft.Playwright.Assertions;
 
 namespace CalCities.Collab;
@@ -44,9 +45,6 @@ public sealed class ElectionTests(Chromium chromium)
         await Expect(first.Page.GetByRole(AriaRole.Link, new() { Name = "Plan an election" })).ToBeVisibleAsync();
         await Task.WhenAll(staff.Leave(), first.Leave(), second.Leave(), third.Leave());
     }
-
-    private static Task Press(Visitor visitor, string button) =>
-        visitor.Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
 
     private static async Task Rank(Visitor voter, string first, string second)
     {

@@ -69,6 +69,10 @@ public sealed record ElectionPlan(
             + $"{(rule == QuestionRule.TwoThirds ? "two thirds" : "a majority")} of the Yes and No votes. A ballot can’t be revoked.",
     };
 
+    /// <summary>Elsewhere officers are appointed, and an election must not undo that.</summary>
+    public static bool IsPossibleIn(GroupKind kind) =>
+        kind is GroupKind.Division or GroupKind.Department or GroupKind.Caucus or GroupKind.GeneralAssembly or GroupKind.Board;
+
     internal ElectionPlan Cleaned() => this with
     {
         Title = PlainText.Line(Title),
@@ -87,7 +91,7 @@ public sealed record ElectionPlan(
             return ElectionRefusals.BadInspectors;
         if (ByCity ? group.Kind is not (GroupKind.Division or GroupKind.GeneralAssembly) : group.Kind == GroupKind.GeneralAssembly)
             return ElectionRefusals.BadElectors;
-        return Question is { } question ? Against(question, group.Kind) : AgainstOffices();
+        return Question is { } question ? Against(question, group.Kind) : AgainstOffices(group.Kind);
     }
 
     private Refusal? Against(Question question, GroupKind kind)
@@ -95,12 +99,13 @@ public sealed record ElectionPlan(
         if (!PlainText.Fits(question.Text, MaxQuestionLength) || !Enum.IsDefined(question.Rule)
             || !Offices.IsEmpty || OnPaper || Meeting is not null)
             return ElectionRefusals.BadQuestion;
-        var hasMembers = kind is GroupKind.Division or GroupKind.Department or GroupKind.Caucus or GroupKind.GeneralAssembly;
-        return (IsConsent ? kind == GroupKind.Board : hasMembers) ? null : ElectionRefusals.NotInWriting;
+        return IsPossibleIn(kind) && IsConsent == (kind == GroupKind.Board) ? null : ElectionRefusals.NotInWriting;
     }
 
-    private Refusal? AgainstOffices()
+    private Refusal? AgainstOffices(GroupKind kind)
     {
+        if (!IsPossibleIn(kind))
+            return ElectionRefusals.Appointed;
         if (Offices.Length is 0 or > MaxOffices || !Offices.All(IsOffice)
             || Offices.Where(one => one.Role == Role.Chair).Sum(one => one.Seats) > 1
             || Offices.DistinctBy(office => SearchText.Of(office.Title), StringComparer.Ordinal).Count() < Offices.Length)

@@ -26,6 +26,7 @@ public static class ElectionRefusals
         $"State the proposed action in up to {ElectionPlan.MaxQuestionLength} characters, with no offices, paper or meeting.");
     public static readonly Refusal NotInWriting = new("NotInWriting",
         "Committees act only in meetings, and the Board also by unanimous consent. Put this on an agenda.");
+    public static readonly Refusal Appointed = new("Appointed", "This group’s officers are appointed. Ask league staff about a change.");
     public static readonly Refusal BadOffices = new("BadOffices",
         $"List 1 to {ElectionPlan.MaxOffices} different offices, each with 1 to {ElectionPlan.MaxSeats} seats. Only one can preside.");
     public static readonly Refusal BadMethod = new("BadMethod",

@@ -92,7 +92,7 @@ public static class ResultRules
         var lots = round.Lots.Any(lot => lot.Office == race.Office) ? " A tie was settled by lot." : "";
         var outcome = result.Elected.IsEmpty ? "Nobody was elected." : $"Elected: {StageWords.Names(result.Elected, state.NameOf)}.";
         var counted = round.ContestOf(race, default).IsRanked ? "First choices" : "Votes";
-        return Invariant($"{state.Plan!.Offices[race.Office].Title}, round {round.Number}, {result.Cast} ballots. ")
+        return Invariant($"{state.Plan!.Offices[race.Office].Title}, round {round.Number}. Ballots: {result.Cast}. ")
             + $"{counted}: {string.Join("; ", votes)}.{lots} {outcome}";
     }
 

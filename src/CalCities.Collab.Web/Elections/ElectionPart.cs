@@ -1,11 +1,12 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
+using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Elections;
 
 /// <summary>A part of an election's page that sends commands. The page watches the election and hands it down.</summary>
-public abstract class ElectionPart : ComponentBase
+public abstract class ElectionPart : ReadingComponent
 {
     [Parameter, EditorRequired] public required ElectionRoom Room { get; set; }
 

@@ -10,7 +10,7 @@ namespace CalCities.Collab.Legislators;
 internal static class VisitSheet
 {
     /// <summary>What fits on the page beside the longest lists of committees and cities.</summary>
-    public const int MaxVotes = 10;
+    public const int MaxVotes = 7;
 
     private const int MaxListLength = 380;
     private const int MaxSubjectLength = 56;

@@ -31,6 +31,7 @@ public sealed class NominationTests
 
         Assert.All(cases, one => Blank().Refuses(new ElectionCommand.Plan(one.Plan), one.Why));
         Blank(GroupKind.PolicyCommittee).Refuses(new ElectionCommand.Plan(question), ElectionRefusals.NotInWriting);
+        Blank(GroupKind.PolicyCommittee).Refuses(new ElectionCommand.Plan(Plan), ElectionRefusals.Appointed);
         Blank().Refuses(new ElectionCommand.Plan(Plan), ElectionRefusals.OnlyOfficers, Voters[0]);
     }
 

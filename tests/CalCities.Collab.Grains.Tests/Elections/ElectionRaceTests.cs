@@ -18,8 +18,9 @@ public abstract class ElectionRaceContract(string database)
     {
         await using var kept = await KeptDatabase.New(database);
         var clock = new LaterClock();
-        await using (var hub = await TestHub.Start(kept.ConnectionString))
+        await using (var hub = await TestHub.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(clock)))
         {
+            clock.Later = TimeSpan.FromDays(-3);
             var voters = await Open(hub, California.Day(clock.GetUtcNow()).AddDays(2));
             await Do(hub, voters[0], "early", new ElectionCommand.Cast(1, [[1, 3]], null));
             await Do(hub, voters[0], "withdraw", new ElectionCommand.Withdraw(1));
@@ -39,8 +40,7 @@ public abstract class ElectionRaceContract(string database)
             Assert.Equal(["voter-a"], await Chairs(hub));
         }
 
-        clock.Later = TimeSpan.FromDays(3);
-        await using var next = await TestHub.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(clock));
+        await using var next = await TestHub.Start(kept.ConnectionString);
         using var patience = new CancellationTokenSource(Effort.Patience);
         while (await Chairs(next) is ["voter-a"])
             patience.Token.ThrowIfCancellationRequested();
