@@ -99,7 +99,7 @@ public static class ResultRules
     private static string Answer(Question question, Election state, VotingRound round)
     {
         var (yes, no) = (Marked(Question.Yes), Marked(Question.No));
-        var hasQuorum = round.Returned >= state.Plan!.Quorum;
+        var hasQuorum = state.Plan!.IsConsent || round.Returned >= state.Plan.Quorum;
         var outcome = !hasQuorum ? "Not adopted, for lack of a quorum"
             : question.IsCarried(yes, no, round.Electors.Count) ? "Adopted" : "Not adopted";
         return Invariant($"{outcome}. {round.Returned} of {round.Electors.Count} answered: ")
