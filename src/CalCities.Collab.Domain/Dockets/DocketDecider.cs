@@ -69,8 +69,9 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
 
     public static Fact? Tell(DocketView state) => null;
 
-    /// <summary>A proposed motion that is sent again starts over: the agenda that it left may have been posted since.</summary>
-    private static bool IsTakenOff(DocketEntry entry, DocketCommand.Enter c) => entry.IsWithdrawn && c.Item.Proposed is not null;
+    /// <summary>A proposed motion or resolution that is sent again starts over: the agenda that it left may have been posted.</summary>
+    private static bool IsTakenOff(DocketEntry entry, DocketCommand.Enter c) =>
+        entry.IsWithdrawn && (c.Item.Proposed is not null || c.Item.Resolution is not null);
 
     /// <summary>The body is asked only for a committee's last recommendation on a bill.</summary>
     private static IEnumerable<DocketEvent> Replaced(DocketView state, DocketCommand.Enter c) =>
@@ -80,13 +81,13 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
             : new DocketEvent.Withdrawn(entry.Entry, entry.Source, at, entry.Item.ReplacedBy(c.Item));
 
     /// <summary>
-    /// Entries of released hubs name no committee, and can be told only by their title. Referrals and proposed motions replace nothing.
+    /// Entries of released hubs name no committee, and can be told only by their title. Only recommendations replace one another.
     /// </summary>
     private static bool IsOfSameCommittee(DocketEntry entry, DocketCommand.Enter c)
     {
         if (entry.Item.Referral is not null || c.Item.Referral is not null)
             return false;
-        if (entry.Item.Proposed is not null || c.Item.Proposed is not null)
+        if (entry.Item.Proposed is not null || c.Item.Proposed is not null || c.Item.Resolution is not null)
             return false;
         return entry.From is { } committee ? committee == c.From : entry.Item.Title == c.Item.Title;
     }

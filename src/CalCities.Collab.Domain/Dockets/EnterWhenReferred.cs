@@ -23,5 +23,6 @@ public sealed class EnterWhenReferred : IPolicy<MeetingEvent, DocketCommand>
         string SourceOf(AgendaItem item) => $"referred:{recorded.Stream.Key}:{item.Item}";
     }
 
-    private static ItemText Withdrawn(ItemText item) => item with { Title = $"{item.Title}, referral withdrawn", Referral = null };
+    private static ItemText Withdrawn(ItemText item) =>
+        item with { Title = $"{item.Title}, referral withdrawn", Referral = null, Resolution = null };
 }

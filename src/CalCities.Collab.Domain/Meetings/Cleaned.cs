@@ -41,7 +41,7 @@ internal static class Cleaned
         var condition = PlainText.Line(words.Condition);
         if (Line(words.Text, MeetingLimits.MaxWordsLength) is not { } text || condition.Length > MeetingLimits.MaxWordsLength)
             return null;
-        return words with { Condition = condition, Text = text };
+        return words with { Condition = condition, Text = text, Resolution = null };
     }
 
     public static bool IsLink(string? address) => address is { Length: > 0 and <= MeetingLimits.MaxPlaceLength }

@@ -83,6 +83,10 @@ internal sealed class MeetingIndex : IIndex
                 foreach (var seat in e.Vacated.Concat(e.Emptied))
                     Gone(seat.Value);
                 return;
+            // No row changes, but a resolution's trail names the meeting whose agenda has it.
+            case MeetingEvent.ItemAdded { Item.Text.Resolution: not null } or MeetingEvent.ItemTakenOver { Item.Text.Resolution: not null }:
+            case MeetingEvent.ItemRemoved:
+                break;
             default:
                 return;   // no list shows it
         }

@@ -52,7 +52,10 @@ internal static class AgendaFold
     {
         var notices = PostedAgenda.Noticing(plan.Postings, plan.Starts).ToArray();
         var announced = notices.SelectMany(posted => posted.Items).ToLookup(item => item.Item, item => item.Text);
-        var noticed = plan.Items.Where(item => announced[item.Item].FirstOrDefault()?.Announces(item.Text) == true);
+        // Resolutions come from other bodies and petitions until the day of the meeting, so one posted item gives notice of them all.
+        var sources = notices.Take(1).SelectMany(posted => posted.Items).Select(item => item.Source).ToHashSet(StringComparer.Ordinal);
+        var noticed = plan.Items.Where(item => announced[item.Item].FirstOrDefault()?.Announces(item.Text) == true
+            || (item.Text.Resolution is { } resolution && sources.Contains(ResolutionText.NoticeOf(resolution.Conference))));
         return plan with { InTime = notices.Length > 0, Posted = [.. noticed.Select(item => item.Item)] };
     }
 }

@@ -34,6 +34,10 @@ public sealed record ItemText(ItemKind Kind, string Title, BillId? Bill, MotionW
     [Id(110), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<ItemFile>? Files { get; init; }
 
+    /// <summary>The conference's resolution that it is about, which only the hub puts here; null for any other item.</summary>
+    [Id(111), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ResolutionText? Resolution { get; init; }
+
     /// <inheritdoc cref="Proposed" />
     public ImmutableArray<DebatedMotion> Motions() => Proposed ?? [];
 

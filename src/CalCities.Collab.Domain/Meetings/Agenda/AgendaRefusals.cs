@@ -6,4 +6,7 @@ public static class AgendaRefusals
 {
     public static readonly Refusal OneItemAtATime = new("OneItemAtATime",
         "The meeting has been called to order. Add items one at a time, under “Add an item”.");
+
+    public static readonly Refusal ResolutionIsForAction = new("ResolutionIsForAction",
+        "A resolution gets its own vote. Keep it an action item, without a bill or a recommendation.");
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
 
@@ -13,7 +14,7 @@ internal static class AgendaRules
             return refusal;
         if (DebatedMotionRules.AgainstWriting(turn.Plan, was: null, c.Item) is { } debated)
             return debated;
-        var written = c.Item with { Print = null, Referral = null, Proposed = null, Files = null };
+        var written = c.Item with { Print = null, Referral = null, Proposed = null, Files = null, Resolution = null };
         return Add(turn.Plan, written, source: null, turn.Byline, turn.Given);
     }
 
@@ -28,6 +29,8 @@ internal static class AgendaRules
         var (was, now) = (turn.Plan.Find(c.Item)!, ItemOf(c.Item, c.To, turn.Given));
         if (DebatedMotionRules.AgainstWriting(turn.Plan, was, now.Text) is { } debated)
             return debated;
+        if (was.Text.Resolution is not null && now.Text is not { Kind: ItemKind.Action, Bill: null, Recommends: null })
+            return AgendaRefusals.ResolutionIsForAction;
         var recommendsTheSame = now.Text.Recommends == was.Text.Recommends;
         // Typed again on another keyboard it is still the title that was posted, so the item keeps its notice.
         var posted = turn.Plan.Published.Where(item => item.Item == c.Item).Select(item => item.Text.Title);
@@ -39,6 +42,7 @@ internal static class AgendaRules
             Referral = was.Text.Referral,
             Proposed = was.Text.Proposed,
             Files = was.Text.Files,
+            Resolution = was.Text.Resolution,
         };
         return new MeetingEvent.ItemChanged(now with { Source = was.Source, Text = text }, turn.Byline);
     }

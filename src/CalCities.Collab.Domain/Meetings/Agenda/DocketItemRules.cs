@@ -41,7 +41,10 @@ internal static class DocketItemRules
     public static ImmutableArray<AgendaItem>? Unfinished(MeetingPlan plan, Session? session)
     {
         ImmutableArray<AgendaItem> left =
-            [.. plan.Items.Where(item => session is null || !IsSettled(plan, session, item)).SelectMany(DebatedMotionRules.Entries)];
+        [
+            .. plan.Items.Where(item => !ResolutionText.IsNotice(item) && (session is null || !IsSettled(plan, session, item)))
+                .SelectMany(DebatedMotionRules.Entries),
+        ];
         return left.IsEmpty ? null : left;
     }
 
@@ -52,6 +55,8 @@ internal static class DocketItemRules
     private static Decision<MeetingEvent> Revise(Meeting meeting, AgendaItem there, ItemText to)
     {
         var session = (meeting as Meeting.Sitting)?.Session;
+        if (there.Text.Resolution is not null)
+            return ReviseResolution(session, there, to);
         if (session is not null && IsDealtWith(session, there.Item))
             return Decision<MeetingEvent>.Accept();
         var text = there.Text with { Title = to.Title, Recommends = to.Recommends, Print = to.Print, Referral = to.Referral };
@@ -62,11 +67,26 @@ internal static class DocketItemRules
         return new MeetingEvent.ItemChanged(there with { Text = text }, ByTheHub);
     }
 
+    /// <summary>A resolution that no longer comes here leaves the agenda. Once the body has begun on it, it stays as it is.</summary>
+    private static Decision<MeetingEvent> ReviseResolution(Session? session, AgendaItem there, ItemText to)
+    {
+        var wasMoved = session is not null
+            && session.Business.Motions.Concat(session.Results.Select(done => done.Motion)).Any(motion => motion.IsOn(there.Item));
+        if (wasMoved || to.Resolution == there.Text.Resolution)
+            return Decision<MeetingEvent>.Accept();
+        if (to.Resolution is not null)
+            return new MeetingEvent.ItemChanged(there with { Text = there.Text with { Resolution = to.Resolution } }, ByTheHub);
+        if (session?.Business.HasTakenUp(there.Item) == true)
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.ItemRemoved(there.Item);
+    }
+
     private static AgendaItem? Placed(Meeting meeting, string? source) =>
         source is null ? null : meeting.ItsPlan.Items.FirstOrDefault(item => item.Source == source);
 
-    public static bool IsSettled(MeetingPlan plan, Session session, AgendaItem item) =>
-        (IsDealtWith(session, item.Item) && !IsPassedOver(session, item)) || HasDecidedOn(plan, session, item.Text.Bill);
+    public static bool IsSettled(MeetingPlan plan, Session session, AgendaItem item) => item.Text.Resolution is not null
+        ? ResolutionMotionRules.ResultOn(session, item.Item) is not null || session.SentOn(item.Item) is not null
+        : (IsDealtWith(session, item.Item) && !IsPassedOver(session, item)) || HasDecidedOn(plan, session, item.Text.Bill);
 
     /// <summary>The body took a position on the bill, under whichever item: what else was drafted on it is settled with that.</summary>
     private static bool HasDecidedOn(MeetingPlan plan, Session session, BillId? bill) => session.Power == GroupPower.Decides

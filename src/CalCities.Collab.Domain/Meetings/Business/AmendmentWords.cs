@@ -7,7 +7,20 @@ public static class AmendmentWords
     private const int MaxStruck = 12;
 
     /// <summary>What follows "an amendment". It names one passage, from the first word that changes to the last.</summary>
-    public static string Of(MotionWords before, MotionWords after)
+    public static string Of(MotionWords before, MotionWords after) =>
+        before.Resolution is { } was && after.Resolution is { } now && was.Verdict == now.Verdict && was.Changes != now.Changes
+            ? Of(now.Changes.Since(was.Changes))
+            : Of(before.InWords(), after.InWords());
+
+    /// <summary>Changes to a resolution: to strike “60” and insert “90” on line 3; to strike line 5.</summary>
+    public static string Of(IEnumerable<LineChange> changes) => string.Join("; ", changes.Select(change => change switch
+    {
+        { Now: "" } => $"to strike line {change.Line}",
+        { Was: "" } => $"to restore line {change.Line} as {Quoted(WordsOf(change.Now))}",
+        _ => $"{Of(change.Was, change.Now)} on line {change.Line}",
+    }));
+
+    private static string Of(string before, string after)
     {
         var (old, now) = (WordsOf(before), WordsOf(after));
         var head = old.Zip(now).TakeWhile(IsSame).Count();
@@ -42,7 +55,7 @@ public static class AmendmentWords
 
     private static bool IsSame((string Old, string Now) pair) => pair.Old == pair.Now;
 
-    private static string[] WordsOf(MotionWords words) => words.InWords().TrimEnd('.').Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    private static string[] WordsOf(string text) => text.TrimEnd('.').Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
 
     private static string Bare(string word) => word.TrimEnd('.', ',', ';', ':');
 

@@ -24,12 +24,16 @@ internal static class MotionRules
             return MeetingRefusals.CalendarDecided;
         if (movesCalendar && c.Words.Position is not null)
             return MeetingRefusals.CalendarAsItIs;
-        if (Parliamentarian.AgainstPosition(session, Move.Make(c.Kind), c.Words) is { } decided)
+        var (onResolution, notMoved) = c.Words.Resolution is { } asked ? ResolutionMotionRules.Worded(turn, c.Kind, asked) : default;
+        if (notMoved is not null)
+            return notMoved;
+        if (Parliamentarian.AgainstPosition(session, Move.Make(c.Kind), onResolution ?? c.Words) is { } decided)
             return decided.Refusal;
         var to = ReferralRules.DestinationOf(turn, c);
         if (to is null && c.Kind is MotionKind.Refer or MotionKind.Postpone)
             return c.Kind == MotionKind.Refer ? MeetingRefusals.NoSuchBody : MeetingRefusals.NoSuchLaterMeeting;
-        if (Cleaned.Words(to is null ? WordsOf(session, c) : ReferralRules.WordsOf(turn, to, c.Words.Text)) is not { } words)
+        var typed = to is null ? WordsOf(session, c) : ReferralRules.WordsOf(turn, to, c.Words.Text);
+        if ((onResolution ?? Cleaned.Words(typed)) is not { } words)
             return MeetingRefusals.BadWords;
         if (ApprovesOtherMinutes(turn, c.Kind, words))
             return MeetingRefusals.NotTheseMinutes;
@@ -72,7 +76,10 @@ internal static class MotionRules
         if (MoverMayNot(turn, c.Motion, Act.OfferFriendlyAmendment) is { } refusal)
             return refusal;
         var motion = turn.Session.Top!;
-        if (Cleaned.Words(c.Words) is not { } words)
+        var (onResolution, notMoved) = c.Words?.Resolution is { } asked ? ResolutionMotionRules.Worded(turn, motion.Kind, asked) : default;
+        if (notMoved is not null)
+            return notMoved;
+        if ((onResolution ?? Cleaned.Words(c.Words)) is not { } words)
             return MeetingRefusals.BadWords;
         if (words == motion.Words)
             return Decision<MeetingEvent>.Accept();

@@ -31,6 +31,7 @@ public static class MotionText
     {
         { Position: { } position, Condition: "" } => Joined(Of(position), words.Text),
         { Position: { } position } => Joined($"{Of(position)}: {words.Condition}", words.Text),
+        { Resolution.Changes: { IsEmpty: false } changes } => $"{words.Text}, amended {AmendmentWords.Of(changes.Lines)}",
         _ => words.Text,
     };
 
@@ -139,7 +140,20 @@ public static class MotionText
         var (yes, no) = Effects(motion, below, SubjectOf(plan, motion), session.Power, BodyOf(plan, session));
         if (session.MinutesForm >= MinutesForm.Third)
             yes = AsAnnounced(motion, BodyOf(plan, session)) ?? yes;
-        return (yes + BeyondItsWords(plan, session, motion), no);
+        var (onYes, onNo) = OnResolution(plan, session, motion, below);
+        return ((onYes ?? yes) + BeyondItsWords(plan, session, motion), onNo ?? no);
+    }
+
+    /// <summary>A resolution's amendments are too long to quote whole. Null where the usual sentence will do.</summary>
+    private static (string? Yes, string? No) OnResolution(MeetingPlan plan, Session session, StatedMotion motion, StatedMotion? below)
+    {
+        if (motion.Words.Resolution is not { } moved || motion.Item is not { } item || plan.Subject(item)?.Text.Resolution is not { } text)
+            return default;
+        if (motion.Kind == MotionKind.Amend && below is not null)
+            return ($"the motion is amended {AmendmentWords.Of(below.Words, motion.Words)}.", "the motion stays as it was.");
+        var does = VerdictWords.Present(moved.Verdict, plan.Group == GroupId.Assembly);
+        var how = moved.Changes.IsEmpty ? VerdictWords.Grounds(moved.Verdict) : " as amended";
+        return ($"{BodyOf(plan, session)} {does} {text.Name}{how}.", null);
     }
 
     /// <summary>What a Yes does, where a chair says it otherwise than the first two forms of minutes; null elsewhere.</summary>
@@ -170,6 +184,8 @@ public static class MotionText
             return $"{it} approves the minutes{(motion.Words.AsCorrected ? " as corrected" : "")}.";
         if (item?.Recommends?.Approves is not null)
             return $"{it} does not approve the minutes.";
+        if (item?.Resolution is not null && motion.Words.Resolution is null)
+            return $"{it} does not decide the resolution.";
         var couldTakeOne = item?.Bill is not null && Parliamentarian.TakesPositions(session);
         return couldTakeOne && motion.Words.Position is null ? $"{it} takes no position on the bill." : "";
     }
@@ -180,7 +196,7 @@ public static class MotionText
         var (yes, no) = Effects(plan, session, session.Business.Motions);
         if (session.Top is { Kind: MotionKind.Amend } amendment)
             return ($"the motion is changed as marked.{BeyondItsWords(plan, session, amendment)}", "the motion stays as it was.");
-        if (session.Top is not { Kind: MotionKind.Main, Covers.IsEmpty: true } motion)
+        if (session.Top is not { Kind: MotionKind.Main, Covers.IsEmpty: true, Words.Resolution: null } motion)
             return (yes, no);
         var body = BodyOf(plan, session);
         if (motion.Words.Position is null)

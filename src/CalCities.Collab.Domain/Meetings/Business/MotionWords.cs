@@ -15,6 +15,10 @@ public sealed record MotionWords(Position? Position, string Condition, string Te
     [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AsCorrected { get; init; }
 
+    /// <summary>What they do with a conference's resolution; null for everything else.</summary>
+    [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ResolutionMotion? Resolution { get; init; }
+
     /// <summary>As lists of other slices have them: "Support if amended: to set a deadline of 60 days".</summary>
     public string InWords() => MotionText.Of(this);
 
@@ -26,7 +30,7 @@ public sealed record MotionWords(Position? Position, string Condition, string Te
     {
         if (Position is not { } position || !Enum.IsDefined(position) || (position == Meetings.Position.PendingReview && !mayPend))
             return null;
-        var clean = this with { Condition = PlainText.Line(Condition), Text = PlainText.Line(Text) };
+        var clean = this with { Condition = PlainText.Line(Condition), Text = PlainText.Line(Text), Resolution = null };
         var isConditional = position is Meetings.Position.SupportIfAmended or Meetings.Position.OpposeUnlessAmended;
         if (isConditional && PlainText.IsBlank(clean.Condition))
             return null;

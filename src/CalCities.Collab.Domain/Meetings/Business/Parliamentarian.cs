@@ -80,13 +80,13 @@ public static class Parliamentarian
         var business = session.Business;
         var bringsWords =
             move.Motion is MotionKind.Main or MotionKind.Amend or MotionKind.Substitute || move.Act is Act.OfferFriendlyAmendment;
-        if (!bringsWords || words is { Position: null })
+        if (!bringsWords || words is { Position: null, Resolution: null })
             return null;
         if (business.Leeway.AreRulesSuspended || business.Leeway.RuledInOrder.Contains(move))
             return null;
-        if (business.Motions.Any(motion => motion.Words.Position is not null))
+        if (business.Motions.Any(motion => TakesASide(motion.Words)))
             return null;
-        var positions = Decisions.OnItemUp(session).Where(done => done.Motion is { Covers.IsEmpty: true, Words.Position: not null });
+        var positions = Decisions.OnItemUp(session).Where(done => done.Motion.Covers.IsEmpty && TakesASide(done.Motion.Words));
         if (positions.LastOrDefault(done => words is null || done.IsAdopted || done.Motion.Words == words) is not { } decided)
             return null;
         var outcome = decided.IsAdopted ? "adopted" : "voted down";
@@ -109,8 +109,19 @@ public static class Parliamentarian
             .Any(done => done.Motion.Motion == session.Top?.Motion && done is { Voided: null, Why.Outcome: VoteOutcome.VoteAgain });
         var tie = kind is MotionKind.Main && !wasTiedBefore ? rules.Tie : TieRule.Fails;
         var cite = Disposes(session, kind) && threshold != row.Threshold ? "this body's own rule" : RulesOf(session).Cite(kind);
+        if (Disposes(session, kind) && ForBylaws(session) is { } share)
+            (threshold, cite, tie) = (share, "the rule for amending the bylaws", TieRule.Fails);
         var quorum = row.WithoutQuorum ? QuorumRule.NotAsked : rules.Quorum;
         return new(threshold, quorum, tie, rules.NotVotingIsPresent, rules.UnreachableIsPresent, cite);
+    }
+
+    /// <summary>What the pending motion needs because it amends the bylaws; null where the body's own rule asks as much.</summary>
+    public static Threshold? ForBylaws(Session session)
+    {
+        if (session.Top?.Words.Resolution?.Needs is not { } share)
+            return null;
+        var needed = session.Rules.Main with { Share = share, Exceed = false };
+        return session.Rules.Main.AsksAtLeast(needed) ? null : needed;
     }
 
     /// <summary>All that the rules of order ask about a move, worked out from the session each time.</summary>
@@ -141,6 +152,8 @@ public static class Parliamentarian
             HidesBallots = wouldGo.Any(motion => MeetingSight.HidesBallots(session, motion)),
         };
     }
+
+    private static bool TakesASide(MotionWords words) => words.Position is not null || words.Resolution is not null;
 
     private static bool NeedsCount(Session session) =>
         session.Top is { } top && (!VoiceVoteRules.CanDecide(RuleOf(session, top.Kind).Threshold) || Teller.ItemsApart(session).Any());

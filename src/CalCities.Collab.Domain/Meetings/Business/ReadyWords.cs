@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -32,6 +33,8 @@ public static class ReadyWords
     {
         if (session.Item is not { } number || plan.Find(number) is not { } item)
             return [];
+        if (item.Text.Resolution is { } resolution)
+            return On(resolution, plan.Group);
         if (!session.Business.IsOnCalendar)
             return On(item, session, waiting);
         return plan.OnCalendar(session).Any() ? [Said("Adopt the consent calendar")] : [];
@@ -59,6 +62,16 @@ public static class ReadyWords
         if (item.Text.Bill is not null && Parliamentarian.TakesPositions(session))
             ready.AddRange(others.Select(position => new ReadyMotion(MotionText.Of(position), new(position, "", ""))));
         return ready.Count > 0 ? ready : [Said("Approve it as presented")];
+    }
+
+    private static List<ReadyMotion> On(ResolutionText resolution, GroupId body)
+    {
+        var ready = resolution.Verdicts(body).Select(verdict => resolution.Words(body, verdict, LineChanges.None))
+            .Select(words => new ReadyMotion(words.Text, words)).ToList();
+        if (resolution.Carried.IsEmpty)
+            return ready;
+        var (name, amended) = (ready[0].Name, resolution.Words(body, Verdict.Approve, resolution.Carried));
+        return [new($"{name} as amended in committee", amended), ready[0] with { Name = $"{name} as submitted" }, .. ready[1..]];
     }
 
     private static ReadyMotion Said(string words) => new(words, new(null, "", words));

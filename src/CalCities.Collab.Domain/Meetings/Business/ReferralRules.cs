@@ -43,8 +43,15 @@ internal static class ReferralRules
     }
 
     /// <summary>What was recommended or proposed to this body is not put to the other.</summary>
-    private static ItemText Referred(ItemText text, Referral referral) =>
-        text with { Kind = ItemKind.Action, Recommends = null, Print = null, Proposed = null, Referral = referral };
+    private static ItemText Referred(ItemText text, Referral referral) => text with
+    {
+        Kind = ItemKind.Action,
+        Recommends = null,
+        Print = null,
+        Proposed = null,
+        Referral = referral,
+        Resolution = text.Resolution is { } resolution ? resolution with { MayDisqualify = false } : null,
+    };
 
     private static Destination? OtherBody(Turn turn, GroupId group)
     {

@@ -118,7 +118,8 @@ internal static class VoteRules
 
     /// <summary>More may be asked of a motion of substance than the body's rule does, never less.</summary>
     private static bool MayNeed(Session session, MotionKind kind, Threshold needs) =>
-        Parliamentarian.Disposes(session, kind) && needs.IsReachable && Enum.IsDefined(needs.Base) && needs.AsksAtLeast(session.Rules.Main);
+        Parliamentarian.Disposes(session, kind) && needs.IsReachable && Enum.IsDefined(needs.Base)
+        && needs.AsksAtLeast(Parliamentarian.RuleOf(session, kind).Threshold);
 
     private static Refusal? Incomplete(Turn turn, BallotBox vote) => vote.Method switch
     {
@@ -158,14 +159,15 @@ internal static class VoteRules
     ];
 
     /// <summary>
-    /// What changes outside the meeting: positions and advice, minutes of earlier meetings, and items sent elsewhere. Ended: the votes that
-    /// were just closed or voided, first the one that brought it about.
+    /// What changes outside the meeting: positions, advice, resolutions, minutes of earlier meetings, and items sent elsewhere.
+    /// Ended: the votes that were just closed or voided, first the one that brought it about.
     /// </summary>
     public static IEnumerable<MeetingEvent> Consequences(Turn turn, Votes votes, params int[] ended)
     {
         var (before, after) = (turn.Session, turn.Session with { Votes = votes });
         return Resolutions.Changed(turn.Plan, before, after, ended[0])
             .Concat(Advice.Changed(turn.Plan, before, after))
+            .Concat(ResolutionMotionRules.Changed(turn.Plan, before, after))
             .Concat(MinutesRules.Changed(turn.Plan, before, after))
             .Concat(ended.SelectMany(vote => ReferralRules.Changed(turn, votes.ResultOf(vote)!)));
     }

@@ -1,0 +1,106 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Library;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Conferences;
+
+/// <summary>One resolution, and all that was done with it. <see cref="ResolutionRoute"/> says where that leaves it.</summary>
+[GenerateSerializer, Immutable, Alias("conferences.state.resolution")]
+public sealed record ConferenceResolution(int Number, int Version, ResolutionDraft Draft, Sponsor Sponsor, MemberId Author)
+{
+    /// <summary>The cities that concur in this version or signed it, in order.</summary>
+    [Id(5)]
+    public ImmutableList<Signature> Signatures { get; init; } = [];
+
+    [Id(6)]
+    public DateTimeOffset? Submitted { get; init; }
+
+    [Id(7)]
+    public DateTimeOffset? Referred { get; init; }
+
+    /// <summary>The policy committees that the president referred it to.</summary>
+    [Id(8)]
+    public ImmutableArray<NamedBody> Committees { get; init; } = [];
+
+    /// <summary>Those that stand, in order.</summary>
+    [Id(9)]
+    public ImmutableList<BodyAction> Actions { get; init; } = [];
+
+    [Id(10)]
+    public DateTimeOffset? Withdrawn { get; init; }
+
+    [Id(11)]
+    public string Analysis { get; init; } = "";
+
+    /// <summary>Councils' instructions to their delegates, by city. A sight leaves only the viewer's own.</summary>
+    [Id(12)]
+    public ImmutableDictionary<string, string> Instructions { get; init; } = [];
+
+    [Id(13)]
+    public BylawsEdition? Edition { get; init; }
+
+    /// <summary>The agendas and dockets that it was sent to.</summary>
+    [Id(14)]
+    public ImmutableList<Placement> Placements { get; init; } = [];
+
+    /// <summary>Staff withdrew it, so only they can restore it.</summary>
+    [Id(15)]
+    public bool IsWithdrawnByStaff { get; init; }
+
+    public string Name => ResolutionText.NameOf(Number);
+
+    public string Heading => $"{Name}: {Draft.Title}";
+
+    /// <summary>Drafts are for members. What a body has acted on stays public whatever follows.</summary>
+    public bool IsPublic => Submitted is not null || !Actions.IsEmpty;
+
+    public Signature? SignatureOf(CityId? city) => Signatures.Find(signature => signature.City == city);
+}
+
+/// <summary>An official or a council, with their city, or a body of the league. Name: as it read when the draft was made.</summary>
+[GenerateSerializer, Immutable, Alias("conferences.sponsor")]
+public sealed record Sponsor(string Name, CityId? City, bool IsCouncil, GroupId? Body);
+
+[GenerateSerializer, Immutable, Alias("conferences.state.signature")]
+public sealed record Signature(CityId City, string CityName, MemberId By, bool IsOnPaper);
+
+[GenerateSerializer, Immutable, Alias("conferences.named-body")]
+public sealed record NamedBody(GroupId Group, string Name);
+
+[GenerateSerializer, Immutable, Alias("conferences.state.edition")]
+public sealed record BylawsEdition(DocumentId Document, int Edition);
+
+/// <summary>What a body did with a resolution in one meeting.</summary>
+/// <param name="Verdict">Null if it referred it, or if a motion to approve it failed.</param>
+/// <param name="Votes">Such as "27–8"; empty where nothing was counted.</param>
+[GenerateSerializer, Immutable, Alias("conferences.action")]
+public sealed record BodyAction(
+    NamedBody Body, MeetingId Meeting, DateTimeOffset At, Verdict? Verdict, LineChanges Changes, NamedBody? ReferredTo, string Votes)
+{
+    [JsonIgnore]
+    public bool Approves => Verdict == Voting.Verdict.Approve;
+
+    [JsonIgnore]
+    public bool Disqualifies => Verdict is Voting.Verdict.NotGermane or Voting.Verdict.Duplicate;
+
+    /// <summary>"General Assembly adopted it as amended, 301–44."</summary>
+    public string InWords(string resolution = "it")
+    {
+        var (isAssembly, votes) = (Body.Group == GroupId.Assembly, Votes == "" ? "" : $", {Votes}");
+        if (ReferredTo is { } other)
+            return $"{Body.Name} referred {resolution} to {other.Name}{votes}.";
+        if (Verdict is not { } verdict)
+            return $"{Body.Name}: the motion to {(isAssembly ? "adopt" : "approve")} {resolution} failed{votes}.";
+        var how = Changes.IsEmpty ? VerdictWords.Grounds(verdict) : " as amended";
+        return $"{Body.Name} {VerdictWords.Past(verdict, isAssembly)} {resolution}{how}{votes}.";
+    }
+}
+
+/// <summary>A resolution's place before a body. Meeting: null for the body's next agenda, by way of its docket.</summary>
+[GenerateSerializer, Immutable, Alias("conferences.placement")]
+public sealed record Placement(GroupId Body, MeetingId? Meeting, LineChanges Carried, Fraction? BylawsShare);

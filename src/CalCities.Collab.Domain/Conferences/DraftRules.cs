@@ -1,0 +1,109 @@
+using CalCities.Collab.Cities;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Conferences;
+
+/// <summary>What a sponsor does: propose, reword, submit, withdraw and restore.</summary>
+public static class DraftRules
+{
+    /// <summary>The league has had zero to two a year.</summary>
+    public const int MaxResolutions = 50;
+
+    /// <summary>So that one person can't use them all up. Staff, who enter them for others, have no such limit.</summary>
+    public const int MaxPerAuthor = 3;
+
+    /// <summary>It is on no docket or agenda, and no body has acted on it.</summary>
+    public static bool MayBeReworded(ConferenceResolution resolution) =>
+        resolution is { Referred: null, Placements.IsEmpty: true, Actions.IsEmpty: true }
+        && !(resolution is { Draft.IsPetition: true, Submitted: not null });
+
+    public static bool MayBeWithdrawn(ResolutionRoute route) => route is { IsOpen: true, WaitsOnAReferral: false };
+
+    internal static Decision<ConferenceEvent> Propose(ConferenceTurn turn, ConferenceCommand.Propose c)
+    {
+        var (draft, all) = (c.Draft.Cleaned(), turn.State.Resolutions);
+        if (!ConferenceRights.MayPropose(turn.By.Standing, c.City, c.IsCouncil, c.Body))
+            return ConferenceRefusals.OnlySponsors;
+        if (SponsorOf(turn, c) is not { } sponsor)
+            return c.City is null ? ConferenceRefusals.OnlySponsors : ConferenceRefusals.NotAMemberCity;
+        if ((draft.Against() ?? turn.TooLate(draft.IsPetition)) is { } refusal)
+            return refusal;
+        if (all.Count >= MaxResolutions || (!turn.IsStaff && all.Count(one => one.Author == turn.By.Member) >= MaxPerAuthor))
+            return ConferenceRefusals.TooMany;
+        return new ConferenceEvent.Proposed(all.Count + 1, draft, sponsor, turn.Byline);
+    }
+
+    internal static Decision<ConferenceEvent> Reword(ConferenceTurn turn, ConferenceResolution resolution, ConferenceCommand.Reword c)
+    {
+        var draft = c.Draft.Cleaned();
+        if (AgainstEditing(turn, resolution) is { } refusal)
+            return refusal;
+        if (draft == resolution.Draft)
+            return ConferenceDecider.Unchanged;
+        if (!MayBeReworded(resolution))
+            return ConferenceRefusals.UnderWay;
+        if (c.Version != resolution.Version)
+            return ConferenceRefusals.Reworded;
+        if ((draft.Against() ?? turn.TooLate(draft.IsPetition)) is { } unacceptable)
+            return unacceptable;
+        return new ConferenceEvent.Reworded(c.Number, draft, turn.Byline);
+    }
+
+    internal static Decision<ConferenceEvent> Submit(ConferenceTurn turn, ConferenceResolution resolution, ConferenceCommand.Submit c)
+    {
+        if (AgainstEditing(turn, resolution) is { } refusal)
+            return refusal;
+        if (c.Version != resolution.Version)
+            return ConferenceRefusals.Reworded;
+        if (resolution.Submitted is not null)
+            return ConferenceDecider.Unchanged;
+        if (turn.TooLate(resolution.Draft.IsPetition) is { } late)
+            return late;
+        if (resolution.Signatures.Count < turn.Plan.Needed(resolution.Draft.IsPetition))
+            return ConferenceRefusals.TooFewCities;
+        return new ConferenceEvent.Submitted(c.Number);
+    }
+
+    internal static Decision<ConferenceEvent> Withdraw(ConferenceTurn turn, ConferenceResolution resolution)
+    {
+        if (!ConferenceRights.MayEdit(turn.By.Member, turn.By.Standing, resolution))
+            return ConferenceRefusals.OnlyTheSponsor;
+        if (resolution.Withdrawn is not null)
+            return ConferenceDecider.Unchanged;
+        if (!MayBeWithdrawn(ResolutionRoute.Of(turn.State, resolution)))
+            return ConferenceRefusals.NotWithdrawable;
+        return new ConferenceEvent.Withdrawn(resolution.Number, turn.Byline);
+    }
+
+    internal static Decision<ConferenceEvent> Restore(ConferenceTurn turn, ConferenceResolution resolution)
+    {
+        if (!ConferenceRights.MayEdit(turn.By.Member, turn.By.Standing, resolution))
+            return ConferenceRefusals.OnlyTheSponsor;
+        if (resolution.Withdrawn is null)
+            return ConferenceDecider.Unchanged;
+        // Delegates rely on a withdrawal, so once petitions have closed only staff undo one.
+        if (!turn.IsStaff && (resolution.IsWithdrawnByStaff || turn.Given.Time >= turn.Plan.SignBy))
+            return ConferenceRefusals.OnlyStaff;
+        var restored = new ConferenceEvent.Restored(resolution.Number, turn.Byline);
+        return resolution is { Draft.IsPetition: true, Submitted: null } && resolution.Signatures.Count >= turn.Plan.Signatures
+            ? Decision<ConferenceEvent>.Accept(restored, new ConferenceEvent.Submitted(resolution.Number))
+            : restored;
+    }
+
+    private static Refusal? AgainstEditing(ConferenceTurn turn, ConferenceResolution resolution)
+    {
+        if (!ConferenceRights.MayEdit(turn.By.Member, turn.By.Standing, resolution))
+            return ConferenceRefusals.OnlyTheSponsor;
+        return resolution.Withdrawn is null ? null : ConferenceRefusals.IsWithdrawn;
+    }
+
+    private static Sponsor? SponsorOf(ConferenceTurn turn, ConferenceCommand.Propose c)
+    {
+        if (c.Body is { } body)
+            return turn.Given.Fact<GroupFact>(body.Stream) is { HasEnded: false } group ? new(group.Name, null, false, body) : null;
+        if (turn.Given.Fact<CityFact>(c.City!.Value.Stream) is not { IsMember: true } city)
+            return null;
+        return new(c.IsCouncil ? $"{city.Name} City Council" : turn.By.Standing.DisplayName, c.City, c.IsCouncil, null);
+    }
+}

@@ -1,0 +1,127 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Meetings;
+
+namespace CalCities.Collab.Conferences;
+
+public enum ResolutionStage
+{
+    /// <summary>It gathers concurrences or signatures.</summary>
+    Draft,
+    AwaitsReferral,
+    InPolicyCommittee,
+    InResolutionsCommittee,
+    BeforeAssembly,
+    /// <summary>The Assembly referred it, and that body hasn't acted yet.</summary>
+    Referred,
+    Adopted,
+    Rejected,
+    /// <summary>The body that the Assembly referred it to has acted.</summary>
+    ActedOnAfterReferral,
+    /// <summary>Too few committees approved it for it to reach the Assembly.</summary>
+    NotApproved,
+    Disqualified,
+    Withdrawn,
+}
+
+/// <summary>
+/// Where a resolution stands, worked out each time from the actions that stand. So a vote that is voided or reconsidered takes back all
+/// that followed from it.
+/// </summary>
+/// <param name="Next">The bodies that are to act on it next.</param>
+/// <param name="Changes">The amendments that it carries now.</param>
+/// <param name="Placements">The agendas and dockets where the conference wants it. A meeting's own referral needs none.</param>
+public sealed record ResolutionRoute(
+    ResolutionStage Stage, ImmutableArray<NamedBody> Next, LineChanges Changes, ImmutableArray<Placement> Placements)
+{
+    /// <summary>Lines that its policy committees changed in different ways. The later wording goes forward.</summary>
+    public ImmutableArray<int> Disputed { get; init; } = [];
+
+    /// <summary>A body's vote sent it to another, whose docket holds it.</summary>
+    public bool WaitsOnAReferral { get; init; }
+
+    public bool IsOpen => Stage <= ResolutionStage.Referred;
+
+    public static ResolutionRoute Of(Conference conference, ConferenceResolution resolution)
+    {
+        var (plan, actions) = (conference.Plan!, resolution.Actions);
+        NamedBody committee = new(plan.Committee, conference.CommitteeName), assembly = new(GroupId.Assembly, conference.AssemblyName);
+        var policy = resolution.Committees.Select(body => Follow(actions, body)).ToList();
+        var approvals = actions.Where(action => action.Approves && policy.Exists(step => step.Action == action)).ToList();
+        var fromPolicy = approvals.Aggregate(LineChanges.None, (all, action) => all.Then(action.Changes));
+        var review = Follow(actions, committee);
+        var changes = review.Action is { Approves: true } approved ? approved.Changes : fromPolicy;
+
+        // The Assembly's own act counts, whatever else has happened.
+        if (actions.Exists(action => action.Body.Group == GroupId.Assembly))
+            return AfterAssembly(Follow(actions, assembly), changes);
+        if (resolution.Withdrawn is not null)
+            return new(ResolutionStage.Withdrawn, [], changes, []);
+        if (resolution.Submitted is null)
+            return new(ResolutionStage.Draft, [], changes, []);
+        if (resolution is { Referred: null, Draft.IsPetition: false })
+            return new(ResolutionStage.AwaitsReferral, [], changes, []);
+        if (review.Action is { Disqualifies: true })
+            return new(ResolutionStage.Disqualified, [], changes, []);
+
+        var share = resolution.Draft.AmendsBylaws ? plan.BylawsShare : null;
+        List<Placement> places = [.. resolution.Committees.Select(body => new Placement(body.Group, null, LineChanges.None, share))];
+        var waitsOnAReferral = policy.Append(review).Any(step => step is { Action: null, WasReferred: true });
+        if (policy.Exists(step => step.Action is null) && review is { Action: null, WasReferred: false })
+        {
+            ImmutableArray<NamedBody> waiting = [.. policy.Where(step => step.Action is null).Select(step => step.Body).Distinct()];
+            return new(ResolutionStage.InPolicyCommittee, waiting, changes, [.. places]) { WaitsOnAReferral = waitsOnAReferral };
+        }
+
+        // What needs no approval from the Resolutions Committee goes on the Assembly's agenda at once, so that silence can't stop it.
+        var hasPolicyApproval =
+            approvals.Count > 0 && (!plan.NeedsAllCommittees || policy.TrueForAll(step => step.Action is { Approves: true }));
+        var reachesAssembly = resolution.Draft.IsPetition || hasPolicyApproval || review.Action is { Approves: true };
+        places.Add(new(plan.Committee, plan.CommitteeMeeting, fromPolicy, share));
+        if (reachesAssembly)
+            places.Add(new(GroupId.Assembly, plan.AssemblyMeeting, changes, share));
+        var (stage, next) = (review.Action, reachesAssembly) switch
+        {
+            (null, _) => (ResolutionStage.InResolutionsCommittee, review.Body),
+            (_, true) => (ResolutionStage.BeforeAssembly, assembly),
+            _ => (ResolutionStage.NotApproved, null),
+        };
+        return new(stage, next is null ? [] : [next], changes, [.. places])
+        {
+            WaitsOnAReferral = waitsOnAReferral,
+            Disputed = review.Action is { Approves: true } ? [] : DisputedBy(approvals),
+        };
+    }
+
+    private static ResolutionRoute AfterAssembly(Step step, LineChanges before)
+    {
+        if (step.Action is not { } action)
+            return new(ResolutionStage.Referred, [step.Body], before, []) { WaitsOnAReferral = true };
+        var changes = action.Approves ? action.Changes : before;
+        if (action.Body.Group != GroupId.Assembly)
+            return new(ResolutionStage.ActedOnAfterReferral, [], changes, []);
+        return new(action.Approves ? ResolutionStage.Adopted : ResolutionStage.Rejected, [], changes, []);
+    }
+
+    /// <summary>A body that refers a resolution leaves its say to the other body, which may refer it in turn.</summary>
+    private static Step Follow(ImmutableList<BodyAction> actions, NamedBody body)
+    {
+        var step = new Step(body, null, WasReferred: false);
+        foreach (var action in actions)
+        {
+            if (action.Body.Group == step.Body.Group)
+                step = action.ReferredTo is { } other ? new(other, null, WasReferred: true) : step with { Action = action };
+        }
+
+        return step;
+    }
+
+    private static ImmutableArray<int> DisputedBy(List<BodyAction> approvals) =>
+    [
+        .. approvals.SelectMany(action => action.Changes.Lines).Distinct().CountBy(change => change.Line)
+            .Where(line => line.Value > 1).Select(line => line.Key).Order(),
+    ];
+
+    /// <summary>The body whose say it is, and what it did if it has acted.</summary>
+    private sealed record Step(NamedBody Body, BodyAction? Action, bool WasReferred);
+}

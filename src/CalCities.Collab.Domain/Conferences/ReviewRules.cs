@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Conferences;
+
+/// <summary>What others do with a resolution: refer it, analyze it, act on it, and instruct a delegate.</summary>
+public static class ReviewRules
+{
+    public const int MaxAnalysisLength = 10_000;
+
+    /// <summary>A delegate reads it on a phone during the vote.</summary>
+    public const int MaxInstructionLength = 300;
+
+    /// <summary>The president can name other committees until the Resolutions Committee or the Assembly has acted.</summary>
+    public static bool MayBeReferred(ConferencePlan plan, ConferenceResolution resolution) =>
+        resolution is { Submitted: not null, Withdrawn: null, Draft.IsPetition: false }
+        && !resolution.Actions.Exists(action => action.Body.Group == plan.Committee || action.Body.Group == GroupId.Assembly);
+
+    internal static Decision<ConferenceEvent> Refer(ConferenceTurn turn, ConferenceResolution resolution, ConferenceCommand.Refer c)
+    {
+        ImmutableArray<GroupId> wanted = c.Committees.IsDefault ? [] : [.. c.Committees.Distinct()];
+        var dropped = resolution.Committees.Select(body => body.Group).Except(wanted).ToList();
+        if (!ConferenceRights.MayRefer(turn.By.Standing))
+            return ConferenceRefusals.OnlyThePresident;
+        if (resolution.Withdrawn is not null)
+            return ConferenceRefusals.IsWithdrawn;
+        if (c.Version != resolution.Version)
+            return ConferenceRefusals.Reworded;
+        if (resolution.Submitted is null || resolution.Draft.IsPetition)
+            return ConferenceRefusals.NotSubmitted;
+        if (resolution.Referred is not null && dropped.Count == 0 && wanted.Length == resolution.Committees.Length)
+            return ConferenceDecider.Unchanged;
+        if (!MayBeReferred(turn.Plan, resolution) || resolution.Actions.Exists(action => dropped.Contains(action.Body.Group)))
+            return ConferenceRefusals.HasActed;
+        if (wanted.Any(group => FactOf(group) is not { Kind: GroupKind.PolicyCommittee, HasEnded: false }))
+            return ConferenceRefusals.BadCommittees;
+        return new ConferenceEvent.Referred(c.Number, [.. wanted.Select(group => new NamedBody(group, FactOf(group)!.Name))], turn.Byline);
+
+        GroupFact? FactOf(GroupId group) => turn.Given.Fact<GroupFact>(group.Stream);
+    }
+
+    internal static Decision<ConferenceEvent> Analyze(ConferenceTurn turn, ConferenceResolution resolution, string text)
+    {
+        if (!turn.IsStaff)
+            return ConferenceRefusals.OnlyStaff;
+        if (text.Length > MaxAnalysisLength)
+            return ConferenceRefusals.BadAnalysis;
+        return text == resolution.Analysis ? ConferenceDecider.Unchanged : new ConferenceEvent.Analyzed(resolution.Number, text);
+    }
+
+    internal static Decision<ConferenceEvent> Instruct(ConferenceTurn turn, ConferenceResolution resolution, CityId city, string text)
+    {
+        if (!ConferenceRights.MayInstruct(turn.By.Standing, city))
+            return ConferenceRefusals.OnlyTheCity;
+        if (text.Length > MaxInstructionLength)
+            return ConferenceRefusals.BadInstruction;
+        if (text == resolution.Instructions.GetValueOrDefault(city.Value, ""))
+            return ConferenceDecider.Unchanged;
+        return new ConferenceEvent.Instructed(resolution.Number, city, text, turn.Byline);
+    }
+
+    internal static Decision<ConferenceEvent> RecordEdition(
+        ConferenceTurn turn, ConferenceResolution resolution, ConferenceCommand.RecordEdition c)
+    {
+        if (!turn.IsStaff)
+            return ConferenceRefusals.OnlyStaff;
+        var isAdopted = resolution.Draft.AmendsBylaws && ResolutionRoute.Of(turn.State, resolution).Stage == ResolutionStage.Adopted;
+        if (!isAdopted || c.Edition < 1 || !StreamId.TryParse(c.Document.Stream.ToString(), out _))
+            return ConferenceRefusals.NoBylawsAdopted;
+        return new ConferenceEvent.EditionRecorded(c.Number, c.Document, c.Edition);
+    }
+
+    /// <summary>A vote is recorded even where the resolution should not have been before that body any more: it happened.</summary>
+    internal static Decision<ConferenceEvent> RecordAction(Conference state, ConferenceCommand.RecordAction c, Actor actor)
+    {
+        if (ConferenceRights.Record.Against(Relations.Of(actor)) is { } refusal)
+            return refusal;
+        if (state.Find(c.Number) is not { } resolution)
+            return ConferenceRefusals.NoSuchResolution;
+        if (c.Action == resolution.Actions.Find(action => action.Meeting == c.Meeting))
+            return ConferenceDecider.Unchanged;
+        return new ConferenceEvent.ActionRecorded(c.Number, c.Meeting, c.Action);
+    }
+}

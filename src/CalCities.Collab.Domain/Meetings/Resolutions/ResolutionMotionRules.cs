@@ -1,0 +1,71 @@
+using CalCities.Collab.Conferences;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>What a body has done with a resolution, by a vote that stands.</summary>
+/// <param name="Verdict">Null if it referred it, or if a motion to approve it failed.</param>
+/// <param name="Votes">Such as "27–8"; empty where nothing was counted.</param>
+[GenerateSerializer, Immutable, Alias("meetings.resolution-result")]
+public sealed record ResolutionResult(Verdict? Verdict, LineChanges Changes, Destination? ReferredTo, string Votes);
+
+public abstract partial record MeetingEvent
+{
+    /// <summary>News for a conference. Result: null when the vote that decided it was voided or is being reconsidered.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.resolution-decided.v1")]
+    public sealed record ResolutionDecided(
+        ConferenceId Conference, int Number, GroupId Group, string GroupName, ResolutionResult? Result) : MeetingEvent;
+}
+
+/// <summary>Motions on a conference's resolution, and what their votes mean for it.</summary>
+public static class ResolutionMotionRules
+{
+    public static readonly Refusal NoResolution =
+        new("NoResolutionUp", "That can’t be moved on this item. Choose one of the motions that the page offers.");
+
+    public static readonly Refusal BadChange = new("BadLineChange",
+        $"Keep a changed line to {LineChanges.MaxLineLength:N0} characters and {LineChanges.MaxAddedClauses} added clauses.");
+
+    public static readonly Refusal AllStruck = new("AllLinesStruck", "That strikes every line. Vote against the resolution instead.");
+
+    /// <summary>The words as they are recorded, or why they can't be moved.</summary>
+    internal static (MotionWords? Words, Refusal? Refusal) Worded(Turn turn, MotionKind kind, ResolutionMotion moved)
+    {
+        var isOfSubstance = kind is MotionKind.Main or MotionKind.Amend or MotionKind.Substitute;
+        var text = turn.Session.Item is { } item ? turn.Plan.Find(item)?.Text.Resolution : null;
+        if (text is null || !isOfSubstance || !text.Verdicts(turn.Plan.Group).Contains(moved.Verdict))
+            return (null, NoResolution);
+        if (kind == MotionKind.Amend && turn.Session.Top?.Kind is not (MotionKind.Main or MotionKind.Amend or MotionKind.Substitute))
+            return (null, NoResolution);
+        var typed = moved.Changes is { IsEmpty: false } some ? some.Lines : [];
+        if (LineChanges.Of(text.Text, typed.Select(change => (change?.Line ?? 0, change?.Now))) is not { } changes)
+            return (null, BadChange);
+        return changes.Apply(text.Text).Any() ? (text.Words(turn.Plan.Group, moved.Verdict, changes), null) : (null, AllStruck);
+    }
+
+    /// <summary>The resolutions on which something else stands after a vote than before it.</summary>
+    internal static IEnumerable<MeetingEvent> Changed(MeetingPlan plan, Session before, Session after) =>
+        from item in plan.Items
+        let text = item.Text.Resolution
+        where text is not null
+        let result = ResultOn(after, item.Item)
+        where result != ResultOn(before, item.Item)
+        select new MeetingEvent.ResolutionDecided(text.Conference, text.Number, plan.Group, plan.GroupName, result);
+
+    /// <summary>An adopted verdict outweighs a referral, which outweighs a failed motion. A postponed item has no result yet.</summary>
+    internal static ResolutionResult? ResultOn(Session session, int item)
+    {
+        var votes = session.Results.Where(done => done.Stands && done.Motion.Item == item).ToList();
+        var decided = votes.FindAll(done => done.Motion.Words.Resolution is not null && Decisions.Decides(session, done));
+        if (decided.FindLast(done => done.IsAdopted) is { Motion.Words.Resolution: { } motion } adopted)
+            return new(motion.Verdict, motion.Changes, null, VotesOf(adopted));
+        if (votes.FindLast(done => done is { IsAdopted: true, Motion.To: not null }) is { Motion.To: { } to } sent)
+            return to.Meeting is null ? new(null, LineChanges.None, to, VotesOf(sent)) : null;
+        var failed = decided.FindLast(done => done.Motion.Words.Resolution!.Verdict == Verdict.Approve);
+        return failed is null ? null : new(null, LineChanges.None, null, VotesOf(failed));
+    }
+
+    private static string VotesOf(VoteDone done) => done.Why is { IsCounted: true, Count: var count } ? $"{count.Yes}–{count.No}" : "";
+}

@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using CalCities.Collab.Conferences;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>A resolution for the annual conference, as an agenda item lays it before a body.</summary>
+/// <param name="Text">As submitted, one clause on each line. Its line numbers hold through every amendment.</param>
+/// <param name="Carried">What earlier bodies changed in it.</param>
+/// <param name="BylawsShare">For a bylaws amendment, the share of votes that the General Assembly needs to adopt it.</param>
+[GenerateSerializer, Immutable, Alias("meetings.resolution-text")]
+public sealed record ResolutionText(
+    ConferenceId Conference, int Number, string Text, LineChanges Carried, Fraction? BylawsShare, bool MayDisqualify)
+{
+    private const string NoticePrefix = "conference:";
+
+    [JsonIgnore]
+    public string Name => NameOf(Number);
+
+    public static string NameOf(int number) => FormattableString.Invariant($"Resolution {number}");
+
+    /// <summary>The source of the agenda item that gives notice of a conference's resolutions, including those that come later.</summary>
+    public static string NoticeOf(ConferenceId conference) => NoticePrefix + conference;
+
+    /// <summary>The source of a resolution's own agenda item or docket entry.</summary>
+    public static string SourceOf(ConferenceId conference, int number) => FormattableString.Invariant($"resolution:{conference}:{number}");
+
+    public static bool IsNotice(AgendaItem item) => item.Source?.StartsWith(NoticePrefix, StringComparison.Ordinal) == true;
+
+    public ImmutableArray<Verdict> Verdicts(GroupId body)
+    {
+        if (MayDisqualify)
+            return [.. Enum.GetValues<Verdict>()];
+        return body == GroupId.Assembly ? [Verdict.Approve, Verdict.Disapprove] : [Verdict.Approve, Verdict.Disapprove, Verdict.NoPosition];
+    }
+
+    /// <summary>The rules write a motion on a resolution, so its words and its effect can't disagree.</summary>
+    public MotionWords Words(GroupId body, Verdict verdict, LineChanges changes)
+    {
+        var (isAssembly, approves) = (body == GroupId.Assembly, verdict == Verdict.Approve);
+        return new(null, "", $"{VerdictWords.Moved(verdict, isAssembly)} {Name}{VerdictWords.Grounds(verdict)}")
+        {
+            Resolution = new(verdict, approves ? changes : LineChanges.None, approves && isAssembly ? BylawsShare : null),
+        };
+    }
+}
+
+/// <summary>What a motion does with the resolution that is up.</summary>
+/// <param name="Changes">All that it changes in the text as submitted.</param>
+/// <param name="Needs">The share of votes that it needs, where that is not up to the body.</param>
+[GenerateSerializer, Immutable, Alias("meetings.resolution-motion")]
+public sealed record ResolutionMotion(Verdict Verdict, LineChanges Changes, Fraction? Needs);

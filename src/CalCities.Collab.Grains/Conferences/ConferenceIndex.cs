@@ -1,0 +1,23 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Conferences;
+
+/// <summary>The conferences that were planned. Its one topic is "all".</summary>
+internal sealed class ConferenceIndex : IIndex
+{
+    public string Name => "conferences";
+    public int Version => 1;
+    public IReadOnlyList<string> Tables => ["conferences"];
+
+    public void Project(Recorded<object> recorded, IndexBatch batch)
+    {
+        if (recorded.Event is not ConferenceEvent.Planned { Plan: var plan })
+            return;
+        batch.Run(
+            """
+            insert into conferences (conference, title, sign_by) values (@Key, @Title, @signBy)
+            on conflict (conference) do update set title = excluded.title, sign_by = excluded.sign_by
+            """, new { recorded.Stream.Key, plan.Title, signBy = plan.SignBy.ToUnixTimeMilliseconds() });
+        batch.Touch("all");
+    }
+}

@@ -1,0 +1,23 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel.Log;
+using Dapper;
+
+namespace CalCities.Collab.Conferences;
+
+public sealed record ConferenceRow(ConferenceId Conference, string Title);
+
+/// <summary>Conferences, from their index. Anyone may read them.</summary>
+public sealed class ConferenceQueries
+{
+    private readonly IHubDatabase database;
+
+    internal ConferenceQueries(IHubDatabase database) => this.database = database;
+
+    /// <summary>The latest fifty, the latest first.</summary>
+    public Task<ImmutableArray<ConferenceRow>> All(CancellationToken cancel = default) => database.Read(async db =>
+    {
+        var rows = await db.QueryAsync<(string Conference, string Title)>(new CommandDefinition(
+            "select conference, title from conferences order by sign_by desc, conference limit 50", cancellationToken: cancel));
+        return rows.Select(row => new ConferenceRow(new(row.Conference), row.Title)).ToImmutableArray();
+    }, cancel);
+}

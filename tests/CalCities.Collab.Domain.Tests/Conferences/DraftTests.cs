@@ -1,0 +1,128 @@
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+using static CalCities.Collab.Conferences.ConferenceCommand;
+using static CalCities.Collab.Conferences.SomeConference;
+
+namespace CalCities.Collab.Conferences;
+
+public sealed class DraftTests
+{
+    [Theory]
+    [InlineData("WHEREAS,\tcities “own” roads; and\r\n\r\n\r\nRESOLVED,\u00A0 that § 3 holds.\r\n",
+        "WHEREAS, cities “own” roads; and|RESOLVED, that § 3 holds.")]
+    [InlineData("RESOLVED, to ask for:\r\n\uF0B7\tmoney\r\n\uF0B7\ttime", "RESOLVED, to ask for:|• money|• time")]
+    [InlineData("RESOLVED, to ask for:\n(a)\tmoney, and\nb.\ttime", "RESOLVED, to ask for:|(a) money, and|b. time")]
+    [InlineData("A RESOLUTION\nON ROADS\nWHEREAS, they wear\vout", "A RESOLUTION|ON ROADS|WHEREAS, they wear out")]
+    [InlineData("WHEREAS, the roads and bridges that are owned by the cities of\nCalifornia wear out",
+        "WHEREAS, the roads and bridges that are owned by the cities of California wear out")]
+    [InlineData("WHEREAS, the roads and bridges that the cities own wear out; and\nThe cost rises",
+        "WHEREAS, the roads and bridges that the cities own wear out; and|The cost rises")]
+    [InlineData("WHEREAS, long-\nterm costs rise", "WHEREAS, long-term costs rise")]
+    [InlineData("1 WHEREAS, roads\n2 wear out\n3\n4 RESOLVED, to ask", "WHEREAS, roads wear out|RESOLVED, to ask")]
+    [InlineData("1. RESOLVED, to ask\n2. RESOLVED, to wait", "1. RESOLVED, to ask|2. RESOLVED, to wait")]
+    public void Pasted_text_is_divided_into_clauses_and_stays_so_when_it_is_edited_again(string pasted, string expected)
+    {
+        var clauses = ResolutionDraft.Clauses(pasted);
+        Assert.Equal(expected, clauses.Replace('\n', '|'));
+        Assert.Equal(clauses, ResolutionDraft.Clauses(clauses.Replace("\n", "\n\n", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void Staff_plan_a_conference_whose_meetings_and_numbers_fit()
+    {
+        var plan = SomeConference.Plan;
+        Assert.Equal((3, 48), (plan.Signatures, (plan with { MemberCities = 476 }).Signatures));
+        Blank.Refuses(new ConferenceCommand.Plan(plan), ConferenceRefusals.OnlyStaff, President);
+        Blank.Refuses(new ConferenceCommand.Plan(plan with { Title = " " }), ConferenceRefusals.BadName);
+        Blank.Refuses(new ConferenceCommand.Plan(plan with { AssemblyMeeting = plan.CommitteeMeeting }), ConferenceRefusals.BadMeetings);
+        Blank.Refuses(new ConferenceCommand.Plan(plan with { Committee = Eq }), ConferenceRefusals.BadMeetings);
+        Blank.Refuses(new ConferenceCommand.Plan(plan with { SignBy = By.Start.AddDays(71) }), ConferenceRefusals.BadDeadlines);
+        Blank.Refuses(new ConferenceCommand.Plan(plan with { BylawsShare = Fraction.Half }), ConferenceRefusals.BadNumbers);
+        Blank.Refuses(new Withdraw(1), ConferenceRefusals.NoSuchConference);
+        Planned.Refuses(new Withdraw(1), ConferenceRefusals.NoSuchResolution);
+    }
+
+    [Fact]
+    public void An_official_proposes_for_themselves_a_clerk_for_the_council_and_a_chair_for_the_group()
+    {
+        var chair = By.Person("chair", new Seat(Eq, Role.Chair));
+        Assert.Equal("mayor, davis", Drafted.First().Sponsor.Name);
+        Assert.Equal("davis City Council", Planned.Do(new Propose(Draft, Davis, true, null), Clerk(Davis)).First().Sponsor.Name);
+        Assert.Equal("eq", Planned.Do(new Propose(Draft, null, false, Eq), chair).First().Sponsor.Name);
+        Planned.Refuses(new Propose(Draft, Davis, true, null), ConferenceRefusals.OnlySponsors, Mayor(Davis));
+        Planned.Refuses(new Propose(Draft, Davis, false, null), ConferenceRefusals.OnlySponsors, Mayor(Ojai));
+        Planned.Refuses(new Propose(Draft, null, false, Rt), ConferenceRefusals.OnlySponsors, chair);
+        Planned.Refuses(new Propose(Draft, new("gone"), true, null), ConferenceRefusals.NotAMemberCity);
+        Drafted.Refuses(new Withdraw(1), ConferenceRefusals.OnlyTheSponsor, Clerk(Davis));
+    }
+
+    [Fact]
+    public void A_draft_has_limits_and_resolves_something()
+    {
+        var longest = "RESOLVED" + new string('x', ResolutionDraft.MaxClauseLength - 8);
+        Assert.Equal(longest, Planned.Proposing(Draft with { Text = longest }).First().Draft.Text);
+        Refused(Draft with { Text = longest + "x" }, ConferenceRefusals.ClauseTooLong);
+        Refused(Draft with { Text = string.Join('\n', Enumerable.Repeat(longest, 14)) }, ConferenceRefusals.TooLong);
+        Refused(Draft with { Text = "WHEREAS, roads wear out." }, ConferenceRefusals.NothingResolved);
+        Refused(Draft with { Title = "" }, ConferenceRefusals.BadTitle);
+        Drafted.Proposing(Draft).Proposing(Draft).Refuses(new Propose(Draft, Davis, false, null), ConferenceRefusals.TooMany, Mayor(Davis));
+
+        static void Refused(ResolutionDraft draft, Refusal refusal) => Planned.Refuses(new Propose(draft, Davis, true, null), refusal);
+    }
+
+    [Fact]
+    public void It_is_submitted_by_the_deadline_once_enough_other_cities_concur()
+    {
+        Drafted.Refuses(new Sign(1, 1, Davis), ConferenceRefusals.OwnCity, Mayor(Davis));
+        Drafted.Refuses(new Sign(1, 1, Ojai), ConferenceRefusals.OnlyOfficials, Mayor(Biggs));
+        Drafted.SignedBy(Ojai).When(new Sign(1, 1, Ojai), Mayor(Ojai)).ThenNothing();
+        Drafted.SignedBy(Ojai).Refuses(new Submit(1, 1), ConferenceRefusals.TooFewCities);
+        Drafted.SignedBy(Ojai, Arcata).At(SomeConference.Plan.SubmitBy).Refuses(new Submit(1, 1), ConferenceRefusals.PastDeadline);
+        Assert.Equal(ResolutionStage.AwaitsReferral, Submitted.Route().Stage);
+        var counting = Drafted.Do(new ConferenceCommand.Plan(SomeConference.Plan with { SponsorCounts = true }));
+        Assert.Equal(2, counting.SignedBy(Davis, Ojai).Do(new Submit(1, 1)).First().Signatures.Count);
+    }
+
+    [Fact]
+    public void Rewording_ends_all_support_and_nobody_signs_words_that_they_did_not_see()
+    {
+        var reworded = Submitted.Do(new Reword(1, 1, Draft with { Text = "RESOLVED, to ask for more." }), Mayor(Davis));
+        Assert.Equal((ResolutionStage.Draft, 0), (reworded.Route().Stage, reworded.First().Signatures.Count));
+        reworded.Refuses(new Sign(1, 1, Biggs), ConferenceRefusals.Reworded, Mayor(Biggs));
+        reworded.Refuses(new Reword(1, 1, Draft), ConferenceRefusals.Reworded);
+        Submitted.When(new Reword(1, 1, Draft with { Text = Text + "\n" }), Staff).ThenNothing();
+        Referred.Refuses(new Reword(1, 1, Draft with { Title = "Other" }), ConferenceRefusals.UnderWay);
+    }
+
+    [Fact]
+    public void A_petition_qualifies_with_its_last_signature_and_falls_short_if_that_is_taken_back()
+    {
+        var almost = Petition.SignedBy(Davis, Ojai);
+        almost.Refuses(new Sign(1, 1, Biggs), ConferenceRefusals.OnlyDelegates, Mayor(Biggs));
+        almost.At(SomeConference.Plan.SignBy).Refuses(new Sign(1, 1, Biggs), ConferenceRefusals.PetitionsClosed);
+        var qualified = almost.At(SomeConference.Plan.SignBy.AddTicks(-1)).SignedBy(Biggs);
+        Assert.Empty(almost.First().Placements);
+        Assert.Equal([Committee, GroupId.Assembly], qualified.First().Placements.Select(place => place.Body));
+        qualified.Refuses(new TakeBackSignature(1, Biggs), ConferenceRefusals.OnlyTheSigner, Mayor(Biggs));
+        var back = qualified.Do(new TakeBackSignature(1, Biggs), Delegate(Biggs));
+        Assert.Equal((ResolutionStage.Draft, 0), (back.Route().Stage, back.First().Placements.Count));
+        Assert.NotNull(almost.Do(new ConferenceCommand.Plan(SomeConference.Plan with { MemberCities = 20 })).First().Submitted);
+    }
+
+    [Fact]
+    public void The_public_sees_no_draft_and_only_its_own_city_sees_an_instruction()
+    {
+        var instructed = Submitted.Proposing(Draft).Do(new Instruct(1, Ojai, "Vote no"), Clerk(Ojai));
+        Submitted.Refuses(new Instruct(1, Ojai, "Vote no"), ConferenceRefusals.OnlyTheCity);
+        Submitted.Refuses(new Instruct(1, Ojai, "Vote no"), ConferenceRefusals.OnlyTheCity, Delegate(Davis));
+        Submitted.Refuses(new Instruct(1, Ojai, new('x', 301)), ConferenceRefusals.BadInstruction, Delegate(Ojai));
+        Assert.Empty(Assert.Single(ConferenceSight.For(who: null, instructed.State).Resolutions).Instructions);
+        foreach (var (person, sees) in new[] { (Mayor(Ojai), true), (Delegate(Davis), false), (Staff, false), (President, false) })
+        {
+            Assert.Equal(sees ? ["Vote no"] : [], ConferenceSight.For(person.Looking(), instructed.State)!.Find(1)!.Instructions.Values);
+            Assert.Equal(sees, ConferenceSight.For(person.Looking(), instructed.State, instructed.Log[^1]) is not null);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Voting;
+using static CalCities.Collab.Conferences.ConferenceCommand;
+using static CalCities.Collab.Conferences.SomeConference;
+
+namespace CalCities.Collab.Conferences;
+
+public sealed class RouteTests
+{
+    private static readonly GroupId Assembly = GroupId.Assembly;
+
+    [Theory]
+    [InlineData(false, Verdict.Approve, Verdict.Disapprove, Verdict.Disapprove, ResolutionStage.BeforeAssembly)]
+    [InlineData(true, Verdict.Approve, Verdict.Disapprove, Verdict.Disapprove, ResolutionStage.NotApproved)]
+    [InlineData(true, Verdict.Approve, Verdict.Approve, Verdict.Disapprove, ResolutionStage.BeforeAssembly)]
+    [InlineData(true, Verdict.NoPosition, null, Verdict.Approve, ResolutionStage.BeforeAssembly)]
+    [InlineData(false, Verdict.NoPosition, null, null, ResolutionStage.NotApproved)]
+    public void It_reaches_the_Assembly_if_the_Resolutions_Committee_or_enough_policy_committees_approve(
+        bool needsAll, Verdict? eq, Verdict? rt, Verdict? committee, ResolutionStage expected)
+    {
+        var after = Referred.Do(new ConferenceCommand.Plan(SomeConference.Plan with { NeedsAllCommittees = needsAll }))
+            .After(Act(Eq, eq), Act(Rt, rt), Act(Committee, committee));
+        Assert.Equal(expected, after.Route().Stage);
+        Assert.Equal(expected == ResolutionStage.BeforeAssembly, after.First().Placements.Exists(place => place.Body == Assembly));
+    }
+
+    [Fact]
+    public void The_president_refers_it_and_can_drop_a_committee_until_that_has_acted()
+    {
+        Submitted.Refuses(new Refer(1, 1, [Eq]), ConferenceRefusals.OnlyThePresident, Mayor(Davis));
+        Submitted.Refuses(new Refer(1, 1, [Committee]), ConferenceRefusals.BadCommittees);
+        Drafted.Refuses(new Refer(1, 1, [Eq]), ConferenceRefusals.NotSubmitted);
+        Referred.When(new Refer(1, 1, [Rt, Eq]), President).ThenNothing();
+        var halfway = Referred.After(Act(Eq, Verdict.Approve));
+        Assert.Equal([new(Rt, "rt")], halfway.Route().Next);
+        halfway.Refuses(new Refer(1, 1, [Rt]), ConferenceRefusals.HasActed);
+        var dropped = halfway.Do(new Refer(1, 1, [Eq]), President);
+        Assert.Equal([Eq, Committee, Assembly], dropped.First().Placements.Select(place => place.Body));
+    }
+
+    [Fact]
+    public void Amendments_of_policy_committees_go_forward_together_and_a_disputed_line_is_named()
+    {
+        var after = Referred.After(
+            Act(Eq, Verdict.Approve, Amended((1, ""), (3, "RESOLVED, to ask now."))),
+            Act(Rt, Verdict.Approve, Amended((3, "RESOLVED, no."))));
+        Assert.Equal(Amended((1, ""), (3, "RESOLVED, no.")), after.First().Placements.Single(place => place.Body == Committee).Carried);
+        Assert.Equal([3], after.Route().Disputed);
+        var restored = after.After(Act(Committee, Verdict.Approve));
+        Assert.Equal(LineChanges.None, restored.First().Placements.Single(place => place.Body == Assembly).Carried);
+    }
+
+    [Fact]
+    public void A_vote_that_is_voided_after_it_was_forwarded_takes_it_off_the_later_agendas()
+    {
+        var forwarded = Referred.After(Act(Eq, Verdict.Disapprove), Act(Rt, Verdict.Approve));
+        var voided = forwarded.When(Act(Rt, null) with { Action = null }, By.Rule);
+        Assert.Equal([Committee, Assembly], voided.Decision.Events.OfType<ConferenceEvent.Recalled>().Select(gone => gone.Body));
+        Assert.Equal(ResolutionStage.InPolicyCommittee, voided.After.Route().Stage);
+        forwarded.Refuses(Act(Committee, Verdict.Approve), ConferenceRefusals.OnlyTheHub);
+    }
+
+    [Fact]
+    public void A_referred_petition_stays_open_until_that_body_acts_wherever_it_is_sent()
+    {
+        var referred = Petition.SignedBy(Davis, Ojai, Biggs).After(Act(Committee, Verdict.Disapprove), Act(Assembly, null, to: Eq));
+        Assert.Equal((ResolutionStage.Referred, Eq), (referred.Route().Stage, Assert.Single(referred.Route().Next).Group));
+        referred.Refuses(new Withdraw(1), ConferenceRefusals.NotWithdrawable);
+        var sentOn = referred.After(Act(Eq, null, to: Rt));
+        Assert.Equal((ResolutionStage.Referred, Rt), (sentOn.Route().Stage, Assert.Single(sentOn.Route().Next).Group));
+        Assert.Equal(ResolutionStage.ActedOnAfterReferral, sentOn.After(Act(Rt, Verdict.Approve)).Route().Stage);
+    }
+
+    [Fact]
+    public void Only_disqualification_keeps_a_petition_from_the_Assembly()
+    {
+        var qualified = Petition.SignedBy(Davis, Ojai, Biggs);
+        Assert.Equal(ResolutionStage.BeforeAssembly, qualified.After(Act(Committee, Verdict.Disapprove)).Route().Stage);
+        var stopped = qualified.After(Act(Committee, Verdict.NotGermane));
+        Assert.Equal((ResolutionStage.Disqualified, Committee), (stopped.Route().Stage, Assert.Single(stopped.First().Placements).Body));
+    }
+
+    [Fact]
+    public void Withdrawing_takes_it_off_every_agenda_and_restoring_brings_it_back()
+    {
+        var withdrawn = Referred.Do(new Withdraw(1), Mayor(Davis));
+        Assert.Empty(withdrawn.First().Placements);
+        withdrawn.Refuses(new Refer(1, 1, [Eq]), ConferenceRefusals.IsWithdrawn);
+        Assert.Equal(Referred.First().Placements, withdrawn.Do(new Restore(1), Mayor(Davis)).First().Placements);
+        Referred.Do(new Withdraw(1)).Refuses(new Restore(1), ConferenceRefusals.OnlyStaff, Mayor(Davis));
+        Assert.Equal(ResolutionStage.Adopted, withdrawn.After(Act(Assembly, Verdict.Approve)).Route().Stage);
+    }
+
+    [Fact]
+    public void Staff_write_the_analysis_and_name_the_edition_of_adopted_bylaws()
+    {
+        var qualified = Petition.SignedBy(Davis, Ojai, Biggs);
+        var edition = new RecordEdition(1, new("bylaws"), 2);
+        qualified.Refuses(edition, ConferenceRefusals.NoBylawsAdopted);
+        Assert.Equal(new(new("bylaws"), 2), qualified.After(Act(Assembly, Verdict.Approve)).Do(edition).First().Edition);
+        qualified.Refuses(new Analyze(1, new('x', ReviewRules.MaxAnalysisLength + 1)), ConferenceRefusals.BadAnalysis);
+        qualified.Refuses(new Analyze(1, "Good"), ConferenceRefusals.OnlyStaff, Mayor(Davis));
+    }
+}
