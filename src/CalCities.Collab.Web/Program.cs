@@ -5,6 +5,7 @@ using CalCities.Collab.Api.V1;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Changes;
+using CalCities.Collab.Conferences;
 using CalCities.Collab.Demo;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Extracts;
@@ -95,6 +96,7 @@ internal sealed partial class Program
         app.MapLetters();
         app.MapLegislators();
         app.MapElections();
+        app.MapConferences();
         app.MapInbox();
         app.MapFeeds();
         app.MapMeasures();

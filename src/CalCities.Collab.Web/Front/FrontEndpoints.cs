@@ -16,7 +16,10 @@ internal static class FrontEndpoints
     private const int InFeed = 50;
 
     private static readonly string[] Lists =
-        ["/member-cities", "/league", "/priorities", "/news", "/magazine", "/library", "/contact", "/apply", "/roadmap", "/briefings"];
+    [
+        "/member-cities", "/league", "/priorities", "/news", "/magazine", "/library", "/resolutions", "/contact", "/apply", "/roadmap",
+        "/briefings",
+    ];
 
     public static void AddFront(this IHostApplicationBuilder builder) => builder.Services.AddSingleton<PublicRecord>();
 

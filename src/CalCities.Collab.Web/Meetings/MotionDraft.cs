@@ -13,6 +13,10 @@ public sealed class MotionDraft
     public const string Outdated = "The motion has changed since you began. Choose which wording to continue with.";
 
     private const string WordsOnly = "words", Approve = "approve", ApproveAsCorrected = "approve-as-corrected";
+    private const string OnResolution = "resolution-";
+
+    /// <summary>New words for lines of a resolution, by line.</summary>
+    private readonly Dictionary<int, string> edits = [];
 
     private (int? Item, int? Motion, int? Wording) chosenOn;
 
@@ -27,6 +31,12 @@ public sealed class MotionDraft
     public StatedMotion? Amends { get; private set; }
 
     public Position? Position => Enum.TryParse<Position>(Effect, out var position) ? position : null;
+
+    /// <summary>What it does with a resolution, if that is its effect.</summary>
+    public Verdict? Verdict => Enum.GetValues<Verdict>().Cast<Verdict?>().FirstOrDefault(verdict => Effect == OnResolution + verdict);
+
+    /// <summary>The line of the resolution that is being edited; 0 for none.</summary>
+    public int Line { get; set; }
 
     /// <summary>Begins as the pending motion, with its words and its effect.</summary>
     public static MotionDraft Amending(StatedMotion motion)
@@ -47,11 +57,27 @@ public sealed class MotionDraft
             effects.AddRange(MotionText.Adoptable.Select(position => (position.ToString(), MotionText.Of(position))));
         if (MinutesUp(room) is not null)
             effects.AddRange([(Approve, "Approves the minutes"), (ApproveAsCorrected, "Approves the minutes as corrected")]);
+        var isOnSubstance = kind != MotionKind.Amend || session.Top?.Kind is MotionKind.Main or MotionKind.Amend or MotionKind.Substitute;
+        if (room.Item?.Text.Resolution is { } resolution && isOnSubstance)
+        {
+            effects.AddRange(resolution.Verdicts(room.Plan.Group)
+                .Select(verdict => (OnResolution + verdict, resolution.Words(room.Plan.Group, verdict, LineChanges.None).Text)));
+        }
+
         return effects.Count == 0 ? [] : [.. effects, (WordsOnly, "No automatic effect")];
     }
 
-    public void StartFrom(StatedMotion motion) =>
+    public void StartFrom(StatedMotion motion)
+    {
         (Amends, Effect, Condition, Text) = (motion, EffectOf(motion.Words), motion.Words.Condition, motion.Words.Text);
+        edits.Clear();
+    }
+
+    /// <summary>A line of the resolution as this motion would have it.</summary>
+    public string Reading(ResolutionText resolution, int line) =>
+        edits.GetValueOrDefault(line) ?? Earlier(resolution).Find(line) ?? resolution.Text.Split('\n').ElementAtOrDefault(line - 1) ?? "";
+
+    public void Edit(int line, string words) => edits[line] = words;
 
     /// <summary>The writer has seen the motion as it reads now, and keeps what they typed.</summary>
     public void KeepFor(StatedMotion motion) => Amends = motion;
@@ -64,8 +90,15 @@ public sealed class MotionDraft
     public void Follow(Session session)
     {
         var now = (session.Item, session.Top?.Motion, session.Top?.Wording);
-        if (Amends is null && now != chosenOn)
-            (chosenOn, Effect) = (now, "");
+        if (Amends is not null || now == chosenOn)
+            return;
+        if (now.Item != chosenOn.Item)
+        {
+            edits.Clear();
+            Line = 0;
+        }
+
+        (chosenOn, Effect) = (now, "");
     }
 
     /// <summary>The words to send; null after telling the form what is missing.</summary>
@@ -76,19 +109,23 @@ public sealed class MotionDraft
             form.Refuse(Outdated);
         else if (!effects.IsEmpty && !effects.Any(effect => effect.Value == Effect))
             form.Refuse(EffectMissing, $"{idPrefix}effect");
+        else if (Verdict is not null && room.Item?.Text.Resolution is { } resolution && Changes(resolution, typedLine: null) is null)
+            form.Refuse(ResolutionMotionRules.BadChange);
         else if (words == Amends?.Words)
-            form.Refuse(NothingChanged, $"{idPrefix}words");
+            form.Refuse(NothingChanged, idPrefix + Verdict switch { null => "words", Voting.Verdict.Approve => "line", _ => "effect" });
         else
             return words;
         return null;
     }
 
     /// <summary>With the chosen effect and these texts, which may be ahead of the draft's own while someone types.</summary>
-    public MotionWords WordsFor(Room room, MotionKind kind, string condition, string text)
+    public MotionWords WordsFor(Room room, MotionKind kind, string condition, string text, string? typedLine = null)
     {
         var words = new MotionWords(null, "", PlainText.Line(text));
         if (Effects(room, kind).IsEmpty)
             return words;
+        if (Verdict is { } verdict && room.Item?.Text.Resolution is { } resolution)
+            return resolution.Words(room.Plan.Group, verdict, Changes(resolution, typedLine) ?? Earlier(resolution));
         if (Position is { } position)
             return words with { Position = position, Condition = PlainText.Line(condition) };
         var approves = Effect is Approve or ApproveAsCorrected ? MinutesUp(room) : null;
@@ -98,10 +135,20 @@ public sealed class MotionDraft
     private static string EffectOf(MotionWords words) => words switch
     {
         { Position: { } position } => position.ToString(),
+        { Resolution: { } moved } => OnResolution + moved.Verdict,
         { Approves: null } => WordsOnly,
         { AsCorrected: true } => ApproveAsCorrected,
         _ => Approve,
     };
 
     private static MeetingId? MinutesUp(Room room) => room.Item?.Text.Recommends?.Approves;
+
+    private LineChanges Earlier(ResolutionText resolution) => Amends?.Words.Resolution?.Changes ?? resolution.Carried;
+
+    private LineChanges? Changes(ResolutionText resolution, string? typedLine) => LineChanges.Of(resolution.Text,
+    [
+        .. Earlier(resolution).Lines.Select(change => (change.Line, (string?)change.Now)),
+        .. edits.Select(edit => (edit.Key, (string?)edit.Value)),
+        .. typedLine is null || Line == 0 ? [] : new[] { (Line, (string?)typedLine) },
+    ]);
 }

@@ -3,6 +3,7 @@ using CalCities.Collab.Applications;
 using CalCities.Collab.BillLists;
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Conferences;
 using CalCities.Collab.Conversations;
 using CalCities.Collab.Counts;
 using CalCities.Collab.Elections;
@@ -80,6 +81,8 @@ internal sealed class RecordOf
             // These are of the city that their stream names, wherever the person is now, and read by its own clerk.
             if (recorded.Event is LetterEvent or ConversationEvent)
                 return record.withDrafts && record.names.Find(recorded.Stream.Key.Split('.')[0]) == record.city;
+            if (recorded.Event is ConferenceEvent.Instructed instructed)
+                return record.withDrafts && record.names.Find(instructed.City.Value) == record.city;
             if (recorded.Event is ISigned { By: var by })
                 cities[who] = by.City is null ? null : record.names.Of(by.City, recorded.Position);
             return cities.TryGetValue(who, out var known) ? known == record.city : record.ofCityNow.Contains(who);

@@ -87,5 +87,6 @@ internal static class ItemScript
         && done.Why!.IsDecided && (done.Motion.Covers.IsEmpty || session.Business.IsOnCalendar);
 
     /// <summary>Only its title tells. On any other item, nominations are among the chair's other actions.</summary>
-    private static bool IsElection(AgendaItem item) => item.Text.Bill is null && $" {item.Text.Title} ".AsSpan().ContainsAny(ElectionWords);
+    private static bool IsElection(AgendaItem item) =>
+        item.Text is { Bill: null, Resolution: null } && $" {item.Text.Title} ".AsSpan().ContainsAny(ElectionWords);
 }

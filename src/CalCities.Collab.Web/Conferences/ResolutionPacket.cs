@@ -1,0 +1,89 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Papers;
+using CalCities.Collab.Shell;
+
+namespace CalCities.Collab.Conferences;
+
+/// <summary>The packet: each submitted resolution with its text, support, analysis, and every action with its redline.</summary>
+internal static class ResolutionPacket
+{
+    private const string Word = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
+
+    /// <summary>Anyone may ask for it, so it is made once for each state of the conference. Empty where there are no fonts.</summary>
+    private static readonly Memo<string, byte[]> Files = new();
+
+    public static void MapConferences(this WebApplication app)
+    {
+        Map("pdf", "application/pdf", (paper, http) => http.RequestServices.GetRequiredService<PaperPress>().Print(paper));
+        Map("docx", Word, (paper, _) => PaperWord.Of(paper, hasPageNumbers: true));
+
+        void Map(string ending, string type, Func<Paper, HttpContext, byte[]?> make) => app.MapGet(
+            $"/resolutions/{{id}}/packet.{ending}",
+            async (HttpContext http, LiveTopics topics, string id) =>
+            {
+                if (await topics.Conference(id, viewer: null, http.RequestAborted) is not { } conference)
+                    return Results.Text(ConferenceRefusals.NoSuchConference.Sentence, statusCode: StatusCodes.Status404NotFound);
+                return Files.Get(conference, ending, _ => make(Of(conference), http) ?? []) is { Length: > 0 } bytes
+                    ? Results.File(bytes, type, $"resolutions-packet.{ending}")
+                    : Results.Text(PaperFonts.Missing, statusCode: StatusCodes.Status503ServiceUnavailable);
+            }).AllowAnonymous();
+    }
+
+    public static Paper Of(Conference conference)
+    {
+        var resolutions = conference.Resolutions.FindAll(one => one.IsPublic);
+        return new($"Resolutions packet: {conference.Plan!.Title}",
+        [
+            PaperPart.Plain(ResolutionWords.Deadlines(conference.Plan)),
+            .. ResolutionWords.Rules(conference).Select(PaperPart.Plain),
+            new PaperPart.Heading(1, "Resolutions"),
+            .. resolutions.Select(one => $"{one.Heading} ({StageOf(conference, one)})").DefaultIfEmpty("None has been submitted.")
+                .Select(PaperPart.Plain),
+            .. resolutions.SelectMany(one => Of(conference, one)),
+        ]);
+    }
+
+    private static string StageOf(Conference conference, ConferenceResolution resolution) =>
+        ResolutionWords.Of(ResolutionRoute.Of(conference, resolution).Stage, resolution.Draft.IsPetition, isPastDeadline: false);
+
+    private static List<PaperPart> Of(Conference conference, ConferenceResolution resolution)
+    {
+        var (changes, text) = (ResolutionRoute.Of(conference, resolution).Changes, resolution.Draft.Text);
+        List<PaperPart> parts =
+        [
+            new PaperPart.NewPage(), new PaperPart.Heading(1, resolution.Heading), PaperPart.Plain(ResolutionWords.About(resolution)),
+            new PaperPart.Heading(2, changes.IsEmpty ? "Text" : "Text as amended"),
+            .. changes.Apply(text).Select(line => new PaperPart.Paragraph([new($"{line.Label}  ", PaperLook.Bold), new(line.Words)])),
+            new PaperPart.Heading(2, resolution.Draft.IsPetition ? "Signatures" : "Concurrence"),
+            PaperPart.Plain(resolution.Signatures.IsEmpty ? "None was needed." : ResolutionWords.Signers(resolution)),
+        ];
+        if (resolution.Analysis != "")
+        {
+            parts.Add(new PaperPart.Heading(2, "Staff analysis"));
+            parts.AddRange(resolution.Analysis.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(PaperPart.Plain));
+        }
+
+        parts.Add(new PaperPart.Heading(2, "Trail"));
+        foreach (var step in ResolutionWords.Trail(conference, resolution))
+        {
+            parts.Add(new PaperPart.Paragraph([new($"{Pacific.Date(step.At)}: ", PaperLook.Bold), new(step.Words)]));
+            parts.AddRange((step.Action?.Changes.Lines ?? []).Select(change => new PaperPart.Paragraph(Redline(change))));
+        }
+
+        return parts;
+    }
+
+    private static ImmutableArray<PaperRun> Redline(LineChange change) =>
+    [
+        .. LineRedline.Compare(change, isWhole: true).Words.Select(words => new PaperRun(words.Text, words.Change switch
+        {
+            PrintChange.Added => PaperLook.Added,
+            PrintChange.Removed => PaperLook.Struck,
+            _ => PaperLook.Plain,
+        })),
+    ];
+}
