@@ -16,12 +16,18 @@ internal static class MeetingSteps
     public static Task TwoMakeAQuorum(Uri host, GroupId group) => AsStaff(host, group.Stream,
         new GroupCommand.SetRules(BodyRules.OfTheLeague with { Quorum = QuorumRule.Fixed(2), ObjectionSeconds = 0 }));
 
-    public static async Task AsStaff(Uri host, StreamId to, ICommand command)
+    public static Task AsStaff(Uri host, StreamId to, ICommand command) => As(host, "staff", to, command);
+
+    /// <summary>Sends commands as a program of this persona, for the steps that a journey isn't about.</summary>
+    public static async Task As(Uri host, string persona, StreamId to, params ICommand[] commands)
     {
-        var staff = await HubSession.SignIn(host, "staff");
-        await using var program = await staff.Connect(TestContext.Current.CancellationToken);
-        var answer = await program.Execute(to, Guid.NewGuid().ToString("N"), command, TestContext.Current.CancellationToken);
-        Assert.True(answer.Outcome is ExecuteAnswer.Recorded, answer.ToString());
+        var session = await HubSession.SignIn(host, persona);
+        await using var program = await session.Connect(TestContext.Current.CancellationToken);
+        foreach (var command in commands)
+        {
+            var answer = await program.Execute(to, Guid.NewGuid().ToString("N"), command, TestContext.Current.CancellationToken);
+            Assert.True(answer.Outcome is ExecuteAnswer.Recorded, $"{command}: {answer}");
+        }
     }
 
     /// <summary>From the group's page to a meeting in a week.</summary>

@@ -34,6 +34,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/bills/202520260AB306/count", "/legislators", "/legislators/4", "/admin/legislators", $"/alerts/{Bill}/coverage",
             "/admin/briefings/water-targets", "/briefings/water-targets/live",
             "/elections/latino-officers", "/groups/latino/election", "/meetings/eq-next/credentials",
+            "/conferences/annual/1", "/conferences/annual/2", "/conferences/annual/draft", "/admin/conference?edit=annual",
             .. Effort.Of<string[]>(gate: [], full: ["/admin/front", "/admin/library", "/admin/filings", "/admin/rounds", "/appointments"]),
         ],
         ["admin"] = ["/design", "/admin", "/admin/imports", "/admin/setup", "/admin/councils?division=imperial-county",
@@ -42,7 +43,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         ["nobody"] =
         [
             "/signin", "/signin/code", "/signin/sent", "/agendas/eq-next", "/access", "/welcome", "/league/hced", "/league/board",
-            "/league?kind=divisions", "/league/coastal-cities-group",
+            "/league?kind=divisions", "/league/coastal-cities-group", "/resolutions", "/resolutions/annual/1",
             "/priorities", "/delivers", "/advocacy", "/library/policy", "/briefings/water-targets",
             .. Effort.Of<string[]>(gate: [], full:
             [
