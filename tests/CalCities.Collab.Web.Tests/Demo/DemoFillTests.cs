@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
@@ -48,7 +49,7 @@ public sealed class DemoFillTests : IDisposable
         await using (var hub = await TestHub.Start(Database("a.db"), host => host.AddDemonstration(), On))
         {
             Assert.Equal(
-                Personas.All.Select(persona => Told(persona.Slug, persona.Office, persona.City, persona.Duty, persona.Seats)),
+                Personas.All.Select(persona => Told(persona.Slug, persona.Office, persona.City, persona.Duty, SeatsOf(persona))),
                 await Task.WhenAll(Personas.All.Select(async persona =>
                     await Fact<MemberFact>(hub, new MemberId(persona.Slug).Stream) is { Standing: var s } ? Told(persona.Slug, s.Office, s.City, s.Duty, s.Seats) : "absent")));
             Assert.Equal(
@@ -160,6 +161,14 @@ public sealed class DemoFillTests : IDisposable
 
     /// <summary>Without the live briefing's start, which a deadline records up to a second after the fill.</summary>
     private static Task<long> Count(TestHub hub) => hub.CountEventsExcept("briefings.reached.v1");
+
+    /// <summary>A persona's own seats, and those that the conference's script fills on the Resolutions Committee.</summary>
+    private static ImmutableArray<Seat> SeatsOf(Persona persona) => persona.Slug switch
+    {
+        "board-member-01" => persona.Seats.Add(new(new("general-resolutions-committee"), Role.Chair)),
+        "board-member-02" or "board-member-03" => persona.Seats.Add(new(new("general-resolutions-committee"), Role.Member)),
+        _ => persona.Seats,
+    };
 
     private static string Told(string slug, string office, string? city, Duty duty, IEnumerable<Seat> seats) =>
         $"{slug}: {office}, {city}, {duty}, {string.Join(' ', seats.Select(seat => $"{seat.Group}/{seat.Role}").Order(StringComparer.Ordinal))}";
