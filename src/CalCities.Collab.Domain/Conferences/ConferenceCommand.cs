@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -54,7 +55,12 @@ public abstract record ConferenceCommand : ICommand
 
     /// <summary>Replaces the staff analysis. Empty removes it.</summary>
     [GenerateSerializer, Immutable, Alias("conferences.analyze")]
-    public sealed record Analyze(int Number, string Text) : ConferenceCommand;
+    public sealed record Analyze(int Number, string Text) : ConferenceCommand
+    {
+        /// <summary>The analysis that its writer saw. Null replaces whatever is there.</summary>
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
+    }
 
     /// <summary>Records how a city's council told its delegate to vote. Empty removes it.</summary>
     [GenerateSerializer, Immutable, Alias("conferences.instruct")]

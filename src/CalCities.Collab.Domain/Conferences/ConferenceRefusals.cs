@@ -80,6 +80,9 @@ public static class ConferenceRefusals
     public static readonly Refusal BadAnalysis =
         new("BadAnalysis", $"Shorten the analysis to {ReviewRules.MaxAnalysisLength:N0} characters.");
 
+    public static readonly Refusal AnalysisChanged =
+        new("AnalysisChanged", "Someone else has changed the analysis. Read theirs on this page, and save again to replace it.");
+
     public static readonly Refusal BadInstruction =
         new("BadInstruction", $"Shorten the instruction to {ReviewRules.MaxInstructionLength} characters.");
 

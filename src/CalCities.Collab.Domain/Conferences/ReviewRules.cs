@@ -41,13 +41,18 @@ public static class ReviewRules
         GroupFact? FactOf(GroupId group) => turn.Given.Fact<GroupFact>(group.Stream);
     }
 
-    internal static Decision<ConferenceEvent> Analyze(ConferenceTurn turn, ConferenceResolution resolution, string text)
+    internal static Decision<ConferenceEvent> Analyze(ConferenceTurn turn, ConferenceResolution resolution, ConferenceCommand.Analyze c)
     {
         if (!turn.IsStaff)
             return ConferenceRefusals.OnlyStaff;
+        var text = PlainText.Lines(c.Text);
         if (text.Length > MaxAnalysisLength)
             return ConferenceRefusals.BadAnalysis;
-        return text == resolution.Analysis ? ConferenceDecider.Unchanged : new ConferenceEvent.Analyzed(resolution.Number, text);
+        if (text == resolution.Analysis)
+            return ConferenceDecider.Unchanged;
+        if (c.Replaces is { } seen && seen != resolution.Analysis)
+            return ConferenceRefusals.AnalysisChanged;
+        return new ConferenceEvent.Analyzed(resolution.Number, text);
     }
 
     internal static Decision<ConferenceEvent> Instruct(ConferenceTurn turn, ConferenceResolution resolution, CityId city, string text)

@@ -125,4 +125,12 @@ public sealed class DraftTests
             Assert.Equal(sees, ConferenceSight.For(person.Looking(), instructed.State, instructed.Log[^1]) is not null);
         }
     }
+
+    [Fact]
+    public void An_analysis_replaces_only_the_one_that_its_writer_saw()
+    {
+        var analyzed = Submitted.Do(new Analyze(1, "First") { Replaces = "" });
+        analyzed.Refuses(new Analyze(1, "Second") { Replaces = "" }, ConferenceRefusals.AnalysisChanged);
+        Assert.Equal("Second", analyzed.Do(new Analyze(1, "Second") { Replaces = "First" }).First().Analysis);
+    }
 }

@@ -16,6 +16,21 @@ scripts:
   - { at: -16 10:00, by: staff, do: groups.fill-seat, with: { member: board-member-01, role: Chair } }
   - { by: staff, do: groups.fill-seat, with: { member: board-member-02, role: Member } }
   - { by: staff, do: groups.fill-seat, with: { member: board-member-03, role: Member } }
+  - by: staff
+    do: groups.set-rules
+    with:
+      rules:
+        order: Rosenberg
+        quorum: { share: &half { numerator: 1, denominator: 2 }, exceed: true, of: FilledSeats }
+        main: { base: Cast, share: *half, exceed: true, abstentions: Ignored }
+        tie: Fails
+        notVotingIsPresent: true
+        remoteMakesRollCall: true
+        objectionSeconds: 5
+        tally: Live
+        noticeHours: 72
+        specialNoticeHours: 24
+        allowsVoiceVote: true
 
 - stream: conference/annual
   acts:
