@@ -18,6 +18,7 @@ using CalCities.Collab.Hosting;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Ledger;
 using CalCities.Collab.Legislators;
 using CalCities.Collab.Letters;
 using CalCities.Collab.Live;
@@ -62,6 +63,7 @@ internal sealed partial class Program
         builder.AddRecords();             // exports of what people wrote
         builder.AddInbox();               // read marks and emails of notices; after accounts and live
         builder.AddPush();                // the same notices on phones and desktops
+        builder.AddLedger();              // signed results, with the past entered before anyone is answered
         builder.AddBriefings();           // passes for guests, their emails, and attendance
         builder.AddFeeds();               // calendars, Atom and events by secret addresses
         builder.AddGroups();              // an older league gets the new starting descriptions
@@ -97,6 +99,7 @@ internal sealed partial class Program
         app.MapLegislators();
         app.MapElections();
         app.MapConferences();
+        app.MapLedger();
         app.MapInbox();
         app.MapFeeds();
         app.MapMeasures();

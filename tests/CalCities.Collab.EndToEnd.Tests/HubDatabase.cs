@@ -76,8 +76,7 @@ public sealed class HubDatabase : IAsyncDisposable
     /// <summary>What a query finds in its first column, in order, while a host writes or after it was killed; nothing while the tables aren't there yet.</summary>
     public async Task<string[]> Rows(string sql)
     {
-        await using DbConnection connection = ConnectionString.StartsWith("Data Source", StringComparison.Ordinal)
-            ? new SqliteConnection($"{ConnectionString};Mode=ReadOnly;Pooling=False") : new NpgsqlConnection(ConnectionString);
+        await using var connection = Connect("ReadOnly");
         List<string> rows = [];
         try
         {
@@ -97,7 +96,23 @@ public sealed class HubDatabase : IAsyncDisposable
         return [.. rows];
     }
 
+    /// <summary>Changes the log as someone could who owns the database, while no host runs.</summary>
+    public async Task Tamper(string sql)
+    {
+        await using var connection = Connect("ReadWrite");
+        await connection.OpenAsync(TestContext.Current.CancellationToken);
+        await using var command = connection.CreateCommand();
+        command.CommandText = connection is SqliteConnection
+            ? $"drop trigger if exists events_are_never_changed; drop trigger if exists events_are_never_removed; {sql}"
+            : $"drop trigger if exists events_are_never_changed on events; {sql}";
+        Assert.True(await command.ExecuteNonQueryAsync(TestContext.Current.CancellationToken) > 0, sql);
+    }
+
     public async ValueTask DisposeAsync() => await drop();
+
+    private DbConnection Connect(string mode) => ConnectionString.StartsWith("Data Source", StringComparison.Ordinal)
+        ? new SqliteConnection($"{ConnectionString};Mode={mode};Pooling=False")
+        : new NpgsqlConnection(ConnectionString);
 
     private static async Task Run(string server, string sql)
     {

@@ -16,7 +16,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         [
             "/", "/bills", $"/bills/{Bill}", "/bills/202520260SB594", "/threads/sb594-landfills", "/threads/new?group=eq", "/hearings",
             "/hearings → /hearings/C", "/hearings/letters", "/hearings/letters → /hearings/letters/C", "/me/feeds", "/me/notices",
-            "/me/devices", "/meetings/eq-next/watch", "/meetings/eq-next/wall",
+            "/me/devices", "/meetings/eq-next/watch", "/meetings/eq-next/wall", "/ledger", "/ledger/entries/1",
             "/groups", "/groups/eq", "/directory", "/directory?q=davis", "/cities/davis", "/people/eq-chair", "/threads/there-is-none",
             "/bills/desk", "/bills/desk?list=city-priorities", "/bills/desk/report?list=city-priorities",
         ],

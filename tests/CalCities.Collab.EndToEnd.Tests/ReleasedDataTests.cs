@@ -2,6 +2,7 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using CalCities.Collab.Backups;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Ledger;
 using Microsoft.Playwright;
 
 namespace CalCities.Collab;
@@ -19,8 +20,15 @@ public sealed class ReleasedDataTests(Chromium chromium)
         await using var host = await HostProcess.Start(database, "--Demo:Enabled=true");
 
         await ShowsTheMeeting(host);
+        var ledger = await KeptLedger.Of(host.Address);
+        var past = ledger.Entries.Where(entry => entry.Kind != EntryKind.Seal).ToList();
+        var closed = await database.Rows("select command from events where kind = 'meetings.vote-closed.v1'");
+        Assert.Equal(closed.Length, past.Count(entry => entry is { Kind: EntryKind.VoteClosed, EnteredLater: true }));
+        Assert.All(past.SelectMany(EntryRecount.Of), recount => Assert.True(recount.Agrees, recount.Sentence));
 
         await IsWhole(host, database);
+        var found = await Keeper(database).Read(log => LedgerCheck.Run(log, TreeHead.FindIn(ledger.Head)!, default), default);
+        Assert.Empty(found.Faults);
     }
 
     [Fact]
@@ -165,5 +173,6 @@ public sealed class ReleasedDataTests(Chromium chromium)
         Assert.NotEqual(0, found.Lists);
     }
 
-    private static DatabaseMaintenance Keeper(HubDatabase database) => new(HubDatabaseSetting.Parse(database.ConnectionString), TimeProvider.System);
+    internal static DatabaseMaintenance Keeper(HubDatabase database) =>
+        new(HubDatabaseSetting.Parse(database.ConnectionString), TimeProvider.System);
 }

@@ -50,6 +50,13 @@ public sealed class DatabaseMaintenance
         };
     });
 
+    /// <summary>Lets another check read one moment of the database, as <see cref="Verify"/> does.</summary>
+    public Task<T> Read<T>(Func<DbConnection, Task<T>> check, CancellationToken cancel) => Kept(async _ =>
+    {
+        await using var whole = await WholeDatabase.Read(database, cancel);
+        return await check(whole.Log);
+    });
+
     /// <summary>Writes one moment of the database to a new file, and then into the audit that it did; beside running hosts on PostgreSQL.</summary>
     public Task<ArchiveCarried> BackUp(string file, CancellationToken cancel = default) => Kept(async since =>
     {

@@ -3,24 +3,16 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using CalCities.Collab.Backups;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Ledger;
 
 namespace CalCities.Collab.Admin;
 
 /// <summary>The program's commands "verify", "backup" and "restore": no host, only the database.</summary>
 internal static class KeepingCommands
 {
-    public static Task<int> Verify(HostApplicationBuilder builder) => Run(builder, "Nothing was changed.", async (keeper, cancel) =>
-    {
-        var found = await keeper.Verify(cancel);
-        if (found.FirstFault is null)
-            Say($"The log is whole: {found.Events:N0} events of {found.Streams:N0} streams. Lists compared with what it makes of them: {found.Lists}.");
-        else
-            await Console.Error.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"{found.FirstFault} Faults found in all: {found.Faults:N0}."));
-        if (found.EarlierLoss is { } loss)
-            Say($"{loss}");
-        Tell(new { events = found.Events, streams = found.Streams, head = found.Head, lists = found.Lists, faults = found.Faults, seconds = found.Seconds });
-        return found.Faults == 0 ? 0 : 1;
-    });
+    /// <param name="headFile">Holds a head of the ledger to compare with; null for none.</param>
+    public static Task<int> Verify(HostApplicationBuilder builder, string? headFile) =>
+        Run(builder, "Nothing was changed.", (keeper, cancel) => Verify(keeper, headFile, cancel));
 
     public static Task<int> BackUp(HostApplicationBuilder builder, string file) => Run(builder, "No archive was made.", async (keeper, cancel) =>
     {
@@ -37,6 +29,24 @@ internal static class KeepingCommands
         Tell(new { events = restored.Events, rows = restored.Rows, bytes = restored.Bytes, seconds = restored.Seconds });
         return 0;
     });
+
+    private static async Task<int> Verify(DatabaseMaintenance keeper, string? headFile, CancellationToken cancel)
+    {
+        var changes = headFile is null ? 0 : await LedgerCommands.CompareWithHead(keeper, headFile, Console.Out, Console.Error, cancel);
+        if (changes is null)
+            return 1;
+        var found = await keeper.Verify(cancel);
+        var faults = found.Faults + changes.Value;
+        if (found.FirstFault is not null)
+            await Console.Error.WriteLineAsync(FormattableString.Invariant($"{found.FirstFault} Faults found in all: {faults:N0}."));
+        if (faults == 0)
+            Say($"The log is whole: {found.Events:N0} events of {found.Streams:N0} streams. Lists compared with what it makes of them: {found.Lists}.");
+        if (found.EarlierLoss is { } loss)
+            Say($"{loss}");
+        var (events, streams, head, lists) = (found.Events, found.Streams, found.Head, found.Lists);
+        Tell(new { events, streams, head, lists, faults, seconds = found.Seconds });
+        return faults == 0 ? 0 : 1;
+    }
 
     /// <summary>Runs until it is done or asked to end (Ctrl-C, SIGTERM); what is cut off leaves nothing behind.</summary>
     private static async Task<int> Run(HostApplicationBuilder builder, string ifStopped, Func<DatabaseMaintenance, CancellationToken, Task<int>> work)

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using CalCities.Collab.Backups;
 using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Ledger;
 using CalCities.Collab.Security;
 using CalCities.Collab.Settings;
 
@@ -59,6 +60,9 @@ internal static class ProgramCommands
         var mailTo = new Option<string>("--mail-to") { Description = "Also send a test email to this address.", HelpName = "address" };
         var ballots = new Argument<string>("file.blt");
         var lots = new Option<int[]>("--lot") { Description = "The candidate who was drawn for a tie.", HelpName = "number" };
+        var head = new Option<string>("--head") { Description = "Also compare with a kept head of the ledger.", HelpName = "file" };
+        var receipt = new Argument<string>("receipt-file");
+        var key = new Option<string>("--key") { Description = "The hub’s key from /ledger/key, or a file with it.", Required = true };
         var root = new Command("collab", About)
         {
             new HelpOption(),
@@ -68,7 +72,11 @@ internal static class ProgramCommands
                 parsed => CheckCommand.Run(settings, parsed.GetValue(mailTo))),
             Does(new("settings", "List all settings, as a file to fill in."), _ => Print(SettingsText.Ini())),
             Takes("import", "Import the Legislature’s extract.", "folder-or-zip", ImportCommand.Run),
-            Does(new("verify", "Check the log and the lists made of it."), _ => KeepingCommands.Verify(Quiet(settings))),
+            Does(new("verify", "Check the log and the lists made of it.") { head },
+                parsed => KeepingCommands.Verify(Quiet(settings), parsed.GetValue(head))),
+            Does(new("verify-proof", "Check a result’s receipt, and recount it.") { receipt, key },
+                parsed => LedgerCommands.VerifyProof(
+                    parsed.GetRequiredValue(receipt), parsed.GetRequiredValue(key), Console.Out, Console.Error)),
             Takes("backup", "Write the whole database to a new file.", "new-file", KeepingCommands.BackUp),
             Takes("restore", "Put a backup into an empty database.", "backup-file", KeepingCommands.Restore),
             Does(new("count", "Count ranked ballots by Scottish STV.") { ballots, lots },

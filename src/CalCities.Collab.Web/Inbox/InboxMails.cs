@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Ledger;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using CalCities.Collab.SignIn;
@@ -35,7 +36,7 @@ internal sealed record DigestMail(MemberId Member, ImmutableArray<NoticeKey> Not
 }
 
 /// <summary>Reads the notices of an email that is about to be sent.</summary>
-internal sealed class MailedNotices(InboxQueries queries, IAccountBook book, IGrainFactory grains, TimeProvider clock)
+internal sealed class MailedNotices(InboxQueries queries, IAccountBook book, IGrainFactory grains, LedgerReader ledger, TimeProvider clock)
 {
     /// <summary>The member's address, and the notices that they may still read and that are not past due. Null if there are none.</summary>
     public async Task<(string To, ImmutableArray<InboxRow> Rows)?> Read(MemberId member, ImmutableArray<NoticeKey> notices)
@@ -50,6 +51,12 @@ internal sealed class MailedNotices(InboxQueries queries, IAccountBook book, IGr
         var rows = InboxList.For(new(member, standing), list).Rows.RemoveAll(row => !keys.Contains(NoticeKey.Of(row)) || row.Due <= now);
         return rows.IsEmpty ? null : (to, rows);
     }
+
+    /// <summary>A paragraph for an email that tells of a result, so that members hold heads outside the hub. Empty for any other.</summary>
+    public async Task<string> LedgerHead(ImmutableArray<InboxRow> rows) =>
+        rows.Any(row => row.Kind == InboxKind.Results) && (await ledger.Public(CancellationToken.None)).Head is { } head
+            ? $"\nThis is the head of the ledger of results. Keep this email, and the record can be checked against it.\n{head.Checkpoint}"
+            : "";
 }
 
 internal sealed class NoticeMailWriter(MailedNotices notices, IGrainFactory grains, StopLinks stopLinks, MailLinks links)
@@ -70,7 +77,7 @@ internal sealed class NoticeMailWriter(MailedNotices notices, IGrainFactory grai
             {InboxWords.Text(entry)}
 
             {origin}{InboxWords.Address(entry)}
-
+            {await notices.LedgerHead([row])}
             --
             You received this because of your email settings or because it is urgent. Everything is in your inbox: {origin}/inbox
             No more emails about “{InboxWords.Of(row.Kind)}”: {stop}
@@ -105,7 +112,7 @@ internal sealed class DigestMailWriter(MailedNotices notices, StopLinks stopLink
             : FormattableString.Invariant($"{entries.Length} updates in CalCities Collab");
         var text = $"""
             {string.Join("\n\n", paragraphs)}
-
+            {await notices.LedgerHead(rows)}
             --
             This is your daily digest. Everything is in your inbox: {origin}/inbox
             No more digests: {stop}

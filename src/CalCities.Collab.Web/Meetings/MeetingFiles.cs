@@ -1,6 +1,7 @@
 using System.Globalization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Ledger;
 using CalCities.Collab.Library;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
@@ -26,7 +27,7 @@ public static class MeetingFiles
         Map("minutes", "pdf", Pdf, async (view, http) => Print(await MinutesOf(view, http), http));
         Map("log", "docx", Word, async (view, http) => PaperWord.Of(await LogOf(view, http), hasPageNumbers: true));
         Map("log", "pdf", Pdf, async (view, http) => Print(await LogOf(view, http), http));
-        Map("results", "pdf", Pdf, (view, http) => Task.FromResult(Print(ResultPaper.Of(view), http)));
+        Map("results", "pdf", Pdf, async (view, http) => Print(ResultPaper.Of(view, await LedgerOf(http)), http));
 
         void Map(string name, string ending, string type, Func<MeetingView, HttpContext, Task<byte[]?>> file) => app.MapGet(
             $"/meetings/{{id}}/{name}.{ending}",
@@ -50,8 +51,12 @@ public static class MeetingFiles
         var paper = view.Plan!.Minutes.AreTheLog
             ? MinutesText.Of(view, await NamesOf(view, services.GetRequiredService<GroupQueries>()))
             : (await MinutesPaper.Of(view, services.GetRequiredService<LiveTopics>(), await http.Viewer(), http.RequestAborted)).Paper;
-        return await services.GetRequiredService<LibraryQueries>().WithCited(paper);
+        var cited = await services.GetRequiredService<LibraryQueries>().WithCited(paper);
+        return cited.WithHead(await LedgerOf(http), view.Meeting.Stream);
     }
+
+    private static async Task<LedgerView> LedgerOf(HttpContext http) =>
+        await http.RequestServices.GetRequiredService<LedgerReader>().For(await http.Viewer(), http.RequestAborted);
 
     private static async Task<Paper> LogOf(MeetingView view, HttpContext http) =>
         MinutesText.LogOf(view, await NamesOf(view, http.RequestServices.GetRequiredService<GroupQueries>()));

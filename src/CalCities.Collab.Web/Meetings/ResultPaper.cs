@@ -1,4 +1,5 @@
 using System.Globalization;
+using CalCities.Collab.Ledger;
 using CalCities.Collab.Members;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Shell;
@@ -8,7 +9,11 @@ namespace CalCities.Collab.Meetings;
 /// <summary>The results of a meeting as cards to hand out: a page for each vote with its words, why it came out so, and the roll by name.</summary>
 internal static class ResultPaper
 {
-    public static Paper Of(MeetingView view) => new(view.Plan!.Title, [.. (view.Session?.Results ?? []).SelectMany((done, place) => CardOf(view, view.Session!, done, place > 0))]);
+    public static Paper Of(MeetingView view, LedgerView ledger) => new(view.Plan!.Title,
+    [
+        .. (view.Session?.Results ?? []).SelectMany((done, place) => CardOf(view, view.Session!, done, place > 0)
+            .Concat(LedgerWords.OnPaper(ledger.About(MeetingEntries.SubjectOf(view.Meeting, done.Vote.Vote)).LastOrDefault()))),
+    ]);
 
     private static IEnumerable<PaperPart> CardOf(MeetingView view, Session session, VoteDone done, bool turns)
     {

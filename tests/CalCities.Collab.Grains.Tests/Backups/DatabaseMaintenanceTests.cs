@@ -331,7 +331,7 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
             "head", "commands",   // by the events
             "migrations", "orleansquery", "accounts_moved",   // by the migrations
             "cluster_versions", "cluster_members",   // by the hosts that run
-            "extract_marks",   // by the next import
+            "extract_marks", "ledger_keys",   // by the next import, and by the notary
             .. IIndex.CreateAll(unread, unread).SelectMany(index => index.Tables),   // by the feed
         ];
         List<string> columns = [];

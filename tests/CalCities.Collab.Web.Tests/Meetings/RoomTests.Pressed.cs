@@ -125,7 +125,7 @@ public sealed partial class RoomTests
         var lists = MinutesText.Of(view, SeatNames.None).Parts.OfType<PaperPart.Paragraph>().Select(part => part.Runs[0].Text)
             .Where(text => text.Contains("; Mayor", StringComparison.Ordinal)).ToList();
         Assert.Contains(lists, text => text.StartsWith("Yes: ", StringComparison.Ordinal));
-        var (_, card) = ResultPaper.Of(view).Parts.OfType<PaperPart.Roll>().Single();
+        var (_, card) = ResultPaper.Of(view, Ledger.LedgerView.Empty).Parts.OfType<PaperPart.Roll>().Single();
         lists.Add(string.Concat(card));
         lists.Add(System.Text.Encoding.UTF8.GetString(MeetingFiles.VotesOf(view)));
         Assert.All(lists, list => Assert.Matches("(?s)Ángels.*Biggs.*Yreka", list));

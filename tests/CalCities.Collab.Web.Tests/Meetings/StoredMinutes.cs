@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Ledger;
 using CalCities.Collab.Papers;
 using Microsoft.Data.Sqlite;
 
@@ -19,7 +20,7 @@ internal static class StoredMinutes
         var text = new StringBuilder();
         foreach (var view in Views(database))
         {
-            Paper[] papers = [MinutesText.Of(view, FrozenDictionary<string, string>.Empty), ResultPaper.Of(view)];
+            Paper[] papers = [MinutesText.Of(view, FrozenDictionary<string, string>.Empty), ResultPaper.Of(view, LedgerView.Empty)];
             text.Append("=== ").Append(view.Plan!.Title).Append('\n');
             text.AppendJoin('\n', papers.SelectMany(paper => paper.Parts).Select(Line)).Append('\n');
             var rows = Encoding.UTF8.GetString(MeetingFiles.VotesOf(view)).TrimStart('\uFEFF').ReplaceLineEndings("\n").TrimEnd('\n');

@@ -1,0 +1,14 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Ledger;
+
+/// <summary>A hub has one ledger, <see cref="Main"/>.</summary>
+[GenerateSerializer, Immutable, Alias("ledger.id")]
+public readonly record struct LedgerId(string Value) : IAggregateId<LedgerCommand, LedgerEvent>
+{
+    public static LedgerId Main { get; } = new("main");
+
+    public StreamId Stream => new("ledger", Value);
+
+    public override string ToString() => Value;
+}

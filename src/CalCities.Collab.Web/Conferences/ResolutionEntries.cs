@@ -1,0 +1,26 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Ledger;
+using static System.FormattableString;
+
+namespace CalCities.Collab.Conferences;
+
+/// <summary>Each body's action on a resolution, with the text that it acted on. The vote itself is its meeting's entry.</summary>
+internal sealed class ResolutionEntries : ILedgerSource
+{
+    public string StreamType => ConferenceSight.StreamType;
+
+    public async Task<LedgerEntry?> EntryOf(Recorded<object> recorded, PastViews views)
+    {
+        if (recorded.Event is not ConferenceEvent.ActionRecorded e
+            || await views.After<ConferenceSight, Conference, ConferenceEvent>(recorded) is not { Plan: { } plan } conference)
+            return null;
+        var resolution = conference.Find(e.Number)!;
+        var (subject, about) = (Invariant($"{recorded.Stream}/{e.Number}/{e.Meeting}"), $"{plan.Title}, {resolution.Heading}");
+        LedgerEntry entry = e.Action is { } action
+            ? new(EntryKind.ResolutionDecided, subject, action.InWords(resolution.Name).TrimEnd('.'),
+                [about, .. action.Changes.Apply(resolution.Draft.Text).Select(line => $"{line.Label}. {line.Words}")], recorded.Time)
+            : new(EntryKind.DecisionUndone, subject, $"{resolution.Name}: decision undone",
+                [about, "The vote that decided it was voided or reconsidered."], recorded.Time);
+        return entry with { Address = Invariant($"/conferences/{recorded.Stream.Key}/{e.Number}") };
+    }
+}

@@ -1,0 +1,77 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Ledger;
+using CalCities.Collab.Voting;
+using static System.FormattableString;
+
+namespace CalCities.Collab.Elections;
+
+/// <summary>An election's entries in the ledger: each round as it opens, and the certified result. None says who voted how.</summary>
+internal sealed class ElectionEntries : ILedgerSource
+{
+    public string StreamType => ElectionSight.StreamType;
+
+    public static string ResultOf(ElectionId election) => $"{election.Stream}/result";
+
+    public async Task<LedgerEntry?> EntryOf(Recorded<object> recorded, PastViews views)
+    {
+        if (recorded.Event is not (ElectionEvent.Opened or ElectionEvent.Voided or ElectionEvent.Finished)
+            || await views.After<ElectionSight, Election, ElectionEvent>(recorded) is not { Plan: { } plan } election)
+            return null;
+        var (id, name) = (new ElectionId(recorded.Stream.Key), $"{election.GroupName}, {plan.Title}");
+        var round = Invariant($"{recorded.Stream}/round/{election.Rounds.Length}");
+        LedgerEntry entry = recorded.Event switch
+        {
+            ElectionEvent.Opened e =>
+                new(EntryKind.ElectionOpened, round, Invariant($"{name}: round {e.Round} opened"), Terms(election, e), recorded.Time),
+            ElectionEvent.Voided e =>
+                new(EntryKind.RoundVoided, round, Invariant($"{name}: round {e.Round} voided"), [e.Reason], recorded.Time),
+            _ => Certified(election, new(EntryKind.ElectionCertified, ResultOf(id), $"{name}: result", [], recorded.Time)),
+        };
+        return entry with { Address = $"/elections/{id}" };
+    }
+
+    private static ImmutableArray<string> Terms(Election election, ElectionEvent.Opened opened)
+    {
+        var plan = election.Plan!;
+        var voters = Invariant($"{(plan.ByCity ? "Cities" : "Members")} who may vote: {opened.Electors.Length}.");
+        if (plan.Question is { } question)
+            return [question.Text, plan.Terms, voters];
+        var races = from race in opened.Races
+                    select Invariant($"{plan.Offices[race.Office].Title}. Seats: {race.Seats}. {ElectionWords.Of(race.Method)}. ")
+                        + $"Candidates: {string.Join("; ", race.Candidates.Select(election.NameOf))}.";
+        return [.. races, voters];
+    }
+
+    private static LedgerEntry Certified(Election election, LedgerEntry entry)
+    {
+        var (plan, report) = (election.Plan!, election.Report!.Split('\n'));
+        var rounds = election.Rounds.Where(round => round.Result is not null).ToList();
+        if (plan.Question is { } question)
+            return entry with { Text = [question.Text, .. report], Votes = [.. rounds.Select(round => Counted(plan, question, round))] };
+        var races = from round in rounds
+                    from race in round.Races
+                    let contest = round.ContestOf(race, plan.Ties)
+                    select new CountedRace(Invariant($"{plan.Offices[race.Office].Title}, round {round.Number}"), contest,
+                        [.. contest.Candidates.Select(election.NameOf)], round.PilesOf(race),
+                        [.. round.Result!.Elected.Intersect(race.Candidates)]);
+        return entry with { Text = [.. report], Races = [.. races] };
+    }
+
+    /// <summary>A written ballot in the terms of any other vote. A withheld answer counts toward the quorum, like an abstention.</summary>
+    private static CountedVote Counted(ElectionPlan plan, Question question, VotingRound round)
+    {
+        var (yes, no) = (Marked(Question.Yes), Marked(Question.No));
+        var threshold = question.Rule switch
+        {
+            QuestionRule.Unanimous => new(VoteBase.Seats, Fraction.All, Exceed: false, Abstentions.Ignored),
+            QuestionRule.TwoThirds => Threshold.TwoThirds,
+            _ => Threshold.Majority,
+        };
+        var rule = VotingRule.Of(threshold, QuorumRule.Fixed(plan.IsConsent ? 0 : plan.Quorum), "");
+        var count = new Count(yes, no, round.Returned - yes - no, 0, 0, 0, round.Electors.Count - round.Returned, 0);
+        return new("Written ballot", Derivation.Of(rule, count), []);
+
+        int Marked(int answer) => round.Piles[0].Where(pile => pile.Marks.Contains(answer)).Sum(pile => pile.Count);
+    }
+}

@@ -1,0 +1,95 @@
+using System.Text.Json;
+using CalCities.Collab.Backups;
+using CalCities.Collab.Shell;
+using static System.FormattableString;
+
+namespace CalCities.Collab.Ledger;
+
+/// <summary>"collab verify-proof", which needs no database, and the part of "collab verify" that compares one with a head.</summary>
+internal static class LedgerCommands
+{
+    private const long MaxBytes = 50 * 1024 * 1024;
+
+    /// <summary>More would scroll the first ones off the screen.</summary>
+    private const int MaxFaultsShown = 20;
+
+    /// <param name="key">A verifier key, or a file with some.</param>
+    public static async Task<int> VerifyProof(string path, string key, TextWriter output, TextWriter errors)
+    {
+        try
+        {
+            var receipt = EntryReceipt.Read(await Read(path));
+            Check(receipt, File.Exists(key) ? await Read(key) : key);
+            return await Tell(receipt, LedgerEntry.Read(receipt.Entry), output);
+        }
+        catch (Exception refusal) when (IsOfTheFile(refusal))
+        {
+            await errors.WriteLineAsync($"{path}: {refusal.Message}");
+            return 1;
+        }
+    }
+
+    /// <summary>Tells what changed, and returns the number of changes. Null if the file has no head.</summary>
+    public static async Task<int?> CompareWithHead(
+        DatabaseMaintenance database, string path, TextWriter output, TextWriter errors, CancellationToken cancel)
+    {
+        TreeHead head;
+        try
+        {
+            head = TreeHead.FindIn(await Read(path))
+                ?? throw new FormatException("It has no ledger head. Use a receipt, a saved /ledger/checkpoint or an email’s text.");
+        }
+        catch (Exception refusal) when (IsOfTheFile(refusal))
+        {
+            await errors.WriteLineAsync($"{path}: {refusal.Message}");
+            return null;
+        }
+
+        var found = await database.Read(connection => LedgerCheck.Run(connection, head, cancel), cancel);
+        foreach (var fault in found.Faults.Take(MaxFaultsShown))
+            await errors.WriteLineAsync(fault);
+        if (found is { Faults.Count: 0, SealedAt: { } at })
+            await output.WriteLineAsync($"Nothing that this head seals has changed. It seals the record up to {Pacific.DateAndTime(at)}.");
+        else
+            await errors.WriteLineAsync(Invariant($"The record does not match this head. Differences found: {found.Faults.Count:N0}."));
+        return found.Faults.Count;
+    }
+
+    private static bool IsOfTheFile(Exception failure) => failure is FormatException or IOException or UnauthorizedAccessException;
+
+    private static Task<string> Read(string path) => new FileInfo(path).Length > MaxBytes
+        ? throw new FormatException("It is larger than 50 MB, which no receipt or head is.")
+        : File.ReadAllTextAsync(path);
+
+    private static void Check(EntryReceipt receipt, string givenKeys)
+    {
+        var keys = givenKeys.Split(default(char[]), StringSplitOptions.RemoveEmptyEntries).Select(VerifierKey.Parse).OfType<VerifierKey>();
+        if (!keys.Any())
+            throw new FormatException("--key is no key and no file with one. Copy the whole line from the hub’s /ledger/key.");
+        if (keys.All(key => key.Name != receipt.Head.Origin))
+            throw new FormatException($"It names another key, {receipt.Head.Origin}. A hub lists its earlier keys at /ledger/keys.");
+        if (!keys.Any(key => key.HasSigned(receipt.Head)))
+            throw new FormatException("This key did not sign its head. The receipt was changed or forged.");
+        if (!receipt.LeadsToItsHead)
+            throw new FormatException("Its entry is not in the ledger that was signed. The receipt was changed or forged.");
+    }
+
+    private static async Task<int> Tell(EntryReceipt receipt, LedgerEntry entry, TextWriter output)
+    {
+        var recounts = EntryRecount.Of(entry).ToList();
+        var agrees = recounts.TrueForAll(recount => recount.Agrees);
+        string[] lines =
+        [
+            entry.Title, .. entry.Text, "",
+            .. entry.Votes.SelectMany(vote => vote.Ballots).Select(ballot => $"{ballot.Receipt}  {ballot.Vote,-8} {ballot.Name}"),
+            .. recounts.Select(recount => recount.Sentence),
+            Invariant($"The signature and the proof hold: this is entry {receipt.Index + 1} of {receipt.Head.Origin}."),
+            LedgerWords.When(entry),
+            Invariant($"If it was corrected since, the hub says so at /ledger/entries/{receipt.Index + 1}."),
+            JsonSerializer.Serialize(new { entry = receipt.Index + 1, size = receipt.Head.Size, recounted = recounts.Count, agrees }),
+        ];
+        foreach (var line in lines)
+            await output.WriteLineAsync(string.Concat(line.Select(letter => char.IsControl(letter) ? ' ' : letter)));
+        return agrees ? 0 : 1;
+    }
+}

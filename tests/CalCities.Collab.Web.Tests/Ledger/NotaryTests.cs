@@ -1,0 +1,142 @@
+using System.Net;
+using System.Text;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Security;
+using CalCities.Collab.Testing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace CalCities.Collab.Ledger;
+
+/// <summary>The ledger of a whole host, as members and the public meet it.</summary>
+public sealed class NotaryTests : IAsyncLifetime
+{
+    private readonly LaterClock clock = new() { Later = TimeSpan.FromDays(-1) };
+    private readonly string folder = Directory.CreateTempSubdirectory("collab-ledger-").FullName;
+    private WholeHost host = null!;
+    private SittingBody body = null!;
+    private MemberId clerk;
+    private HttpClient member = null!;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        host = await WholeHost.StartWith(services => services.AddSingleton<TimeProvider>(clock));
+        body = await SittingBody.On(host, TallyPolicy.AfterClose);
+        clerk = await host.Join("clerk", "Clerk", null, Duty.Clerk);
+        member = await host.Browser(body.Guest);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        member.Dispose();
+        await host.DisposeAsync();
+        Directory.Delete(folder, recursive: true);
+    }
+
+    [Fact]
+    public async Task Hidden_ballots_change_nothing_in_the_ledger_and_their_voided_vote_shows_none()
+    {
+        await body.OpenVote();
+        var before = await Results();
+        await body.Vote(body.Ana, Choice.Yes);
+        await body.Vote(body.Ben, Choice.No);
+        Assert.Equal(before, await Results());
+
+        await body.Do(body.Chair, new MeetingCommand.VoidVote(1, "The wrong words were read."));
+        var voided = Assert.Single(await Results());
+        var entry = EntryReceipt.Read(await ReceiptOf(voided)).Entry;
+        Assert.Equal((EntryKind.VoteVoided, 0), (voided.Kind, LedgerEntry.Read(entry).Votes.Length));
+        Assert.DoesNotContain("Yes", string.Concat(LedgerEntry.Read(entry).Text), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_corrected_ballot_is_a_new_entry_and_the_old_receipt_still_holds_but_its_page_says_superseded()
+    {
+        await CloseVote();
+        var first = Assert.Single(await Results());
+        var receipt = await ReceiptOf(first);
+        Assert.DoesNotContain("was superseded", await Read($"/ledger/entries/{first.Number}"), StringComparison.Ordinal);
+
+        await body.Do(clerk, new MeetingCommand.CorrectBallot(1, body.Ben, Choice.No, "Misheard", 0));
+        var second = (await Results())[1];
+        Assert.Contains("was superseded", await Read($"/ledger/entries/{first.Number}"), StringComparison.Ordinal);
+        Assert.Contains("2 Yes, 1 No, 0 Abstain. The recount agrees: adopted.", (await Verify(receipt)).Said, StringComparison.Ordinal);
+        var corrected = await Verify(await ReceiptOf(second));
+        Assert.Contains("1 Yes, 2 No, 0 Abstain. The recount agrees: failed.", corrected.Said, StringComparison.Ordinal);
+        Assert.DoesNotContain("Entered later", corrected.Said, StringComparison.Ordinal);
+        var minutes = WebUtility.HtmlDecode(await Read($"/meetings/{body.Meeting}/record"));
+        Assert.Equal(second.Head with { Signature = "" }, TreeHead.FindIn(minutes));
+    }
+
+    [Fact]
+    public async Task A_receipt_with_another_entry_place_head_or_key_is_refused_with_the_reason()
+    {
+        await CloseVote();
+        var real = EntryReceipt.Read(await ReceiptOf(Assert.Single(await Results())));
+        Assert.Equal(0, (await Verify(real.Write())).Code);
+        var reworded = Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(real.Entry).Replace("trees", "palms", StringComparison.Ordinal));
+        var otherRoot = Convert.ToBase64String(MerkleTree.LeafHash(reworded));
+        (EntryReceipt Receipt, string? Key, string Reason)[] forged =
+        [
+            (real with { Entry = reworded }, null, "not in the ledger that was signed"),
+            (real with { Index = 0 }, null, "not in the ledger that was signed"),
+            (new(reworded, 0, [], real.Head with { Size = 1, Root = otherRoot }), null, "did not sign its head"),
+            (real with { Head = real.Head with { Origin = "other.example.org/ledger/1" } }, null, "/ledger/keys"),
+            (real, (await Read("/ledger/key"))[1..], "--key is no key"),
+        ];
+        foreach (var (receipt, key, reason) in forged)
+        {
+            var (code, said) = await Verify(receipt.Write(), key);
+            Assert.Equal(1, code);
+            Assert.Contains(reason, said, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task Each_day_gets_one_seal_and_notaries_that_race_enter_a_result_once()
+    {
+        await CloseVote();
+        using var second = new Notary(host.Services, "second.example.org");
+        using var third = new Notary(host.Services, "third.example.org");
+        await Task.WhenAll(second.CatchUp(Cancel), third.CatchUp(Cancel), Results());
+        var before = await Ledger();
+        Assert.Single(before.Rows, row => row.Kind == EntryKind.VoteClosed);
+
+        clock.Later = TimeSpan.Zero;
+        await Task.WhenAll(second.CatchUp(Cancel), third.CatchUp(Cancel));
+        var after = await Ledger();
+        Assert.Equal((EntryKind.Seal, 1), (after.Rows[^1].Kind, after.Keys.Length));
+        Assert.True(after.Rows.Count > before.Rows.Count);
+        Assert.Distinct(after.Rows.Where(row => row.Kind == EntryKind.Seal).Select(row => California.Day(row.Happened)));
+    }
+
+    private async Task CloseVote()
+    {
+        await body.OpenVote();
+        await body.Vote(body.Chair, Choice.Yes);
+        await body.Vote(body.Ana, Choice.No);
+        await body.Do(clerk, new MeetingCommand.EnterBallot(1, body.Ben, Choice.Yes, 1, Replaces: false));
+        await body.Do(body.Chair, new MeetingCommand.CloseVote(1));
+    }
+
+    private Task<LedgerView> Ledger() => host.Services.GetRequiredService<LedgerReader>().For(PastViews.AnyMember, Cancel);
+
+    /// <summary>Without the seals, of which a test that runs over midnight sees one more.</summary>
+    private async Task<List<LedgerRow>> Results() => [.. (await Ledger()).Rows.Where(row => row.Kind != EntryKind.Seal)];
+
+    private Task<string> ReceiptOf(LedgerRow row) => Read($"/ledger/entries/{row.Number}/receipt.tlog-proof");
+
+    private Task<string> Read(string address) => member.GetStringAsync(new Uri(address, UriKind.Relative), Cancel);
+
+    private async Task<(int Code, string Said)> Verify(string receipt, string? key = null)
+    {
+        var file = Path.Combine(folder, "receipt.tlog-proof");
+        await File.WriteAllTextAsync(file, receipt, Cancel);
+        await using var said = new StringWriter();
+        return (await LedgerCommands.VerifyProof(file, key ?? await Read("/ledger/key"), said, said), said.ToString());
+    }
+}
