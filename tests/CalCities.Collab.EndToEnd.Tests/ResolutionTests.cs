@@ -74,8 +74,11 @@ public sealed class ResolutionTests(Chromium chromium)
         await Expect(Part(sponsor, "Trail")).ToContainTextAsync("General Assembly adopted it as amended, 2–0.");
         await sponsor.Page.GotoAsync("/meetings/assembly-next/record");
         await Expect(sponsor.Page.GetByRole(AriaRole.Main)).ToContainTextAsync("to strike “60” and insert “90” on line 2");
-        await Expect(sponsor.Page.GetByRole(AriaRole.Main)).ToContainTextAsync(
-            "Resolution 3 as adopted: “WHEREAS, storm drains are old; and RESOLVED, that the league asks for a fund within 90 days.”");
+        await Expect(sponsor.Page.Locator(".decided")).ToContainTextAsync(
+        [
+            "Resolution 3 as adopted:", "1. WHEREAS, storm drains are old; and",
+            "2. RESOLVED, that the league asks for a fund within 90 days.",
+        ]);
         await Task.WhenAll(sponsor.Leave(), other.Leave(), president.Leave(), mover.Leave(), seconder.Leave(), wall.Leave());
     }
 

@@ -53,6 +53,10 @@ public sealed record Derivation(
     [JsonIgnore]
     public bool IsDecided => Outcome is VoteOutcome.Adopted or VoteOutcome.Rejected;
 
+    /// <summary>It failed with more Yes than No, so whoever announces that should say what it needed.</summary>
+    [JsonIgnore]
+    public bool FailedDespiteMajority => IsCounted && Outcome == VoteOutcome.Rejected && Count.Yes > Count.No;
+
     /// <summary>Why it passed or failed, for people: one short sentence a line.</summary>
     [JsonIgnore]
     public ImmutableArray<string> Sentences => IsByVoice ? VoiceWords.Of(this) : DerivationWords.Of(this);

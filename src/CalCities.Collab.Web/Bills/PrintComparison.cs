@@ -170,8 +170,9 @@ public sealed partial record PrintComparison(ImmutableArray<ComparedSection> Sec
 
     private static HashSet<string> WordsOf(string text) => text.Split(Between, StringSplitOptions.RemoveEmptyEntries).Take(WordsKnownBy).ToHashSet(StringComparer.Ordinal);
 
-    /// <summary>Words, blanks and signs; "12012.25" and "city’s" are one word each.</summary>
-    [GeneratedRegex(@"[\p{L}\p{N}]+(?:[.’'-][\p{L}\p{N}]+)*|\s+|[^\p{L}\p{N}\s]", RegexOptions.CultureInvariant, Timeout.Infinite)]
+    /// <summary>Words, blanks and signs; "12012.25", "10,000" and "city’s" are one word each.</summary>
+    [GeneratedRegex(@"[\p{L}\p{N}]+(?:[.’'-][\p{L}\p{N}]+|,[0-9]{3})*|\s+|[^\p{L}\p{N}\s]",
+        RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Pieces();
 
     private sealed record Part(string Heading, string Key, ImmutableArray<string> Paragraphs);

@@ -71,19 +71,23 @@ internal static class ResolutionPacket
         foreach (var step in ResolutionWords.Trail(conference, resolution))
         {
             parts.Add(new PaperPart.Paragraph([new($"{Pacific.Date(step.At)}: ", PaperLook.Bold), new(step.Words)]));
-            parts.AddRange((step.Action?.Changes.Lines ?? []).Select(change => new PaperPart.Paragraph(Redline(change))));
+            var redlines = (step.Action?.Changes.Lines ?? []).SelectMany(change => LineRedline.Compare(change, isWhole: true)).ToList();
+            if (redlines.Count > 0)
+                parts.Add(PaperPart.Plain("It then differed from the text as submitted in these lines:"));
+            parts.AddRange(redlines.Select(line => new PaperPart.Paragraph(RunsOf(line))));
         }
 
         return parts;
     }
 
-    private static ImmutableArray<PaperRun> Redline(LineChange change) =>
+    private static ImmutableArray<PaperRun> RunsOf(ComparedParagraph line) =>
     [
-        .. LineRedline.Compare(change, isWhole: true).Words.Select(words => new PaperRun(words.Text, words.Change switch
+        .. line.Words.SelectMany<ComparedWords, PaperRun>((words, place) => words.Change switch
         {
-            PrintChange.Added => PaperLook.Added,
-            PrintChange.Removed => PaperLook.Struck,
-            _ => PaperLook.Plain,
-        })),
+            PrintChange.Added when line.Words[place - 1].Change == PrintChange.Removed => [new(" "), new(words.Text, PaperLook.Added)],
+            PrintChange.Added => [new(words.Text, PaperLook.Added)],
+            PrintChange.Removed => [new(words.Text, PaperLook.Struck)],
+            _ => [new(words.Text)],
+        }),
     ];
 }

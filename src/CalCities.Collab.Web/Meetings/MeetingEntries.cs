@@ -36,7 +36,7 @@ internal sealed class MeetingEntries(LiveTopics topics, GroupQueries groups) : I
         return entry with { Address = $"/meetings/{view.Meeting}/record" };
     }
 
-    /// <summary>A voided vote has no ballots here, since they may still be hidden.</summary>
+    /// <summary>A void vote has no ballots here, since they may still be hidden. A correction that changes a result voids it.</summary>
     private static LedgerEntry OfVote(MeetingView view, int vote, EntryKind kind, DateTimeOffset at)
     {
         var (plan, session) = (view.Plan!, view.Session!);
@@ -49,7 +49,7 @@ internal sealed class MeetingEntries(LiveTopics topics, GroupQueries groups) : I
             .. MinutesText.WhatOf(plan, session, done).SelectMany(LinesOf), .. done.Corrections.Select(CorrectionText.Of),
         ];
         var entry = new LedgerEntry(kind, SubjectOf(view.Meeting, vote), title, text, at);
-        if (kind == EntryKind.VoteVoided)
+        if (done.Voided is not null)
             return entry;
         var ballots = MinutesText.RollOf(view, done).Select(cast => Named(view.BallotOf(vote, new(cast.Key))!));
         var apart = done.Apart.Select(one => new CountedVote(TitleOf(one.Item), one.Why, []));

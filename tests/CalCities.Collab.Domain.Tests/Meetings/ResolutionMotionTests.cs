@@ -97,6 +97,23 @@ public sealed class ResolutionMotionTests
         Assert.Equal(expected, closed.Now().Results[0].Why!.Outcome);
     }
 
+    [Fact]
+    public void A_bylaws_amendment_that_fails_with_a_majority_says_what_it_needed_and_by_which_rule()
+    {
+        var chair = ChairOf(GroupId.Assembly);
+        var closed = Before(GroupId.Assembly).Do(chair, new MeetingCommand.CallItem(2)).WithMotion(Move(Verdict.Approve))
+            .Do(chair, new MeetingCommand.OpenVote(1, VoteMethod.HandCount) { Needs = Threshold.TwoThirds })
+            .Do(chair, new MeetingCommand.EnterHands(1, 3, 2, 0)).When(new MeetingCommand.CloseVote(1), chair);
+        Assert.Equal("3–2, with 4 needed", Assert.Single(News(closed))!.Votes);
+        Assert.Equal("the rule for amending the bylaws", closed.After.Now().Results[0].Vote.Rule.Cite);
+    }
+
+    [Theory]
+    [InlineData("Ask.", "Ask.\nReport back.", "to add “Report back” as line 2a")]
+    [InlineData("Ask now.\nReport back.", "Ask later.", "to strike “now” and insert “later” on line 2; to strike line 2a")]
+    public void An_added_clause_is_stated_under_its_own_number(string was, string now, string stated) =>
+        Assert.Equal(stated, AmendmentWords.Of([new LineChange(2, was, now)]));
+
     private static IEnumerable<ResolutionResult?> News(FakeMeeting.Decided decided) =>
         decided.Decision.Events.OfType<MeetingEvent.ResolutionDecided>().Select(news => news.Result);
 

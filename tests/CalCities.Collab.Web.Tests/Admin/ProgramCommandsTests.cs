@@ -43,7 +43,7 @@ public sealed class ProgramCommandsTests
     }
 
     [Theory]
-    [InlineData("collab ve", "verify")]
+    [InlineData("collab ve", "verify verify-proof")]
     [InlineData("collab se", "serve settings")]
     [InlineData("collab check --mail-", "--mail-to")]
     [InlineData("collab serve --Hub:A", "--Hub:Address=")]

@@ -64,9 +64,9 @@ public sealed class NotaryTests : IAsyncLifetime
         await body.Do(clerk, new MeetingCommand.CorrectBallot(1, body.Ben, Choice.No, "Misheard", 0));
         var second = (await Results())[1];
         Assert.Contains("was superseded", await Read($"/ledger/entries/{first.Number}"), StringComparison.Ordinal);
-        Assert.Contains("2 Yes, 1 No, 0 Abstain. The recount agrees: adopted.", (await Verify(receipt)).Said, StringComparison.Ordinal);
+        Assert.Contains("3 Yes, 0 No, 0 Abstain. The recount agrees: adopted.", (await Verify(receipt)).Said, StringComparison.Ordinal);
         var corrected = await Verify(await ReceiptOf(second));
-        Assert.Contains("1 Yes, 2 No, 0 Abstain. The recount agrees: failed.", corrected.Said, StringComparison.Ordinal);
+        Assert.Contains("2 Yes, 1 No, 0 Abstain. The recount agrees: adopted.", corrected.Said, StringComparison.Ordinal);
         Assert.DoesNotContain("Entered later", corrected.Said, StringComparison.Ordinal);
         var minutes = WebUtility.HtmlDecode(await Read($"/meetings/{body.Meeting}/record"));
         Assert.Equal(second.Head with { Signature = "" }, TreeHead.FindIn(minutes));
@@ -118,7 +118,7 @@ public sealed class NotaryTests : IAsyncLifetime
     {
         await body.OpenVote();
         await body.Vote(body.Chair, Choice.Yes);
-        await body.Vote(body.Ana, Choice.No);
+        await body.Vote(body.Ana, Choice.Yes);
         await body.Do(clerk, new MeetingCommand.EnterBallot(1, body.Ben, Choice.Yes, 1, Replaces: false));
         await body.Do(body.Chair, new MeetingCommand.CloseVote(1));
     }

@@ -13,12 +13,13 @@ public static class AmendmentWords
             : Of(before.InWords(), after.InWords());
 
     /// <summary>Changes to a resolution: to strike “60” and insert “90” on line 3; to strike line 5.</summary>
-    public static string Of(IEnumerable<LineChange> changes) => string.Join("; ", changes.Select(change => change switch
-    {
-        { Now: "" } => $"to strike line {change.Line}",
-        { Was: "" } => $"to restore line {change.Line} as {Quoted(WordsOf(change.Now))}",
-        _ => $"{Of(change.Was, change.Now)} on line {change.Line}",
-    }));
+    public static string Of(IEnumerable<LineChange> changes) =>
+        string.Join("; ", changes.SelectMany(change => change.ByClause()).Select(clause => clause switch
+        {
+            { Now: "" } => $"to strike line {clause.Label}",
+            { Was: "" } => $"to add {Quoted(WordsOf(clause.Now))} as line {clause.Label}",
+            _ => $"{Of(clause.Was, clause.Now)} on line {clause.Label}",
+        }));
 
     private static string Of(string before, string after)
     {

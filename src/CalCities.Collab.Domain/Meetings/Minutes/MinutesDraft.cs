@@ -311,6 +311,8 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
         blocks.Add(new(new(step.Version), MinutesBlockKind.Result, [.. motion, .. votes.Of(done, step.Unfilled)]));
         foreach (var (place, apart) in done.Apart.Where(_ => done.Voided is null).Index())
             blocks.Add(new(new(step.Version, place + 1), MinutesBlockKind.Result, votes.Of(done, apart)));
+        foreach (var (place, line) in votes.Adopted(done).Index())
+            blocks.Add(new(new(step.Version, ParagraphKey.HeadingPart + place), MinutesBlockKind.Result, line));
         (justMoved, hasMotion) = (null, true);
     }
 

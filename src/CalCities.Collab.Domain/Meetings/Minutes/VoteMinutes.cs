@@ -25,19 +25,19 @@ internal sealed class VoteMinutes(MeetingView view, MinutesNames names)
         var rolls = Listed.SelectMany(vote => Roll(done, why, vote, unfilled));
         var outcome = Outcome(done, why);
         var comma = why.IsDecided && !outcome.Contains(',', StringComparison.Ordinal) ? "" : ",";
-        return [new(outcome, IsBold: true), new($"{comma} by {MethodOf(done)}.{notes}"), .. rolls, new(corrections), .. Adopted(done)];
+        return [new(outcome, IsBold: true), new($"{comma} by {MethodOf(done)}.{notes}"), .. rolls, new(corrections)];
     }
 
-    /// <summary>A resolution that the General Assembly adopted stands in its minutes in full.</summary>
-    private ImmutableArray<MinutesRun> Adopted(VoteDone done)
+    /// <summary>A resolution that the General Assembly adopted stands in its minutes in full, a paragraph for each line.</summary>
+    public ImmutableArray<ImmutableArray<MinutesRun>> Adopted(VoteDone done)
     {
         if (done is not { Stands: true, IsAdopted: true, Motion: { Item: { } item, Words.Resolution: { Verdict: Verdict.Approve } moved } })
             return [];
         if (view.Plan!.Group != GroupId.Assembly || !Parliamentarian.Disposes(view.Session!, done.Motion.Kind)
             || view.Plan.Subject(item)?.Text.Resolution is not { } resolution)
             return [];
-        var words = string.Join(' ', moved.Changes.Apply(resolution.Text).Select(line => line.Words));
-        return [new(" "), .. Labeled($"{resolution.Name} as adopted:", $"“{words}”")];
+        var lines = moved.Changes.Apply(resolution.Text).Select(line => Labeled($"{line.Label}.", line.Words));
+        return [[new($"{resolution.Name} as adopted:", IsBold: true)], .. lines];
     }
 
     /// <summary>An item of the consent calendar on which some stood otherwise than on the rest.</summary>

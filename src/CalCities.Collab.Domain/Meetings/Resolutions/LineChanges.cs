@@ -8,7 +8,21 @@ namespace CalCities.Collab.Meetings;
 /// <summary>New words for a resolution's line, counted from 1. Empty strikes it; further lines are clauses added after it.</summary>
 /// <param name="Was">The line as submitted, which the rules fill in.</param>
 [GenerateSerializer, Immutable, Alias("meetings.line-change")]
-public sealed record LineChange(int Line, string Was, string Now);
+public sealed record LineChange(int Line, string Was, string Now)
+{
+    /// <summary>Its clauses that change, each under its own number: line 3, and 3a for one that is added after it.</summary>
+    public IEnumerable<(string Label, string Was, string Now)> ByClause()
+    {
+        var (was, now) = (Was.Split('\n'), Now.Split('\n'));
+        return from clause in Enumerable.Range(0, Math.Max(was.Length, now.Length))
+               let pair = (Was: was.ElementAtOrDefault(clause) ?? "", Now: now.ElementAtOrDefault(clause) ?? "")
+               where pair.Was != pair.Now
+               select (LabelOf(Line, clause), pair.Was, pair.Now);
+    }
+
+    internal static string LabelOf(int line, int clause) =>
+        line.ToString(CultureInfo.InvariantCulture) + (clause == 0 ? "" : $"{(char)('a' + clause - 1)}");
+}
 
 /// <summary>Amendments to a resolution's text as submitted: one for each changed line, in order. Equal when they say the same.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.line-changes")]
@@ -59,8 +73,7 @@ public sealed record LineChanges(ImmutableArray<LineChange> Lines)
     public IEnumerable<(string Label, string Words)> Apply(string text) =>
         from line in text.Split('\n').Index()
         from clause in (Find(line.Index + 1) ?? line.Item).Split('\n', StringSplitOptions.RemoveEmptyEntries).Index()
-        let letter = clause.Index == 0 ? "" : $"{(char)('a' + clause.Index - 1)}"
-        select ((line.Index + 1).ToString(CultureInfo.InvariantCulture) + letter, clause.Item);
+        select (LineChange.LabelOf(line.Index + 1, clause.Index), clause.Item);
 
     public bool Equals(LineChanges? other) => other is not null && Lines.AsSpan().SequenceEqual(other.Lines.AsSpan());
 

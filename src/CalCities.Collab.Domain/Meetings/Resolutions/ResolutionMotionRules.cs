@@ -67,5 +67,7 @@ public static class ResolutionMotionRules
         return failed is null ? null : new(null, LineChanges.None, null, VotesOf(failed));
     }
 
-    private static string VotesOf(VoteDone done) => done.Why is { IsCounted: true, Count: var count } ? $"{count.Yes}–{count.No}" : "";
+    private static string VotesOf(VoteDone done) => done.Why is { IsCounted: true, Count: var count } why
+        ? $"{count.Yes}–{count.No}{(why.FailedDespiteMajority ? $", with {why.Needed} needed" : "")}"
+        : "";
 }

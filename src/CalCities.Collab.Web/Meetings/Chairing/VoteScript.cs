@@ -61,6 +61,7 @@ internal static class VoteScript
             VoteOutcome.Adopted => $"The {name} is adopted{(done.Why.IsByConsent ? " without objection" : count)}.",
             VoteOutcome.Rejected when done.Why is { IsCounted: true, Count: { Yes: > 0 } cast } && cast.Yes == cast.No =>
                 $"The {name} fails on a tie{count}.",
+            VoteOutcome.Rejected when done.Why.FailedDespiteMajority => $"The {name} fails{count}. {ResultWords.Shortfall(done.Why)}",
             VoteOutcome.Rejected => $"The {name} fails{count}.",
             VoteOutcome.NoQuorum => "There was no quorum, so nothing is decided.",
             _ => $"The vote is tied{count}, so we will vote again.",
