@@ -17,6 +17,7 @@ public static class AmendmentWords
         string.Join("; ", changes.SelectMany(change => change.ByClause()).Select(clause => clause switch
         {
             { Now: "" } => $"to strike line {clause.Label}",
+            { Was: "", Label: [.., <= '9'] } => $"to restore line {clause.Label} as {Quoted(WordsOf(clause.Now))}",
             { Was: "" } => $"to add {Quoted(WordsOf(clause.Now))} as line {clause.Label}",
             _ => $"{Of(clause.Was, clause.Now)} on line {clause.Label}",
         }));
