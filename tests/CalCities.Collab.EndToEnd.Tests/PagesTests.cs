@@ -34,6 +34,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/bills/202520260AB306/count", "/legislators", "/legislators/4", "/admin/legislators", $"/alerts/{Bill}/coverage",
             "/admin/briefings/water-targets", "/briefings/water-targets/live",
             "/elections/latino-officers", "/groups/latino/election", "/meetings/eq-next/credentials",
+            "/elections/secret-president", "/elections/secret-president/inspect",
             "/conferences/annual/1", "/conferences/annual/2", "/conferences/annual/draft", "/admin/conference?edit=annual",
             .. Effort.Of<string[]>(gate: [], full: ["/admin/front", "/admin/library", "/admin/filings", "/admin/rounds", "/appointments"]),
         ],

@@ -8,10 +8,19 @@ public sealed class CloseWhenTimeIsUp : IDeadline<ElectionEvent, ElectionCommand
 {
     private static readonly TimeSpan Day = TimeSpan.FromDays(1);
 
+    /// <summary>How soon a close that waited for encrypted ballots is tried again.</summary>
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(3);
+
     public static string Name => "close-election-when-time-is-up";
 
     public static ImmutableArray<Deadline<ElectionCommand>> When(Recorded<ElectionEvent> recorded)
     {
+        if (recorded.Event is ElectionEvent.CloseDelayed delayed)
+        {
+            var again = FormattableString.Invariant($"{recorded.Stream.Key}/{delayed.Round}/{recorded.Version}");
+            return [new(again, recorded.Time + Pause, new(recorded.Stream, new ElectionCommand.Close(delayed.Round)))];
+        }
+
         if (recorded.Event is not ElectionEvent.Opened { Closes: { } closes, Round: var round })
             return [];
         var key = FormattableString.Invariant($"{recorded.Stream.Key}/{round}");

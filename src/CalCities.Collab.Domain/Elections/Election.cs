@@ -54,6 +54,16 @@ public sealed record VotingRound(
     [Id(12)]
     public int Returned { get; init; }
 
+    /// <summary>Set where ballots are encrypted. Such a round has no <see cref="Ballots"/> and no <see cref="Piles"/>.</summary>
+    [Id(13)]
+    public SecretRound? Secret { get; init; }
+
+    /// <summary>The SHA-256 of a secret round's .bel file, in lowercase hexadecimal, once it is counted.</summary>
+    public string? ArchiveHash => Secret?.Totals?.ArchiveHash;
+
+    /// <summary>A secret round can't be counted before the inspectors have decrypted its sum.</summary>
+    public bool IsEncrypted => Secret is { Totals: null };
+
     public Contest ContestOf(Race race, TieBreak ties) => new(race.Method, race.Seats, race.Candidates.RemoveRange(Withdrawn), ties,
         [.. Lots.Where(lot => lot.Office == race.Office).Select(lot => lot.Drawn)]);
 
@@ -65,11 +75,19 @@ public sealed record VotingRound(
         return this with { Ballots = ballots, Waiting = Waiting.Remove(ballot.Elector), Returned = ballots.Count };
     }
 
+    internal VotingRound With(ElectionEvent.SecretBallotCast ballot) => this with
+    {
+        Secret = Secret! with { Ballots = Secret.Ballots.Add(ballot.Elector, ballot) },
+        Waiting = Waiting.Remove(ballot.Elector),
+        Returned = Returned + 1,
+    };
+
     internal VotingRound Closed(ImmutableArray<ImmutableArray<Pile>> papers, ImmutableArray<int> withdrawn) => this with
     {
         State = RoundState.Closed,
         Withdrawn = withdrawn,
-        Piles = papers.IsEmpty ? [.. Races.Select((_, race) => Piled(race))] : papers,
+        Secret = Secret?.Closed(),
+        Piles = papers.IsEmpty && Secret is null ? [.. Races.Select((_, race) => Piled(race))] : papers,
         Returned = papers.IsEmpty ? Returned : papers.Max(piles => piles.Sum(pile => pile.Count)),
     };
 
@@ -88,6 +106,10 @@ public sealed record Election(
     : IView<Election, ElectionEvent>
 {
     public static Election Unplanned { get; } = new(null, "", [], [], null);
+
+    /// <summary>In the order of the plan. Empty unless the election is secret.</summary>
+    [Id(5)]
+    public ImmutableArray<Inspector> Inspectors { get; init; } = [];
 
     /// <summary>The round that is open, or closed and not yet declared.</summary>
     public VotingRound? Current => Rounds is [.., { State: RoundState.Open or RoundState.Closed } last] ? last : null;
@@ -125,7 +147,16 @@ public sealed record Election(
             ? []
             : [.. NextRaces().Where(race => race.Candidates.Length <= race.Seats).SelectMany(race => race.Candidates)];
 
-    public ElectionResult Count(VotingRound round, Race race) => ElectionCount.Of(round.ContestOf(race, Plan!.Ties), round.PilesOf(race));
+    /// <summary>Counts a round that has closed and isn't <see cref="VotingRound.IsEncrypted"/>.</summary>
+    public ElectionResult Count(VotingRound round, Race race)
+    {
+        var contest = round.ContestOf(race, Plan!.Ties);
+        if (round.Secret?.Totals?.Votes is not { } votes)
+            return ElectionCount.Of(contest, round.PilesOf(race));
+        // Totals tell how many ballots were blank only where each has one mark. No other secret count needs a majority.
+        var cast = SecretRules.MaxMarksIn(race) == 1 ? votes.Sum() : round.Returned;
+        return ElectionCount.Of(contest, cast, contest.Candidates.ToDictionary(one => one, one => votes[race.Candidates.IndexOf(one)]));
+    }
 
     public static Election Blank(StreamId stream) => Unplanned;
 
@@ -133,7 +164,7 @@ public sealed record Election(
 
     internal Election After(ElectionEvent happened) => happened switch
     {
-        ElectionEvent.Planned e => this with { Plan = e.Plan, GroupName = e.GroupName },
+        ElectionEvent.Planned e => this with { Plan = e.Plan, GroupName = e.GroupName, Inspectors = InspectorsOf(e.Plan) },
         ElectionEvent.Nominated e => this with
         {
             Nominees = Nominees.Add(new(e.Nominee, e.Office, e.Member, e.Name, e.IsSlate, "", NomineeState.Nominated)),
@@ -143,6 +174,14 @@ public sealed record Election(
         ElectionEvent.Acclaimed e => Elect(e.Nominees),
         ElectionEvent.Opened e => this with { Rounds = Rounds.Add(NewRound(e)) },
         ElectionEvent.BallotCast e => WithLast(Rounds[^1].With(e)),
+        ElectionEvent.KeyMade e => WithInspector(e.Place, one => new(one.Member, e.Key, false))
+            .WithInspector(Inspector.After(e.Place), one => one with { HasPassedTrial = false }),
+        ElectionEvent.TrialPassed e => WithInspector(e.Place, one => one with { HasPassedTrial = true }),
+        ElectionEvent.SecretBallotCast e => WithLast(Rounds[^1].With(e)),
+        ElectionEvent.CloseDelayed e => WithLast(Rounds[^1] with { Closes = e.Ended }).WithSecret(one => one with { IsClosing = true }),
+        ElectionEvent.ShareEntered e => WithSecret(secret => secret with { Shares = secret.Shares.Add(e) }),
+        ElectionEvent.CountFailed => WithSecret(secret => secret with { Shares = [], HasFailedCount = true }),
+        ElectionEvent.Decrypted e => WithSecret(secret => secret with { Totals = e }),
         ElectionEvent.Reminded => this,
         ElectionEvent.Closed e => WithLast(Rounds[^1].Closed(
             e.Papers, [.. Nominees.Where(one => one.State == NomineeState.Withdrawn).Select(one => one.Number)])),
@@ -153,17 +192,32 @@ public sealed record Election(
         _ => throw new UnreachableException($"No view of {happened.GetType().Name}."),
     };
 
-    private static VotingRound NewRound(ElectionEvent.Opened e)
+    /// <summary>Other inspectors, or another order, start over: someone could otherwise end up with all three sheets.</summary>
+    private ImmutableArray<Inspector> InspectorsOf(ElectionPlan plan) =>
+        !plan.IsSecret ? []
+        : plan.Inspectors.SequenceEqual(Inspectors.Select(one => one.Member)) ? Inspectors
+        : [.. plan.Inspectors.Select(member => new Inspector(member, null, false))];
+
+    private VotingRound NewRound(ElectionEvent.Opened e)
     {
         var electors = e.Electors.ToImmutableSortedSet(StringComparer.Ordinal);
-        return new(e.Round, RoundState.Open, e.Closes, electors, e.Races, electors,
-            ImmutableSortedDictionary.Create<string, ElectionEvent.BallotCast>(StringComparer.Ordinal));
+        return new(e.Round, RoundState.Open, e.Closes, electors, e.Races, electors, None<ElectionEvent.BallotCast>())
+        {
+            Secret = Inspectors.IsEmpty ? null : new([.. Inspectors.Select(one => one.Key!)], None<ElectionEvent.SecretBallotCast>()),
+        };
+
+        static ImmutableSortedDictionary<string, T> None<T>() => ImmutableSortedDictionary.Create<string, T>(StringComparer.Ordinal);
     }
 
     private Election Elect(ImmutableArray<int> nominees) => With(nominees, one => one with { State = NomineeState.Elected });
 
     private Election With(ImmutableArray<int> nominees, Func<Nominee, Nominee> change) =>
         this with { Nominees = [.. Nominees.Select(one => nominees.Contains(one.Number) ? change(one) : one)] };
+
+    private Election WithInspector(int place, Func<Inspector, Inspector> change) =>
+        this with { Inspectors = Inspectors.SetItem(place, change(Inspectors[place])) };
+
+    private Election WithSecret(Func<SecretRound, SecretRound> change) => WithLast(Rounds[^1] with { Secret = change(Rounds[^1].Secret!) });
 
     private Election WithLast(VotingRound round) => this with { Rounds = Rounds.SetItem(Rounds.Length - 1, round) };
 }

@@ -46,6 +46,24 @@ public abstract record ElectionCommand : ICommand
     [GenerateSerializer, Immutable, Alias("elections.cast")]
     public sealed record Cast(int Round, ImmutableArray<ImmutableArray<int>> Marks, CityId? City) : ElectionCommand;
 
+    /// <summary>An inspector's public key with its proof, in Belenios's format. It replaces their earlier one.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.make-key")]
+    public sealed record MakeKey(string Key) : ElectionCommand;
+
+    /// <summary>An inspector has typed back the sheets of these two public keys: their own, and the one they were handed.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.pass-trial")]
+    public sealed record PassTrial(string Own, string Handed) : ElectionCommand;
+
+    /// <param name="Ballot">Encrypted, in Belenios's format.</param>
+    /// <param name="City">The city whose vote it is, where cities vote.</param>
+    [GenerateSerializer, Immutable, Alias("elections.cast-secret")]
+    public sealed record CastSecret(int Round, string Ballot, CityId? City) : ElectionCommand;
+
+    /// <param name="Key">The place of the inspector who made the key, from 0.</param>
+    /// <param name="Share">That key's partial decryption of the ballots' sum, in Belenios's format.</param>
+    [GenerateSerializer, Immutable, Alias("elections.enter-share")]
+    public sealed record EnterShare(int Round, int Key, string Share) : ElectionCommand;
+
     [GenerateSerializer, Immutable, Alias("elections.remind")]
     public sealed record Remind(int Round) : ElectionCommand;
 
@@ -74,9 +92,14 @@ public abstract record ElectionCommand : ICommand
 
     private IEnumerable<StreamId> Named() => this switch
     {
-        Plan c => [c.Terms.Group.Stream, .. c.Terms.Meeting is { } meeting ? [meeting.Stream] : Array.Empty<StreamId>()],
+        Plan c =>
+        [
+            c.Terms.Group.Stream, .. c.Terms.Meeting is { } meeting ? [meeting.Stream] : Array.Empty<StreamId>(),
+            .. c.Terms.IsSecret ? c.Terms.Inspectors.Distinct().Take(Inspector.Count).Select(member => member.Stream) : [],
+        ],
         Nominate c => [c.Member.Stream],
         Cast { City: { } city } => [city.Stream],
+        CastSecret { City: { } city } => [city.Stream],
         _ => [],
     };
 }

@@ -20,20 +20,20 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
 
     public static Election Initial => Election.Unplanned;
 
-    public static int FoldVersion => 1;
+    public static int FoldVersion => 2;
 
     public static Decision<ElectionEvent> Decide(Election state, ElectionCommand command, Circumstances given)
     {
         if ((state.Plan ?? (command as ElectionCommand.Plan)?.Terms) is not { } plan)
             return ElectionRefusals.NoSuchElection;
         if (command is ElectionCommand.Close or ElectionCommand.Remind && given.Actor is Actor.Policy)
-            return RoundRules.WhenDue(state, command);
+            return RoundRules.WhenDue(state, command, given);
         if (given.Actor is not Actor.Person by)
             return ElectionRefusals.OnlyOfficers;
         if (Against(command, by, plan) is { } refusal)
             return refusal;
         if (state.Report is not null)
-            return command is ElectionCommand.Cast ? ElectionRefusals.NotOpen : ElectionRefusals.HasEnded;
+            return command is ElectionCommand.Cast or ElectionCommand.CastSecret ? ElectionRefusals.NotOpen : ElectionRefusals.HasEnded;
         var line = Byline.Of(by.Standing, plan.Group);
         return command switch
         {
@@ -44,7 +44,11 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
             ElectionCommand.Acclaim c => ResultRules.Acclaim(state, c, line),
             ElectionCommand.Open c => RoundRules.Open(state, c, line, given),
             ElectionCommand.Cast c => RoundRules.Cast(state, c, by, given),
-            ElectionCommand.Remind => RoundRules.WhenDue(state, command),
+            ElectionCommand.MakeKey c => SecretRules.MakeKey(state, c, by, given),
+            ElectionCommand.PassTrial c => SecretRules.PassTrial(state, c, by),
+            ElectionCommand.CastSecret c => SecretRules.Cast(state, c, by, given),
+            ElectionCommand.EnterShare c => SecretRules.EnterShare(state, c, by, given),
+            ElectionCommand.Remind => RoundRules.WhenDue(state, command, given),
             ElectionCommand.Close c => RoundRules.Close(state, c, given),
             ElectionCommand.EnterPapers c => RoundRules.EnterPapers(state, c),
             ElectionCommand.VoidRound c => RoundRules.Void(state, c, line),
@@ -62,7 +66,9 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
     /// <summary>A ballot, an acceptance and a withdrawal are judged by their own rules, which know whose they are.</summary>
     private static Refusal? Against(ElectionCommand command, Actor.Person by, ElectionPlan plan) => command switch
     {
-        ElectionCommand.Cast or ElectionCommand.Accept or ElectionCommand.Withdraw => null,
+        ElectionCommand.Cast or ElectionCommand.CastSecret or ElectionCommand.Accept or ElectionCommand.Withdraw => null,
+        ElectionCommand.MakeKey or ElectionCommand.PassTrial or ElectionCommand.EnterShare =>
+            ElectionRights.MayHoldKey(by.Member, by.Standing, plan) ? null : SecretRefusals.OnlyKeyHolders,
         ElectionCommand.Nominate { IsSlate: false } => ElectionRights.Nominate.Against(by.Standing.To(plan.Group)),
         ElectionCommand.EnterPapers or ElectionCommand.EnterLot =>
             ElectionRights.MayInspect(by.Member, by.Standing, plan) ? null : ElectionRefusals.OnlyInspectors,
@@ -73,7 +79,7 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
     {
         if (given.Fact<GroupFact>(plan.Group.Stream) is not { HasEnded: false } group)
             return ElectionRefusals.NoSuchElection;
-        if (plan.Against(group) is { } refusal)
+        if ((plan.Against(group) ?? (plan.IsSecret ? SecretRules.AgainstPlan(plan, given) : null)) is { } refusal)
             return refusal;
         if (plan.Meeting is { } meeting && given.Fact<MeetingFact>(meeting.Stream)?.Group != plan.Group)
             return ElectionRefusals.NotInSession;

@@ -37,6 +37,37 @@ public abstract record ElectionEvent
     [GenerateSerializer, Immutable, Alias("elections.ballot-cast.v1")]
     public sealed record BallotCast(int Round, string Elector, ImmutableArray<ImmutableArray<int>> Marks, Byline By) : ElectionEvent;
 
+    /// <summary>It replaces that inspector's earlier key. Both who hold its sheet have to pass the trial again.</summary>
+    /// <param name="Place">Of the inspector in the plan, from 0.</param>
+    [GenerateSerializer, Immutable, Alias("elections.key-made.v1")]
+    public sealed record KeyMade(int Place, InspectorKey Key, Byline By) : ElectionEvent;
+
+    [GenerateSerializer, Immutable, Alias("elections.trial-passed.v1")]
+    public sealed record TrialPassed(int Place, Byline By) : ElectionEvent;
+
+    /// <param name="File">The hash under which the encrypted ballot is stored.</param>
+    /// <param name="Credential">The SHA-256 of the one-time key that signed it.</param>
+    [GenerateSerializer, Immutable, Alias("elections.secret-ballot-cast.v1")]
+    public sealed record SecretBallotCast(int Round, string Elector, string File, string Tracker, string Credential, Byline By)
+        : ElectionEvent;
+
+    /// <summary>Voting ended at this time, but ballots that arrived before it are still being checked.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.close-delayed.v1")]
+    public sealed record CloseDelayed(int Round, DateTimeOffset Ended) : ElectionEvent;
+
+    /// <summary>One key's partial decryption of the ballots' sum.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.share-entered.v1")]
+    public sealed record ShareEntered(int Round, int Key, string File, Byline By) : ElectionEvent;
+
+    /// <summary>The three shares don't open the sum, and nobody can tell which is spoiled. All are entered again.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.count-failed.v1")]
+    public sealed record CountFailed(int Round) : ElectionEvent;
+
+    /// <param name="Votes">For each candidate of the round's race, in its order.</param>
+    /// <param name="ArchiveHash">The SHA-256 of the round's .bel file, in lowercase hexadecimal. It is stored under that hash.</param>
+    [GenerateSerializer, Immutable, Alias("elections.decrypted.v1")]
+    public sealed record Decrypted(int Round, ImmutableArray<int> Votes, string ArchiveHash) : ElectionEvent;
+
     [GenerateSerializer, Immutable, Alias("elections.reminded.v1")]
     public sealed record Reminded(int Round) : ElectionEvent;
 

@@ -21,7 +21,11 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
 
     public static readonly NoticeType Finished = new("election-finished", InboxKind.Results, NoticeType.AnyMember);
 
-    private const string Vote = "vote", Declare = "declare";
+    public static readonly NoticeType Inspect = new("election-inspect", InboxKind.Meetings, NoticeType.AnyMember) { StandsAlone = true };
+
+    public static readonly NoticeType Tracker = new("election-tracker", InboxKind.Meetings, NoticeType.AnyMember) { StandsAlone = true };
+
+    private const string Vote = "vote", Declare = "declare", Keys = "keys", Count = "count";
 
     public static int Version => 1;
 
@@ -34,13 +38,30 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
                 About(Nominated, $"You were nominated for {plan.Offices[e.Office].Title} of {view.GroupName}. Accept or decline."))],
             ElectionEvent.Opened when !plan.OnPaper => AskToVote($"Voting is open: “{plan.Title}”."),
             ElectionEvent.Reminded => AskToVote($"You haven’t voted yet: “{plan.Title}”."),
-            ElectionEvent.Closed =>
+            ElectionEvent.Planned when plan.IsSecret => AskForKeys(),
+            ElectionEvent.KeyMade e => AskForTrials(e.Place),
+            ElectionEvent.TrialPassed e => [new Retract(subject, Keys, Audience.Of(plan.Inspectors[e.Place]))],
+            ElectionEvent.SecretBallotCast e when recorded.Actor.Member is { } voter => [Receipt(voter, e.Tracker)],
+            ElectionEvent.Closed when plan.IsSecret && SecretRules.AgainstCounting(plan, view.Current) is null =>
+            [
+                new Retract(subject, Vote),
+                AskInspectors(plan.Inspectors, Count, $"It is time to count “{plan.Title}”. Have your two sheets at hand."),
+            ],
+            ElectionEvent.CountFailed => [AskInspectors(plan.Inspectors, Count, $"The count of “{plan.Title}” failed. Count again.")],
+            ElectionEvent.Closed when plan.IsSecret =>
             [
                 new Retract(subject, Vote),
                 new Tell(Audiences.ChairsOf(plan.Group).Plus(Audience.Of(plan.Inspectors)).Plus(Audiences.Staff),
+                    About(Closed, $"Too few voted in “{plan.Title}” to count it. The round waits to be voided.") with { Key = Declare }),
+            ],
+            ElectionEvent.Closed or ElectionEvent.Decrypted =>
+            [
+                new Retract(subject, plan.IsSecret ? Count : Vote),
+                new Tell(Audiences.ChairsOf(plan.Group).Plus(Audience.Of(plan.Inspectors)).Plus(Audiences.Staff),
                     About(Closed, $"Voting has closed on “{plan.Title}”. The result waits to be declared.") with { Key = Declare }),
             ],
-            ElectionEvent.Voided or ElectionEvent.Declared => [new Retract(subject, Vote), new Retract(subject, Declare)],
+            ElectionEvent.Voided or ElectionEvent.Declared =>
+                [new Retract(subject, Vote), new Retract(subject, Count), new Retract(subject, Declare)],
             ElectionEvent.Finished e => [new Tell(Audiences.SeatsOf(plan.Group),
                 About(Finished, $"“{plan.Title}” has ended.") with { Excerpt = Notice.Shorten(e.Report.ReplaceLineEndings(" ")) })],
             _ => [],
@@ -48,6 +69,33 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
 
         Notice About(NoticeType type, string sentence) =>
             new(type, subject, plan.Title, sentence, $"/elections/{recorded.Stream.Key}") { Group = plan.Group };
+
+        NoticeAction Receipt(MemberId voter, string tracker)
+        {
+            var notice = About(Tracker, $"Your secret ballot in “{plan.Title}” is cast.") with { Excerpt = $"Its tracker is {tracker}" };
+            return new Tell(Audience.Of(voter), notice) { IncludesActor = true };
+        }
+
+        NoticeAction AskInspectors(IEnumerable<MemberId> inspectors, string key, string sentence)
+        {
+            var notice = About(Inspect, sentence) with { Key = key, Address = $"/elections/{recorded.Stream.Key}/inspect" };
+            return new Tell(Audience.Of(inspectors), notice) { IncludesActor = true };
+        }
+
+        // A corrected plan may name other inspectors.
+        IEnumerable<NoticeAction> AskForKeys() =>
+        [
+            new Retract(subject, $"{Keys}/make"),
+            AskInspectors(view.Inspectors.Where(one => one.Key is null).Select(one => one.Member), $"{Keys}/make",
+                $"You are an inspector of “{plan.Title}”. Make your key, so that voting can open."),
+        ];
+
+        IEnumerable<NoticeAction> AskForTrials(int place) =>
+        [
+            new Retract(subject, $"{Keys}/make", Audience.Of(plan.Inspectors[place])),
+            AskInspectors([plan.Inspectors[Inspector.After(place)]], $"{Keys}/trial",
+                $"Another inspector of “{plan.Title}” has a new sheet for you. Get it, and do the trial."),
+        ];
 
         IEnumerable<NoticeAction> AskToVote(string sentence)
         {

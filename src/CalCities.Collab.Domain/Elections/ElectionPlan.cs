@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
@@ -42,7 +43,7 @@ public sealed record Question(string Text, QuestionRule Rule)
 /// <param name="NeedsBallot">The bylaws allow no election without a vote.</param>
 /// <param name="TermBegins">Null: winners are seated at once.</param>
 /// <param name="Meeting">Set where those present in this meeting vote.</param>
-/// <param name="Inspectors">They enter paper ballots and lots. Without any, league staff do.</param>
+/// <param name="Inspectors">They enter paper ballots and lots. Without any, league staff do. In a secret one they hold the keys.</param>
 [GenerateSerializer, Immutable, Alias("elections.plan")]
 public sealed record ElectionPlan(
     GroupId Group, string Title, ImmutableArray<Office> Offices, Question? Question, bool ByCity, ElectionMethod Method, TieBreak Ties,
@@ -57,6 +58,12 @@ public sealed record ElectionPlan(
 
     /// <summary>A bylaws amendment of two pages.</summary>
     public const int MaxQuestionLength = 5_000;
+
+    /// <summary>True where ballots are encrypted in the voters' browsers; otherwise null.</summary>
+    [Id(13), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Secret { get; init; }
+
+    public bool IsSecret => Secret is true;
 
     public bool IsConsent => Question?.Rule == QuestionRule.Unanimous;
 
@@ -79,6 +86,7 @@ public sealed record ElectionPlan(
         Offices = [.. Offices.Select(office => office with { Title = PlainText.Line(office.Title) })],
         Question = Question is null ? null : Question with { Text = PlainText.Lines(Question.Text).Trim() },
         Inspectors = [.. Inspectors.Distinct()],
+        Secret = IsSecret ? true : null,
     };
 
     internal Refusal? Against(GroupFact group)
@@ -87,7 +95,7 @@ public sealed record ElectionPlan(
             return ElectionRefusals.BadTitle;
         if (Quorum is < 1 or > MaxElectors)
             return ElectionRefusals.BadQuorum;
-        if (Inspectors.Length is not (0 or 1 or 3))
+        if (!IsSecret && Inspectors.Length is not (0 or 1 or 3))
             return ElectionRefusals.BadInspectors;
         if (ByCity ? group.Kind is not (GroupKind.Division or GroupKind.GeneralAssembly) : group.Kind == GroupKind.GeneralAssembly)
             return ElectionRefusals.BadElectors;

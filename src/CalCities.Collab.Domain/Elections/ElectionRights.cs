@@ -22,14 +22,20 @@ public sealed class ElectionRights : IRights
     public static readonly Right Answer = new("one's own nomination", ActorKinds.Oneself | ActorKinds.Staff | ActorKinds.CommitteeClerk,
         ElectionRefusals.OnlyTheNominee, "elections.accept", "elections.withdraw");
 
-    public static readonly Right Vote = new("an elector", Voters | ActorKinds.CityClerk, ElectionRefusals.NoVote, "elections.cast");
+    public static readonly Right Vote =
+        new("an elector", Voters | ActorKinds.CityClerk, ElectionRefusals.NoVote, "elections.cast", "elections.cast-secret");
 
     public static readonly Right Inspect = new("an inspector, or none is named", ActorKinds.Oneself | ActorKinds.Staff,
         ElectionRefusals.OnlyInspectors, "elections.enter-papers", "elections.enter-lot");
 
+    /// <summary>An administrator can read the database, so one who held keys would need only one other person.</summary>
+    public static readonly Right HoldKey = new("an inspector of a secret election", ActorKinds.Oneself, SecretRefusals.OnlyKeyHolders,
+        "elections.make-key", "elections.pass-trial", "elections.enter-share")
+    { Never = ActorKinds.Admin };
+
     public static readonly Right See = new("any", Relations.Everyone | ActorKinds.ApiToken, KernelRefusals.NoStanding, "see election");
 
-    public static ImmutableArray<Right> Rows { get; } = [Run, Close, Nominate, Answer, Vote, Inspect, See];
+    public static ImmutableArray<Right> Rows { get; } = [Run, Close, Nominate, Answer, Vote, Inspect, HoldKey, See];
 
     public static bool MayRun(Standing standing, GroupId group) => Run.Allows(standing.To(group));
 
@@ -40,6 +46,9 @@ public sealed class ElectionRights : IRights
 
     public static bool MayInspect(MemberId member, Standing standing, ElectionPlan plan) => Inspect.Allows(
         plan.Inspectors.IsEmpty ? Relations.Of(standing) : plan.Inspectors.Contains(member) ? ActorKinds.Oneself : ActorKinds.Nobody);
+
+    public static bool MayHoldKey(MemberId member, Standing standing, ElectionPlan plan) =>
+        plan.IsSecret && plan.Inspectors.Contains(member) && HoldKey.Allows(ActorKinds.Oneself | Relations.Of(standing));
 
     /// <summary>
     /// Whose vote someone casts now, or null. A seat's is cast by its holder. A city's is cast by its delegate in the General Assembly, and

@@ -20,6 +20,8 @@ public static class ResultRules
     {
         if (state.Plan!.Question is not null)
             return null;
+        if (round.IsEncrypted)
+            return SecretRules.AgainstCounting(state.Plan, round) ?? SecretRefusals.NotCounted;
         if (round.Returned < state.Plan.Quorum)
             return ElectionRefusals.NoQuorum;
         return round.Races.Any(race => state.Count(round, race).Tie is not null) ? ElectionRefusals.LotDue : null;
@@ -32,7 +34,7 @@ public static class ResultRules
 
     internal static Decision<ElectionEvent> EnterLot(Election state, ElectionCommand.EnterLot c, Byline by)
     {
-        if (state.Current is not { State: RoundState.Closed } round || round.Number != c.Round
+        if (state.Current is not { State: RoundState.Closed, IsEncrypted: false } round || round.Number != c.Round
             || round.Races.FirstOrDefault(one => one.Office == c.Office) is not { } race
             || round.ContestOf(race, state.Plan!.Ties).Lots.Length != c.Lot
             || state.Count(round, race).Tie?.Among.Contains(c.Drawn) != true)

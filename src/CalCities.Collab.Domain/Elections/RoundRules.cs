@@ -34,6 +34,8 @@ public static class RoundRules
         var electors = ElectorsOf(plan, group, c.Electors);
         if (electors.Length < plan.Quorum || electors.Length > ElectionPlan.MaxElectors)
             return ElectionRefusals.BadQuorum;
+        if (plan.IsSecret && SecretRules.AgainstOpening(state, races[0], electors.Length) is { } refusal)
+            return refusal;
         return new ElectionEvent.Opened(c.Round, c.Closes, electors, races, by);
     }
 
@@ -42,9 +44,10 @@ public static class RoundRules
         var plan = state.Plan!;
         if (state.Current is not { State: RoundState.Open } round || round.Number != c.Round || given.Time >= round.Closes)
             return ElectionRefusals.NotOpen;
-        if (ElectionRights.ElectorOf(by.Member, by.Standing, plan) is not { } elector || !round.Electors.Contains(elector)
-            || (plan.ByCity && !IsMemberCity(elector, c.City, plan, given)))
+        if (ElectorOf(plan, round, by, c.City, given) is not { } elector)
             return ElectionRefusals.NoVote;
+        if (plan.IsSecret)
+            return SecretRefusals.OnlyEncrypted;
         if (plan.OnPaper)
             return ElectionRefusals.OnPaper;
         if (c.Marks.IsDefault || c.Marks.Length != round.Races.Length || !round.Races.Zip(c.Marks).All(one => Fits(one.First, one.Second))
@@ -60,10 +63,15 @@ public static class RoundRules
         return isLastConsent ? Decision<ElectionEvent>.Accept(cast, new ElectionEvent.Closed(c.Round, [])) : cast;
     }
 
+    /// <summary>Whose vote this person casts in the round; null if nobody's.</summary>
+    internal static string? ElectorOf(ElectionPlan plan, VotingRound round, Actor.Person by, CityId? city, Circumstances given) =>
+        ElectionRights.ElectorOf(by.Member, by.Standing, plan) is { } elector && round.Electors.Contains(elector)
+        && (!plan.ByCity || IsMemberCity(elector, city, plan, given)) ? elector : null;
+
     /// <summary>A reminder, or the close at the closing time. One that comes for a round that is over does nothing.</summary>
-    internal static Decision<ElectionEvent> WhenDue(Election state, ElectionCommand command) => (state.Current, command) switch
+    internal static Decision<ElectionEvent> WhenDue(Election state, ElectionCommand due, Circumstances given) => (state.Current, due) switch
     {
-        ({ State: RoundState.Open } round, ElectionCommand.Close c) when c.Round == round.Number => new ElectionEvent.Closed(c.Round, []),
+        ({ State: RoundState.Open } round, ElectionCommand.Close c) when c.Round == round.Number => Closing(round, given),
         ({ State: RoundState.Open } round, ElectionCommand.Remind c) when c.Round == round.Number => new ElectionEvent.Reminded(c.Round),
         _ => ElectionDecider.Unchanged,
     };
@@ -74,7 +82,7 @@ public static class RoundRules
             return ElectionRefusals.OnPaper;
         if (state.Current is { State: RoundState.Open, Waiting.IsEmpty: false } round && given.Time < round.Closes)
             return ElectionRefusals.NotYet;
-        return WhenDue(state, c);
+        return WhenDue(state, c, given);
     }
 
     internal static Decision<ElectionEvent> EnterPapers(Election state, ElectionCommand.EnterPapers c)
@@ -94,6 +102,12 @@ public static class RoundRules
         var reason = PlainText.Line(c.Reason);
         return PlainText.Fits(reason, MaxReasonLength) ? new ElectionEvent.Voided(c.Round, reason, by) : ElectionRefusals.BadReason;
     }
+
+    /// <summary>Encrypted ballots that arrived in time are checked first. <see cref="CloseWhenTimeIsUp"/> then tries again.</summary>
+    private static ElectionEvent Closing(VotingRound round, Circumstances given) =>
+        round is { Secret: not null, Waiting.IsEmpty: false } && given.Fact<BallotsWaiting>(given.To) is not null
+            ? new ElectionEvent.CloseDelayed(round.Number, round.Closes < given.Time ? round.Closes.Value : given.Time)
+            : new ElectionEvent.Closed(round.Number, []);
 
     /// <summary>
     /// A command can't read the facts of a division's 86 cities, so the officer's page lists them and each ballot checks its own. The same

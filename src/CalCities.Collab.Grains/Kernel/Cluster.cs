@@ -35,6 +35,8 @@ public static class Cluster
         // One for the hub, found like indexes and policies.
         services.AddSingleton<IAttendance>(provider => (IAttendance)provider.GetRequiredService(typeof(Cluster).Assembly.GetTypes().Single(type => type is { IsAbstract: false } && typeof(IAttendance).IsAssignableFrom(type))));
         services.AddSingleton(typeof(IConversationGuard), typeof(Cluster).Assembly.GetTypes().Single(type => type is { IsAbstract: false } && typeof(IConversationGuard).IsAssignableFrom(type)));
+        foreach (var check in typeof(Cluster).Assembly.GetTypes().Where(type => type.IsClass && type.IsAssignableTo(typeof(ICommandCheck))))
+            services.AddSingleton(typeof(ICommandCheck), check);
         services.AddSingleton<Door>();
         services.AddSingleton<IGuestDoor>(provider => provider.GetRequiredService<Door>());
         services.AddSingleton<IDoor>(provider => provider.GetRequiredService<Door>());

@@ -34,7 +34,8 @@ public interface IGuestDoor
 /// <inheritdoc cref="IDoor"/>
 internal sealed class Door(
     IGrainFactory grains, GrainInterfaceTypeResolver names, TimeProvider clock, TokenBuckets buckets, IConversationGuard guard,
-    Kinds kinds, DiskRoom disk, IHubDatabase database, ILogger<Door> logger) : IDoor, IGuestDoor, IDoorway
+    IEnumerable<ICommandCheck> checks, Kinds kinds, DiskRoom disk, IHubDatabase database, ILogger<Door> logger)
+    : IDoor, IGuestDoor, IDoorway
 {
     /// <summary>A failover takes some ten seconds; a person waits no longer than this before they are told.</summary>
     private static readonly TimeSpan RetryFor = TimeSpan.FromSeconds(30);
@@ -146,6 +147,8 @@ internal sealed class Door(
         var asked = needs.Distinct()
             .Select(need => actor is Actor.Policy ? Grain<ITellingGrain>(need).TellSettled() : Ask(need));
         ImmutableArray<KnownFact> facts = [.. await Task.WhenAll(asked)];
+        if (checks.OfType<ICommandCheck<TCommand>>().FirstOrDefault(check => check.Takes(command)) is { } check)
+            return await check.Deliver(new(Grain<ICommandedGrain<TCommand>>(to), to, id, command, actor, facts));
         return actor is Actor.Person { Standing.Body: not null } person && command.Joins(to, (await Ask(to)).Fact) is { } topic
             ? await Say(person, topic, to, id, command, facts)
             : await Grain<ICommandedGrain<TCommand>>(to).Execute(id, command, actor, facts);

@@ -1,12 +1,11 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
-using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Elections;
 
 /// <summary>A part of an election's page that sends commands. The page watches the election and hands it down.</summary>
-public abstract class ElectionPart : ReadingComponent
+public abstract class ElectionPart : ScriptComponent
 {
     [Parameter, EditorRequired] public required ElectionRoom Room { get; set; }
 
@@ -25,4 +24,6 @@ public sealed record ElectionRoom(ElectionId Id, Election Election, Viewer Viewe
     public bool MayRun => ElectionRights.MayRun(Viewer.Standing, Election.Plan!.Group);
 
     public bool MayInspect => ElectionRights.MayInspect(Viewer.Member, Viewer.Standing, Election.Plan!);
+
+    public bool MayHoldKey => ElectionRights.MayHoldKey(Viewer.Member, Viewer.Standing, Election.Plan!);
 }

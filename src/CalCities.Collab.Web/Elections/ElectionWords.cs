@@ -38,6 +38,17 @@ internal static class ElectionWords
     public static string Of(Election election, Race race) =>
         election.Plan!.Question is null ? Of(election.Plan.Offices[race.Office], race.Seats) : "Your answer";
 
+    public static string Instruction(Race race) => race switch
+    {
+        _ when IsRanked(race) => "Rank as many as you like. A later choice never hurts an earlier one.",
+        { Method: ElectionMethod.Approval } => "Mark all whom you approve.",
+        { Seats: 1 } => "Mark one.",
+        _ => FormattableString.Invariant($"Mark up to {race.Seats}."),
+    };
+
+    /// <summary>What tells one printed sheet from another: the public key's last digits. inspector.js prints the same.</summary>
+    public static string NumberOf(InspectorKey key) => key.PublicKey[^4..];
+
     public static bool IsRanked(Race race) => IsRanked(race.Method);
 
     public static bool IsRanked(ElectionMethod method) => method is ElectionMethod.InstantRunoff or ElectionMethod.Stv;

@@ -6,20 +6,28 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Elections;
 
+internal enum BallotKind
+{
+    Recorded,
+    Secret,
+    Paper,
+}
+
 /// <summary>The form of an election's plan. Offices are lines, each with its number of seats in parentheses if it has several.</summary>
 internal sealed partial record PlanInput(
     string Title, string Question, QuestionRule? Rule, string Chair, string ViceChairs, string Others, ElectionMethod? Method,
-    TieBreak? Ties, string Meeting, DateOnly? TermBegins, bool OnPaper, bool NeedsBallot, string FirstInspector, string SecondInspector,
-    string ThirdInspector, bool ByCity, int Quorum)
+    TieBreak? Ties, string Meeting, DateOnly? TermBegins, BallotKind? Ballots, bool NeedsBallot, string FirstInspector,
+    string SecondInspector, string ThirdInspector, bool ByCity, int Quorum)
 {
     /// <summary>A new plan's quorum is a third of the voters, the default of Corp. Code 7512.</summary>
     public static PlanInput Of(ElectionPlan? plan, int voters)
     {
         var third = Math.Max(1, (voters + 2) / 3);
         if (plan is null)
-            return new("", "", null, "President", "", "", null, null, "", null, false, false, "", "", "", false, third);
+            return new("", "", null, "President", "", "", null, null, "", null, null, false, "", "", "", false, third);
+        var ballots = plan.OnPaper ? BallotKind.Paper : plan.IsSecret ? BallotKind.Secret : BallotKind.Recorded;
         return new(plan.Title, plan.Question?.Text ?? "", plan.Question?.Rule, Lines(Role.Chair), Lines(Role.ViceChair), Lines(Role.Member),
-            plan.Method, plan.Ties, plan.Meeting?.Value ?? "", plan.TermBegins, plan.OnPaper, plan.NeedsBallot, Inspector(0), Inspector(1),
+            plan.Method, plan.Ties, plan.Meeting?.Value ?? "", plan.TermBegins, ballots, plan.NeedsBallot, Inspector(0), Inspector(1),
             Inspector(2), plan.ByCity, plan.Quorum);
 
         string Inspector(int place) => plan.Inspectors.ElementAtOrDefault(place).Value ?? "";
@@ -31,8 +39,11 @@ internal sealed partial record PlanInput(
     public ElectionPlan ToPlan(GroupRow group, bool isQuestion) => new(
         group.Group, Title, [.. Offices(Chair, Role.Chair), .. Offices(ViceChairs, Role.ViceChair), .. Offices(Others, Role.Member)],
         isQuestion ? new(Question, Rule ?? default) : null, ByCity || group.Kind == GroupKind.GeneralAssembly, Method ?? default,
-        Ties ?? default, OnPaper, Quorum, NeedsBallot, TermBegins, Meeting == "" ? null : new(Meeting),
-        [.. new[] { FirstInspector, SecondInspector, ThirdInspector }.Where(id => id != "").Select(id => new MemberId(id))]);
+        Ties ?? default, Ballots == BallotKind.Paper, Quorum, NeedsBallot, TermBegins, Meeting == "" ? null : new(Meeting),
+        [.. new[] { FirstInspector, SecondInspector, ThirdInspector }.Where(id => id != "").Select(id => new MemberId(id))])
+    {
+        Secret = Ballots == BallotKind.Secret ? true : null,
+    };
 
     private static IEnumerable<Office> Offices(string lines, Role role) =>
         from line in lines.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)

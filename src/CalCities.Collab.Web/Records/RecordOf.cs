@@ -73,8 +73,8 @@ internal sealed class RecordOf
             // Only staff, and who wrote it, may see these.
             if (recorded.Event is AcquaintanceEvent or CountEvent)
                 return false;
-            // A city's export would show its officials' ballots before the close.
-            if (recorded.Event is ElectionEvent.BallotCast)
+            // A city's export would show its officials' ballots before the close, and whose an encrypted one is.
+            if (recorded.Event is ElectionEvent.BallotCast or ElectionEvent.SecretBallotCast)
                 return false;
             if (recorded.Event is BillListEvent happened && !IsOnSharedList(happened))
                 return false;

@@ -49,7 +49,7 @@ public sealed record FakeAggregate<TDecider, TState, TCommand, TEvent>(StreamId 
         var needs = command is ICommand asking ? asking.NeedsAt(Stream) : [];
         if (command is ICommand { NeedsParents: true } && TDecider.Tell(State) is { } own)
             needs = needs.AddRange(own.Parents());
-        var facts = Facts.Where(known => needs.Contains(known.Stream) || known.Fact is CouncilColleagues);
+        var facts = Facts.Where(known => needs.Contains(known.Stream) || known.Fact is CouncilColleagues || known.Stream == Stream);
         return new(this, TDecider.Decide(State, command, new Circumstances(actor, Now ?? By.Start.AddSeconds(Happened.Length), [.. facts]) { To = Stream }), actor);
     }
 

@@ -25,3 +25,21 @@ scripts:
   - { by: latino/2, do: elections.cast, with: { round: 1, marks: [[2, 1]] } }
   - { by: latino/3, do: elections.cast, with: { round: 1, marks: [[3, 2, 1]] } }
   - { by: latino/4, do: elections.cast, with: { round: 1, marks: [[2, 3]] } }
+- stream: election/secret-president
+  acts:
+  - at: -2 10:00
+    by: staff
+    do: elections.plan-election
+    with:
+      terms:
+        group: asian-pacific-islander
+        title: Election of the caucus’s president, by secret ballot
+        offices: [{ title: President, seats: 1, role: Chair }]
+        method: Majority
+        quorum: 5
+        secret: true
+        inspectors: [eq-member-32, hced-member-32, rt-member-32]
+  - { by: ps-member-32, do: elections.nominate, with: { office: 0, member: ps-member-32 } }
+  - { by: ps-member-32, do: elections.accept, with: { nominee: 1, statement: I would bring our meetings to the Central Valley. } }
+  - { by: tcpw-member-32, do: elections.nominate, with: { office: 0, member: tcpw-member-32 } }
+  - { by: tcpw-member-32, do: elections.accept, with: { nominee: 2, statement: Small cities need help with language access. } }

@@ -1,0 +1,26 @@
+using System.Collections.Immutable;
+
+namespace CalCities.Collab.Kernel;
+
+/// <summary>Work in the door that is too slow for a decider, such as checking proofs. Each is found by reflection, once a host.</summary>
+internal interface ICommandCheck;
+
+/// <inheritdoc cref="ICommandCheck"/>
+internal interface ICommandCheck<TCommand> : ICommandCheck
+{
+    bool Takes(TCommand command);
+
+    /// <summary>Refuses the command, or executes it with what the check found.</summary>
+    Task<Outcome> Deliver(Delivery<TCommand> delivery);
+}
+
+/// <summary>A command that the door has let in, on its way to its grain.</summary>
+internal sealed record Delivery<TCommand>(
+    ICommandedGrain<TCommand> Grain, StreamId To, CommandId Id, TCommand Command, Actor Actor, ImmutableArray<KnownFact> Facts)
+{
+    /// <inheritdoc cref="ICommandedGrain{TCommand}.Against"/>
+    public Task<Outcome?> Against() => Grain.Against(Id, Command, Actor, Facts);
+
+    /// <param name="found">The decider reads it as the fact of its own stream.</param>
+    public Task<Outcome> Execute(Fact? found) => Grain.Execute(Id, Command, Actor, found is null ? Facts : Facts.Add(new(To, 0, found)));
+}
