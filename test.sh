@@ -67,7 +67,7 @@ missing_packages() {
   has soffice || echo libreoffice-writer-nogui   # letters are opened with what their readers have
   has pdftotext || echo poppler-utils
   [ $suite = long ] || return 0
-  for program in nginx caddy haproxy faketime; do has $program || echo $program; done
+  for program in nginx caddy haproxy faketime belenios-tool; do has $program || echo $program; done
 }
 
 # Runs as root. Debian starts what it installs, and a web server would listen to the world; policy-rc.d tells it not to.

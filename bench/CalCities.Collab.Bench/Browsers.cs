@@ -80,7 +80,7 @@ internal static class Browsers
         }
     }
 
-    private static string Chromium() =>
+    public static string Chromium() =>
         (from name in Names
          from folder in (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
          select Path.Combine(folder, name)).FirstOrDefault(File.Exists)

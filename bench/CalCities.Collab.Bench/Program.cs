@@ -23,6 +23,7 @@ return args switch
         await Printed(() => RollCall.Measure(many, looking, 0)),
     ["votes"] => await Printed(VotePages.Measure),
     ["ranked"] => await Printed(RankedBallots.Measure),
+    ["secret"] => await Printed(EncryptedBallots.Measure),
     ["extract"] => await Printed(() => Extracts.Measure(Extracts.Usual, null)),
     ["extract", var bills] when Number(bills, Extracts.Fewest, Extracts.Usual) is { } many => await Printed(() => Extracts.Measure(many, null)),
     ["extract", var bills, var database] when Number(bills, Extracts.Fewest, Extracts.Usual) is { } many => await Printed(() => Extracts.Measure(many, database)),
@@ -54,6 +55,7 @@ static int Usage()
         bench extract [BILLS [DATABASE]]    imports of a made session: up to {Extracts.Usual} bills, on SQLite or an empty PostgreSQL
         bench votes                         the pages of legislators and counts, with 800,000 votes
         bench ranked                        476 delegates rank eight candidates at once, beside a roll call
+        bench secret                        476 secret ballots in a minute, beside a roll call; and one on a slow phone
         bench search TIMES STORE            searches in one and in up to {Searches.MostTimes} sessions, on SQLite or PostgreSQL
         """));
     return 2;

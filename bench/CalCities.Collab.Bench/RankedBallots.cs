@@ -43,10 +43,9 @@ internal static class RankedBallots
         folder.Delete(recursive: true);
     }
 
-    private static async Task<Electorate> Prepare(string database)
+    /// <summary>Makes a member city for each delegate of an <see cref="Electorate"/>.</summary>
+    public static async Task<List<CityId>> AdmitCities(TestHub hub)
     {
-        await using var hub = await Electorate.Hub(database);
-        var all = await Electorate.Assemble(hub, RollCall.Delegates + 1, 0);
         var (program, division) = (new Actor.Program("bench"), await hub.Found("valley", "Valley", GroupKind.Division));
         var cities = Enumerable.Range(1, RollCall.Delegates).Select(CityOf).ToList();
         foreach (var city in cities)
@@ -56,6 +55,16 @@ internal static class RankedBallots
         }
 
         await hub.CaughtUp();
+        return cities;
+    }
+
+    public static CityId CityOf(int elector) => new(Invariant($"city-{elector + 1:0000}"));
+
+    private static async Task<Electorate> Prepare(string database)
+    {
+        await using var hub = await Electorate.Hub(database);
+        var all = await Electorate.Assemble(hub, RollCall.Delegates + 1, 0);
+        var cities = await AdmitCities(hub);
         var candidates = all.Room.Electors.Skip(1).Take(Candidates).ToList();
         await Do(all.Room.Chair, "plan", new ElectionCommand.Plan(new(GroupId.Assembly, "Directors", [new("Director", 3, Role.Member)],
             null, true, ElectionMethod.Stv, TieBreak.Lot, false, 1, false, null, null, [])));
@@ -71,8 +80,6 @@ internal static class RankedBallots
                 throw new InvalidOperationException($"The hub answered {outcome}.");
         }
     }
-
-    private static CityId CityOf(int elector) => new(Invariant($"city-{elector + 1:0000}"));
 
     /// <summary>The first elector is the chair, who casts no city's vote.</summary>
     private static async Task Rank(HubClient client, int elector, int round)

@@ -27,6 +27,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/meetings", "/meetings/eq-next", "/meetings/eq-next/screen", "/meetings/eq-next/record", $"/bills/{Bill}/text/98",
             "/bills/202520260AB1018/analyses/1",
         ],
+        ["eq-member-32"] = ["/elections/secret-president/inspect"],
         ["clerk"] = ["/codes", "/meetings/eq-next/packet", "/meetings/new", "/meetings/eq-next/sheets", "/cities/davis/record"],
         ["staff"] =
         [
@@ -34,7 +35,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/bills/202520260AB306/count", "/legislators", "/legislators/4", "/admin/legislators", $"/alerts/{Bill}/coverage",
             "/admin/briefings/water-targets", "/briefings/water-targets/live",
             "/elections/latino-officers", "/groups/latino/election", "/meetings/eq-next/credentials",
-            "/elections/secret-president", "/elections/secret-president/inspect",
+            "/elections/secret-president",
             "/conferences/annual/1", "/conferences/annual/2", "/conferences/annual/draft", "/admin/conference?edit=annual",
             .. Effort.Of<string[]>(gate: [], full: ["/admin/front", "/admin/library", "/admin/filings", "/admin/rounds", "/appointments"]),
         ],

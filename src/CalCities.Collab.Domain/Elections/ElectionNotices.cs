@@ -63,20 +63,21 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
             ElectionEvent.Voided or ElectionEvent.Declared =>
                 [new Retract(subject, Vote), new Retract(subject, Count), new Retract(subject, Declare)],
             ElectionEvent.Finished e => [new Tell(Audiences.SeatsOf(plan.Group),
-                About(Finished, $"“{plan.Title}” has ended.") with { Excerpt = Notice.Shorten(e.Report.ReplaceLineEndings(" ")) })],
+                About(Finished, $"“{plan.Title}” has ended.") with { Excerpt = Notice.Shorten(e.Report.ReplaceLineEndings(" ")) }),
+                .. AskToDestroySheets()],
             _ => [],
         };
 
         Notice About(NoticeType type, string sentence) =>
             new(type, subject, plan.Title, sentence, $"/elections/{recorded.Stream.Key}") { Group = plan.Group };
 
-        NoticeAction Receipt(MemberId voter, string tracker)
+        Tell Receipt(MemberId voter, string tracker)
         {
             var notice = About(Tracker, $"Your secret ballot in “{plan.Title}” is cast.") with { Excerpt = $"Its tracker is {tracker}" };
             return new Tell(Audience.Of(voter), notice) { IncludesActor = true };
         }
 
-        NoticeAction AskInspectors(IEnumerable<MemberId> inspectors, string key, string sentence)
+        Tell AskInspectors(IEnumerable<MemberId> inspectors, string key, string sentence)
         {
             var notice = About(Inspect, sentence) with { Key = key, Address = $"/elections/{recorded.Stream.Key}/inspect" };
             return new Tell(Audience.Of(inspectors), notice) { IncludesActor = true };
@@ -96,6 +97,14 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
             AskInspectors([plan.Inspectors[Inspector.After(place)]], $"{Keys}/trial",
                 $"Another inspector of “{plan.Title}” has a new sheet for you. Get it, and do the trial."),
         ];
+
+        IEnumerable<NoticeAction> AskToDestroySheets()
+        {
+            if (plan.IsSecret)
+                yield return new Retract(subject, Keys);
+            if (plan.IsSecret && !view.Rounds.IsEmpty)
+                yield return AskInspectors(plan.Inspectors, "destroy", $"Destroy your two sheets of “{plan.Title}”.") with { Item = 1 };
+        }
 
         IEnumerable<NoticeAction> AskToVote(string sentence)
         {

@@ -103,7 +103,8 @@ internal sealed class ProofCheck(IGrainFactory grains, FileStore files, TimeProv
         var archive = await Queue.InTurn(
             () => BeleniosArchive.Write(election.Json, [.. secret.Keys.Select(key => key.Json)], ballots, shares, clock.GetUtcNow()),
             Stopping);
-        return await delivery.Execute(new CheckedShare(found.File, true, votes, await files.Save(SecretBallots.Archive, archive, Stopping)));
+        var hash = await files.Save(SecretBallots.Archive, archive, Stopping);
+        return await delivery.Execute(found with { IsLast = true, Votes = votes, ArchiveHash = hash });
     }
 
     /// <summary>Null if an inspector has made a share whose proof holds but which opens nothing.</summary>
