@@ -26,7 +26,7 @@ public static class SecretBallots
     }
 
     /// <exception cref="InvalidDataException">One is missing or damaged.</exception>
-    public static async Task<List<string>> Read(FileStore files, IEnumerable<string> hashes, CancellationToken cancel)
+    public static async Task<IReadOnlyList<string>> Read(FileStore files, IEnumerable<string> hashes, CancellationToken cancel)
     {
         List<string> parts = [];
         foreach (var hash in hashes)
