@@ -4,7 +4,6 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using CalCities.Collab.Elections;
-using CalCities.Collab.Testing;
 using Microsoft.Data.Sqlite;
 using Microsoft.Playwright;
 using static CalCities.Collab.OnPage;
