@@ -67,6 +67,8 @@ missing_packages() {
   has soffice || echo libreoffice-writer-nogui   # letters are opened with what their readers have
   has pdftotext || echo poppler-utils
   [ $suite = long ] || return 0
+  has go || echo golang-go
+  [ -d /usr/share/gocode/src/golang.org/x/mod ] || echo golang-golang-x-mod-dev
   for program in nginx caddy haproxy faketime belenios-tool; do has $program || echo $program; done
 }
 

@@ -50,7 +50,9 @@ public static class EntryRecount
 
     private static Recounted Of(CountedRace race)
     {
-        var again = ElectionCount.Of(race.Contest, race.Piles);
+        var again = race.Totals is { } totals
+            ? ElectionCount.Of(race.Contest, totals.Cast, race.Contest.Candidates.Zip(totals.Votes).ToDictionary())
+            : ElectionCount.Of(race.Contest, race.Piles);
         var elected = again.Elected.IsEmpty ? "nobody" : StageWords.Names(again.Elected, NameOf);
         return again.Elected.Order().SequenceEqual(race.Elected.Order())
             ? new(true, Invariant($"{race.About}: {again.Cast} ballots. The recount agrees: it elects {elected}."))

@@ -78,4 +78,13 @@ public sealed record NamedBallot(string Name, SeatVote Vote, string Receipt);
 /// <summary>One office in one round of an election, with its ballots, which carry no names.</summary>
 /// <param name="Names">Of the contest's candidates, in their order.</param>
 public sealed record CountedRace(
-    string About, Contest Contest, ImmutableArray<string> Names, ImmutableArray<Pile> Piles, ImmutableArray<int> Elected);
+    string About, Contest Contest, ImmutableArray<string> Names, ImmutableArray<Pile> Piles, ImmutableArray<int> Elected)
+{
+    /// <summary>Set in place of the piles where ballots were secret.</summary>
+    public SecretTotals? Totals { get; init; }
+}
+
+/// <summary>The decrypted sum of secret ballots.</summary>
+/// <param name="Votes">For the contest's candidates, in their order.</param>
+/// <param name="Archive">The SHA-256 of the .bel file that proves them.</param>
+public sealed record SecretTotals(int Cast, ImmutableArray<int> Votes, string Archive);

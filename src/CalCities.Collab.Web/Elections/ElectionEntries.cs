@@ -23,7 +23,7 @@ internal sealed class ElectionEntries : ILedgerSource
         LedgerEntry entry = recorded.Event switch
         {
             ElectionEvent.Opened e =>
-                new(EntryKind.ElectionOpened, round, Invariant($"{name}: round {e.Round} opened"), Terms(election, e), recorded.Time),
+                new(EntryKind.ElectionOpened, round, Invariant($"{name}: round {e.Round} opened"), Terms(id, election, e), recorded.Time),
             ElectionEvent.Voided e =>
                 new(EntryKind.RoundVoided, round, Invariant($"{name}: round {e.Round} voided"), [e.Reason], recorded.Time),
             _ => Certified(election, new(EntryKind.ElectionCertified, ResultOf(id), $"{name}: result", [], recorded.Time)),
@@ -31,7 +31,7 @@ internal sealed class ElectionEntries : ILedgerSource
         return entry with { Address = $"/elections/{id}" };
     }
 
-    private static ImmutableArray<string> Terms(Election election, ElectionEvent.Opened opened)
+    private static ImmutableArray<string> Terms(ElectionId id, Election election, ElectionEvent.Opened opened)
     {
         var plan = election.Plan!;
         var voters = Invariant($"{(plan.ByCity ? "Cities" : "Members")} who may vote: {opened.Electors.Length}.");
@@ -40,7 +40,10 @@ internal sealed class ElectionEntries : ILedgerSource
         var races = from race in opened.Races
                     select Invariant($"{plan.Offices[race.Office].Title}. Seats: {race.Seats}. {ElectionWords.Of(race.Method)}. ")
                         + $"Candidates: {string.Join("; ", race.Candidates.Select(election.NameOf))}.";
-        return [.. races, voters];
+        if (!plan.IsSecret)
+            return [.. races, voters];
+        var fingerprint = BeleniosElection.Read(SecretBallots.ElectionJson(id, election, election.Rounds[^1])).Fingerprint;
+        return [.. races, voters, $"Ballots are secret. With the inspectors’ keys, the election has the fingerprint {fingerprint}."];
     }
 
     private static LedgerEntry Certified(Election election, LedgerEntry entry)
@@ -49,13 +52,22 @@ internal sealed class ElectionEntries : ILedgerSource
         var rounds = election.Rounds.Where(round => round.Result is not null).ToList();
         if (plan.Question is { } question)
             return entry with { Text = [question.Text, .. report], Votes = [.. rounds.Select(round => Counted(plan, question, round))] };
-        var races = from round in rounds
-                    from race in round.Races
-                    let contest = round.ContestOf(race, plan.Ties)
-                    select new CountedRace(Invariant($"{plan.Offices[race.Office].Title}, round {round.Number}"), contest,
-                        [.. contest.Candidates.Select(election.NameOf)], round.PilesOf(race),
-                        [.. round.Result!.Elected.Intersect(race.Candidates)]);
-        return entry with { Text = [.. report], Races = [.. races] };
+        var files = from round in rounds
+                    where round.ArchiveHash is not null
+                    select Invariant($"Round {round.Number} was secret. Its .bel file has the SHA-256 {round.ArchiveHash}.");
+        var races = rounds.SelectMany(round => round.Races, (round, race) => Counted(election, round, race));
+        return entry with { Text = [.. report, .. files], Races = [.. races] };
+    }
+
+    private static CountedRace Counted(Election election, VotingRound round, Race race)
+    {
+        var (plan, contest) = (election.Plan!, round.ContestOf(race, election.Plan!.Ties));
+        var counted = new CountedRace(Invariant($"{plan.Offices[race.Office].Title}, round {round.Number}"), contest,
+            [.. contest.Candidates.Select(election.NameOf)], [], [.. round.Result!.Elected.Intersect(race.Candidates)]);
+        if (round.Secret?.Totals is not { } totals)
+            return counted with { Piles = round.PilesOf(race) };
+        var votes = contest.Candidates.Select(candidate => totals.Votes[race.Candidates.IndexOf(candidate)]);
+        return counted with { Totals = new(election.Count(round, race).Cast, [.. votes], totals.ArchiveHash) };
     }
 
     /// <summary>A written ballot in the terms of any other vote. A withheld answer counts toward the quorum, like an abstention.</summary>

@@ -94,6 +94,20 @@ public sealed class LedgerRulesTests
             [false, false], EntryRecount.Of(Entry(vote, Race with { Elected = [1] })).Select(recount => recount.Agrees)));
     }
 
+    [Theory]
+    [InlineData(5, true)]
+    [InlineData(4, false)]
+    public void A_secret_race_is_recounted_from_its_totals(int votesOfTheWinner, bool agrees)
+    {
+        var secret = Race with
+        {
+            Contest = Race.Contest with { Method = ElectionMethod.Majority },
+            Piles = [],
+            Totals = new(9, [3, votesOfTheWinner, 6 - votesOfTheWinner], "hash"),
+        };
+        Assert.Equal(agrees, EntryRecount.Of(LedgerEntry.Read(Entry(Vote, secret).Write())).Last().Agrees);
+    }
+
     [Fact]
     public void An_entry_of_a_later_format_is_refused() =>
         Assert.Contains("this version can’t read", Assert.Throws<FormatException>(

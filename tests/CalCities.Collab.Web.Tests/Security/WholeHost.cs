@@ -4,6 +4,7 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;
 using Microsoft.AspNetCore.Authentication;
@@ -40,11 +41,15 @@ public sealed class WholeHost : IAsyncDisposable
             "--urls=http://127.0.0.1:0", "--Demo:Enabled=false", "--Live:WarmUp=false",
             $"--ConnectionStrings:Hub=Data Source={Path.Combine(folder, "collab.db")}",
             "--applicationName=CalCities.Collab.Web", "--Logging:Console:LogLevel:Default=None", "--Logging:Console:LogLevel:Microsoft=None", "--Logging:Console:LogLevel:Orleans=None", "--Limits:WritingPerMinute=1000000", "--Limits:OrdinaryPerMinute=1000000", .. settings,
-        ], SharedByHosts.GiveTo + exchange);
+        ], SharedByHosts.GiveTo + (Action<IServiceCollection>)WaitForWholePages + exchange);
         await app.StartAsync(Xunit.TestContext.Current.CancellationToken);
         SharedByHosts.TakeFrom(app.Services);
         return new WholeHost(app, folder);
     }
+
+    /// <summary>Tests read a live page's first HTML, which a busy machine would otherwise send with parts still loading.</summary>
+    private static void WaitForWholePages(IServiceCollection services) =>
+        services.Configure<OpeningOptions>(options => options.Patience = Effort.Patience);
 
     /// <summary>Sends a command of the program and expects it to be recorded.</summary>
     public async Task Do<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command) where TCommand : class, ICommand =>

@@ -68,7 +68,7 @@ public sealed class OpeningTests : BunitContext
         await page.InvokeAsync(() => { waiting = page.Instance.WaitFor(silent.Task); });
         Assert.False(waiting.IsCompleted);
 
-        log.Clock.Advance(Opening.Patience);
+        log.Clock.Advance(new OpeningOptions().Patience);
 
         await MemoryLog.Until(() => waiting.IsCompletedSuccessfully);
     }
@@ -86,7 +86,7 @@ public sealed class OpeningTests : BunitContext
         if (answers)
             answer.SetResult();
         else
-            log.Clock.Advance(Opening.Patience);
+            log.Clock.Advance(new OpeningOptions().Patience);
 
         await page.WaitForElementAsync("[data-complete]", Patience);
         Assert.Equal(shown, page.Find("p").TextContent);
