@@ -39,6 +39,8 @@ public sealed class ElectionTests(Chromium chromium)
         Assert.Empty(await second.SeriousBarriers());
         var ballots = await second.Page.APIRequest.GetAsync($"{second.Page.Url}/ballots.blt?round=1&office=0");
         Assert.StartsWith("3 1\n1 1 2 0\n1 2 3 0\n1 3 1 0\n0\n", await ballots.TextAsync(), StringComparison.Ordinal);
+        var certified = Assert.Single((await KeptLedger.Of(host.Address)).Entries, entry => !entry.Races.IsEmpty);
+        Assert.True(Assert.Single(Ledger.EntryRecount.Of(certified)).Agrees);
 
         // Only the group's officers may plan an election, so the link shows that the winner is seated.
         await first.Page.GotoAsync("/groups/womens");

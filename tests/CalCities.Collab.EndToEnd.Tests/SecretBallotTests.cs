@@ -119,6 +119,9 @@ public sealed class SecretBallotTests(Chromium chromium)
         await Press(staff, "Declare the result");
         await Expect(Part(last, "Result")).ToContainTextAsync("Ballots: 4.");
         var archive = await Download(last);
+        var certified = Assert.Single((await KeptLedger.Of(host.Address)).Entries, entry => !entry.Races.IsEmpty);
+        Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(archive)), certified.Races[0].Totals!.Archive);
+        Assert.True(Assert.Single(Ledger.EntryRecount.Of(certified)).Agrees);
 
         await Task.WhenAll(staff.Leave(), first.Leave(), second.Leave(), last.Leave());
         await host.Stop();

@@ -3,7 +3,9 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Ledger;
 using CalCities.Collab.Mail;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
@@ -176,6 +178,27 @@ public sealed class InboxMailTests : IAsyncLifetime
         var refused = await browser.Press(page, "Save", ("digest-hour", "24"));
         Assert.Equal(["Choose hours between midnight and 11 p.m. Nothing was changed."], refused.Errors());
         Assert.Equal((18, 2), ((await Choices()).DigestHour, (await Choices()).Ways.Count));
+    }
+
+    [Fact]
+    public async Task An_email_about_a_result_carries_the_signed_head_that_holds_it()
+    {
+        var body = await SittingBody.On(host);
+        await host.Services.GetRequiredService<IAccountBook>().Keep([(body.Ana, "ana@arcata.example")], Cancel);
+        await body.OpenVote();
+        foreach (var member in new[] { body.Chair, body.Ana, body.Ben })
+            await body.Vote(member, Choice.Yes);
+        await body.Do(body.Chair, new MeetingCommand.CloseVote(1));
+        await body.CaughtUp();
+        var inbox = await host.Services.GetRequiredService<InboxQueries>().Within(body.Ana, 0, long.MaxValue);
+        var result = NoticeKey.Of(inbox!.Rows.Single(row => row.Kind == InboxKind.Results));
+
+        var single = await Writer<NoticeMailWriter>().Write(new NoticeMail(body.Ana, result, InboxKind.Results));
+        var digest = await Writer<DigestMailWriter>().Write(new DigestMail(body.Ana, [result]));
+
+        var ledger = await host.Services.GetRequiredService<LedgerReader>().For(PastViews.AnyMember, Cancel);
+        var heads = ledger.Rows.SkipWhile(row => row.Kind != EntryKind.VoteClosed).Select(row => row.Head).ToList();
+        Assert.All([single, digest], mail => Assert.Contains(TreeHead.FindIn(mail!.Text)!, heads));
     }
 
     private async Task<MimeMessage> Mentioned(string post)
