@@ -36,18 +36,20 @@ internal static class LedgerEndpoints
                 : Results.Text("The ledger has no entry yet. Try again in a minute.", statusCode: StatusCodes.Status503ServiceUnavailable));
     }
 
-    private static async Task<IResult> Consistency(LedgerReader reader, CancellationToken cancel, int from = 1, int? to = null)
+    private static async Task<IResult> Consistency(LedgerReader reader, CancellationToken cancel, string? from, string? to)
     {
         var tree = (await reader.Public(cancel)).Tree;
-        var size = to ?? tree.Size;
-        if (from < 1 || from > size || size > tree.Size)
+        var (oldSize, size) = (SizeIn(from, 1), SizeIn(to, tree.Size));
+        if (oldSize < 1 || oldSize > size || size > tree.Size)
         {
             var range = FormattableString.Invariant($"“from” and “to” are sizes of the ledger from 1 to {tree.Size}, the smaller first.");
             return Results.Text(range, PlainText, statusCode: StatusCodes.Status400BadRequest);
         }
 
-        var hashes = tree.ConsistencyProof(from, size).Select(Convert.ToBase64String);
+        var hashes = tree.ConsistencyProof(oldSize, size).Select(Convert.ToBase64String);
         return Results.Text(string.Concat(hashes.Select(hash => $"{hash}\n")), PlainText);
+
+        static int SizeIn(string? text, int usual) => text is null ? usual : int.TryParse(text, provider: null, out var given) ? given : 0;
     }
 
     private static async Task<IResult> Receipt(HttpContext http, LedgerReader reader, string id)

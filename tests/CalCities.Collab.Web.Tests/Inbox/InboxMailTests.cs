@@ -197,7 +197,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         var digest = await Writer<DigestMailWriter>().Write(new DigestMail(body.Ana, [result]));
 
         var ledger = await host.Services.GetRequiredService<LedgerReader>().For(PastViews.AnyMember, Cancel);
-        var heads = ledger.Rows.SkipWhile(row => row.Kind != EntryKind.VoteClosed).Select(row => row.Head).ToList();
+        var heads = ledger.Rows.SkipWhile(row => row.Kind != Ledger.EntryKind.VoteClosed).Select(row => row.Head).ToList();
         Assert.All([single, digest], mail => Assert.Contains(TreeHead.FindIn(mail!.Text)!, heads));
     }
 
