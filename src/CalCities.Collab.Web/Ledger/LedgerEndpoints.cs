@@ -36,7 +36,7 @@ internal static class LedgerEndpoints
                 : Results.Text("The ledger has no entry yet. Try again in a minute.", statusCode: StatusCodes.Status503ServiceUnavailable));
     }
 
-    private static async Task<IResult> Consistency(LedgerReader reader, CancellationToken cancel, string? from, string? to)
+    private static async Task<IResult> Consistency(LedgerReader reader, string? from, string? to, CancellationToken cancel)
     {
         var tree = (await reader.Public(cancel)).Tree;
         var (oldSize, size) = (SizeIn(from, 1), SizeIn(to, tree.Size));
