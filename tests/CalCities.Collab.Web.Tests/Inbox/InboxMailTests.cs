@@ -189,8 +189,9 @@ public sealed class InboxMailTests : IAsyncLifetime
         foreach (var member in new[] { body.Chair, body.Ana, body.Ben })
             await body.Vote(member, Choice.Yes);
         await body.Do(body.Chair, new MeetingCommand.CloseVote(1));
-        await body.CaughtUp();
-        var inbox = await host.Services.GetRequiredService<InboxQueries>().Within(body.Ana, 0, long.MaxValue);
+        var closed = await host.Services.GetRequiredService<LogQueries>().Head(Cancel);
+        await host.CaughtUp(closed);
+        var inbox = await host.Services.GetRequiredService<InboxQueries>().Within(body.Ana, 0, closed);
         var result = NoticeKey.Of(inbox!.Rows.Single(row => row.Kind == InboxKind.Results));
 
         var single = await Writer<NoticeMailWriter>().Write(new NoticeMail(body.Ana, result, InboxKind.Results));
