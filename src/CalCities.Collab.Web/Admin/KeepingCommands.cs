@@ -37,13 +37,13 @@ internal static class KeepingCommands
             return 1;
         var found = await keeper.Verify(cancel);
         var faults = found.Faults + changes.Value;
+        var (events, streams, head, lists) = (found.Events, found.Streams, found.Head, found.Lists);
         if (found.FirstFault is not null)
             await Console.Error.WriteLineAsync(FormattableString.Invariant($"{found.FirstFault} Faults found in all: {faults:N0}."));
         if (faults == 0)
-            Say($"The log is whole: {found.Events:N0} events of {found.Streams:N0} streams. Lists compared with what it makes of them: {found.Lists}.");
+            Say($"The log is whole: {events:N0} events of {streams:N0} streams. Lists compared with what it makes of them: {lists}.");
         if (found.EarlierLoss is { } loss)
             Say($"{loss}");
-        var (events, streams, head, lists) = (found.Events, found.Streams, found.Head, found.Lists);
         Tell(new { events, streams, head, lists, faults, seconds = found.Seconds });
         return faults == 0 ? 0 : 1;
     }
