@@ -49,7 +49,7 @@ internal static class LedgerCommands
         foreach (var fault in found.Faults.Take(MaxFaultsShown))
             await errors.WriteLineAsync(fault);
         if (found is { Faults.Count: 0, SealedAt: { } at })
-            await output.WriteLineAsync($"Nothing that this head seals has changed. It seals the record up to {Pacific.DateAndTime(at)}.");
+            await output.WriteLineAsync($"Nothing has changed in the record up to {Pacific.DateAndTime(at)} Pacific time.");
         else
             await errors.WriteLineAsync(Invariant($"The record does not match this head. Differences found: {found.Faults.Count:N0}."));
         return found.Faults.Count;

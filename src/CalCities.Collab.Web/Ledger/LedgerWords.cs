@@ -8,7 +8,7 @@ internal static class LedgerWords
     public static string When(LedgerEntry entry) => entry.EnteredLater
         ? $"Entered later: it happened on {Pacific.Date(entry.Happened)}, before the ledger began. "
             + $"The entry shows how the record read on {Pacific.Date(entry.Entered)}."
-        : $"It happened on {Pacific.DateAndTime(entry.Happened)}.";
+        : $"It happened on {Pacific.DateAndTime(entry.Happened)} Pacific time.";
 
     /// <summary>What a printed record carries, so that a copy of the head exists outside the hub. Nothing without an entry.</summary>
     public static IEnumerable<PaperPart> OnPaper(LedgerRow? row) =>
