@@ -1,5 +1,4 @@
 using CalCities.Collab.Hearings;
-using CalCities.Collab.Kernel;
 using Microsoft.Playwright;
 
 namespace CalCities.Collab;
@@ -10,15 +9,14 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
 {
     private const string Bill = "202520260AB306";
 
-    private static readonly HearingId Today = HearingId.Of("CX16", California.Day(TimeProvider.System.GetUtcNow()));
-
     [Fact]
     public async Task Three_follow_a_hearing_live_while_a_fourth_works_the_desk_on_a_phone()
     {
+        var hearing = await LiveHearing();
         await using var onBill = await Enter("eq-member-11", $"/bills/{Bill}", new());
         await using var onBoard = await Enter("follower", "/hearings", new());
-        await using var desk = await Enter("eq-member-12", $"/hearings/{Today}/report", new(390, 844));
-        await using var watching = await Enter("eq-member-15", $"/hearings/{Today}", new(390, 844));
+        await using var desk = await Enter("eq-member-12", $"{hearing}/report", new(390, 844));
+        await using var watching = await Enter("eq-member-15", hearing, new(390, 844));
         var stream = watching.Page.GetByRole(AriaRole.Link, new() { Name = "Assembly video" });
         await stream.FocusAsync();
         var hearings = onBill.Page.GetByRole(AriaRole.Region, new() { Name = "Hearings" });
@@ -78,7 +76,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_moment_of_a_hearing_waits_in_the_writing_box_of_the_bills_discussion()
     {
-        await using var member = await Enter("eq-member-13", $"/hearings/{Today}/report", new());
+        await using var member = await Enter("eq-member-13", $"{await LiveHearing()}/report", new());
         var heard = member.Page.Locator("ol.agenda > li").Filter(new() { Has = member.Page.GetByRole(AriaRole.Link, new() { Name = "SB 594" }) });
         await member.Page.WaitForLoadStateAsync(LoadState.NetworkIdle);
         await heard.Locator("details").EvaluateAsync("details => details.open = true");   // open already while the bill is up
@@ -92,7 +90,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_note_that_is_being_typed_is_there_again_when_the_page_had_to_be_loaded_again()
     {
-        await using var member = await Enter("eq-member-14", $"/hearings/{Today}/report", new());
+        await using var member = await Enter("eq-member-14", $"{await LiveHearing()}/report", new());
         var heard = member.Page.Locator("ol.agenda > li").Filter(new() { Has = member.Page.GetByRole(AriaRole.Link, new() { Name = "SB 594" }) });
         await Open();
         await heard.GetByLabel("Only you see this").FillAsync("Ask about haulers.");
@@ -114,6 +112,8 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
             await Assertions.Expect(heard.GetByLabel("Only you see this")).ToBeFocusedAsync();
         }
     }
+
+    private async Task<string> LiveHearing() => $"/hearings/{HearingId.Of("CX16", await hub.Today())}";
 
     private async Task<Visitor> Enter(string persona, string path, VisitorSettings settings)
     {

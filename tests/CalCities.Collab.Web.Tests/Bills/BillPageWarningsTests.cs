@@ -15,7 +15,7 @@ namespace CalCities.Collab.Bills;
 public sealed class BillPageWarningsTests : PagesOnAHub
 {
     private static readonly BillId Bill = SomeBills.Number.Id;
-    private static readonly DateOnly Today = California.Day(TimeProvider.System.GetUtcNow());
+    private static DateOnly Today => California.Day(TimeProvider.System.GetUtcNow());
     private GroupId housing;
     private MemberId staff, davis;
 

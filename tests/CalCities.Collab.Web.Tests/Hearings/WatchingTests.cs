@@ -14,7 +14,7 @@ namespace CalCities.Collab.Hearings;
 public sealed class WatchingTests(OneHost one) : IClassFixture<OneHost>
 {
     private static readonly BillId First = new("202520260AB1"), Second = new("202520260AB2"), Mine = SomeBills.Number.Id;
-    private static readonly HearingId Today = HearingId.Of("CX15", California.Day(TimeProvider.System.GetUtcNow()));
+    private static HearingId Today => HearingId.Of("CX15", California.Day(TimeProvider.System.GetUtcNow()));
 
     [Fact]
     public async Task A_watcher_sees_what_is_up_and_how_far_their_bill_is_and_live_ends_with_the_last_result()
