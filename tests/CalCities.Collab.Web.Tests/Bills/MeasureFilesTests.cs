@@ -7,7 +7,9 @@ using CalCities.Collab.Members;
 using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
+using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace CalCities.Collab.Bills;
 
@@ -15,6 +17,7 @@ namespace CalCities.Collab.Bills;
 public sealed class MeasureFilesTests : IAsyncLifetime
 {
     private static readonly BillNumber Rule = new("20252026", 0, "RULE", 1);
+    private readonly LogLines log = new();
     private WholeHost host = null!;
     private HttpClient staff = null!, davis = null!;
 
@@ -22,7 +25,7 @@ public sealed class MeasureFilesTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        host = await WholeHost.Start();
+        host = await WholeHost.StartWith(services => services.AddSingleton<ILoggerProvider>(log));
         var member = await host.Join("staff", "Staff", null, Duty.Staff);
         staff = await host.Browser(member);
         davis = await host.Browser(await host.Join("davis", "Mayor", "Davis"));
@@ -35,14 +38,15 @@ public sealed class MeasureFilesTests : IAsyncLifetime
         staff.Dispose();
         davis.Dispose();
         await host.DisposeAsync();
+        log.Dispose();
     }
 
     [Fact]
     public async Task What_staff_send_is_a_version_that_everyone_opens_as_it_was()
     {
         byte[] text = [.. "%PDF-1.7 "u8, .. System.Security.Cryptography.RandomNumberGenerator.GetBytes(600_000)];
-        Assert.Equal($"/bills/{Rule.Id}", (await Send(staff, "proposed.pdf", text, "act-1")).LeadsTo());
-        Assert.Equal($"/bills/{Rule.Id}", (await Send(staff, "proposed.pdf", text, "act-1")).LeadsTo());
+        await IsAccepted(await Send(staff, "proposed.pdf", text, "act-1"));
+        await IsAccepted(await Send(staff, "proposed.pdf", text, "act-1"));
 
         var hash = Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(text));
         using var opened = await davis.Open($"/bills/{Rule.Id}/files/{hash}");
@@ -82,6 +86,14 @@ public sealed class MeasureFilesTests : IAsyncLifetime
         var forged = new BillCommand.AddVersion("Roster", new(2026, 1, 5), new("roster.txt", roster));
         Assert.IsType<Outcome.Recorded>(await host.Door.Execute(Caller.InProcess(new("staff")), Rule.Id, new("forged"), forged, Cancel));
         Assert.Equal(HttpStatusCode.NotFound, (await staff.Open($"/bills/{Rule.Id}/files/{roster}")).StatusCode);
+    }
+
+    private async Task IsAccepted(HttpResponseMessage answer)
+    {
+        var page = await new HtmlParser().ParseDocumentAsync(await answer.Text());
+        var said = page.QuerySelector("main")?.TextContent ?? page.Body?.TextContent;
+        Assert.True(answer.LeadsTo() == $"/bills/{Rule.Id}",
+            $"{answer.StatusCode}, {log.Failures.LastOrDefault()?.Message}: {PlainText.Line(said)}\n{string.Join('\n', log.Failures)}");
     }
 
     private static async Task<HttpResponseMessage> Send(HttpClient browser, string name, byte[] content, string formId)

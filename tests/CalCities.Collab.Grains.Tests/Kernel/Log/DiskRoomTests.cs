@@ -81,7 +81,7 @@ public sealed class DiskRoomTests
         connection.Open();
         connection.ExecuteScalar("pragma max_page_count = 2");
         var full = Assert.Throws<SqliteException>(() => connection.Execute("create table more as select zeroblob(100000)"));
-        var (clock, lines) = (new FakeTimeProvider(), new Lines());
+        var (clock, lines) = (new FakeTimeProvider(), new LogLines());
         using var logging = new FullDiskLogging(new LoggerFactory([lines]), clock);
         var logger = logging.CreateLogger("any");
 
@@ -104,24 +104,5 @@ public sealed class DiskRoomTests
         var health = hub.Services.GetRequiredService<HealthCheckService>();
         while ((await health.CheckHealthAsync(check => check.Name == DiskRoom.Check)).Status != status)
             await poll.WaitForNextTickAsync(patience.Token);
-    }
-
-    private sealed class Lines : ILoggerProvider, ILogger
-    {
-        public List<string> All { get; } = [];
-
-        public ILogger CreateLogger(string categoryName) => this;
-
-        public IDisposable? BeginScope<TState>(TState state) where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => true;
-
-        public void Log<TState>(
-            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-            All.Add(formatter(state, exception));
-
-        public void Dispose()
-        {
-        }
     }
 }
