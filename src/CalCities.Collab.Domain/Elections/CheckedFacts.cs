@@ -13,12 +13,12 @@ public sealed record CheckedKey(string PublicKey) : Fact;
 [GenerateSerializer, Immutable, Alias("elections.checked-ballot")]
 public sealed record CheckedBallot(string File, string Tracker, string Credential, DateTimeOffset Arrived) : Fact;
 
-/// <param name="IsLast">It was tried together with the other two.</param>
-/// <param name="Votes">For each candidate of the race, if the three opened the sum; otherwise empty.</param>
+/// <param name="TriedWith">How many shares of the other two keys there were. It was tried with every pair of them.</param>
+/// <param name="Votes">For each candidate of the race, if three opened the sum; otherwise empty.</param>
 /// <param name="ArchiveHash">Set with the votes.</param>
 [GenerateSerializer, Immutable, Alias("elections.checked-share")]
-public sealed record CheckedShare(string File, bool IsLast, ImmutableArray<int> Votes, string? ArchiveHash) : Fact;
+public sealed record CheckedShare(string File, int TriedWith, ImmutableArray<int> Votes, string? ArchiveHash) : Fact;
 
-/// <summary>Ballots of this election have arrived and aren't checked yet.</summary>
+/// <summary>Ballots of this election may have arrived that aren't checked yet.</summary>
 [GenerateSerializer, Immutable, Alias("elections.ballots-waiting")]
 public sealed record BallotsWaiting : Fact;

@@ -116,6 +116,9 @@ public sealed record Election(
 
     public bool TakesNominations => Report is null && Plan is { Question: null } && Rounds.All(round => round.State == RoundState.Voided);
 
+    /// <summary>A new key needs trials, so between two rounds one inspector could stop the election with it.</summary>
+    public bool TakesNewKeys => Rounds is [] or [.., { State: RoundState.Voided }];
+
     public Nominee? Find(int nominee) => Nominees.ElementAtOrDefault(nominee - 1);
 
     public string NameOf(int mark) => Plan?.Question is null ? Find(mark)!.Name : mark == Question.Yes ? "Yes" : "No";
@@ -180,7 +183,7 @@ public sealed record Election(
         ElectionEvent.SecretBallotCast e => WithLast(Rounds[^1].With(e)),
         ElectionEvent.CloseDelayed e => WithLast(Rounds[^1] with { Closes = e.Ended }).WithSecret(one => one with { IsClosing = true }),
         ElectionEvent.ShareEntered e => WithSecret(secret => secret with { Shares = secret.Shares.Add(e) }),
-        ElectionEvent.CountFailed => WithSecret(secret => secret with { Shares = [], HasFailedCount = true }),
+        ElectionEvent.CountFailed => WithSecret(secret => secret with { HasFailedCount = true }),
         ElectionEvent.Decrypted e => WithSecret(secret => secret with { Totals = e }),
         ElectionEvent.Reminded => this,
         ElectionEvent.Closed e => WithLast(Rounds[^1].Closed(

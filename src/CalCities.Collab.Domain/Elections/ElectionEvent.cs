@@ -56,10 +56,12 @@ public abstract record ElectionEvent
     public sealed record CloseDelayed(int Round, DateTimeOffset Ended) : ElectionEvent;
 
     /// <summary>One key's partial decryption of the ballots' sum.</summary>
+    /// <param name="Key">The place of the inspector who made the key.</param>
+    /// <param name="Place">The place of the one who entered it.</param>
     [GenerateSerializer, Immutable, Alias("elections.share-entered.v1")]
-    public sealed record ShareEntered(int Round, int Key, string File, Byline By) : ElectionEvent;
+    public sealed record ShareEntered(int Round, int Key, int Place, string File, Byline By) : ElectionEvent;
 
-    /// <summary>The three shares don't open the sum, and nobody can tell which is spoiled. All are entered again.</summary>
+    /// <summary>The three shares don't open the sum, and nobody can tell which is spoiled. Both holders of each key now enter it.</summary>
     [GenerateSerializer, Immutable, Alias("elections.count-failed.v1")]
     public sealed record CountFailed(int Round) : ElectionEvent;
 

@@ -47,7 +47,7 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
                 new Retract(subject, Vote),
                 AskInspectors(plan.Inspectors, Count, $"It is time to count “{plan.Title}”. Have your two sheets at hand."),
             ],
-            ElectionEvent.CountFailed => [AskInspectors(plan.Inspectors, Count, $"The count of “{plan.Title}” failed. Count again.")],
+            ElectionEvent.CountFailed => [AskInspectors(plan.Inspectors, Count, $"The count of “{plan.Title}” failed. Enter your sheets.")],
             ElectionEvent.Closed when plan.IsSecret =>
             [
                 new Retract(subject, Vote),

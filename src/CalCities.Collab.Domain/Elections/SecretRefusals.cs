@@ -22,7 +22,7 @@ public static class SecretRefusals
     public static readonly Refusal OnlyKeyHolders = new("OnlyKeyHolders",
         "Only a secret election’s three inspectors make keys and count, and never a hub administrator. Ask one of them.");
     public static readonly Refusal KeysInUse = new("KeysInUse",
-        "Keys can’t change during a vote. The other two inspectors can count without your sheets.");
+        "Keys can’t change once voting has opened, unless the round is voided. The other two can count without your sheets.");
     public static readonly Refusal CopiedKey = new("CopiedKey", "Another inspector has this key. Make a new one of your own.");
     public static readonly Refusal OldSheet = new("OldSheet",
         "One of these keys is missing or was just replaced. Get the new sheet, and do the trial again.");

@@ -50,7 +50,9 @@ public sealed record SecretRound(
     [Id(7)]
     public bool HasFailedCount { get; init; }
 
-    public ElectionEvent.ShareEntered? ShareOf(int key) => Shares.FirstOrDefault(share => share.Key == key);
+    /// <summary>Whether the inspector at this place has yet to enter this key. After a failed count, both its holders do.</summary>
+    public bool Wants(int key, int place) =>
+        Totals is null && !Shares.Any(share => share.Key == key && (share.Place == place || !HasFailedCount));
 
     internal SecretRound Closed() => this with
     {

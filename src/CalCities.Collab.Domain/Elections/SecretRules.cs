@@ -54,7 +54,7 @@ public static class SecretRules
 
     internal static Decision<ElectionEvent> MakeKey(Election state, ElectionCommand.MakeKey c, Actor.Person by, Circumstances given)
     {
-        if (state.Current is not null)
+        if (!state.TakesNewKeys)
             return SecretRefusals.KeysInUse;
         if (c.Key.Length > MaxLength)
             return SecretRefusals.TooLarge;
@@ -109,20 +109,18 @@ public static class SecretRules
         var (place, secret) = (plan.Inspectors.IndexOf(by.Member), round!.Secret!);
         if (c.Key != place && c.Key != Inspector.Before(place))
             return SecretRefusals.NotYourSheet;
-        if (secret.ShareOf(c.Key) is not null)
+        if (!secret.Wants(c.Key, place))
             return ElectionDecider.Unchanged;
         if (c.Share.Length > MaxLength)
             return SecretRefusals.TooLarge;
-        if (given.Fact<CheckedShare>(given.To) is not { } share)
+        // If another share came in while this one was checked, the door checks it again.
+        var others = secret.Shares.Where(other => other.Key != c.Key).ToList();
+        if (given.Fact<CheckedShare>(given.To) is not { } share || share.TriedWith != others.Count)
             return SecretRefusals.Unchecked;
-        var entered = new ElectionEvent.ShareEntered(c.Round, c.Key, share.File, Byline.Of(by.Standing, plan.Group));
-        if (secret.Shares.Length < Inspector.Count - 1)
-            return entered;
-        // Another share came in while this one was checked, so the door checks it again.
-        if (!share.IsLast)
-            return SecretRefusals.Unchecked;
-        return share.ArchiveHash is { } archive
-            ? Decision<ElectionEvent>.Accept(entered, new ElectionEvent.Decrypted(c.Round, share.Votes, archive))
-            : Decision<ElectionEvent>.Accept(entered, new ElectionEvent.CountFailed(c.Round));
+        var entered = new ElectionEvent.ShareEntered(c.Round, c.Key, place, share.File, Byline.Of(by.Standing, plan.Group));
+        if (share.ArchiveHash is { } archive)
+            return Decision<ElectionEvent>.Accept(entered, new ElectionEvent.Decrypted(c.Round, share.Votes, archive));
+        var isFirstFailure = !secret.HasFailedCount && others.Count == Inspector.Count - 1;
+        return isFirstFailure ? Decision<ElectionEvent>.Accept(entered, new ElectionEvent.CountFailed(c.Round)) : entered;
     }
 }

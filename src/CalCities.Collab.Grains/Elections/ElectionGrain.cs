@@ -9,9 +9,8 @@ public interface IElectionGrain : IEventSourcedGrain<ElectionCommand, ElectionEv
     [Alias("Committed")]
     Task<Election> Committed();
 
-    /// <summary>A ballot has joined some host's queue, or left it. This is never in the log.</summary>
     [Alias("NoteWaiting")]
-    Task NoteWaiting(Guid ticket, bool isWaiting);
+    Task NoteWaiting(QueueNote note);
 
     [Alias("HasBallotsWaiting")]
     Task<bool> HasBallotsWaiting();
@@ -21,29 +20,25 @@ public interface IElectionGrain : IEventSourcedGrain<ElectionCommand, ElectionEv
 internal sealed class ElectionGrain(GrainLog log, TimeProvider clock)
     : EventSourcedGrain<ElectionDecider, Election, ElectionCommand, ElectionEvent>(log, clock), IElectionGrain
 {
-    /// <summary>A queue moves every second or so. One that has been silent this long went with its host.</summary>
-    private static readonly TimeSpan Silence = TimeSpan.FromMinutes(1);
-
-    private readonly TimeProvider clock = clock;
-    private readonly HashSet<Guid> waiting = [];
+    private readonly WaitingBallots waiting = new(clock);
     private Election election = Election.Unplanned;
-    private long lastNoted;
+
+    public override async Task OnActivateAsync(CancellationToken cancellationToken)
+    {
+        await base.OnActivateAsync(cancellationToken);
+        if (election.Current is { State: RoundState.Open })
+            waiting.AwaitNotes();
+    }
 
     public Task<Election> Committed() => Task.FromResult(election);
 
-    public Task NoteWaiting(Guid ticket, bool isWaiting)
+    public Task NoteWaiting(QueueNote note)
     {
-        _ = isWaiting ? waiting.Add(ticket) : waiting.Remove(ticket);
-        lastNoted = clock.GetTimestamp();
+        waiting.Take(note);
         return Task.CompletedTask;
     }
 
-    public Task<bool> HasBallotsWaiting()
-    {
-        if (clock.GetElapsedTime(lastNoted) > Silence)
-            waiting.Clear();
-        return Task.FromResult(waiting.Count > 0);
-    }
+    public Task<bool> HasBallotsWaiting() => Task.FromResult(waiting.MayBeThere);
 
     protected override void OnCommitted(Election state, long version) => election = state;
 }

@@ -5,6 +5,7 @@ using System.Text;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace CalCities.Collab.Elections;
 
@@ -12,11 +13,19 @@ namespace CalCities.Collab.Elections;
 /// Stands in the door before a secret election's keys, ballots and partial decryptions. It checks the proofs of what the rules would
 /// otherwise accept, stores what is large, and tells the decider what it found. A check goes on if its sender's connection drops.
 /// </summary>
-internal sealed class ProofCheck(IGrainFactory grains, FileStore files, TimeProvider clock, IHostApplicationLifetime host)
+internal sealed class ProofCheck(
+    IGrainFactory grains, FileStore files, TimeProvider clock, IHostApplicationLifetime host, ILogger<ProofCheck> logger)
     : ICommandCheck<ElectionCommand>, IDisposable
 {
     /// <summary>Twice the General Assembly: 30 MB of the largest ballots, and some minutes of work.</summary>
     public const int MaxWaiting = 1_000;
+
+    /// <summary>Longer than a failover takes.</summary>
+    private static readonly TimeSpan RecordWithin = TimeSpan.FromMinutes(1);
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
+
+    private readonly QueueReporter reporter = new(clock, (election, note) => grains.GetGrain<IElectionGrain>(election).NoteWaiting(note));
 
     internal CheckQueue Queue { get; } = new(MaxWaiting);
 
@@ -68,43 +77,71 @@ internal sealed class ProofCheck(IGrainFactory grains, FileStore files, TimeProv
     private async Task<Outcome> CheckBallot(
         Delivery<ElectionCommand> delivery, ElectionCommand.CastSecret c, IElectionGrain grain, DateTimeOffset arrived)
     {
-        var ticket = Guid.NewGuid();
-        await grain.NoteWaiting(ticket, true);
         try
         {
+            await reporter.Join(delivery.To.Key);
             var election = BeleniosOf(delivery.To, await grain.Committed(), c.Round);
             var check = await Queue.InTurn(() => election.Check(c.Ballot), Stopping);
             if (Refused(check.Fault) is { } refused)
                 return refused;
             var credential = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(check.Credential)));
-            return await delivery.Execute(new CheckedBallot(await Save(c.Ballot), check.Tracker, credential, arrived));
+            return await UntilKnown(async () => await delivery.Execute(
+                new CheckedBallot(await Save(c.Ballot), check.Tracker, credential, arrived)));
         }
         finally
         {
-            await grain.NoteWaiting(ticket, false);
+            await reporter.Leave(delivery.To.Key);
         }
+    }
+
+    /// <summary>The door would try again too, but as if the ballot had just arrived, and voting may have ended since.</summary>
+    private async Task<Outcome> UntilKnown(Func<Task<Outcome>> record)
+    {
+        for (var since = clock.GetTimestamp(); clock.GetElapsedTime(since) < RecordWithin; await Task.Delay(Pause, clock, Stopping))
+        {
+            try
+            {
+                if (await record() is not Outcome.Unknown and var outcome)
+                    return outcome;
+            }
+            catch (Exception failure) when (Door.IsPassing(failure))
+            {
+                logger.LogWarning(failure, "A checked ballot could not be recorded; trying again.");
+            }
+        }
+
+        return new Outcome.Unknown();
     }
 
     private async Task<Outcome> CheckShare(Delivery<ElectionCommand> delivery, ElectionCommand.EnterShare c, Election state)
     {
         var (election, secret) = (BeleniosOf(delivery.To, state, c.Round), state.Rounds[c.Round - 1].Secret!);
         var ballots = await SecretBallots.Read(files, secret.Files, Stopping);
-        var sum = await Queue.InTurn(() => election.Sum(ballots), Stopping);
-        if (await Queue.InTurn(() => election.CheckDecryption(sum, secret.Keys[c.Key].Json, c.Share), Stopping) != BeleniosFault.None)
+        var (before, after) = (await SharesOf(Inspector.Before(c.Key)), await SharesOf(Inspector.After(c.Key)));
+        var (holds, votes, archive) = await Queue.InTurn(Try, Stopping);
+        if (!holds)
             return new Outcome.Refused(SecretRefusals.WrongShare);
-        var found = new CheckedShare(await Save(c.Share), IsLast: false, [], null);
-        var others = secret.Shares.Where(share => share.Key != c.Key).Select(share => share.File).ToList();
-        if (others.Count < Inspector.Count - 1)
-            return await delivery.Execute(found);
+        var archiveHash = archive is null ? null : await files.Save(SecretBallots.Archive, archive, Stopping);
+        return await delivery.Execute(new CheckedShare(await Save(c.Share), before.Count + after.Count, votes, archiveHash));
 
-        List<string> shares = [.. await SecretBallots.Read(files, others, Stopping), c.Share];
-        if (await Queue.InTurn(() => Votes(election, sum, shares, ballots.Count), Stopping) is not { } votes)
-            return await delivery.Execute(found with { IsLast = true });
-        var archive = await Queue.InTurn(
-            () => BeleniosArchive.Write(election.Json, [.. secret.Keys.Select(key => key.Json)], ballots, shares, clock.GetUtcNow()),
-            Stopping);
-        var hash = await files.Save(SecretBallots.Archive, archive, Stopping);
-        return await delivery.Execute(found with { IsLast = true, Votes = votes, ArchiveHash = hash });
+        Task<IReadOnlyList<string>> SharesOf(int key) =>
+            SecretBallots.Read(files, secret.Shares.Where(share => share.Key == key).Select(share => share.File), Stopping);
+
+        (bool Holds, ImmutableArray<int> Votes, byte[]? Archive) Try()
+        {
+            var sum = election.Sum(ballots);
+            if (election.CheckDecryption(sum, secret.Keys[c.Key].Json, c.Share) != BeleniosFault.None)
+                return (false, [], null);
+            foreach (var shares in before.SelectMany(_ => after, (one, other) => new List<string> { one, other, c.Share }))
+            {
+                if (Votes(election, sum, shares, ballots.Count) is not { } opened)
+                    continue;
+                List<string> keys = [.. secret.Keys.Select(key => key.Json)];
+                return (true, opened, BeleniosArchive.Write(election.Json, keys, ballots, shares, clock.GetUtcNow()));
+            }
+
+            return (true, [], null);
+        }
     }
 
     /// <summary>Null if an inspector has made a share whose proof holds but which opens nothing.</summary>

@@ -189,7 +189,7 @@ internal sealed class Door(
         (TFace)grains.GetGrain(GrainId.Create(stream.Type, stream.Key), faces.GetOrAdd(typeof(TFace), names.GetGrainInterfaceType));
 
     /// <summary>What a restart, a failover or a lost database throws, ours or the transport's.</summary>
-    private static bool IsPassing(Exception failure) =>
+    internal static bool IsPassing(Exception failure) =>
         failure is OrleansException or TimeoutException or DbException or IOException or SocketException or StreamGrewException
         || failure.InnerException is { } inner && IsPassing(inner);
 

@@ -57,8 +57,7 @@ export async function makeBallot(electionJson, chosenIndexes) {
 
     const unsigned = unsignedBallot(election, credential, { choices, individual_proofs, overall_proof });
     const signedHash = await hash(write(unsigned));
-    const ballot = write({ ...unsigned, signature: { hash: signedHash, proof: await prove(`sig|${signedHash}`, signingKey, [g]) } });
-    return { ballot, tracker: await hash(ballot) };
+    return write({ ...unsigned, signature: { hash: signedHash, proof: await prove(`sig|${signedHash}`, signingKey, [g]) } });
 }
 
 const unsignedBallot = (election, credential, answer) =>

@@ -3,7 +3,7 @@ import { decrypt, newSheetCode, publicKeyOf, readSheetCode, sumChecked, trusteeK
 import { partsOf, show } from './secret-parts.js';
 import { call } from './unanswered.js';
 
-const unreachable = 'The hub can’t be reached. Keep this page open, and press again when the connection is back.';
+const unreachable = 'The hub is busy or can’t be reached. Keep this page open, and press again in a minute.';
 
 // As ElectionWords.NumberOf has it.
 const numberOf = publicKey => publicKey.slice(-4);

@@ -49,7 +49,7 @@ export function vote(root, owner, { member, place, election, most }) {
         wait('Encrypting your ballot …');
         try {
             const chosen = marked.filter(value => value !== blank).map(value => Number(value.split('-')[1]));
-            unanswered.press({ id: newId(), ballot: (await makeBallot(election, chosen)).ballot });
+            unanswered.press({ id: newId(), ballot: await makeBallot(election, chosen) });
         } catch {
             wait('');
             refuse('This browser couldn’t encrypt your ballot. Reload the page, or use another browser.');

@@ -160,7 +160,32 @@ public sealed class SecretBallotTests
         half.Refuses(third, SecretRefusals.NotYourSheet, Inspectors[0]);
         half.Refuses(Declare, SecretRefusals.NotCounted);
         half.Refuses(new ElectionCommand.EnterLot(1, 0, 0, 1), ElectionRefusals.Changed, Inspectors[0]);
-        Told(half, new CheckedShare("file", IsLast: false, [], null)).Refuses(third, SecretRefusals.Unchecked, Inspectors[1]);
+        Told(half, new CheckedShare("file", TriedWith: 1, [], null)).Refuses(third, SecretRefusals.Unchecked, Inspectors[1]);
+    }
+
+    [Fact]
+    public void After_a_failed_count_each_holder_enters_each_key_once_and_no_share_is_thrown_away()
+    {
+        var (first, failed) = (Share(Closed, 0, by: 0), Counted(Closed));
+        var again = new ElectionCommand.EnterShare(1, 0, "share");
+
+        first.When(again, Inspectors[1]).ThenNothing();
+        failed.When(again, Inspectors[0]).ThenNothing();
+        var counted = Share(Share(failed, 0, by: 1), 2, by: 2, 5, 0, 0);
+
+        Assert.Single(counted.Log, one => one.Event is ElectionEvent.CountFailed);
+        Assert.Equal((5, false), (counted.State.Current!.Secret!.Shares.Length, counted.State.Current.IsEncrypted));
+        counted.When(again with { Key = 1 }, Inspectors[2]).ThenNothing();
+    }
+
+    [Fact]
+    public void No_inspector_can_stop_a_runoff_with_a_new_key_but_a_voided_round_allows_one()
+    {
+        var closed = Cast(Prepared(Secret with { Method = ElectionMethod.Majority }).Do(Open), 5).Do(new ElectionCommand.Close(1));
+        var key = new ElectionCommand.MakeKey("key");
+
+        Counted(closed, 2, 2, 1).Do(Declare).Refuses(key, SecretRefusals.KeysInUse, Inspectors[0]);
+        Told(closed.Do(new ElectionCommand.VoidRound(1, "Both copies are lost")), new CheckedKey("new")).Do(key, Inspectors[0]);
     }
 
     [Fact]
@@ -231,7 +256,8 @@ public sealed class SecretBallotTests
         open, (election, voter) => Checked(election, BallotOf(voter), new ElectionCommand.CastSecret(1, "ballot", null), Voters[voter]));
 
     private static FakeElection Share(FakeElection closed, int key, int by, params ImmutableArray<int> votes) => Checked(
-        closed, new CheckedShare("file", !votes.IsEmpty, votes, votes.IsEmpty ? null : "archive"),
+        closed,
+        new CheckedShare("file", closed.State.Current!.Secret!.Shares.Count(s => s.Key != key), votes, votes.IsEmpty ? null : "archive"),
         new ElectionCommand.EnterShare(1, key, "share"), Inspectors[by]);
 
     private static FakeElection Counted(FakeElection closed, params ImmutableArray<int> votes) =>

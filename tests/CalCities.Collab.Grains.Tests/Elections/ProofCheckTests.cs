@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
+using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
@@ -25,9 +26,11 @@ public sealed class ProofCheckTests : IAsyncLifetime
 
     private FileStore Files => hub.Services.GetRequiredService<FileStore>();
 
+    private CheckQueue Queue => hub.Services.GetServices<ICommandCheck>().OfType<ProofCheck>().Single().Queue;
+
     public async ValueTask InitializeAsync()
     {
-        hub = await TestHub.Start();
+        hub = await TestHub.Start(configure: builder => FaultyStore.Break(builder));
         var caucus = await hub.Found("caucus", "Caucus", GroupKind.Caucus);
         foreach (var letter in "abcdef")
         {
@@ -82,8 +85,7 @@ public sealed class ProofCheckTests : IAsyncLifetime
         var (early, ballot) = (Cast(TestVoter.Ballot(election, [0], 1)), Cast(TestVoter.Ballot(election, [0], 2)));
         var recorded = await Send(1, early, "early");
         using var free = new ManualResetEventSlim();
-        var queue = hub.Services.GetServices<ICommandCheck>().OfType<ProofCheck>().Single().Queue;
-        var blocked = queue.InTurn(() => free.Wait(Effort.Patience), Cancel);
+        var blocked = Queue.InTurn(() => free.Wait(Effort.Patience), Cancel);
         var waiting = Send(0, ballot, "press");
         await Until(Grain.HasBallotsWaiting);
 
@@ -101,6 +103,32 @@ public sealed class ProofCheckTests : IAsyncLifetime
         await Until(async () => (await Grain.Committed()).Rounds[0].State == RoundState.Closed);
         Assert.Equal(2, (await Grain.Committed()).Rounds[0].Returned);
         await Refused(SecretRefusals.TooFewBallots, 3, new ElectionCommand.EnterShare(1, 0, "share"));
+    }
+
+    [Fact]
+    public async Task A_ballot_that_came_in_time_counts_although_the_log_fails_once_and_the_election_forgets_its_queues()
+    {
+        var election = await Open();
+        var store = (FaultyStore)hub.Services.GetRequiredService<IEventStore>();
+        using var free = new ManualResetEventSlim();
+        var blocked = Queue.InTurn(() => free.Wait(Effort.Patience), Cancel);
+        var waiting = Send(0, Cast(TestVoter.Ballot(election, [0], 1)));
+        await Until(Grain.HasBallotsWaiting);
+
+        FailNextAppend();
+        await Do(0, new ElectionCommand.Close(1));
+        Assert.True((await Grain.Committed()).Rounds[0] is { State: RoundState.Open, Secret.IsClosing: true });
+        FailNextAppend();
+        free.Set();
+
+        Assert.True(await blocked);
+        Assert.IsType<Outcome.Recorded>(await waiting);
+
+        void FailNextAppend()
+        {
+            var appends = 0;
+            store.Plan = _ => Interlocked.Increment(ref appends) == 1 ? Fault.BeforeCommit : Fault.None;
+        }
     }
 
     [Fact]
@@ -126,7 +154,7 @@ public sealed class ProofCheckTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Two_inspectors_count_while_the_third_is_away_and_neither_a_wrong_nor_a_spoiled_share_gives_a_result()
+    public async Task Two_inspectors_count_although_the_third_spoils_both_shares_and_a_wrong_share_is_refused()
     {
         var json = await Open();
         var election = BeleniosElection.Read(json);
@@ -141,10 +169,10 @@ public sealed class ProofCheckTests : IAsyncLifetime
         await Do(5, shares[2] with { Share = Keys[2].Spoil(sum) });
         await Do(4, shares[0]);
         await Do(4, shares[1]);
-        Assert.True((await Grain.Committed()).Rounds[0].Secret is { HasFailedCount: true, Shares: [], Totals: null });
+        await Do(5, shares[1] with { Share = Keys[1].Spoil(sum) });
+        Assert.True((await Grain.Committed()).Rounds[0].Secret is { HasFailedCount: true, Totals: null });
 
-        await Do(3, shares[0]);
-        await Task.WhenAll(Do(3, shares[2]), Do(4, shares[1]));
+        await Task.WhenAll(Do(3, shares[2]), Do(5, shares[2] with { Share = Keys[2].Spoil(sum) }));
         await Do(0, new ElectionCommand.Declare(1));
 
         var round = (await Grain.Committed()).Rounds[0];
