@@ -137,6 +137,8 @@ public sealed class ResolutionTests(Chromium chromium)
         await Expect(Part(desk, "Credentials report")).ToContainTextAsync("3 of 476 member cities, 1 of them by an alternate");
         await Press(desk, "Put it in the minutes");
         await Expect(desk.Page.GetByText("The report is in the minutes.")).ToBeVisibleAsync();
+        await desk.Page.GetByRole(AriaRole.Button, new() { Name = "Checked in by mistake" }).ClickAsync();
+        await Expect(Part(desk, "Credentials report")).ToContainTextAsync("2 of 476 member cities, 0 of them by an alternate");
         await desk.Page.GotoAsync("/meetings/assembly-next/record");
         await Expect(desk.Page.GetByRole(AriaRole.Main)).ToContainTextAsync("1 of them by an alternate");
         await desk.Leave();
