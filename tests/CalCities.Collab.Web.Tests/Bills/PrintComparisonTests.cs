@@ -17,6 +17,7 @@ public sealed class PrintComparisonTests
         { "", "Something.", "+Something.+" },
         { "Something.", "", "-Something.-" },
         { "", "", "" },
+        { "Cities of 10,000 people.", "Cities of 25,000 people.", "Cities of -10,000-+25,000+ people." },
         { "It costs $5.", "It costs $5 <b>.", "It costs $5+ <b>+." },
     };
 
