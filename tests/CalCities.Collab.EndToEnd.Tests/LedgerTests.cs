@@ -67,6 +67,9 @@ public sealed class LedgerTests(Chromium chromium) : IDisposable
         Assert.Equal([.. new[] { post, ballot }.Order(StringComparer.Ordinal)],
             named.Split('\n').Where(line => line.EndsWith(" was changed.", StringComparison.Ordinal)).Order(StringComparer.Ordinal));
 
+        await moved.Tamper("delete from events where position between 11 and 13");
+        Assert.Contains("positions 11 to 13 were removed.", (await Verify(moved, before.Head)).Errors, StringComparison.Ordinal);
+
         await old.Tamper("delete from events where position = (select max(position) from events where stream = 'ledger/main')");
         Assert.Contains("The end of its record was cut off", (await Verify(old, before.Head)).Errors, StringComparison.Ordinal);
     }
@@ -107,7 +110,7 @@ public sealed class LedgerTests(Chromium chromium) : IDisposable
     private async Task<(int Code, string Errors)> Verify(HubDatabase database, string head)
     {
         var (code, _, errors) = await HostProcess.RunToEnd(
-            folder, "verify", "--head", await Saved("head", head), $"--ConnectionStrings:Hub={database.ConnectionString}");
+            folder, "verify", $"--head={await Saved("head", head)}", $"--ConnectionStrings:Hub={database.ConnectionString}");
         return (code, errors);
     }
 

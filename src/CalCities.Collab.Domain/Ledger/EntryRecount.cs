@@ -54,8 +54,9 @@ public static class EntryRecount
             ? ElectionCount.Of(race.Contest, totals.Cast, race.Contest.Candidates.Zip(totals.Votes).ToDictionary())
             : ElectionCount.Of(race.Contest, race.Piles);
         var elected = again.Elected.IsEmpty ? "nobody" : StageWords.Names(again.Elected, NameOf);
+        var counted = race.Totals is null ? Invariant($"{again.Cast} ballots") : "the decrypted totals of the secret ballots";
         return again.Elected.Order().SequenceEqual(race.Elected.Order())
-            ? new(true, Invariant($"{race.About}: {again.Cast} ballots. The recount agrees: it elects {elected}."))
+            ? new(true, $"{race.About}: {counted}. The recount agrees: it elects {elected}.")
             : new(false, $"{race.About}: the recount elects {elected}, which is not what the entry says.");
 
         string NameOf(int candidate) => race.Names[race.Contest.Candidates.IndexOf(candidate)];

@@ -33,6 +33,9 @@ public sealed record LedgerEntry(EntryKind Kind, string Subject, string Title, I
     /// <summary>The hub's page of what it is about.</summary>
     public string Address { get; init; } = "";
 
+    /// <summary>The subject of the vote that this one took up again. While this entry holds, it supersedes that one's.</summary>
+    public string Reopens { get; init; } = "";
+
     public ImmutableArray<CountedVote> Votes { get; init; } = [];
 
     public ImmutableArray<CountedRace> Races { get; init; } = [];

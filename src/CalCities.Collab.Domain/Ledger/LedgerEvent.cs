@@ -22,6 +22,10 @@ public abstract record LedgerEvent
 public sealed record LedgerRow(
     EntryKind Kind, string Subject, string Title, DateTimeOffset Happened, string File, string Leaf, TreeHead Head)
 {
+    /// <inheritdoc cref="LedgerEntry.Reopens"/>
+    [Id(7)]
+    public string Reopens { get; init; } = "";
+
     /// <summary>Its place in the ledger, from 1. Proofs count from 0.</summary>
     public int Number => Head.Size;
 }

@@ -27,11 +27,15 @@ public sealed record LedgerView(ImmutableList<LedgerRow> Rows, MerkleTree Tree, 
         Rows.Where(row => row.Subject == subject || row.Subject.StartsWith($"{subject}/", StringComparison.Ordinal));
 
     /// <summary>The entry that holds in its place; null while it holds itself.</summary>
-    public LedgerRow? Successor(LedgerRow row) =>
-        row.Kind != EntryKind.Seal && Rows.FindLast(other => other.Subject == row.Subject) is { } last && last != row ? last : null;
+    public LedgerRow? Successor(LedgerRow row) => row.Kind == EntryKind.Seal
+        ? null
+        : Later(row) ?? Rows.FindLast(other => other.Reopens == row.Subject && Later(other) is null);
 
     public EntryReceipt ReceiptOf(LedgerRow row, byte[] entry) =>
         new(entry, row.Number - 1, Tree.InclusionProof(row.Number - 1, Tree.Size), Head!);
+
+    private LedgerRow? Later(LedgerRow row) =>
+        Rows.FindLast(other => other.Subject == row.Subject) is { } last && last != row ? last : null;
 }
 
 /// <summary>Heads, keys and proofs are public, and entries are for members. Events name positions in the log, so nobody sees one.</summary>

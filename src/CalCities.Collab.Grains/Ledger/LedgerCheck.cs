@@ -21,6 +21,7 @@ public sealed class LedgerCheck
     private readonly List<string> keys = [];
     private readonly Queue<HashedEvent> ahead = [];
     private long sealedUpTo, read;
+    private DateTimeOffset? sealedAt;
 
     private LedgerCheck(ReadOnlyLog log) => (this.log, files) = (log, new(log, TimeProvider.System, NullLogger<FileStore>.Instance));
 
@@ -39,7 +40,7 @@ public sealed class LedgerCheck
             check.faults.Add($"The ledger was changed and can’t be read: {failure.Message}");
         }
 
-        return new(check.faults, check.entries.ElementAtOrDefault(kept.Size - 1)?.Row.Happened);
+        return new(check.faults, check.sealedAt);
     }
 
     private async Task ReadLedger(CancellationToken cancel)
@@ -63,7 +64,10 @@ public sealed class LedgerCheck
             var isWhole = content is not null && Convert.ToBase64String(MerkleTree.LeafHash(content)) == row.Leaf;
             if (!isWhole)
                 faults.Add(Invariant($"Entry {index + 1} of the ledger ({row.Title}) was changed or removed."));
-            await CompareLog(index + 1, range, isWhole ? LedgerEntry.Read(content!).Seal : null, cancel);
+            var entry = isWhole ? LedgerEntry.Read(content!) : null;
+            if (index + 1 == kept.Size)
+                sealedAt = entry?.Happened;
+            await CompareLog(index + 1, range, entry?.Seal, cancel);
         }
     }
 
@@ -79,9 +83,10 @@ public sealed class LedgerCheck
                 + "The end of its record was cut off, or it was restored from an older backup.";
         }
 
-        return Convert.ToBase64String(tree.Root(kept.Size)) == kept.Root
-            ? null
-            : Invariant($"The first {kept.Size} entries are not those of the head. The ledger was rewritten, or the head was mistyped.");
+        if (Convert.ToBase64String(tree.Root(kept.Size)) == kept.Root)
+            return null;
+        return Invariant($"The first {kept.Size} entries are not those of the head. The ledger was rewritten, or the head was mistyped.")
+            + (VerifierKey.Parse(keys[^1])?.Name == kept.Origin ? "" : " Or the hub was restored from a backup older than the head.");
     }
 
     private async Task CompareLog(int number, SealedRange range, string? expected, CancellationToken cancel)
@@ -92,20 +97,24 @@ public sealed class LedgerCheck
         for (var next = first; await Next(range.UpTo, cancel) is { } row; next = row.Position + 1)
         {
             if (row.Position != next)
-                changed.Add(Invariant($"The event at position {next} was removed."));
+                changed.Add(Removed(next, row.Position - 1));
             var (mark, at) = (seal.Add(row), (row.Position - first) * LogSeal.MarkBytes);
             if (at < marks.Length && !marks.AsSpan((int)at).StartsWith(mark))
                 changed.Add(Invariant($"{row.Stream}, version {row.Version} (position {row.Position}, {row.Kind}) was changed."));
         }
 
         if (seal.UpTo < range.UpTo)
-            changed.Add(Invariant($"The event at position {seal.UpTo + 1} was removed."));
+            changed.Add(Removed(seal.UpTo + 1, range.UpTo));
         sealedUpTo = range.UpTo;
         if (expected is null || seal.Value == expected)
             return;
         var somewhere = Invariant($"An event from position {first} to {range.UpTo} was changed after entry {number} sealed it.");
         faults.AddRange(changed.DefaultIfEmpty(somewhere));
     }
+
+    private static string Removed(long first, long last) => first == last
+        ? Invariant($"The event at position {first} was removed.")
+        : Invariant($"The events at positions {first} to {last} were removed.");
 
     /// <summary>The log's next row, unless it is above this position.</summary>
     private async Task<HashedEvent?> Next(long upTo, CancellationToken cancel)

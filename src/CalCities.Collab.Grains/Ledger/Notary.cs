@@ -119,7 +119,8 @@ public sealed class Notary : IDisposable
         var leaf = MerkleTree.LeafHash(entry);
         var saved = await files.SaveAll(LedgerFiles.Kind, [entry, over.Marks()], CancellationToken.None);
         var row = new LedgerRow(result.Kind, result.Subject, result.Title, result.Happened, saved[0], Convert.ToBase64String(leaf),
-            signer.Sign(ledger.Tree.With(leaf)));
+            signer.Sign(ledger.Tree.With(leaf)))
+        { Reopens = result.Reopens };
         var command = new LedgerCommand.Enter(row, new(over.UpTo, over.Salt, saved[1]), key is null ? signer.Verifier.ToString() : null);
         var outcome = await door.Execute<LedgerCommand, LedgerEvent>(Itself, LedgerId.Main, new(Guid.NewGuid().ToString("N")), command);
         var size = ledger.Tree.Size;

@@ -10,7 +10,8 @@ internal static class Arguments
 {
     private static readonly string[] TakeAPath = ["import", "backup", "restore"];
 
-    private static readonly string[] OwnWords = [.. TakeAPath, "serve", "check", "settings", "verify", "help", "version", "mail-to"];
+    private static readonly string[] OwnWords =
+        [.. TakeAPath, "serve", "check", "settings", "verify", "help", "version", "mail-to", "head", "key", "lot"];
 
     /// <summary>Settings come out as --Name=value.</summary>
     public static (string[] Words, string[] Settings) Split(string[] args)

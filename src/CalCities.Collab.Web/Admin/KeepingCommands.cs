@@ -41,7 +41,7 @@ internal static class KeepingCommands
         if (found.FirstFault is not null)
             await Console.Error.WriteLineAsync(FormattableString.Invariant($"{found.FirstFault} Faults found in all: {faults:N0}."));
         if (faults == 0)
-            Say($"The log is whole: {events:N0} events of {streams:N0} streams. Lists compared with what it makes of them: {lists}.");
+            Say($"The log is whole: {events:N0} events of {streams:N0} streams. Lists that were rebuilt and match: {lists}.");
         if (found.EarlierLoss is { } loss)
             Say($"{loss}");
         Tell(new { events, streams, head, lists, faults, seconds = found.Seconds });

@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace CalCities.Collab.Conferences;
 
-/// <summary>Each body's action on a resolution, with the text that it acted on. The vote itself is its meeting's entry.</summary>
+/// <summary>Each body's action on a resolution, with its text. The vote itself is its meeting's entry.</summary>
 internal sealed class ResolutionEntries : ILedgerSource
 {
     public string StreamType => ConferenceSight.StreamType;
@@ -18,9 +18,14 @@ internal sealed class ResolutionEntries : ILedgerSource
         var (subject, about) = (Invariant($"{recorded.Stream}/{e.Number}/{e.Meeting}"), $"{plan.Title}, {resolution.Heading}");
         LedgerEntry entry = e.Action is { } action
             ? new(EntryKind.ResolutionDecided, subject, action.InWords(resolution.Name).TrimEnd('.'),
-                [about, .. action.Changes.Apply(resolution.Draft.Text).Select(line => $"{line.Label}. {line.Words}")], recorded.Time)
+                [about, .. LinesOf(resolution, action)], recorded.Time)
             : new(EntryKind.DecisionUndone, subject, $"{resolution.Name}: decision undone",
                 [about, "The vote that decided it was voided or reconsidered."], recorded.Time);
         return entry with { Address = Invariant($"/conferences/{recorded.Stream.Key}/{e.Number}") };
     }
+
+    /// <summary>A referral and a failed motion keep no amendments.</summary>
+    private static IEnumerable<string> LinesOf(ConferenceResolution resolution, BodyAction action) =>
+        action.Changes.Apply(resolution.Draft.Text).Select(line => $"{line.Label}. {line.Words}")
+            .Prepend(action.Verdict is null ? "The text as submitted, without amendments:" : "The text as decided:");
 }

@@ -10,9 +10,6 @@ internal static class LedgerCommands
 {
     private const long MaxBytes = 50 * 1024 * 1024;
 
-    /// <summary>More would scroll the first ones off the screen.</summary>
-    private const int MaxFaultsShown = 20;
-
     /// <param name="key">A verifier key, or a file with some.</param>
     public static async Task<int> VerifyProof(string path, string key, TextWriter output, TextWriter errors)
     {
@@ -37,7 +34,8 @@ internal static class LedgerCommands
         try
         {
             head = TreeHead.FindIn(await Read(path))
-                ?? throw new FormatException("It has no ledger head. Use a receipt, a saved /ledger/checkpoint or an email’s text.");
+                ?? throw new FormatException("No whole ledger head was found in it. Use a receipt, a saved /ledger/checkpoint or an "
+                    + "email’s text. From a PDF or Word file, copy the head into a text file.");
         }
         catch (Exception refusal) when (IsOfTheFile(refusal))
         {
@@ -46,7 +44,7 @@ internal static class LedgerCommands
         }
 
         var found = await database.Read(connection => LedgerCheck.Run(connection, head, cancel), cancel);
-        foreach (var fault in found.Faults.Take(MaxFaultsShown))
+        foreach (var fault in found.Faults)
             await errors.WriteLineAsync(fault);
         if (found is { Faults.Count: 0, SealedAt: { } at })
             await output.WriteLineAsync($"Nothing has changed in the record up to {Pacific.DateAndTime(at)} Pacific time.");

@@ -53,7 +53,11 @@ internal sealed class MeetingEntries(LiveTopics topics, GroupQueries groups) : I
             return entry;
         var ballots = MinutesText.RollOf(view, done).Select(cast => Named(view.BallotOf(vote, new(cast.Key))!));
         var apart = done.Apart.Select(one => new CountedVote(TitleOf(one.Item), one.Why, []));
-        return entry with { Votes = [new(Invariant($"Vote {vote}"), done.Why!, [.. ballots]), .. apart] };
+        return entry with
+        {
+            Votes = [new(Invariant($"Vote {vote}"), done.Why!, [.. ballots]), .. apart],
+            Reopens = Decisions.ReopenedBy(session, done) is { } again ? SubjectOf(view.Meeting, again.Vote.Vote) : "",
+        };
 
         string TitleOf(int number) => plan.Subject(number) is { } subject ? MeetingWords.TitleOf(subject) : "";
     }

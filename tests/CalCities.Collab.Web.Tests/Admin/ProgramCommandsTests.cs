@@ -35,6 +35,9 @@ public sealed class ProgramCommandsTests
     [InlineData("backup /srv/a=b.zip --Cluster:SiloPort 1", "backup /srv/a=b.zip", "--Cluster:SiloPort=1")]
     [InlineData(@"--Demo:Enabled=false restore C:\hub.zip", @"restore C:\hub.zip", "--Demo:Enabled=false")]
     [InlineData("check --mail-to=it@league.example Mail:Port=25", "check --mail-to=it@league.example", "--Mail:Port=25")]
+    [InlineData("verify --head=head.txt", "verify --head=head.txt", "")]
+    [InlineData("verify-proof entry --key=key.txt", "verify-proof entry --key=key.txt", "")]
+    [InlineData("count ward.blt --lot=2", "count ward.blt --lot=2", "")]
     public void A_path_or_an_option_is_never_taken_for_a_setting(string typed, string words, string settings)
     {
         var split = Arguments.Split(typed.Split(' '));

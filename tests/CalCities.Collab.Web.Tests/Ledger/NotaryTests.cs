@@ -6,6 +6,7 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
 using CalCities.Collab.Testing;
+using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Ledger;
@@ -70,6 +71,37 @@ public sealed class NotaryTests : IAsyncLifetime
         Assert.DoesNotContain("Entered later", corrected.Said, StringComparison.Ordinal);
         var minutes = WebUtility.HtmlDecode(await Read($"/meetings/{body.Meeting}/record"));
         Assert.Equal(second.Head with { Signature = "" }, TreeHead.FindIn(minutes));
+    }
+
+    [Fact]
+    public async Task A_vote_that_is_taken_up_again_is_superseded_for_as_long_as_the_reconsideration_stands()
+    {
+        await CloseVote();
+        await body.Do(body.Ana, new MeetingCommand.MakeMotion(body.Ana, MotionKind.Reconsider, new(null, "", "")));
+        await body.Do(body.Ben, new MeetingCommand.SecondMotion(2, body.Ben));
+        await body.Do(body.Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall));
+        foreach (var voter in new[] { body.Chair, body.Ana, body.Ben })
+            await body.Do(voter, new MeetingCommand.Cast(2, voter, Choice.Yes, 1));
+        await body.Do(body.Chair, new MeetingCommand.CloseVote(2));
+
+        var results = await Results();
+        Assert.Equal(results[1], (await Ledger()).Successor(results[0]));
+        await body.Do(body.Chair, new MeetingCommand.VoidVote(2, "The mover had not voted with the majority."));
+        Assert.Null((await Ledger()).Successor(results[0]));
+    }
+
+    [Fact]
+    public async Task The_roll_adds_up_when_a_voter_checks_in_again_under_a_new_office()
+    {
+        await body.OpenVote();
+        foreach (var voter in new[] { body.Chair, body.Ana, body.Ben })
+            await body.Vote(voter, Choice.Yes);
+        await host.Do(body.Ana, new MemberCommand.Describe(null, "Council Member", "Arcata", Duty.None));
+        await body.Do(body.Ana, new MeetingCommand.CheckIn(body.Ana, body.Ana, true));
+        await body.Do(body.Chair, new MeetingCommand.CloseVote(1));
+
+        var (code, said) = await Verify(await ReceiptOf(Assert.Single(await Results())));
+        Assert.True(code == 0, said);
     }
 
     [Fact]

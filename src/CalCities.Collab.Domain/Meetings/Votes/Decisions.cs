@@ -4,7 +4,7 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>Which votes have decided a matter, and may be taken up again.</summary>
-internal static class Decisions
+public static class Decisions
 {
     /// <summary>This vote decided a matter, and was not voided. A substitute that fails decides nothing.</summary>
     public static bool Decides(Session session, VoteDone done) => done.Voided is null && Parliamentarian.Disposes(session, done.Motion.Kind)
@@ -37,7 +37,7 @@ internal static class Decisions
     /// <summary>The decision that this vote took up again, if it did.</summary>
     public static VoteDone? ReopenedBy(Session session, VoteDone vote) =>
         vote is { Motion: { Kind: MotionKind.Reconsider, Item: { } item }, IsAdopted: true }
-            ? session.Results.LastOrDefault(done => done.IsReconsidered && done.Motion.IsOn(item))
+            ? session.Results.LastOrDefault(done => done.IsReconsidered && done.Motion.IsOn(item) && done.Vote.Vote < vote.Vote.Vote)
             : null;
 
     /// <summary>

@@ -115,9 +115,12 @@ internal static class VotesFold
     /// </summary>
     private static BallotBox HandedOver(BallotBox vote, Session before, MeetingEvent.CheckedIn e)
     {
-        if (before.Roll.Find(e.Seat) is not { Occupant: { } sat } seat || sat == e.Occupant)
+        if (before.Roll.Find(e.Seat) is not { Occupant: { } sat } seat)
             return vote;
         var (key, cast) = (e.Seat.Value, vote.CastBy(seat));
+        // The same person may check in again under a new name or office. The count names them as their ballot does.
+        if (sat == e.Occupant)
+            return vote.HasBallot(e.Seat) && seat.Name != e.Name ? vote with { Former = vote.Former.SetItem(key, cast) } : vote;
         var uncalled =
             vote with { Own = vote.Own.Remove(key), Silent = vote.Silent.Remove(key), Unanswered = vote.Unanswered.Remove(e.Seat) };
         var hasAnInterest = before.IsOut(cast) || before.Top!.Covers.Any(item => before.Roll.IsRecused(cast, item));
