@@ -20,7 +20,9 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
         var stream = watching.Page.GetByRole(AriaRole.Link, new() { Name = "Assembly video" });
         await stream.FocusAsync();
         var hearings = onBill.Page.GetByRole(AriaRole.Region, new() { Name = "Hearings" });
-        var board = onBoard.Page.GetByRole(AriaRole.Region, new() { Name = "Live: Assembly Natural Resources" });
+        // After midnight, last evening's hearing is still live too.
+        var board = onBoard.Page.GetByRole(AriaRole.Region, new() { Name = "Live: Assembly Natural Resources" })
+            .Filter(new() { Has = onBoard.Page.Locator($"a[href^='{hearing}']") });
         await Assertions.Expect(hearings).ToContainTextAsync("Live hearing");
         await Assertions.Expect(board).ToBeVisibleAsync();
 
