@@ -117,7 +117,7 @@ public sealed class SecretBallotTests(Chromium chromium)
         Assert.Equal(404, (await last.Page.APIRequest.GetAsync($"{Election}/election.bel")).Status);
         await Count(second, codes[1]);
         await Press(staff, "Declare the result");
-        await Expect(Part(last, "Result")).ToContainTextAsync("Ballots: 4.");
+        await Expect(Part(last, "Result")).ToContainTextAsync("Ballots: 5, 1 of them for no candidate.");
         var archive = await Download(last);
         var certified = Assert.Single((await KeptLedger.Of(host.Address)).Entries, entry => !entry.Races.IsEmpty);
         Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(archive)), certified.Races[0].Totals!.Archive);

@@ -94,7 +94,8 @@ public static class ResultRules
         var lots = round.Lots.Any(lot => lot.Office == race.Office) ? " A tie was settled by lot." : "";
         var outcome = result.Elected.IsEmpty ? "Nobody was elected." : $"Elected: {StageWords.Names(result.Elected, state.NameOf)}.";
         var counted = round.ContestOf(race, default).IsRanked ? "First choices" : "Votes";
-        return Invariant($"{state.Plan!.Offices[race.Office].Title}, round {round.Number}. Ballots: {result.Cast}. ")
+        var blank = round.Returned > result.Cast ? Invariant($", {round.Returned - result.Cast} of them for no candidate") : "";
+        return Invariant($"{state.Plan!.Offices[race.Office].Title}, round {round.Number}. Ballots: {round.Returned}{blank}. ")
             + $"{counted}: {string.Join("; ", votes)}.{lots} {outcome}";
     }
 

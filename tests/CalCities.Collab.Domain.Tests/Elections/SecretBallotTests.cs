@@ -197,7 +197,7 @@ public sealed class SecretBallotTests
         var second = Counted(closed, 2, 2, 1).Do(Declare).Do(Open with { Round = 2 }).State.Rounds[1].Secret!;
 
         Assert.Equal(("archive", NomineeState.Elected), (won.Rounds[0].ArchiveHash, won.Find(2)!.State));
-        Assert.StartsWith("President, round 1. Ballots: 3.", won.Report, StringComparison.Ordinal);
+        Assert.StartsWith("President, round 1. Ballots: 5, 2 of them for no candidate.", won.Report, StringComparison.Ordinal);
         Assert.Empty(won.Rounds[0].Piles);
         Assert.Equal(["0", "1", "2"], second.Keys.Select(key => key.PublicKey));
         Counted(Closed, 2, 2, 1).Refuses(Declare, ElectionRefusals.LotDue);
