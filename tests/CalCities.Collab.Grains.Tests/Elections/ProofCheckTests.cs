@@ -167,12 +167,11 @@ public sealed class ProofCheckTests : IAsyncLifetime
         await Refused(SecretRefusals.WrongShare, 3, shares[0] with { Share = shares[1].Share });
         await Refused(SecretRefusals.WrongShare, 3, shares[0] with { Share = Keys[0].Decrypt(election.Sum(ballots[..1])) });
         await Do(5, shares[2] with { Share = Keys[2].Spoil(sum) });
-        await Do(4, shares[0]);
-        await Do(4, shares[1]);
         await Do(5, shares[1] with { Share = Keys[1].Spoil(sum) });
+        await Do(4, shares[0]);
         Assert.True((await Grain.Committed()).Rounds[0].Secret is { HasFailedCount: true, Totals: null });
 
-        await Task.WhenAll(Do(3, shares[2]), Do(5, shares[2] with { Share = Keys[2].Spoil(sum) }));
+        await Task.WhenAll(Do(3, shares[2]), Do(4, shares[1]));
         await Do(0, new ElectionCommand.Declare(1));
 
         var round = (await Grain.Committed()).Rounds[0];

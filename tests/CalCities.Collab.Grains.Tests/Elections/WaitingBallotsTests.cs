@@ -22,8 +22,11 @@ public sealed class WaitingBallotsTests
         await host.Join("president");
         await host.Join("president");
         await host.Leave("president");
-        clock.Advance(TimeSpan.FromMinutes(10));
-        Assert.True(waiting.MayBeThere);
+        for (var minute = 0; minute < 5; minute++)
+        {
+            clock.Advance(TimeSpan.FromMinutes(1));
+            Assert.True(waiting.MayBeThere);
+        }
 
         await host.Leave("president");
         Assert.False(waiting.MayBeThere);
