@@ -1,4 +1,3 @@
-using CalCities.Collab.Testing;
 using Microsoft.Extensions.Time.Testing;
 
 namespace CalCities.Collab.Elections;
