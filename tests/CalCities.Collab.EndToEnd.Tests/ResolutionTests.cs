@@ -50,6 +50,7 @@ public sealed class ResolutionTests(Chromium chromium)
         await Approve(host, Eq, "eq-soon", "eq-chair", "eq-member-02");
         await Expect(Part(sponsor, "Trail")).ToContainTextAsync("Next: General Resolutions Committee");
         await Approve(host, Committee, "resolutions-next", "board-member-01", "board-member-02");
+        await Expect(Part(sponsor, "Trail")).Not.ToContainTextAsync("Next: General Resolutions Committee");
         await Expect(Part(sponsor, "Trail")).ToContainTextAsync("Next: General Assembly");
 
         var (mover, seconder) = await OpenTheAssembly(host, president, "Storm drains");

@@ -32,7 +32,7 @@ public sealed record Conference(
                 one => one with { Signatures = one.Signatures.RemoveAll(signature => signature.City == e.City) }),
             ConferenceEvent.Submitted e => view.With(e.Number, one => one with { Submitted = time }),
             ConferenceEvent.FellShort e => view.With(e.Number, one => one with { Submitted = null }),
-            ConferenceEvent.Referred e => view.With(e.Number, one => one with { Referred = time, Committees = e.Committees }),
+            ConferenceEvent.Referred e => view.With(e.Number, one => one with { Referrals = one.Referrals.Add(new(time, e.Committees)) }),
             ConferenceEvent.Withdrawn e => view.With(e.Number,
                 one => one with { Withdrawn = time, IsWithdrawnByStaff = e.By.Duty == Duty.Staff }),
             ConferenceEvent.Restored e => view.With(e.Number, one => one with { Withdrawn = null, IsWithdrawnByStaff = false }),

@@ -13,7 +13,7 @@ public sealed class ConferenceDecider : IDecider<Conference, ConferenceCommand, 
 
     public static Conference Initial => Conference.Unplanned;
 
-    public static int FoldVersion => 1;
+    public static int FoldVersion => 2;
 
     public static Decision<ConferenceEvent> Decide(Conference state, ConferenceCommand command, Circumstances given)
     {

@@ -21,6 +21,10 @@ public sealed record ConferencePlan(
     /// <summary>Twice the cities that California has.</summary>
     public const int MaxCities = 1_000;
 
+    /// <summary>How long before the Assembly <see cref="SignBy"/> was meant to be, for saving again after that meeting has moved.</summary>
+    [Id(12), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? PetitionHours { get; init; }
+
     /// <summary>Rounded up: 10% of 476 cities is 48.</summary>
     [JsonIgnore]
     public int Signatures => new Fraction(PetitionPercent, 100).LeastOf(MemberCities, exceed: false);

@@ -20,12 +20,9 @@ public sealed record ConferenceResolution(int Number, int Version, ResolutionDra
     [Id(6)]
     public DateTimeOffset? Submitted { get; init; }
 
-    [Id(7)]
-    public DateTimeOffset? Referred { get; init; }
-
-    /// <summary>The policy committees that the president referred it to.</summary>
-    [Id(8)]
-    public ImmutableArray<NamedBody> Committees { get; init; } = [];
+    /// <summary>In order. The last one holds.</summary>
+    [Id(16)]
+    public ImmutableList<PresidentsReferral> Referrals { get; init; } = [];
 
     /// <summary>Those that stand, in order.</summary>
     [Id(9)]
@@ -52,6 +49,11 @@ public sealed record ConferenceResolution(int Number, int Version, ResolutionDra
     [Id(15)]
     public bool IsWithdrawnByStaff { get; init; }
 
+    public bool IsReferred => !Referrals.IsEmpty;
+
+    /// <summary>The policy committees that the president referred it to.</summary>
+    public ImmutableArray<NamedBody> Committees => Referrals is [.., var last] ? last.Committees : [];
+
     public string Name => ResolutionText.NameOf(Number);
 
     public string Heading => $"{Name}: {Draft.Title}";
@@ -68,6 +70,9 @@ public sealed record Sponsor(string Name, CityId? City, bool IsCouncil, GroupId?
 
 [GenerateSerializer, Immutable, Alias("conferences.state.signature")]
 public sealed record Signature(CityId City, string CityName, MemberId By, bool IsOnPaper);
+
+[GenerateSerializer, Immutable, Alias("conferences.state.referral")]
+public sealed record PresidentsReferral(DateTimeOffset At, ImmutableArray<NamedBody> Committees);
 
 [GenerateSerializer, Immutable, Alias("conferences.named-body")]
 public sealed record NamedBody(GroupId Group, string Name);

@@ -15,7 +15,7 @@ public static class DraftRules
 
     /// <summary>It is on no docket or agenda, and no body has acted on it.</summary>
     public static bool MayBeReworded(ConferenceResolution resolution) =>
-        resolution is { Referred: null, Placements.IsEmpty: true, Actions.IsEmpty: true }
+        resolution is { IsReferred: false, Placements.IsEmpty: true, Actions.IsEmpty: true }
         && !(resolution is { Draft.IsPetition: true, Submitted: not null });
 
     public static bool MayBeWithdrawn(ResolutionRoute route) => route is { IsOpen: true, WaitsOnAReferral: false };

@@ -59,7 +59,7 @@ public sealed record ResolutionRoute(
             return new(ResolutionStage.Withdrawn, [], changes, []);
         if (resolution.Submitted is null)
             return new(ResolutionStage.Draft, [], changes, []);
-        if (resolution is { Referred: null, Draft.IsPetition: false })
+        if (resolution is { IsReferred: false, Draft.IsPetition: false })
             return new(ResolutionStage.AwaitsReferral, [], changes, []);
         if (review.Action is { Disqualifies: true })
             return new(ResolutionStage.Disqualified, [], changes, []);
@@ -80,13 +80,14 @@ public sealed record ResolutionRoute(
         places.Add(new(plan.Committee, plan.CommitteeMeeting, fromPolicy, share));
         if (reachesAssembly)
             places.Add(new(GroupId.Assembly, plan.AssemblyMeeting, changes, share));
-        var (stage, next) = (review.Action, reachesAssembly) switch
+        (ResolutionStage Stage, ImmutableArray<NamedBody> Next) now = (review.Action, reachesAssembly) switch
         {
-            (null, _) => (ResolutionStage.InResolutionsCommittee, review.Body),
-            (_, true) => (ResolutionStage.BeforeAssembly, assembly),
-            _ => (ResolutionStage.NotApproved, null),
+            (null, true) => (ResolutionStage.InResolutionsCommittee, [review.Body, assembly]),
+            (null, false) => (ResolutionStage.InResolutionsCommittee, [review.Body]),
+            (_, true) => (ResolutionStage.BeforeAssembly, [assembly]),
+            _ => (ResolutionStage.NotApproved, []),
         };
-        return new(stage, next is null ? [] : [next], changes, [.. places])
+        return new(now.Stage, now.Next, changes, [.. places])
         {
             WaitsOnAReferral = waitsOnAReferral,
             Disputed = review.Action is { Approves: true } ? [] : DisputedBy(approvals),

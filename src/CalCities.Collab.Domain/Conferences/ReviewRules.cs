@@ -30,9 +30,11 @@ public static class ReviewRules
             return ConferenceRefusals.Reworded;
         if (resolution.Submitted is null || resolution.Draft.IsPetition)
             return ConferenceRefusals.NotSubmitted;
-        if (resolution.Referred is not null && dropped.Count == 0 && wanted.Length == resolution.Committees.Length)
+        if (resolution.IsReferred && dropped.Count == 0 && wanted.Length == resolution.Committees.Length)
             return ConferenceDecider.Unchanged;
-        if (!MayBeReferred(turn.Plan, resolution) || resolution.Actions.Exists(action => dropped.Contains(action.Body.Group)))
+        // One that only referred it can be dropped, or that referral could keep it from the conference.
+        var dropsAVerdict = resolution.Actions.Exists(action => action.ReferredTo is null && dropped.Contains(action.Body.Group));
+        if (!MayBeReferred(turn.Plan, resolution) || dropsAVerdict)
             return ConferenceRefusals.HasActed;
         if (wanted.Any(group => FactOf(group) is not { Kind: GroupKind.PolicyCommittee, HasEnded: false }))
             return ConferenceRefusals.BadCommittees;

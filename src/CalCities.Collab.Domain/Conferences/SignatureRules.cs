@@ -7,7 +7,7 @@ namespace CalCities.Collab.Conferences;
 public static class SignatureRules
 {
     /// <summary>It is too late once the president has referred it, or a body has acted on it.</summary>
-    public static bool MayChange(ConferenceResolution resolution) => resolution is { Referred: null, Actions.IsEmpty: true };
+    public static bool MayChange(ConferenceResolution resolution) => resolution is { IsReferred: false, Actions.IsEmpty: true };
 
     public static bool IsSponsorsOwn(ConferencePlan plan, ConferenceResolution resolution, CityId city) =>
         !resolution.Draft.IsPetition && !plan.SponsorCounts && resolution.Sponsor.City == city;

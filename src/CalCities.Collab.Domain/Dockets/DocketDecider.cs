@@ -26,6 +26,7 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
             case DocketCommand.Strike c:
                 return given.Actor is not Actor.Person by || DocketRights.Strike.Against(by.Standing.To(new GroupId(given.To.Key))) is not null ? DocketRefusals.OnlyItsKeepers
                     : state.Waiting.All(entry => entry.Entry != c.Entry) ? DocketRefusals.NotWaiting
+                    : state.Waiting.Any(entry => entry.Entry == c.Entry && entry.Item.Resolution is not null) ? DocketRefusals.AwaitsAction
                     : new DocketEvent.Struck(c.Entry, Byline.Of(by.Standing, new GroupId(given.To.Key)));
             case not DocketCommand.Strike when DocketRights.Keep.Against(Relations.Of(given.Actor)) is { } refusal:
                 return refusal;

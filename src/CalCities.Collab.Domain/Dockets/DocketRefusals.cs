@@ -8,4 +8,6 @@ public static class DocketRefusals
     public static readonly Refusal OnlyItsKeepers = new("OnlyItsKeepers", "The chair, vice chair, clerk and staff manage waiting items. Ask one of them.");
     public static readonly Refusal NotWaiting = new("NotWaiting", "That item is no longer waiting: it is on an agenda, or was taken off.");
     public static readonly Refusal Full = new("Full", $"{DocketDecider.MaxWaiting} items are already waiting for an agenda. Schedule a meeting.");
+    public static readonly Refusal AwaitsAction = new("ResolutionAwaitsAction",
+        "A resolution waits until the body acts on it. Schedule a meeting, and it goes on that agenda.");
 }

@@ -66,9 +66,11 @@ public static class ResolutionWords
     public static IEnumerable<TrailStep> Trail(Conference conference, ConferenceResolution resolution)
     {
         List<TrailStep> steps = [.. resolution.Actions.Select(action => new TrailStep(action.At, action.InWords(), action))];
-        var to = string.Join("; ", resolution.Committees.Select(one => one.Name).DefaultIfEmpty(conference.CommitteeName));
-        if (resolution.Referred is { } referred)
-            steps.Insert(0, new(referred, $"The president referred it to {to}."));
+        steps.InsertRange(0,
+            from referral in resolution.Referrals.Index()
+            let to = string.Join("; ", referral.Item.Committees.Select(one => one.Name).DefaultIfEmpty(conference.CommitteeName))
+            let did = referral.Index == 0 ? "referred it" : "changed the referral"
+            select new TrailStep(referral.Item.At, $"The president {did} to {to}."));
         if (resolution.Submitted is { } submitted)
             steps.Insert(0, new(submitted, resolution.Draft.IsPetition ? "It qualified by petition." : "It was submitted."));
         if (resolution.Withdrawn is { } withdrawn)

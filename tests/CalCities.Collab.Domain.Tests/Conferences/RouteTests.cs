@@ -41,6 +41,17 @@ public sealed class RouteTests
     }
 
     [Fact]
+    public void A_committee_that_only_referred_it_can_be_dropped_and_both_referrals_are_kept()
+    {
+        var held = Referred.After(Act(Rt, Verdict.Approve), Act(Eq, null, to: GroupId.Board));
+        var freed = held.Do(new Refer(1, 1, [Rt]), President);
+
+        Assert.Equal([GroupId.Board], held.Route().Next.Select(body => body.Group));
+        Assert.Equal([Committee, Assembly], freed.Route().Next.Select(body => body.Group));
+        Assert.Equal([2, 1], freed.First().Referrals.Select(referral => referral.Committees.Length));
+    }
+
+    [Fact]
     public void Amendments_of_policy_committees_go_forward_together_and_a_disputed_line_is_named()
     {
         var after = Referred.After(

@@ -1,4 +1,5 @@
 using CalCities.Collab.Conferences;
+using CalCities.Collab.Dockets;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
@@ -72,6 +73,44 @@ public sealed class ResolutionMotionTests
         Assert.Empty(News(undecided));
         var ended = undecided.After.Do(Chair, new MeetingCommand.FinishItem()).When(new MeetingCommand.Adjourn(), Chair);
         Assert.Equal([2], ended.Decision.Events.OfType<MeetingEvent.Adjourned>().Single().Unfinished!.Value.Select(item => item.Item));
+    }
+
+    [Fact]
+    public void Nobody_takes_a_resolution_off_an_agenda_or_a_docket_by_hand()
+    {
+        var docket = new FakeAggregate<DocketDecider, DocketView, DocketCommand, DocketEvent>(DocketId.Of(Eq).Stream)
+            .When(new DocketCommand.Enter("r", Listed), By.Rule).After;
+
+        Before(Eq).When(new MeetingCommand.RemoveItem(2), Clerk).ThenRefused(AgendaRefusals.ResolutionStays);
+        docket.When(new DocketCommand.Strike(1), Chair).ThenRefused(DocketRefusals.AwaitsAction);
+    }
+
+    [Theory]
+    [InlineData("eq", GroupKind.PolicyCommittee, true)]
+    [InlineData("eq", GroupKind.ResolutionsCommittee, false)]
+    [InlineData("eq", GroupKind.GeneralAssembly, false)]
+    [InlineData("general-assembly", GroupKind.ResolutionsCommittee, true)]
+    public void Only_the_Assembly_refers_a_resolution_to_a_body_of_the_conference(string from, GroupKind to, bool isAllowed)
+    {
+        var other = new GroupId("other");
+        var moved = Before(new(from)).Knowing(other.Stream, new GroupFact("Other", to))
+            .Do(ChairOf(new(from)), new MeetingCommand.CallItem(2)).WithMotion(Move(Verdict.Approve));
+
+        var refusal = moved.RefusalOf(Clerk, Moves(Ana, MotionKind.Refer, new(null, "", "")) with { RefersTo = other });
+
+        Assert.Equal(isAllowed ? null : ResolutionMotionRules.GoesThereItself, refusal);
+    }
+
+    [Fact]
+    public void What_the_Assembly_has_referred_can_be_referred_back_to_it()
+    {
+        var chair = ChairOf(GroupId.Assembly);
+        var sent = Before(GroupId.Assembly).Knowing(Eq.Stream, EqGroup).Do(chair, new MeetingCommand.CallItem(2))
+            .WithMotion(Move(Verdict.Approve)).WithMotion(Moves(Ana, MotionKind.Refer, new(null, "", "")) with { RefersTo = Eq })
+            .Do(chair, new MeetingCommand.OpenVote(2, VoteMethod.HandCount)).Do(chair, new MeetingCommand.EnterHands(1, 5, 0, 0))
+            .When(new MeetingCommand.CloseVote(1), chair).Decision.Events.OfType<MeetingEvent.ItemSent>();
+
+        Assert.True(Assert.Single(sent).Item.Text.Resolution!.MayBeReferred(Eq, GroupKind.GeneralAssembly));
     }
 
     [Fact]

@@ -65,6 +65,8 @@ internal static class AgendaRules
             return refusal;
         if (AgainstChanging(turn, c.Item) is { } taken)
             return taken;
+        if (turn.Plan.Find(c.Item)!.Text.Resolution is not null)
+            return AgendaRefusals.ResolutionStays;
         return new MeetingEvent.ItemRemoved(c.Item);
     }
 

@@ -32,6 +32,8 @@ internal static class MotionRules
         var to = ReferralRules.DestinationOf(turn, c);
         if (to is null && c.Kind is MotionKind.Refer or MotionKind.Postpone)
             return c.Kind == MotionKind.Refer ? MeetingRefusals.NoSuchBody : MeetingRefusals.NoSuchLaterMeeting;
+        if (ReferralRules.Against(turn, to) is { } misdirected)
+            return misdirected;
         var typed = to is null ? WordsOf(session, c) : ReferralRules.WordsOf(turn, to, c.Words.Text);
         if ((onResolution ?? Cleaned.Words(typed)) is not { } words)
             return MeetingRefusals.BadWords;

@@ -19,6 +19,15 @@ internal static class ReferralRules
         _ => null,
     };
 
+    /// <summary>Why the item that is up can't go to a destination that takes other items.</summary>
+    public static Refusal? Against(Turn turn, Destination? to)
+    {
+        if (to is not { Meeting: null } || turn.Plan.Find(turn.Session.Item!.Value)!.Text.Resolution is not { } resolution)
+            return null;
+        var kind = turn.Given.Fact<GroupFact>(to.Group.Stream)!.Kind;
+        return resolution.MayBeReferred(turn.Plan.Group, kind) ? null : ResolutionMotionRules.GoesThereItself;
+    }
+
     /// <summary>The rules write where the item goes, so words and effect can't disagree. What the mover typed follows.</summary>
     public static MotionWords WordsOf(Turn turn, Destination to, string instructions)
     {
@@ -36,21 +45,23 @@ internal static class ReferralRules
         if (plan.Subject(number) is not { } item)
             return [];
         if (to.Meeting is null)
-            item = item with { Source = null, Text = Referred(item.Text, new(plan.GroupName, done.Motion.Words.Text)) };
+            item = item with { Source = null, Text = Referred(item.Text, plan.Group, new(plan.GroupName, done.Motion.Words.Text)) };
         if (done.Voided is not null)
             return [new MeetingEvent.ItemRecalled(done.Vote.Vote, item, to, plan.Group)];
         return [new MeetingEvent.ItemSent(done.Vote.Vote, item, to, plan.Group, turn.Byline)];
     }
 
     /// <summary>What was recommended or proposed to this body is not put to the other.</summary>
-    private static ItemText Referred(ItemText text, Referral referral) => text with
+    private static ItemText Referred(ItemText text, GroupId from, Referral referral) => text with
     {
         Kind = ItemKind.Action,
         Recommends = null,
         Print = null,
         Proposed = null,
         Referral = referral,
-        Resolution = text.Resolution is { } resolution ? resolution with { MayDisqualify = false } : null,
+        Resolution = text.Resolution is { } resolution
+            ? resolution with { MayDisqualify = false, IsPastAssembly = resolution.IsPastAssembly || from == GroupId.Assembly }
+            : null,
     };
 
     private static Destination? OtherBody(Turn turn, GroupId group)

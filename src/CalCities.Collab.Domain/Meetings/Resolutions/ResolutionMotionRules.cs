@@ -30,6 +30,9 @@ public static class ResolutionMotionRules
 
     public static readonly Refusal AllStruck = new("AllLinesStruck", "That strikes every line. Vote against the resolution instead.");
 
+    public static readonly Refusal GoesThereItself = new("ResolutionGoesThereItself",
+        "A resolution reaches the Resolutions Committee and the General Assembly without a referral. Vote on it, and it goes on.");
+
     /// <summary>The words as they are recorded, or why they can't be moved.</summary>
     internal static (MotionWords? Words, Refusal? Refusal) Worded(Turn turn, MotionKind kind, ResolutionMotion moved)
     {

@@ -16,6 +16,10 @@ public sealed record ResolutionText(
 {
     private const string NoticePrefix = "conference:";
 
+    /// <summary>The General Assembly has referred it, so the conference puts it on no more agendas.</summary>
+    [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsPastAssembly { get; init; }
+
     [JsonIgnore]
     public string Name => NameOf(Number);
 
@@ -28,6 +32,10 @@ public sealed record ResolutionText(
     public static string SourceOf(ConferenceId conference, int number) => FormattableString.Invariant($"resolution:{conference}:{number}");
 
     public static bool IsNotice(AgendaItem item) => item.Source?.StartsWith(NoticePrefix, StringComparison.Ordinal) == true;
+
+    /// <summary>The conference brings it to its own two bodies. A referral there would add a second item, or come too late.</summary>
+    public bool MayBeReferred(GroupId from, GroupKind to) =>
+        IsPastAssembly || from == GroupId.Assembly || to is not (GroupKind.GeneralAssembly or GroupKind.ResolutionsCommittee);
 
     public ImmutableArray<Verdict> Verdicts(GroupId body)
     {
