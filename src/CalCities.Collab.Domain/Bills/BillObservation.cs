@@ -127,11 +127,11 @@ public sealed partial record BillAction(
     /// <summary>Runs of blanks are an artefact of the Legislature's forms ("Com. on  PUB. S.").</summary>
     public static string Collapse(string text) => Blanks().Replace(text, " ").Trim();
 
-    [GeneratedRegex(@"\s*\(Page [0-9]+\.?\)|\s+Page [0-9]+\.", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"(?<!\s)(?:\s*\(Page [0-9]+\.?\)|\s+Page [0-9]+\.)", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Page();
 
     /// <summary>Blanks that are more than one, or another than a blank: most texts have none, and stay the string that they are.</summary>
-    [GeneratedRegex(@" \s+|[^\S ]\s*", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@" \s+|[^\S ]\s*", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Blanks();
 }
 

@@ -13,8 +13,9 @@ public sealed partial record BillText(string Title, string Relating, ImmutableAr
     /// <summary>What a relating clause names, without the appropriation, urgency or date that often follow it: those come and go while the bill stays the same.</summary>
     public static string TopicOf(string relating) => Riders().Replace(relating, "").Trim();
 
-    [GeneratedRegex(@",?\s*(?:and )?(?:making an appropriation|declaring the urgency|calling an election|to take effect immediately)\b.*\z",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.Singleline, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"(?:,|(?<!\s))\s*(?:and )?"
+        + @"(?:making an appropriation|declaring the urgency|calling an election|to take effect immediately)\b.*\z",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.Singleline, Timeout.Infinite)]
     private static partial Regex Riders();
 }
 

@@ -76,14 +76,14 @@ public sealed partial record ResolutionDraft(string Title, string Text, bool IsP
     [GeneratedRegex(
         @"\A((WHEREAS|Whereas|RESOLVED|Resolved|NOW|Now|THEREFORE|Therefore|BE IT|Be it|FURTHER|Further)\b"
         + @"|\(?([A-Za-z]|[ivxIVX]{2,5}|[0-9]{1,3})[.)] )",
-        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Opening();
 
     [GeneratedRegex("""([.:;!?][”’")]*|; (and|or)(,? be it( further)?)?,?)\z""",
-        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Ending();
 
     /// <summary>Word copies its bullets as characters of the Symbol and Wingdings fonts.</summary>
-    [GeneratedRegex(@"\A[-*•·\uF0B7\uF0A7] ", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\A[-*•·\uF0B7\uF0A7] ", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Bullet();
 }

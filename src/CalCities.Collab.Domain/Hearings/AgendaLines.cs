@@ -14,6 +14,6 @@ public static partial class AgendaLines
     }
 
     [GeneratedRegex(@"\b(?:room|rm|capitol|chambers?|hall|building|center|auditorium|university|college|street|avenue|boulevard|blvd)\b",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, Timeout.Infinite)]
     private static partial Regex Place();
 }

@@ -39,14 +39,15 @@ public static partial class HearingClock
 
     /// <summary>A time at the start without a.m. or p.m.: "10", "13:30", "1:30 or upon adjournment", "9-11 a.m.".</summary>
     [GeneratedRegex(@"\A\s*(?<hour>[0-9]{1,2})(?:[:.](?<minute>[0-5][0-9]))?(?=\s*(?:\z|[,;(\p{Pd}]|(?:to|or|until|upon|pt|pacific)\b))",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, Timeout.Infinite)]
     private static partial Regex Bare();
 
     [GeneratedRegex(@"(?<![0-9:]|[0-9]\.)(?<hour>1[0-2]|0?[1-9])(?:[:.](?<minute>[0-5][0-9]))?\s*(?<half>[ap])\.?\s?m\b|\bnoon\b",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, Timeout.Infinite)]
     private static partial Regex Time();
 
     /// <summary>"Upon adjournment of the 9 a.m. hearing" is not at nine.</summary>
-    [GeneratedRegex(@"\A\s*(?:[0-9]+ minutes )?(?:upon|after|following)\b", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\A\s*(?:[0-9]+ minutes )?(?:upon|after|following)\b",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, Timeout.Infinite)]
     private static partial Regex After();
 }

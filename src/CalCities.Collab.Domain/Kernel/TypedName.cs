@@ -71,6 +71,6 @@ public static partial class TypedName
         PlainText.Line(text).Replace('’', '\'').Replace('‘', '\'').Replace('“', '"').Replace('”', '"');
 
     [GeneratedRegex(@"\b(the )?(city( (and|&) county)?|town) of\b|, ?(ca|calif|california)\.?( [0-9]{5})?$|<[^<>@]*@[^<>]*>",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Trimmings();
 }

@@ -73,6 +73,6 @@ public static partial class LetterText
 
     private static string NameIn(Match match) => PlainText.Spaced(match.Groups[1].Value);
 
-    [GeneratedRegex(@"\{([^{}\n]*[^{}\s][^{}\n]*)\}", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\{([^\S\n]*[^{}\s][^{}\n]*)\}", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Field();
 }

@@ -102,17 +102,18 @@ public static partial class Outline
 
     private static int LevelOf(string line) => line.TrimStart('#') is [' ', ..] words ? line.Length - words.Length : 0;
 
-    [GeneratedRegex(@"\A(?i:Article|Chapter) ([IVXL]+|[0-9]+)([\s.:–—-]+[A-Z].{0,100}[^.])?\z", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex(@"\A(?i:Article|Chapter) ([IVXL]+|[0-9]+)([\s.:–—-]+[A-Z].{0,100}[^.])?\z",
+        RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex NamedChapter();
 
-    [GeneratedRegex(@"\A[-*•·\uF0B7]\s+", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\A[-*•·\uF0B7]\s+", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Bullet();
 
     /// <summary>"(a)", "iv.", "2)", "4.1 Dues", "Section 3", "§ 3".</summary>
     [GeneratedRegex(@"\A(\(?([A-Za-z]|[ivxIVX]{2,5}|[0-9]{1,3})(\)|\.\s)|[0-9]+(\.[0-9]+)+\.?\s+[A-Z]|(Section|SECTION|Sec\.|§) ?[0-9])",
-        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+        RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Clause();
 
-    [GeneratedRegex("""[.!?][”’")*]*\z""", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("""[.!?][”’")*]*\z""", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex SentenceEnd();
 }

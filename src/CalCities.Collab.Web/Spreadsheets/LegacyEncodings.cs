@@ -40,6 +40,6 @@ internal static partial class LegacyEncodings
     /// dash or quote between small letters, unless it is an English apostrophe.
     /// </summary>
     [GeneratedRegex(@"[^\x00-\x7FÀ-ÖØ-öø-ÿ‘’“”–—\u00A0]|\p{Ll}[À-Þ]|\A[À-Þ]\z|[ß-ÿ]\p{Lu}"
-        + @"|\p{L}[‘“”–—]\p{Ll}|\p{Ll}[–—]\z|\p{L}’(?!(s|t|ll|re)\b)\p{Ll}", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
+        + @"|\p{L}[‘“”–—]\p{Ll}|\p{Ll}[–—]\z|\p{L}’(?!(s|t|ll|re)\b)\p{Ll}", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Misspelled();
 }

@@ -109,9 +109,9 @@ internal static partial class Sheets
             (lines.Count(line => line.Contains(sign, StringComparison.Ordinal)), sign == '\t' ? Sample : unquoted.AsSpan().Count(sign)));
     }
 
-    [GeneratedRegex("\\A\"?sep=([,;|\t])\"?[,;]*\n", RegexOptions.IgnoreCase, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("\\A\"?sep=([,;|\t])\"?[,;]*\n", RegexOptions.IgnoreCase, Timeout.Infinite)]
     private static partial Regex Hint();
 
-    [GeneratedRegex("\"[^\"]*\"", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("\"[^\"]*\"", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Quoted();
 }

@@ -159,6 +159,6 @@ internal sealed partial class Workbooks
     }
 
     /// <summary>A "d" or "y" outside of quotes and brackets.</summary>
-    [GeneratedRegex(@"\A(""[^""]*""|\[[^\]]*\]|\\.|[^""\[\\dyDY])*[dyDY]", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\A(""[^""]*""|\[[^\]]*\]|\\.|[^""\[\\dyDY])*[dyDY]", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex DayOrYear();
 }

@@ -61,9 +61,9 @@ internal static partial class TypedLinks
 
     /// <summary>Only the usual endings: "report.pdf" is no site.</summary>
     [GeneratedRegex(@"\A(www\.[a-z0-9.-]+|[a-z0-9.-]+\.(gov|org|com|edu|net|us))([/?#]|\z)",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Website();
 
-    [GeneratedRegex(@"\A[\w.+'-]+@[\w-]+\.[\w.-]+\z", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\A[\w.+'-]+@[\w-]+\.[\w.-]+\z", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Mailbox();
 }

@@ -57,8 +57,8 @@ public sealed partial class SourcesTests
                      select file.Path);
 
     [Fact]
-    public void No_test_gives_a_regular_expression_a_time_limit() =>
-        Assert.Empty(from file in Files("tests", ".cs")
+    public void No_test_or_rule_gives_a_regular_expression_a_time_limit() =>
+        Assert.Empty(from file in Files("tests", ".cs").Concat(Files("src/CalCities.Collab.Domain", ".cs"))
                      where TimedPattern().IsMatch(file.Text)
                      select file.Path);
 
