@@ -108,7 +108,7 @@ internal static class MinutesText
         if (done.Vote.TakenOnPaper is { } taken)
             yield return PaperPart.Plain($"Taken on paper, {Pacific.DateAndTime(taken)}, and entered from the sheet.");
         if (done.Voided is { } reason)
-            yield return PaperPart.Plain($"Voided: {MinutesWords.Ended(reason)} Its ballots count nowhere.");
+            yield return PaperPart.Plain($"Voided: {reason} Its ballots count nowhere.");
         if (done.Voided is null)
             yield return PaperPart.Plain(MotionText.Meaning(plan, session, done));
         foreach (var sentence in ResultWords.WhyOf(session, done))

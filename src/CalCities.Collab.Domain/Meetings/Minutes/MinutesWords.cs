@@ -4,7 +4,7 @@ using CalCities.Collab.Kernel;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>The small phrases that all parts of the action minutes share.</summary>
-public static class MinutesWords
+internal static class MinutesWords
 {
     /// <summary>With a period, unless it has its own.</summary>
     public static string Ended(string text) => text.TrimEnd('”', '"', ')') is [.., '.' or '!' or '?'] ? text : $"{text}.";
