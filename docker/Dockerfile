@@ -1,7 +1,7 @@
 # One host of the hub. Build from the solution's folder: docker build -f docker/Dockerfile -t calcities-collab .
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
-COPY .editorconfig Directory.Build.props Directory.Packages.props global.json ./
+COPY .editorconfig Directory.Build.props Directory.Build.targets Directory.Packages.props global.json ./
 COPY src src
 # The program serves these at /help.
 COPY docs/use docs/use

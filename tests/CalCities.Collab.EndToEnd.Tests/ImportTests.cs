@@ -9,7 +9,7 @@ namespace CalCities.Collab;
 /// <summary>The program's command "import", as whoever runs it meets it.</summary>
 public sealed class ImportTests : IDisposable
 {
-    private static readonly string Extract = Path.Combine(Repository.Root, "tests", "CalCities.Collab.Grains.Tests", "Bills", "extract");
+    private static readonly string Extract = Bills.ExtractFolder.Original;
 
     private readonly string folder = Directory.CreateTempSubdirectory("collab-import-").FullName;
 

@@ -30,7 +30,7 @@ public sealed partial class SourcesTests
     [Fact]
     public void Markup_is_made_in_three_places_and_from_peoples_text_in_one() =>
         Assert.Equal(
-            ["src/CalCities.Collab.Web/Shell/ThemeStyles.cs", "src/CalCities.Collab.Web/Threads/PostText.cs", "src/CalCities.Collab.Web/Threads/SharedPost.cs"],
+            ["src/CalCities.Collab.Web/Platform/Shell/ThemeStyles.cs", "src/CalCities.Collab.Web/Debate/Threads/PostText.cs", "src/CalCities.Collab.Web/Debate/Threads/SharedPost.cs"],
             from file in Files("src", ".cs", ".razor")
             where RawMarkup().IsMatch(file.Text)
             orderby file.Path
@@ -52,7 +52,7 @@ public sealed partial class SourcesTests
     /// <summary>The parameter is the room when the press arrives, which on a slow line is not the one that was pressed on.</summary>
     [Fact]
     public void A_meetings_buttons_send_from_the_room_that_they_were_drawn_with() =>
-        Assert.Empty(from file in Files("src/CalCities.Collab.Web/Meetings", ".razor")
+        Assert.Empty(from file in Files("src/CalCities.Collab.Web/Governance/Meetings", ".razor")
                      where file.Text.Contains("Room.Send(", StringComparison.Ordinal)
                      select file.Path);
 

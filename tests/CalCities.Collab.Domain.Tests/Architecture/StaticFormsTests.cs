@@ -35,14 +35,14 @@ public sealed partial class StaticFormsTests
     public void No_page_reads_a_form_by_itself() =>
         Assert.Equal(["Desks/DeskPlace.cs 1", "Hosting/FormLimits.cs 2", "Shell/StaticPage.cs 1"], Uses(FormReading()));
 
-    /// <summary>Each file of the web project that has matches, with their number.</summary>
+    /// <summary>Each file of the web project that has matches, named without its area, with their number.</summary>
     private static string[] Uses(Regex pattern)
     {
         const string Web = "src/CalCities.Collab.Web";
         var uses = from file in SourcesTests.Files(Web, ".cs", ".razor")
                    let count = pattern.Count(file.Text)
                    where count > 0
-                   select FormattableString.Invariant($"{file.Path[(Web.Length + 1)..].Replace('\\', '/')} {count}");
+                   select FormattableString.Invariant($"{string.Join('/', file.Path.Split('/', '\\')[3..])} {count}");
         return [.. uses.Order(StringComparer.Ordinal)];
     }
 

@@ -13,7 +13,8 @@ public sealed class ExtractFolder : IDisposable
             File.Copy(file, System.IO.Path.Combine(Path, System.IO.Path.GetFileName(file)));
     }
 
-    public static string Original { get; } = System.IO.Path.Combine(Repository.Root, "tests", "CalCities.Collab.Grains.Tests", "Bills", "extract");
+    public static string Original { get; } =
+        System.IO.Path.Combine(Repository.Root, "tests", "CalCities.Collab.Grains.Tests", "Legislation", "Bills", "extract");
 
     public string Path { get; } = System.IO.Path.Combine(System.IO.Path.GetTempPath(), $"extract-{Guid.NewGuid():n}");
 

@@ -23,7 +23,7 @@ public sealed class ReleasedMinutesTests : IDisposable
         using (var file = File.OpenRead(Path.Combine(tests, "CalCities.Collab.Testing", "released", commit, archive)))
         using (var packed = new GZipStream(file, CompressionMode.Decompress))
             TarFile.ExtractToDirectory(packed, folder.FullName, overwriteFiles: false);
-        var golden = Path.Combine(tests, "CalCities.Collab.Web.Tests", "Meetings", "golden", $"minutes-{commit}.txt");
+        var golden = Path.Combine(tests, "CalCities.Collab.Web.Tests", "Governance", "Meetings", "golden", $"minutes-{commit}.txt");
 
         Assert.Equal(File.ReadAllText(golden).ReplaceLineEndings("\n"), StoredMinutes.Of(Path.Combine(folder.FullName, "hub.db")));
         foreach (var view in StoredMinutes.Views(Path.Combine(folder.FullName, "hub.db")))

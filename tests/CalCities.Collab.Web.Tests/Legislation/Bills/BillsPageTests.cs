@@ -138,7 +138,7 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
 
     private string Address => Services.GetRequiredService<NavigationManager>().Uri;
 
-    private async Task Import() => await BillImport.Of(hub.Services).Run(Path.Combine(Repository.Root, "tests", "CalCities.Collab.Grains.Tests", "Bills", "extract"));
+    private async Task Import() => await BillImport.Of(hub.Services).Run(ExtractFolder.Original);
 
     private async Task<IRenderedComponent<BillsPage>> Open(string address, string summary)
     {

@@ -137,8 +137,12 @@ internal static class Migrations
     private static IEnumerable<(string Name, string Sql)> Files(string folder)
     {
         var assembly = Assembly.GetExecutingAssembly();
-        var prefix = $"{typeof(Migrations).Namespace}.Migrations.{folder}.";
-        foreach (var name in assembly.GetManifestResourceNames().Where(name => name.StartsWith(prefix, StringComparison.Ordinal)))
+        // The project file names these resources, so they don't depend on where the folder is.
+        var prefix = $"migrations.{folder}.";
+        var names = Array.FindAll(assembly.GetManifestResourceNames(), name => name.StartsWith(prefix, StringComparison.Ordinal));
+        if (names.Length == 0)
+            throw new InvalidOperationException($"This build has no migrations named {prefix}*.");
+        foreach (var name in names)
         {
             using var file = new StreamReader(assembly.GetManifestResourceStream(name)!);
             yield return (name[prefix.Length..], file.ReadToEnd());

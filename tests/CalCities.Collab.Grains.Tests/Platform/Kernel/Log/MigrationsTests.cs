@@ -111,7 +111,7 @@ public sealed class MigrationsTests
     {
         static IEnumerable<string> Files(string folder) =>
             from name in typeof(IEventStore).Assembly.GetManifestResourceNames()
-            where name.Contains($".Migrations.{folder}.", StringComparison.Ordinal)
+            where name.Contains($"migrations.{folder}.", StringComparison.Ordinal)
             select name[(name.IndexOf($".{folder}.", StringComparison.Ordinal) + folder.Length + 2)..] into name
             orderby name
             select name;
