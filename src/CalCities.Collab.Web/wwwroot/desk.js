@@ -1,4 +1,8 @@
-// Hands the browser a file that a desk has made.
+/**
+ * Hands the browser a file that a desk has made.
+ * @param {string} name
+ * @param {{ arrayBuffer(): Promise<ArrayBuffer> }} stream
+ */
 export async function save(name, stream) {
     const type = name.endsWith('.csv') ? 'text/csv' : 'application/octet-stream';
     const href = URL.createObjectURL(new Blob([await stream.arrayBuffer()], { type }));
@@ -6,7 +10,10 @@ export async function save(name, stream) {
     setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
-// Puts a desk's filter, order and page into the address, without a new step for the Back button.
+/**
+ * Puts a desk's filter, order and page into the address, without a new step for the Back button.
+ * @param {[name: string, value: string | null][]} fields
+ */
 export function remember(fields) {
     const address = new URL(location.href);
     for (const [name, value] of fields) {
