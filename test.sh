@@ -60,7 +60,6 @@ postgres_bin() {
 missing_packages() {
   has chromium-headless-shell || has chromium || has chromium-browser || has google-chrome || echo chromium-headless-shell fonts-liberation
   [ -n "$COLLAB_TEST_POSTGRES$(postgres_bin)" ] || echo postgresql
-  [ -f /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ] || echo fonts-dejavu-core
   [ -f /usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf ] || echo fonts-noto-core
   [ -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ] || echo fonts-noto-cjk
   [ $suite != default ] || [ ${#arguments[@]} -gt 0 ] || return 0

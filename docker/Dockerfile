@@ -9,8 +9,8 @@ COPY docs/pictures docs/pictures
 RUN dotnet publish src/CalCities.Collab.Web -c Release -o /app
 
 FROM mcr.microsoft.com/dotnet/aspnet:10.0
-# The fonts of PDF files: DejaVu, and Noto for names in other scripts.
-RUN apt-get update && apt-get install -y --no-install-recommends fonts-dejavu-core fonts-noto-core fonts-noto-cjk \
+# For names in PDF files whose scripts the hub's own font lacks.
+RUN apt-get update && apt-get install -y --no-install-recommends fonts-noto-core fonts-noto-cjk \
   && rm -rf /var/lib/apt/lists/*
 COPY --from=build /app /app
 # Without a connection string the log is data/collab.db below this folder: give it a volume.

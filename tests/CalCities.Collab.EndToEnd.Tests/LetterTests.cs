@@ -14,7 +14,6 @@ public sealed partial class LetterTests(DemonstrationHub hub, Chromium chromium)
     [Fact, Journey]
     public async Task An_official_fills_finishes_downloads_and_sends_a_letter_and_staff_see_the_count_rise()
     {
-        Needs.Fonts();
         await using var staff = await chromium.Visit(hub.Address);
         await staff.SignIn("staff", $"/letters/{Bill}");
         var sum = staff.Page.Locator(".sum b");

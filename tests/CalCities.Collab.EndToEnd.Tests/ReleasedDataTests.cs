@@ -137,7 +137,6 @@ public sealed class ReleasedDataTests(Chromium chromium)
 
     private static async Task HasPdf(Visitor visitor, string address)
     {
-        Needs.Fonts();
         await using var file = await visitor.Page.APIRequest.GetAsync(address);
         Assert.StartsWith("%PDF-", await file.TextAsync(), StringComparison.Ordinal);
     }

@@ -10,7 +10,6 @@ namespace CalCities.Collab;
 public static class Needs
 {
     private static readonly string? Server = Environment.GetEnvironmentVariable("COLLAB_TEST_POSTGRES");
-    private static readonly Lazy<PaperFonts?> FoundFonts = new(() => HasFont("DejaVuSans.ttf") ? PaperFonts.Find(null) : null);
 
     public static bool HasPostgres => !string.IsNullOrEmpty(Server);
 
@@ -31,24 +30,13 @@ public static class Needs
         return path;
     }
 
-    /// <summary>The fonts that PDF files are written with.</summary>
-    internal static PaperFonts Fonts()
-    {
-        Assert.SkipWhen(FoundFonts.Value is null, "Install the DejaVu fonts (fonts-dejavu-core).");
-        return FoundFonts.Value;
-    }
-
-    /// <summary>The same, with the fonts for other scripts.</summary>
+    /// <summary>The fonts of PDF files, with the system's for other scripts.</summary>
     internal static PaperFonts FontsOfAllScripts()
     {
         Assert.SkipUnless(
             File.Exists("/usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf")
             && File.Exists("/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc"),
             "Install the Noto fonts (fonts-noto-core and fonts-noto-cjk).");
-        return Fonts();
+        return PaperFonts.Shipped;
     }
-
-    private static bool HasFont(string file) =>
-        Directory.Exists("/usr/share/fonts")
-        && Directory.EnumerateFiles("/usr/share/fonts", file, new EnumerationOptions { RecurseSubdirectories = true }).Any();
 }

@@ -8,7 +8,6 @@ using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Microsoft.AspNetCore.Components;
-using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -30,7 +29,6 @@ public abstract class PagesOnAHub : BunitContext, IAsyncLifetime
         Services.AddSingleton(new LiveTopics(new ClusterSource(Hub.Grains), TimeProvider.System, NullLogger<LiveTopics>.Instance)).AddScoped<CircuitLine>();
         Services.AddSingleton(Hub.Door).AddSingleton(Hub.Grains).AddSingleton(TimeProvider.System);
         Services.AddQueries(Hub.Services);
-        Services.AddSingleton(new Papers.PaperPress(new ConfigurationBuilder().Build()));
         ComponentFactories.AddStub<Meetings.KeptBallot>();
         // Every room that a clerk opens starts it, some time after its first rendering.
         JSInterop.SetupModule("./roll-call.js").SetupModule("start", _ => true).Mode = JSRuntimeMode.Loose;

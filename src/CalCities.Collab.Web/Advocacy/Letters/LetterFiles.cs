@@ -25,11 +25,10 @@ public static class LetterFiles
         Map("letter.pdf", "application/pdf", (paper, press) => press.Print(paper));
         Map("letter.docx", "application/vnd.openxmlformats-officedocument.wordprocessingml.document", (paper, _) => PaperWord.Of(paper));
 
-        void Map(string file, string type, Func<Paper, PaperPress, byte[]?> bytes) =>
+        void Map(string file, string type, Func<Paper, PaperPress, byte[]> bytes) =>
             app.MapGet($"/letters/{{bill}}/{{city}}/{{number}}/{file}", async (HttpContext http, LiveTopics topics, PaperPress press, TimeProvider clock, string bill, string city, string number) =>
                 await Look(topics, http, CityLettersId.Of(new(city), new(bill)), number, clock) is not { } paper ? Results.Text(LetterRefusals.NoSuchLetter.Sentence, statusCode: StatusCodes.Status404NotFound)
-                : bytes(paper, press) is { } written ? Results.File(written, type, $"{bill}-{city}-{file}")
-                : Results.Text(PaperFonts.Missing, statusCode: StatusCodes.Status503ServiceUnavailable));
+                : Results.File(bytes(paper, press), type, $"{bill}-{city}-{file}"));
 
         // The form is what carries the antiforgery token; a GET would let another site make the hub work.
         app.MapPost("/letters/{bill}/record", async (HttpContext http, IFormCollection form, LetterQueries letters, LiveTopics topics, PaperPress press, IAudit audit, TimeProvider clock, string bill) =>
@@ -43,10 +42,10 @@ public static class LetterFiles
             await using var held = new HeldBack(http.Response.Body);
             await using (var zip = await ZipArchive.CreateAsync(held, ZipArchiveMode.Create, leaveOpen: true, entryNameEncoding: null, http.RequestAborted))
             {
-                await Write(zip, "letters.csv", Table(sent, press.IsAbleTo), http.RequestAborted);
+                await Write(zip, "letters.csv", Table(sent), http.RequestAborted);
                 foreach (var row in sent)
                     if (await Look(topics, http, CityLettersId.Of(row.City, row.Bill), row.Letter.ToString(CultureInfo.InvariantCulture), clock) is { } paper)
-                        await Write(zip, FileOf(row, press.IsAbleTo), press.Print(paper) ?? PaperWord.Of(paper), http.RequestAborted);
+                        await Write(zip, FileOf(row), press.Print(paper), http.RequestAborted);
             }
 
             await held.FlushAsync(http.RequestAborted);
@@ -77,9 +76,9 @@ public static class LetterFiles
         return await library.WithCited(PaperOf(found, measure, against, clock.GetUtcNow(), copies));
     }
 
-    private static string FileOf(LetterRow row, bool asPdf) => string.Create(CultureInfo.InvariantCulture, $"{row.City}-{row.Letter}.{(asPdf ? "pdf" : "docx")}");
+    private static string FileOf(LetterRow row) => string.Create(CultureInfo.InvariantCulture, $"{row.City}-{row.Letter}.pdf");
 
-    private static byte[] Table(ImmutableArray<LetterRow> sent, bool asPdf)
+    private static byte[] Table(ImmutableArray<LetterRow> sent)
     {
         using var bytes = new MemoryStream();
         bytes.Write("\uFEFF"u8);   // spreadsheets take a file without it for another encoding
@@ -88,7 +87,7 @@ public static class LetterFiles
             writer.WriteRecord(["city", "county", "division", "bill", "position", "own_position", "to", "sent_on", "marked_by", "file"]);
             foreach (var row in sent)
             {
-                string[] fields = [row.CityName, row.County, row.Division.Value, row.Number, MotionText.Of(row.Position), row.IsOwn ? "yes" : "no", row.Name, row.On?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) ?? "", row.By, FileOf(row, asPdf)];
+                string[] fields = [row.CityName, row.County, row.Division.Value, row.Number, MotionText.Of(row.Position), row.IsOwn ? "yes" : "no", row.Name, row.On?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) ?? "", row.By, FileOf(row)];
                 writer.WriteRecord([.. fields.Select(Spreadsheet.Guarded)]);
             }
         }

@@ -31,7 +31,7 @@ internal sealed class SetupCheck(IConfigurationRoot settings, TimeProvider clock
         if (SettingsCheck.Problems(settings).ToList() is { Count: > 0 } problems)
             return [new("Settings", Verdict.Problem, [.. problems, .. SettingsCheck.Slips(settings)])];
         var (mail, proxy, stored) = (OfMail(cancel), ProxyCheck.Run(settings, cancel), OfDatabase(cancel));
-        return [OfSettings(), .. await stored, await mail, await proxy, OfFonts()];
+        return [OfSettings(), .. await stored, await mail, await proxy, .. OfFonts()];
     }
 
     /// <summary>Null when the mail server took it; otherwise why not.</summary>
@@ -135,14 +135,15 @@ internal sealed class SetupCheck(IConfigurationRoot settings, TimeProvider clock
         return new("Email", Verdict.Good, $"{mail.Host} answers on port {mail.Port}. Bounces go to {mail.From}.");
     }
 
-    private Finding OfFonts()
+    private Finding[] OfFonts()
     {
-        if (PackagedService.IsUsed(settings) && settings["Papers:Fonts"] is { Length: > 0 } folder
-            && PackagedService.AgainstReading("Papers:Fonts", folder) is { } closed)
-            return new("PDF files", Verdict.Problem, closed);
-        return new PaperPress(settings).IsAbleTo
-            ? new("PDF files", Verdict.Good, "Their font is installed.")
-            : new("PDF files", Verdict.Check, "No font was found, so there are only Word files. Install fonts-dejavu-core.");
+        if (settings["Papers:Fonts"] is not { Length: > 0 } folder)
+            return [];
+        if (PackagedService.IsUsed(settings) && PackagedService.AgainstReading("Papers:Fonts", folder) is { } closed)
+            return [new("PDF files", Verdict.Problem, closed)];
+        if (PaperFonts.Find(folder, []) is null)
+            return [new("PDF files", Verdict.Check, $"Papers:Fonts is ignored: {folder} has neither DejaVu Sans nor Liberation Sans.")];
+        return [new("PDF files", Verdict.Good, $"They use the fonts in {folder}.")];
     }
 
     private static string Utc(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);

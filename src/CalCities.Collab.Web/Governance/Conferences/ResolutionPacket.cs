@@ -13,7 +13,7 @@ internal static class ResolutionPacket
 {
     private const string Word = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
 
-    /// <summary>Anyone may ask for it, so it is made once for each state of the conference. Empty where there are no fonts.</summary>
+    /// <summary>Anyone may ask for it, so it is made once for each state of the conference.</summary>
     private static readonly Memo<string, byte[]> Files = new();
 
     public static void MapConferences(this WebApplication app)
@@ -21,15 +21,13 @@ internal static class ResolutionPacket
         Map("pdf", "application/pdf", (paper, http) => http.RequestServices.GetRequiredService<PaperPress>().Print(paper));
         Map("docx", Word, (paper, _) => PaperWord.Of(paper, hasPageNumbers: true));
 
-        void Map(string ending, string type, Func<Paper, HttpContext, byte[]?> make) => app.MapGet(
+        void Map(string ending, string type, Func<Paper, HttpContext, byte[]> make) => app.MapGet(
             $"/resolutions/{{id}}/packet.{ending}",
             async (HttpContext http, LiveTopics topics, string id) =>
             {
                 if (await topics.Conference(id, viewer: null, http.RequestAborted) is not { } conference)
                     return Results.Text(ConferenceRefusals.NoSuchConference.Sentence, statusCode: StatusCodes.Status404NotFound);
-                return Files.Get(conference, ending, _ => make(Of(conference), http) ?? []) is { Length: > 0 } bytes
-                    ? Results.File(bytes, type, $"resolutions-packet.{ending}")
-                    : Results.Text(PaperFonts.Missing, statusCode: StatusCodes.Status503ServiceUnavailable);
+                return Results.File(Files.Get(conference, ending, _ => make(Of(conference), http)), type, $"resolutions-packet.{ending}");
             }).AllowAnonymous();
     }
 

@@ -22,22 +22,20 @@ public static class MeetingFiles
 
     public static void MapMeetings(this WebApplication app)
     {
-        Map("votes", "csv", "text/csv; charset=utf-8", (view, _) => Task.FromResult<byte[]?>(VotesOf(view)));
+        Map("votes", "csv", "text/csv; charset=utf-8", (view, _) => Task.FromResult(VotesOf(view)));
         Map("minutes", "docx", Word, async (view, http) => PaperWord.Of(await MinutesOf(view, http), hasPageNumbers: true));
         Map("minutes", "pdf", Pdf, async (view, http) => Print(await MinutesOf(view, http), http));
         Map("log", "docx", Word, async (view, http) => PaperWord.Of(await LogOf(view, http), hasPageNumbers: true));
         Map("log", "pdf", Pdf, async (view, http) => Print(await LogOf(view, http), http));
         Map("results", "pdf", Pdf, async (view, http) => Print(ResultPaper.Of(view, await LedgerOf(http)), http));
 
-        void Map(string name, string ending, string type, Func<MeetingView, HttpContext, Task<byte[]?>> file) => app.MapGet(
+        void Map(string name, string ending, string type, Func<MeetingView, HttpContext, Task<byte[]>> file) => app.MapGet(
             $"/meetings/{{id}}/{name}.{ending}",
             async (HttpContext http, LiveTopics topics, string id) =>
             {
                 if (await Look(topics, http, id) is not { } view)
                     return Results.Text(MeetingRefusals.NoSuchMeeting.Sentence, statusCode: StatusCodes.Status404NotFound);
-                return await file(view, http) is { } bytes
-                    ? Results.File(bytes, type, $"{name}-{view.Meeting}.{ending}")
-                    : Results.Text(PaperFonts.Missing, statusCode: StatusCodes.Status503ServiceUnavailable);
+                return Results.File(await file(view, http), type, $"{name}-{view.Meeting}.{ending}");
             });
     }
 
@@ -61,7 +59,7 @@ public static class MeetingFiles
     private static async Task<Paper> LogOf(MeetingView view, HttpContext http) =>
         MinutesText.LogOf(view, await NamesOf(view, http.RequestServices.GetRequiredService<GroupQueries>()));
 
-    private static byte[]? Print(Paper paper, HttpContext http) => http.RequestServices.GetRequiredService<PaperPress>().Print(paper);
+    private static byte[] Print(Paper paper, HttpContext http) => http.RequestServices.GetRequiredService<PaperPress>().Print(paper);
 
     /// <summary>A meeting as who asks may see it now; null when there is none that they may see.</summary>
     internal static async Task<MeetingView?> Look(LiveTopics topics, HttpContext http, string id)

@@ -15,7 +15,7 @@ internal static class ReportFiles
         Map(".docx", Word, (paper, _) => PaperWord.Of(paper, hasPageNumbers: true));
         Map(".pdf", "application/pdf", (paper, press) => press.Print(paper));
 
-        void Map(string ending, string type, Func<Paper, PaperPress, byte[]?> write) => app.MapGet(
+        void Map(string ending, string type, Func<Paper, PaperPress, byte[]> write) => app.MapGet(
             ReportRequest.Path + ending,
             async (HttpContext http, LiveTopics topics, PaperPress press, TimeProvider clock) =>
             {
@@ -26,9 +26,8 @@ internal static class ReportFiles
                     return Results.Text(CouncilReport.NoSuchList, statusCode: StatusCodes.Status404NotFound);
                 if (asked.Wrong is { } wrong)
                     return Results.Text(wrong, statusCode: StatusCodes.Status400BadRequest);
-                return write(await CouncilReport.Of(list, asked, viewer, today, http), press) is { } bytes
-                    ? Results.File(bytes, type, $"bill-report-{ReportRequest.Iso(asked.From)}-to-{ReportRequest.Iso(asked.To)}{ending}")
-                    : Results.Text(PaperFonts.Missing, statusCode: StatusCodes.Status503ServiceUnavailable);
+                var bytes = write(await CouncilReport.Of(list, asked, viewer, today, http), press);
+                return Results.File(bytes, type, $"bill-report-{ReportRequest.Iso(asked.From)}-to-{ReportRequest.Iso(asked.To)}{ending}");
             });
     }
 }

@@ -19,8 +19,7 @@ internal static class LegislatorHosting
             return Results.Text(LegislatorRefusals.NoSuchLegislator.Sentence, statusCode: StatusCodes.Status404NotFound);
         var term = person.TermIn(session);
         var record = (await records.Of(term.Years, legislature, cancel)).GetValueOrDefault(person.Id, VotingRecord.None);
-        return press.Print(VisitSheet.Of(legislature, person, term.Years, record, await cities.All(cancel))) is { } pdf
-            ? Results.File(pdf, "application/pdf", $"{Kernel.Slug.Of(person.Name)}.pdf")
-            : Results.Text(PaperFonts.Missing, statusCode: StatusCodes.Status503ServiceUnavailable);
+        var pdf = press.Print(VisitSheet.Of(legislature, person, term.Years, record, await cities.All(cancel)));
+        return Results.File(pdf, "application/pdf", $"{Kernel.Slug.Of(person.Name)}.pdf");
     }
 }

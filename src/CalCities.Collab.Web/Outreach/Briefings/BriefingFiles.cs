@@ -47,9 +47,9 @@ internal static class BriefingFiles
         HttpContext http, string id, string? of, Reception reception, Certificates certificates, PaperPress press, Demonstration demo)
     {
         var certificate = await certificates.Open(new(id), await reception.WhoIs(http, new(id)), of ?? "", http.RequestAborted);
-        if (certificate is null || press.Fonts is not { } fonts)
+        if (certificate is null)
             return Results.NotFound();
-        var file = CertificatePdf.Of(certificate, http.Request.Host.ToString(), demo.IsOn, fonts);
+        var file = CertificatePdf.Of(certificate, http.Request.Host.ToString(), demo.IsOn, press.Fonts);
         return Results.File(file, "application/pdf", $"certificate-{id}.pdf");
     }
 

@@ -2,21 +2,22 @@ using System.Collections.Immutable;
 
 namespace CalCities.Collab.Papers;
 
-/// <summary>The letters that PDF files are written with, found on the machine: Debian's DejaVu (fonts-dejavu-core), otherwise Liberation. Without one there is no PDF, and pages say so.</summary>
+/// <summary>The fonts of PDF files: DejaVu Sans, which ships with the program, and Noto for other scripts where it is installed.</summary>
 internal sealed class PaperFonts
 {
-    /// <summary>Said where no font is found.</summary>
-    public const string Missing = "PDFs aren’t available because the server has no font for them. Print the page instead, or ask whoever runs the hub to install fonts-dejavu-core.";
+    public static readonly string ShippedFolder = Path.Combine(AppContext.BaseDirectory, "Fonts");
+
+    /// <summary>Where Debian's fonts-noto-cjk and fonts-noto-core are installed.</summary>
+    public static readonly ImmutableArray<string> SystemFolders = ["/usr/share/fonts/opentype/noto", "/usr/share/fonts/truetype/noto"];
 
     /// <summary>Letters that a paper of this league can't do without.</summary>
     private const string Needed = "La Cañada Flintridge “Yes” – ½ §";
 
-    private static readonly string[] Folders = ["/usr/share/fonts/truetype/dejavu", "/usr/share/fonts/dejavu", "/usr/share/fonts/dejavu-sans-fonts", "/usr/share/fonts/truetype/liberation", "/usr/share/fonts/liberation"];
+    private static readonly (string Plain, string Bold)[] Files =
+        [("DejaVuSans.ttf", "DejaVuSans-Bold.ttf"), ("LiberationSans-Regular.ttf", "LiberationSans-Bold.ttf")];
 
-    private static readonly (string Plain, string Bold)[] Files = [("DejaVuSans.ttf", "DejaVuSans-Bold.ttf"), ("LiberationSans-Regular.ttf", "LiberationSans-Bold.ttf")];
-
-    /// <summary>Debian's fonts-noto-cjk and fonts-noto-core.</summary>
-    private static readonly string[] FoldersOfOtherScripts = ["/usr/share/fonts/opentype/noto", "/usr/share/fonts/truetype/noto"];
+    private static readonly Lazy<PaperFonts> LazyShipped = new(() => Find(ShippedFolder, SystemFolders)
+        ?? throw new FileNotFoundException($"The fonts in {ShippedFolder} are missing or damaged. Install the program again."));
 
     /// <summary>The first that has the letters is taken; each is opened when those before it have failed.</summary>
     private readonly ImmutableArray<Lazy<PaperFace?>> plainFaces, boldFaces;
@@ -29,27 +30,31 @@ internal sealed class PaperFonts
         static Lazy<PaperFace?> Later(string path) => new(() => PaperFace.Open(path));
     }
 
+    public static PaperFonts Shipped => LazyShipped.Value;
+
     /// <summary>The first face that has all of these letters; null where none has.</summary>
     public PaperFace? With(string letters, bool bold) =>
         (bold ? boldFaces : plainFaces).Select(face => face.Value).FirstOrDefault(face => face?.Has(letters) == true);
 
     public PaperFace Main(bool bold) => (bold ? boldFaces : plainFaces)[0].Value!;
 
-    /// <summary>The first usable pair of fonts in these folders (none named: where Linux keeps them); null when there is none.</summary>
-    public static PaperFonts? Find(string? folder)
+    /// <summary>The fonts in a folder, with Noto from there or from the system's folders. Null if it has no usable pair.</summary>
+    public static PaperFonts? Find(string folder, IEnumerable<string> systemFolders)
     {
-        foreach (var place in string.IsNullOrEmpty(folder) ? Folders : [folder])
-            foreach (var (plain, bold) in Files)
-                if (Open(Path.Combine(place, plain)) is { } plainFace && Open(Path.Combine(place, bold)) is { } boldFace)
-                    return new PaperFonts(plainFace, boldFace, OfOtherScripts(place));
+        foreach (var (plain, bold) in Files)
+        {
+            if (Open(Path.Combine(folder, plain)) is { } plainFace && Open(Path.Combine(folder, bold)) is { } boldFace)
+                return new PaperFonts(plainFace, boldFace, OfOtherScripts(systemFolders.Prepend(folder)));
+        }
+
         return null;
     }
 
     private static PaperFace? Open(string path) => PaperFace.Open(path) is { } face && face.Has(Needed) ? face : null;
 
-    private static string[] OfOtherScripts(string beside) =>
+    private static string[] OfOtherScripts(IEnumerable<string> folders) =>
     [
-        .. FoldersOfOtherScripts.Prepend(beside).Where(Directory.Exists)
+        .. folders.Where(Directory.Exists)
             .SelectMany(folder => Directory.GetFiles(folder, "NotoSans*-Regular.*").Order(StringComparer.Ordinal)),
     ];
 
@@ -60,16 +65,13 @@ internal sealed class PaperFonts
     }
 }
 
-/// <summary>The fonts, looked for once when the first paper is asked for.</summary>
+/// <summary>Writes PDF files with the fonts in the folder Papers:Fonts, or else the shipped ones.</summary>
 internal sealed class PaperPress(IConfiguration settings)
 {
-    private readonly Lazy<PaperFonts?> fonts = new(() => PaperFonts.Find(settings["Papers:Fonts"]));
+    private readonly Lazy<PaperFonts?> configured = new(() =>
+        settings["Papers:Fonts"] is { Length: > 0 } folder ? PaperFonts.Find(folder, PaperFonts.SystemFolders) : null);
 
-    public bool IsAbleTo => fonts.Value is not null;
+    public PaperFonts Fonts => configured.Value ?? PaperFonts.Shipped;
 
-    /// <summary>Null where the machine has none.</summary>
-    public PaperFonts? Fonts => fonts.Value;
-
-    /// <summary>The paper as PDF; null where the machine has no font.</summary>
-    public byte[]? Print(Paper paper) => fonts.Value is { } found ? PaperPdf.Of(paper, found) : null;
+    public byte[] Print(Paper paper) => PaperPdf.Of(paper, Fonts);
 }

@@ -89,7 +89,8 @@ internal static class HubSettings
         new("Limits:WritingPerMinute", "Posts and edits that one person may send in a minute on one host.", "40", "20")
         { Form = Form.Number(1) },
         new("Limits:OrdinaryPerMinute", "Other actions, likewise.", "240", "120") { Form = Form.Number(1) },
-        new("Papers:Fonts", "A folder with the DejaVu Sans fonts, for PDF files.", "/opt/fonts", "The system’s fonts."),
+        new("Papers:Fonts", "A folder with DejaVu Sans or Liberation Sans for PDF files, and Noto Sans for other scripts.", "/opt/fonts",
+            "The hub’s own DejaVu Sans, and the system’s Noto."),
         LogFormat,
     ];
 

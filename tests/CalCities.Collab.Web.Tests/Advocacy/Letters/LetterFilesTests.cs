@@ -23,7 +23,6 @@ public sealed class LetterFilesTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        Needs.Fonts();
         host = await WholeHost.Start();
         (davis, ojai, staff) = (await host.Join("davis", "Mayor", "Davis"), await host.Join("ojai", "Mayor", "Ojai"), await host.Join("staff", "=cmd|staff", null, Duty.Staff));
         await host.Do(new CityId("davis"), new CityCommand.Register("Davis", "Yolo", new GroupId("sacramento-valley")));

@@ -42,7 +42,7 @@ public sealed class LetterPaperTests : BunitContext
             "This position follows the legislative platform that our council adopted on January 14, 2025.", "Respectfully,", "Mayor",
         ];
         var page = Render<PaperText>(p => p.Add(c => c.Paper, paper));
-        var (pdf, word) = (ReadPdf.Words(PaperPdf.Of(paper, Needs.Fonts())), WordsOf(PaperWord.Of(paper)));
+        var (pdf, word) = (ReadPdf.Words(PaperPdf.Of(paper, PaperFonts.Shipped)), WordsOf(PaperWord.Of(paper)));
         foreach (var words in expected)
         {
             Assert.Contains(words, pdf, StringComparison.Ordinal);
@@ -81,7 +81,7 @@ public sealed class LetterPaperTests : BunitContext
         var paper = LetterPaper.Of(Finished with { Text = "1. It costs.\n\nTwo teachers a year.\n\n2. It takes.\n3. It waits." }, Cites, new(2025, 7, 20));
 
         Assert.Equal([null, "2"], Render<PaperText>(p => p.Add(c => c.Paper, paper)).FindAll("ol").Select(list => list.GetAttribute("start")));
-        foreach (var words in new[] { ReadPdf.Words(PaperPdf.Of(paper, Needs.Fonts())), WordsOf(PaperWord.Of(paper)) })
+        foreach (var words in new[] { ReadPdf.Words(PaperPdf.Of(paper, PaperFonts.Shipped)), WordsOf(PaperWord.Of(paper)) })
             Assert.Equal(["1.", "2.", "3."], words.Split(' ').Select(word => word[..Math.Min(2, word.Length)]).Where(word => word is ['1' or '2' or '3', '.']));
     }
 
@@ -105,7 +105,7 @@ public sealed class LetterPaperTests : BunitContext
         // Embedding and reading the font is most of a file's work, so the gate prints many letters into one.
         foreach (var letters in HostilePosts.All.Select(post => Answered(post.Body)).Chunk(Effort.Of(gate: 25, full: 1)))
         {
-            var printed = PaperPdf.Of(letters[0] with { Parts = [.. letters.SelectMany(letter => letter.Parts)] }, Needs.Fonts());
+            var printed = PaperPdf.Of(letters[0] with { Parts = [.. letters.SelectMany(letter => letter.Parts)] }, PaperFonts.Shipped);
             Assert.Equal(letters.Length, ReadPdf.Words(printed).AsSpan().Count("Respectfully,"));
         }
     }

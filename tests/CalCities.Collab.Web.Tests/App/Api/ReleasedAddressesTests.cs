@@ -30,7 +30,6 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
     [Fact]
     public async Task Each_page_feed_and_file_answers_somebody()
     {
-        Needs.Fonts();
         var key = await hub.Services.GetRequiredService<FeedKeys>().Of(new("staff"));
         using var program = await hub.ProgramOf("staff");
         using var staff = await hub.BrowserOf("staff");

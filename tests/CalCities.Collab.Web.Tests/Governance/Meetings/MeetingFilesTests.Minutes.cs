@@ -11,7 +11,6 @@ public sealed partial class MeetingFilesTests
     [Fact]
     public async Task The_clerk_adds_edits_and_removes_paragraphs_and_page_Word_and_PDF_show_each_change()
     {
-        Needs.Fonts();
         using var clerk = await host.Browser(await host.Join("clerk", "Committee Clerk", null, Duty.Clerk));
         await Hold();
 

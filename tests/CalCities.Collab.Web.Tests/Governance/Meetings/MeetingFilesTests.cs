@@ -85,7 +85,6 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     [Fact]
     public async Task A_roll_call_hidden_until_its_close_is_in_no_file_and_afterwards_in_each()
     {
-        Needs.Fonts();
         await Open();
         await Do(ana, new MeetingCommand.Cast(1, ana, Choice.No, 1));
         using var reads = await host.Browser(follower);
@@ -139,7 +138,6 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     [Fact]
     public async Task Minutes_say_that_they_are_a_draft_show_corrections_as_such_and_a_later_meeting_s_vote_approves_them_once()
     {
-        Needs.Fonts();
         var clerk = await host.Join("clerk", "Committee Clerk", null, Duty.Clerk);
         await Open();
         foreach (var member in new[] { chair, ana, ben })
@@ -205,7 +203,6 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     [Fact]
     public async Task A_vote_taken_on_paper_says_so_in_each_file()
     {
-        Needs.Fonts();
         var clerk = await host.Join("clerk", "Committee Clerk", null, Duty.Clerk);
         await Open(opens: false);
         await Do(clerk, new MeetingCommand.OpenVote(1, VoteMethod.RollCall) { TakenOnPaper = DateTimeOffset.UtcNow.AddMinutes(-5) });
@@ -223,23 +220,6 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
 
         Assert.Contains("taken_on_paper", await Read(reads, "/meetings/june/votes.csv"), StringComparison.Ordinal);
         Assert.Matches("La Cañada Flintridge\",No,yes,[0-9A-F-]{9},yes", await Read(reads, "/meetings/june/votes.csv"));
-    }
-
-    [Fact]
-    public async Task Without_a_font_the_page_says_so_and_is_there_to_print()
-    {
-        await using var bare = await WholeHost.Start("--Papers:Fonts=/nowhere");
-        await bare.Do(Eq, new GroupCommand.Found("Environmental Quality", GroupKind.PolicyCommittee, "Air"));
-        var keeper = await bare.Join("keeper", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
-        await bare.CaughtUp(await bare.Services.GetRequiredService<RecordQueries>().Head(Cancel));
-        Assert.IsType<Outcome.Recorded>(await bare.Door.Execute(Caller.InProcess(keeper), June, new CommandId("s"), new MeetingCommand.Schedule(Eq, "June", false, DateTimeOffset.UtcNow.AddDays(7), new Place("City hall", "", "", "", true)), Cancel));
-        using var reads = await bare.Browser(keeper);
-
-        var page = WebUtility.HtmlDecode(await Read(reads, "/meetings/june/record"));
-        Assert.Contains("PDFs aren’t available because the server has no font for them.", page, StringComparison.Ordinal);
-        Assert.DoesNotContain("minutes.pdf", page, StringComparison.Ordinal);
-        using var asked = await reads.GetAsync(new Uri("/meetings/june/minutes.pdf", UriKind.Relative), Cancel);
-        Assert.Equal((HttpStatusCode.ServiceUnavailable, Papers.PaperFonts.Missing), (asked.StatusCode, await asked.Content.ReadAsStringAsync(Cancel)));
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

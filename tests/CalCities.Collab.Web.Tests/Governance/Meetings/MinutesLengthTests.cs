@@ -36,7 +36,7 @@ public sealed class MinutesLengthTests
     [Fact]
     public void Eight_items_and_seven_roll_calls_take_four_pages_at_most_and_make_a_valid_Word_document()
     {
-        var fonts = Needs.Fonts();
+        var fonts = PaperFonts.Shipped;
         Open();
         Do(Chair, new MeetingCommand.CallItem(1));
         for (var item = 2; item <= 8; item++)

@@ -69,7 +69,6 @@ public sealed class PacketTests(OneHost one) : IClassFixture<OneHost>, IAsyncLif
     [Fact]
     public async Task The_public_packet_holds_the_posted_public_files_and_the_members_packet_all_with_pages_and_bookmarks()
     {
-        Needs.Fonts();
         await Upload(Memo, "Members", item: 1);
         await Upload(Report, "Public");
         await Upload(Picture, "Public");
@@ -96,7 +95,6 @@ public sealed class PacketTests(OneHost one) : IClassFixture<OneHost>, IAsyncLif
     [Fact]
     public async Task A_posted_agenda_keeps_a_removed_file_until_it_is_withdrawn_and_then_says_so()
     {
-        Needs.Fonts();
         await Upload(Report, "Public");
         Assert.Equal(HttpStatusCode.NotFound, await anyone.StatusOf(AddressOf(Report)));
         await Act(chair, June, new MeetingCommand.PostAgenda());
@@ -176,7 +174,6 @@ public sealed class PacketTests(OneHost one) : IClassFixture<OneHost>, IAsyncLif
     [Fact]
     public async Task The_Boards_item_has_the_committees_tally_and_report_and_the_public_packet_only_the_approved_brief()
     {
-        Needs.Fonts();
         var (board, caucus, thread) = (new MeetingId("board-july"), new GroupId("latino"), new ThreadId("trees"));
         await Host.Do(Trees, new BillCommand.Observe(SomeBills.Observed));
         await Host.Do(caucus, new GroupCommand.Found("Latino Caucus", GroupKind.Caucus, "Views"));

@@ -41,7 +41,7 @@ public sealed class VotingRecordTests
         var person = Known.Find(new("1"))! with { Imported = new("916-555-0104", new('x', 60), "530-555-0100", new('x', 60), "", "") };
         ImmutableArray<CityRow> cities = [.. Enumerable.Repeat(new CityRow(new("davis"), "Davis", "", default, true, 5), 90)];
 
-        var pdf = PaperPdf.Of(VisitSheet.Of(Known, person, Years, record, cities), Needs.Fonts());
+        var pdf = PaperPdf.Of(VisitSheet.Of(Known, person, Years, record, cities), PaperFonts.Shipped);
 
         Assert.Single(ReadPdf.Pages(pdf));
     }

@@ -165,7 +165,6 @@ public sealed partial class BriefingPagesTests
     [Fact]
     public async Task A_certificate_with_the_longest_name_is_one_page_with_its_number()
     {
-        Needs.Fonts();
         await Begin();
         await league.ByStaff(id, new BriefingCommand.End());
         var longest = Particulars.Of(string.Join(' ', Enumerable.Repeat("Wide Words", 18)), new('W', Planning.MaxLine));

@@ -3,6 +3,7 @@ using System.Globalization;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
 using DocumentFormat.OpenXml.Wordprocessing;
+using Microsoft.Extensions.Configuration;
 using UglyToad.PdfPig;
 using UglyToad.PdfPig.DocumentLayoutAnalysis.TextExtractor;
 
@@ -25,7 +26,7 @@ internal static class ReadPdf
 [Quick]
 public sealed class PaperTests
 {
-    private static PaperFonts Fonts => Needs.Fonts();
+    private static PaperFonts Fonts => PaperFonts.Shipped;
 
     [Fact]
     public void A_title_too_long_for_the_foot_of_a_page_is_cut_there_before_the_pages_number()
@@ -102,15 +103,31 @@ public sealed class PaperTests
     }
 
     [Fact]
-    public void Where_there_is_no_font_or_one_without_the_letters_there_is_no_press()
+    public void A_PDF_is_written_without_any_of_the_systems_fonts()
     {
-        Assert.Null(PaperFonts.Find("/nowhere"));
+        var fonts = PaperFonts.Find(PaperFonts.ShippedFolder, systemFolders: [])!;
+
+        var pdf = PaperPdf.Of(new Paper("Minutes", [PaperPart.Plain("La Cañada Flintridge voted “Yes.”")]), fonts);
+
+        Assert.StartsWith("Minutes La Cañada Flintridge voted “Yes.”", ReadPdf.Words(pdf), StringComparison.Ordinal);
+        Assert.Null(fonts.With("시장", bold: false));
+    }
+
+    [Fact]
+    public void A_configured_folder_of_fonts_is_used_unless_its_fonts_are_missing_or_damaged()
+    {
         var folder = Directory.CreateTempSubdirectory("collab-fonts-").FullName;
+        var settings = new ConfigurationBuilder().AddCommandLine([$"--Papers:Fonts={folder}"]).Build();
         try
         {
-            foreach (var name in new[] { "DejaVuSans.ttf", "DejaVuSans-Bold.ttf" })
-                File.WriteAllText(Path.Combine(folder, name), "no font");
-            Assert.Null(PaperFonts.Find(folder));
+            Assert.Same(PaperFonts.Shipped, new PaperPress(settings).Fonts);
+
+            File.WriteAllText(Path.Combine(folder, "DejaVuSans.ttf"), "no font");
+            Assert.Same(PaperFonts.Shipped, new PaperPress(settings).Fonts);
+
+            foreach (var name in (string[])["LiberationSans-Regular.ttf", "LiberationSans-Bold.ttf"])
+                File.Copy(Path.Combine(PaperFonts.ShippedFolder, "DejaVuSans.ttf"), Path.Combine(folder, name));
+            Assert.NotSame(PaperFonts.Shipped, new PaperPress(settings).Fonts);
         }
         finally
         {

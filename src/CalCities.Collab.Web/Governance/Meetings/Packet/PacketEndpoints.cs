@@ -39,9 +39,7 @@ internal static class PacketEndpoints
         else
             return Results.Text(NoPacket, statusCode: StatusCodes.Status404NotFound);
 
-        if (papers.Fonts is not { } fonts)
-            return Results.Text(PaperFonts.Missing, statusCode: StatusCodes.Status503ServiceUnavailable);
-        if (await press.Print(packet, fonts, cancel) is not { } pdf)
+        if (await press.Print(packet, papers.Fonts, cancel) is not { } pdf)
             return Results.Text(Busy, statusCode: StatusCodes.Status503ServiceUnavailable);
         return Results.File(pdf, "application/pdf", $"packet-{meeting}{(packet.IsPublic ? "" : "-members")}.pdf");
     }

@@ -43,7 +43,6 @@ public sealed partial class PacketPage
 
     [Inject] private FileStore Files { get; set; } = null!;
 
-    [Inject] private PaperPress Press { get; set; } = null!;
 
     private MeetingId MeetingId => new(Id);
 
