@@ -25,8 +25,15 @@ public sealed class HostTests
         }
 
         Assert.Equal(0, await host.Stop());
-        Assert.Matches(@"(?m)^\d{4}-\d\d-\d\dT[\d:.]{12}Z info: \S+ Now listening on: http", host.Output);
-        Assert.DoesNotMatch("(?m)^ |ServerGC|XML encryptor|mapped explicitly", host.Output);
+        Assert.Equal(
+            [
+                "Filling the demonstration, step 1 of 4: cities, groups and members",
+                "Filling the demonstration, step 2 of 4: bills",
+                "Filling the demonstration, step 3 of 4: five months of debates, meetings and letters",
+                "Filling the demonstration, step 4 of 4: upcoming events, and signatures on the results",
+                $"CalCities Collab is ready at http://127.0.0.1:{host.Address.Port}",
+            ], host.Output.Split('\n').Where(line => !Regex.IsMatch(line, @"^\S+Z warn: ")));
+        Assert.DoesNotMatch("ServerGC|XML encryptor|mapped explicitly", host.Output);
     }
 
     [Fact]
@@ -44,6 +51,8 @@ public sealed class HostTests
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         var logged = JsonSerializer.Deserialize<JsonElement>(first.Output.Split('\n').First(line => line.StartsWith('{')));
         Assert.Equal(TimeSpan.Zero, logged.GetProperty("Timestamp").GetDateTimeOffset().Offset);
+        Assert.Contains("Now listening on: http", first.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("is ready at", first.Output, StringComparison.Ordinal);
     }
 
     [Fact]

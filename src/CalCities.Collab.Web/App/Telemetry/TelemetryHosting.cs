@@ -19,13 +19,22 @@ internal static class TelemetryHosting
     public static void AddTelemetry(this WebApplicationBuilder builder)
     {
         var settings = builder.Configuration;
-        if ("json".Equals(HubSettings.LogFormat.In(settings), StringComparison.OrdinalIgnoreCase))
+        // Programs that read the log learn of a start from the framework's entries. People get one line, from HostLife.
+        if (!IsForPeople(settings))
+            settings["Logging:LogLevel:Microsoft.Hosting.Lifetime"] ??= "Information";
+        if (IsJson(settings))
             builder.Logging.AddJsonConsole(json => (json.UseUtcTimestamp, json.TimestampFormat) = (true, Time));
-        else if (settings["Logging:Console:FormatterName"] is null)
+        else if (IsForPeople(settings))
             builder.Logging.AddSimpleConsole(OneLine);
         if (settings["OTEL_EXPORTER_OTLP_ENDPOINT"] is { Length: > 0 })
             Export(builder.Services);
     }
+
+    /// <summary>True if the log has its default text format.</summary>
+    public static bool IsForPeople(IConfiguration settings) => !IsJson(settings) && settings["Logging:Console:FormatterName"] is null;
+
+    private static bool IsJson(IConfiguration settings) =>
+        "json".Equals(HubSettings.LogFormat.In(settings), StringComparison.OrdinalIgnoreCase);
 
     private static void OneLine(SimpleConsoleFormatterOptions text) =>
         (text.SingleLine, text.UseUtcTimestamp, text.TimestampFormat) = (true, true, $"{Time} ");

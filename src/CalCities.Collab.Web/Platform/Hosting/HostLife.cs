@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Security;
+using CalCities.Collab.Telemetry;
 using Microsoft.AspNetCore.Connections;
 
 namespace CalCities.Collab.Hosting;
@@ -82,11 +83,17 @@ internal static class HostLife
             throw;
         }
 
+        if (TelemetryHosting.IsForPeople(app.Configuration) && !app.Lifetime.ApplicationStopping.IsCancellationRequested)
+            Console.WriteLine($"CalCities Collab is ready at {AddressOf(app)}");
         await Task.Delay(Timeout.Infinite, app.Lifetime.ApplicationStopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var isVotedOut = verdict.IsGiven;
         await (isVotedOut ? Abandon(app) : app.StopAsync(CancellationToken.None));
         return isVotedOut;
     }
+
+    private static string AddressOf(WebApplication app) => Addresses.Public(app.Configuration) is { } address
+        ? $"{address.GetLeftPart(UriPartial.Authority)} (listening on {string.Join(" and ", app.Urls)})"
+        : string.Join(" and ", app.Urls.Select(Addresses.Openable));
 
     /// <summary>The host would log every failed start with a stack trace, also one that is called off or told in a sentence.</summary>
     private static bool IsStarting(IHostApplicationLifetime? host) => host is { ApplicationStarted.IsCancellationRequested: false };
