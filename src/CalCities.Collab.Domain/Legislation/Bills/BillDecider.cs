@@ -21,7 +21,7 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
             ({ Number: { } number }, BillCommand.Observe c) when number != c.Seen.Number => BillRefusals.OtherBill,
             (_, BillCommand.Observe c) when c.Seen.IsTooMuch => BillRefusals.TooMuch,
             (_, BillCommand.Observe c) when state.IsImported && given.Actor is Actor.Program { Name: BillView.DemoProgram } =>
-                TakeOver(state, c),
+                Reopen(state, c),
             // An extract that is older than what is known tells nothing new.
             (_, BillCommand.Observe c) when c.Seen.AsOf < state.AsOf => Decision<BillEvent>.Accept(),
             (_, BillCommand.Observe c) => Observe(state, c.Seen, c.Hearings),
@@ -98,13 +98,9 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
         return Decision<BillEvent>.Accept(events.ToImmutable());
     }
 
-    /// <summary>A demonstration that is filled after an import places its bills again, which reopens those whose session ended.</summary>
-    private static Decision<BillEvent> TakeOver(BillView known, BillCommand.Observe c)
-    {
-        if (c.Seen.AsOf < known.AsOf)
-            return Decision<BillEvent>.Accept(new BillEvent.Placed(known.Place!), new BillEvent.Observed(known.AsOf, c.Seen.Fingerprint()));
-        return Observe(known with { Place = null, SessionEnd = null }, c.Seen, c.Hearings);
-    }
+    /// <summary>The demonstration keeps an imported bill open past its session's end, and changes nothing that the extract said.</summary>
+    private static Decision<BillEvent> Reopen(BillView known, BillCommand.Observe c) =>
+        Decision<BillEvent>.Accept(new BillEvent.Placed(known.Place!), new BillEvent.Observed(known.AsOf, c.Seen.Fingerprint()));
 
     private static ImmutableArray<BillEvent> HistoryChanges(BillView known, BillObservation seen, ImmutableArray<HearingId> hearings)
     {

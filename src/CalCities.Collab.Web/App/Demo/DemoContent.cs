@@ -14,6 +14,9 @@ internal sealed record DemoContent(
     ImmutableArray<DemoThread> Threads, ImmutableArray<DemoMeeting> Meetings, ImmutableArray<DemoLetters> Letters,
     ImmutableArray<DemoHearing> Hearings, ImmutableArray<string> Replies, DemoMeeting? LiveMeeting)
 {
+    /// <summary>How the command ids of the history begin.</summary>
+    public const string Past = "past";
+
     /// <summary>The day from which its dates count.</summary>
     public DateOnly FirstDay { get; init; }
 
@@ -25,7 +28,7 @@ internal sealed record DemoContent(
 
     /// <summary>All that happened before the first start, after the bills came in.</summary>
     public IEnumerable<DemoAct> History() =>
-        DemoAct.Numbered("past", [.. Scripts, .. Threads, .. Meetings, .. Letters, .. Hearings.Where(one => one.Day < FirstDay)], this);
+        DemoAct.Numbered(Past, [.. Scripts, .. Threads, .. Meetings, .. Letters, .. Hearings.Where(one => one.Day < FirstDay)], this);
 
     /// <summary>What comes again when it has passed, in the same order whatever the calendar.</summary>
     public ImmutableArray<IRecurringScene> Recurring() =>

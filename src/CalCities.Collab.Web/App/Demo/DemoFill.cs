@@ -1,6 +1,7 @@
 using System.Globalization;
 using CalCities.Collab.Articles;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Counts;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Legislators;
@@ -31,15 +32,15 @@ internal sealed class DemoFill(
     {
         var (now, firstDay) = (clock.GetUtcNow(), await FirstDay(cancellationToken));
         var calendar = new DemoCalendar(firstDay ?? California.Day(now), now);
-        var isEmpty = await player.Ask(new MemberId(Follower.Slug).Stream) is { Fact: null };
-        if (isEmpty)
-        {
-            Console.WriteLine("Filling the demonstration hub. This happens once and takes some seconds.");
-            await Fill(calendar, isResumed: firstDay is not null, cancellationToken);
-        }
-
-        foreach (var refusal in await upcoming.Add(calendar, onlyHearings: !isEmpty && firstDay is null, cancellationToken))
-            logger.Log(isEmpty ? LogLevel.Warning : LogLevel.Debug, "The demonstration goes on without an act: {Refusal}", refusal);
+        var isFilled = await player.Ask(new MemberId(Follower.Slug).Stream) is { Fact: not null };
+        // The content is written for an empty database. After an import, or a fill that was cut off, some of it may not fit.
+        var isEmpty = await log.Head(cancellationToken) == 0;
+        var leftOut = isFilled ? [] : await Fill(calendar, isEmpty, cancellationToken);
+        leftOut.AddRange(await upcoming.Add(calendar, onlyHearings: isFilled && firstDay is null, cancellationToken));
+        foreach (var reason in leftOut)
+            logger.Log(isEmpty ? LogLevel.Warning : LogLevel.Debug, "The demonstration goes on without an act: {Reason}", reason);
+        if (!isFilled && !isEmpty && leftOut.Count > 0)
+            Console.WriteLine($"Made-up actions left out, because they don't fit what was imported or already there: {leftOut.Count}.");
         await player.CatchUp(cancellationToken);
     }
 
@@ -62,24 +63,33 @@ internal sealed class DemoFill(
             : null;
     }
 
-    private async Task Fill(DemoCalendar calendar, bool isResumed, CancellationToken cancel)
+    /// <summary>Returns a sentence for each act that was left out. In an empty database, a refusal is a mistake in the content.</summary>
+    private async Task<List<string>> Fill(DemoCalendar calendar, bool isEmpty, CancellationToken cancel)
     {
         var content = player.Files.Read(calendar);
+        List<string> leftOut = [];
         try
         {
+            Report(1, "cities, groups and members");
             clock.StepTo(calendar.Beginning);
             await Found(calendar.FirstDay, cancel);
+
+            Report(2, "bills");
             await Task.WhenAll(player.Files.Pictures.Select(picture => player.Store.Save(Pictures.Kind, picture, cancel)));
-            await SeatLegislators(content, cancel);
+            var hasRealLegislators = !await SeatLegislators(content, cancel);
+            var realHearings = await ImportedHearings(content, cancel);
             await AllOf(content.Bills.Select(bill => Observe(bill, content)), cancel);
             await player.CatchUp(cancel);
-            foreach (var minute in content.History().GroupBy(act => act.At).OrderBy(acts => acts.Key))
+
+            Report(3, "five months of debates, meetings and letters");
+            var acts = content.History().ToLookup(act => realHearings.Contains(act.To) || (hasRealLegislators && IsAboutLegislator(act)));
+            leftOut.AddRange(acts[true].Select(act => $"{act.To} is about a real legislator or hearing"));
+            foreach (var minute in acts[false].GroupBy(act => act.At).OrderBy(minute => minute.Key))
             {
                 clock.StepTo(minute.Key);
                 buckets.Refill();
-
-                // An act that counts from now reads differently at a second start, which finds it done and refuses it.
-                if (await player.Play(minute, cancel) is [var refusal, ..] && !isResumed)
+                leftOut.AddRange(await player.Play(minute, cancel));
+                if (isEmpty && leftOut is [var refusal, ..])
                     throw Refused(refusal);
             }
         }
@@ -88,17 +98,38 @@ internal sealed class DemoFill(
             clock.ReturnToPresent();
         }
 
+        Report(4, "upcoming events, and signatures on the results");
         await Join(Follower)(cancel);
+        return leftOut;
     }
 
-    /// <summary>Not where an extract was imported first: the ids would be those of real legislators.</summary>
-    private async Task SeatLegislators(DemoContent content, CancellationToken cancel)
+    private static void Report(int step, string what) => Console.WriteLine($"Filling the demonstration, step {step} of 4: {what}");
+
+    /// <summary>False where an extract was imported first: the ids would be those of real legislators.</summary>
+    private async Task<bool> SeatLegislators(DemoContent content, CancellationToken cancel)
     {
         var known = ((await player.Ask(LegislatureId.California.Stream)).Fact as LegislatureFact)?.View.Legislators ?? [];
         if (known.Any(person => person.Latest.First.Length > 0))
-            return;
+            return false;
         await Send(LegislatureId.California, "seats", DemoLegislature.Members, cancel);
         await Send(LegislatureId.California, "details", DemoLegislature.Details(content), cancel);
+        return true;
+    }
+
+    private static bool IsAboutLegislator(DemoAct act) =>
+        act.To == new CountId(act.To.Key).Stream || act.To == new AcquaintancesId(act.To.Key).Stream;
+
+    /// <summary>A hearing's id is its committee and day, so a made-up one would replace a real one's agenda.</summary>
+    private async Task<HashSet<StreamId>> ImportedHearings(DemoContent content, CancellationToken cancel)
+    {
+        HashSet<StreamId> imported = [];
+        foreach (var hearing in content.Hearings)
+        {
+            if (await log.FirstCommand(hearing.Stream, cancel) is { } id && !id.Contains($"{DemoContent.Past}-", StringComparison.Ordinal))
+                imported.Add(hearing.Stream);
+        }
+
+        return imported;
     }
 
     /// <summary>The league's groups and cities, and the personas in their seats.</summary>

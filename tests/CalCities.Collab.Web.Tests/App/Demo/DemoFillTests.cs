@@ -73,6 +73,9 @@ public sealed class DemoFillTests : IDisposable
                 var text = await hub.Services.GetRequiredService<FileStore>().ReadBillText(print.Text);
                 Assert.Contains("made up", text?.Title, StringComparison.Ordinal);
             }
+            var quoting = content.Threads.Single(thread => thread.Posts.Any(post => post.Passage is not null));
+            Assert.Equal(3, (await hub.Grains.GetGrain<IThreadGrain>(quoting.Id.Value).ReadAfter(0)).Events
+                .Count(recorded => recorded.Event is ThreadEvent.Posted { Passage: not null }));
             count = await Count(hub);
         }
 

@@ -56,10 +56,13 @@ internal sealed record DemoThread(
 
         if (post.Passage is not { } passage || Bill is not { } bill)
             return command;
-        var print = ((BillFact)(await player.Ask(bill.Stream)).Fact!).Prints.Single(one => one.Order == passage.Print);
-        var paragraphs = new BillParagraphs((await player.Store.ReadBillText(print.Text))!);
-        var paragraph = paragraphs.All.First(one => one.Text.Contains(passage.Words, StringComparison.Ordinal));
-        var start = paragraph.Start + paragraph.Text.IndexOf(passage.Words, StringComparison.Ordinal);
+        var print = ((BillFact)(await player.Ask(bill.Stream)).Fact!).Prints.FirstOrDefault(one => one.Order == passage.Print);
+        var text = print is { Text.Length: > 0 } ? await player.Store.ReadBillText(print.Text) : null;
+        var paragraphs = text is null ? [] : new BillParagraphs(text).All;
+        // An imported bill doesn't have the made-up words.
+        if (print is null || paragraphs.FirstOrDefault(one => one.Text.Contains(passage.Words, StringComparison.Ordinal)) is not { } found)
+            return command;
+        var start = found.Start + found.Text.IndexOf(passage.Words, StringComparison.Ordinal);
         return command with { Passage = new(bill, print.Id, print.Text, start, passage.Words.Length) };
     }
 }
