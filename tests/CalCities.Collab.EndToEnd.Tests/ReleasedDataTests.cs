@@ -1,14 +1,11 @@
-using System.Formats.Tar;
-using System.IO.Compression;
 using CalCities.Collab.Backups;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Ledger;
-using Microsoft.Playwright;
 
 namespace CalCities.Collab;
 
 /// <summary>What people stored with each release opens whole. The words looked for are those that its own pages showed.</summary>
-public sealed class ReleasedDataTests(Chromium chromium)
+public sealed class ReleasedDataTests
 {
     [Theory]
     [InlineData("SQLite")]
@@ -16,17 +13,19 @@ public sealed class ReleasedDataTests(Chromium chromium)
     public async Task The_archive_of_meetings_shows_its_results_with_their_reasons_and_its_minutes(string kind)
     {
         await using var database = await HubDatabase.On(kind);
-        Assert.Equal(7_735, (await Keeper(database).Restore(Repository.Released("meetings.backup"))).Events);
-        await using var host = await HostProcess.Start(database, "--Demo:Enabled=true");
+        await Restore(database, "c5e01fa/meetings.backup", 7_735);
+        KeptLedger ledger;
+        await using (var hub = await ReleasedHub.Start(database))
+        {
+            await ShowsTheMeeting(hub);
+            ledger = await KeptLedger.Of(hub.Address);
+        }
 
-        await ShowsTheMeeting(host);
-        var ledger = await KeptLedger.Of(host.Address);
         var past = ledger.Entries.Where(entry => entry.Kind != EntryKind.Seal).ToList();
         var closed = await database.Rows("select command from events where kind = 'meetings.vote-closed.v1'");
         Assert.Equal(closed.Length, past.Count(entry => entry is { Kind: EntryKind.VoteClosed, EnteredLater: true }));
         Assert.All(past.SelectMany(EntryRecount.Of), recount => Assert.True(recount.Agrees, recount.Sentence));
-
-        await IsWhole(host, database);
+        await IsWhole(database);
         var found = await Keeper(database).Read(log => LedgerCheck.Run(log, TreeHead.FindIn(ledger.Head)!, default), default);
         Assert.Empty(found.Faults);
     }
@@ -34,12 +33,9 @@ public sealed class ReleasedDataTests(Chromium chromium)
     [Fact]
     public async Task The_SQLite_folder_is_checked_and_backed_up_as_it_is_and_upgraded_by_a_start_that_says_so()
     {
+        const string Migrations = "select scriptname from migrations";
         await using var database = HubDatabase.OnSqlite("hub.db");
-        var folder = database.Folder;
-        await Unpack("meetings-sqlite.tgz", folder);
-        var found = await Keeper(database).Verify();
-        Assert.Equal((7_735, 1_516, null), (found.Events, found.Streams, found.FirstFault));
-        Assert.Equal(7_735, (await Keeper(database).BackUp(Path.Combine(folder, "before.backup"))).Events);
+        await UnpackCheckAndBackUp(database, "c5e01fa/meetings-sqlite.tgz", 7_735, 1_516);
 
         await using (var upgrading = await HostProcess.Start(database))
         {
@@ -49,10 +45,12 @@ public sealed class ReleasedDataTests(Chromium chromium)
             Assert.StartsWith("The database was upgraded: 0027-words-of-members, ", upgrading.Output, StringComparison.Ordinal);
         }
 
-        await using var host = await HostProcess.Start(database, "--Demo:Enabled=true");
-        Assert.DoesNotContain("upgraded", host.Output, StringComparison.Ordinal);
-        await ShowsTheMeeting(host);
-        await IsWhole(host, database);
+        var migrations = await database.Rows(Migrations);
+        await using (var hub = await ReleasedHub.Start(database))
+            await ShowsTheMeeting(hub);
+        Assert.NotEmpty(migrations);
+        Assert.Equal(migrations, await database.Rows(Migrations));
+        await IsWhole(database);
     }
 
     [Theory]
@@ -60,118 +58,155 @@ public sealed class ReleasedDataTests(Chromium chromium)
     [InlineData("PostgreSQL")]
     public async Task The_archive_of_bills_shows_its_posts_a_letter_an_inbox_and_what_was_read(string kind)
     {
+        const string Member = "hced-member-05";
         await using var database = await HubDatabase.On(kind);
-        Assert.Equal(27_241, (await Keeper(database).Restore(Repository.Released("bills.backup"))).Events);
-        await using var host = await HostProcess.Start(database, "--Demo:Enabled=true");
-        await using var member = await chromium.Visit(host.Address);
-        await member.SignIn("hced-member-05");
+        await Restore(database, "c5e01fa/bills.backup", 27_241);
 
-        await Shows(member, "/groups/hced", "57 new");
-        await Shows(member, "/inbox", "opened the thread “SB 677: what should we tell the Board?”", "SB 92 passed in committee");
-        await Shows(member, "/threads/092d206d9c2a46d0", "322 posts", "Summary so far: most cities are at support if amended.");
-        var post = member.Posts().GetByRole(AriaRole.Article, new() { Name = "Post 263 by City Manager, Woodland" });
-        await Assertions.Expect(post).ToContainTextAsync("Evacuation routes: one road out of the canyon.");
-        await Shows(member, "/letters/202520260AB306/antioch/1",
-            "On behalf of the City of Antioch, I write to oppose AB 306",
-            "Four summers in a row had more than thirty days above 100 degrees.",
-            "This position follows the legislative platform that our council adopted on January 21, 2025.");
-        await member.Leave();
+        await using (var hub = await ReleasedHub.Start(database))
+        {
+            await hub.Shows(Member, "/groups/hced", "57 new");
+            await hub.Shows(Member, "/inbox", "opened the thread “SB 677: what should we tell the Board?”", "SB 92 passed in committee");
+            await hub.Shows(Member, "/threads/092d206d9c2a46d0", "322 posts", "Summary so far: most cities are at support if amended.");
+            Assert.Contains("Evacuation routes: one road out of the canyon.",
+                await hub.Text(Member, "/threads/092d206d9c2a46d0", "article[aria-label^='Post 263 by City Manager, Woodland']"),
+                StringComparison.Ordinal);
+            await hub.Shows(Member, "/letters/202520260AB306/antioch/1",
+                "On behalf of the City of Antioch, I write to oppose AB 306",
+                "Four summers in a row had more than thirty days above 100 degrees.",
+                "This position follows the legislative platform that our council adopted on January 21, 2025.");
+        }
 
-        await IsWhole(host, database);
+        await IsWhole(database);
     }
 
     [Theory]
     [InlineData("SQLite")]
     [InlineData("PostgreSQL")]
-    public async Task The_mixed_archive_shows_its_briefing_appointment_article_library_filing_and_roster(string kind)
+    public async Task The_second_archive_shows_its_briefing_appointment_article_library_filing_and_roster(string kind)
     {
         await using var database = await HubDatabase.On(kind);
-        Assert.Equal(7_712, (await Keeper(database).Restore(Repository.Released("mixed.backup"))).Events);
-        await using var host = await HostProcess.Start(database, "--Demo:Enabled=true");
+        await Restore(database, "201dec6f/mixed.backup", 7_712);
 
-        await ShowsTheFacts(host);
-
-        await IsWhole(host, database);
+        await HoldsTheSecondRelease(database);
     }
 
     [Fact]
-    public async Task The_mixed_SQLite_folder_is_checked_and_backed_up_as_it_is_and_shows_the_same()
+    public async Task The_second_SQLite_folder_is_checked_and_backed_up_as_it_is_and_shows_the_same()
     {
         await using var database = HubDatabase.OnSqlite("hub.db");
-        await Unpack("mixed-sqlite.tgz", database.Folder);
-        var found = await Keeper(database).Verify();
-        Assert.Equal((7_712, 1_564, null), (found.Events, found.Streams, found.FirstFault));
-        Assert.Equal(7_712, (await Keeper(database).BackUp(Path.Combine(database.Folder, "before.backup"))).Events);
-        await using var host = await HostProcess.Start(database, "--Demo:Enabled=true");
+        await UnpackCheckAndBackUp(database, "201dec6f/mixed-sqlite.tgz", 7_712, 1_564);
 
-        await ShowsTheFacts(host);
-
-        await IsWhole(host, database);
+        await HoldsTheSecondRelease(database);
     }
 
-    private static async Task Unpack(string archive, string folder)
+    [Theory]
+    [InlineData("SQLite")]
+    [InlineData("PostgreSQL")]
+    public async Task The_third_archive_shows_its_resolutions_elections_and_minutes_and_matches_its_ledger_head(string kind)
     {
-        await using var packed = new GZipStream(File.OpenRead(Repository.Released(archive)), CompressionMode.Decompress);
-        await TarFile.ExtractToDirectoryAsync(packed, folder, overwriteFiles: false);
+        await using var database = await HubDatabase.On(kind);
+        await Restore(database, "5add9183/mixed.backup", 14_143);
+
+        await HoldsTheThirdRelease(database);
     }
 
-    /// <summary>Each line of facts.txt that begins with an address: the page, who opens it, and a phrase that it shows.</summary>
-    private async Task ShowsTheFacts(HostProcess host)
+    [Fact]
+    public async Task The_third_SQLite_folder_is_checked_and_backed_up_as_it_is_and_shows_the_same()
     {
-        var facts = File.ReadLines(Repository.Released("facts.txt")).Where(line => line.StartsWith('/')).Select(line => line.Split('\t'));
-        var byPersona = facts.ToLookup(fact => fact[1]);
-        Assert.NotEmpty(byPersona);
-        foreach (var persona in byPersona)
-        {
-            await using var visitor = await chromium.Visit(host.Address);
-            if (persona.Key != "(nobody)")
-                await visitor.SignIn(persona.Key);
-            foreach (var fact in persona)
-                await Shows(visitor, fact[0], fact[2]);
-            await HasPdf(visitor, "/fppc/1.pdf");
-            if (persona.Key == "eq-member-02")
-                await HasPdf(visitor, "/briefings/wildfire-zones/certificate.pdf");
-            await visitor.Leave();
-        }
+        await using var database = HubDatabase.OnSqlite("hub.db");
+        await UnpackCheckAndBackUp(database, "5add9183/mixed-sqlite.tgz", 14_143, 2_174);
+        await MatchesTheThirdHead(database);
+
+        await HoldsTheThirdRelease(database);
     }
 
-    private static async Task HasPdf(Visitor visitor, string address)
+    [Fact]
+    public async Task A_receipt_of_the_third_release_is_accepted_and_recounted()
     {
-        await using var file = await visitor.Page.APIRequest.GetAsync(address);
-        Assert.StartsWith("%PDF-", await file.TextAsync(), StringComparison.Ordinal);
-    }
+        var (code, output, errors) = await HostProcess.RunToEnd(
+            Repository.Released("5add9183"), "verify-proof", "entry-65.tlog-proof", "--key", "ledger-key.txt");
 
-    private async Task ShowsTheMeeting(HostProcess host)
-    {
-        await using var member = await chromium.Visit(host.Address);
-        await member.SignIn("eq-member-11");
-        await Shows(member, "/meetings/eq-next",
-            "Vote 4: failed", "Vote 5: void", "Vote 6: adopted", "The committee recommends “Watch” on AB 306.",
-            "That is 17 of 33; 20 were Yes.", "It would have failed if 4 who voted Yes had voted No.");
-        await Shows(member, "/meetings/eq-next/record",
-            "Approved as corrected on Dec 23, 2026", "Remote (1): Mayor Pro Tem, San Rafael", "Adopted: 29 Yes, 3 No.",
-            "No: Council Member, Bakersfield (5C00-C544)", "Mayor, Pasadena (9F61-B751, entered by the clerk)");
-        await Shows(member, "/inbox", "Environmental Quality: next meeting: 4 updates",
-            "voted on “Minutes of December 29”", "Adopted: 8 Yes, 0 No.");
-        await member.Leave();
-    }
-
-    private static async Task Shows(Visitor visitor, string page, params string[] texts)
-    {
-        await visitor.Page.GotoAsync(page);
-        foreach (var text in texts)
-            await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Main)).ToContainTextAsync(text);
-    }
-
-    /// <summary>The log, and the lists that the host has made of it.</summary>
-    private static async Task IsWhole(HostProcess host, HubDatabase database)
-    {
-        await host.Kill();
-        var found = await Keeper(database).Verify();
-        Assert.Null(found.FirstFault);
-        Assert.NotEqual(0, found.Lists);
+        Assert.Equal((0, ""), (code, errors));
+        Assert.EndsWith("{\"entry\":65,\"size\":104,\"recounted\":1,\"agrees\":true}\n", output, StringComparison.Ordinal);
     }
 
     internal static DatabaseMaintenance Keeper(HubDatabase database) =>
         new(HubDatabaseSetting.Parse(database.ConnectionString), TimeProvider.System);
+
+    private static async Task Restore(HubDatabase database, string archive, long events) =>
+        Assert.Equal(events, (await Keeper(database).Restore(Repository.Released(archive))).Events);
+
+    private static async Task UnpackCheckAndBackUp(HubDatabase database, string archive, long events, int streams)
+    {
+        Repository.UnpackReleased(archive, database.Folder);
+        var found = await Keeper(database).Verify();
+        Assert.Equal((events, streams, null), (found.Events, found.Streams, found.FirstFault));
+        Assert.Equal(events, (await Keeper(database).BackUp(Path.Combine(database.Folder, "before.backup"))).Events);
+    }
+
+    private static async Task HoldsTheSecondRelease(HubDatabase database)
+    {
+        await using (var hub = await ReleasedHub.Start(database))
+        {
+            await ShowsTheFacts(hub, "201dec6f");
+            Assert.StartsWith("%PDF-", await hub.Get(ReleasedHub.Nobody, "/fppc/1.pdf"), StringComparison.Ordinal);
+            var certificate = await hub.Get("eq-member-02", "/briefings/wildfire-zones/certificate.pdf");
+            Assert.StartsWith("%PDF-", certificate, StringComparison.Ordinal);
+        }
+
+        await IsWhole(database);
+    }
+
+    private static async Task HoldsTheThirdRelease(HubDatabase database)
+    {
+        await using (var hub = await ReleasedHub.Start(database))
+        {
+            await ShowsTheFacts(hub, "5add9183");
+            const string Attachment = "posts/f5486780a06046a190c9/files/708f2b55b2cf56d4ebf0bbcd77332640ec29b12c7cd7c3989204b5bb31eb6e05";
+            const string Report = "files/01aa0635b0e7c2297fa64729265eeb38801134f07340cbfcbdd3c2b3728d980e";
+            Assert.StartsWith("%PDF-", await hub.Get("ps-chair", $"/threads/hydrant-fees/{Attachment}"), StringComparison.Ordinal);
+            Assert.StartsWith("%PDF-", await hub.Get("staff", $"/meetings/cs-next/{Report}"), StringComparison.Ordinal);
+            Assert.NotEmpty(await hub.Get("cs-member-32", "/elections/secret-president/election.bel"));
+        }
+
+        await IsWhole(database);
+        await MatchesTheThirdHead(database);
+    }
+
+    /// <summary>What "verify --head" adds to "verify".</summary>
+    private static async Task MatchesTheThirdHead(HubDatabase database)
+    {
+        await using var said = new StringWriter();
+        await LedgerCommands.CompareWithHead(Keeper(database), Repository.Released("5add9183/checkpoint.txt"), said, said, default);
+        Assert.StartsWith("Nothing has changed in the record up to ", said.ToString(), StringComparison.Ordinal);
+    }
+
+    /// <summary>Each line of facts.txt that begins with an address: the page, who opens it, and a phrase that it shows.</summary>
+    private static async Task ShowsTheFacts(ReleasedHub hub, string release)
+    {
+        var facts = File.ReadLines(Repository.Released($"{release}/facts.txt")).Where(line => line.StartsWith('/')).ToList();
+        Assert.NotEmpty(facts);
+        await Assert.AllAsync(facts.Select(line => line.Split('\t')), fact => hub.Shows(fact[1], fact[0], fact[2]));
+    }
+
+    private static async Task ShowsTheMeeting(ReleasedHub hub)
+    {
+        const string Member = "eq-member-11";
+        await hub.Shows(Member, "/meetings/eq-next",
+            "Vote 4: failed", "Vote 5: void", "Vote 6: adopted", "The committee recommends “Watch” on AB 306.",
+            "That is 17 of 33; 20 were Yes.", "It would have failed if 4 who voted Yes had voted No.");
+        await hub.Shows(Member, "/meetings/eq-next/record",
+            "Approved as corrected on Dec 23, 2026", "Remote (1): Mayor Pro Tem, San Rafael", "Adopted: 29 Yes, 3 No.",
+            "No: Council Member, Bakersfield (5C00-C544)", "Mayor, Pasadena (9F61-B751, entered by the clerk)");
+        await hub.Shows(Member, "/inbox", "Environmental Quality: next meeting: 4 updates",
+            "voted on “Minutes of December 29”", "Adopted: 8 Yes, 0 No.");
+    }
+
+    /// <summary>The log, and the lists that the host has made of it.</summary>
+    private static async Task IsWhole(HubDatabase database)
+    {
+        var found = await Keeper(database).Verify();
+        Assert.Null(found.FirstFault);
+        Assert.NotEqual(0, found.Lists);
+    }
 }

@@ -1,3 +1,6 @@
+using System.Formats.Tar;
+using System.IO.Compression;
+
 namespace CalCities.Collab;
 
 /// <summary>The folders that this build and its tests lie in.</summary>
@@ -17,11 +20,17 @@ public static class Repository
     }
 
     /// <summary>The files of this name in the releases' folders.</summary>
-    public static string[] ReleasedFiles(string file) =>
-        Directory.GetFiles(Path.Combine(Root, "tests", "CalCities.Collab.Testing", "released"), file, SearchOption.AllDirectories);
+    public static string[] ReleasedFiles(string file) => Directory.GetFiles(Released(""), file, SearchOption.AllDirectories);
 
-    /// <summary>A file that only one release has, such as an archive.</summary>
-    public static string Released(string file) => ReleasedFiles(file).Single();
+    /// <summary>The full path of one release's file, such as "201dec6f/mixed.backup".</summary>
+    public static string Released(string file) => Path.Combine(Root, "tests", "CalCities.Collab.Testing", "released", file);
+
+    /// <summary>Unpacks a release's SQLite folder, such as "201dec6f/mixed-sqlite.tgz". Its database is hub.db.</summary>
+    public static void UnpackReleased(string file, string folder)
+    {
+        using var packed = new GZipStream(File.OpenRead(Released(file)), CompressionMode.Decompress);
+        TarFile.ExtractToDirectory(packed, folder, overwriteFiles: false);
+    }
 
     /// <summary>The lines that a list has in any release, each split at its first separator.</summary>
     public static IEnumerable<(string Name, string Told)> ReleasedLines(string file, char separator = '\t') =>

@@ -1,5 +1,3 @@
-using System.Formats.Tar;
-using System.IO.Compression;
 using System.Security.Cryptography;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Kernel.Log;
@@ -20,8 +18,8 @@ public sealed class OlderArchivesTests : IDisposable
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
     [Theory]
-    [InlineData("meetings.backup", 7_735)]
-    [InlineData("bills.backup", 27_241)]
+    [InlineData("c5e01fa/meetings.backup", 7_735)]
+    [InlineData("c5e01fa/bills.backup", 27_241)]
     public async Task An_archive_of_the_first_release_is_accepted_without_the_tables_that_came_later(string released, long events)
     {
         using var archive = await Archive.Open(Repository.Released(released), ArchiveLimits.Default, Cancel);
@@ -34,7 +32,7 @@ public sealed class OlderArchivesTests : IDisposable
     {
         await using var database = await KeptDatabase.New("SQLite");
 
-        await database.Keeper.Restore(Repository.Released("mixed.backup"), Cancel);
+        await database.Keeper.Restore(Repository.Released("201dec6f/mixed.backup"), Cancel);
 
         using var store = new SqliteEventStore(database.Setting.File!, database.Setting.StateFile!);
         var files = new FileStore(store, TimeProvider.System, NullLogger<FileStore>.Instance);
@@ -47,8 +45,7 @@ public sealed class OlderArchivesTests : IDisposable
     [Fact]
     public async Task A_released_database_is_backed_up_before_its_upgrade_with_the_tables_that_it_has()
     {
-        await using (var packed = new GZipStream(File.OpenRead(Repository.Released("mixed-sqlite.tgz")), CompressionMode.Decompress))
-            await TarFile.ExtractToDirectoryAsync(packed, folder, overwriteFiles: false, Cancel);
+        Repository.UnpackReleased("201dec6f/mixed-sqlite.tgz", folder);
         var setting = HubDatabaseSetting.Parse($"Data Source={Directory.GetFiles(folder, "*.db", SearchOption.AllDirectories).Single()}");
 
         await new DatabaseMaintenance(setting, TimeProvider.System).BackUp(Backup, Cancel);

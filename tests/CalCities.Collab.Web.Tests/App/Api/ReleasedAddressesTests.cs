@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using CalCities.Collab.Api.V1;
 using CalCities.Collab.Feeds;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,21 +18,33 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
     private static readonly ILookup<string, string> Released =
         Repository.ReleasedLines("addresses.txt", ' ').ToLookup(line => line.Name, line => line.Told);
 
-    /// <summary>These need an alert, a registration or a stored file. ReleasedDataTests or their own tests open them.</summary>
+    /// <summary>These need an alert, a registration, a stored file or a count. ReleasedDataTests or their own tests open them.</summary>
     private static readonly string[] NotInTheDemonstration =
     [
         "/api/v1/alerts/{id}", "/bills/{bill}/files/{hash}", "/briefings/{Id}/certificate", "/briefings/{id}/calendar.ics",
-        "/briefings/{id}/certificate.pdf", "/fppc/{number}.pdf", "/pictures/{hash}.webp",
+        "/briefings/{id}/certificate.pdf", "/fppc/{number}.pdf", "/pictures/{hash}.webp", "/briefings/{id}/cover/{hash}.webp",
+        "/meetings/{id}/files/{hash}", "/threads/{thread}/posts/{post}/files/{hash}", "/elections/{id}/ballots.blt",
+        "/elections/{id}/election.bel", "/elections/{id}/encrypted-ballots", "/elections/{id}/who-voted.txt",
     ];
 
     /// <summary>These answer with a redirect.</summary>
-    private static readonly string[] Redirecting = ["/briefings/{id}/pass/{secret}", "/briefings/{id}/video", "/inbox/stop/{token}"];
+    private static readonly string[] Redirecting =
+        ["/briefings/{id}/pass/{secret}", "/briefings/{id}/video", "/inbox/stop/{token}", "/me/sign-on/start"];
+
+    private static readonly string[] RefusedByTheRules =
+        ["NotByToken", "NoSeat", "AlreadyOpened", "NoSuchThread", "NoSuchList", "ListExists"];
 
     [Fact]
     public async Task Each_page_feed_and_file_answers_somebody()
     {
         var key = await hub.Services.GetRequiredService<FeedKeys>().Of(new("staff"));
+        var usher = hub.Services.GetRequiredService<Usher>();
+        await usher.MakeWallKey(new("eq-next"));
+        var wall = (await usher.WallKey(new("eq-next")))!;
         using var program = await hub.ProgramOf("staff");
+        using var chairsProgram = await hub.ProgramOf("eq-chair");
+        using var chair = await hub.BrowserOf("eq-chair");
+        using var inspector = await hub.BrowserOf("eq-member-32");
         using var staff = await hub.BrowserOf("staff");
         using var admin = await hub.BrowserOf("admin");
         using var clerk = await hub.BrowserOf("clerk");
@@ -40,13 +53,13 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
         List<string> silent = [];
         foreach (var address in Released["GET"].Concat(Released["PAGE"]))
         {
-            var path = Filled(address, key, hearing) + (address == "/admin/front/write" ? "?kind=News" : "");
+            var path = Filled(address, key, hearing, wall) + QueryOf(address);
             var status = Redirecting.Contains(address) ? HttpStatusCode.Redirect : HttpStatusCode.OK;
-            if (!await AnswersOneOf([program, staff, admin, clerk, cityClerk], path, status))
+            if (!await AnswersOneOf([program, staff, admin, clerk, cityClerk, chair, chairsProgram, inspector], path, status))
                 silent.Add(address);
         }
 
-        Assert.Empty(silent.Except(NotInTheDemonstration));
+        Assert.All(silent, address => Assert.Contains(address, NotInTheDemonstration));
     }
 
     [Fact]
@@ -72,7 +85,7 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
             foreach (var (number, (kind, body)) in bodies.Index())
             {
                 var answer = await program.Send(Filled(address), $$"""{"commandId":"c{{number}}","kind":"{{kind}}","body":{{body}}}""");
-                Assert.Contains(answer.Refused().Item2, (string[])["NotByToken", "NoSeat", "AlreadyOpened", "NoSuchThread"]);
+                Assert.Contains(answer.Refused().Item2, RefusedByTheRules);
             }
         }
     }
@@ -130,15 +143,25 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
         return false;
     }
 
+    private static string QueryOf(string address) => address switch
+    {
+        "/admin/front/write" => "?kind=News",
+        "/bills/desk/report.docx" or "/bills/desk/report.pdf" => "?list=city-priorities",
+        _ => "",
+    };
+
     /// <summary>With things of the demonstration in its blanks.</summary>
-    private static string Filled(string address, string key = "", string hearing = "") => Regex.Replace(
+    private static string Filled(string address, string key = "", string hearing = "", string wall = "") => Regex.Replace(
         address, @"(?<=(\w*)\}?/)\{(\w+)\??\}", blank =>
         (blank.Groups[1].Value, blank.Groups[2].Value.ToLowerInvariant()) switch
         {
+            ("wall", _) => wall,
             (_, "key") => key,
+            ("bills", _) when address.Contains("/analyses/", StringComparison.Ordinal) => "202520260AB1018",
+            ("bills", _) when address.EndsWith("/views", StringComparison.Ordinal) => "202520260SB594",
             (_, "bill") or ("bills" or "positions" or "alerts", _) => "202520260AB306",
             (_, "city") => "antioch",
-            (_, "number" or "editionnumber") => "1",
+            (_, "number" or "editionnumber" or "numbered") or ("analyses" or "entries", _) => "1",
             (_, "paragraph") => "2.1",
             (_, "desk") => "president",
             (_, "print" or "from" or "to") => "99",
@@ -157,6 +180,11 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
             ("priorities", _) => "2026-housing",
             ("help", _) => "briefings",
             ("pictures", "name") => "bill",
+            ("delivers", _) => "won-wildfire-grants",
+            ("conferences" or "resolutions", _) => "annual",
+            ("elections", _) => "secret-president",
+            ("legislators", _) => "4",
+            ("lists", _) => "city-priorities",
             ("v1", _) => "openapi",
             ("reference", _) => "",
             _ => "none",

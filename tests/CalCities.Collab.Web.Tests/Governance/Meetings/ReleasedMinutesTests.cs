@@ -1,5 +1,3 @@
-using System.Formats.Tar;
-using System.IO.Compression;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 
@@ -7,7 +5,7 @@ namespace CalCities.Collab.Meetings;
 
 /// <summary>
 /// Minutes are written from the log at each read, and bodies have approved them, so a meeting keeps the words it was held with.
-/// The golden files were written by commit 201dec6f and are never edited.
+/// The golden files were written by a release's own code (those of c5e01fa by 201dec6f) and are never edited.
 /// </summary>
 [Quick]
 public sealed class ReleasedMinutesTests : IDisposable
@@ -19,14 +17,11 @@ public sealed class ReleasedMinutesTests : IDisposable
     [InlineData("201dec6f", "mixed-sqlite.tgz")]
     public void The_minutes_of_a_released_hub_read_word_for_word_as_they_did(string commit, string archive)
     {
-        var tests = Path.Combine(Repository.Root, "tests");
-        using (var file = File.OpenRead(Path.Combine(tests, "CalCities.Collab.Testing", "released", commit, archive)))
-        using (var packed = new GZipStream(file, CompressionMode.Decompress))
-            TarFile.ExtractToDirectory(packed, folder.FullName, overwriteFiles: false);
-        var golden = Path.Combine(tests, "CalCities.Collab.Web.Tests", "Governance", "Meetings", "golden", $"minutes-{commit}.txt");
+        var views = MeetingsIn($"{commit}/{archive}");
 
-        Assert.Equal(File.ReadAllText(golden).ReplaceLineEndings("\n"), StoredMinutes.Of(Path.Combine(folder.FullName, "hub.db")));
-        foreach (var view in StoredMinutes.Views(Path.Combine(folder.FullName, "hub.db")))
+        // The ballots' file has gained the columns item and bill.
+        Assert.Equal(Golden($"minutes-{commit}.txt"), StoredMinutes.Logs(views, laterColumns: 2));
+        foreach (var view in views)
         {
             var draft = ActionMinutes.Of(view, new Dictionary<MemberId, Byline>());
             Assert.Equal(view.Plan!.Minutes.Approved is not null, view.Plan.Minutes.AreTheLog);
@@ -34,5 +29,25 @@ public sealed class ReleasedMinutesTests : IDisposable
         }
     }
 
+    [Fact, SystemTest]
+    public void The_action_minutes_and_logs_of_the_third_release_read_word_for_word_as_they_did()
+    {
+        var views = MeetingsIn("5add9183/mixed-sqlite.tgz");
+
+        Assert.Equal(Golden("action-minutes-5add9183.txt"), StoredMinutes.ActionMinutes(views));
+        Assert.Equal(Golden("minutes-5add9183.txt"), StoredMinutes.Logs(views, laterColumns: 0));
+        Assert.DoesNotContain(views, view => view.Plan!.Minutes.AreTheLog);
+    }
+
     public void Dispose() => folder.Delete(recursive: true);
+
+    private MeetingView[] MeetingsIn(string archive)
+    {
+        Repository.UnpackReleased(archive, folder.FullName);
+        return StoredMinutes.Views(Path.Combine(folder.FullName, "hub.db"));
+    }
+
+    private static string Golden(string file) =>
+        File.ReadAllText(Path.Combine(Repository.Root, "tests", "CalCities.Collab.Web.Tests", "Governance", "Meetings", "golden", file))
+            .ReplaceLineEndings("\n");
 }

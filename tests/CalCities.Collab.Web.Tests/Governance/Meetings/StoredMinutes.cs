@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Ledger;
+using CalCities.Collab.Members;
 using CalCities.Collab.Papers;
 using Microsoft.Data.Sqlite;
 
@@ -12,32 +13,35 @@ namespace CalCities.Collab.Meetings;
 /// <summary>The minutes, result cards and ballots of every meeting in a SQLite file, as one text.</summary>
 internal static class StoredMinutes
 {
-    public static IEnumerable<MeetingView> Views(string database) => Events(database).GroupBy(recorded => recorded.Stream)
-        .Select(log => log.Aggregate(MeetingView.Blank(log.Key), MeetingView.Fold));
+    public static MeetingView[] Views(string database) => [.. Events(database).GroupBy(recorded => recorded.Stream)
+        .Select(log => log.Aggregate(MeetingView.Blank(log.Key), MeetingView.Fold))];
 
-    public static string Of(string database)
+    /// <param name="laterColumns">How many columns the ballots' file has gained since the release. They are left out.</param>
+    public static string Logs(IEnumerable<MeetingView> views, int laterColumns)
     {
         var text = new StringBuilder();
-        foreach (var view in Views(database))
+        foreach (var view in views)
         {
-            Paper[] papers = [MinutesText.Of(view, FrozenDictionary<string, string>.Empty), ResultPaper.Of(view, LedgerView.Empty)];
-            text.Append("=== ").Append(view.Plan!.Title).Append('\n');
-            text.AppendJoin('\n', papers.SelectMany(paper => paper.Parts).Select(Line)).Append('\n');
+            text.Append(Text(view, MinutesText.Of(view, FrozenDictionary<string, string>.Empty), ResultPaper.Of(view, LedgerView.Empty)));
             var rows = Encoding.UTF8.GetString(MeetingFiles.VotesOf(view)).TrimStart('\uFEFF').ReplaceLineEndings("\n").TrimEnd('\n');
-            text.AppendJoin('\n', rows.Split('\n').Select(ReleasedColumns)).Append('\n');
+            text.AppendJoin('\n', rows.Split('\n').Select(row => string.Join(',', row.Split(',')[..^laterColumns]))).Append('\n');
         }
 
         return text.ToString();
     }
 
-    /// <summary>Without the last two, item and bill, which no release had.</summary>
-    private static string ReleasedColumns(string row) => string.Join(',', row.Split(',')[..^2]);
+    public static string ActionMinutes(IEnumerable<MeetingView> views) =>
+        string.Concat(views.Select(view => Text(view, new MinutesPaper(view, FrozenDictionary<MemberId, Byline>.Empty).Paper)));
+
+    private static string Text(MeetingView view, params Paper[] papers) =>
+        $"=== {view.Plan!.Title}\n{string.Join('\n', papers.SelectMany(paper => paper.Parts).Select(Line))}\n";
 
     private static string Line(PaperPart part) => part switch
     {
         PaperPart.Heading heading => $"# {heading.Text}",
         PaperPart.Paragraph paragraph => string.Concat(paragraph.Runs.Select(run => run.Text)),
         PaperPart.Roll roll => string.Join('\n', roll.Entries.Prepend(roll.Caption)),
+        PaperPart.Points points => string.Join('\n', points.Items.Select(runs => $"- {string.Concat(runs.Select(run => run.Text))}")),
         PaperPart.NewPage => "---",
         _ => throw new InvalidOperationException($"These minutes had no {part.GetType().Name}."),
     };

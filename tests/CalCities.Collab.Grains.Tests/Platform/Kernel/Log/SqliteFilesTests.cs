@@ -1,5 +1,3 @@
-using System.Formats.Tar;
-using System.IO.Compression;
 using CalCities.Collab.Backups;
 using Dapper;
 using Microsoft.Data.Sqlite;
@@ -8,7 +6,7 @@ namespace CalCities.Collab.Kernel.Log;
 
 /// <summary>The first release's two files, with an account, its sign-on and its passkey where that release kept them.</summary>
 [SystemTest]
-public sealed class SqliteFilesTests : IAsyncLifetime
+public sealed class SqliteFilesTests : IDisposable
 {
     private const string Accounts =
         """
@@ -29,10 +27,9 @@ public sealed class SqliteFilesTests : IAsyncLifetime
 
     private DatabaseMaintenance Keeper => new(HubDatabaseSetting.Parse($"Data Source={LogFile}"), TimeProvider.System);
 
-    public async ValueTask InitializeAsync()
+    public SqliteFilesTests()
     {
-        await using (var packed = new GZipStream(File.OpenRead(Repository.Released("meetings-sqlite.tgz")), CompressionMode.Decompress))
-            await TarFile.ExtractToDirectoryAsync(packed, folder, overwriteFiles: false);
+        Repository.UnpackReleased("c5e01fa/meetings-sqlite.tgz", folder);
         Ask(StateFile,
             """
             insert into accounts values ('m1', 'Clerk@davis.example', 'CLERK@DAVIS.EXAMPLE', 'stamp', 1, 2);
@@ -41,11 +38,7 @@ public sealed class SqliteFilesTests : IAsyncLifetime
             """);
     }
 
-    public ValueTask DisposeAsync()
-    {
-        Directory.Delete(folder, recursive: true);
-        return ValueTask.CompletedTask;
-    }
+    public void Dispose() => Directory.Delete(folder, recursive: true);
 
     [Fact]
     public async Task The_first_start_moves_the_accounts_beside_the_log_and_a_backup_holds_the_same_before_and_after()

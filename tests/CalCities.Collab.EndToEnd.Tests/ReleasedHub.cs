@@ -1,0 +1,78 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using AngleSharp.Html.Parser;
+using CalCities.Collab.Demo;
+using CalCities.Collab.Testing;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace CalCities.Collab;
+
+/// <summary>
+/// The whole program on a release's data. It runs in the tests' process, which compiles its code once for all releases, and on a day
+/// when the data was new, so that no deadline, term or notice in it has run out.
+/// </summary>
+internal sealed class ReleasedHub : IAsyncDisposable
+{
+    public const string Nobody = "(nobody)";
+
+    private static readonly DateTimeOffset Day = new(2026, 12, 28, 20, 0, 0, TimeSpan.Zero);
+
+    private readonly WebApplication app;
+    private readonly Dictionary<string, CookieContainer> cookies = new() { [Nobody] = new() };
+
+    private ReleasedHub(WebApplication app) => this.app = app;
+
+    public Uri Address => new(app.Urls.Single());
+
+    public static async Task<ReleasedHub> Start(HubDatabase database)
+    {
+        var clock = new DemoClock(new LaterClock { Later = Day - DateTimeOffset.UtcNow });
+        string[] quiet = ["Microsoft", "Orleans", "Microsoft.Hosting.Lifetime"];
+        var app = Program.Build(
+        [
+            "--urls=http://127.0.0.1:0", $"--Cluster:SiloPort={HostProcess.FreePort()}", "--Live:WarmUp=false",
+            $"--ConnectionStrings:Hub={database.ConnectionString}", "--Demo:Enabled=true", "--Demo:Small=true", "--Demo:Actors=false",
+            "--applicationName=CalCities.Collab.Web", "--Logging:LogLevel:Default=Error",
+            .. quiet.Select(category => $"--Logging:LogLevel:{category}=None"),
+        ], services =>
+        {
+            SharedByHosts.GiveTo(services.AddSingleton<TimeProvider>(clock).AddSingleton(clock));
+            // Building it takes a minute for a session of bills. No page here reads it, and "verify" leaves it out.
+            services.Remove(services.Single(service => !service.IsKeyedService && service.ImplementationType?.Name == "SearchIndex"));
+        });
+        await app.StartAsync();
+        SharedByHosts.TakeFrom(app.Services);
+        return new(app);
+    }
+
+    /// <summary>Asserts that the main part of a page, as the hub first sends it, has these phrases.</summary>
+    public async Task Shows(string persona, string page, params string[] phrases)
+    {
+        var text = await Text(persona, page, "main");
+        foreach (var phrase in phrases)
+            Assert.True(text.Contains(phrase, StringComparison.Ordinal), $"{page} doesn't show “{phrase}” to {persona}:\n{text}");
+    }
+
+    /// <summary>The text of the one element that a CSS selector finds on a page.</summary>
+    public async Task<string> Text(string persona, string page, string selector)
+    {
+        using var document = await new HtmlParser().ParseDocumentAsync(await Get(persona, page));
+        return Regex.Replace(Assert.Single(document.QuerySelectorAll(selector)).TextContent, @"\s+", " ");
+    }
+
+    public async Task<string> Get(string persona, string path)
+    {
+        if (!cookies.TryGetValue(persona, out var own))
+            cookies[persona] = own = (await HubSession.SignIn(Address, persona)).Cookies;
+        using var handler = new HttpClientHandler { CookieContainer = own };
+        using var browser = new HttpClient(handler) { BaseAddress = Address, DefaultRequestHeaders = { { "Accept", "text/html" } } };
+        return await browser.GetStringAsync(new Uri(path, UriKind.Relative));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await app.StopAsync();
+        await app.DisposeAsync();
+    }
+}
