@@ -26,7 +26,8 @@ public sealed class WordingTests
     private static readonly string[] Texts =
     [
         .. new[] { typeof(ICommand), typeof(Cluster), typeof(Card) }.SelectMany(type => TextsOf(type.Assembly.Location))
-            .Concat(Directory.GetFiles(Path.Combine(Web, "wwwroot"), "*.js").SelectMany(TextsOfScript))
+            .Concat(Directory.GetDirectories(Web).Where(folder => Path.GetFileName(folder) is not ("bin" or "obj"))
+                .SelectMany(folder => Directory.GetFiles(folder, "*.js", SearchOption.AllDirectories)).SelectMany(TextsOfScript))
             .Where(IsForPeople).Select(text => text.Replace('’', '\'')),
     ];
 
