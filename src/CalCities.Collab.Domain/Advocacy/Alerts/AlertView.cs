@@ -105,8 +105,6 @@ public sealed record DivisionAnswers(string Division, int Asked, ImmutableDictio
 /// <summary>Staff see who answered what; whoever is asked sees the alerts that ask them, and their own answers.</summary>
 public sealed class AlertSight : ISight<AlertView, AlertEvent>
 {
-    public static string StreamType => "alert";
-
     public static AlertView? For(Viewer viewer, AlertView view) =>
         AlertRights.See.Against(AlertRights.To(viewer.Standing, viewer.Member, view.Alerts)) is not null ? null
         : AlertRights.MayCall(viewer.Standing) ? view

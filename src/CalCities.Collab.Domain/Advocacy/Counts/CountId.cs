@@ -5,7 +5,7 @@ namespace CalCities.Collab.Counts;
 
 /// <summary>Staff's count of votes on one bill, by the bill's id. A lean carries over from committee to floor.</summary>
 [GenerateSerializer, Immutable, Alias("counts.id")]
-public readonly record struct CountId(string Value) : IAggregateId<CountCommand, CountEvent>
+public readonly record struct CountId(string Value) : IAggregateId<CountCommand, CountEvent>, IViewedId<CountSight, CountView, CountEvent>
 {
     public StreamId Stream => new("count", Value);
 

@@ -30,8 +30,6 @@ public sealed record LeanEntry(LegislatorId Legislator, Lean Lean, Byline By, Da
 /// <summary>Only staff may know that there is a count.</summary>
 public sealed class CountSight : ISight<CountView, CountEvent>
 {
-    public static string StreamType => "count";
-
     public static CountView? For(Viewer viewer, CountView view) => CountRights.MaySee(viewer.Standing) ? view : null;
 
     public static Recorded<CountEvent>? For(Viewer viewer, CountView view, Recorded<CountEvent> recorded) =>

@@ -141,8 +141,6 @@ public abstract record LetterStage
 /// <summary>Only a city's own officials see its drafts and its own position; what was sent every member may read.</summary>
 public sealed class LetterSight : ISight<CityLetters, LetterEvent>
 {
-    public static string StreamType => "letters";
-
     public static CityLetters? For(Viewer viewer, CityLetters view) =>
         IsOfCity(viewer, view) ? view
         : view.Letters.RemoveAll(letter => letter.Stage is not LetterStage.Sent) is { Length: > 0 } sent ? view with { Own = null, Letters = sent }

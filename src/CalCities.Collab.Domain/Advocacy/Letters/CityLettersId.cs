@@ -6,7 +6,8 @@ namespace CalCities.Collab.Letters;
 
 /// <summary>All that one city writes on one measure: "davis.202520260AB831".</summary>
 [GenerateSerializer, Immutable, Alias("letters.city-letters-id")]
-public readonly record struct CityLettersId(string Value) : IAggregateId<LetterCommand, LetterEvent>
+public readonly record struct CityLettersId(string Value)
+    : IAggregateId<LetterCommand, LetterEvent>, IViewedId<LetterSight, CityLetters, LetterEvent>
 {
     public StreamId Stream => new("letters", Value);
 

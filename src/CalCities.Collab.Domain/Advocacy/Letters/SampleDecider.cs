@@ -68,8 +68,6 @@ public sealed class SampleDecider : IDecider<SampleView, SampleCommand, SampleEv
 /// <summary>Every member may read the sample letters.</summary>
 public sealed class SampleSight : ISight<SampleView, SampleEvent>
 {
-    public static string StreamType => "sample-letter";
-
     public static SampleView? For(Viewer viewer, SampleView view) => view.Words is null ? null : view;
 
     public static Recorded<SampleEvent>? For(Viewer viewer, SampleView view, Recorded<SampleEvent> recorded) => recorded;

@@ -5,7 +5,8 @@ namespace CalCities.Collab.Letters;
 
 /// <summary>The league's sample letter on a measure, by the measure's own id.</summary>
 [GenerateSerializer, Immutable, Alias("letters.sample-id")]
-public readonly record struct SampleLetterId(string Value) : IAggregateId<SampleCommand, SampleEvent>
+public readonly record struct SampleLetterId(string Value)
+    : IAggregateId<SampleCommand, SampleEvent>, IViewedId<SampleSight, SampleView, SampleEvent>
 {
     public StreamId Stream => new("sample-letter", Value);
 

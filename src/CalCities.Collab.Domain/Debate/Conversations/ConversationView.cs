@@ -24,8 +24,6 @@ public sealed record ConversationView(ConversationId Id, CityId? City, string Su
 /// <summary>A city's clerk sees the record of that city's own officials, and nobody else does.</summary>
 public sealed class ConversationSight : ISight<ConversationView, ConversationEvent>
 {
-    public static string StreamType => "conversation";
-
     public static ConversationView? For(Viewer viewer, ConversationView view) => MaySee(viewer, view) ? view : null;
 
     public static Recorded<ConversationEvent>? For(Viewer viewer, ConversationView view, Recorded<ConversationEvent> recorded) => MaySee(viewer, view) ? recorded : null;

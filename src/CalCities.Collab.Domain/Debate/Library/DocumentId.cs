@@ -4,7 +4,8 @@ namespace CalCities.Collab.Library;
 
 /// <summary>A document of the library with all its editions, by its first title: "bylaws".</summary>
 [GenerateSerializer, Immutable, Alias("library.id")]
-public readonly record struct DocumentId(string Value) : IAggregateId<DocumentCommand, DocumentEvent>
+public readonly record struct DocumentId(string Value)
+    : IAggregateId<DocumentCommand, DocumentEvent>, IViewedId<DocumentSight, DocumentView, DocumentEvent>
 {
     public StreamId Stream => new("document", Value);
 

@@ -19,8 +19,6 @@ public sealed record DocumentView(EditionHead? Latest) : IView<DocumentView, Doc
 /// <summary>The library is public.</summary>
 public sealed class DocumentSight : ISight<DocumentView, DocumentEvent>
 {
-    public static string StreamType => "document";
-
     public static DocumentView? For(Viewer viewer, DocumentView view) => view;
 
     public static Recorded<DocumentEvent>? For(Viewer viewer, DocumentView view, Recorded<DocumentEvent> recorded) => recorded;

@@ -12,8 +12,6 @@ public sealed class ThreadSight : IActorSight<ThreadView, ThreadEvent>
 {
     private static readonly MemberId Nobody = new("");
 
-    public static string StreamType => "thread";
-
     public static ThreadView? For(Viewer viewer, ThreadView view)
     {
         if (!MayRead(viewer, view))

@@ -8,8 +8,6 @@ public sealed class ConferenceSight : IActorSight<Conference, ConferenceEvent>
 {
     private static readonly Memo<Conference, Conference> Public = new(1);
 
-    public static string StreamType => "conference";
-
     public static Conference? For(Viewer viewer, Conference view)
     {
         if (view.Plan is null)

@@ -74,7 +74,7 @@ public static class ReviewRules
         if (!turn.IsStaff)
             return ConferenceRefusals.OnlyStaff;
         var isAdopted = resolution.Draft.AmendsBylaws && ResolutionRoute.Of(turn.State, resolution).Stage == ResolutionStage.Adopted;
-        if (!isAdopted || c.Edition < 1 || !StreamId.TryParse(c.Document.Stream.ToString(), out _))
+        if (!isAdopted || c.Edition < 1 || !c.Document.Stream.IsWellFormed())
             return ConferenceRefusals.NoBylawsAdopted;
         return new ConferenceEvent.EditionRecorded(c.Number, c.Document, c.Edition);
     }

@@ -5,7 +5,8 @@ namespace CalCities.Collab.Dockets;
 
 /// <summary>What waits for a body's next agenda, by the body.</summary>
 [GenerateSerializer, Immutable, Alias("dockets.id")]
-public readonly record struct DocketId(string Value) : IAggregateId<DocketCommand, DocketEvent>
+public readonly record struct DocketId(string Value)
+    : IAggregateId<DocketCommand, DocketEvent>, IViewedId<DocketSight, DocketView, DocketEvent>
 {
     public StreamId Stream => new("docket", Value);
 

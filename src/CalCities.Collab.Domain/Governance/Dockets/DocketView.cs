@@ -66,8 +66,6 @@ public sealed record DocketView(ImmutableArray<DocketEntry> Entries, int LastEnt
 /// <summary>Every member may see what waits for a body's agenda.</summary>
 public sealed class DocketSight : IActorSight<DocketView, DocketEvent>
 {
-    public static string StreamType => "docket";
-
     public static DocketView? For(Viewer viewer, DocketView view) => view == DocketView.Nothing ? null : view;
 
     public static DocketView For(Actor? who, DocketView view) => who is null or Actor.Guest ? DocketView.Nothing : view;

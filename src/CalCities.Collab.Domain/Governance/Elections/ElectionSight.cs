@@ -10,8 +10,6 @@ namespace CalCities.Collab.Elections;
 /// </summary>
 public sealed class ElectionSight : ISight<Election, ElectionEvent>
 {
-    public static string StreamType => "election";
-
     public static Election? For(Viewer viewer, Election view) =>
         view.Plan is { } plan ? view with { Rounds = [.. view.Rounds.Select(round => For(viewer, plan, round))] } : null;
 

@@ -7,7 +7,8 @@ namespace CalCities.Collab.Meetings;
 /// id is "practice~" and the key of its stream. No stream's key has a tilde, so no real meeting can have such an id.
 /// </summary>
 [GenerateSerializer, Immutable, Alias("meetings.id")]
-public readonly record struct MeetingId(string Value) : IAggregateId<MeetingCommand, MeetingEvent>
+public readonly record struct MeetingId(string Value)
+    : IAggregateId<MeetingCommand, MeetingEvent>, IViewedId<MeetingSight, MeetingView, MeetingEvent>, IFactId<MeetingFact>
 {
     public const int MaxLength = 60;
 
@@ -19,7 +20,7 @@ public readonly record struct MeetingId(string Value) : IAggregateId<MeetingComm
     public bool IsPractice => Value?.StartsWith(PracticePrefix, StringComparison.Ordinal) == true;
 
     /// <summary>False for what no page of ours would make; it stands in addresses.</summary>
-    public bool IsAcceptable => IsPractice ? StreamId.TryParse(Stream.ToString(), out _) : IsSlug;
+    public bool IsAcceptable => IsPractice ? Stream.IsWellFormed() : IsSlug;
 
     private bool IsSlug =>
         Value is { Length: > 0 and <= MaxLength } && char.IsAsciiLetterLower(Value[0])

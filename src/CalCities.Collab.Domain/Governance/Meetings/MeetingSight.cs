@@ -9,11 +9,6 @@ namespace CalCities.Collab.Meetings;
 /// </summary>
 public sealed class MeetingSight : IActorSight<MeetingView, MeetingEvent>
 {
-    public static string StreamType => "meeting";
-
-    /// <summary>A practice meeting is seen by its chair alone.</summary>
-    public static bool AlsoJudges(string streamType) => streamType == StreamId.PracticeType;
-
     public static bool NumbersAnswers => false;
 
     public static MeetingView? For(Viewer viewer, MeetingView view)

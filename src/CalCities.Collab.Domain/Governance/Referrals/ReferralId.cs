@@ -5,7 +5,8 @@ namespace CalCities.Collab.Referrals;
 
 /// <summary>Where a bill is referred, and what groups and members tell the committees about it. Its key is the bill's id.</summary>
 [GenerateSerializer, Immutable, Alias("referrals.id")]
-public readonly record struct ReferralId(string Value) : IAggregateId<ReferralCommand, ReferralEvent>
+public readonly record struct ReferralId(string Value)
+    : IAggregateId<ReferralCommand, ReferralEvent>, IViewedId<ReferralSight, ReferralView, ReferralEvent>
 {
     public StreamId Stream => new("referral", Value);
 

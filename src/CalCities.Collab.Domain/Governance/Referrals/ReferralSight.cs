@@ -7,8 +7,6 @@ namespace CalCities.Collab.Referrals;
 /// <summary>Every member reads referrals, views and answers. A comment is for its committee, staff and its author.</summary>
 public sealed class ReferralSight : ISight<ReferralView, ReferralEvent>
 {
-    public static string StreamType => "referral";
-
     public static ReferralView? For(Viewer viewer, ReferralView view)
     {
         if (view.Number.Length == 0)

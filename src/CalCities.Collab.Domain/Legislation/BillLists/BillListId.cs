@@ -4,7 +4,8 @@ namespace CalCities.Collab.BillLists;
 
 /// <summary>A list of bills that someone tracks. Its key is random, and says nothing of its name or its readers.</summary>
 [GenerateSerializer, Immutable, Alias("lists.id")]
-public readonly record struct BillListId(string Value) : IAggregateId<BillListCommand, BillListEvent>
+public readonly record struct BillListId(string Value)
+    : IAggregateId<BillListCommand, BillListEvent>, IViewedId<BillListSight, BillListView, BillListEvent>
 {
     public const string StreamType = "bill-list";
 

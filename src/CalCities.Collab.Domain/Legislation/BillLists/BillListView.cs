@@ -74,8 +74,6 @@ public sealed record BillListView(BillListHead? Head, ImmutableArray<ListEntry> 
 /// <summary>A list is seen by those who have it now. A deleted one is seen only by those who can restore it.</summary>
 public sealed class BillListSight : ISight<BillListView, BillListEvent>
 {
-    public static string StreamType => BillListId.StreamType;
-
     public static BillListView? For(Viewer viewer, BillListView view) =>
         view.Head is { } head && BillListRights.MaySee(viewer, head) ? view : null;
 

@@ -185,7 +185,6 @@ public sealed record BillView(
 /// <summary>What the Legislature says of a bill is public: every member sees all of it.</summary>
 public sealed class BillSight : IActorSight<BillView, BillEvent>
 {
-    public static string StreamType => "bill";
     public static BillView? For(Viewer viewer, BillView view) => view;
     public static BillView For(Actor? who, BillView view) => view;
     public static Recorded<BillEvent>? For(Viewer viewer, BillView view, Recorded<BillEvent> recorded) => recorded;

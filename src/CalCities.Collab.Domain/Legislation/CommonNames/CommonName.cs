@@ -27,7 +27,8 @@ public readonly record struct CommonNameId(string Value)
 
 /// <summary>The list of common names. A hub has one.</summary>
 [GenerateSerializer, Immutable, Alias("names.id")]
-public readonly record struct CommonNamesId(string Value) : IAggregateId<CommonNameCommand, CommonNameEvent>
+public readonly record struct CommonNamesId(string Value)
+    : IAggregateId<CommonNameCommand, CommonNameEvent>, IViewedId<CommonNameSight, CommonNameList, CommonNameEvent>
 {
     public const string StreamType = "common-names";
 

@@ -9,7 +9,8 @@ namespace CalCities.Collab.Hearings;
 /// A house's session on its floor is called by its voting place: "AFLOOR-2026-01-14".
 /// </summary>
 [GenerateSerializer, Immutable, Alias("hearings.id")]
-public readonly partial record struct HearingId(string Value) : IAggregateId<HearingCommand, HearingEvent>
+public readonly partial record struct HearingId(string Value)
+    : IAggregateId<HearingCommand, HearingEvent>, IViewedId<HearingSight, HearingView, HearingEvent>
 {
     public StreamId Stream => new("hearing", Value);
 

@@ -150,8 +150,6 @@ public sealed record HearingEntry(int Entry, Moment Moment, DateTimeOffset At, M
 /// <summary>What the Legislature does is public, and so is what members tell of it: everyone with standing sees all.</summary>
 public sealed class HearingSight : ISight<HearingView, HearingEvent>
 {
-    public static string StreamType => "hearing";
-
     public static HearingView? For(Viewer viewer, HearingView view) => view == HearingView.Nothing ? null : view;
 
     /// <summary>Null for the public.</summary>

@@ -8,7 +8,8 @@ namespace CalCities.Collab.Legislators;
 
 /// <summary>The officials who know one legislator well, by that legislator's id.</summary>
 [GenerateSerializer, Immutable, Alias("acquaintances.id")]
-public readonly record struct AcquaintancesId(string Value) : IAggregateId<AcquaintanceCommand, AcquaintanceEvent>
+public readonly record struct AcquaintancesId(string Value)
+    : IAggregateId<AcquaintanceCommand, AcquaintanceEvent>, IViewedId<AcquaintanceSight, AcquaintanceView, AcquaintanceEvent>
 {
     public StreamId Stream => new("acquaintances", Value);
 
@@ -96,8 +97,6 @@ public sealed class AcquaintanceDecider : IDecider<AcquaintanceView, Acquaintanc
 /// <summary>Staff see all notes, and an official their own.</summary>
 public sealed class AcquaintanceSight : ISight<AcquaintanceView, AcquaintanceEvent>
 {
-    public static string StreamType => "acquaintances";
-
     public static bool NumbersAnswers => false;
 
     public static AcquaintanceView? For(Viewer viewer, AcquaintanceView view) =>

@@ -4,7 +4,9 @@ namespace CalCities.Collab.Legislators;
 
 /// <summary>The one stream that holds legislators, their committees and the cities' districts.</summary>
 [GenerateSerializer, Immutable, Alias("legislators.legislature-id")]
-public readonly record struct LegislatureId(string Value) : IAggregateId<LegislatureCommand, LegislatureEvent>
+public readonly record struct LegislatureId(string Value)
+    : IAggregateId<LegislatureCommand, LegislatureEvent>, IViewedId<LegislatureSight, LegislatureView, LegislatureEvent>,
+        IFactId<LegislatureFact>
 {
     public static LegislatureId California { get; } = new("california");
 

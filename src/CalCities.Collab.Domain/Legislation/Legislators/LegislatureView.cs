@@ -78,8 +78,6 @@ public sealed record LegislatureFact(LegislatureView View) : Fact
 /// <summary>All of it is public.</summary>
 public sealed class LegislatureSight : IActorSight<LegislatureView, LegislatureEvent>
 {
-    public static string StreamType => "legislature";
-
     public static LegislatureView? For(Viewer viewer, LegislatureView view) => view;
 
     public static LegislatureView For(Actor? who, LegislatureView view) => view;

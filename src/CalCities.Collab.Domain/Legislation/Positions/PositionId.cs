@@ -5,7 +5,8 @@ namespace CalCities.Collab.Positions;
 
 /// <summary>The league's position on a measure, by the measure's own id.</summary>
 [GenerateSerializer, Immutable, Alias("positions.id")]
-public readonly record struct PositionId(string Value) : IAggregateId<PositionCommand, PositionEvent>
+public readonly record struct PositionId(string Value)
+    : IAggregateId<PositionCommand, PositionEvent>, IViewedId<PositionSight, PositionView, PositionEvent>, IFactId<DecisionsFact>
 {
     public StreamId Stream => new("position", Value);
 

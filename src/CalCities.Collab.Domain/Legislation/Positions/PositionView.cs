@@ -148,8 +148,6 @@ public sealed record PositionView(string Number, ImmutableArray<PositionWord> Wo
 /// <summary>Every member may see what was said of a measure; what is not decided is never called the league's position.</summary>
 public sealed class PositionSight : IActorSight<PositionView, PositionEvent>
 {
-    public static string StreamType => "position";
-
     public static PositionView? For(Viewer viewer, PositionView view) => view.Number.Length == 0 && view.Tier is null ? null : view;
 
     /// <summary>Guests and the public get decisions and votes, without staff's advice, notes, summary or priority.</summary>

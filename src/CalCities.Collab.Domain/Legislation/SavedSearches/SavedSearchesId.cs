@@ -5,7 +5,8 @@ namespace CalCities.Collab.SavedSearches;
 
 /// <summary>One member's saved searches; its key is the member's id.</summary>
 [GenerateSerializer, Immutable, Alias("searches.id")]
-public readonly record struct SavedSearchesId(string Value) : IAggregateId<SavedSearchCommand, SavedSearchEvent>
+public readonly record struct SavedSearchesId(string Value)
+    : IAggregateId<SavedSearchCommand, SavedSearchEvent>, IViewedId<SavedSearchSight, SavedSearchesView, SavedSearchEvent>
 {
     public const string StreamType = "saved-searches";
 

@@ -56,8 +56,6 @@ public sealed record SavedSearchesView(string Owner, ImmutableArray<SavedSearch>
 /// <inheritdoc cref="SavedSearchRights"/>
 public sealed class SavedSearchSight : ISight<SavedSearchesView, SavedSearchEvent>
 {
-    public static string StreamType => SavedSearchesId.StreamType;
-
     public static SavedSearchesView? For(Viewer viewer, SavedSearchesView view) =>
         SavedSearchRights.Own.Allows(SavedSearchRights.To(viewer.Member, view.Owner)) ? view : null;
 

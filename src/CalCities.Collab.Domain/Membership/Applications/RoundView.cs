@@ -87,8 +87,6 @@ public abstract record Progress
 /// <inheritdoc cref="RoundRights"/>
 public sealed class RoundSight : ISight<RoundView, RoundEvent>
 {
-    public static string StreamType => "round";
-
     public static RoundView? For(Viewer viewer, RoundView view) => view with
     {
         Applicants = view.Applicants.RemoveRange(from one in view.Applicants where !MayRead(viewer, one.Value) select one.Key),

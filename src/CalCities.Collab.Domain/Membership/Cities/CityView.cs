@@ -44,8 +44,6 @@ public sealed record Membership(DateOnly From, DateOnly? Until);
 /// <summary>Every member may see every city.</summary>
 public sealed class CitySight : ISight<CityView, CityEvent>
 {
-    public static string StreamType => "city";
-
     public static CityView? For(Viewer viewer, CityView view) => view;
 
     public static Recorded<CityEvent>? For(Viewer viewer, CityView view, Recorded<CityEvent> recorded) => recorded;

@@ -5,7 +5,8 @@ namespace CalCities.Collab.Following;
 
 /// <summary>What one member follows; its key is the member's id.</summary>
 [GenerateSerializer, Immutable, Alias("following.id")]
-public readonly record struct FollowingId(string Value) : IAggregateId<FollowingCommand, FollowingEvent>
+public readonly record struct FollowingId(string Value)
+    : IAggregateId<FollowingCommand, FollowingEvent>, IViewedId<FollowingSight, FollowingView, FollowingEvent>
 {
     public static FollowingId Of(MemberId member) => new(member.Value);
 

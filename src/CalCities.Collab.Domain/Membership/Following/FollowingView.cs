@@ -29,8 +29,6 @@ public sealed record FollowingView(FollowingId Id, Followed Followed) : IView<Fo
 /// <summary>A member sees what they follow, and nobody else does.</summary>
 public sealed class FollowingSight : ISight<FollowingView, FollowingEvent>
 {
-    public static string StreamType => "following";
-
     public static FollowingView? For(Viewer viewer, FollowingView view) => MaySee(viewer.Member, view) ? view : null;
 
     public static Recorded<FollowingEvent>? For(Viewer viewer, FollowingView view, Recorded<FollowingEvent> recorded) => MaySee(viewer.Member, view) ? recorded : null;

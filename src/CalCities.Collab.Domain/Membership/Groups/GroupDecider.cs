@@ -176,7 +176,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded g, GroupCommand.PlanTerm c) => PlanTerm(g, c, given),
             (Body.Founded g, GroupCommand.BeginTerm c) => BeginTerm(g, c, given),
 
-            (Body.Founded g, GroupCommand.Merge c) => c.Into == g.Id || !StreamId.TryParse(c.Into.Stream.ToString(), out _) ? GroupRefusals.IntoItself
+            (Body.Founded g, GroupCommand.Merge c) => c.Into == g.Id || !c.Into.Stream.IsWellFormed() ? GroupRefusals.IntoItself
                 : given.Fact<GroupFact>(c.Into.Stream) is not { HasEnded: false } ? GroupRefusals.NotFounded
                 : Decision<GroupEvent>.Accept([.. Vacated(g.Seats.Keys), new GroupEvent.Merged(c.Into)]),
             (Body.Founded g, GroupCommand.Retire c) => c.Reason is not { Length: > 0 and <= MaxReasonLength } ? GroupRefusals.ReasonMissing

@@ -108,8 +108,6 @@ public sealed record GroupPast(DateTimeOffset At, string What);
 /// <summary>Every member may see every group and who sits in it, but not who applied.</summary>
 public sealed class GroupSight : IActorSight<GroupView, GroupEvent>
 {
-    public static string StreamType => "group";
-
     public static GroupView? For(Viewer viewer, GroupView view) => view;
 
     /// <summary>Guests and the public get only the group's names and sentences.</summary>

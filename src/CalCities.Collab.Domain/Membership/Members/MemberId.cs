@@ -4,7 +4,8 @@ namespace CalCities.Collab.Members;
 
 /// <summary>One person's account in the hub; on a demonstration hub the persona's slug.</summary>
 [GenerateSerializer, Immutable, Alias("members.id")]
-public readonly record struct MemberId(string Value) : IAggregateId<MemberCommand, MemberEvent>
+public readonly record struct MemberId(string Value)
+    : IAggregateId<MemberCommand, MemberEvent>, IViewedId<MemberSight, MemberView, MemberEvent>, IFactId<MemberFact>
 {
     public StreamId Stream => new("member", Value);
 

@@ -5,7 +5,8 @@ namespace CalCities.Collab.Roadmaps;
 
 /// <summary>What one member's first steps need beside their seats; its key is the member's id.</summary>
 [GenerateSerializer, Immutable, Alias("roadmaps.id")]
-public readonly record struct RoadmapId(string Value) : IAggregateId<RoadmapCommand, RoadmapEvent>
+public readonly record struct RoadmapId(string Value)
+    : IAggregateId<RoadmapCommand, RoadmapEvent>, IViewedId<RoadmapSight, RoadmapView, RoadmapEvent>
 {
     public StreamId Stream => new("roadmap", Value);
 

@@ -32,8 +32,6 @@ public sealed record RoadmapView(string Owner, DateOnly? TookOffice, DateOnly? T
 /// <inheritdoc cref="RoadmapRights"/>
 public sealed class RoadmapSight : ISight<RoadmapView, RoadmapEvent>
 {
-    public static string StreamType => "roadmap";
-
     public static RoadmapView? For(Viewer viewer, RoadmapView view) =>
         RoadmapRights.Against(viewer.Member, view.Owner) is null ? view : null;
 

@@ -20,8 +20,6 @@ public sealed record ArticleView(ArticleText? Text, long Revision, bool IsPublic
 /// <inheritdoc cref="ArticleRights"/>
 public sealed class ArticleSight : ISight<ArticleView, ArticleEvent>
 {
-    public static string StreamType => "article";
-
     public static ArticleView? For(Viewer viewer, ArticleView view) => view.IsPublic || SeesAll(viewer) ? view : null;
 
     public static Recorded<ArticleEvent>? For(Viewer viewer, ArticleView view, Recorded<ArticleEvent> recorded) =>

@@ -5,7 +5,8 @@ namespace CalCities.Collab.Briefings;
 
 /// <summary>One briefing: its plan, who comes, and what is asked in it.</summary>
 [GenerateSerializer, Immutable, Alias("briefings.id")]
-public readonly record struct BriefingId(string Value) : IAggregateId<BriefingCommand, BriefingEvent>
+public readonly record struct BriefingId(string Value)
+    : IAggregateId<BriefingCommand, BriefingEvent>, IViewedId<BriefingSight, BriefingView, BriefingEvent>
 {
     public StreamId Stream => new("briefing", Value);
 

@@ -8,8 +8,6 @@ namespace CalCities.Collab.Briefings;
 /// </summary>
 public sealed class BriefingSight : IActorSight<BriefingView, BriefingEvent>
 {
-    public static string StreamType => "briefing";
-
     public static BriefingView? For(Viewer viewer, BriefingView view) => For(new Actor.Person(viewer.Member, viewer.Standing), view);
 
     public static Recorded<BriefingEvent>? For(Viewer viewer, BriefingView view, Recorded<BriefingEvent> recorded) =>

@@ -28,8 +28,6 @@ public sealed record FilingsView(ImmutableArray<PostedFiling> All) : IView<Filin
 /// <summary>Filings are public by law.</summary>
 public sealed class FilingSight : IActorSight<FilingsView, FilingEvent>
 {
-    public static string StreamType => "filings";
-
     public static FilingsView For(Actor? who, FilingsView view) => view;
 
     public static FilingsView? For(Viewer viewer, FilingsView view) => view;

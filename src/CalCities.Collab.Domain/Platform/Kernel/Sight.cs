@@ -17,12 +17,6 @@ public interface IView<TView, TEvent> where TView : IView<TView, TEvent>
 /// <summary>What a viewer may see of one kind of stream; pure, and the only way from the uncut view to a person or program.</summary>
 public interface ISight<TView, TEvent> where TView : class, IView<TView, TEvent>
 {
-    /// <summary>The type part of the streams it judges ("thread").</summary>
-    static abstract string StreamType { get; }
-
-    /// <summary>Whether pages may also watch streams of this other type through it. Programs can't follow those.</summary>
-    static virtual bool AlsoJudges(string streamType) => false;
-
     /// <summary>The view as this viewer may see it (mostly the same object); null when they may not know of it.</summary>
     static abstract TView? For(Viewer viewer, TView view);
 

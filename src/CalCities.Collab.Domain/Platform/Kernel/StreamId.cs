@@ -14,6 +14,9 @@ public readonly partial record struct StreamId(string Type, string Key)
 
     public override string ToString() => $"{Type}/{Key}";
 
+    /// <summary>False if no stream can have this name. Check it for an id that comes from an address or a program.</summary>
+    public bool IsWellFormed() => Pattern().IsMatch(ToString());
+
     /// <summary>Reads "type/key"; false for anything that no stream can be called.</summary>
     public static bool TryParse(string? text, out StreamId stream)
     {
@@ -33,6 +36,20 @@ public readonly partial record struct StreamId(string Type, string Key)
 
 /// <summary>The id of an aggregate that takes these commands and tells these events: its slice's own type, so that a bill's id can't be given for a thread's.</summary>
 public interface IAggregateId<TCommand, TEvent>
+{
+    StreamId Stream { get; }
+}
+
+/// <summary>The id of a stream that can be shown. It names the stream's one sight, so callers infer all three types from it.</summary>
+public interface IViewedId<TSight, TView, TEvent>
+    where TSight : ISight<TView, TEvent>
+    where TView : class, IView<TView, TEvent>
+{
+    StreamId Stream { get; }
+}
+
+/// <summary>The id of an aggregate whose fact is asked for outside a decision.</summary>
+public interface IFactId<TFact> where TFact : Fact
 {
     StreamId Stream { get; }
 }

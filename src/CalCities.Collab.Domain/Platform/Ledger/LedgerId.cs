@@ -4,7 +4,8 @@ namespace CalCities.Collab.Ledger;
 
 /// <summary>A hub has one ledger, <see cref="Main"/>.</summary>
 [GenerateSerializer, Immutable, Alias("ledger.id")]
-public readonly record struct LedgerId(string Value) : IAggregateId<LedgerCommand, LedgerEvent>
+public readonly record struct LedgerId(string Value)
+    : IAggregateId<LedgerCommand, LedgerEvent>, IViewedId<LedgerSight, LedgerView, LedgerEvent>
 {
     public static LedgerId Main { get; } = new("main");
 

@@ -41,8 +41,6 @@ public sealed record LedgerView(ImmutableList<LedgerRow> Rows, MerkleTree Tree, 
 /// <summary>Heads, keys and proofs are public, and entries are for members. Events name positions in the log, so nobody sees one.</summary>
 public sealed class LedgerSight : IActorSight<LedgerView, LedgerEvent>
 {
-    public static string StreamType => "ledger";
-
     public static LedgerView? For(Viewer viewer, LedgerView view) => view;
 
     public static LedgerView For(Actor? who, LedgerView view) => who is Actor.Person or Actor.Program ? view : view with { Rows = [] };

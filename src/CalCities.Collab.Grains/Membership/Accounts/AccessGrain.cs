@@ -73,7 +73,7 @@ internal sealed partial class AccessGrain(
     private static bool Holds(Session session, DateTimeOffset now) => now - session.Used <= IAccessGrain.UnusedFor && !(now >= session.Until);
 
     private async Task<bool> IsToCome(MeetingId meeting) =>
-        (await GrainFactory.GetGrain<ITellingGrain>(GrainId.Create(meeting.Stream.Type, meeting.Stream.Key)).Tell()).Fact is MeetingFact { HasEnded: false };
+        await GrainFactory.FactOf(meeting) is { HasEnded: false };
 
     private Session? Find(string pass) => access.State.Sessions.Find(session => string.Equals(session.Pass, pass, StringComparison.Ordinal));
 

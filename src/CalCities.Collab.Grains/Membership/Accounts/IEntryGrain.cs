@@ -84,7 +84,7 @@ public static class EntryToken
     {
         var dot = token is { Length: <= 200 } ? token.LastIndexOf('.') : -1;
         (member, secret) = dot > 0 ? (new MemberId(token![..dot]), token[(dot + 1)..]) : (default, "");
-        return dot > 0 && Kernel.StreamId.TryParse(member.Stream.ToString(), out _);
+        return dot > 0 && member.Stream.IsWellFormed();
     }
 
     /// <summary>Who is asked when an address has no account: a grain that never has an entry, so that the answer comes by the same way.</summary>

@@ -24,7 +24,7 @@ public sealed class ArticleQueries
     internal ArticleQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>For anyone: null unless it is published.</summary>
-    public async Task<ArticleRow?> Find(ArticleId id) => StreamId.TryParse(id.Stream.ToString(), out _)
+    public async Task<ArticleRow?> Find(ArticleId id) => id.Stream.IsWellFormed()
         ? (await List("body", "is_public = 1 and id = @id", new { id = id.Value, skip = 0, take = 1 })).SingleOrDefault()
         : null;
 

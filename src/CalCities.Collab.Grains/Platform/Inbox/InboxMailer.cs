@@ -65,7 +65,7 @@ internal sealed class InboxMailer(InboxQueries queries, IGrainFactory grains, IN
     /// <summary>Queues what is due to one member. Returns what still waits, or null.</summary>
     private async Task<PendingMail?> QueueFor(MemberId member, PendingMail pending, long reached, DateTimeOffset now)
     {
-        if (await StandingOf(member) is not { } standing || !await outbox.CanReach(member))
+        if (await grains.FactOf(member) is not { Standing: var standing } || !await outbox.CanReach(member))
             return null;
         var choices = await grains.GetGrain<IInboxGrain>(member.Value).Choices();
 
@@ -120,12 +120,6 @@ internal sealed class InboxMailer(InboxQueries queries, IGrainFactory grains, IN
         }
 
         bool HasSeat(InboxRow row) => row.Group is { } group && standing.RoleIn(group) is not null;
-    }
-
-    private async Task<Standing?> StandingOf(MemberId member)
-    {
-        var known = await grains.GetGrain<ITellingGrain>(GrainId.Create(member.Stream.Type, member.Stream.Key)).Tell();
-        return (known.Fact as MemberFact)?.Standing;
     }
 
     /// <summary>Outboxes remember these ids across upgrades. Changing the formula would send emails twice.</summary>

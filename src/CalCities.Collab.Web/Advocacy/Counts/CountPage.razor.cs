@@ -60,7 +60,7 @@ public sealed partial class CountPage : LiveComponent
     protected override async Task Follow()
     {
         var id = new BillId(Id);
-        bill = id.Number is { Kind: null } ? await Watch<BillSight, BillView, BillEvent>(id.Stream) : null;
+        bill = id.Number is { Kind: null } ? await Watch(id) : null;
         venue = null;
         if (MaySee && bill!.View is not null)
             await FollowCount(id);
@@ -69,10 +69,10 @@ public sealed partial class CountPage : LiveComponent
 
     private async Task FollowCount(BillId id)
     {
-        leans = await Watch<CountSight, CountView, CountEvent>(CountId.Of(id).Stream);
-        legislature = await Watch<LegislatureSight, LegislatureView, LegislatureEvent>(LegislatureId.California.Stream);
-        position = await Watch<PositionSight, PositionView, PositionEvent>(PositionId.Of(id).Stream);
-        alerts = await Watch<AlertSight, AlertView, AlertEvent>(AlertId.Of(id).Stream);
+        leans = await Watch(CountId.Of(id));
+        legislature = await Watch(LegislatureId.California);
+        position = await Watch(PositionId.Of(id));
+        alerts = await Watch(AlertId.Of(id));
         letters = await WatchIndex(LetterQueries.TopicOf(id), "sent", cancel => Letters.SentOn(id, cancel), static (_, all) => all);
         hearings = await WatchIndex(HearingQueries.TopicOf(id), "rows", cancel => Hearings.Of(id, cancel), static (_, all) => all);
         people = await WatchIndex(MemberQueries.TopicOfAll, "everyone", Members.Everyone, static (_, all) => all);
@@ -83,7 +83,7 @@ public sealed partial class CountPage : LiveComponent
         order.Clear();
         var members = Count()!.Rows.Select(row => row.Person).OfType<Legislator>().ToList();
         var notes = await Task.WhenAll(members.Select(person =>
-            Views.Read<AcquaintanceSight, AcquaintanceView, AcquaintanceEvent>(AcquaintancesId.Of(person.Id).Stream, bill!.Viewer, Gone)));
+            Views.Read(AcquaintancesId.Of(person.Id), bill!.Viewer, Gone)));
         known = members.Zip(notes).ToDictionary(one => one.First.Id.Value, one => one.Second.View?.Notes ?? [], StringComparer.Ordinal);
     }
 

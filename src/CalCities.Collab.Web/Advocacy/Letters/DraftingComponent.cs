@@ -16,8 +16,8 @@ public abstract class DraftingComponent : LiveComponent
     protected async Task Begin(Standing standing, BillView bill, Addressee to)
     {
         var id = CityLettersId.Of(standing.Home!.Value, bill.Number!.Id);
-        var letters = await Watch<LetterSight, CityLetters, LetterEvent>(id.Stream);
-        var position = await Watch<PositionSight, PositionView, PositionEvent>(PositionId.Of(id.Bill).Stream);
+        var letters = await Watch(id);
+        var position = await Watch(PositionId.Of(id.Bill));
         if (await Sending.Send<LetterCommand>(new LetterCommand.Begin(to, LetterPaper.Letterhead(standing.City!)), (command, asked) => Execute(id, command, asked), "Draft started.")
             && letters.View?.UnsentTo(to, (BillFact)BillDecider.Tell(bill)!, PositionDecider.Tell(position.View ?? PositionView.Nothing) as PositionFact) is { } draft)
             Navigation.NavigateTo(LetterWords.Address(id, draft.Id));

@@ -62,12 +62,12 @@ public static class LetterFiles
     /// <summary>A letter as who asks may read it now; null when there is none that they may read.</summary>
     private static async Task<Paper?> Look(LiveTopics topics, HttpContext http, CityLettersId id, string number, TimeProvider clock)
     {
-        if (BillNumber.Of(id.Bill) is null || !StreamId.TryParse(id.Stream.ToString(), out var stream) || !int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var letter))
+        if (BillNumber.Of(id.Bill) is null || !id.Stream.IsWellFormed() || !int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var letter))
             return null;
         var (viewer, cancel) = (await http.Viewer(), http.RequestAborted);
-        var bill = await topics.Read<BillSight, BillView, BillEvent>(id.Bill.Stream, viewer, cancel);
-        var letters = (await topics.Read<LetterSight, CityLetters, LetterEvent>(stream, viewer, cancel)).View;
-        var position = (await topics.Read<PositionSight, PositionView, PositionEvent>(PositionId.Of(id.Bill).Stream, viewer, cancel)).View;
+        var bill = await topics.Read(id.Bill, viewer, cancel);
+        var letters = (await topics.Read(id, viewer, cancel)).View;
+        var position = (await topics.Read(PositionId.Of(id.Bill), viewer, cancel)).View;
         if (letters?.Find(letter) is not { } found || bill.View is not { } view || BillDecider.Tell(view) is not BillFact measure)
             return null;
         var against = letters.Against(found, measure, PositionDecider.Tell(position ?? PositionView.Nothing) as PositionFact);

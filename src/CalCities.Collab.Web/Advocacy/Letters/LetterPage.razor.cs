@@ -83,14 +83,14 @@ public sealed partial class LetterPage : LiveComponent
     protected override async Task Follow()
     {
         day ??= Pacific.Day(Clock.GetUtcNow());
-        if (BillNumber.Of(new(Bill)) is not null && StreamId.TryParse(Id.Stream.ToString(), out var stream))
+        if (BillNumber.Of(new(Bill)) is not null && Id.Stream.IsWellFormed())
         {
-            letters = await Watch<LetterSight, CityLetters, LetterEvent>(stream);
-            position = await Watch<PositionSight, PositionView, PositionEvent>(PositionId.Of(Id.Bill).Stream);
+            letters = await Watch(Id);
+            position = await Watch(PositionId.Of(Id.Bill));
             hearings = await WatchIndex(HearingQueries.TopicOf(Id.Bill), "rows", cancel => Hearings.Of(Id.Bill, cancel), static (_, all) => all);
             rules = await WatchIndex(HearingQueries.TopicOfLetterRules, "all", Hearings.LetterRules, static (_, all) => all);
-            legislature = await Watch<LegislatureSight, LegislatureView, LegislatureEvent>(LegislatureId.California.Stream);
-            bill = await Watch<BillSight, BillView, BillEvent>(Id.Bill.Stream);
+            legislature = await Watch(LegislatureId.California);
+            bill = await Watch(Id.Bill);
         }
 
         looked = true;

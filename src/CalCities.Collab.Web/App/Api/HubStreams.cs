@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
-using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text.Json;
@@ -17,30 +16,17 @@ namespace CalCities.Collab.Api;
 /// </summary>
 internal sealed class HubStreams
 {
-    private readonly FrozenDictionary<string, HubStream> byType;
+    private readonly FrozenDictionary<string, HubStream> byType = (
+        from type in typeof(ICommand).Assembly.GetTypes()
+        let viewed = Face(type, typeof(IViewedId<,,>))?.GetGenericArguments()
+        where viewed is not null
+        let command = Face(type, typeof(IAggregateId<,>))!.GetGenericArguments()[0]
+        let stream = (StreamId)type.GetProperty(nameof(MemberId.Stream))!.GetValue(Activator.CreateInstance(type, "x"))!
+        let hubStream = typeof(HubStream<,,,>).MakeGenericType(viewed[0], viewed[1], command, viewed[2])
+        select KeyValuePair.Create(stream.Type, (HubStream)Activator.CreateInstance(hubStream, type)!))
+        .ToFrozenDictionary(StringComparer.Ordinal);
 
-    public HubStreams(params IEnumerable<Assembly> assemblies)
-    {
-        var types = assemblies.SelectMany(assembly => assembly.GetTypes()).Where(type => !type.IsAbstract && !type.ContainsGenericParameters).ToArray();
-        var sights = (from type in types
-                      let face = Face(type, typeof(ISight<,>))
-                      where face is not null
-                      select (StreamType: (string)type.GetProperty(nameof(MemberSight.StreamType), BindingFlags.Public | BindingFlags.Static)!.GetValue(null)!, Sight: type, Of: face.GetGenericArguments()))
-            .ToDictionary(s => s.StreamType, StringComparer.Ordinal);
-        byType = (from type in types
-                  let face = Face(type, typeof(IAggregateId<,>))
-                  where face is not null
-                  let streamType = ((dynamic)Activator.CreateInstance(type, "x")!).Stream.Type as string
-                  where sights.ContainsKey(streamType)
-                  let sight = sights[streamType]
-                  let of = face.GetGenericArguments()
-                  where of[1] == sight.Of[1]
-                  select KeyValuePair.Create(streamType, (HubStream)Activator.CreateInstance(
-                      typeof(HubStream<,,,>).MakeGenericType(sight.Sight, sight.Of[0], of[0], of[1]), type)!))
-            .ToFrozenDictionary(StringComparer.Ordinal);
-    }
-
-    public static HubStreams OfTheHub { get; } = new(typeof(ICommand).Assembly);
+    public static HubStreams OfTheHub { get; } = new();
 
     /// <summary>The stream that a topic names, if programs may ask for its type at all.</summary>
     public bool TryFind(string? topic, out StreamId stream, out HubStream found)
@@ -82,7 +68,7 @@ internal sealed class HubStream<TSight, TView, TCommand, TEvent>(Type idType) : 
     {
         // Nothing is kept for a program: it is told that something is new, and reads on from its own version as fast as it takes.
         var news = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
-        await using var watch = await topics.Open<TSight, TView, TEvent>(stream, member, Step, present: false, cancel);
+        await using var watch = await topics.Open(new Viewed(stream), member, Step, present: false, cancel);
         watch.TellAtOnce();
         // Once for all waits: a wait with a token of its own would allocate for each event and follower.
         await using var ending = cancel.Register(() => news.Writer.TryWrite(true));
@@ -160,7 +146,7 @@ internal sealed class HubStream<TSight, TView, TCommand, TEvent>(Type idType) : 
 
     public override async Task Signal(LiveTopics topics, StreamId stream, MemberId member, string kind, CancellationToken cancel)
     {
-        await using var watch = await topics.Open<TSight, TView, TEvent>(stream, member, static _ => Task.CompletedTask, present: false, cancel);
+        await using var watch = await topics.Open(new Viewed(stream), member, static _ => Task.CompletedTask, present: false, cancel);
         watch.Signal(kind);
     }
 
@@ -190,4 +176,7 @@ internal sealed class HubStream<TSight, TView, TCommand, TEvent>(Type idType) : 
 
     private static WrittenMessage Tell(Passing[] passing) =>
         new(new(TopicMessage.PassingType, Passing: [.. passing.Select(one => new TopicPassing(one.Member.Value, one.Kind))]));
+
+    /// <summary>The stream exactly as the program named it. A meeting's own id would turn some keys into practice meetings.</summary>
+    private sealed record Viewed(StreamId Stream) : IViewedId<TSight, TView, TEvent>;
 }

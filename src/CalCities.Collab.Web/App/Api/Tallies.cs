@@ -45,7 +45,7 @@ internal static class Tallies
     public static async IAsyncEnumerable<TallyMessage> Follow(LiveTopics topics, MeetingId meeting, MemberId member, [EnumeratorCancellation] CancellationToken cancel)
     {
         var news = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
-        await using var watch = await topics.Open<MeetingSight, MeetingView, MeetingEvent>(meeting.Stream, member, Step, present: false, cancel);
+        await using var watch = await topics.Open(meeting, member, Step, present: false, cancel);
         for (TallyMessage? told = null; ; await news.Reader.ReadAsync(cancel))
         {
             if (watch.State is LiveState.Broken || watch.View is null)

@@ -41,14 +41,14 @@ public sealed partial class CityPage : LiveComponent
 
     protected override async Task Follow()
     {
-        if (!StreamId.TryParse(Id.Stream.ToString(), out _))
+        if (!Id.Stream.IsWellFormed())
         {
             (city, looked) = (null, true);
             return;
         }
 
-        legislature = await Watch<LegislatureSight, LegislatureView, LegislatureEvent>(LegislatureId.California.Stream);
-        city = await Watch<CitySight, CityView, CityEvent>(Id.Stream);
+        legislature = await Watch(LegislatureId.California);
+        city = await Watch(Id);
         looked = true;
         if (view is null)
             return;

@@ -23,7 +23,7 @@ internal sealed class DemoPlayer(IDoor door, IGrainFactory grains, FileStore sto
 
     public DemoFiles Files => files;
 
-    public Task<KnownFact> Ask(StreamId stream) => grains.GetGrain<ITellingGrain>(GrainId.Create(stream.Type, stream.Key)).Tell();
+    public Task<KnownFact> Ask(StreamId stream) => grains.GrainOf(stream).Tell();
 
     /// <summary>Sends each stream's acts in order, and the streams side by side. Returns a sentence for each refusal.</summary>
     /// <exception cref="StartRefusedException">Nobody knows what became of one.</exception>

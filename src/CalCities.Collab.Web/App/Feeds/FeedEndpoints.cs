@@ -34,8 +34,8 @@ internal static class FeedEndpoints
         {
             if (await keys.Open(key) is not { } viewer)
                 return Results.NotFound();
-            var following = (await topics.Read<FollowingSight, FollowingView, FollowingEvent>(
-                FollowingId.Of(viewer.Member).Stream, viewer, http.RequestAborted)).View;
+            var following = (await topics.Read(
+                FollowingId.Of(viewer.Member), viewer, http.RequestAborted)).View;
             var mine = (await meetings.All(http.RequestAborted)).Rows.Where(row =>
                 MeetingFact.MayBeSeenBy(viewer.Standing, row.Group)
                 && (following?.Follows(SubjectId.Of(row.Group.Stream)) == true || (viewer.Standing.RoleIn(row.Group) is not null && following?.Mutes(row.Group) != true)));
@@ -43,7 +43,7 @@ internal static class FeedEndpoints
             // Only measures that staff entered have a day of their own; there are few.
             foreach (var bill in (following?.Followed.Subjects ?? []).Select(subject => new SubjectId(subject)).Where(subject => subject.Type == SubjectId.Bill).Select(subject => new BillId(subject.Key)).Where(id => BillNumber.Of(id)?.Kind is not null))
             {
-                var measure = await topics.Read<BillSight, BillView, BillEvent>(bill.Stream, viewer, http.RequestAborted);
+                var measure = await topics.Read(bill, viewer, http.RequestAborted);
                 if (measure.View is { } view && CalendarEntry.Of(view, measure.Version) is { } due)
                     entries.Add(due);
             }
@@ -54,7 +54,7 @@ internal static class FeedEndpoints
                 var followed = row.Bills.Where(bill => following?.Follows(SubjectId.Of(bill.Bill.Stream)) == true).ToList();
                 if (followed.Count == 0)
                     continue;
-                var hearing = await topics.Read<HearingSight, HearingView, HearingEvent>(row.Hearing.Stream, viewer, http.RequestAborted);
+                var hearing = await topics.Read(row.Hearing, viewer, http.RequestAborted);
                 if (hearing is not { View: { } view, ChangedAt: { } changed })
                     continue;
                 var heard = CalendarEntry.Of(row, followed, view, hearing.Version, changed);

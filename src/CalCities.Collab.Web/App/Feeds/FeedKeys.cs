@@ -34,7 +34,7 @@ internal sealed class FeedKeys(IDataProtectionProvider protection, IGrainFactory
 
         var kept = await grains.GetGrain<IFeedKeyGrain>(member.Value).Key();
         return kept is not null && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(kept), Encoding.UTF8.GetBytes(key))
-            && await grains.GetGrain<ITellingGrain>(GrainId.Create(member.Stream.Type, member.Stream.Key)).Tell() is { Fact: MemberFact fact }
+            && await grains.FactOf(member) is { } fact
             ? new(member, fact.Standing) : null;
     }
 

@@ -71,13 +71,13 @@ public sealed partial class GroupPage : LiveComponent
     protected override async Task Follow()
     {
         var id = new GroupId(Slug);
-        if (!Kernel.StreamId.TryParse(id.Stream.ToString(), out _))
+        if (!id.Stream.IsWellFormed())
         {
             (group, looked) = (null, true);
             return;
         }
 
-        group = await Watch<GroupSight, GroupView, GroupEvent>(id.Stream);
+        group = await Watch(id);
         looked = true;
         if (view is null)
             return;

@@ -58,8 +58,7 @@ public sealed record BillThread(BillId Bill, GroupId Group, string GroupName, st
                 return (thread, null);
 
             // Programs choose their own ids, so a thread under this one may be anyone's.
-            var told = await grains.GetGrain<ITellingGrain>(GrainId.Create(thread.Stream.Type, thread.Stream.Key)).TellSettled();
-            if (told.Fact is not ThreadFact there)
+            if (await grains.SettledFactOf(thread) is not { } there)
                 return (thread, outcome);
             if (there.Group == Group && there.Bill == Bill && there.Readers == Readers)
                 return (thread, null);

@@ -55,7 +55,7 @@ public sealed partial class Discussion : LiveComponent
 
     protected override async Task Follow()
     {
-        thread = await Watch<ThreadSight, ThreadView, ThreadEvent>(Thread.Stream, present: true);
+        thread = await Watch(Thread, present: true);
         if (shown != Thread)
         {
             (shown, seek) = (Thread, OpensAt);

@@ -12,11 +12,10 @@ internal static class ConferenceReading
     /// <summary>As this member sees it, or the public for null. Null if there is none.</summary>
     public static async Task<Conference?> Conference(this LiveTopics topics, string id, Viewer? viewer, CancellationToken cancel)
     {
-        if (!StreamId.TryParse(new ConferenceId(id).Stream.ToString(), out var stream))
-            return null;
+        var conference = new ConferenceId(id);
         var view = viewer is null
-            ? await topics.ReadAs<ConferenceSight, Conference, ConferenceEvent>(stream, who: null, cancel)
-            : (await topics.Read<ConferenceSight, Conference, ConferenceEvent>(stream, viewer, cancel)).View;
+            ? await topics.ReadAs(conference, who: null, cancel)
+            : (await topics.Read(conference, viewer, cancel)).View;
         return view?.Plan is null ? null : view;
     }
 }

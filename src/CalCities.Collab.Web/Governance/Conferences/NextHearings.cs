@@ -19,7 +19,7 @@ public sealed record NextHearings(IReadOnlyList<NextHearing> All)
         var rows = (await meetings.Of(body, cancel)).Rows;
         foreach (var row in rows.Where(row => row.Stage is not (MeetingStage.Adjourned or MeetingStage.Cancelled)))
         {
-            var meeting = await topics.ReadAs<MeetingSight, MeetingView, MeetingEvent>(row.Meeting.Stream, Reader, cancel);
+            var meeting = await topics.ReadAs(row.Meeting, Reader, cancel);
             found.AddRange((meeting.Plan?.Items ?? []).Select(item => item.Text.Resolution).OfType<ResolutionText>()
                 .Select(text => new NextHearing(text.Conference, text.Number, row)));
         }

@@ -7,7 +7,7 @@ namespace CalCities.Collab.Conferences;
 /// <summary>Each body's action on a resolution, with its text. The vote itself is its meeting's entry.</summary>
 internal sealed class ResolutionEntries : ILedgerSource
 {
-    public string StreamType => ConferenceSight.StreamType;
+    public string StreamType => "conference";
 
     public async Task<LedgerEntry?> EntryOf(Recorded<object> recorded, PastViews views)
     {

@@ -65,7 +65,5 @@ internal static class ElectionEndpoints
         Results.Text("There is no such secret round, or it isn’t counted yet.", statusCode: StatusCodes.Status404NotFound);
 
     private static async Task<Election?> Read(HttpContext http, LiveTopics topics, string id) =>
-        StreamId.TryParse(new ElectionId(id).Stream.ToString(), out var stream)
-            ? (await topics.Read<ElectionSight, Election, ElectionEvent>(stream, await http.Viewer(), http.RequestAborted)).View
-            : null;
+        (await topics.Read(new ElectionId(id), await http.Viewer(), http.RequestAborted)).View;
 }

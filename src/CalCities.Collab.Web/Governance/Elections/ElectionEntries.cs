@@ -9,7 +9,7 @@ namespace CalCities.Collab.Elections;
 /// <summary>An election's entries in the ledger: each round as it opens, and the certified result. None says who voted how.</summary>
 internal sealed class ElectionEntries : ILedgerSource
 {
-    public string StreamType => ElectionSight.StreamType;
+    public string StreamType => "election";
 
     public static string ResultOf(ElectionId election) => $"{election.Stream}/result";
 

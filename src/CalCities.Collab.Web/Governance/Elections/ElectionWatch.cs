@@ -22,8 +22,8 @@ public abstract class ElectionWatch : LiveComponent
 
     protected override async Task Follow()
     {
-        var isAnId = StreamId.TryParse(new ElectionId(Id).Stream.ToString(), out var stream);
-        watch = isAnId ? await Watch<ElectionSight, Election, ElectionEvent>(stream) : null;
+        var id = new ElectionId(Id);
+        watch = id.Stream.IsWellFormed() ? await Watch(id) : null;
         looked = true;
     }
 }

@@ -16,14 +16,14 @@ internal sealed class DebateReading(LiveTopics topics, CancellationToken cancel)
 {
     private static readonly Actor TheHub = new Actor.Program("debates");
 
-    public Task<ThreadView> Thread(ThreadId id) => topics.ReadAs<ThreadSight, ThreadView, ThreadEvent>(id.Stream, TheHub, cancel);
+    public Task<ThreadView> Thread(ThreadId id) => topics.ReadAs(id, TheHub, cancel);
 
-    public Task<MeetingView> Meeting(MeetingId id) => topics.ReadAs<MeetingSight, MeetingView, MeetingEvent>(id.Stream, TheHub, cancel);
+    public Task<MeetingView> Meeting(MeetingId id) => topics.ReadAs(id, TheHub, cancel);
 
     public Task<DocketView> Docket(GroupId group) =>
-        topics.ReadAs<DocketSight, DocketView, DocketEvent>(DocketId.Of(group).Stream, TheHub, cancel);
+        topics.ReadAs(DocketId.Of(group), TheHub, cancel);
 
     public async Task<PositionView> Position(BillId? bill) => bill is { } id
-        ? await topics.ReadAs<PositionSight, PositionView, PositionEvent>(PositionId.Of(id).Stream, who: null, cancel)
+        ? await topics.ReadAs(PositionId.Of(id), who: null, cancel)
         : PositionView.Nothing;
 }

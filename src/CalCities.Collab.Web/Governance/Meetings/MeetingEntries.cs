@@ -14,7 +14,7 @@ namespace CalCities.Collab.Meetings;
 /// <summary>A meeting's entries in the ledger: its votes and its approved minutes. Practice meetings are another type of stream.</summary>
 internal sealed class MeetingEntries(LiveTopics topics, GroupQueries groups) : ILedgerSource
 {
-    public string StreamType => MeetingSight.StreamType;
+    public string StreamType => "meeting";
 
     public static string SubjectOf(MeetingId meeting, int vote) => Invariant($"{meeting.Stream}/vote/{vote}");
 

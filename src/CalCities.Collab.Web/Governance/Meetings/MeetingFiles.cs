@@ -67,7 +67,7 @@ public static class MeetingFiles
         if (!new MeetingId(id).IsAcceptable)
             return null;
         var viewer = await http.Viewer();
-        var seen = await topics.Read<MeetingSight, MeetingView, MeetingEvent>(new MeetingId(id).Stream, viewer, http.RequestAborted);
+        var seen = await topics.Read(new MeetingId(id), viewer, http.RequestAborted);
         return seen.View is { Plan: not null } view ? view : null;
     }
 

@@ -89,7 +89,7 @@ public sealed partial class MeetingPage : LiveComponent
             return;
         }
 
-        watch = await Watch<MeetingSight, MeetingView, MeetingEvent>(id.Stream, present: true);
+        watch = await Watch(id, present: true);
         looked = true;
         var wantsAll = new Uri(Navigation.Uri).Query.Contains("view=full", StringComparison.Ordinal);
         if (watch is { View: { } view, Viewer: { } viewer } && MeetingSight.OnlyWatches(viewer, view) && !wantsAll)

@@ -28,8 +28,8 @@ public abstract class ReferralComponent : LiveComponent
 
     protected override async Task Follow()
     {
-        referral = await Watch<ReferralSight, ReferralView, ReferralEvent>(ReferralId.Of(Bill).Stream);
-        bill = await Watch<BillSight, BillView, BillEvent>(Bill.Stream);
-        position = await Watch<PositionSight, PositionView, PositionEvent>(PositionId.Of(Bill).Stream);
+        referral = await Watch(ReferralId.Of(Bill));
+        bill = await Watch(Bill);
+        position = await Watch(PositionId.Of(Bill));
     }
 }

@@ -32,8 +32,8 @@ public sealed partial class BillTable
 
     protected override async Task Follow()
     {
-        following = await Watch<FollowingSight, FollowingView, FollowingEvent>(FollowingId.Of(Me).Stream);
-        list = List is { } id ? await Watch<BillListSight, BillListView, BillListEvent>(id.Stream) : null;
+        following = await Watch(FollowingId.Of(Me));
+        list = List is { } id ? await Watch(id) : null;
         if (followedFor is null && list?.View is { } first)
             ResumeEdit(first);
         var (bills, view) = (Tracked(), list?.View);
@@ -45,7 +45,7 @@ public sealed partial class BillTable
         hearings = await WatchIndex(HearingQueries.TopicOfAll, name, cancel => Hearings.Coming(bills, today, cancel), (_, all) => all);
         Dictionary<BillId, Watch<PositionView>> watched = [];
         foreach (var bill in (await Hearings.TrackedByLeague(Gone)).Intersect(bills))
-            watched[bill] = await Watch<PositionSight, PositionView, PositionEvent>(PositionId.Of(bill).Stream);
+            watched[bill] = await Watch(PositionId.Of(bill));
         positions = watched;
         latestSession = await Listed.LatestSession(Gone);
         if (view?.Head is not { } head)

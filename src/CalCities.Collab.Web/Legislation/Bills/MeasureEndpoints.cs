@@ -35,7 +35,7 @@ internal static class MeasureEndpoints
             if (BillNumber.Of(new(bill)) is null)
                 return Results.NotFound();
             var viewer = await http.Viewer();
-            var seen = await topics.Read<BillSight, BillView, BillEvent>(new BillId(bill).Stream, viewer, http.RequestAborted);
+            var seen = await topics.Read(new BillId(bill), viewer, http.RequestAborted);
             // The right to read comes from the measure, so only a file that it names is served.
             if (seen.View?.Files.Values.FirstOrDefault(file => file.Hash == hash) is not { } named
                 || await files.Open(TextKind, named.Hash, http.RequestAborted) is not { } stored)

@@ -33,7 +33,7 @@ internal sealed class PrintDesk(FileStore files) : IDisposable
         if (BillNumber.Of(new BillId(id)) is null)
             return null;
         var viewer = await http.Viewer();
-        var seen = await topics.Read<BillSight, BillView, BillEvent>(new BillId(id).Stream, viewer, http.RequestAborted);
+        var seen = await topics.Read(new BillId(id), viewer, http.RequestAborted);
         return seen.View is { Number: not null } view ? view : null;
     }
 

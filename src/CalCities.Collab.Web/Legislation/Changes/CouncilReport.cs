@@ -25,7 +25,7 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
 
     /// <summary>Null if there is no such list that this viewer may read.</summary>
     public static async Task<BillListView?> ListOf(BillListId id, Viewer? viewer, LiveTopics topics, CancellationToken cancel) =>
-        (await topics.Read<BillListSight, BillListView, BillListEvent>(id.Stream, viewer, cancel)).View is { Head.IsDeleted: false } list
+        (await topics.Read(id, viewer, cancel)).View is { Head.IsDeleted: false } list
             ? list
             : null;
 

@@ -29,9 +29,9 @@ internal sealed record WatchedBill(BillView Bill, PositionView? League, Immutabl
         var options = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel };
         await Parallel.ForAsync(0, ids.Count, options, async (at, stop) =>
         {
-            if ((await topics.Read<BillSight, BillView, BillEvent>(ids[at].Stream, viewer, stop)).View is not { Number: not null } bill)
+            if ((await topics.Read(ids[at], viewer, stop)).View is not { Number: not null } bill)
                 return;
-            var league = await topics.Read<PositionSight, PositionView, PositionEvent>(PositionId.Of(ids[at]).Stream, viewer, stop);
+            var league = await topics.Read(PositionId.Of(ids[at]), viewer, stop);
             read[at] = new(bill, league.View, [.. heard[ids[at]]]);
         });
         return [.. read.OfType<WatchedBill>()];

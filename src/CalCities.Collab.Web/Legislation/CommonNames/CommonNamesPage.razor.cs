@@ -38,7 +38,7 @@ public partial class CommonNamesPage
     };
 
     protected override async Task Load() =>
-        list = (await Topics.Read<CommonNameSight, CommonNameList, CommonNameEvent>(CommonNamesId.League.Stream, Viewer)).View
+        list = (await Topics.Read(CommonNamesId.League, Viewer)).View
             ?? CommonNameList.Unchanged;
 
     private static ImmutableArray<string> LinesOf(string text) => [.. PlainText.Lines(text).Split('\n')];

@@ -29,5 +29,5 @@ internal static class LegislatureReading
 {
     /// <summary>It is public, so anyone may ask.</summary>
     public static async Task<Legislature> Legislature(this LiveTopics topics, CancellationToken cancel) =>
-        (await topics.ReadAs<LegislatureSight, LegislatureView, LegislatureEvent>(LegislatureId.California.Stream, null, cancel)).Lookup();
+        (await topics.ReadAs(LegislatureId.California, null, cancel)).Lookup();
 }

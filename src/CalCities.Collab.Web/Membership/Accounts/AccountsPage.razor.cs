@@ -84,7 +84,7 @@ public sealed partial class AccountsPage
     /// <summary>Null, and refused, for a text that can't be a member's id.</summary>
     private MemberId? MemberOf(string id)
     {
-        if (StreamId.TryParse(new MemberId(id).Stream.ToString(), out _))
+        if (new MemberId(id).Stream.IsWellFormed())
             return new(id);
         Refuse(AccountRefusals.NobodyThere);
         return null;

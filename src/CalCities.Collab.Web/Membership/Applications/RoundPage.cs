@@ -27,10 +27,10 @@ public abstract class RoundPage : StaticPage
     protected override async Task Load()
     {
         Round = await Look();
-        var groups = (Round.Plan?.Groups ?? []).Select(group => Topics.Read<GroupSight, GroupView, GroupEvent>(group.Stream, Viewer));
+        var groups = (Round.Plan?.Groups ?? []).Select(group => Topics.Read(group, Viewer));
         Filled = [.. (await Task.WhenAll(groups)).Select(seen => seen.View).OfType<GroupView>().Where(group => group.End is null)];
     }
 
     protected async Task<RoundView> Look() =>
-        (await Topics.Read<RoundSight, RoundView, RoundEvent>(RoundId.Stream, Viewer)).View ?? RoundView.Blank(RoundId.Stream);
+        (await Topics.Read(RoundId, Viewer)).View ?? RoundView.Blank(RoundId.Stream);
 }

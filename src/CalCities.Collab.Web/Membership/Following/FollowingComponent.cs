@@ -16,5 +16,5 @@ public abstract class FollowingComponent : LiveComponent
     };
 
     protected override async Task Follow() =>
-        following = await Watch<FollowingSight, FollowingView, FollowingEvent>(FollowingId.Of(Me).Stream);
+        following = await Watch(FollowingId.Of(Me));
 }

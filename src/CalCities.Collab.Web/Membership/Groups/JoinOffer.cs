@@ -1,4 +1,3 @@
-using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Groups;
@@ -9,10 +8,10 @@ internal static class JoinOffer
     /// <summary>Null if pressing Join would work.</summary>
     public static async Task<Refusal?> Against(IGrainFactory grains, GroupId id, Viewer viewer)
     {
-        if ((await grains.GetGrain<IGroupGrain>(id.Value).Tell()).Fact is not GroupFact group)
+        if (await grains.FactOf(id) is not { } group)
             return GroupRefusals.NotFounded;
-        var home = viewer.Standing.Home is { } city && StreamId.TryParse(city.Stream.ToString(), out _)
-            ? (await grains.GetGrain<ICityGrain>(city.Value).Tell()).Fact as CityFact
+        var home = viewer.Standing.Home is { } city && city.Stream.IsWellFormed()
+            ? await grains.FactOf(city)
             : null;
         return Joining.Against(id, group, viewer.Member, viewer.Standing, home);
     }

@@ -114,7 +114,7 @@ public sealed partial class RostersPage
     private async Task Apply(ApplyRosterInput form)
     {
         var roster = new RosterId(FormId);
-        if (!StreamId.TryParse(roster.Stream.ToString(), out _))
+        if (!roster.Stream.IsWellFormed())
         {
             Refuse(RosterFileRefusals.Gone);
             return;

@@ -60,7 +60,7 @@ public sealed partial class WritePage
 
     protected override async Task Load()
     {
-        known = (await Topics.Read<ArticleSight, ArticleView, ArticleEvent>(Id.Stream, Viewer)).View ?? ArticleView.Blank(Id.Stream);
+        known = (await Topics.Read(Id, Viewer)).View ?? ArticleView.Blank(Id.Stream);
         standing = StandingPage.With(await Groups.All()).FirstOrDefault(page => page.Id == Id);
         before = known.Text ?? standing?.AtFirst;
     }

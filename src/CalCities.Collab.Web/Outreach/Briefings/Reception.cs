@@ -34,7 +34,7 @@ public sealed class Reception(
 
     /// <summary>As it is committed now; without a plan where there is no such briefing.</summary>
     public Task<BriefingView> Look(BriefingId briefing, Actor? who) =>
-        topics.ReadAs<BriefingSight, BriefingView, BriefingEvent>(briefing.Stream, who);
+        topics.ReadAs(briefing, who);
 
     /// <summary>With all that an index can have read of it.</summary>
     public async Task<BriefingView> LookSettled(BriefingId briefing, Actor who)

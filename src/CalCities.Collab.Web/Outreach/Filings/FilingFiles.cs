@@ -21,7 +21,7 @@ internal static class FilingFiles
         });
 
     public static Task<FilingsView> Filings(this LiveTopics topics) =>
-        topics.ReadAs<FilingSight, FilingsView, FilingEvent>(FilingsId.League.Stream, who: null);
+        topics.ReadAs(FilingsId.League, who: null);
 
     /// <summary>Some scanners write a few bytes before the mark, and readers allow for that.</summary>
     public static bool IsPdf(ReadOnlySpan<byte> start) => start.IndexOf("%PDF-"u8) is >= 0 and < 1024;

@@ -82,9 +82,9 @@ public sealed partial class PublicGroupPage
         group = groups.FirstOrDefault(row => row.Group.Value == Slug && GroupFamily.Of(row.Kind) is not null);
         if (group is not { Group: var id })
             return;
-        known = (GroupFact)(await Grains.GetGrain<IGroupGrain>(Slug).Tell()).Fact!;
+        known = (await Grains.FactOf(id))!;
         text = await TextOf(StandingPage.Of(group));
-        var view = await Topics.ReadAs<GroupSight, GroupView, GroupEvent>(id.Stream, who: null);
+        var view = await Topics.ReadAs(id, who: null);
         // The page's form begins with the group's sentence of that day. Only a summary that staff wrote themselves adds anything.
         introduction = view.Scopes.Concat(LeagueUpgrade.FormerScopes).Contains(text.Summary, StringComparer.Ordinal)
             ? null

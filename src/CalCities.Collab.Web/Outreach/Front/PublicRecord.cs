@@ -49,7 +49,7 @@ public sealed class PublicRecord(LiveTopics topics, HearingQueries hearings, Bil
 
     private async Task<PublicBill?> Read(BillId id)
     {
-        var bill = await topics.ReadAs<BillSight, BillView, BillEvent>(id.Stream, who: null);
-        return PublicBill.Of(bill, await topics.ReadAs<PositionSight, PositionView, PositionEvent>(PositionId.Of(id).Stream, who: null));
+        var bill = await topics.ReadAs(id, who: null);
+        return PublicBill.Of(bill, await topics.ReadAs(PositionId.Of(id), who: null));
     }
 }

@@ -14,14 +14,14 @@ internal sealed class LedgerReader(Notary notary, LiveTopics topics, FileStore f
     public async Task<LedgerView> Public(CancellationToken cancel)
     {
         await CatchUp(cancel);
-        return await topics.ReadAs<LedgerSight, LedgerView, LedgerEvent>(LedgerId.Main.Stream, null, cancel);
+        return await topics.ReadAs(LedgerId.Main, null, cancel);
     }
 
     /// <summary>Empty for someone who is signed out or suspended.</summary>
     public async Task<LedgerView> For(Viewer? viewer, CancellationToken cancel)
     {
         await CatchUp(cancel);
-        return (await topics.Read<LedgerSight, LedgerView, LedgerEvent>(LedgerId.Main.Stream, viewer, cancel)).View ?? LedgerView.Empty;
+        return (await topics.Read(LedgerId.Main, viewer, cancel)).View ?? LedgerView.Empty;
     }
 
     /// <summary>The entry's JSON, exactly as it was signed.</summary>

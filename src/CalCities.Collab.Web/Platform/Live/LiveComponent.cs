@@ -59,12 +59,12 @@ public abstract class LiveComponent : ScriptComponent
     }
 
     /// <summary>Watches a stream for the signed-in member; asked for again, the same watch is returned.</summary>
-    protected async Task<Watch<TView>> Watch<TSight, TView, TEvent>(StreamId stream, bool present = false)
+    protected async Task<Watch<TView>> Watch<TSight, TView, TEvent>(IViewedId<TSight, TView, TEvent> id, bool present = false)
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent> =>
-        (Watch<TView>)await Keep(stream, async () =>
+        (Watch<TView>)await Keep(id.Stream, async () =>
         {
-            var watch = await Topics.Watch<TSight, TView, TEvent>(stream, Me, Step, present && !IsFirstLook, Gone);
+            var watch = await Topics.Watch(id, Me, Step, present && !IsFirstLook, Gone);
             ((IWatchOfStream)watch).SeenBy(Line.IsUp);
             return watch;
         });

@@ -17,11 +17,12 @@ public sealed partial class LiveTopics
     /// or suspended) sees nothing.
     /// </summary>
     /// <exception cref="TimeoutException">The stream can't be read now.</exception>
-    public async Task<Seen<TView>> Read<TSight, TView, TEvent>(StreamId stream, Viewer? viewer, CancellationToken cancel = default)
+    public async Task<Seen<TView>> Read<TSight, TView, TEvent>(
+        IViewedId<TSight, TView, TEvent> id, Viewer? viewer, CancellationToken cancel = default)
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent>
     {
-        if (viewer is null || await Current<TSight, TView, TEvent>(stream, cancel) is not { } now)
+        if (viewer is null || await Current<TView, TEvent>(id.Stream, cancel) is not { } now)
             return default;
         if (TSight.For(viewer, now.View) is not { } view)
             return default;
@@ -31,30 +32,21 @@ public sealed partial class LiveTopics
 
     /// <summary>The same for a reader who need not be a member; null is the public. Without such a stream the view is blank.</summary>
     /// <exception cref="TimeoutException">The stream can't be read now.</exception>
-    public async Task<TView> ReadAs<TSight, TView, TEvent>(StreamId stream, Actor? who, CancellationToken cancel = default)
+    public async Task<TView> ReadAs<TSight, TView, TEvent>(
+        IViewedId<TSight, TView, TEvent> id, Actor? who, CancellationToken cancel = default)
         where TSight : IActorSight<TView, TEvent>
         where TView : class, IView<TView, TEvent> =>
-        TSight.For(who, (await Current<TSight, TView, TEvent>(stream, cancel))?.View ?? TView.Blank(stream));
-
-    private static void CheckSight<TSight, TView, TEvent>(StreamId stream)
-        where TSight : ISight<TView, TEvent>
-        where TView : class, IView<TView, TEvent>
-    {
-        if (!string.Equals(stream.Type, TSight.StreamType, StringComparison.Ordinal) && !TSight.AlsoJudges(stream.Type))
-            throw new ArgumentException($"{typeof(TSight).Name} judges {TSight.StreamType}s, not {stream}.", nameof(stream));
-    }
+        TSight.For(who, (await Current<TView, TEvent>(id.Stream, cancel))?.View ?? TView.Blank(id.Stream));
 
     /// <summary>
     /// The view that this host's pages share, once it has reached the version that the stream's grain has committed. Null for a stream
     /// without events, so a made-up address leaves nothing to follow.
     /// </summary>
-    private async Task<StreamNow<TView>?> Current<TSight, TView, TEvent>(StreamId stream, CancellationToken cancel)
-        where TSight : ISight<TView, TEvent>
+    private async Task<StreamNow<TView>?> Current<TView, TEvent>(StreamId stream, CancellationToken cancel)
         where TView : class, IView<TView, TEvent>
     {
-        if (!StreamId.TryParse(stream.ToString(), out _))
+        if (!stream.IsWellFormed())
             return null;
-        CheckSight<TSight, TView, TEvent>(stream);
         var committed = await Source.Stream<TEvent>(stream).CommittedVersion().WaitAsync(cancel);
         if (committed == 0)
             return null;

@@ -15,7 +15,7 @@ namespace CalCities.Collab.Live;
 ///
 ///     protected override async Task Follow()      // called for the first look, when live, and again when parameters change
 ///     {
-///         thread = await Watch&lt;ThreadSight, ThreadView, ThreadEvent&gt;(new ThreadId(Id).Stream, present: true);
+///         thread = await Watch(new ThreadId(Id), present: true);
 ///         others = await WatchIndex($"threads-of-bill/{Bill}", "open", cancel =&gt; Lists.OpenOn(Bill, cancel), ThreadList.For);
 ///     }
 /// }
@@ -51,10 +51,11 @@ public sealed partial class LiveTopics
     /// </summary>
     /// <param name="present">Says to the others that the viewer is here, as long as they may see the stream and the watch lives.</param>
     public async Task<Watch<TView>> Watch<TSight, TView, TEvent>(
-        StreamId stream, MemberId member, Func<Action, Task> step, bool present = false, CancellationToken cancel = default)
+        IViewedId<TSight, TView, TEvent> id, MemberId member, Func<Action, Task> step, bool present = false,
+        CancellationToken cancel = default)
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent> =>
-        await Open<TSight, TView, TEvent>(stream, member, step, present, cancel);
+        await Open(id, member, step, present, cancel);
 
     /// <summary>
     /// Follows a list across streams ("threads-of-bill/202520260AB831"). Pages that give the same topic and the same name share one result,
@@ -93,12 +94,11 @@ public sealed partial class LiveTopics
     }
 
     internal async Task<StreamWatch<TSight, TView, TEvent>> Open<TSight, TView, TEvent>(
-        StreamId stream, MemberId member, Func<Action, Task> step, bool present, CancellationToken cancel)
+        IViewedId<TSight, TView, TEvent> id, MemberId member, Func<Action, Task> step, bool present, CancellationToken cancel)
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent>
     {
-        CheckSight<TSight, TView, TEvent>(stream);
-        var watch = new StreamWatch<TSight, TView, TEvent>(this, stream, member, step);
+        var watch = new StreamWatch<TSight, TView, TEvent>(this, id.Stream, member, step);
         try
         {
             await watch.Begin(present, cancel);

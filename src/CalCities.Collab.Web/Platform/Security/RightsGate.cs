@@ -1,5 +1,4 @@
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Members;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Components.Endpoints;
@@ -49,9 +48,7 @@ internal sealed class RightsGate(RightsTable rights, IGrainFactory grains)
         // A row that admits everyone who is signed in needs nobody's standing.
         if ((row.May & Relations.SignedIn) == Relations.SignedIn)
             return ActorKinds.Suspended;
-        var member = user.Caller().Member;
-        var told = await grains.GetGrain<ITellingGrain>(GrainId.Create(member.Stream.Type, member.Stream.Key)).Tell();
-        return told.Fact is not MemberFact { Standing: var standing } ? ActorKinds.Suspended
+        return await grains.FactOf(user.Caller().Member) is not { Standing: var standing } ? ActorKinds.Suspended
             : Relations.Of(standing) is var kinds and not ActorKinds.Nobody ? kinds | ActorKinds.OtherMember
             : ActorKinds.OtherMember;
     }

@@ -70,7 +70,7 @@ internal sealed class Presence(Func<Caller, Task<bool>> holds, TimeProvider cloc
 
     /// <summary>The standing that a member has now; null for nobody and for those who may not act.</summary>
     public static async Task<Standing?> StandingOf(IGrainFactory grains, MemberId member) =>
-        Kernel.StreamId.TryParse(member.Stream.ToString(), out _) && (await grains.GetGrain<ITellingGrain>(GrainId.Create("member", member.Value)).Tell()).Fact is MemberFact fact ? fact.Standing : null;
+        member.Stream.IsWellFormed() ? (await grains.FactOf(member))?.Standing : null;
 
     /// <summary>Who this is now. Null for the public, a session that has ended and a suspended account.</summary>
     public static async Task<Actor.Person?> PersonOf(IGrainFactory grains, Caller caller)

@@ -183,7 +183,4 @@ public sealed class ThreadSightTests
     [Fact]
     public void A_thread_that_nobody_opened_is_seen_by_nobody() =>
         Assert.All(Everyone, person => Assert.Null(ThreadSight.For(Viewer(person), Nothing.View())));
-
-    [Fact]
-    public void Sight_is_of_threads() => Assert.Equal(new ThreadId("t1").Stream.Type, ThreadSight.StreamType);
 }

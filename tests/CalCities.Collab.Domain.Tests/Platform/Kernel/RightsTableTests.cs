@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Text;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Members;
@@ -22,9 +21,8 @@ public sealed class RightsTableTests
     [Fact]
     public void Every_view_stands_in_the_table() =>
         Assert.Empty(from type in typeof(ICommand).Assembly.GetTypes()
-                     where type.IsClass
-                     where type.GetInterfaces().Any(face => face.IsGenericType && face.GetGenericTypeDefinition() == typeof(ISight<,>))
-                     let stream = (string)type.GetProperty(nameof(ThreadSight.StreamType), BindingFlags.Public | BindingFlags.Static)!.GetValue(null)!
+                     where type.GetInterfaces().Any(face => face.Name == typeof(IViewedId<,,>).Name)
+                     let stream = ((StreamId)type.GetProperty(nameof(ThreadId.Stream))!.GetValue(Activator.CreateInstance(type, "x"))!).Type
                      where Rights.Of($"see {stream}").IsEmpty
                      select stream);
 

@@ -1,5 +1,4 @@
 using CalCities.Collab.Groups;
-using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
@@ -56,7 +55,7 @@ public sealed class WholeDemonstrationTests : IDisposable
         var groups = Personas.All.SelectMany(persona => persona.Seats).Select(seat => seat.Group);
         Assert.Empty(groups.Except(meetings.Where(row => row.Stage == MeetingStage.Planned).Select(row => row.Group)));
         var hearing = Content().Hearings.First(one => one.IsLive);
-        Assert.NotNull((await stage.Read<HearingSight, HearingView, HearingEvent>(hearing.Stream, Cancel)).View?.UpNow);
+        Assert.NotNull((await stage.Read(hearing, Cancel)).View?.UpNow);
         await later.StopAsync(Cancel);
     }
 
@@ -96,7 +95,7 @@ public sealed class WholeDemonstrationTests : IDisposable
         await Send(Debate, new ThreadCommand.Post(new("mine"), null, null, Stance.For, "Our council would support this.", []));
         await Pass(seconds: 260);
 
-        var view = (await stage.Read<ThreadSight, ThreadView, ThreadEvent>(Debate.Stream, Cancel)).View!;
+        var view = (await stage.Read(Debate, Cancel)).View!;
         var mine = view.Find(new("mine"))!;
         Assert.Single(view.Posts, post => post.InReplyTo == mine.Id);
         Assert.NotEmpty(mine.Agreements);
@@ -119,7 +118,7 @@ public sealed class WholeDemonstrationTests : IDisposable
         await Pass(seconds: 1);
         Assert.True(Assert.Single((await Session()).Results).IsAdopted);
 
-        async Task<Session> Session() => (await stage.Read<MeetingSight, MeetingView, MeetingEvent>(meeting.Stream, Cancel)).View!.Session!;
+        async Task<Session> Session() => (await stage.Read(meeting, Cancel)).View!.Session!;
     }
 
     /// <summary>The hearing is heard to its last bill, and the meeting adjourns once it is deserted.</summary>
@@ -128,7 +127,7 @@ public sealed class WholeDemonstrationTests : IDisposable
         var hearing = Content().Hearings.First(one => one.IsLive);
         page = "/hearings";
         await Pass(seconds: 120);
-        Assert.All((await stage.Read<HearingSight, HearingView, HearingEvent>(hearing.Stream, Cancel)).View!.Bills,
+        Assert.All((await stage.Read(hearing, Cancel)).View!.Bills,
             bill => Assert.True(bill.IsDone));
 
         clock.Later += TimeSpan.FromMinutes(11);

@@ -381,7 +381,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     {
         await Show(chair);
         Assert.True(topics.Count > 0);
-        var thread = topics.Open<ThreadSight, ThreadView, ThreadEvent>(Bins.Stream, member, step => { step(); return Task.CompletedTask; }, present: false, CancellationToken.None);
+        var thread = topics.Open(Bins, member, step => { step(); return Task.CompletedTask; }, present: false, CancellationToken.None);
         await using var watch = await thread;
         await DisposeComponentsAsync();
         await Until(() => watch.Passing.IsEmpty);

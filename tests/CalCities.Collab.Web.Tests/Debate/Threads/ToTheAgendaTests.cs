@@ -148,7 +148,7 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         }));
 
         async Task<ThreadView> Read() =>
-            (await Services.GetRequiredService<LiveTopics>().Read<ThreadSight, ThreadView, ThreadEvent>(Trees.Stream, viewer)).View!;
+            (await Services.GetRequiredService<LiveTopics>().Read(Trees, viewer)).View!;
     }
 
     private async Task<Action<ComponentParameterCollectionBuilder<SendToAgenda>>> Parts(MemberId member)

@@ -103,7 +103,7 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
     {
         await Do(ana, Votes(ana, Choice.No));
         await CaughtUp();
-        await using var keeper = await host.Services.GetRequiredService<LiveTopics>().Watch<MeetingSight, MeetingView, MeetingEvent>(June.Stream, chair, Take, cancel: Cancel);
+        await using var keeper = await host.Services.GetRequiredService<LiveTopics>().Watch(June, chair, Take, cancel: Cancel);
         await using Person looksOn = await Person.Open(host, follower), hasNot = await Person.Open(host, ben), voted = await Person.Open(host, ana);
         Person[] people = [looksOn, hasNot, voted];
         foreach (var person in people)   // the last to come is there too; three others have no page open
@@ -155,7 +155,7 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
         Assert.DoesNotContain("osition", JsonSerializer.Serialize(await hub.Follow(thread.Stream, 0, Cancel).FirstAsync(Cancel)), StringComparison.Ordinal);
 
         await Do(chair, new MeetingCommand.CloseVote(1));
-        await using var watch = await host.Services.GetRequiredService<LiveTopics>().Watch<MeetingSight, MeetingView, MeetingEvent>(June.Stream, ana, Take, cancel: Cancel);
+        await using var watch = await host.Services.GetRequiredService<LiveTopics>().Watch(June, ana, Take, cancel: Cancel);
         Assert.Equal(
             Receipts.Of(new Recorded<MeetingEvent>(June.Stream, 0, 0, new($"{ana}:ballot-2"), 0, new(ana, null), default, new MeetingEvent.Voted(1, ana, Choice.Yes) { HasBlindReceipt = true })),
             watch.View!.BallotOf(1, ana)!.Receipt);

@@ -254,7 +254,7 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     /// <summary>The meeting as its chair sees it.</summary>
     private async Task<MeetingView> View(MeetingId meeting)
     {
-        await using var watch = await host.Services.GetRequiredService<LiveTopics>().Watch<MeetingSight, MeetingView, MeetingEvent>(meeting.Stream, chair, static _ => Task.CompletedTask, cancel: Cancel);
+        await using var watch = await host.Services.GetRequiredService<LiveTopics>().Watch(meeting, chair, static _ => Task.CompletedTask, cancel: Cancel);
         return watch.View!;
     }
 

@@ -80,7 +80,7 @@ public sealed partial class RoomTests
     private async Task<LookedAt> Page(MemberId member)
     {
         var page = new LookedAt();
-        page.Watch = await log.Topics.Watch<MeetingSight, MeetingView, MeetingEvent>(new MeetingId("june").Stream, member, page.Draw, cancel: Xunit.TestContext.Current.CancellationToken);
+        page.Watch = await log.Topics.Watch(new MeetingId("june"), member, page.Draw, cancel: Xunit.TestContext.Current.CancellationToken);
         return page;
     }
 

@@ -94,7 +94,7 @@ public sealed class BillListsOnAHostTests(ApiHub hub) : IClassFixture<ApiHub>
         Assert.Equal(["Analyst, Chico assigned SB 79 on “Ours” to you, and you now follow it."],
             inbox.Rows.Select(row => row.Notice.Sentence));
         var following = await hub.Services.GetRequiredService<LiveTopics>()
-            .Read<FollowingSight, FollowingView, FollowingEvent>(FollowingId.Of(planner).Stream, viewer, Cancel);
+            .Read(FollowingId.Of(planner), viewer, Cancel);
         Assert.Equal([Sb79.Stream.ToString()], following.View!.Followed.Subjects);
     }
 

@@ -106,7 +106,7 @@ public sealed class CouncilReportTests(OneHost one) : IClassFixture<OneHost>
             "202520260AB831", "202520260AB1656", "202520260AB2052"];
         foreach (var id in bills)
         {
-            foreach (var print in (await topics.ReadAs<BillSight, BillView, BillEvent>(new BillId(id).Stream, null, Cancel)).Prints)
+            foreach (var print in (await topics.ReadAs(new BillId(id), null, Cancel)).Prints)
             {
                 var text = (await Files.ReadBillText(print.Text, Cancel))!;
                 var sections = CodeSections.Of(text);

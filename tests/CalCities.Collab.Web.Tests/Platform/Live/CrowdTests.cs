@@ -67,7 +67,7 @@ public sealed class CrowdTests
     public async Task An_event_does_not_bring_forward_who_came_so_that_marks_no_hidden_ballot()
     {
         await Open(Pages);
-        await using var program = await log.Topics.Open<GroupSight, GroupView, GroupEvent>(Eq.Stream, chair, Take, false, default);
+        await using var program = await log.Topics.Open(Eq, chair, Take, false, default);
         program.TellAtOnce();
         await group.Signal(new Passing(new("first"), Passing.Here));
         await group.Signal(new Passing(new("second"), Passing.Here));
@@ -109,7 +109,7 @@ public sealed class CrowdTests
     public async Task A_program_is_told_of_each_event_while_the_clock_stands_and_pages_wait()
     {
         var page = (await Open(1))[0];
-        await using var program = await log.Topics.Open<GroupSight, GroupView, GroupEvent>(Eq.Stream, chair, Take, false, default);
+        await using var program = await log.Topics.Open(Eq, chair, Take, false, default);
         program.TellAtOnce();
 
         for (var version = 2; version <= 10; version++)
@@ -128,7 +128,7 @@ public sealed class CrowdTests
     }
 
     private Task<Watch<GroupView>[]> Open(int pages) => Task.WhenAll(Enumerable.Range(0, pages)
-        .Select(_ => log.Topics.Watch<GroupSight, GroupView, GroupEvent>(Eq.Stream, chair, Take)));
+        .Select(_ => log.Topics.Watch(Eq, chair, Take)));
 
     private Task Told(Func<bool> reached) => Until(() =>
     {

@@ -164,7 +164,7 @@ public sealed class LiveTopicsTests
         stream.Append(me, Opened(Readers.AllMembers), new ThreadEvent.Agreed(new PostId("nowhere"), new Byline("Mayor", "Davis", null, Duty.None)));
         stream.Append(me, new ThreadEvent.Closed(new Byline("Mayor", "Davis", null, Duty.None)));
 
-        var watch = await log.Topics.Watch<ThreadSight, ThreadView, ThreadEvent>(Wildfire.Stream, me, new Steps().Take, cancel: TestContext.Current.CancellationToken);
+        var watch = await log.Topics.Watch(Wildfire, me, new Steps().Take, cancel: TestContext.Current.CancellationToken);
 
         Assert.Equal((LiveState.Broken, 1), (watch.State, watch.Version));
         Assert.Null(watch.View!.Closing);
@@ -224,7 +224,7 @@ public sealed class LiveTopicsTests
         {
             var group = new GroupId($"g{i}");
             log.Of<GroupEvent>(group.Stream).Append(me, new GroupEvent.Founded("A", GroupKind.Caucus, ""));
-            await (await log.Topics.Watch<GroupSight, GroupView, GroupEvent>(group.Stream, me, new Steps().Take, cancel: TestContext.Current.CancellationToken)).DisposeAsync();
+            await (await log.Topics.Watch(group, me, new Steps().Take, cancel: TestContext.Current.CancellationToken)).DisposeAsync();
         }
 
         await Until(() => log.Topics.Count == LiveTopics.MaxResting + 2);
@@ -237,7 +237,7 @@ public sealed class LiveTopicsTests
         var stream = log.Of<ThreadEvent>(Wildfire.Stream);
         stream.Append(me, Opened(Readers.GroupOnly));
         var steps = new Steps();
-        var watch = await log.Topics.Watch<ThreadSight, ThreadView, ThreadEvent>(Wildfire.Stream, me, steps.Take, cancel: TestContext.Current.CancellationToken);
+        var watch = await log.Topics.Watch(Wildfire, me, steps.Take, cancel: TestContext.Current.CancellationToken);
         Assert.Equal(("Wildfire", 1), (watch.View?.Head?.Title, watch.Version));
 
         log.Of<MemberEvent>(me.Stream).Append(me, new MemberEvent.Unseated(Eq));
@@ -255,8 +255,8 @@ public sealed class LiveTopicsTests
         var stranger = log.Join("rt-member-01", new Seat(new GroupId("rt"), Role.Member));
         log.Of<ThreadEvent>(Wildfire.Stream).Append(stranger, Opened(Readers.GroupOnly));
 
-        var secret = await log.Topics.Watch<ThreadSight, ThreadView, ThreadEvent>(Wildfire.Stream, stranger, new Steps().Take, present: true, TestContext.Current.CancellationToken);
-        var absent = await log.Topics.Watch<ThreadSight, ThreadView, ThreadEvent>(new ThreadId("none").Stream, stranger, new Steps().Take, present: true, TestContext.Current.CancellationToken);
+        var secret = await log.Topics.Watch(Wildfire, stranger, new Steps().Take, present: true, TestContext.Current.CancellationToken);
+        var absent = await log.Topics.Watch(new ThreadId("none"), stranger, new Steps().Take, present: true, TestContext.Current.CancellationToken);
         secret.Signal(Passing.Writing);
 
         Assert.Equal((absent.View, absent.Version, absent.State, absent.Passing), (secret.View, secret.Version, secret.State, secret.Passing));
@@ -341,10 +341,10 @@ public sealed class LiveTopicsTests
         new(new Byline("Mayor", "Davis", null, Duty.None), Eq, "Environmental Quality", null, null, "Wildfire", readers);
 
     private Task<Watch<GroupView>> Watch(MemberId member, Steps? steps = null, bool present = false) =>
-        log.Topics.Watch<GroupSight, GroupView, GroupEvent>(Eq.Stream, member, (steps ?? new Steps()).Take, present, TestContext.Current.CancellationToken);
+        log.Topics.Watch(Eq, member, (steps ?? new Steps()).Take, present, TestContext.Current.CancellationToken);
 
     private Task<Watch<GroupView>> Watch(MemberId member, Func<Action, Task> step) =>
-        log.Topics.Watch<GroupSight, GroupView, GroupEvent>(Eq.Stream, member, step, cancel: TestContext.Current.CancellationToken);
+        log.Topics.Watch(Eq, member, step, cancel: TestContext.Current.CancellationToken);
 
     /// <summary>A page that takes each step at once and counts them.</summary>
     private sealed class Steps

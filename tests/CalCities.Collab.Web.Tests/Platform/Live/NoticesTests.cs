@@ -129,7 +129,7 @@ public sealed class NoticesTests
         public static async Task<Page> Open(MemoryLog log, MemberId me)
         {
             var page = new Page();
-            page.Watch = await log.Topics.Watch<GroupSight, GroupView, GroupEvent>(Eq.Stream, me, page.Step, cancel: TestContext.Current.CancellationToken);
+            page.Watch = await log.Topics.Watch(Eq, me, page.Step, cancel: TestContext.Current.CancellationToken);
             return page;
         }
 

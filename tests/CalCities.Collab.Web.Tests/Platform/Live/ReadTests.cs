@@ -75,14 +75,14 @@ public sealed class ReadTests
     [Fact]
     public async Task What_a_viewer_may_not_see_reads_like_what_does_not_exist()
     {
-        var wildfire = new ThreadId("wildfire").Stream;
-        log.Of<ThreadEvent>(wildfire).Append(Chair.Member, new ThreadEvent.Opened(
+        var wildfire = new ThreadId("wildfire");
+        log.Of<ThreadEvent>(wildfire.Stream).Append(Chair.Member, new ThreadEvent.Opened(
             new("Mayor", "Davis", null, Duty.None), Eq, "Environmental Quality", null, null, "Wildfire", Readers.GroupOnly));
 
         Assert.Equal("Wildfire", (await ReadThread(wildfire, Chair)).View!.Head!.Title);
         Assert.Equal(default, await ReadThread(wildfire, Outsider));
         Assert.Equal(default, await ReadThread(wildfire, null));
-        Assert.Equal(default, await ReadThread(new ThreadId("none").Stream, Chair));
+        Assert.Equal(default, await ReadThread(new ThreadId("none"), Chair));
     }
 
     [Fact]
@@ -90,7 +90,7 @@ public sealed class ReadTests
     {
         group.Append(Chair.Member, new GroupEvent.SeatFilled(Chair.Member, Role.Chair));
 
-        var view = await log.Topics.ReadAs<GroupSight, GroupView, GroupEvent>(Eq.Stream, who: null, Cancel);
+        var view = await log.Topics.ReadAs(Eq, who: null, Cancel);
 
         Assert.Equal(["Environmental Quality"], view.Names);
         Assert.Empty(view.Seats);
@@ -101,7 +101,7 @@ public sealed class ReadTests
     [InlineData("no such/key")]
     public async Task A_made_up_address_leaves_nothing_to_follow(string key)
     {
-        var view = await log.Topics.ReadAs<GroupSight, GroupView, GroupEvent>(new GroupId(key).Stream, who: null, Cancel);
+        var view = await log.Topics.ReadAs(new GroupId(key), who: null, Cancel);
 
         Assert.Equal(("", 0, 0), (view.Name, log.Topics.Count, log.References));
     }
@@ -125,11 +125,10 @@ public sealed class ReadTests
         await Assert.ThrowsAsync<TimeoutException>(() => read);
     }
 
-    private Task<Seen<GroupView>> Read(Viewer viewer) => log.Topics.Read<GroupSight, GroupView, GroupEvent>(Eq.Stream, viewer, Cancel);
+    private Task<Seen<GroupView>> Read(Viewer viewer) => log.Topics.Read(Eq, viewer, Cancel);
 
-    private Task<Seen<ThreadView>> ReadThread(StreamId stream, Viewer? viewer) =>
-        log.Topics.Read<ThreadSight, ThreadView, ThreadEvent>(stream, viewer, Cancel);
+    private Task<Seen<ThreadView>> ReadThread(ThreadId thread, Viewer? viewer) => log.Topics.Read(thread, viewer, Cancel);
 
     private Task<StreamWatch<GroupSight, GroupView, GroupEvent>> Page() =>
-        log.Topics.Open<GroupSight, GroupView, GroupEvent>(Eq.Stream, log.Join("reader"), _ => Task.CompletedTask, present: false, Cancel);
+        log.Topics.Open(Eq, log.Join("reader"), _ => Task.CompletedTask, present: false, Cancel);
 }

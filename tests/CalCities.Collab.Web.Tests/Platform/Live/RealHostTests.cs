@@ -109,7 +109,7 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
         var live = Live(hub);
         await using var mine = await Watch(live, chair);
 
-        var hers = await live.Watch<ThreadSight, ThreadView, ThreadEvent>(Wildfire.Stream, vice, Take, present: true, Cancel);
+        var hers = await live.Watch(Wildfire, vice, Take, present: true, Cancel);
         hers.Signal(Passing.Writing);
         await Until(() => mine.Passing.ToHashSet().SetEquals([new(vice, Passing.Here), new(vice, Passing.Writing)]));
 
@@ -131,7 +131,7 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
             ThreadQueries.TopicOf(new GroupId("eq")), "of a group", cancel => queries.Of(new GroupId("eq"), cancel), ThreadList.For, vice, Take, Cancel);
 
         await Post(first, chair, "p2");
-        var read = await Live(second).Read<ThreadSight, ThreadView, ThreadEvent>(Wildfire.Stream, there.Viewer, Cancel);
+        var read = await Live(second).Read(Wildfire, there.Viewer, Cancel);
         Assert.Equal(2, read.View?.Posts.Count);
         await Until(() => there.View?.Posts.Count == 2);
         await Post(second, vice, "p3");
@@ -154,7 +154,7 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
     private static LiveTopics Live(TestHub hub) => hub.Services.GetRequiredService<LiveTopics>();
 
     private static Task<Watch<ThreadView>> Watch(LiveTopics live, MemberId member) =>
-        live.Watch<ThreadSight, ThreadView, ThreadEvent>(Wildfire.Stream, member, Take, cancel: Cancel);
+        live.Watch(Wildfire, member, Take, cancel: Cancel);
 
     /// <summary>A committee with a chair, a vice chair and a thread of its own.</summary>
     private static async Task<(MemberId Chair, MemberId Vice)> Committee(TestHub hub)

@@ -44,7 +44,7 @@ public sealed class OpeningTests : BunitContext
 
         await Assert.ThrowsAsync<InvalidOperationException>(() => page.FindComponent<GroupPanel>().Instance.Fill(me, Role.Chair));
         var steps = 0;
-        await using (await log.Topics.Watch<GroupSight, GroupView, GroupEvent>(Eq.Events[0].Stream, me, Count, cancel: Cancel))
+        await using (await log.Topics.Watch(new GroupId(Eq.Events[0].Stream.Key), me, Count, cancel: Cancel))
         {
             Eq.Append(me, new GroupEvent.SeatFilled(me, Role.Chair));
             await MemoryLog.Until(() => Passes(Telling.Every) && Volatile.Read(ref steps) > 0);

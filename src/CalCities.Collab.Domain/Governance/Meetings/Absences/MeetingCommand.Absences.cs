@@ -4,7 +4,7 @@ namespace CalCities.Collab.Meetings;
 
 public abstract partial record MeetingCommand
 {
-    private static StreamId[] NeedsOf(MemberId member) => StreamId.TryParse(member.Stream.ToString(), out _) ? [member.Stream] : [];
+    private static StreamId[] NeedsOf(MemberId member) => member.Stream.IsWellFormed() ? [member.Stream] : [];
 
     /// <summary>Excuses a seat's holder from this meeting, until its minutes are approved. It changes no quorum.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.excuse")]

@@ -26,7 +26,7 @@ internal static class AlertsApi
     {
         // The version counts the answers of others.
         var seesOnlyOwn = !AlertRights.MayCall(AskingProgram.ViewerOf(http).Standing);
-        return Versioned.Answer<AlertSight, AlertView, AlertEvent>(http, topics, new AlertId(id).Stream, Answer, _ => seesOnlyOwn);
+        return Versioned.Answer(http, topics, new AlertId(id), Answer, _ => seesOnlyOwn);
 
         IResult Answer(AlertView view, long version) => view.Alerts.IsEmpty
             ? Versioned.NotFound

@@ -31,7 +31,7 @@ internal sealed class AskingProgram(IGrainFactory grains, TimeProvider clock) : 
             return ApiProblem.Of(ApiRefusals.BadQuery, wrong);
         try
         {
-            if (await grains.GetGrain<ITellingGrain>(GrainId.Create(member.Stream.Type, member.Stream.Key)).Tell() is not { Fact: MemberFact { Standing: var standing } })
+            if (await grains.FactOf(member) is not { Standing: var standing })
                 return ApiProblem.Of(KernelRefusals.NoStanding, StatusCodes.Status403Forbidden);
             context.HttpContext.Items[ViewerKey] = new Viewer(member, standing);
             return await next(context);
@@ -65,15 +65,15 @@ internal static class Versioned
     /// Beside: the version of another stream that the answer tells of.
     /// </summary>
     public static async Task<IResult> Answer<TSight, TView, TEvent>(
-        HttpContext http, LiveTopics topics, StreamId stream, Func<TView, long, IResult> shown, Func<TView, bool>? hides = null,
-        long beside = 0)
+        HttpContext http, LiveTopics topics, IViewedId<TSight, TView, TEvent> id, Func<TView, long, IResult> shown,
+        Func<TView, bool>? hides = null, long beside = 0)
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent>
     {
-        if (stream.Type == StreamId.PracticeType)
+        if (id.Stream.Type == StreamId.PracticeType)
             return NotFound;
         var viewer = AskingProgram.ViewerOf(http);
-        var (view, version, _) = await topics.Read<TSight, TView, TEvent>(stream, viewer, http.RequestAborted);
+        var (view, version, _) = await topics.Read(id, viewer, http.RequestAborted);
         if (view is null || version == 0)
             return NotFound;
 

@@ -23,7 +23,7 @@ internal static class BillListsApi
     }
 
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<BillListSight, BillListView, BillListEvent>(http, topics, new BillListId(id).Stream, (view, version) =>
+        Versioned.Answer(http, topics, new BillListId(id), (view, version) =>
             view.Head is { IsDeleted: false } head
                 ? TypedResults.Ok(new BillListAnswer(id, version, head.Name, head.Sharing.Key, [.. view.Entries.Select(Shown)]))
                 : Versioned.NotFound);

@@ -32,7 +32,7 @@ internal static class BillsApi
     }
 
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<BillSight, BillView, BillEvent>(http, topics, new BillId(id).Stream,
+        Versioned.Answer(http, topics, new BillId(id),
             (view, version) => view.Number is not { } number ? Versioned.NotFound : TypedResults.Ok(new BillAnswer(
             number.Id.Value, version, number.ToString(), view.Subject, view.AuthorNames, view.Whereabouts, view.Status, view.AsOf,
             [.. view.History.Select(action => new BillActionAnswer(action.Date, action.Text))],

@@ -1,4 +1,3 @@
-using CalCities.Collab.Groups;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Threads;
@@ -20,7 +19,7 @@ internal static class DebatesApi
     }
 
     private static Task<IResult> Summary(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<ThreadSight, ThreadView, ThreadEvent>(http, topics, new ThreadId(id).Stream, (view, version) =>
+        Versioned.Answer(http, topics, new ThreadId(id), (view, version) =>
         {
             var (ground, questions) = (CommonGround.Of(view), OpenQuestions.Of(view));
             return TypedResults.Ok(new DebateAnswer(
@@ -41,12 +40,12 @@ internal static class DebatesApi
     /// <summary>What is listed depends on the group's setting too, and so does the ETag.</summary>
     private static async Task<IResult> List<T>(HttpContext http, LiveTopics topics, string id, Func<ThreadView, bool, IEnumerable<T>> items)
     {
-        var (viewer, stream) = (AskingProgram.ViewerOf(http), new ThreadId(id).Stream);
-        var (thread, _, _) = await topics.Read<ThreadSight, ThreadView, ThreadEvent>(stream, viewer, http.RequestAborted);
+        var (viewer, threadId) = (AskingProgram.ViewerOf(http), new ThreadId(id));
+        var (thread, _, _) = await topics.Read(threadId, viewer, http.RequestAborted);
         if (thread?.Head is not { } head)
             return Versioned.NotFound;
-        var (group, version, _) = await topics.Read<GroupSight, GroupView, GroupEvent>(head.Group.Stream, viewer, http.RequestAborted);
-        return await Versioned.Answer<ThreadSight, ThreadView, ThreadEvent>(http, topics, stream,
+        var (group, version, _) = await topics.Read(head.Group, viewer, http.RequestAborted);
+        return await Versioned.Answer(http, topics, threadId,
             (view, _) => TypedResults.Ok(new PageAnswer<T>([.. items(view, group is { SoundingsAreOff: true })], null)), beside: version);
     }
 

@@ -26,19 +26,19 @@ internal static class GroupsApi
     }
 
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<GroupSight, GroupView, GroupEvent>(http, topics, new GroupId(id).Stream, (view, version) =>
+        Versioned.Answer(http, topics, new GroupId(id), (view, version) =>
             TypedResults.Ok(new GroupAnswer(
                 view.Group.Value, version, view.Name, view.Kind.ToString(), view.Scope, view.Power.ToString(), view.Seats.Count,
                 view.SoundingsAreOff)));
 
     private static Task<IResult> Member(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<MemberSight, MemberView, MemberEvent>(http, topics, new MemberId(id).Stream,
+        Versioned.Answer(http, topics, new MemberId(id),
             (view, version) => view.Standing is not { } standing ? Versioned.NotFound : TypedResults.Ok(new MemberAnswer(
             view.Member.Value, version, standing.DisplayName, standing.Office, standing.City, standing.Duty.ToString(),
             [.. standing.Seats.Select(seat => new MemberSeatAnswer(seat.Group.Value, seat.Role.ToString()))])));
 
     private static Task<IResult> City(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<CitySight, CityView, CityEvent>(http, topics, new CityId(id).Stream,
+        Versioned.Answer(http, topics, new CityId(id),
             (view, version) => view.Name is not { } name ? Versioned.NotFound : TypedResults.Ok(new CityAnswer(
             view.Id.Value, version, name, view.County, view.Division.Value, view.IsMember)));
 }

@@ -38,7 +38,7 @@ internal static class HearingsApi
     }
 
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<HearingSight, HearingView, HearingEvent>(http, topics, new HearingId(id).Stream, (view, version) =>
+        Versioned.Answer(http, topics, new HearingId(id), (view, version) =>
             TypedResults.Ok(new HearingAnswer(
                 id, version, view.Committee, new HearingId(id).Day, view.IsCancelled,
                 [.. view.When.Select(sitting => new SittingAnswer(sitting.Time, sitting.Room, sitting.Note))],

@@ -38,7 +38,7 @@ internal static class LettersApi
         var of = new CityLettersId(id);
         // The version counts the work on drafts.
         var isOutsider = !LetterRights.MayWriteFor(AskingProgram.ViewerOf(http).Standing, of.City);
-        return Versioned.Answer<LetterSight, CityLetters, LetterEvent>(http, topics, of.Stream, Answer, _ => isOutsider);
+        return Versioned.Answer(http, topics, of, Answer, _ => isOutsider);
 
         IResult Answer(CityLetters view, long version) =>
             TypedResults.Ok(new CityLettersAnswer(id, version, of.City.Value, of.Bill.Value, view.Number, [.. view.Letters.Select(Shown)]));

@@ -27,8 +27,8 @@ internal static class MeetingsApi
     {
         var (meeting, standing) = (new MeetingId(id), AskingProgram.ViewerOf(http).Standing);
         var debates = await AgendaDebates.ReadForMembers(topics, queries, meeting, http.RequestAborted);
-        return await Versioned.Answer<MeetingSight, MeetingView, MeetingEvent>(
-            http, topics, meeting.Stream, Answer, static view => view.IsCut, beside: Fingerprint(debates));
+        return await Versioned.Answer(
+            http, topics, meeting, Answer, static view => view.IsCut, beside: Fingerprint(debates));
 
         IResult Answer(MeetingView view, long version) => view.Plan is not { } plan ? Versioned.NotFound : TypedResults.Ok(
             new MeetingAnswer(
@@ -69,7 +69,7 @@ internal static class MeetingsApi
         new(session.Roll.Seats.Count, session.Roll.Vacancies, session.Attending, session.QuorumNeeded, session.HasQuorum);
 
     private static Task<IResult> Votes(HttpContext http, LiveTopics topics, string id) =>
-        Versioned.Answer<MeetingSight, MeetingView, MeetingEvent>(http, topics, new MeetingId(id).Stream,
+        Versioned.Answer(http, topics, new MeetingId(id),
             (view, _) => view.Plan is null ? Versioned.NotFound : TypedResults.Ok(new PageAnswer<MeetingVoteAnswer>(
             [
                 .. (view.Session?.Results ?? []).Select(done => new MeetingVoteAnswer(done.Vote.Vote, done.Voided is null ? "Closed" : "Void", done.Motion.Item, Of(done.Motion), done.Vote.Method.ToString(),

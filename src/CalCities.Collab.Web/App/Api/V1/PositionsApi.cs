@@ -32,8 +32,8 @@ internal static class PositionsApi
         List<PositionAnswer> items = [];
         foreach (var id in all.Skip(after).Take(size))
         {
-            var bill = await topics.Read<BillSight, BillView, BillEvent>(id.Stream, viewer, http.RequestAborted);
-            var said = await topics.Read<PositionSight, PositionView, PositionEvent>(PositionId.Of(id).Stream, viewer, http.RequestAborted);
+            var bill = await topics.Read(id, viewer, http.RequestAborted);
+            var said = await topics.Read(PositionId.Of(id), viewer, http.RequestAborted);
             if (said.View is { } view)
                 items.Add(Shown(id, view, said.Version, bill.View));
         }
@@ -45,11 +45,11 @@ internal static class PositionsApi
     private static async Task<IResult> One(HttpContext http, LiveTopics topics, string id)
     {
         var measure = new BillId(id);
-        if (!StreamId.TryParse(measure.Stream.ToString(), out _))
+        if (!measure.Stream.IsWellFormed())
             return Versioned.NotFound;
-        var bill = await topics.Read<BillSight, BillView, BillEvent>(measure.Stream, AskingProgram.ViewerOf(http), http.RequestAborted);
-        return await Versioned.Answer<PositionSight, PositionView, PositionEvent>(
-            http, topics, PositionId.Of(measure).Stream,
+        var bill = await topics.Read(measure, AskingProgram.ViewerOf(http), http.RequestAborted);
+        return await Versioned.Answer(
+            http, topics, PositionId.Of(measure),
             (view, version) => TypedResults.Ok(Shown(measure, view, version, bill.View)), beside: bill.Version);
     }
 

@@ -17,11 +17,11 @@ internal static class ReferralsApi
     private static async Task<IResult> One(HttpContext http, LiveTopics topics, string id)
     {
         var measure = new BillId(id);
-        var bill = await topics.Read<BillSight, BillView, BillEvent>(measure.Stream, AskingProgram.ViewerOf(http), http.RequestAborted);
+        var bill = await topics.Read(measure, AskingProgram.ViewerOf(http), http.RequestAborted);
         if (bill.View is not { Number: not null } known)
             return Versioned.NotFound;
-        return await Versioned.Answer<ReferralSight, ReferralView, ReferralEvent>(
-            http, topics, ReferralId.Of(measure).Stream, Answer, beside: bill.Version);
+        return await Versioned.Answer(
+            http, topics, ReferralId.Of(measure), Answer, beside: bill.Version);
 
         IResult Answer(ReferralView view, long version) => TypedResults.Ok(new GroupViewsAnswer(
             id, version, view.Number, [.. view.Committees.Select(one => new ReferredToAnswer(one.Committee.Value, one.Name, one.At))],

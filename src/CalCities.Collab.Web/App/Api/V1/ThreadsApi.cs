@@ -62,7 +62,7 @@ internal static class ThreadsApi
     }
 
     private static Task<IResult> One(HttpContext http, LiveTopics topics, string id, [Description(AtLeast)] long? atLeast) =>
-        Versioned.Answer<ThreadSight, ThreadView, ThreadEvent>(http, topics, new ThreadId(id).Stream,
+        Versioned.Answer(http, topics, new ThreadId(id),
             (view, version) => view.Head is not { } head ? Versioned.NotFound : TypedResults.Ok(new ThreadAnswer(
             view.Id.Value, version, head.Title, head.Group.Value, head.GroupName, head.Bill?.Value, head.BillNumber, head.Readers.ToString(), view.Closing is not null,
             head.OpenedBy.Value, head.By.DisplayName, head.At, view.Posts.Count, [.. view.Pins.Select(pin => pin.Value)],
@@ -76,7 +76,7 @@ internal static class ThreadsApi
             return ApiProblem.Of(ApiRefusals.BadLimit, StatusCodes.Status400BadRequest);
         if (!TryPlace(cursor, out var after) || after is < 0 or > int.MaxValue)
             return ApiProblem.Of(ApiRefusals.BadCursor, StatusCodes.Status400BadRequest);
-        return await Versioned.Answer<ThreadSight, ThreadView, ThreadEvent>(http, topics, new ThreadId(id).Stream, (view, _) =>
+        return await Versioned.Answer(http, topics, new ThreadId(id), (view, _) =>
         {
             var posts = view.Posts.Skip((int)(after ?? 0)).Take(size).Select(post => Shown(view.Id, post)).ToArray();
             return TypedResults.Ok(new PageAnswer<PostAnswer>(posts, posts is [.., var last] && last.Number < view.Posts.Count ? last.Number.ToString(CultureInfo.InvariantCulture) : null));

@@ -1,4 +1,3 @@
-using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
@@ -74,7 +73,7 @@ internal sealed class DemoActors(
     {
         if (stage.IsResting(thread.Stream, moment))
             return;
-        var (view, version, _) = await stage.Read<ThreadSight, ThreadView, ThreadEvent>(thread.Stream, cancel);
+        var (view, version, _) = await stage.Read(thread, cancel);
         var script = content.Threads.FirstOrDefault(one => one.Id == thread);
         if (view is null || ThreadCues.Next(view, script, content.Replies, moment) is not { } cue)
             return;
@@ -94,7 +93,7 @@ internal sealed class DemoActors(
     {
         foreach (var hearing in content.Hearings.Where(one => one.IsLive).TakeWhile(one => !stage.IsResting(one.Stream, moment)))
         {
-            var (view, version, _) = await stage.Read<HearingSight, HearingView, HearingEvent>(hearing.Stream, cancel);
+            var (view, version, _) = await stage.Read(hearing, cancel);
             if (view is null)
             {
                 await stage.Play(DemoAct.Numbered("live", [hearing], content), hearing.Stream, moment, cancel);
@@ -119,7 +118,7 @@ internal sealed class DemoActors(
             .Select(number => new MeetingId(Invariant($"{plan.Id}-{content.FirstDay:yyyyMMdd}-{number}")));
         foreach (var id in ids.TakeWhile(id => !stage.IsResting(id.Stream, moment)))
         {
-            var (view, version, _) = await stage.Read<MeetingSight, MeetingView, MeetingEvent>(id.Stream, cancel);
+            var (view, version, _) = await stage.Read(id, cancel);
             if (view is { IsSitting: false })
                 continue;
             if (view is null)
@@ -147,7 +146,7 @@ internal sealed class DemoActors(
         var rows = (await meetings.Of(plan.Group, cancel)).Rows;
         foreach (var row in rows.Where(row => row.IsLive && row.Meeting.Value.StartsWith(plan.Id.Value, StringComparison.Ordinal)))
         {
-            var (view, version, _) = await stage.Read<MeetingSight, MeetingView, MeetingEvent>(row.Meeting.Stream, cancel);
+            var (view, version, _) = await stage.Read(row.Meeting, cancel);
             if (view is not null && MeetingCues.End(view) is { } cue)
                 await stage.Play(cue, row.Meeting.Stream, version, "", moment, cancel);
         }

@@ -17,10 +17,10 @@ internal sealed class DemoStage(
     public bool IsResting(StreamId stream, DemoMoment moment) => restsUntil.GetValueOrDefault(stream) > moment.Now;
 
     /// <summary>A stream as staff see it; null where there is none.</summary>
-    public async Task<Seen<TView>> Read<TSight, TView, TEvent>(StreamId stream, CancellationToken cancel)
+    public async Task<Seen<TView>> Read<TSight, TView, TEvent>(IViewedId<TSight, TView, TEvent> id, CancellationToken cancel)
         where TSight : ISight<TView, TEvent>
-        where TView : class, IView<TView, TEvent> => await topics.Read<TSight, TView, TEvent>(
-            stream, await Presence.StandingOf(grains, Cast.Staff) is { } staff ? new(Cast.Staff, staff) : null, cancel);
+        where TView : class, IView<TView, TEvent> =>
+        await topics.Read(id, await Presence.StandingOf(grains, Cast.Staff) is { } staff ? new(Cast.Staff, staff) : null, cancel);
 
     /// <summary>The ids come from the version that the cue answers, so two hosts that play the same cue record it once.</summary>
     public async Task Play(DemoCue cue, StreamId stream, long version, string page, DemoMoment moment, CancellationToken cancel)

@@ -45,7 +45,7 @@ internal static class AttachmentFiles
         HttpContext http, string thread, string post, string hash, LiveTopics topics, FileStore files)
     {
         var (id, viewer) = (new ThreadId(thread), await http.Viewer());
-        var seen = await topics.Read<ThreadSight, ThreadView, ThreadEvent>(id.Stream, viewer, http.RequestAborted);
+        var seen = await topics.Read(id, viewer, http.RequestAborted);
         if (seen.View?.Find(new PostId(post)) is not { } found
             || found.Attachments.FirstOrDefault(file => string.Equals(file.Hash, hash, StringComparison.Ordinal)) is not { } named
             || !ThreadSight.MayDownload(viewer!, seen.View, found, named))

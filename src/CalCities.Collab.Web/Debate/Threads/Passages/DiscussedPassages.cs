@@ -20,7 +20,7 @@ internal sealed class DiscussedPassages(ThreadQueries threads, LiveTopics topics
         List<PassagePost> found = [];
         foreach (var row in ThreadList.For(viewer, await threads.On(bill.Number!.Id, cancel)).Rows)
         {
-            if ((await topics.Read<ThreadSight, ThreadView, ThreadEvent>(row.Thread.Stream, viewer, cancel)).View is not { } view)
+            if ((await topics.Read(row.Thread, viewer, cancel)).View is not { } view)
                 continue;
             var posts = Quoting.Get(view.Posts, static all => [.. all.Where(QuotesBill)]);
             foreach (var post in posts.Where(post => versions.Contains(post.Passage!.Version)))

@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Papers;
 using CalCities.Collab.SignIn;
@@ -18,7 +19,7 @@ public static class AgendaFiles
     private static async Task<IResult> Posted(IGrainFactory grains, string id)
     {
         var meeting = new MeetingId(id);
-        if (!meeting.IsAcceptable || meeting.IsPractice || await MeetingFacts.Of(grains, meeting) is not { Revision: > 0 } posted)
+        if (!meeting.IsAcceptable || meeting.IsPractice || await grains.FactOf(meeting) is not { Revision: > 0 } posted)
             return NotFound("Agenda not found. The link may be wrong, or the agenda is not posted yet.");
         return AsWord(AgendaPaper.Posted(posted), $"agenda-{meeting}");
     }

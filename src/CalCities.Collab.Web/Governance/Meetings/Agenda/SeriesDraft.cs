@@ -29,7 +29,7 @@ public sealed class SeriesDraft
         {
             var slot = FormattableString.Invariant($"{group.Value}/{starts.ToUnixTimeSeconds()}/{attempt}");
             var id = new MeetingId($"m-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(slot)), 0, 8)}");
-            if (await MeetingFacts.Of(grains, id) is not { } taken)
+            if (await grains.FactOf(id) is not { } taken)
                 return id;
             if (taken.Group == group && taken.Starts == starts && !taken.IsCancelled)
                 return null;

@@ -46,7 +46,7 @@ internal sealed class MinutesPaper
         var (began, names) = (ActionMinutes.Began(view), new Dictionary<MemberId, Byline>());
         foreach (var some in ActionMinutes.Unnamed(view).Chunk(AtOnce))
         {
-            var reads = some.Select(member => topics.Read<MemberSight, MemberView, MemberEvent>(member.Stream, viewer, cancel));
+            var reads = some.Select(member => topics.Read(member, viewer, cancel));
             foreach (var seen in await Task.WhenAll(reads))
             {
                 if (seen.View?.NamedAt(began) is { } name)

@@ -110,8 +110,8 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
     /// <summary>In staff's words for members, while those are about this bill; otherwise in the Legislature's.</summary>
     private async Task<PacketSection?> Summary(BillId id, string? number, Viewer? viewer, CancellationToken cancel)
     {
-        var bill = await topics.ReadAs<BillSight, BillView, BillEvent>(id.Stream, who: null, cancel);
-        var position = await topics.Read<PositionSight, PositionView, PositionEvent>(PositionId.Of(id).Stream, viewer, cancel);
+        var bill = await topics.ReadAs(id, who: null, cancel);
+        var position = await topics.Read(PositionId.Of(id), viewer, cancel);
         var heading = $"Summary of {number}";
         if (position.View?.Summary is { } staff && FreshnessOf.Print(staff.Print, bill.Prints) is var fresh and not Freshness.Replaced)
             return new(heading, [staff.Text, fresh == Freshness.Stale ? "Staff summary of an earlier version." : "Staff summary."]);
@@ -129,7 +129,7 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
     /// <summary>Every member reads the same views, and the public none. Comments are left out, since their readers differ.</summary>
     private async Task<PacketSection?> Views(BillId bill, Viewer? viewer, CancellationToken cancel)
     {
-        var referral = await topics.Read<ReferralSight, ReferralView, ReferralEvent>(ReferralId.Of(bill).Stream, viewer, cancel);
+        var referral = await topics.Read(ReferralId.Of(bill), viewer, cancel);
         if (referral.View?.ViewsInWords() is not { IsEmpty: false } views)
             return null;
         return new("What our groups say",

@@ -11,12 +11,11 @@ internal static class PublicAgenda
     {
         if (!id.IsAcceptable || id.IsPractice)
             return null;
-        var told = await grains.GetGrain<ITellingGrain>(GrainId.Create(id.Stream.Type, id.Stream.Key)).Tell();
-        return told.Fact is MeetingFact { Revision: > 0 } meeting ? meeting : null;
+        return await grains.FactOf(id) is { Revision: > 0 } meeting ? meeting : null;
     }
 
     public static async Task<bool> HasPublicGallery(IGrainFactory grains, GroupId group) =>
-        (await grains.GetGrain<IGroupGrain>(group.Value).Tell()).Fact is GroupFact { Rules.HasPublicGallery: true };
+        await grains.FactOf(group) is { Rules.HasPublicGallery: true };
 
     /// <summary>The files that anyone may download, each once and under its latest posted name.</summary>
     public static IEnumerable<ItemFile> FilesIn(IEnumerable<PostedAgenda> postings) => postings.Reverse()

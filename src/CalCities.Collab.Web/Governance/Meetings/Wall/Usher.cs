@@ -29,7 +29,7 @@ internal sealed class Usher(IGrainFactory grains)
 
     public async Task<Admitted?> ToWall(MeetingId id, string key)
     {
-        if (!id.IsAcceptable || id.IsPractice || (await grains.GetGrain<IMeetingGrain>(id.Value).Tell()).Fact is null)
+        if (!id.IsAcceptable || id.IsPractice || await grains.FactOf(id) is null)
             return null;
         if (await WallKey(id) is not { } kept)
             return null;

@@ -43,7 +43,7 @@ internal static class WatchingMeetings
                 return admitted;
             isFirst = false;
             // Read, so that this host's view is no older than the page that another host sent.
-            var view = await topics.ReadAs<MeetingSight, MeetingView, MeetingEvent>(meeting.Stream, Usher.AsNobody);
+            var view = await topics.ReadAs(meeting, Usher.AsNobody);
             if (admitted.Who is not null && view is { IsSitting: true, Session: { Phase: Phase.InSession, Power: GroupPower.Recommends } })
                 await door.Execute(caller, RoadmapId.Of(caller.Member), new("watched"), new RoadmapCommand.WatchMeeting());
             return admitted;

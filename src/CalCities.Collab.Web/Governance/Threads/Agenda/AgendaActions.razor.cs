@@ -60,7 +60,7 @@ public sealed partial class AgendaActions
     private async Task<BriefDraft> Draft()
     {
         var referral = View.Head!.Bill is { } bill
-            ? (await Topics.Read<ReferralSight, ReferralView, ReferralEvent>(ReferralId.Of(bill).Stream, Debater.Viewer)).View
+            ? (await Topics.Read(ReferralId.Of(bill), Debater.Viewer)).View
             : null;
         return BriefDraft.Of(Debater.Latest(), referral?.ViewsInWords() ?? []);
     }

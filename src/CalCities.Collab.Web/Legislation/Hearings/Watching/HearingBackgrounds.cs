@@ -28,6 +28,6 @@ internal sealed class HearingBackgrounds(HearingQueries hearings, BillQueries bi
     }
 
     private async Task<KeyValuePair<BillId, WatchedPosition>> PositionOn(BillId bill) => new(bill, new(
-        await topics.ReadAs<PositionSight, PositionView, PositionEvent>(PositionId.Of(bill).Stream, AsTheHub),
-        (await topics.ReadAs<BillSight, BillView, BillEvent>(bill.Stream, AsTheHub)).Prints));
+        await topics.ReadAs(PositionId.Of(bill), AsTheHub),
+        (await topics.ReadAs(bill, AsTheHub)).Prints));
 }

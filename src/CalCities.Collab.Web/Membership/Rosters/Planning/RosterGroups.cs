@@ -10,5 +10,5 @@ internal static class RosterGroups
     private static readonly Actor Import = new Actor.Program("rosters");
 
     public static Task<GroupView> ReadGroup(this LiveTopics topics, GroupId group) =>
-        topics.ReadAs<GroupSight, GroupView, GroupEvent>(group.Stream, Import);
+        topics.ReadAs(group, Import);
 }

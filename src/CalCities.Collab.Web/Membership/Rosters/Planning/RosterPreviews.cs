@@ -98,5 +98,5 @@ internal sealed class RosterPreviews(
     }
 
     private async Task<(CityId City, CityFact? Fact)> FactOf(CityId city) =>
-        (city, (await grains.GetGrain<ITellingGrain>(GrainId.Create(city.Stream.Type, city.Stream.Key)).Tell()).Fact as CityFact);
+        (city, await grains.FactOf(city));
 }
