@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
-using System.Globalization;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Legislators;
 using CalCities.Collab.Meetings;
@@ -57,8 +56,8 @@ public sealed record Alert(
     public CallResult? Result { get; init; }
 
     /// <summary>"By Jun 3, 5:00 p.m.: Call your senator".</summary>
-    public static string InWords(DateTimeOffset due, string ask) => string.Create(CultureInfo.InvariantCulture,
-        $"By {California.Local(due):MMM d, h:mm} {(California.Local(due).Hour < 12 ? "a.m." : "p.m.")}: {ask}");
+    public static string InWords(DateTimeOffset due, string ask) =>
+        FormattableString.Invariant($"By {California.Day(due):MMM d}, {California.Time(due)}: {ask}");
 
     public ImmutableArray<CallTarget> TargetsOf(MemberId member) => Members.FirstOrDefault(asked => asked.Member == member)?.Calls ?? [];
 

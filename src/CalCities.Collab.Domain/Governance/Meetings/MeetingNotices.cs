@@ -46,7 +46,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
 
     private static Tell Agenda(MeetingView view, MeetingEvent.AgendaPosted e)
     {
-        var excerpt = FormattableString.Invariant($"{Schedule(view)}: {e.Items.Length} {(e.Items.Length == 1 ? "item" : "items")}");
+        var excerpt = $"{Schedule(view)}: {Plural.Of(e.Items.Length, "item")}";
         return e.Revision > 1
             ? TellBody(view, AgendaRevised, $"The agenda for “{view.Plan!.Title}” was revised.", excerpt)
             : TellBody(view, AgendaPosted, $"The agenda for “{view.Plan!.Title}” is posted and ready to read.", excerpt);

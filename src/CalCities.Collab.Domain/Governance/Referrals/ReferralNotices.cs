@@ -1,4 +1,3 @@
-using System.Globalization;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Inbox;
@@ -60,7 +59,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
 
     private static IEnumerable<NoticeAction> Ask(About on, ReferralEvent.Asked e, ReferralView view)
     {
-        var due = e.Due.ToString("MMM d, yyyy", CultureInfo.InvariantCulture);
+        var due = California.Date(e.Due);
         var notice = on.Notice(Asked, $"asked/{e.Group}", $"League staff ask the {e.Name} for its view on {e.Number} by {due}.");
         yield return on.Retract(notice.Key);
         if (view.ViewOf(e.Group) is not null)

@@ -23,7 +23,7 @@ public sealed record LetterRule(string Committee, LetterDay Day, TimeOnly Hour, 
 
     /// <summary>When a body of the league must have voted, for its letter to be there when letters are due then.</summary>
     public static DateTimeOffset VoteBy(DateTimeOffset due) =>
-        California.At(California.BusinessDaysBefore(California.Day(due), DaysToWrite), TimeOnly.FromDateTime(California.Local(due)));
+        California.At(California.BusinessDaysBefore(California.Day(due), DaysToWrite), California.TimeOf(due));
 
     /// <summary>What the committee's analysis makes of a position.</summary>
     public Listed ListedAs(Position position) => (position, Lists) switch

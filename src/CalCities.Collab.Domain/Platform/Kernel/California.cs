@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace CalCities.Collab.Kernel;
 
 /// <summary>Clock and calendar of the state's offices, in the capital and in city halls.</summary>
@@ -16,11 +18,38 @@ public static class California
 
     public static DateOnly Day(DateTimeOffset instant) => DateOnly.FromDateTime(Local(instant));
 
+    public static TimeOnly TimeOf(DateTimeOffset instant) => TimeOnly.FromDateTime(Local(instant));
+
+    public static DateTimeOffset EndOf(DateOnly day) => At(day.AddDays(1), TimeOnly.MinValue);
+
+    /// <summary>"1:30 p.m.", and noon as "12:00 p.m.". Signed minutes and stored notices hold this wording and that of dates.</summary>
+    public static string Time(TimeOnly time) => FormattableString.Invariant($"{time:h:mm} {(time.Hour < 12 ? "a.m." : "p.m.")}");
+
+    public static string Time(DateTimeOffset instant) => Time(TimeOf(instant));
+
+    /// <summary>"Nov 23, 2026".</summary>
+    public static string Date(DateOnly day) => day.ToString("MMM d, yyyy", CultureInfo.InvariantCulture);
+
+    public static string Date(DateTimeOffset instant) => Date(Day(instant));
+
+    /// <summary>"November 23, 2026".</summary>
+    public static string LongDate(DateOnly day) => day.ToString("MMMM d, yyyy", CultureInfo.InvariantCulture);
+
+    /// <summary>"Nov 23, 2026, 1:30 p.m.".</summary>
+    public static string DateAndTime(DateTimeOffset instant) => $"{Date(instant)}, {Time(instant)}";
+
     /// <summary>"Nov 23, 2026, 1:30 p.m. Pacific time": for an hour that people must keep, wherever they read of it.</summary>
-    public static string Appointment(DateTimeOffset instant)
+    public static string Appointment(DateTimeOffset instant) => $"{DateAndTime(instant)} Pacific time";
+
+    /// <summary>"1:30 p.m." today, "yesterday, 1:30 p.m.", "Nov 21, 1:30 p.m." this year, else "Nov 21, 2025".</summary>
+    public static string When(DateTimeOffset instant, DateTimeOffset now)
     {
-        var local = Local(instant);
-        return FormattableString.Invariant($"{local:MMM d, yyyy, h:mm} {(local.Hour < 12 ? "a.m." : "p.m.")} Pacific time");
+        var (then, today) = (Day(instant), Day(now));
+        if (then == today)
+            return Time(instant);
+        if (then == today.AddDays(-1))
+            return $"yesterday, {Time(instant)}";
+        return then.Year == today.Year ? FormattableString.Invariant($"{then:MMM d}, {Time(instant)}") : Date(then);
     }
 
     /// <summary>The instant of a day and clock time; a time that the change to summer skips is an hour later.</summary>

@@ -130,7 +130,7 @@ internal static class DerivationWords
     public static string Turn(Derivation why) => (why.Outcome, why.Flip) switch
     {
         (_, []) => "No change of votes would have changed the result.",
-        (VoteOutcome.NoQuorum, var shifts) when shifts.Sum(shift => shift.Seats) is var more => $"{more} more {(more == 1 ? "member" : "members")} present would make a quorum.",
+        (VoteOutcome.NoQuorum, var shifts) when shifts.Sum(shift => shift.Seats) is var more => $"{more} more {Plural.Word(more, "member")} present would make a quorum.",
         (var outcome, var shifts) =>
             $"It would have {(outcome is VoteOutcome.Adopted ? "failed" : "passed")} if {string.Join(" and ", shifts.Select(Other))} had voted {(shifts[0].To is SeatVote.Yes ? "Yes" : "No")}.",
     };

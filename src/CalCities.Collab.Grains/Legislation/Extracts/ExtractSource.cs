@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.IO.Compression;
 using System.IO.Hashing;
+using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Extracts;
 
@@ -47,7 +48,7 @@ internal sealed class ExtractSource : IDisposable
                 throw new NotAnExtractException($"There is nothing at {path}. Give the folder or the zip of the Legislature's extract.");
 
             if (ExtractTable.Required.Where(table => !Has(table)).Select(table => table.FileName).ToArray() is { Length: > 0 } missing)
-                throw new NotAnExtractException($"{path} is not an extract of bills: {string.Join(", ", missing)} {(missing.Length == 1 ? "is" : "are")} missing.");
+                throw new NotAnExtractException($"{path} is not an extract of bills: {string.Join(", ", missing)} {Plural.Word(missing.Length, "is", "are")} missing.");
         }
         // Opening a zip reads its end alone; its directory is read when the first file is asked for.
         catch (InvalidDataException)

@@ -9,7 +9,6 @@ using CalCities.Collab.Letters;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Counts;
@@ -52,7 +51,7 @@ public sealed partial class CountPage : LiveComponent
     private ImmutableDictionary<MemberId, MemberRow> People => people?.Result ?? [];
 
     private IEnumerable<HearingRow> Coming => (hearings?.Result?.Rows ?? []).Where(row =>
-        !row.IsCancelled && row.Hearing.Day >= Pacific.Day(Clock.GetUtcNow())
+        !row.IsCancelled && row.Hearing.Day >= California.Day(Clock.GetUtcNow())
         && row.Bills.Any(one => one.Bill.Value == Id && one.Standing == HearingStanding.Set)).OrderBy(row => row.Hearing.Day);
 
     private List<Venue> Venues => [.. Venue.AllOf(bill!.View!, Coming)];

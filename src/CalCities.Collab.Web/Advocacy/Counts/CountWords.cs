@@ -23,7 +23,4 @@ internal static class CountWords
         lean switch { Lean.Yes => "▲", Lean.LeaningYes => "△", Lean.LeaningNo => "▽", Lean.No => "▼", _ => "?" };
 
     public static string Sign(Ballot ballot) => ballot switch { Ballot.Aye => "▲", Ballot.No => "▼", _ => "–" };
-
-    public static string Many(int count, string one, string several) =>
-        FormattableString.Invariant($"{count} {(count == 1 ? one : several)}");
 }

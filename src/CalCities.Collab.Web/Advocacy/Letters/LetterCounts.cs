@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Letters;
 
@@ -18,7 +18,7 @@ internal sealed record LetterCounts(LetterCount All, ImmutableArray<LetterCount>
 {
     /// <summary>Whether a letter that was sent asks for what the league asks now, of the bill as it is now. League: its position in force; where it has none, any counts.</summary>
     public static bool Holds(LetterRow sent, PositionFact? league, ImmutableArray<BillPrint> prints) =>
-        (league?.Words.Position is null || league.AsksAs(new(sent.Position, sent.Condition, ""))) && !PositionFact.IsReplacedSince(Pacific.EndOf(sent.On!.Value), prints);
+        (league?.Words.Position is null || league.AsksAs(new(sent.Position, sent.Condition, ""))) && !PositionFact.IsReplacedSince(California.EndOf(sent.On!.Value), prints);
 
     /// <summary>Cities: all that the hub knows; only members are counted.</summary>
     public static LetterCounts Of(IEnumerable<LetterRow> sent, IEnumerable<CityRow> cities)

@@ -10,7 +10,6 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Records;
-using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Spreadsheets;
 using CsvHelper;
@@ -55,9 +54,9 @@ public static class LetterFiles
 
     /// <summary>A letter on paper: as it was finished, or a draft as it would read now. Against: what stands against finishing it now.</summary>
     internal static Paper PaperOf(Letter letter, BillFact bill, Refusal? against, DateTimeOffset now, string? copies) =>
-        (letter.Stage as LetterStage.Sent)?.Before is { } sent ? LetterPaper.Of(letter, sent.Cites, Pacific.Day(sent.At))
-        : letter.Stage is LetterStage.Finished finished ? LetterPaper.Of(letter, finished.Cites, Pacific.Day(finished.At), against)
-        : LetterPaper.Of(letter, LetterDecider.Cited(bill) with { Copies = copies }, Pacific.Day(now));
+        (letter.Stage as LetterStage.Sent)?.Before is { } sent ? LetterPaper.Of(letter, sent.Cites, California.Day(sent.At))
+        : letter.Stage is LetterStage.Finished finished ? LetterPaper.Of(letter, finished.Cites, California.Day(finished.At), against)
+        : LetterPaper.Of(letter, LetterDecider.Cited(bill) with { Copies = copies }, California.Day(now));
 
     /// <summary>A letter as who asks may read it now; null when there is none that they may read.</summary>
     private static async Task<Paper?> Look(LiveTopics topics, HttpContext http, CityLettersId id, string number, TimeProvider clock)

@@ -8,7 +8,6 @@ using CalCities.Collab.Live;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Security;
-using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Letters;
@@ -82,7 +81,7 @@ public sealed partial class LetterPage : LiveComponent
 
     protected override async Task Follow()
     {
-        day ??= Pacific.Day(Clock.GetUtcNow());
+        day ??= California.Day(Clock.GetUtcNow());
         if (BillNumber.Of(new(Bill)) is not null && Id.Stream.IsWellFormed())
         {
             letters = await Watch(Id);

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using System.Text;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -22,7 +21,7 @@ internal static class LetterPaper
     public static Paper Of(Letter letter, Citation cites, DateOnly day, Refusal? against = null) => new(Or(letter.Answer(LetterText.City), "Your city’s name"),
     [
         .. letter.Stage is LetterStage.Draft ? Bold("Draft, not to be sent") : against is not null ? Bold($"Not to be sent: {against.Sentence}") : [],
-        PaperPart.Plain(Date(day)),
+        PaperPart.Plain(California.LongDate(day)),
         PaperPart.Plain(letter.To.Kind switch
         {
             AddresseeKind.Governor => "To the Governor of California",
@@ -34,8 +33,8 @@ internal static class LetterPaper
         .. Parts(Text(letter, cites)),
         PaperPart.Plain(letter.Authority switch
         {
-            { Kind: AuthorityKind.Council, On: var on } => $"Our council took this position on {Date(on)}.",
-            { On: var on } => $"This position follows the legislative platform that our council adopted on {Date(on)}.",
+            { Kind: AuthorityKind.Council, On: var on } => $"Our council took this position on {California.LongDate(on)}.",
+            { On: var on } => $"This position follows the legislative platform that our council adopted on {California.LongDate(on)}.",
             _ => "[Your city’s authority, with its date]",
         }),
         PaperPart.Plain("Respectfully,"),
@@ -59,8 +58,8 @@ internal static class LetterPaper
     /// <summary>"as amended in the Senate on July 16, 2025".</summary>
     public static string Version(Citation cites) =>
         cites.Printed is not { } day ? "text not yet published"
-        : cites.Action.StartsWith("Amended ", StringComparison.Ordinal) ? $"as amended in the {cites.Action["Amended ".Length..]} on {Date(day)}"
-        : $"as {(cites.Action.Length == 0 ? "printed" : cites.Action.ToLowerInvariant())} on {Date(day)}";
+        : cites.Action.StartsWith("Amended ", StringComparison.Ordinal) ? $"as amended in the {cites.Action["Amended ".Length..]} on {California.LongDate(day)}"
+        : $"as {(cites.Action.Length == 0 ? "printed" : cites.Action.ToLowerInvariant())} on {California.LongDate(day)}";
 
     /// <summary>What the letter asks, as its subject line says it.</summary>
     private static string Position(Letter letter) =>
@@ -85,8 +84,6 @@ internal static class LetterPaper
     private static string Or(string answer, string asked) => string.IsNullOrWhiteSpace(answer) ? $"[{asked}]" : answer;
 
     private static ImmutableArray<PaperPart> Bold(string text) => [new PaperPart.Paragraph([new PaperRun(text, PaperLook.Bold)])];
-
-    private static string Date(DateOnly day) => day.ToString("MMMM d, yyyy", CultureInfo.InvariantCulture);
 
     public static IEnumerable<PaperPart> Parts(string text) =>
         PostText.Read(text, TextUse.Paper) is { } document

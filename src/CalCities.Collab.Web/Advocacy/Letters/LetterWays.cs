@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Hearings;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Letters;
 
@@ -18,7 +18,7 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
     {
         var way = ByPlace(bill, now, hearings, rules ?? LetterRules.Initial);
         // The extract is a day behind the room, so it may have the bill somewhere else than where it is being heard.
-        var today = Coming(hearings, now).Where(row => row.Hearing.Day <= Pacific.Day(now)).ToList();
+        var today = Coming(hearings, now).Where(row => row.Hearing.Day <= California.Day(now)).ToList();
         if (bill.End is not null || today.Count == 0 || today.Exists(row => row.Hearing.Committee == way.To?.Code))
             return way;
         var rest = way switch { { To: null } => "", { Due: null } => $" The {way.To.Name} has the bill.", _ => $" {way.Words}" };
@@ -61,7 +61,7 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
 
     private static IEnumerable<HearingRow> Coming(HearingList? hearings, DateTimeOffset now) =>
         from row in hearings?.Rows ?? []
-        where row.Hearing.Day >= Pacific.Day(now) || row.IsLive(now)
+        where row.Hearing.Day >= California.Day(now) || row.IsLive(now)
         where !row.Hearing.IsFloor && row is { IsCancelled: false, Bills: [{ Standing: HearingStanding.Set }] }
         select row;
 
@@ -71,7 +71,7 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
 
     private static LetterWay BeforeCommittee(BillView bill, string name, LetterRule rule, DateTimeOffset now, HearingList? hearings)
     {
-        var (to, today) = (new Addressee(AddresseeKind.Committee, rule.Committee, name), Pacific.Day(now));
+        var (to, today) = (new Addressee(AddresseeKind.Committee, rule.Committee, name), California.Day(now));
         var check = rule.IsKnown ? "" : " Check the committee’s page: its own rule may differ.";
         var known = Coming(hearings, now).FirstOrDefault(row => row.Hearing.Committee == rule.Committee);
         // Of a day that the hub knows the history may not have heard the last.
@@ -79,16 +79,16 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
         {
             if (Coming(hearings, now).MinBy(row => (row.LettersDue <= now, row.LettersDue)) is { LettersDue: var first } other)
                 return new(to, null, $"The {name} has the bill and has set no hearing. The {other.Committee} Committee hears it on "
-                    + $"{Pacific.Date(other.Hearing.Day)}; letters to it {(first > now ? "are" : "were")} due "
-                    + $"{Pacific.DateAndTime(first).TrimEnd('.')}.", []);
+                    + $"{California.Date(other.Hearing.Day)}; letters to it {(first > now ? "are" : "were")} due "
+                    + $"{California.DateAndTime(first).TrimEnd('.')}.", []);
             return new(to, null, $"The {name} has the bill; no hearing is announced. Letters are due {rule.ToString().TrimEnd('.')}.{check}", []);
         }
         var due = known?.LettersDue ?? rule.DueFor(next);
-        return due > now ? new(to, due, $"The {name} hears it on {Pacific.Date(next)}. Letters are due {Pacific.DateAndTime(due).TrimEnd('.')}.{check}", [])
-            : new(to, due, $"Letters to the {name} were due {Pacific.DateAndTime(due)}; it hears the bill on {Pacific.Date(next)}.",
+        return due > now ? new(to, due, $"The {name} hears it on {California.Date(next)}. Letters are due {California.DateAndTime(due).TrimEnd('.')}.{check}", [])
+            : new(to, due, $"Letters to the {name} were due {California.DateAndTime(due)}; it hears the bill on {California.Date(next)}.",
             [
                 "Send the letter anyway: members read it, though the committee’s analysis won’t list your city.",
-                $"Speak at the hearing on {Pacific.Date(next)}, or call the members’ offices before it.",
+                $"Speak at the hearing on {California.Date(next)}, or call the members’ offices before it.",
                 "If the bill passes, write to the whole house before it votes.",
             ]);
     }
@@ -97,9 +97,9 @@ internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Word
     {
         if (GovernorsClock.Of(bill) is not { } clock)
             return new(Governor, null, "The bill is headed to the Governor, who then has 12 days to sign or veto it (30 at the end of the session). Write now.", []);
-        var due = Pacific.EndOf(clock.By);
-        return due > now ? new(Governor, due, $"The Governor’s deadline to act is {Pacific.Date(clock.By)}{(clock.IsCertain ? "" : ", or 30 days after the Legislature’s recess began")}. Write now.", [])
-            : new(Governor, due, $"The signing period ended on {Pacific.Date(clock.By)}{(clock.IsCertain ? "" : ", or ends 30 days after the Legislature’s recess began")}.",
+        var due = California.EndOf(clock.By);
+        return due > now ? new(Governor, due, $"The Governor’s deadline to act is {California.Date(clock.By)}{(clock.IsCertain ? "" : ", or 30 days after the Legislature’s recess began")}. Write now.", [])
+            : new(Governor, due, $"The signing period ended on {California.Date(clock.By)}{(clock.IsCertain ? "" : ", or ends 30 days after the Legislature’s recess began")}.",
                 ["The outcome will appear here when the Legislature reports it.", "Write to the author about follow-up legislation next session."]);
     }
 }

@@ -1,4 +1,4 @@
-using CalCities.Collab.Shell;
+using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Letters;
 
@@ -9,7 +9,7 @@ internal static class LetterWords
 
     public static string Of(LetterStage stage) => stage switch
     {
-        LetterStage.Sent sent => $"Sent {Pacific.Date(sent.On)}",
+        LetterStage.Sent sent => $"Sent {California.Date(sent.On)}",
         LetterStage.Finished => "Finished, not sent",
         _ => "Draft",
     };

@@ -108,7 +108,7 @@ public sealed partial class AdminPage
     }
 
     private Check Replaced(DateTimeOffset found) => new("State file", Tone.Red,
-        $"{Path.GetFileName(Database.StateFile)} was missing on {Pacific.DateAndTime(found)}, so the hub made a new one.",
+        $"{Path.GetFileName(Database.StateFile)} was missing on {California.DateAndTime(found)}, so the hub made a new one.",
         $"Lost with it: {StateLoss.Gone}.", StateLoss.Remedy);
 
     private async Task<Check> Backup()
@@ -116,7 +116,7 @@ public sealed partial class AdminPage
         const string Name = "Last good backup";
         var (good, failed, daily) = (await Last(AuditActions.BackedUp), await Last(AuditActions.BackupFailed), Backups.Value);
         if (daily.IsSet && failed is not null && failed.Id > (good?.Id ?? 0))
-            return new(Name, Tone.Red, Told(good), $"The daily backup failed on {Pacific.DateAndTime(failed.At)}: {failed.Detail}");
+            return new(Name, Tone.Red, Told(good), $"The daily backup failed on {California.DateAndTime(failed.At)}: {failed.Detail}");
         var isOld = good is null || Clock.GetUtcNow() - good.At > (daily.IsSet ? OldDailyBackup : OldBackup);
         return new(Name, Due(isOld), Told(good), daily.IsSet
             ? $"Daily at {daily.At} Pacific time. Days kept: {Number(daily.Keep)}."
@@ -148,7 +148,7 @@ public sealed partial class AdminPage
         var reached = await Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).Reached();
         var lag = await Lags.After(reached.Indexes);
         var behind = lag.Since is { } since
-            ? $"Events not listed yet: {Number(lag.Events)}, the oldest from {Pacific.DateAndTime(since)}"
+            ? $"Events not listed yet: {Number(lag.Events)}, the oldest from {California.DateAndTime(since)}"
             : null;
         if (Names(reached.Lagging.Where(index => index.IsFailing)) is { Length: > 0 } failing)
         {
@@ -173,13 +173,13 @@ public sealed partial class AdminPage
 
     private static string Size(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes / (1024.0 * 1024 * 1024):N1} GB");
 
-    private static string Told(AuditEntry? entry) => entry is null ? "None yet." : $"{Pacific.DateAndTime(entry.At)} · {entry.Detail}";
+    private static string Told(AuditEntry? entry) => entry is null ? "None yet." : $"{California.DateAndTime(entry.At)} · {entry.Detail}";
 
     private static string Told(MailRow mail) =>
-        $"Not delivered to {mail.To} ({Mails.Words(mail.Kind)}, {Pacific.DateAndTime(mail.Made)}): {mail.Why}";
+        $"Not delivered to {mail.To} ({Mails.Words(mail.Kind)}, {California.DateAndTime(mail.Made)}): {mail.Why}";
 
     private static string Told(RefusedCommand step) =>
-        $"{step.Policy} on {step.Stream}, {Pacific.DateAndTime(step.At)}: {step.Refusal.Sentence}";
+        $"{step.Policy} on {step.Stream}, {California.DateAndTime(step.At)}: {step.Refusal.Sentence}";
 
     private sealed record Check(string Name, Tone Tone, params string?[] Lines);
 }

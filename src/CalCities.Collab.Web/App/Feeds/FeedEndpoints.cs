@@ -9,7 +9,6 @@ using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
-using CalCities.Collab.Shell;
 using Microsoft.Net.Http.Headers;
 
 namespace CalCities.Collab.Feeds;
@@ -48,7 +47,7 @@ internal static class FeedEndpoints
                     entries.Add(due);
             }
 
-            var today = Pacific.Day(clock.GetUtcNow());
+            var today = California.Day(clock.GetUtcNow());
             foreach (var row in (await hearings.Between(today, today.AddDays(DaysOfHearings), http.RequestAborted)).Rows)
             {
                 var followed = row.Bills.Where(bill => following?.Follows(SubjectId.Of(bill.Bill.Stream)) == true).ToList();

@@ -3,10 +3,10 @@ using System.Globalization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Front;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Referrals;
-using CalCities.Collab.Shell;
 using CalCities.Collab.Threads;
 using Microsoft.AspNetCore.Components;
 
@@ -59,12 +59,12 @@ public sealed partial class GroupPage : LiveComponent
         ? (rows.Count(row => RosterPart.Counts(row) && row.IsElected), rows.Count(RosterPart.Counts))
         : default;
 
-    private static string Beginning(NextTerm next) => Pacific.Time(next.Begins) == "12:00 a.m." ? Pacific.Date(next.Begins) : Pacific.DateAndTime(next.Begins);
+    private static string Beginning(NextTerm next) => California.Time(next.Begins) == "12:00 a.m." ? California.Date(next.Begins) : California.DateAndTime(next.Begins);
 
     private string NextSeats(NextTerm next)
     {
         var vacant = GroupDecider.VacanciesIn(view!.Allotments, next.Seats);
-        var filled = next.Seats.Count switch { 0 => "Nobody is on its roster yet", 1 => "1 person on its roster", var count => string.Create(CultureInfo.InvariantCulture, $"{count:N0} people on its roster") };
+        var filled = next.Seats.Count == 0 ? "Nobody is on its roster yet" : $"{Plural.Of(next.Seats.Count, "person", "people")} on its roster";
         return vacant == 0 ? filled : string.Create(CultureInfo.InvariantCulture, $"{filled}, {vacant:N0} vacant");
     }
 

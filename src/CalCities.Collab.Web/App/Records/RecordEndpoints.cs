@@ -3,7 +3,6 @@ using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -61,7 +60,7 @@ public static class RecordEndpoints
         try
         {
             await services.GetRequiredService<IAudit>().Note(http.User.Caller().Member.Value, AuditActions.Exported, $"Downloaded the {noted}.");
-            var day = Pacific.Day(services.GetRequiredService<TimeProvider>().GetUtcNow());
+            var day = California.Day(services.GetRequiredService<TimeProvider>().GetUtcNow());
             http.Response.ContentType = "application/zip";
             http.Response.Headers.ContentDisposition = string.Create(CultureInfo.InvariantCulture, $"attachment; filename=\"{name}-{day:yyyy-MM-dd}.zip\"");
             // It is as long as it is; a client that falls asleep is the server's usual limit to end.

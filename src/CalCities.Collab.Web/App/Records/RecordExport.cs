@@ -112,7 +112,7 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
     private static string Note(string name, DateTimeOffset made, long told, int threads, long events) => string.Create(CultureInfo.InvariantCulture,
         $"""
         The record of {name}
-        Made on {Pacific.DateAndTime(made)} (Pacific), with log positions up to position {told} of the hub's log.
+        Made on {California.DateAndTime(made)} (Pacific), with log positions up to position {told} of the hub's log.
 
         What is here
         threads/      {threads} threads, one readable file each, with what the people in this record wrote and did there.

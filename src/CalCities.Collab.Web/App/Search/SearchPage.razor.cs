@@ -1,5 +1,5 @@
 using System.Globalization;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Kernel;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.WebUtilities;
 
@@ -42,7 +42,7 @@ public sealed partial class SearchPage
             if (results.Reading.Query.Terms.IsEmpty)
                 return "Type a word or a bill’s number, such as housing or AB 306.";
             if (count > 0)
-                return string.Create(CultureInfo.InvariantCulture, $"{count:N0}{more} {(count == 1 ? "result" : "results")}");
+                return string.Create(CultureInfo.InvariantCulture, $"{count:N0}{more} {Plural.Word(count, "result")}");
             return Kind is not null || Period.Length > 0
                 ? "Nothing found with these filters. Choose All and Any time, or try other words."
                 : "Nothing found. Try other words, or the words that the Legislature would use.";
@@ -56,7 +56,7 @@ public sealed partial class SearchPage
         var days = Array.Find(Periods, period => period.Key == Period).Days;
         var request = new SearchRequest(Text, Kind, PageNumber)
         {
-            Since = days > 0 ? Pacific.Day(Now).AddDays(-days) : null,
+            Since = days > 0 ? California.Day(Now).AddDays(-days) : null,
             IsExact = IsExact,
         };
         results = await Queries.Find(Viewer.Standing, request, Http.RequestAborted);

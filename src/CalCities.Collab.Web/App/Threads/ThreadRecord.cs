@@ -33,7 +33,7 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
                 named.Append(' ');
         }
 
-        return string.Create(CultureInfo.InvariantCulture, $"{Pacific.Day(opened):yyyy-MM-dd} {$"{named}".Trim()} ({stream.Key}).md");
+        return string.Create(CultureInfo.InvariantCulture, $"{California.Day(opened):yyyy-MM-dd} {$"{named}".Trim()} ({stream.Key}).md");
     }
 
     /// <summary>First reading: who wrote which post when, and what became of it. Whether the thread has anything of theirs.</summary>
@@ -54,10 +54,10 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
                     { Files = e.Attachments ?? [] };
                     break;
                 case ThreadEvent.Withdrawn e:
-                    Mark(e.Post, $"withdrawn by its author on {Pacific.DateAndTime(recorded.Time)}");
+                    Mark(e.Post, $"withdrawn by its author on {California.DateAndTime(recorded.Time)}");
                     break;
                 case ThreadEvent.Hidden e:
-                    Mark(e.Post, $"hidden by {e.By.DisplayName} on {Pacific.DateAndTime(recorded.Time)}");
+                    Mark(e.Post, $"hidden by {e.By.DisplayName} on {California.DateAndTime(recorded.Time)}");
                     break;
                 case ThreadEvent.Unhidden e:
                     Mark(e.Post, null);
@@ -77,7 +77,7 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
         {
             await to.WriteLineAsync($"- Group: {Line(about.GroupName)}");
             await to.WriteLineAsync(about.BillNumber is { } number ? $"- Bill: {Line(number)} ({about.Bill})" : "- Bill: none, a topic of the group's own");
-            await to.WriteLineAsync($"- Opened by {Line(about.By.DisplayName)} on {Pacific.DateAndTime(opened)}");
+            await to.WriteLineAsync($"- Opened by {Line(about.By.DisplayName)} on {California.DateAndTime(opened)}");
             await to.WriteLineAsync($"- Read by {(about.Readers == Readers.AllMembers ? "all members" : "the group only")}");
         }
 
@@ -108,7 +108,7 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
     private static string Source(Recorded<object> recorded, long told)
     {
         var office = recorded.Event is ISigned { By: var by } ? $", as {Line(by.DisplayName)}" : "";
-        var who = $"{Pacific.DateAndTime(recorded.Time)} (Pacific) · member {recorded.Actor.Member}{office}";
+        var who = $"{California.DateAndTime(recorded.Time)} (Pacific) · member {recorded.Actor.Member}{office}";
         var source = string.Create(CultureInfo.InvariantCulture, $"{who} · version {recorded.Version} of the thread");
         return recorded.Position <= told
             ? string.Create(CultureInfo.InvariantCulture, $"{source} · position {recorded.Position} of the log")
@@ -175,7 +175,7 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
 
     /// <summary>A post by number, office and date: nothing of its words.</summary>
     private string OfAnother(PostId id) => posts.TryGetValue(id.Value, out var post)
-        ? string.Create(CultureInfo.InvariantCulture, $"post #{post.Number} by {Line(post.By)} of {Pacific.DateAndTime(post.At)}")
+        ? string.Create(CultureInfo.InvariantCulture, $"post #{post.Number} by {Line(post.By)} of {California.DateAndTime(post.At)}")
         : $"post {id}";
 
     private void Mark(PostId id, string? became)

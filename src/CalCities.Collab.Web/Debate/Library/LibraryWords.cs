@@ -1,4 +1,4 @@
-using CalCities.Collab.Shell;
+using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Library;
 
@@ -14,9 +14,9 @@ internal static class LibraryWords
 
     /// <summary>"Edition 2, adopted May 6, 2026".</summary>
     public static string Of(EditionHead edition) =>
-        FormattableString.Invariant($"Edition {edition.Number}, adopted {Pacific.Date(edition.Adopted)}");
+        FormattableString.Invariant($"Edition {edition.Number}, adopted {California.Date(edition.Adopted)}");
 
     /// <summary>"Bylaws 7.3, as adopted May 6, 2026".</summary>
     public static string Of(Passage passage) =>
-        $"{passage.Edition.Title} {passage.Address.Number}, as adopted {Pacific.Date(passage.Edition.Adopted)}";
+        $"{passage.Edition.Title} {passage.Address.Number}, as adopted {California.Date(passage.Edition.Adopted)}";
 }

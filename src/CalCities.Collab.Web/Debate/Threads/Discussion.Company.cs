@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 
 namespace CalCities.Collab.Threads;
@@ -36,7 +37,7 @@ public sealed partial class Discussion
         }
 
         // The same words again would not be a change, and so not be said.
-        announcement = unheard > 0 ? Counted(unheard, "new post", "new posts") + (announcement.EndsWith('\u00a0') ? "" : "\u00a0") : "";
+        announcement = unheard > 0 ? Plural.Of(unheard, "new post") + (announcement.EndsWith('\u00a0') ? "" : "\u00a0") : "";
         announcing?.Dispose();
         (announcedAt, announcing, unheard) = (unheard > 0 ? Clock.GetTimestamp() : null, null, 0);
     }

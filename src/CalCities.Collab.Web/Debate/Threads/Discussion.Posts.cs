@@ -65,7 +65,7 @@ public sealed partial class Discussion
     private void ShowLater() => Window.ShowLater();
 
     private static string ShowMore(int left, string which) =>
-        $"Show {Counted(Math.Min(left, PostWindow.Step), $"{which} post", $"{which} posts")}";
+        $"Show {Plural.Of(Math.Min(left, PostWindow.Step), $"{which} post")}";
 
     /// <summary>Works out what the rows offer, but only when something has changed that decides it.</summary>
     private void Authorize()

@@ -1,9 +1,7 @@
-using System.Globalization;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
@@ -81,7 +79,7 @@ public sealed partial class Discussion : LiveComponent
     private void Take()
     {
         view = thread?.View;
-        today = Pacific.Day(Clock.GetUtcNow());
+        today = California.Day(Clock.GetUtcNow());
         if (view?.Head is null)
             return;
         if (window is null)
@@ -127,6 +125,4 @@ public sealed partial class Discussion : LiveComponent
     private bool Agrees(PostView post) => post.Agreements.Any(agreement => agreement.Member == Me);
 
     private string Anchor(string part) => $"{part}-{Thread}";
-
-    private static string Counted(int count, string one, string many) => string.Create(CultureInfo.InvariantCulture, $"{count:N0} {(count == 1 ? one : many)}");
 }

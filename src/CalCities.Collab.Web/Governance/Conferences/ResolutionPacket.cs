@@ -4,7 +4,6 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Papers;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Conferences;
 
@@ -68,7 +67,7 @@ internal static class ResolutionPacket
         parts.Add(new PaperPart.Heading(2, "Trail"));
         foreach (var step in ResolutionWords.Trail(conference, resolution))
         {
-            parts.Add(new PaperPart.Paragraph([new($"{Pacific.Date(step.At)}: ", PaperLook.Bold), new(step.Words)]));
+            parts.Add(new PaperPart.Paragraph([new($"{California.Date(step.At)}: ", PaperLook.Bold), new(step.Words)]));
             var redlines = (step.Action?.Changes.Lines ?? []).SelectMany(change => LineRedline.Compare(change, isWhole: true)).ToList();
             if (redlines.Count > 0)
                 parts.Add(PaperPart.Plain("It then differed from the text as submitted in these lines:"));

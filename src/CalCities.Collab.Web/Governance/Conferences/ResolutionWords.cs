@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using CalCities.Collab.Design;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
-using CalCities.Collab.Shell;
 using static System.FormattableString;
 
 namespace CalCities.Collab.Conferences;
@@ -43,13 +43,13 @@ public static class ResolutionWords
         $"Sponsor: {resolution.Sponsor.Name}.{(resolution.Draft.IsPetition ? " By petition." : "")}"
         + (resolution.Draft.AmendsBylaws ? " It amends the bylaws." : "");
 
-    public static string Cities(int count) => MeetingWords.Count(count, "city", "cities");
+    public static string Cities(int count) => Plural.Of(count, "city", "cities");
 
     public static string Signers(ConferenceResolution resolution) => string.Join(", ", resolution.Signatures
         .Select(signature => signature.CityName + (signature.IsOnPaper ? " (on paper)" : "")).Order(StringComparer.OrdinalIgnoreCase));
 
     public static string Deadlines(ConferencePlan plan) =>
-        $"Resolutions are due by {Pacific.Appointment(plan.SubmitBy)}. Petitions close {Pacific.Appointment(plan.SignBy)}.";
+        $"Resolutions are due by {California.Appointment(plan.SubmitBy)}. Petitions close {California.Appointment(plan.SignBy)}.";
 
     public static IEnumerable<string> Rules(Conference conference)
     {

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Papers;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Meetings;
 
@@ -25,7 +25,7 @@ internal sealed record AgendaChange(string What, ImmutableArray<PaperRun> Before
     /// <summary>"Nov 23, 2026, 1:30 p.m.; 1400 K Street, Sacramento; with captions".</summary>
     public static string WhenAndWhere(DateTimeOffset starts, Place place) => string.Join("; ", new[]
     {
-        Pacific.Appointment(starts), string.Join(", ", new[] { place.Room, place.Address }.Where(part => part.Length > 0)), place.Video,
+        California.Appointment(starts), string.Join(", ", new[] { place.Room, place.Address }.Where(part => part.Length > 0)), place.Video,
         place.Telephone.Length > 0 ? $"telephone {place.Telephone}" : "", place.HasCaptions ? "with captions" : "",
     }.Where(part => part.Length > 0));
 

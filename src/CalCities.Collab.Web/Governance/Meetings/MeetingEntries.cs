@@ -4,7 +4,6 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Ledger;
 using CalCities.Collab.Live;
 using CalCities.Collab.Papers;
-using CalCities.Collab.Shell;
 using CalCities.Collab.Voting;
 using static System.FormattableString;
 using static CalCities.Collab.Meetings.MeetingEvent;
@@ -65,7 +64,7 @@ internal sealed class MeetingEntries(LiveTopics topics, GroupQueries groups) : I
     private static NamedBallot Named(Ballot ballot) => new(
         ballot.Name, ballot.Choice switch { Choice.Yes => SeatVote.Yes, Choice.No => SeatVote.No, _ => SeatVote.Abstain }, ballot.Receipt);
 
-    private static string NameOf(MeetingView view) => $"{view.Plan!.Title}, {Pacific.Date(view.Plan.Starts)}";
+    private static string NameOf(MeetingView view) => $"{view.Plan!.Title}, {California.Date(view.Plan.Starts)}";
 
     private static IEnumerable<string> LinesOf(PaperPart part) => part switch
     {

@@ -98,7 +98,7 @@ public static class MeetingFiles
                 }
 
                 if (done.Why is { IsByVoice: true } voice)
-                    Line(done, "", MeetingWords.Count(voice.QuorumPresent, "seat", "seats"), "Present, voice vote", false, "");
+                    Line(done, "", Plural.Of(voice.QuorumPresent, "seat"), "Present, voice vote", false, "");
 
                 // Who has no ballot stands there too: by name where one is told, else as a number.
                 foreach (var portion in (done.Why?.Portions ?? []).Where(portion => done.Vote.Ballots.IsEmpty || portion.Vote is not (SeatVote.Yes or SeatVote.No or SeatVote.Abstain)))
@@ -111,7 +111,7 @@ public static class MeetingFiles
                     }))
                         Line(done, "", name, Standing(portion.Vote, done), false, "");
                     if (portion.Seats - portion.Names.Length is > 0 and var unnamed)
-                        Line(done, "", MeetingWords.Count(unnamed, "seat", "seats"), Standing(portion.Vote, done), false, "");
+                        Line(done, "", Plural.Of(unnamed, "seat"), Standing(portion.Vote, done), false, "");
                 }
 
                 foreach (var (apart, portion) in done.Apart.SelectMany(apart => apart.Why.Portions.Where(portion => portion.Vote is SeatVote.No or SeatVote.Abstain or SeatVote.Recused).Select(portion => (apart, portion))))

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -44,7 +44,7 @@ internal static class MeetingWords
     {
         var last = postings[^1];
         var posted = PostedAgenda.Noticing(postings, starts).FirstOrDefault() ?? last;
-        return string.Create(CultureInfo.InvariantCulture, $"posted {Pacific.DateAndTime(posted.At)}, {posted.HoursBefore:N0} hours before the start ({needed:N0} needed){(posted == last ? "" : $", revised {Pacific.DateAndTime(last.At)}")}");
+        return string.Create(CultureInfo.InvariantCulture, $"posted {California.DateAndTime(posted.At)}, {posted.HoursBefore:N0} hours before the start ({needed:N0} needed){(posted == last ? "" : $", revised {California.DateAndTime(last.At)}")}");
     }
 
     /// <summary>"Staff: Support"; of what the docket brought, "Recommended: Support", for its title names who recommends it.</summary>
@@ -132,14 +132,12 @@ internal static class MeetingWords
 
     /// <summary>"3 minutes", "90 seconds".</summary>
     public static string Minutes(int seconds) =>
-        seconds % 60 == 0 ? Count(seconds / 60, "minute", "minutes") : Count(seconds, "second", "seconds");
+        seconds % 60 == 0 ? Plural.Of(seconds / 60, "minute") : Plural.Of(seconds, "second");
 
     public static string Clock(int seconds) => string.Create(CultureInfo.InvariantCulture, $"{seconds / 60}:{seconds % 60:00}");
 
     /// <summary>Of a vote that was voided while it was open, where the body hides ballots until the close.</summary>
     public const string HiddenYet = "These ballots stay hidden until the motion is voted on again or withdrawn.";
-
-    public static string Count(int number, string one, string many) => string.Create(CultureInfo.InvariantCulture, $"{number:N0} {(number == 1 ? one : many)}");
 
     /// <summary>The one sentence in which every page tells the quorum.</summary>
     public static string Quorum(Session session) =>

@@ -3,7 +3,6 @@ using System.Globalization;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Papers;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Meetings;
 
@@ -26,7 +25,7 @@ internal static class MinutesText
     {
         if (view.Plan!.Minutes.Approved is not { } approved)
             return "Draft, not yet approved";
-        return $"Approved{(approved.IsAsCorrected ? " as corrected" : "")} on {Pacific.Date(approved.Adopted)} at “{approved.Title}”, "
+        return $"Approved{(approved.IsAsCorrected ? " as corrected" : "")} on {California.Date(approved.Adopted)} at “{approved.Title}”, "
             + $"by vote {approved.Vote}{(approved.AwaitsCorrections ? "; the clerk is entering the corrections" : "")}";
     }
 
@@ -42,19 +41,19 @@ internal static class MinutesText
         {
             runs.Add(new("” reads: “"));
             runs.Add(new(made.Words, place == line.Corrections.Count - 1 ? PaperLook.Added : PaperLook.Struck));
-            runs.Add(new($"” (corrected by {made.By.DisplayName}, {Pacific.DateAndTime(made.At)}: {made.Reason})"));
+            runs.Add(new($"” (corrected by {made.By.DisplayName}, {California.DateAndTime(made.At)}: {made.Reason})"));
         }
 
         return runs.DrainToImmutable();
     }
 
     /// <summary>With the day, where it isn't the meeting's.</summary>
-    public static string TimeOf(RecordLine line, MeetingPlan plan) => Pacific.Day(line.At) == Pacific.Day(plan.Starts) ? Pacific.Time(line.At) : Pacific.DateAndTime(line.At);
+    public static string TimeOf(RecordLine line, MeetingPlan plan) => California.Day(line.At) == California.Day(plan.Starts) ? California.Time(line.At) : California.DateAndTime(line.At);
 
     private static IEnumerable<PaperPart> Parts(MeetingView view, IReadOnlyDictionary<string, string> names, string whatItIs)
     {
         var plan = view.Plan!;
-        yield return PaperPart.Plain($"{plan.GroupName}, {(plan.IsSpecial ? "special" : "regular")} meeting, {Pacific.DateAndTime(plan.Starts)}");
+        yield return PaperPart.Plain($"{plan.GroupName}, {(plan.IsSpecial ? "special" : "regular")} meeting, {California.DateAndTime(plan.Starts)}");
         yield return new PaperPart.Paragraph([new(whatItIs, PaperLook.Bold)]);
         if (view.Session is { } session)
         {
@@ -106,7 +105,7 @@ internal static class MinutesText
     {
         yield return PaperPart.Plain($"{MeetingWords.Of(done.Motion.Kind, session.Rules)} by {done.Motion.MovedBy}{(done.Motion.SecondedBy.Length > 0 ? $", seconded by {done.Motion.SecondedBy}" : "")}: “{MotionText.Of(done.Motion.Words)}”");
         if (done.Vote.TakenOnPaper is { } taken)
-            yield return PaperPart.Plain($"Taken on paper, {Pacific.DateAndTime(taken)}, and entered from the sheet.");
+            yield return PaperPart.Plain($"Taken on paper, {California.DateAndTime(taken)}, and entered from the sheet.");
         if (done.Voided is { } reason)
             yield return PaperPart.Plain($"Voided: {reason} Its ballots count nowhere.");
         if (done.Voided is null)

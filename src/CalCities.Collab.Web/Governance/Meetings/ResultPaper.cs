@@ -1,8 +1,8 @@
 using System.Globalization;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Ledger;
 using CalCities.Collab.Members;
 using CalCities.Collab.Papers;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Meetings;
 
@@ -20,7 +20,7 @@ internal static class ResultPaper
         if (turns)
             yield return new PaperPart.NewPage();
         var number = done.Vote.Vote.ToString(CultureInfo.InvariantCulture);
-        yield return PaperPart.Plain($"{view.Plan!.GroupName}, {Pacific.DateAndTime(view.Plan.Starts)}");
+        yield return PaperPart.Plain($"{view.Plan!.GroupName}, {California.DateAndTime(view.Plan.Starts)}");
         yield return new PaperPart.Heading(1, $"Vote {number}: {ResultWords.Of(done)}");
         if (session.MinutesForm != MinutesForm.First && !done.Motion.Covers.IsEmpty)
         {

@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -25,7 +26,7 @@ internal static class ResultWords
 
     /// <summary>"It needed 4 votes: two thirds of the votes cast."</summary>
     public static string Shortfall(Derivation why) =>
-        $"It needed {MeetingWords.Count(why.Needed, "vote", "votes")}: {why.Rule.Threshold.Words}.";
+        $"It needed {Plural.Of(why.Needed, "vote")}: {why.Rule.Threshold.Words}.";
 
     /// <summary>Null where nothing was counted: the vote was voided while it was open, or was by consent or by voice.</summary>
     public static Count? CountOf(VoteDone done) => done.Why is { IsCounted: true } why ? why.Count : null;

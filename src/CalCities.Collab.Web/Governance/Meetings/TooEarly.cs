@@ -1,4 +1,4 @@
-using CalCities.Collab.Shell;
+using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Meetings;
 
@@ -21,10 +21,10 @@ internal static class TooEarly
     {
         var left = (starts - now) switch
         {
-            { Days: > 0 } => MeetingWords.Count(Pacific.Day(starts).DayNumber - Pacific.Day(now).DayNumber, "day", "days"),
-            { Hours: > 0 } span => MeetingWords.Count(span.Hours, "hour", "hours"),
-            var span => MeetingWords.Count(span.Minutes, "minute", "minutes"),
+            { Days: > 0 } => Plural.Of(California.Day(starts).DayNumber - California.Day(now).DayNumber, "day"),
+            { Hours: > 0 } span => Plural.Of(span.Hours, "hour"),
+            var span => Plural.Of(span.Minutes, "minute"),
         };
-        return $"This meeting starts in {left} ({Pacific.Appointment(starts)}).";
+        return $"This meeting starts in {left} ({California.Appointment(starts)}).";
     }
 }

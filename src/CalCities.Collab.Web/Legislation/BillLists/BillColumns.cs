@@ -6,7 +6,6 @@ using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.BillLists;
 
@@ -45,14 +44,14 @@ internal static class BillColumns
         ("subject", new("Subject", row => row.Known?.Subject) { Wraps = true }),
         ("authors", new("Authors", row => row.Known?.Authors)),
         ("status", new("Status", Status) { Wraps = true }),
-        ("hearing", new("Next hearing", row => row.Next is { } next ? $"{Pacific.Date(next.Hearing.Day)}, {next.Committee}" : null)
+        ("hearing", new("Next hearing", row => row.Next is { } next ? $"{California.Date(next.Hearing.Day)}, {next.Committee}" : null)
         {
             SortBy = row => row.Next?.Hearing.Day ?? DateOnly.MaxValue,
             Wraps = true,
         }),
         ("letter", new("Letter due", LetterDue) { SortBy = row => row.TakesLetters?.LettersDue ?? DateTimeOffset.MaxValue, Wraps = true }),
         ("league", new("League’s position", LeaguePosition)),
-        ("change", new("Last change", row => row.Known?.LastDate is { } day ? Pacific.Date(day) : null)
+        ("change", new("Last change", row => row.Known?.LastDate is { } day ? California.Date(day) : null)
         {
             SortBy = row => row.Known?.LastDate ?? DateOnly.MinValue,
         }),
@@ -94,7 +93,7 @@ internal static class BillColumns
     private static string? LetterDue(TrackedBill row)
     {
         if (row.TakesLetters is { } hearing)
-            return Pacific.DateAndTime(hearing.LettersDue) + (hearing.IsDueKnown ? "" : " (estimated)");
+            return California.DateAndTime(hearing.LettersDue) + (hearing.IsDueKnown ? "" : " (estimated)");
         return row.Next is { Hearing.IsFloor: false } ? "Deadline passed" : null;
     }
 

@@ -39,7 +39,7 @@ internal sealed class BillsToAdd
                 (open, "waiting for your answer"), (leftOut, "left out"),
             ];
             var told = parts.Where(part => part.Count > 0).Select(part => $"{part.Count:N0} {part.Words}");
-            var numbers = total == 1 ? "1 bill number" : $"{total:N0} bill numbers";
+            var numbers = Plural.Of(total, "bill number");
             return total == 0 ? "No bill numbers were read." : $"{numbers}: {string.Join(", ", told)}.";
         }
     }

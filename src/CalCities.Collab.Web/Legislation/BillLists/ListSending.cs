@@ -28,5 +28,5 @@ internal static class ListSending
     public static IEnumerable<NewBill> AsNew(this IEnumerable<BillId> bills) => bills.Select(bill => new NewBill(bill));
 
     /// <summary>"1 bill", "1,000 bills".</summary>
-    public static string Bills(int count) => count == 1 ? "1 bill" : $"{count:N0} bills";
+    public static string Bills(int count) => Plural.Of(count, "bill");
 }

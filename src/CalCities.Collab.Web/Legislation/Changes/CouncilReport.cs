@@ -8,7 +8,6 @@ using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Changes;
 
@@ -45,8 +44,8 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
         var changed = all.Where(one => !one.Changes.IsEmpty).OrderBy(one => one.Changes.Min(news => BillChanges.Rank(news.Kind))).ToList();
         List<PaperPart> parts =
         [
-            new PaperPart.Paragraph([new($"{Pacific.Date(asked.From)} to {Pacific.Date(asked.To)}. ", PaperLook.Bold), new(Count())]),
-            PaperPart.Plain($"Status, positions and next steps are as of {Pacific.Date(today)}. Actions show the Legislature’s dates; "
+            new PaperPart.Paragraph([new($"{California.Date(asked.From)} to {California.Date(asked.To)}. ", PaperLook.Bold), new(Count())]),
+            PaperPart.Plain($"Status, positions and next steps are as of {California.Date(today)}. Actions show the Legislature’s dates; "
                 + "a hearing schedule change shows the day we learned of it. Routine steps are left out, except the latest."),
         ];
         if (changed.Count > 0)
@@ -58,7 +57,7 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
         return new($"Report to the council: {list.Head!.Name}", [.. parts]);
 
         string Count() => all.Count == 0 ? "The list has no bills yet."
-            : string.Create(CultureInfo.InvariantCulture, $"{changed.Count} of {all.Count} {(all.Count == 1 ? "bill" : "bills")} changed.");
+            : string.Create(CultureInfo.InvariantCulture, $"{changed.Count} of {all.Count} {Plural.Word(all.Count, "bill")} changed.");
     }
 
     private async Task<List<PaperPart>> Changed(WatchedBill watched, ImmutableArray<BillNews> changes, CancellationToken cancel)
@@ -71,7 +70,7 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
                 ? await desk.CodeChanges(before.Text, now.Text, cancel)
                 : null;
             var details = $"{ChangeWords.Details(news, bill)} {(codes is null ? "" : CodeWords.Brief(codes))}".Trim();
-            points.Add(Labeled($"{Pacific.Date(news.Day!.Value)}: {ChangeWords.Of(news.Kind)}.", details));
+            points.Add(Labeled($"{California.Date(news.Day!.Value)}: {ChangeWords.Of(news.Kind)}.", details));
         }
 
         var next = Hearing(watched) ?? WayAhead(bill);
@@ -91,7 +90,7 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
     /// <summary>The two most important kinds of change, each by its latest day, in the order in which they happened.</summary>
     private static string InShort(ImmutableArray<BillNews> changes) => string.Join(' ',
         BillChanges.MostImportantFirst(changes, news => news).DistinctBy(news => news.Kind).Take(2).OrderBy(news => news.Day)
-            .Select(news => $"{ChangeWords.Of(news.Kind)} ({Pacific.Date(news.Day!.Value)})."));
+            .Select(news => $"{ChangeWords.Of(news.Kind)} ({California.Date(news.Day!.Value)})."));
 
     private PaperPart[] Unchanged(IEnumerable<WatchedBill> bills)
     {
@@ -132,13 +131,13 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
     {
         if (watched.Hearings.FirstOrDefault(row => row.Bills[0].Standing == HearingStanding.Set) is { } set)
         {
-            var due = Pacific.Day(set.LettersDue);
-            var letters = due < today ? "" : $" Letters are due {Pacific.Date(due)}{(set.IsDueKnown ? "" : " (estimated)")}.";
-            return $"Hearing in {set.Committee} on {Pacific.Date(set.Hearing.Day)}.{letters}";
+            var due = California.Day(set.LettersDue);
+            var letters = due < today ? "" : $" Letters are due {California.Date(due)}{(set.IsDueKnown ? "" : " (estimated)")}.";
+            return $"Hearing in {set.Committee} on {California.Date(set.Hearing.Day)}.{letters}";
         }
 
         var announced = watched.Changes(today).Where(news => news.Kind == BillNewsKind.HearingSet).Min(news => news.Hearing);
-        return announced is { } day ? $"Hearing on {Pacific.Date(day)}." : null;
+        return announced is { } day ? $"Hearing on {California.Date(day)}." : null;
     }
 
     /// <summary>Null for a bill that has ended or is stopped, and for a measure that is not the Legislature's.</summary>
@@ -149,7 +148,7 @@ internal sealed class CouncilReport(BillListView list, ReportRequest asked, Date
             return null;
         var ahead = steps.Skip(1).Where(step => step.State is StepState.Now or StepState.ToCome).Select(step => step.Name).ToList();
         if (ahead is ["Governor"] && GovernorsClock.Of(bill) is { IsCertain: true } clock && clock.By >= today)
-            return $"The Governor has until {Pacific.Date(clock.By)} to sign or veto it.";
+            return $"The Governor has until {California.Date(clock.By)} to sign or veto it.";
         var hearing = bill.Place?.Secondary == "Committee" ? "No hearing is set. " : "";
         return ahead.Count == 0 ? null : $"{hearing}Still ahead: {string.Join(", ", ahead)}.";
     }

@@ -1,6 +1,6 @@
 using System.Globalization;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Kernel;
 using Microsoft.Extensions.Options;
 
 namespace CalCities.Collab.Extracts;
@@ -35,7 +35,7 @@ internal sealed class ExtractSchedule(IGrainFactory grains, ExtractDownload down
     internal async Task<string?> Look(CancellationToken cancel)
     {
         var now = clock.GetUtcNow();
-        var due = Pacific.Day(now).AddDays(Pacific.TimeOf(now) < options.Value.Time ? -1 : 0);
+        var due = California.Day(now).AddDays(California.TimeOf(now) < options.Value.Time ? -1 : 0);
         var day = due.ToString("o", CultureInfo.InvariantCulture);
         var turns = grains.GetGrain<IImportGrain>(IImportGrain.Key);
         if (!await turns.Claim(day))
@@ -45,7 +45,7 @@ internal sealed class ExtractSchedule(IGrainFactory grains, ExtractDownload down
         {
             var file = await download.Fetch(address, options.Value.Folder!, cancel);
             // The server may still have the file of the day before, or of the same weekday a week ago.
-            if (file is not null && Pacific.Day(new DateTimeOffset(File.GetLastWriteTimeUtc(file))) >= due)
+            if (file is not null && California.Day(new DateTimeOffset(File.GetLastWriteTimeUtc(file))) >= due)
                 await turns.Fetched(day);
             return file;
         }

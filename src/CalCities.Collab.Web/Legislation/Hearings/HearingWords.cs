@@ -1,6 +1,6 @@
 using System.Globalization;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Hearings;
 
@@ -37,7 +37,7 @@ internal static class HearingWords
     public static string Day(DateOnly day) => day.ToString("ddd, MMM d", CultureInfo.InvariantCulture);
 
     /// <summary>"Thu, Jan 8, 5:00 p.m.".</summary>
-    public static string Due(DateTimeOffset at) => $"{Day(Pacific.Day(at))}, {Pacific.Time(at)}";
+    public static string Due(DateTimeOffset at) => $"{Day(California.Day(at))}, {California.Time(at)}";
 
     /// <summary>"Letters due Thu, Jan 8, 5:00 p.m."; a deadline that is a guess says so.</summary>
     public static string LettersDue(HearingRow hearing) => $"Letters due {Due(hearing.LettersDue)}{IfGuessed(hearing)}";
@@ -45,7 +45,7 @@ internal static class HearingWords
     /// <summary>What stands after a deadline that is a guess; empty after one that is known.</summary>
     public static string IfGuessed(HearingRow hearing) => hearing.IsDueKnown ? "" : " (check the committee’s page)";
 
-    public static string Time(TimeOnly? clock) => clock is { } time ? string.Create(CultureInfo.InvariantCulture, $"{time:h:mm} {(time.Hour < 12 ? "a.m." : "p.m.")}") : "Time not set";
+    public static string Time(TimeOnly? clock) => clock is { } time ? California.Time(time) : "Time not set";
 
     public static string Of(Sitting sitting) => string.Join(" · ", new[] { sitting.Time, sitting.Room }.Where(part => part.Length > 0));
 

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Papers;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Legislators;
 
@@ -43,7 +43,7 @@ internal static class VisitSheet
     private static ImmutableArray<string> Row(RecordedVote vote) =>
     [
         $"{vote.RollCall.Bill.Number}", Cut(vote.RollCall.Subject, MaxSubjectLength),
-        $"{Pacific.Date(vote.RollCall.Day)}, {(vote.RollCall.Location[0] == 'C' ? "committee" : "floor")}",
+        $"{California.Date(vote.RollCall.Day)}, {(vote.RollCall.Location[0] == 'C' ? "committee" : "floor")}",
         MotionText.Of(vote.Position!.Value),
         vote.VoteInWords + vote.Verdict switch { Verdict.With => ", with us", Verdict.Against => ", against us", _ => "" },
     ];

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
 using Ballot = CalCities.Collab.Bills.Ballot;
@@ -52,7 +53,7 @@ public sealed class VotingRecord(ImmutableArray<RecordedVote> votes)
     public int Total => With + Against + NotVoting;
 
     public string InWords => Total == 0 ? "No vote counts yet." : string.Create(CultureInfo.InvariantCulture,
-        $"With the league on {With} of {Total} vote{(Total == 1 ? "" : "s")}, against on {Against}, and not voting on {NotVoting}.");
+        $"With the league on {With} of {Total} {Plural.Word(Total, "vote")}, against on {Against}, and not voting on {NotVoting}.");
 
     /// <summary>The record of each legislator who has voted. A name that can't be linked counts for nobody.</summary>
     public static ImmutableDictionary<LegislatorId, VotingRecord> OfAll(

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Voting;
 
@@ -49,7 +49,7 @@ internal static class PositionWords
 
     /// <summary>"the version amended June 23", as people name a print by its action and day.</summary>
     public static string Of(string print, IEnumerable<BillPrint> prints) =>
-        prints.FirstOrDefault(known => known.Id == print) is { } found ? $"{(found.Action.Length > 0 ? found.Action : "Printed")}, {Pacific.Date(found.Date)}" : "no text published yet";
+        prints.FirstOrDefault(known => known.Id == print) is { } found ? $"{(found.Action.Length > 0 ? found.Action : "Printed")}, {California.Date(found.Date)}" : "no text published yet";
 
     /// <summary>What became of the text since a word on it; null where it holds.</summary>
     public static string? Since(Freshness fresh) => fresh switch

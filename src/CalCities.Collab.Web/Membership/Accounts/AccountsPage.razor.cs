@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using CalCities.Collab.Desks;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
@@ -76,8 +75,6 @@ public sealed partial class AccountsPage
         if (Asked("member") is { Length: > 0 and <= 120 } member)
             name = await NameOf(new(member));
     }
-
-    private static string Emails(int count) => count == 1 ? "1 email" : string.Create(CultureInfo.InvariantCulture, $"{count:N0} emails");
 
     private async Task<string> NameOf(MemberId member) => (await Accounts.Of(member))?.DisplayName ?? member.Value;
 

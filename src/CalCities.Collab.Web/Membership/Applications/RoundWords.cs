@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Applications;
@@ -25,9 +26,9 @@ internal static class RoundWords
     {
         if (isFinished)
             return "This round is finished.";
-        if (Pacific.Day(now) < plan.FirstDay)
-            return $"Opens {Pacific.Date(plan.FirstDay)}.";
-        var last = Pacific.Date(plan.LastDay);
+        if (California.Day(now) < plan.FirstDay)
+            return $"Opens {California.Date(plan.FirstDay)}.";
+        var last = California.Date(plan.LastDay);
         return plan.IsOpenAt(now) ? $"Apply by {last}, 11:59 p.m. Pacific time." : $"Closed {last}.";
     }
 

@@ -1,7 +1,6 @@
 using System.Globalization;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Groups;
 
@@ -44,8 +43,8 @@ internal static class GroupWords
     /// <summary>"61 cities" for a group that lists them, otherwise "42 members".</summary>
     public static string SizeOf(GroupRow group) => group switch
     {
-        { Cities: > 0 } => MeetingWords.Count(group.Cities, "city", "cities"),
-        { Seats: > 0 } => MeetingWords.Count(group.Seats, "member", "members"),
+        { Cities: > 0 } => Plural.Of(group.Cities, "city", "cities"),
+        { Seats: > 0 } => Plural.Of(group.Seats, "member"),
         _ => "No members yet",
     };
 
@@ -54,7 +53,7 @@ internal static class GroupWords
 
     /// <summary>"Next meeting Jan 12".</summary>
     public static string NextMeeting(DateTimeOffset starts) =>
-        string.Create(CultureInfo.InvariantCulture, $"Next meeting {Pacific.Day(starts):MMM d}");
+        string.Create(CultureInfo.InvariantCulture, $"Next meeting {California.Day(starts):MMM d}");
 
     /// <summary>What the guard does in this group's threads, for whoever sets it.</summary>
     public static string Of(GuardMode mode) => mode switch

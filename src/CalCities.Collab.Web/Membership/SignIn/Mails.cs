@@ -2,7 +2,6 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Briefings;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.SignIn;
 
@@ -53,7 +52,7 @@ internal static class Mails
         Open this link, then press the button to sign in:
         {origin}/invitation/{EntryToken.Of(member, issued.Secret)}
 
-        The link works once, until {Pacific.Day(issued.Ends)}. After that, go to {origin}/signin and request a sign-in link for this address. No password is needed.
+        The link works once, until {California.Day(issued.Ends)}. After that, go to {origin}/signin and request a sign-in link for this address. No password is needed.
 
         If you did not expect this, you can ignore it.
         """, issued.Ends);

@@ -1,6 +1,5 @@
 using System.Globalization;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Articles;
 
@@ -32,7 +31,7 @@ internal static class ArticleWords
 
     /// <summary>"Dec 3, 2026", or "Western City, December 2026".</summary>
     public static string Dateline(this ArticleRow row) =>
-        row.Text.Kind == ArticleKind.Magazine ? $"{Magazine}, {NameOfIssue(row.Issue)}" : Pacific.Date(row.Published);
+        row.Text.Kind == ArticleKind.Magazine ? $"{Magazine}, {NameOfIssue(row.Issue)}" : California.Date(row.Published);
 
     /// <summary>"December 2026".</summary>
     public static string NameOfIssue(DateOnly month) => month.ToString("MMMM yyyy", CultureInfo.InvariantCulture);

@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
@@ -34,7 +35,7 @@ public sealed partial class WritePage
 
     private ArticleInput Initial => new(
         known.Revision, before?.Title ?? "", before?.Summary ?? "", before?.Body ?? "",
-        Kind == ArticleKind.Win ? before?.Win?.Year ?? Pacific.Day(Now).Year : before?.Priority?.Year, before?.Priority?.Rank,
+        Kind == ArticleKind.Win ? before?.Win?.Year ?? California.Day(Now).Year : before?.Priority?.Year, before?.Priority?.Rank,
         string.Join(", ", (before?.Priority?.Bills ?? before?.Win?.Bills ?? []).Select(bill => bill.Number)),
         before?.Contact?.Office ?? "", before?.Contact?.Telephone ?? "", before?.Contact?.Email ?? "",
         before?.Win?.Dollars is { } dollars ? Dollars.Of(dollars) : "", before?.LeadsUntil, before?.Issue, before?.IsCoverStory ?? false);
@@ -47,7 +48,7 @@ public sealed partial class WritePage
     };
 
     private IEnumerable<(string, string)> Issues =>
-        Enumerable.Range(-MonthsBack, MonthsBack + 1 + MonthsAhead).Select(ArticleText.IssueOf(Pacific.Day(Now)).AddMonths)
+        Enumerable.Range(-MonthsBack, MonthsBack + 1 + MonthsAhead).Select(ArticleText.IssueOf(California.Day(Now)).AddMonths)
             .Union(before?.Issue is { } chosen ? [chosen] : []).OrderDescending()
             .Select(month => (FormBinder.Format(month), ArticleWords.NameOfIssue(month)))
             .Prepend(("", "The month it is first published"));
@@ -105,7 +106,7 @@ public sealed partial class WritePage
 
     private async Task PublishNew(ArticleText text)
     {
-        var choices = ArticleWords.IdsOfNew(text, Pacific.Day(Now), FormId);
+        var choices = ArticleWords.IdsOfNew(text, California.Day(Now), FormId);
         var publish = new ArticleCommand.Publish(text, 0);
         if (await NewAddress.Take(choices, [ArticleRefusals.TitleTaken], free => Send(new ArticleId(free), publish)) is { } id)
             Navigation.NavigateTo(ArticleWords.AddressOf(new(id), Kind));

@@ -5,7 +5,6 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Papers;
-using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Spreadsheets;
 
@@ -75,7 +74,7 @@ internal static class BriefingFiles
             rows.Add(
             [
                 who.Name, who.Organization, divisionOf(one), await reception.AddressOf(one.Attendee), who.Partner, one.Booking.ToString(),
-                Pacific.DateAndTime(one.Registered.At), BriefingWords.Needs(who), who.License, $"{one.Minutes}", $"{one.PollsAnswered}",
+                California.DateAndTime(one.Registered.At), BriefingWords.Needs(who), who.License, $"{one.Minutes}", $"{one.PollsAnswered}",
                 .. plan.Credits.Select(credit => one.HasPlace && credit.IsEarnedBy(one) ? "Earned" : ""),
                 .. asked.Select(question => who.Replies.FirstOrDefault(reply => reply.Question == question)?.Answer),
             ]);

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Briefings;
 
@@ -19,7 +19,7 @@ internal sealed record BriefingInput(
     private const int DaysForNeeds = 7;
 
     public Admission Admission => new(
-        Places, Pacific.At(Closes ?? Day.AddDays(-1), ClosesAt), Guests, GuestsFrom, NeedsBy ?? Day.AddDays(-DaysForNeeds),
+        Places, California.At(Closes ?? Day.AddDays(-1), ClosesAt), Guests, GuestsFrom, NeedsBy ?? Day.AddDays(-DaysForNeeds),
         [.. Lines(Partners).Select(PartnerIn)], Lines(Questions), Registration);
 
     /// <summary>A new briefing like this one, without its dates and links. With null, the usual values.</summary>
@@ -42,14 +42,14 @@ internal sealed record BriefingInput(
 
     public static BriefingInput Of(BriefingPlan plan, long revision)
     {
-        var day = Pacific.Day(plan.Starts);
+        var day = California.Day(plan.Starts);
         return CopyOf(plan) with
         {
             Revision = revision,
             Day = day,
             Video = plan.Video,
             Captions = plan.Captions,
-            Closes = UnlessUsual(Pacific.Day(plan.Admission.Closes), daysBefore: 1),
+            Closes = UnlessUsual(California.Day(plan.Admission.Closes), daysBefore: 1),
             GuestsFrom = plan.Admission.GuestsFrom,
             NeedsBy = UnlessUsual(plan.Admission.NeedsBy, DaysForNeeds),
         };
@@ -68,7 +68,7 @@ internal sealed record BriefingInput(
                       let key = kind.ToString()
                       where !string.IsNullOrWhiteSpace(Grants.GetValueOrDefault(key))
                       select new Credit(kind, Grants[key], MinutesNeeded.GetValueOrDefault(key), PollsNeeded.GetValueOrDefault(key));
-        var starts = Pacific.At(Day, Time);
+        var starts = California.At(Day, Time);
         return new(Title, Summary, bill, starts, Minutes, Lines(Speakers), Video, Captions, Admission, [.. credits], Contact)
         {
             Description = Description,
@@ -79,7 +79,7 @@ internal sealed record BriefingInput(
         };
     }
 
-    private static TimeOnly? TimeOf(DateTimeOffset? at) => at is { } known ? Pacific.TimeOf(known) : null;
+    private static TimeOnly? TimeOf(DateTimeOffset? at) => at is { } known ? California.TimeOf(known) : null;
 
     private static string Text(IEnumerable<string>? lines) => string.Join('\n', lines ?? []);
 

@@ -5,7 +5,6 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Library;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.Options;
@@ -46,7 +45,7 @@ public sealed partial class BriefingPage
 
     private string? Done => linkSent ?? (Asked("done"), Own) switch
     {
-        ("saved", { HasPlace: true, Particulars.HasNeeds: true }) when Pacific.Day(Now) > Plan.Admission.NeedsBy =>
+        ("saved", { HasPlace: true, Particulars.HasNeeds: true }) when California.Day(Now) > Plan.Admission.NeedsBy =>
             "Saved. We can no longer guarantee the help you asked for, but staff will try. Please also tell the registration contact.",
         ("saved", { HasPlace: true }) => "Your registration is saved.",
         ("saved", { Booking: Booking.Waiting }) => "All places are taken. If one opens up for you, we will email you.",
@@ -101,7 +100,7 @@ public sealed partial class BriefingPage
                 ? "This briefing is over. If you attended, you can get your certificate here."
                 : "This briefing is over, and we have no record that you attended. If you did, tell the registration contact.";
         if (against == BriefingRefusals.MembersFirst && Plan.Admission is { TakesGuests: true, GuestsFrom: { } day })
-            return $"{against.Sentence} Everyone can register from {Pacific.Date(day)}.";
+            return $"{against.Sentence} Everyone can register from {California.Date(day)}.";
         return against.Sentence;
     }
 

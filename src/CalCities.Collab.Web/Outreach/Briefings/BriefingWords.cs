@@ -1,6 +1,6 @@
 using System.Globalization;
 using CalCities.Collab.Feeds;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Briefings;
@@ -12,15 +12,15 @@ internal static class BriefingWords
 
     /// <summary>"Thursday, Oct 5, 2023, 10:00 a.m. to 11:30 a.m. Pacific time".</summary>
     public static string When(BriefingPlan plan) =>
-        $"{Pacific.Day(plan.Starts).DayOfWeek}, {Pacific.DateAndTime(plan.Starts)} to {Pacific.Time(plan.Ends)} Pacific time";
+        $"{California.Day(plan.Starts).DayOfWeek}, {California.DateAndTime(plan.Starts)} to {California.Time(plan.Ends)} Pacific time";
 
     /// <summary>"Thursday, October 5, 2023".</summary>
-    public static string Day(BriefingPlan plan) => Pacific.Day(plan.Starts).ToString("dddd, MMMM d, yyyy", CultureInfo.InvariantCulture);
+    public static string Day(BriefingPlan plan) => California.Day(plan.Starts).ToString("dddd, MMMM d, yyyy", CultureInfo.InvariantCulture);
 
     /// <summary>"10:00 to 11:30 a.m. Pacific".</summary>
     public static string Hours(BriefingPlan plan)
     {
-        var (from, to) = (Pacific.Time(plan.Starts).Split(' '), Pacific.Time(plan.Ends));
+        var (from, to) = (California.Time(plan.Starts).Split(' '), California.Time(plan.Ends));
         return $"{(to.EndsWith(from[1], StringComparison.Ordinal) ? from[0] : string.Join(' ', from))} to {to} Pacific";
     }
 
@@ -28,9 +28,10 @@ internal static class BriefingWords
 
     public static string Of(Credit credit) => $"{Of(credit.Kind)}: {credit.Amount}";
 
-    public static string Requires(Credit credit) => credit.Polls > 0 ? Part(credit.Minutes, credit.Polls) : Minutes(credit.Minutes);
+    public static string Requires(Credit credit) =>
+        credit.Polls > 0 ? Part(credit.Minutes, credit.Polls) : Plural.Of(credit.Minutes, "minute");
 
-    public static string Part(int minutes, int polls) => $"{Minutes(minutes)} and {MeetingWords.Count(polls, "poll", "polls")}";
+    public static string Part(int minutes, int polls) => $"{Plural.Of(minutes, "minute")} and {Plural.Of(polls, "poll")}";
 
     /// <summary>For staff's list of people.</summary>
     public static string StatusOf(Registration one) => one switch
@@ -53,6 +54,4 @@ internal static class BriefingWords
             $"briefing-{id}", (int)last.Version, last.At, briefing.CalledOffFor is not null || !own.HasPlace, plan.Title, plan.Starts,
             plan.Ends - plan.Starts, $"Online: {origin}/briefings/{id}", $"{When(plan)}\n{plan.Summary}", $"/briefings/{id}");
     }
-
-    private static string Minutes(int minutes) => MeetingWords.Count(minutes, "minute", "minutes");
 }

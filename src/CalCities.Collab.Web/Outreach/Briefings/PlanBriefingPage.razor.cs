@@ -42,7 +42,7 @@ public sealed partial class PlanBriefingPage
         var number = form.Bill.Trim();
         var bill = number == BriefingInput.CitationOf(model?.Bill)
             ? model?.Bill
-            : await BillCitation.Find(number, Bills, Pacific.Day(Now), Http.RequestAborted);
+            : await BillCitation.Find(number, Bills, California.Day(Now), Http.RequestAborted);
         if (bill is null && number.Length > 0)
         {
             RefuseField(nameof(form.Bill),

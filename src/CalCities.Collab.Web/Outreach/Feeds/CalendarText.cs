@@ -1,8 +1,8 @@
 using CalCities.Collab.Bills;
 using CalCities.Collab.Hearings;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Meetings;
-using CalCities.Collab.Shell;
 using Ical.Net;
 using Ical.Net.CalendarComponents;
 using Ical.Net.DataTypes;
@@ -50,7 +50,7 @@ internal sealed record CalendarEntry(string Id, int Changes, DateTimeOffset Chan
     {
         var set = followed.Where(bill => bill.Standing == HearingStanding.Set).ToList();
         return new($"hearing-{hearing.Hearing}", (int)version, changed, hearing.IsCancelled || set.Count == 0,
-            $"{string.Join(", ", (set.Count > 0 ? set : followed).Select(bill => bill.Number))}: {hearing.Committee}", Pacific.At(hearing.Hearing.Day, hearing.Clock ?? default), hearing.Clock is null ? null : Usual,
+            $"{string.Join(", ", (set.Count > 0 ? set : followed).Select(bill => bill.Number))}: {hearing.Committee}", California.At(hearing.Hearing.Day, hearing.Clock ?? default), hearing.Clock is null ? null : Usual,
             string.Join("; ", view.When.Select(HearingWords.Of)), hearing.Hearing.IsFloor ? "" : HearingWords.LettersDue(hearing), $"/hearings/{hearing.Hearing}")
         { AllOf = hearing.Clock is null ? hearing.Hearing.Day : null };
     }

@@ -26,5 +26,5 @@ internal static class FilingFiles
     /// <summary>Some scanners write a few bytes before the mark, and readers allow for that.</summary>
     public static bool IsPdf(ReadOnlySpan<byte> start) => start.IndexOf("%PDF-"u8) is >= 0 and < 1024;
 
-    public static string PeriodOf(Filing filing) => $"{Pacific.Date(filing.From)} to {Pacific.Date(filing.To)}";
+    public static string PeriodOf(Filing filing) => $"{California.Date(filing.From)} to {California.Date(filing.To)}";
 }

@@ -8,7 +8,6 @@ using CalCities.Collab.Library;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
-using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Front;
@@ -109,7 +108,7 @@ public sealed partial class PublicGroupPage
                    from word in bill.Adopted
                    where word.Group == id
                    orderby word.At descending
-                   let status = $"Voted {Pacific.Date(word.At)} · {bill.Status}"
+                   let status = $"Voted {California.Date(word.At)} · {bill.Status}"
                    select new PublicBill(bill.Id, bill.Subject, status) { Position = word.Position };
         adopted = [.. said.Take(MaxPositions)];
         policies = known.Kind == GroupKind.PolicyCommittee ? await ChaptersOf(view) : [];

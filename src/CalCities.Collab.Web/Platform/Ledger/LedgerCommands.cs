@@ -1,5 +1,6 @@
 using System.Text.Json;
 using CalCities.Collab.Backups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Shell;
 using static System.FormattableString;
 
@@ -47,7 +48,7 @@ internal static class LedgerCommands
         foreach (var fault in found.Faults)
             await errors.WriteLineAsync(fault);
         if (found is { Faults.Count: 0, SealedAt: { } at })
-            await output.WriteLineAsync($"Nothing has changed in the record up to {Pacific.DateAndTime(at)} Pacific time.");
+            await output.WriteLineAsync($"Nothing has changed in the record up to {California.DateAndTime(at)} Pacific time.");
         else
             await errors.WriteLineAsync(Invariant($"The record does not match this head. Differences found: {found.Faults.Count:N0}."));
         return found.Faults.Count;

@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Shell;
 
@@ -6,9 +7,9 @@ namespace CalCities.Collab.Ledger;
 internal static class LedgerWords
 {
     public static string When(LedgerEntry entry) => entry.EnteredLater
-        ? $"Entered later: it happened on {Pacific.Date(entry.Happened)}, before the ledger began. "
-            + $"The entry shows how the record read on {Pacific.Date(entry.Entered)}."
-        : $"It happened on {Pacific.DateAndTime(entry.Happened)} Pacific time.";
+        ? $"Entered later: it happened on {California.Date(entry.Happened)}, before the ledger began. "
+            + $"The entry shows how the record read on {California.Date(entry.Entered)}."
+        : $"It happened on {California.DateAndTime(entry.Happened)} Pacific time.";
 
     /// <summary>What a printed record carries, so that a copy of the head exists outside the hub. Nothing without an entry.</summary>
     public static IEnumerable<PaperPart> OnPaper(LedgerRow? row) =>

@@ -74,7 +74,7 @@ public sealed class LetterPagesTests : PagesOnAHub
         await page.InvokeAsync(() => Button(page, "Finish the letter").Click());
         await page.WaitForElementAsync("#sent-on", Patience);
         await page.InvokeAsync(() => page.Find("form").Submit());
-        await Shows(page, "header .chip", $"Sent {Shell.Pacific.Date(TimeProvider.System.GetUtcNow())}", "▼ Oppose");
+        await Shows(page, "header .chip", $"Sent {California.Date(TimeProvider.System.GetUtcNow())}", "▼ Oppose");
 
         await SignIn(ojai);
         var counted = Render<SentLetters>(p => p.Add(c => c.Bill, Bill));

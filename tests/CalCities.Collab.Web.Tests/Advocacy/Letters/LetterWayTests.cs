@@ -1,6 +1,6 @@
 using CalCities.Collab.Bills;
 using CalCities.Collab.Hearings;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Letters;
 
@@ -16,7 +16,7 @@ public sealed class LetterWayTests
     public void A_committee_hears_it_and_the_page_says_by_when_the_letter_must_be_there()
     {
         // Assembly Local Government: Thursday of the week before the hearing, 5 p.m.
-        var way = LetterWay.Now(Heard("April 16"), Pacific.At(Thursday, new(16, 0)));
+        var way = LetterWay.Now(Heard("April 16"), California.At(Thursday, new(16, 0)));
 
         Assert.Equal(new Addressee(AddresseeKind.Committee, "CX15", "Assembly Local Government Committee"), way.To);
         Assert.Equal("The Assembly Local Government Committee hears it on Apr 16, 2025. Letters are due Apr 10, 2025, 5:00 p.m.", way.Words);
@@ -27,7 +27,7 @@ public sealed class LetterWayTests
     [Fact]
     public void A_hearing_that_the_hub_knows_counts_before_the_history()
     {
-        var due = Pacific.At(Thursday, new(12, 0));
+        var due = California.At(Thursday, new(12, 0));
         HearingList Known(HearingStanding standing) => new([new(new("CX15-2025-04-23"), "Assembly Local Government", new(9, 30), "", false, due, true, null, 1, [new(SomeBills.Number.Id, "AB 9001", standing, null, true, true)])]);
 
         Assert.Equal((due, "The Assembly Local Government Committee hears it on Apr 23, 2025. Letters are due Apr 10, 2025, 12:00 p.m."), Of(HearingStanding.Set));
@@ -35,13 +35,13 @@ public sealed class LetterWayTests
         // The history still says that it is set for the day on which staff have called it off.
         Assert.StartsWith("The Assembly Local Government Committee has the bill; no hearing is announced.", Of(HearingStanding.Cancelled, "April 23").Words, StringComparison.Ordinal);
 
-        (DateTimeOffset? Due, string Words) Of(HearingStanding standing, string told = "April 16") => LetterWay.Now(Heard(told), Pacific.At(Thursday, new(9, 0)), Known(standing)) is var way ? (way.Due, way.Words) : default;
+        (DateTimeOffset? Due, string Words) Of(HearingStanding standing, string told = "April 16") => LetterWay.Now(Heard(told), California.At(Thursday, new(9, 0)), Known(standing)) is var way ? (way.Due, way.Words) : default;
     }
 
     [Fact]
     public void After_the_deadline_it_says_what_is_still_possible()
     {
-        var way = LetterWay.Now(Heard("April 16"), Pacific.At(Thursday, new(17, 1)));
+        var way = LetterWay.Now(Heard("April 16"), California.At(Thursday, new(17, 1)));
 
         Assert.Equal("Letters to the Assembly Local Government Committee were due Apr 10, 2025, 5:00 p.m.; it hears the bill on Apr 16, 2025.", way.Words);
         Assert.Equal(3, way.Still.Length);
@@ -53,8 +53,8 @@ public sealed class LetterWayTests
     {
         var bill = SomeBills.After(SomeBills.Observed);
 
-        Assert.Equal("The Assembly Local Government Committee has the bill; no hearing is announced. Letters are due Thursday of the week before the hearing, 5 p.m.", LetterWay.Now(bill, Pacific.At(Thursday, new(9, 0))).Words);
-        Assert.EndsWith("Check the committee’s page: its own rule may differ.", LetterWay.Now(bill with { Place = Before("Senate", "Committee", "CS99", "In Committee Process") }, Pacific.At(Thursday, new(9, 0))).Words, StringComparison.Ordinal);
+        Assert.Equal("The Assembly Local Government Committee has the bill; no hearing is announced. Letters are due Thursday of the week before the hearing, 5 p.m.", LetterWay.Now(bill, California.At(Thursday, new(9, 0))).Words);
+        Assert.EndsWith("Check the committee’s page: its own rule may differ.", LetterWay.Now(bill with { Place = Before("Senate", "Committee", "CS99", "In Committee Process") }, California.At(Thursday, new(9, 0))).Words, StringComparison.Ordinal);
     }
 
     public static TheoryData<string, string?, string?, string, string?, string> Places => new()
@@ -72,7 +72,7 @@ public sealed class LetterWayTests
     [Theory, MemberData(nameof(Places))]
     public void Who_has_the_bill_is_written_to(string house, string? secondary, string? location, string status, string? to, string words)
     {
-        var way = LetterWay.Now(SomeBills.After(SomeBills.Observed) with { Place = Before(house, secondary, location, status) }, Pacific.At(Thursday, new(9, 0)));
+        var way = LetterWay.Now(SomeBills.After(SomeBills.Observed) with { Place = Before(house, secondary, location, status) }, California.At(Thursday, new(9, 0)));
 
         Assert.Equal(to, way.To?.Name);
         Assert.StartsWith(words, way.Words, StringComparison.Ordinal);
@@ -81,7 +81,7 @@ public sealed class LetterWayTests
     [Fact]
     public void After_a_veto_nobody_is_sent_to_the_floor_where_the_bill_waits()
     {
-        var way = LetterWay.Now(SomeBills.After(SomeBills.Observed, SomeBills.Vetoed), Pacific.At(new(2025, 10, 15), new(9, 0)));
+        var way = LetterWay.Now(SomeBills.After(SomeBills.Observed, SomeBills.Vetoed), California.At(new(2025, 10, 15), new(9, 0)));
 
         Assert.Equal((null, "AB 9001 was vetoed. Letters are closed."), (way.To, way.Words));
     }
@@ -98,7 +98,7 @@ public sealed class LetterWayTests
             History = SomeBills.Observed.History!.Value.Add(SomeBills.Action(2025, 5, 2, 4, "Enrolled and presented to the Governor at 3 p.m.", "Governor", null, null, "Enrolled")),
         });
 
-        var way = LetterWay.Now(bill, Pacific.At(DateOnly.ParseExact(today, "yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture), new(12, 0)));
+        var way = LetterWay.Now(bill, California.At(DateOnly.ParseExact(today, "yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture), new(12, 0)));
 
         Assert.StartsWith(words, way.Words, StringComparison.Ordinal);
         Assert.Equal(still, way.Still.Length);
@@ -117,7 +117,7 @@ public sealed class LetterWayTests
     public void A_committee_that_is_to_hear_it_next_can_be_written_to_already()
     {
         HearingRow Hears(string hearing, string committee, HearingStanding standing) =>
-            new(new(hearing), committee, null, "", false, Pacific.At(Thursday, new(12, 0)), true, null, 1, [new(SomeBills.Number.Id, "AB 9001", standing, null, true, true)]);
+            new(new(hearing), committee, null, "", false, California.At(Thursday, new(12, 0)), true, null, 1, [new(SomeBills.Number.Id, "AB 9001", standing, null, true, true)]);
         HearingList known = new(
         [
             Hears("CX25-2025-04-09", "Assembly Appropriations", HearingStanding.Set), Hears("CX15-2025-04-16", "Assembly Local Government", HearingStanding.Set),
@@ -125,9 +125,9 @@ public sealed class LetterWayTests
         ]);
 
         Assert.Equal(["Assembly Local Government Committee", "Assembly", "Senate", "Governor", "Assembly Appropriations Committee"],
-            LetterWay.All(SomeBills.After(SomeBills.Observed), Pacific.At(Thursday, new(9, 0)), known).Select(to => to.Name));
+            LetterWay.All(SomeBills.After(SomeBills.Observed), California.At(Thursday, new(9, 0)), known).Select(to => to.Name));
         Assert.DoesNotContain("Assembly Appropriations Committee",
-            LetterWay.All(SomeBills.After(SomeBills.Observed), Pacific.At(Thursday, new(9, 0)), known with { Rows = known.Rows.RemoveAt(3) }).Select(to => to.Name));
+            LetterWay.All(SomeBills.After(SomeBills.Observed), California.At(Thursday, new(9, 0)), known with { Rows = known.Rows.RemoveAt(3) }).Select(to => to.Name));
     }
 
     [Fact]
@@ -164,7 +164,7 @@ public sealed class LetterWayTests
         Assert.Equal("Assembly Housing Committee", LetterWay.Now(bill, Noon, InHousing(Thursday.AddDays(1))).To?.Name);
     }
 
-    private static DateTimeOffset Noon => Pacific.At(Thursday, new(12, 0));
+    private static DateTimeOffset Noon => California.At(Thursday, new(12, 0));
 
     private static HearingList InHousing(DateOnly day) => new(
     [

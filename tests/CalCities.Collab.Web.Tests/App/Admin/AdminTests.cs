@@ -130,7 +130,7 @@ public sealed class AdminTests(ApiHub hub) : IClassFixture<ApiHub>
     public async Task One_makes_a_token_on_ones_page_sees_it_once_and_ends_it()
     {
         using var browser = await hub.BrowserOf("hced-chair");
-        var lastDay = Pacific.Day(DateTimeOffset.UtcNow).AddDays(30);
+        var lastDay = California.Day(DateTimeOffset.UtcNow).AddDays(30);
         using var made = await browser.Submit("/me/tokens", "/me/tokens", ("_handler", "TokenInput"), ("name", "Agenda <screen>"),
             ("scope", "write"), ("ends", lastDay.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture)));
         var text = await made.Text();
@@ -142,7 +142,7 @@ public sealed class AdminTests(ApiHub hub) : IClassFixture<ApiHub>
         Assert.True((await program.Ask("/api/v1/me")).Body.GetProperty("mayWrite").GetBoolean());
         Assert.DoesNotContain(secret, listed, StringComparison.Ordinal);
         Assert.Contains("Agenda &lt;screen&gt;", listed, StringComparison.Ordinal);
-        Assert.Contains($"ends {Pacific.Date(lastDay)}", listed, StringComparison.Ordinal);
+        Assert.Contains($"ends {California.Date(lastDay)}", listed, StringComparison.Ordinal);
 
         var id = Assert.Single(await hub.Grains.GetGrain<ITokenGrain>("hced-chair").Tokens()).Id;
         using var ended = await browser.Submit("/me/tokens", "/me/tokens", ("_handler", "EndTokenInput"), ("id", id));

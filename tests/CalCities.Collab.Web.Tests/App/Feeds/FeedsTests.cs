@@ -91,7 +91,7 @@ public sealed class FeedsTests : IAsyncLifetime
     [Fact]
     public async Task A_hearing_of_a_followed_bill_takes_the_day_until_its_hour_is_known_and_goes_with_the_bill()
     {
-        var hearing = HearingId.Of("CX15", Pacific.Day(Soon));
+        var hearing = HearingId.Of("CX15", California.Day(Soon));
         await host.Do(hearing, new HearingCommand.Observe("", null, [new(Trees, null, HearingStanding.Set, null)]));
         await Do(davis, FollowingId.Of(davis), new FollowingCommand.Follow(SubjectId.Of(Trees.Stream)));
         var listed = await Hearing();
@@ -103,7 +103,7 @@ public sealed class FeedsTests : IAsyncLifetime
 
         await Do(staff, hearing, new HearingCommand.Arrange(new("1:30 p.m.", "Room 447", "", null, false)));
         var timed = await Hearing();
-        Assert.Equal((listed.Uid, Pacific.At(hearing.Day, new(13, 30)).UtcDateTime, "1:30 p.m. · Room 447"), (timed.Uid, timed.Start!.AsUtc, timed.Location));
+        Assert.Equal((listed.Uid, California.At(hearing.Day, new(13, 30)).UtcDateTime, "1:30 p.m. · Room 447"), (timed.Uid, timed.Start!.AsUtc, timed.Location));
 
         await Do(staff, hearing, new HearingCommand.List(new(Trees, null, HearingStanding.Cancelled, null)));
         var cancelled = await Hearing();
@@ -215,7 +215,7 @@ public sealed class FeedsTests : IAsyncLifetime
     [Fact]
     public async Task A_hearing_of_which_the_bill_s_history_says_nothing_is_in_its_feed_as_it_stands()
     {
-        var (address, hearing) = ($"/feeds/{await Key()}/bills/{Trees}.atom", HearingId.Of("CX15", Pacific.Day(Soon)));
+        var (address, hearing) = ($"/feeds/{await Key()}/bills/{Trees}.atom", HearingId.Of("CX15", California.Day(Soon)));
         await host.Do(hearing, new HearingCommand.Observe("", [new("1:30 p.m.", "Room 447", "")], [new(Trees, null, HearingStanding.Set, null)]));
         var set = Assert.Single((await Feed(address)).Items);
         Assert.Equal(("AB 9001: hearing set", $"{HearingWords.Day(hearing.Day)}, Assembly Local Government, 1:30 p.m., Room 447"), (set.Title.Text, Assert.IsType<TextSyndicationContent>(set.Content).Text));
@@ -228,7 +228,7 @@ public sealed class FeedsTests : IAsyncLifetime
     [Fact]
     public async Task Of_two_committees_that_hear_a_bill_on_one_day_its_feed_tells_both_whichever_its_history_names()
     {
-        var (today, day) = (Pacific.Day(TimeProvider.System.GetUtcNow()), Pacific.Day(Soon));
+        var (today, day) = (California.Day(TimeProvider.System.GetUtcNow()), California.Day(Soon));
         var set = SomeBills.Action(today.Year, today.Month, today.Day, 4, FormattableString.Invariant($"Set for hearing {day:MMMM d}."), "Assembly", "Committee", "CX15", "In Committee Process");
         await host.Do(Trees, new BillCommand.Observe(SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(1), History = SomeBills.Observed.History!.Value.Add(set) }));
         foreach (var committee in new[] { "CX15", "CX10" })
@@ -255,14 +255,14 @@ public sealed class FeedsTests : IAsyncLifetime
         var adopted = Assert.Single((await Feed(address)).Items);
         Assert.Equal(("Adopted after all", false), (Assert.IsType<TextSyndicationContent>(adopted.Content).Text, adopted.Id == mistaken.Id));
 
-        Task Note(string words, MeasureEnd? end) => Do(staff, rule.Id, new BillCommand.Note(Pacific.Day(TimeProvider.System.GetUtcNow()), words, end));
+        Task Note(string words, MeasureEnd? end) => Do(staff, rule.Id, new BillCommand.Note(California.Day(TimeProvider.System.GetUtcNow()), words, end));
     }
 
     [Fact]
     public async Task What_happens_to_a_bill_is_streamed_as_it_happens_and_after_a_break_from_where_it_broke()
     {
         var address = new Uri($"/feeds/{await Key()}/bills/{Trees}/events", UriKind.Relative);
-        var hearing = HearingId.Of("CX15", Pacific.Day(Soon));
+        var hearing = HearingId.Of("CX15", California.Day(Soon));
         string last;
         using (var open = await anyone.GetAsync(address, HttpCompletionOption.ResponseHeadersRead, Cancel))
         {
@@ -302,7 +302,7 @@ public sealed class FeedsTests : IAsyncLifetime
     {
         await host.Do(GroupId.Board, new GroupCommand.Found("Board of Directors", GroupKind.Board, ""));
         var address = new Uri($"/feeds/{await Key()}/bills/{Trees}/events", UriKind.Relative);
-        await Do(staff, PositionId.Of(Trees), new PositionCommand.EnterDecision(GroupId.Board, new MotionWords(Position.Oppose, "", ""), Pacific.Day(TimeProvider.System.GetUtcNow()).AddDays(-7), "20250AB900199INT", "Minutes, p. 2", false));
+        await Do(staff, PositionId.Of(Trees), new PositionCommand.EnterDecision(GroupId.Board, new MotionWords(Position.Oppose, "", ""), California.Day(TimeProvider.System.GetUtcNow()).AddDays(-7), "20250AB900199INT", "Minutes, p. 2", false));
         using var again = new HttpRequestMessage(HttpMethod.Get, address) { Headers = { { "Last-Event-ID", $"{TimeProvider.System.GetUtcNow().AddDays(-1).UtcTicks:D19}-" } } };
         using var reopened = await anyone.SendAsync(again, HttpCompletionOption.ResponseHeadersRead, Cancel);
         await using var missed = SseParser.Create(await reopened.Content.ReadAsStreamAsync(Cancel)).EnumerateAsync(Cancel).GetAsyncEnumerator(Cancel);

@@ -194,7 +194,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         var record = await Download(clerk, "/cities/gustine/record", "/cities/gustine/record/download");
 
         var (name, text) = Assert.Single(record, part => part.Key.Contains("(record-closed)", StringComparison.Ordinal));
-        Assert.Equal($"threads/{Pacific.Day(DateTimeOffset.UtcNow):yyyy-MM-dd} Thread (record-closed).md", name);
+        Assert.Equal($"threads/{California.Day(DateTimeOffset.UtcNow):yyyy-MM-dd} Thread (record-closed).md", name);
         Assert.Contains("For Gustine.", text, StringComparison.Ordinal);
         Assert.All(record, part => Assert.DoesNotContain("Xylophone", part.Value, StringComparison.Ordinal));
         Assert.Contains(await Download(own, "/me/record", "/me/record/download"), part => part.Value.Contains("# Xylophone", StringComparison.Ordinal));
@@ -312,7 +312,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         var record = await Download(browser, "/me/record", "/me/record/download");
 
         var file = Assert.Single(record.Keys, name => name.Contains($"({id})", StringComparison.Ordinal));
-        Assert.Equal($"threads/{Pacific.Day(DateTimeOffset.UtcNow):yyyy-MM-dd} {named} ({id}).md", file);
+        Assert.Equal($"threads/{California.Day(DateTimeOffset.UtcNow):yyyy-MM-dd} {named} ({id}).md", file);
         Assert.All(record.Keys, name => Assert.True(name.Count(c => c is '/' or '\\') <= 1 && !name.Contains("..", StringComparison.Ordinal), name));
     }
 

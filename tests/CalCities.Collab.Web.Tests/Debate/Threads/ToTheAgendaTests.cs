@@ -52,7 +52,7 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         Assert.Equal("AB 9001: proposed motion", (await motion.WaitForElementAsync("#agenda-title-1", Patience)).GetAttribute("value"));
         await motion.Find("form").SubmitAsync();
         motion.Render(await Parts(chair));
-        await Shows(motion, ".sent a", $"On the agenda of {Pacific.Date(Soon)}, item 1");
+        await Shows(motion, ".sent a", $"On the agenda of {California.Date(Soon)}, item 1");
 
         var (view, debater) = await Look(chair);
         var outcome = Render<DebateOutcome>(p => p.Add(c => c.View, view).Add(c => c.Debater, debater));
@@ -65,7 +65,7 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         Assert.Empty(outcome.FindAll("section"));
         await Vote(June, 1);
         var recommended = "Environmental Quality recommended “Support if amended: the state pays” "
-            + $"This is the wording that was proposed here. {Pacific.Date(Soon)}: 2 Yes, 0 No";
+            + $"This is the wording that was proposed here. {California.Date(Soon)}: 2 Yes, 0 No";
         await Shows(outcome, "li", recommended);
 
         await Act(chair, June, new MeetingCommand.VoidVote(1, "Miscounted"));
@@ -81,7 +81,7 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         await Hub.ByRule("conclude-position-when-ended", PositionId.Of(Bill), "end",
             new PositionCommand.Conclude(Ending.Vetoed, "Vetoed."));
         await Shows(outcome, "li", recommended,
-            $"Board of Directors took the position “Watch” This is the league’s position. {Pacific.Date(Later)}: 2 Yes, 0 No",
+            $"Board of Directors took the position “Watch” This is the league’s position. {California.Date(Later)}: 2 Yes, 0 No",
             "AB 9001 was vetoed Vetoed. The bill’s history");
     }
 
@@ -98,7 +98,7 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         await Act(clerk, June, new MeetingCommand.PostAgenda());
         await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, "AB 9001: proposed motion", "They would (#1).", []));
         await Shows(motion, ".sent b",
-            $"The agenda of {Pacific.Date(Soon)} is already posted, so it waits on the docket for the next meeting.");
+            $"The agenda of {California.Date(Soon)} is already posted, so it waits on the docket for the next meeting.");
         var room = Render<MeetingPage>(p => p.Add(c => c.Id, June.Value));
         await Shows(room, ".agenda [role=note] > p", "A proposed motion on AB 9001 is waiting: “Support if amended: the state pays” "
             + "To move it at this meeting, pull the item from the consent calendar.");
@@ -107,9 +107,9 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         await Shows(room, ".brief-text");
 
         await Schedule(July, eq, Later, withBill: false);
-        await Shows(motion, ".sent b", $"On the agenda of {Pacific.Date(Later)}, item 1");
+        await Shows(motion, ".sent b", $"On the agenda of {California.Date(Later)}, item 1");
         await Act(clerk, July, new MeetingCommand.RemoveItem(1));
-        await Shows(motion, ".sent b", $"Its item was removed from the agenda of {Pacific.Date(Later)}.");
+        await Shows(motion, ".sent b", $"Its item was removed from the agenda of {California.Date(Later)}.");
     }
 
     [Fact]

@@ -3,7 +3,6 @@ using CalCities.Collab.Dockets;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;
 using Microsoft.AspNetCore.Components;
@@ -87,7 +86,7 @@ public sealed class PreparingTests : PagesOnAHub
         await Act(clerk, June, new MeetingCommand.Schedule(eq, "June meeting", false, Soon.AddDays(30), Hall));
         await Hub.CaughtUp();
         await SignIn(clerk);
-        var (page, minutes) = (Open(June), $"Minutes of {Pacific.Date(Soon)}");
+        var (page, minutes) = (Open(June), $"Minutes of {California.Date(Soon)}");
 
         await Task.WhenAll(Press(page, "Copy the last agenda"), Press(page, "Copy the last agenda"));
         await Shows(page, "li.item > p", $"1. {minutes}", "2. Reports from cities");
@@ -134,7 +133,7 @@ public sealed class PreparingTests : PagesOnAHub
         await Shows(group, ".attendance tbody tr:last-child td", "0", "0", "1", "0");
     }
 
-    private static DateTimeOffset At(int month, int day, int hour = 10) => Pacific.At(new(2099, month, day), new(hour, 0));
+    private static DateTimeOffset At(int month, int day, int hour = 10) => California.At(new(2099, month, day), new(hour, 0));
 
     private static ItemText Item(string title) => new(ItemKind.Informational, title, null, null, []);
 

@@ -13,7 +13,6 @@ using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Security;
-using CalCities.Collab.Shell;
 using Microsoft.Extensions.DependencyInjection;
 using static CalCities.Collab.Changes.ChangingBills;
 
@@ -57,7 +56,7 @@ public sealed class CouncilReportTests(OneHost one) : IClassFixture<OneHost>
             "AB 2 (Primero): Street trees: grants", "City’s position: Oppose. League’s position: Watch.",
             "Apr 1, 2025: Amended. In the Assembly. Now also adds Penal Code Section 337o.",
             "Status: Assembly Local Government Committee. "
-                + $"Next: Hearing in Assembly Local Government on {Pacific.Date(today.AddDays(1))}.",
+                + $"Next: Hearing in Assembly Local Government on {California.Date(today.AddDays(1))}.",
             "Note: Ask Parks.", "Soon.",
             "Bills without a change", "AB 1 (Primero): Street trees: grants", "Assembly Local Government Committee",
             "Not set", "None taken",

@@ -1,6 +1,6 @@
 using System.Globalization;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -35,9 +35,9 @@ public sealed class ExtractScheduleTests
         var folder = Directory.CreateTempSubdirectory("collab-schedule-");
         using var http = new HttpClient();
         using var schedule = new ExtractSchedule(hub.Grains, new ExtractDownload(http, clock), Options.Create(new ExtractOptions { Address = server.Urls.Single() + "/{day}.zip", At = "21:45", Folder = folder.FullName }), clock, NullLogger<ExtractSchedule>.Instance);
-        var today = Pacific.Day(TimeProvider.System.GetUtcNow());
+        var today = California.Day(TimeProvider.System.GetUtcNow());
 
-        clock.Later = Pacific.At(today.AddDays(1), new TimeOnly(21, 40)) - TimeProvider.System.GetUtcNow();
+        clock.Later = California.At(today.AddDays(1), new TimeOnly(21, 40)) - TimeProvider.System.GetUtcNow();
         Assert.Equal("PK of the day before", await File.ReadAllTextAsync((await schedule.Look(cancel))!, cancel));
         Assert.Null(await schedule.Look(cancel));
 

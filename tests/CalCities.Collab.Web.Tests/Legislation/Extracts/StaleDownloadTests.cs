@@ -1,5 +1,5 @@
 using System.Globalization;
-using CalCities.Collab.Shell;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -14,7 +14,7 @@ namespace CalCities.Collab.Extracts;
 /// <summary>Downloads that bring no extract of the day, from a server of this computer that ignores conditional requests.</summary>
 public sealed class StaleDownloadTests : IAsyncLifetime
 {
-    private static readonly DateTimeOffset Published = Pacific.At(new(2026, 3, 9), new(21, 25));
+    private static readonly DateTimeOffset Published = California.At(new(2026, 3, 9), new(21, 25));
 
     private readonly LaterClock clock = new() { Later = Published.AddMinutes(30) - TimeProvider.System.GetUtcNow() };
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("collab-stale-");

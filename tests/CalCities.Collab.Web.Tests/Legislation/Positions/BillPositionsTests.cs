@@ -55,7 +55,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         await page.InvokeAsync(() => page.Find("form[aria-label='Staff position on this bill']").Submit());
 
         await Shows(page, "p.empty", "The league has no position yet. These are recommendations until the Board decides.");
-        await Shows(page, "tbody th", $"Staff recommendation {Shell.Pacific.Date(TimeProvider.System.GetUtcNow())}");
+        await Shows(page, "tbody th", $"Staff recommendation {California.Date(TimeProvider.System.GetUtcNow())}");
         await Shows(page, "tbody .chip", "◆▲ Support if amended");
         await SignIn(davis);
         Assert.Empty(Head().FindAll(".in-force"));
@@ -280,7 +280,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         // What a later vote in the hub decides stays, whatever is entered of before.
         await Resolve(board, GroupPower.Decides, Position.Support);
         await Shows(Head(), ".chip, .warns", "▲ Support");
-        await Shows(page, "form[aria-label='A decision taken elsewhere'] p.small[role=status]:not(.done)", $"The decision of {Shell.Pacific.Date(TimeProvider.System.GetUtcNow())} is newer and stays in effect. This one is kept on record.");
+        await Shows(page, "form[aria-label='A decision taken elsewhere'] p.small[role=status]:not(.done)", $"The decision of {California.Date(TimeProvider.System.GetUtcNow())} is newer and stays in effect. This one is kept on record.");
 
         await page.InvokeAsync(() => page.Find("[id^=mistake-]").Change("It was another bill."));
         await page.InvokeAsync(() => page.Find("form[aria-label^='Take the entry back']").Submit());
@@ -291,7 +291,7 @@ public sealed class BillPositionsTests : PagesOnAHub
     [Fact]
     public async Task Every_word_of_a_body_stays_with_its_day_its_version_and_its_directions()
     {
-        var today = Shell.Pacific.Date(TimeProvider.System.GetUtcNow());
+        var today = California.Date(TimeProvider.System.GetUtcNow());
         await Resolve(board, GroupPower.Decides, Position.Watch, directions: "Ask the author for grants.");
         view = await Observe(Amended(SomeBills.Observed.Subject!));
         await Resolve(board, GroupPower.Decides, Position.Oppose, motion: 2);
@@ -314,7 +314,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         var page = Open();
         await page.WaitForElementAsync(".stale button", Patience);
         await page.InvokeAsync(() => page.Find(".stale button").Click());
-        await Shows(page, ".stale .small", $"Mayor, Ojai asked the body to decide again, {Shell.Pacific.Date(TimeProvider.System.GetUtcNow())}.");
+        await Shows(page, ".stale .small", $"Mayor, Ojai asked the body to decide again, {California.Date(TimeProvider.System.GetUtcNow())}.");
         await Hub.CaughtUp();
 
         var docket = Render<GroupDocket>(p => p.Add(c => c.Group, board));

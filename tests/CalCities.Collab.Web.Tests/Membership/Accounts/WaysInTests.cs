@@ -213,7 +213,7 @@ public sealed partial class WaysInTests : IAsyncLifetime
         using var typed = await lent.Submit("/signin/code", "/signin/code", ("email", Email), ("code", issued.Code));
         using var own = await host.Browser(new MemberId("m-clerk"));
         (string, string)[] token = [("_handler", "TokenInput"), ("name", "Agenda screen"), ("scope", "write"),
-            ("ends", $"{Pacific.Day(DateTimeOffset.UtcNow).AddDays(30):yyyy-MM-dd}")];
+            ("ends", $"{California.Day(DateTimeOffset.UtcNow).AddDays(30):yyyy-MM-dd}")];
         var sentence = SignInRefusals.OnlyForNow.Sentence;
 
         using var passkey = await lent.Submit("/me", "/me/passkeys", ("challenge", ""), ("credential", ""));

@@ -1,7 +1,7 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Rosters.Planning;
-using CalCities.Collab.Shell;
 using CalCities.Collab.Spreadsheets;
 
 namespace CalCities.Collab.Rosters;
@@ -72,7 +72,7 @@ public sealed partial class RosterPageTests
     [Fact]
     public async Task A_date_means_the_next_term_on_its_first_day_and_is_asked_for_on_any_other()
     {
-        await league.Host.Do(new GroupId("cs"), new GroupCommand.PlanTerm("2090–91", Pacific.At(new(2090, 10, 9), new(12, 0))));
+        await league.Host.Do(new GroupId("cs"), new GroupCommand.PlanTerm("2090–91", California.At(new(2090, 10, 9), new(12, 0))));
         const string Row = "email,office,city,group,appointer,term\na@x.example,Mayor,Davis,cs,Sacramento Valley Division,";
         const string Next = "Community Services (2090–91): Mayor, Davis, as member, appointed by Sacramento Valley";
 

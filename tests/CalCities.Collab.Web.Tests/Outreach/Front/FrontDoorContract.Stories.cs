@@ -1,6 +1,7 @@
 using System.Net;
 using AngleSharp.Dom;
 using CalCities.Collab.Articles;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Shell;
 using SkiaSharp;
 
@@ -30,7 +31,7 @@ public abstract partial class FrontDoorContract
     [Fact]
     public async Task The_newest_story_leads_unless_staff_chose_one_whose_last_day_has_not_passed()
     {
-        var today = Pacific.Day(DateTimeOffset.UtcNow);
+        var today = California.Day(DateTimeOffset.UtcNow);
         var older = await Publish(ArticleKind.News, "Older");
         var newer = await Publish(ArticleKind.News, "Newer");
         Assert.Equal(["Newer", "Older"], await Headlines());

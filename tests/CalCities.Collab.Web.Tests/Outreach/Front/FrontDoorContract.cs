@@ -8,6 +8,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Filings;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Hearings;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Library;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
@@ -96,7 +97,7 @@ public abstract partial class FrontDoorContract(SmallLeague league)
     {
         var (position, support) = (PositionId.Of(SomeBills.Number.Id), new MotionWords(Position.Support, "", ""));
         await league.ByStaff(position, new PositionCommand.Recommend(support, "For members alone."));
-        await league.Host.Do(HearingId.Of("CX15", Pacific.Day(DateTimeOffset.UtcNow).AddDays(2)),
+        await league.Host.Do(HearingId.Of("CX15", California.Day(DateTimeOffset.UtcNow).AddDays(2)),
             new HearingCommand.Observe("Local Government", null, [new(SomeBills.Number.Id, null, HearingStanding.Set, null)]));
         var form = await Staff.Press(await Staff.Read("/admin/front/write?kind=Priority"), "Publish",
             ("title", "Trees"), ("summary", "Shade."), ("year", 2027), ("rank", 1), ("bills", "A.B. 9001 (Ramos) and ab9001."));

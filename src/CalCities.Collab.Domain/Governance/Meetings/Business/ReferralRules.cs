@@ -1,4 +1,3 @@
-using System.Globalization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
@@ -75,7 +74,7 @@ internal static class ReferralRules
     {
         if (TablingRules.LaterMeeting(turn, meeting) is not { } later)
             return null;
-        var day = California.Day(later.Starts).ToString("MMMM d, yyyy", CultureInfo.InvariantCulture);
+        var day = California.LongDate(California.Day(later.Starts));
         return new(later.Group, $"the meeting of {day}") { Meeting = meeting };
     }
 }

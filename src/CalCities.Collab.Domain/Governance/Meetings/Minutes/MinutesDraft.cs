@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
 using static CalCities.Collab.Meetings.MinutesNames;
@@ -250,7 +251,7 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
             known.Names.Add(name);
         var text = known.Names.Count == 0 ? "No one spoke." : Ended(List(known.Names));
         if (known.Names.Count > 0 && label == PublicComment)
-            text = $"{(known.Names.Count == 1 ? "Speaker" : "Speakers")}: {text}";
+            text = $"{Plural.Word(known.Names.Count, "Speaker")}: {text}";
         var isAsItsHeading = label == PublicComment && IsForPublicComment();
         blocks[known.Place] = blocks[known.Place] with { Runs = isAsItsHeading ? [new(text)] : Labeled(label, text) };
     }

@@ -19,12 +19,9 @@ internal static class MinutesWords
     public static ImmutableArray<MinutesRun> Labeled(string label, string text) => [new(label, IsBold: true), new($" {text}")];
 
     /// <summary>With the day, where it isn't the one on which the meeting began.</summary>
-    public static string Time(DateTimeOffset instant, DateTimeOffset began)
-    {
-        var local = California.Local(instant);
-        var time = FormattableString.Invariant($"{local:h:mm} {(local.Hour < 12 ? "a.m." : "p.m.")}");
-        return California.Day(instant) == California.Day(began) ? time : FormattableString.Invariant($"{time} on {local:MMMM d, yyyy}");
-    }
+    public static string Time(DateTimeOffset instant, DateTimeOffset began) => California.Day(instant) == California.Day(began)
+        ? California.Time(instant)
+        : $"{California.Time(instant)} on {California.LongDate(California.Day(instant))}";
 
     /// <summary>"SB 54: Solid waste", with the bill's number once.</summary>
     public static string TitleOf(MeetingPlan plan, int number) => plan.Subject(number) switch

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Globalization;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
 using static CalCities.Collab.Meetings.MinutesWords;
@@ -68,7 +69,7 @@ internal sealed class MotionMinutes(MeetingView view)
         if (!motion.Covers.IsEmpty)
         {
             var numbers = And([.. motion.Covers.Select(item => Plan.NumberOf(item).ToString(CultureInfo.InvariantCulture))]);
-            var purpose = $"to adopt the consent calendar ({(motion.Covers.Length == 1 ? "item" : "items")} {numbers})";
+            var purpose = $"to adopt the consent calendar ({Plural.Word(motion.Covers.Length, "item")} {numbers})";
             return WithOwnWords(purpose, said, "Adopt the consent calendar");
         }
 

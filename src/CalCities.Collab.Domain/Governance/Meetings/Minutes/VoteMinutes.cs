@@ -78,7 +78,7 @@ internal sealed class VoteMinutes(MeetingView view, MinutesNames names)
         if (why.IsDecided && isExplained)
             yield return $"It needed {why.Needed} votes, {why.Rule.Threshold.Words}.";
         if (done.Vote.TakenOnPaper is { } taken)
-            yield return FormattableString.Invariant($"The vote was taken on paper on {California.Local(taken):MMMM d, yyyy}.");
+            yield return $"The vote was taken on paper on {California.LongDate(California.Day(taken))}.";
         if (done.IsReconsidered)
             yield return "This decision was later reconsidered.";
         else if (done is { IsAdopted: true, Motion: { Kind: MotionKind.Main or MotionKind.Substitute, Words.Approves: not null } })

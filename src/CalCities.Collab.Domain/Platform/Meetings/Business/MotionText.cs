@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -126,7 +127,7 @@ public static class MotionText
         if (adopted == 0)
             return "Nothing on the consent calendar is adopted.";
         var titles = string.Join(", ", failed.Select(apart => $"“{plan.Subject(apart.Item)?.Text.Title}”"));
-        return $"{adopted} of {items} items of the consent calendar {(adopted == 1 ? "is" : "are")} adopted. Not adopted: {titles}.";
+        return $"{adopted} of {items} items of the consent calendar {Plural.Word(adopted, "is", "are")} adopted. Not adopted: {titles}.";
     }
 
     /// <summary>What a Yes and a No do to the motion that is voted on: the last of these.</summary>

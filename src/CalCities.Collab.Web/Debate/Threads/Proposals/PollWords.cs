@@ -1,4 +1,4 @@
-using System.Globalization;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Voting;
 
@@ -11,8 +11,8 @@ internal static class PollWords
     {
         if (poll.Kind != PollKind.Dates || Poll.DateOf(poll.Choices[place]) is not var (day, time))
             return poll.Choices[place];
-        var date = $"{day.DayOfWeek}, {Pacific.Date(day)}";
-        return time is { } at ? $"{date}, {at.ToString("h:mm", CultureInfo.InvariantCulture)} {(at.Hour < 12 ? "a.m." : "p.m.")}" : date;
+        var date = $"{day.DayOfWeek}, {California.Date(day)}";
+        return time is { } at ? $"{date}, {California.Time(at)}" : date;
     }
 
     public static string HowToAnswer(PollKind kind) => kind switch

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Papers;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Meetings;
 
@@ -33,7 +33,7 @@ internal static class AgendaPaper
     private static IEnumerable<PaperPart> Opening(string group, DateTimeOffset starts, Place place)
     {
         yield return Bold(group);
-        yield return Labeled("When", $"{Pacific.Day(starts).DayOfWeek}, {Pacific.Appointment(starts)}");
+        yield return Labeled("When", $"{California.Day(starts).DayOfWeek}, {California.Appointment(starts)}");
         if (string.Join(", ", new[] { place.Room, place.Address }.Where(part => part.Length > 0)) is { Length: > 0 } where)
             yield return Labeled("Where", where);
         if (place.Video.Length > 0)

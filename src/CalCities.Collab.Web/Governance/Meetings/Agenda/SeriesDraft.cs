@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Meetings;
 
@@ -42,15 +41,15 @@ public sealed class SeriesDraft
     /// <summary>What to check about a date. None of it stops the meeting from being scheduled.</summary>
     public static IEnumerable<string> Warnings(MeetingList meetings, GroupId group, DateTimeOffset starts)
     {
-        var day = Pacific.Day(starts);
+        var day = California.Day(starts);
         if (California.IsHoliday(day))
             yield return "This is a state holiday.";
         foreach (var row in meetings.Rows.Where(row => row.Stage == MeetingStage.Planned || row.IsLive))
         {
-            if (row.Group == group && Pacific.Day(row.Starts) == day)
-                yield return $"This group already meets that day at {Pacific.Time(row.Starts)}";
+            if (row.Group == group && California.Day(row.Starts) == day)
+                yield return $"This group already meets that day at {California.Time(row.Starts)}";
             else if ((row.Starts - starts).Duration() < UsualLength)
-                yield return $"{row.GroupName} meets at {Pacific.Time(row.Starts)}";
+                yield return $"{row.GroupName} meets at {California.Time(row.Starts)}";
         }
     }
 

@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -69,7 +70,7 @@ internal static class ChairScript
         };
         if (session.HasQuorum)
             return new("We have a quorum, and the meeting will come to order.", call) { Note = "There is a quorum." };
-        var missing = MeetingWords.Count(session.QuorumNeeded - session.Attending, "more member", "more members");
+        var missing = Plural.Of(session.QuorumNeeded - session.Attending, "more member");
         return new NextStep("Please check in on your device or with the clerk.", null) { Note = $"A quorum needs {missing}." }.Or(call);
     }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -50,14 +51,14 @@ internal static class VoteScript
     {
         var name = NameOf(session, done.Motion);
         var abstained = done.Why!.Count.Abstain;
-        var abstaining = abstained > 0 ? $", with {MeetingWords.Count(abstained, "abstention", "abstentions")}" : "";
+        var abstaining = abstained > 0 ? $", with {Plural.Of(abstained, "abstention")}" : "";
         var count = done.Why.IsCounted
             ? string.Create(CultureInfo.InvariantCulture, $", {done.Why.Count.Yes} to {done.Why.Count.No}{abstaining}")
             : "";
         return done.Why.Outcome switch
         {
             VoteOutcome.Adopted when done.Apart.Any(apart => apart.Why.Outcome != VoteOutcome.Adopted) =>
-                $"The {name} is adopted{count}, except for {MeetingWords.Count(NotAdopted(done), "item", "items")}.",
+                $"The {name} is adopted{count}, except for {Plural.Of(NotAdopted(done), "item")}.",
             VoteOutcome.Adopted => $"The {name} is adopted{(done.Why.IsByConsent ? " without objection" : count)}.",
             VoteOutcome.Rejected when done.Why is { IsCounted: true, Count: { Yes: > 0 } cast } && cast.Yes == cast.No =>
                 $"The {name} fails on a tie{count}.",
@@ -79,7 +80,7 @@ internal static class VoteScript
         {
             Note = awaited == 1 && room.OwesBallot
                 ? "Only your own vote is missing."
-                : $"Waiting for {MeetingWords.Count(awaited, "member", "members")}.",
+                : $"Waiting for {Plural.Of(awaited, "member")}.",
         };
     }
 

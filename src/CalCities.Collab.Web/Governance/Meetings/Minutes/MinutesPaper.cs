@@ -3,7 +3,6 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Papers;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Meetings;
 
@@ -60,7 +59,7 @@ internal sealed class MinutesPaper
     private static IEnumerable<PaperPart> HeadOf(MeetingView view)
     {
         var (plan, place) = (view.Plan!, view.Plan!.Place);
-        var day = FormattableString.Invariant($"{Pacific.Day(ActionMinutes.Began(view)):dddd, MMMM d, yyyy}");
+        var day = FormattableString.Invariant($"{California.Day(ActionMinutes.Began(view)):dddd, MMMM d, yyyy}");
         string[] where =
             [place.Room, place.Address, place.Video.Length > 0 ? "by video" : "", place.Telephone.Length > 0 ? "by phone" : ""];
         yield return PaperPart.Plain(plan.Title);
@@ -123,7 +122,7 @@ internal sealed class MinutesPaper
 
     private static ImmutableArray<PaperRun> RunsOf(ParagraphChange change, bool isFirst)
     {
-        var by = $"by {change.By.DisplayName} on {Pacific.Date(change.At)}{(change.Reason.Length > 0 ? $" ({change.Reason})" : "")}";
+        var by = $"by {change.By.DisplayName} on {California.Date(change.At)}{(change.Reason.Length > 0 ? $" ({change.Reason})" : "")}";
         if (change.After.Length == 0)
             return [new($" Removed {by}: "), new(change.Before, PaperLook.Struck)];
         if (change.Before.Length == 0)

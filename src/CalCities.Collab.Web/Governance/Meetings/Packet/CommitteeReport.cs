@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Shell;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -34,8 +34,8 @@ public sealed record CommitteeReport(
         var (by, asked) = (word.By!, word.Words.InWords().TrimEnd('.'));
         var action = word.Standing switch
         {
-            ResolutionStanding.Adopted => $"{by.Name} recommended “{asked}” on {Pacific.Date(word.At)}.",
-            ResolutionStanding.Rejected => $"{by.Name} voted down a motion to recommend “{asked}” on {Pacific.Date(word.At)}.",
+            ResolutionStanding.Adopted => $"{by.Name} recommended “{asked}” on {California.Date(word.At)}.",
+            ResolutionStanding.Rejected => $"{by.Name} voted down a motion to recommend “{asked}” on {California.Date(word.At)}.",
             _ => $"{by.Name} is reconsidering its vote on “{asked}”.",
         };
         var files = held?.Plan?.Find(by.Item)?.Text.AllFiles() ?? [];

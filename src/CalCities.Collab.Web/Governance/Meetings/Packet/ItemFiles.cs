@@ -18,7 +18,7 @@ internal static class ItemFiles
     public static IEnumerable<string> WithdrawnFrom(AgendaItem item) =>
         from file in item.Text.AllFiles()
         where file.Withdrawn is not null
-        select $"A file posted with this item was withdrawn from the public on {Pacific.DateAndTime(file.Withdrawn!.Value)}";
+        select $"A file posted with this item was withdrawn from the public on {California.DateAndTime(file.Withdrawn!.Value)}";
 
     /// <summary>The format, or else why the file is not taken. A PDF is taken only if its pages can go into a packet.</summary>
     public static async Task<(FileFormat? Format, Refusal? Refusal)> Recognize(byte[] content, CancellationToken cancel)

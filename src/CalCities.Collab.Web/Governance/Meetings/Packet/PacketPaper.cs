@@ -117,7 +117,7 @@ internal sealed class PacketPaper
         var (file, address) = (listed.File, packet.Origin + listed.Address);
         var words = $"{file.Name} ({FileFormats.Describe(file.Format, file.Length)})";
         if (sheetsByHash.TryGetValue(file.Hash, out var sheets))
-            words += $", {MeetingWords.Count(sheets.Length, "page", "pages")}";
+            words += $", {Plural.Of(sheets.Length, "page")}";
         else
             words += $"{(file.Format == FileFormat.Pdf ? " could not be fitted into" : " is not in")} this packet. Download it: {address}";
         addresses.Add((Add(Labeled(listed.Label, words)), address));

@@ -6,7 +6,6 @@ using CalCities.Collab.Live;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Referrals;
-using CalCities.Collab.Shell;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace CalCities.Collab.Meetings;
@@ -27,7 +26,7 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         foreach (var (index, item) in meeting.Published.Index())
             items.Add(await Read(item, index + 1, sources, cancel));
         return new(id, IsPublic: true, $"Agenda packet: {meeting.Title}", FootOf(meeting.GroupName, meeting.Starts),
-            [$"{meeting.GroupName}, {Pacific.Appointment(meeting.Starts)}"], AgendaPaper.Posted(meeting), [.. items.Where(HasMore)],
+            [$"{meeting.GroupName}, {California.Appointment(meeting.Starts)}"], AgendaPaper.Posted(meeting), [.. items.Where(HasMore)],
             links.Origin ?? "");
     }
 
@@ -48,7 +47,7 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
 
         ImmutableArray<string> opening =
         [
-            $"{plan.GroupName}, {Pacific.Appointment(plan.Starts)}",
+            $"{plan.GroupName}, {California.Appointment(plan.Starts)}",
             "This packet is for members. It can hold files and advice that the public packet leaves out.",
         ];
         if (posted is not null && plan.IsChanged)
@@ -64,7 +63,7 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
     private static string FootOf(string group, DateTimeOffset starts)
     {
         const int MaxName = 55;
-        return $"{(group.Length > MaxName ? $"{group[..MaxName]}…" : group)} · {Pacific.Date(starts)}";
+        return $"{(group.Length > MaxName ? $"{group[..MaxName]}…" : group)} · {California.Date(starts)}";
     }
 
     private static IEnumerable<PacketSection> Debates(AgendaItem item, AgendaDebates debates)
@@ -84,7 +83,7 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
             yield return Brief($"Brief of the debate in {debate.GroupName}", debate.Brief!);
 
         static PacketSection Brief(string heading, Threads.Brief brief) =>
-            new(heading, [brief.Text, $"Approved by {brief.By.DisplayName}, {Pacific.Date(brief.At)}."]);
+            new(heading, [brief.Text, $"Approved by {brief.By.DisplayName}, {California.Date(brief.At)}."]);
     }
 
     private async Task<PacketItem> Read(AgendaItem item, int number, Sources sources, CancellationToken cancel)
@@ -116,7 +115,7 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         if (position.View?.Summary is { } staff && FreshnessOf.Print(staff.Print, bill.Prints) is var fresh and not Freshness.Replaced)
             return new(heading, [staff.Text, fresh == Freshness.Stale ? "Staff summary of an earlier version." : "Staff summary."]);
         if (bill.Prints is [{ Text.Length: > 0 } latest, ..] && await Digest(latest.Text, cancel) is { Length: > 0 } digest)
-            return new(heading, [digest, $"From the Legislative Counsel’s digest of {Pacific.Date(latest.Date)}, shortened."]);
+            return new(heading, [digest, $"From the Legislative Counsel’s digest of {California.Date(latest.Date)}, shortened."]);
         return bill.Subject.Length == 0 ? null : new(heading, [$"No summary is available. Its subject is: {bill.Subject}"]);
     }
 

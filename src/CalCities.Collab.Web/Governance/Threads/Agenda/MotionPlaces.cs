@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Dockets;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Shell;
 
@@ -28,7 +29,7 @@ internal sealed class MotionPlaces(ThreadView thread, DocketView docket, IReadOn
             return OnAgenda(sent, meeting, item, source);
         if (reached != MotionReached.Agenda)
             return Place(sent, OnItsWay);
-        return Place(sent, $"Its item was removed from the agenda of {Pacific.Date(plan.Starts)}.", null, SendAgain);
+        return Place(sent, $"Its item was removed from the agenda of {California.Date(plan.Starts)}.", null, SendAgain);
     }
 
     private MotionPlace OnAgenda(Submission sent, MeetingView meeting, AgendaItem item, string source)
@@ -41,7 +42,7 @@ internal sealed class MotionPlaces(ThreadView thread, DocketView docket, IReadOn
         else if (posted?.MotionOf(source) is { } copy && copy.Version < version)
             notes.Add(FormattableString.Invariant($"The posted agenda shows version {copy.Version} until it is posted again."));
         if (PostedSince(sent) is { } missed && missed.Starts < plan.Starts)
-            notes.AddRange($"The agenda of {Pacific.Date(missed.Starts)} is already posted, so it waits for this one.", AlsoOn(missed));
+            notes.AddRange($"The agenda of {California.Date(missed.Starts)} is already posted, so it waits for this one.", AlsoOn(missed));
         return Place(sent, $"On {Where(plan, item)}", $"/meetings/{meeting.Meeting}", [.. notes, AlreadyAdopted(sent, meeting)]);
     }
 
@@ -50,7 +51,7 @@ internal sealed class MotionPlaces(ThreadView thread, DocketView docket, IReadOn
         var missed = PostedSince(sent);
         var sentence = missed is null
             ? "No meeting is scheduled, so it waits on the docket."
-            : $"The agenda of {Pacific.Date(missed.Starts)} is already posted, so it waits on the docket for the next meeting.";
+            : $"The agenda of {California.Date(missed.Starts)} is already posted, so it waits on the docket for the next meeting.";
         return Place(sent, sentence, null, AlsoOn(missed), AlreadyAdopted(sent, apartFrom: null));
     }
 
@@ -71,7 +72,7 @@ internal sealed class MotionPlaces(ThreadView thread, DocketView docket, IReadOn
     /// <summary>The group's first meeting since the motion was sent that has not ended, if its agenda is posted.</summary>
     private MeetingRow? PostedSince(Submission sent) => schedule.Rows
         .Where(row => row is { Revision: > 0, Stage: not (MeetingStage.Adjourned or MeetingStage.Cancelled) })
-        .Where(row => Pacific.Day(row.Starts) >= Pacific.Day(sent.At)).MinBy(row => row.Starts);
+        .Where(row => California.Day(row.Starts) >= California.Day(sent.At)).MinBy(row => row.Starts);
 
     private string? AlsoOn(MeetingRow? missed)
     {
@@ -90,7 +91,7 @@ internal sealed class MotionPlaces(ThreadView thread, DocketView docket, IReadOn
             from item in OutcomeSteps.ItemsOf(thread, meeting.Plan!)
             from result in ItemResults.Of(meeting.Session!, item)
             where result.Kind == ItemResultKind.Adopted && result.Words == sent.Words
-            select $"This wording was adopted on {Pacific.Date(meeting.Plan!.Starts)}, so the chair can take it off the agenda.";
+            select $"This wording was adopted on {California.Date(meeting.Plan!.Starts)}, so the chair can take it off the agenda.";
         return adopted.FirstOrDefault();
     }
 
@@ -98,7 +99,7 @@ internal sealed class MotionPlaces(ThreadView thread, DocketView docket, IReadOn
         plan.Items.FirstOrDefault(item => item.MotionOf(source) is not null);
 
     private static string Where(MeetingPlan plan, AgendaItem item) =>
-        FormattableString.Invariant($"the agenda of {Pacific.Date(plan.Starts)}, item {plan.NumberOf(item.Item)}");
+        FormattableString.Invariant($"the agenda of {California.Date(plan.Starts)}, item {plan.NumberOf(item.Item)}");
 
     private static MotionPlace Place(Submission sent, string sentence, string? address = null, params IEnumerable<string?> notes) =>
         new(sent.Proposal, sent.Version, sentence, address, [.. notes.OfType<string>()]);

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Shell;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Threads;
@@ -56,7 +56,7 @@ internal static class OutcomeSteps
         var isInForce = result.Kind == ItemResultKind.Adopted && position.InForce is { By: { } by } word
             && by.Meeting == meeting.Meeting && by.Item == item.Item && word.Words == result.Words;
         string?[] notes = [plan.Group == thread.Head!.Group ? Compared(thread, item, result) : null, InForce(position, isInForce)];
-        return new(heading, $"“{result.Words.InWords()}”", $"{Pacific.Date(plan.Starts)}: {CountOf(result)}",
+        return new(heading, $"“{result.Words.InWords()}”", $"{California.Date(plan.Starts)}: {CountOf(result)}",
             $"/meetings/{meeting.Meeting}/record", [.. notes.OfType<string>()]);
     }
 
@@ -66,7 +66,7 @@ internal static class OutcomeSteps
         where word is { IsEntered: true, Standing: ResolutionStanding.Adopted } && word.By!.Group == body
         let note = InForce(position, position.InForce?.Said == word.Said)
         select (word.At, new OutcomeStep(Adopted(word.By!.Name, word.By.Power, word.Words), $"“{word.Words.InWords()}”",
-            $"{Pacific.Date(word.At)}: entered by staff", $"/bills/{head.Bill}", note is null ? [] : [note]));
+            $"{California.Date(word.At)}: entered by staff", $"/bills/{head.Bill}", note is null ? [] : [note]));
 
     private static string? Compared(ThreadView thread, AgendaItem item, ItemResult result)
     {

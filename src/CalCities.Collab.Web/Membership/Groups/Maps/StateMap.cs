@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Cities;
-using CalCities.Collab.Meetings;
+using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Groups;
 
@@ -88,7 +88,7 @@ public sealed record StateMap(
             [
                 .. County.All.Except(counts.Select(count => count.County)).Select(Plain),
                 .. counts.Select(count => new MapArea(
-                    $"{count.County.Name} County: {MeetingWords.Count(count.Cities, "city", "cities")}", count.County.Outline,
+                    $"{count.County.Name} County: {Plural.Of(count.Cities, "city", "cities")}", count.County.Outline,
                     [GroupMarks.HueOf(group)])),
             ],
             [.. counts.Select(count => new MapLabel($"{count.Cities}", count.County.X, count.County.Y))],

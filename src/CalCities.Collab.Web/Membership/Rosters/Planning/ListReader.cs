@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Spreadsheets;
 
 namespace CalCities.Collab.Rosters.Planning;
@@ -39,7 +40,7 @@ internal sealed record ListTable(RosterSheet Sheet, ImmutableArray<string> Kinds
     {
         var (rows, columns) = (Sheet.Rows.Length, Columns);
         var empty = columns.Where((column, at) => column is { Kind: "", Example: "" } && Sheet.Headings[at] != "").ToList();
-        return $"{rows:N0} {(rows == 1 ? "row" : "rows")}: {taken:N0} taken, {rows - taken:N0} skipped. "
+        return $"{Plural.Of(rows, "row")}: {taken:N0} taken, {rows - taken:N0} skipped. "
             + $"Columns taken: {string.Join(", ", columns.Where(column => column.Kind != "").Select(column => column.Name))}."
             + (empty.Count == 0 ? "" : $" Empty columns: {string.Join(", ", empty.Select(column => column.Name))}.");
     }

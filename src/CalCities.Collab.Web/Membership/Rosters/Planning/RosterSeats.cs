@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
 using CalCities.Collab.Spreadsheets;
 
 namespace CalCities.Collab.Rosters.Planning;
@@ -78,13 +77,13 @@ internal sealed class RosterSeats(ImmutableArray<MatchedLine> lines, RosterKnown
             findings.Note("The date of the term is not needed: a seat counts from now until the group’s next term begins.", line.Line);
             return Present;
         }
-        if (day == Pacific.Day(next.Begins))
+        if (day == California.Day(next.Begins))
         {
             findings.Note($"The date is the first day of {next.Name}, so the seat is in that term.", line.Line);
             return Next;
         }
-        var question = new RosterQuestion($"term:{group.Group}:{day:o}", $"Which term of {group.Name} does {Pacific.Date(day)} mean?",
-            [new(Present, "The current term"), new(Next, $"{next.Name}, from {Pacific.Date(next.Begins)}")]);
+        var question = new RosterQuestion($"term:{group.Group}:{day:o}", $"Which term of {group.Name} does {California.Date(day)} mean?",
+            [new(Present, "The current term"), new(Next, $"{next.Name}, from {California.Date(next.Begins)}")]);
         return findings.Ask(question, line.Line);
     }
 
