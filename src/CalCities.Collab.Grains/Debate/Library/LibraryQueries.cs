@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json;
 using CalCities.Collab.Kernel;
@@ -33,7 +32,7 @@ public sealed class LibraryQueries
     /// <summary>Editions never change, and a room cites the same one on every page. This many take 30 MB at most.</summary>
     private const int MaxKept = 50;
 
-    private readonly ConcurrentDictionary<(DocumentId, int), Edition> kept = new();
+    private readonly BoundedCache editions = new(MaxKept);
     private readonly IHubDatabase database;
 
     internal LibraryQueries(IHubDatabase database) => this.database = database;
@@ -55,15 +54,14 @@ public sealed class LibraryQueries
 
     public async Task<Edition?> Find(DocumentId document, int number)
     {
-        if (kept.TryGetValue((document, number), out var known))
+        if (editions.Get<Edition>((document, number)) is { } known)
             return known;
         var (head, chapters) = await database.Read(connection => connection.QuerySingleOrDefaultAsync<(string?, string)>(
             "select head, chapters from editions where document = @id and number = @number", new { id = document.Value, number }));
         if (head is null)
             return null;
-        if (kept.Count >= MaxKept)
-            kept.Clear();
-        return kept[(document, number)] = new(document, Read<EditionHead>(head), Read<ImmutableArray<EditionChapter>>(chapters));
+        var edition = new Edition(document, Read<EditionHead>(head), Read<ImmutableArray<EditionChapter>>(chapters));
+        return editions.Set((document, number), edition);
     }
 
     public async Task<Passage?> Find(ParagraphAddress address) =>

@@ -8,21 +8,20 @@ internal sealed class ViewCache(IEventStore store, Kinds kinds, long maxEvents =
     /// <summary>Views grow with their streams, so the limit counts folded events. The largest meeting fits beside many threads.</summary>
     public const long MaxEvents = 50_000;
 
-    private readonly Dictionary<(StreamId, Type), LinkedListNode<Cached>> byStream = [];
-    private readonly LinkedList<Cached> oldestFirst = [];
-    private long events;
+    private readonly BoundedCache cache = new(maxEvents);
 
     public async ValueTask<TView> After<TView, TEvent>(Recorded<TEvent> recorded, CancellationToken cancel)
         where TView : class, IView<TView, TEvent>
         where TEvent : class
     {
         var key = (recorded.Stream, typeof(TView));
+        var cached = cache.Get<Cached>(key);
         // A slice can have several classes of rules, and each asks for the same event's view.
-        if (byStream.GetValueOrDefault(key)?.Value is { } same && same.Version == recorded.Version)
-            return (TView)same.View;
+        if (cached?.Version == recorded.Version)
+            return (TView)cached.View;
 
         // A run of events is given again after a failed write, and then the cached view is too new.
-        var (view, version) = Take(key) is { } cached && cached.Version < recorded.Version
+        var (view, version) = cached is not null && cached.Version < recorded.Version
             ? ((TView)cached.View, cached.Version)
             : (TView.Blank(recorded.Stream), 0L);
         while (version < recorded.Version - 1)
@@ -36,26 +35,10 @@ internal sealed class ViewCache(IEventStore store, Kinds kinds, long maxEvents =
         }
 
         view = TView.Fold(view, recorded);
-        Add(new(key, view, recorded.Version));
+        // A stream beyond the limit takes the whole cache. Otherwise each of its events would fold it from the start.
+        cache.Set(key, new Cached(view, recorded.Version), Math.Min(recorded.Version, maxEvents));
         return view;
     }
 
-    private Cached? Take((StreamId, Type) key)
-    {
-        if (!byStream.Remove(key, out var node))
-            return null;
-        oldestFirst.Remove(node);
-        events -= node.Value.Version;
-        return node.Value;
-    }
-
-    private void Add(Cached cached)
-    {
-        events += cached.Version;
-        while (events > maxEvents && oldestFirst.First is { } oldest)
-            Take(oldest.Value.Key);
-        byStream[cached.Key] = oldestFirst.AddLast(cached);
-    }
-
-    private sealed record Cached((StreamId, Type) Key, object View, long Version);
+    private sealed record Cached(object View, long Version);
 }

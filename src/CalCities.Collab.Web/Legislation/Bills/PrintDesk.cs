@@ -1,12 +1,12 @@
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.SignIn;
-using Microsoft.Extensions.Caching.Memory;
 
 namespace CalCities.Collab.Bills;
 
 /// <summary>Lays prints of a bill side by side for whoever reads them: a comparison is made once a host and kept while it is asked for.</summary>
-internal sealed class PrintDesk(FileStore files) : IDisposable
+internal sealed class PrintDesk(FileStore files)
 {
     /// <summary>Characters: some hundred comparisons of common bills, or a dozen of 200 pages; 100 MB at most.</summary>
     private const long MaxKept = 50_000_000;
@@ -14,10 +14,7 @@ internal sealed class PrintDesk(FileStore files) : IDisposable
     /// <summary>What an entry costs beside its words, in characters.</summary>
     private const long Overhead = 200;
 
-    private readonly MemoryCache kept = new(new MemoryCacheOptions { SizeLimit = MaxKept });
-
-    /// <summary>A long bill takes a processor for a second; the others wait rather than take them all.</summary>
-    private readonly SemaphoreSlim turn = new(1, 1);
+    private readonly BoundedCache cache = new(MaxKept);
 
     /// <summary>Two kept texts by their hashes; null when one isn't there.</summary>
     public Task<PrintComparison?> Compare(string before, string now, CancellationToken cancel) =>
@@ -37,35 +34,16 @@ internal sealed class PrintDesk(FileStore files) : IDisposable
         return seen.View is { Number: not null } view ? view : null;
     }
 
-    public void Dispose()
-    {
-        kept.Dispose();
-        turn.Dispose();
-    }
-
-    private async Task<T?> Once<T>(
+    private Task<T?> Once<T>(
         string before, string now, Func<BillText, BillText, T?> make, Func<T, long> size, CancellationToken cancel) where T : class
     {
         var key = (typeof(T), before, now);
-        if (kept.TryGetValue(key, out T? found))
-            return found;
-        await turn.WaitAsync(cancel);
-        try
+        return cache.GetOrMake<T>(key, async () =>
         {
-            if (kept.TryGetValue(key, out T? meanwhile))
-                return meanwhile;
             if (await files.ReadBillText(before, cancel) is not { } old || await files.ReadBillText(now, cancel) is not { } current)
                 return null;
-            var made = await Task.Run(() => make(old, current), cancel);
-            return kept.Set(key, made, new MemoryCacheEntryOptions
-            {
-                Size = Overhead + (made is null ? 0 : size(made)),
-                SlidingExpiration = TimeSpan.FromHours(6),
-            });
-        }
-        finally
-        {
-            turn.Release();
-        }
+            var made = make(old, current);
+            return cache.Set(key, made, Overhead + (made is null ? 0 : size(made)));
+        }, cancel);
     }
 }

@@ -33,7 +33,7 @@ public sealed partial class LiveTopics
     private static readonly TimeSpan StopWithin = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<object, Topic> topics = new();
-    private int resting;
+    private readonly List<Topic> resting = [];
 
     internal LiveTopics(ILiveSource source, TimeProvider clock, ILogger<LiveTopics> logger) =>
         (Source, Clock, Logger) = (source, clock, logger);
@@ -128,12 +128,23 @@ public sealed partial class LiveTopics
 
     internal void Forget(object key, Topic topic) => topics.TryRemove(new KeyValuePair<object, Topic>(key, topic));
 
-    /// <summary>Counts a view that stays without pages, or is watched again; false when there are too many already.</summary>
-    internal bool Rested(int one)
+    /// <summary>Notes a topic that stays without pages. If that makes too many, returns the oldest, for the caller to drop.</summary>
+    internal Topic? StartResting(Topic topic)
     {
-        if (Interlocked.Add(ref resting, one) <= MaxResting || one < 0)
-            return true;
-        Interlocked.Decrement(ref resting);
-        return false;
+        lock (resting)
+        {
+            resting.Add(topic);
+            if (resting.Count <= MaxResting)
+                return null;
+            var oldest = resting[0];
+            resting.RemoveAt(0);
+            return oldest;
+        }
+    }
+
+    internal void StopResting(Topic topic)
+    {
+        lock (resting)
+            resting.Remove(topic);
     }
 }

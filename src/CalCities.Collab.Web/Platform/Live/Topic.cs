@@ -106,7 +106,7 @@ internal abstract class Topic
             if (dropped)
                 return false;
             if (resting)
-                Topics.Rested(-1);
+                Topics.StopResting(this);
             resting = false;
             watchers.Add(watcher);
             idle.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
@@ -125,19 +125,20 @@ internal abstract class Topic
 
     public virtual void Leave(IWatcher watcher)
     {
+        var toDrop = this;
         lock (Gate)
         {
             if (!watchers.Remove(watcher) || watchers.Count > 0 || dropped)
                 return;
-            if (IsWorthKeeping && Topics.Rested(+1))
+            if (IsWorthKeeping)
             {
                 resting = true;
                 idle.Change(KeepUnwatched, Timeout.InfiniteTimeSpan);
-                return;
+                toDrop = Topics.StartResting(this);
             }
         }
 
-        Drop(evenIfWatched: false);
+        toDrop?.Drop(evenIfWatched: false);
     }
 
     /// <summary>Stops following whoever watches; completes when the other side knows.</summary>
@@ -199,7 +200,7 @@ internal abstract class Topic
                 return;
             dropped = true;
             if (resting)
-                Topics.Rested(-1);
+                Topics.StopResting(this);
         }
 
         Topics.Forget(key, this);

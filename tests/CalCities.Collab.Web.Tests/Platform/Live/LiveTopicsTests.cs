@@ -216,7 +216,7 @@ public sealed class LiveTopicsTests
     }
 
     [Fact]
-    public async Task No_more_than_two_thousand_views_rest_without_a_page()
+    public async Task When_two_thousand_views_rest_without_a_page_a_new_one_replaces_the_oldest()
     {
         var me = log.Join("eq-chair");
         await using var keepsTheMember = await Watch(me);
@@ -224,10 +224,17 @@ public sealed class LiveTopicsTests
         {
             var group = new GroupId($"g{i}");
             log.Of<GroupEvent>(group.Stream).Append(me, new GroupEvent.Founded("A", GroupKind.Caucus, ""));
-            await (await log.Topics.Watch(group, me, new Steps().Take, cancel: TestContext.Current.CancellationToken)).DisposeAsync();
+            await Visit(group);
         }
 
         await Until(() => log.Topics.Count == LiveTopics.MaxResting + 2);
+        var (oldest, newest) = (new GroupId("g0"), new GroupId($"g{LiveTopics.MaxResting}"));
+        await Visit(newest);
+        await Visit(oldest);
+        Assert.Equal((1, 2), (log.Of<GroupEvent>(newest.Stream).Reads, log.Of<GroupEvent>(oldest.Stream).Reads));
+
+        async Task Visit(GroupId group) =>
+            await (await log.Topics.Watch(group, me, new Steps().Take, cancel: TestContext.Current.CancellationToken)).DisposeAsync();
     }
 
     [Fact]

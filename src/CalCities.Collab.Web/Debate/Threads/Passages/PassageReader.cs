@@ -1,6 +1,6 @@
 using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
-using Microsoft.Extensions.Caching.Memory;
 
 namespace CalCities.Collab.Threads;
 
@@ -8,15 +8,12 @@ namespace CalCities.Collab.Threads;
 public sealed record QuotedPassage(string Words, string Source, string Address, PassageStatus Status);
 
 /// <summary>Reads quoted passages from their bills' texts: once a host, and again when the bill has new texts.</summary>
-internal sealed class PassageReader(FileStore files) : IDisposable
+internal sealed class PassageReader(FileStore files)
 {
     /// <summary>Characters: some hundred common bills, or twenty of 200 pages.</summary>
     private const long MaxCached = 20_000_000;
 
-    private readonly MemoryCache cache = new(new MemoryCacheOptions { SizeLimit = MaxCached });
-
-    /// <summary>Comparing a long bill takes a processor for a second; the others wait rather than take them all.</summary>
-    private readonly SemaphoreSlim turn = new(1, 1);
+    private readonly BoundedCache cache = new(MaxCached);
 
     /// <summary>Null if the text is not there, or has no words at that place.</summary>
     public Task<QuotedPassage?> Read(Passage passage, BillView bill, CancellationToken cancel)
@@ -40,12 +37,6 @@ internal sealed class PassageReader(FileStore files) : IDisposable
     public Task<PassageChange?> Follow(Passage passage, string hash, CancellationToken cancel) =>
         InTurn(("change", passage, hash), () => Change(passage, hash), cancel);
 
-    public void Dispose()
-    {
-        cache.Dispose();
-        turn.Dispose();
-    }
-
     private async Task<PassageChange?> Change(Passage passage, string hash)
     {
         if (await Text(passage.Text) is not { } before || before.WholeWords(passage.Start, passage.Length) is not { } stretch)
@@ -55,7 +46,7 @@ internal sealed class PassageReader(FileStore files) : IDisposable
         if (await Text(hash) is not { } now)
             return null;
         var tracker = cache.Get<PassageTracker>((passage.Text, hash))
-            ?? Remember((passage.Text, hash), new PassageTracker(before, now), before.Length + now.Length);
+            ?? cache.Set((passage.Text, hash), new PassageTracker(before, now), before.Length + now.Length);
         return tracker.Follow(stretch);
     }
 
@@ -66,25 +57,10 @@ internal sealed class PassageReader(FileStore files) : IDisposable
         if (await files.ReadBillText(hash, CancellationToken.None) is not { } text)
             return null;
         var paragraphs = new BillParagraphs(text);
-        return Remember(hash, paragraphs, 2L * paragraphs.Length);
+        return cache.Set(hash, paragraphs, 2L * paragraphs.Length);
     }
 
     /// <summary>That there is no answer is remembered too, so that a made-up place doesn't make every page wait for its turn.</summary>
-    private async Task<T?> InTurn<T>(object key, Func<Task<T?>> make, CancellationToken cancel) where T : class
-    {
-        if (cache.TryGetValue(key, out T? known))
-            return known;
-        await turn.WaitAsync(cancel);
-        try
-        {
-            return cache.TryGetValue(key, out T? meanwhile) ? meanwhile : Remember(key, await Task.Run(make, cancel), Passage.MaxLength);
-        }
-        finally
-        {
-            turn.Release();
-        }
-    }
-
-    private T Remember<T>(object key, T value, long size) =>
-        cache.Set(key, value, new MemoryCacheEntryOptions { Size = size, SlidingExpiration = TimeSpan.FromHours(6) });
+    private Task<T?> InTurn<T>(object key, Func<Task<T?>> make, CancellationToken cancel) where T : class =>
+        cache.GetOrMake<T>(key, async () => cache.Set(key, await make(), Passage.MaxLength), cancel);
 }

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Papers;
-using Microsoft.Extensions.Caching.Memory;
 
 namespace CalCities.Collab.Meetings;
 
@@ -20,7 +19,7 @@ internal sealed class PacketPress(FileStore files) : IDisposable
 
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(30);
 
-    private readonly MemoryCache cache = new(new MemoryCacheOptions { SizeLimit = MaxCachedBytes, CompactionPercentage = 0.5 });
+    private readonly BoundedCache cache = new(MaxCachedBytes);
 
     /// <summary>One packet at a time for the public and one for members, so that the public can't keep members waiting.</summary>
     private readonly SemaphoreSlim publicTurn = new(1, 1), membersTurn = new(1, 1);
@@ -39,8 +38,7 @@ internal sealed class PacketPress(FileStore files) : IDisposable
             if (Cached() is { } meanwhile)
                 return meanwhile;
             var pdf = await Make(packet, fonts);
-            var kept = new MemoryCacheEntryOptions { Size = pdf.Length, SlidingExpiration = TimeSpan.FromHours(6) };
-            return cache.Set(key, new Made(fingerprint, pdf), kept).Pdf;
+            return cache.Set(key, new Made(fingerprint, pdf), pdf.Length).Pdf;
         }
         finally
         {
@@ -52,7 +50,6 @@ internal sealed class PacketPress(FileStore files) : IDisposable
 
     public void Dispose()
     {
-        cache.Dispose();
         publicTurn.Dispose();
         membersTurn.Dispose();
     }

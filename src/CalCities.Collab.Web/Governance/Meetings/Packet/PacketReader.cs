@@ -6,17 +6,16 @@ using CalCities.Collab.Live;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Referrals;
-using Microsoft.Extensions.Caching.Memory;
 
 namespace CalCities.Collab.Meetings;
 
 /// <summary>Gathers what a packet holds. Every view is read through its sight, as the public or as the member who asks.</summary>
-internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, FileStore files, MailLinks links) : IDisposable
+internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, FileStore files, MailLinks links)
 {
     /// <summary>More bills than a session's agendas have. A digest is short, and the text that it is read from is not.</summary>
     private const int MaxDigests = 2_000;
 
-    private readonly MemoryCache digests = new(new MemoryCacheOptions { SizeLimit = MaxDigests });
+    private readonly BoundedCache digests = new(MaxDigests);
 
     /// <summary>The last posted agenda with its public files, the approved briefs and the Legislature's digests.</summary>
     public async Task<Packet> ForThePublic(MeetingId id, MeetingFact meeting, CancellationToken cancel)
@@ -55,8 +54,6 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         return new(view.Meeting, IsPublic: false, $"Members’ packet: {plan.Title}", $"For members · {FootOf(plan.GroupName, plan.Starts)}",
             opening, posted is null ? AgendaPaper.Draft(plan) : AgendaPaper.Posted(posted), [.. items], links.Origin ?? "");
     }
-
-    public void Dispose() => digests.Dispose();
 
     private static bool HasMore(PacketItem item) => !item.Sections.IsEmpty || !item.Files.IsEmpty || !item.Links.IsEmpty;
 
@@ -119,11 +116,8 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         return bill.Subject.Length == 0 ? null : new(heading, [$"No summary is available. Its subject is: {bill.Subject}"]);
     }
 
-    private Task<string?> Digest(string text, CancellationToken cancel) => digests.GetOrCreateAsync(text, async entry =>
-    {
-        entry.Size = 1;
-        return ShortDigest.Of((await files.ReadBillText(text, cancel))?.Digest ?? []);
-    });
+    private async Task<string?> Digest(string text, CancellationToken cancel) =>
+        digests.Get<string>(text) ?? digests.Set(text, ShortDigest.Of((await files.ReadBillText(text, cancel))?.Digest ?? []));
 
     /// <summary>Every member reads the same views, and the public none. Comments are left out, since their readers differ.</summary>
     private async Task<PacketSection?> Views(BillId bill, Viewer? viewer, CancellationToken cancel)
