@@ -13,13 +13,9 @@ public sealed record AlertRow(BillId Bill, int Alert, string Number, string Ask,
 public sealed record AlertList(ImmutableArray<AlertRow> Rows);
 
 /// <summary>What members are asked to do, from the Alerts index; each may ask for their own.</summary>
-public sealed class AlertQueries
+public sealed class AlertQueries(IHubDatabase database)
 {
     private const int MaxRows = 100;
-
-    private readonly IHubDatabase database;
-
-    internal AlertQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>Told when this member is asked something, answers it, or need not any more.</summary>
     public static string TopicOf(MemberId member) => $"alerts/{member}";

@@ -29,17 +29,13 @@ public sealed record SampleRow(BillId Bill, string Number, Position Position);
 public sealed record SampleList(ImmutableArray<SampleRow> Rows);
 
 /// <summary>Lists of letters, from the Letters index. What was sent every member may read; a city's drafts its own officials alone.</summary>
-public sealed class LetterQueries
+public sealed class LetterQueries(IHubDatabase database)
 {
     /// <summary>Told when staff have written a sample.</summary>
     public const string TopicOfSamples = "letters/samples";
 
     /// <summary>Every member city to every committee on its way, twice over.</summary>
     private const int MaxRows = 10_000;
-
-    private readonly IHubDatabase database;
-
-    internal LetterQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>Told when a letter on this measure was sent, or was not after all.</summary>
     public static string TopicOf(BillId bill) => $"letters/bill/{bill}";

@@ -8,12 +8,8 @@ namespace CalCities.Collab.Today;
 public sealed record SetupCounts(long Staff, long Invited, long Waiting, long Threads);
 
 /// <summary>How far a new hub has come, in counts alone.</summary>
-public sealed class SetupQueries
+public sealed class SetupQueries(IHubDatabase database)
 {
-    private readonly IHubDatabase database;
-
-    internal SetupQueries(IHubDatabase database) => this.database = database;
-
     public Task<SetupCounts> Counts() => database.Read(async connection =>
     {
         var (staff, invited, waiting, threads) = await connection.QuerySingleAsync<(long, long, long, long)>(

@@ -19,14 +19,10 @@ public sealed record ConversationList(CityId City, ImmutableArray<ConversationRo
 }
 
 /// <summary>The record of conversations, from the Conversations index. Uncut: pages watch it through <see cref="ConversationList.For"/>.</summary>
-public sealed class ConversationQueries
+public sealed class ConversationQueries(IHubDatabase database)
 {
     /// <summary>A session's bills times a council; older ones are in the record's export.</summary>
     public const int MaxRows = 500;
-
-    private readonly IHubDatabase database;
-
-    internal ConversationQueries(IHubDatabase database) => this.database = database;
 
     public static string TopicOf(CityId city) => $"conversations/{city}";
 

@@ -27,15 +27,12 @@ public sealed record Edition(DocumentId Document, EditionHead Head, ImmutableArr
 public sealed record Passage(ParagraphAddress Address, EditionHead Edition, string Chapter, string Words);
 
 /// <summary>The library, from its index; anyone may read it.</summary>
-public sealed class LibraryQueries
+public sealed class LibraryQueries(IHubDatabase database)
 {
     /// <summary>Editions never change, and a room cites the same one on every page. This many take 30 MB at most.</summary>
     private const int MaxKept = 50;
 
     private readonly BoundedCache editions = new(MaxKept);
-    private readonly IHubDatabase database;
-
-    internal LibraryQueries(IHubDatabase database) => this.database = database;
 
     public async Task<ImmutableArray<DocumentRow>> All()
     {

@@ -11,16 +11,12 @@ namespace CalCities.Collab.Threads;
 public sealed record ThreadListPage(ImmutableArray<ThreadRow> Rows, long? Next);
 
 /// <summary>All threads page by page, from the Threads index, for programs: each page holds only what its viewer may know of.</summary>
-public sealed class ThreadListQueries
+public sealed class ThreadListQueries(IHubDatabase database)
 {
     public const int MaxPageSize = 100;
 
     /// <summary>Rows read at once; of a list that is mostly others' many are passed over.</summary>
     private const int Batch = 200;
-
-    private readonly IHubDatabase database;
-
-    internal ThreadListQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>The next threads below a place in the list (null: from its start), of a group or on a bill where one is given.</summary>
     public async Task<ThreadListPage> After(Viewer viewer, long? place, int size, GroupId? group, BillId? bill, CancellationToken cancel = default)

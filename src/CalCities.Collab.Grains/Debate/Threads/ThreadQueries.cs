@@ -56,7 +56,7 @@ public sealed record MentionList(ImmutableArray<MentionRow> Rows)
 public sealed record Mentionable(MemberId Member, string Name);
 
 /// <summary>Lists of threads, from the Threads index. They are uncut: pages watch them through <see cref="ThreadList.For"/>.</summary>
-public sealed class ThreadQueries
+public sealed class ThreadQueries(IHubDatabase database)
 {
     /// <summary>What one looks through; older threads are found by their bill or group.</summary>
     public const int MaxRows = 200;
@@ -78,10 +78,6 @@ public sealed class ThreadQueries
 
     /// <summary>Told when any thread has moved.</summary>
     public const string TopicOfAll = "threads/all";
-
-    private readonly IHubDatabase database;
-
-    internal ThreadQueries(IHubDatabase database) => this.database = database;
 
     public static string TopicOf(BillId bill) => $"threads/bill/{bill}";
     public static string TopicOf(GroupId group) => $"threads/group/{group}";

@@ -7,12 +7,8 @@ namespace CalCities.Collab.Conferences;
 public sealed record ConferenceRow(ConferenceId Conference, string Title);
 
 /// <summary>Conferences, from their index. Anyone may read them.</summary>
-public sealed class ConferenceQueries
+public sealed class ConferenceQueries(IHubDatabase database)
 {
-    private readonly IHubDatabase database;
-
-    internal ConferenceQueries(IHubDatabase database) => this.database = database;
-
     /// <summary>The latest fifty, the latest first.</summary>
     public Task<ImmutableArray<ConferenceRow>> All(CancellationToken cancel = default) => database.Read(async db =>
     {

@@ -19,12 +19,8 @@ public sealed record ElectionRow(ElectionId Election, string Title, ElectionStag
 public sealed record ElectionList(ImmutableArray<ElectionRow> Rows);
 
 /// <summary>Elections, from their index. Every member may read them.</summary>
-public sealed class ElectionQueries
+public sealed class ElectionQueries(IHubDatabase database)
 {
-    private readonly IHubDatabase database;
-
-    internal ElectionQueries(IHubDatabase database) => this.database = database;
-
     public static string TopicOf(GroupId group) => $"elections/{group}";
 
     /// <summary>The latest fifty, the latest first.</summary>

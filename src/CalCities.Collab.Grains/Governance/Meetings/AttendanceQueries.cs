@@ -13,12 +13,8 @@ public sealed record AttendanceTerm(long Id, string? Name, int Meetings);
 public sealed record AttendanceRow(MemberId Member, int Attended, int ByAlternate, int Excused, int Absent);
 
 /// <summary>Attendance over a term, from the Attendance index. It is for those who may see the group's meetings.</summary>
-public sealed class AttendanceQueries
+public sealed class AttendanceQueries(IHubDatabase database)
 {
-    private readonly IHubDatabase database;
-
-    internal AttendanceQueries(IHubDatabase database) => this.database = database;
-
     /// <summary>Told when a meeting of the group adjourns, an excuse for one changes afterward, or a term begins.</summary>
     public static string TopicOf(GroupId group) => $"attendance/{group.Value}";
 

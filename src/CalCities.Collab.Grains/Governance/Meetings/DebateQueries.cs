@@ -16,14 +16,10 @@ public enum MotionReached
 }
 
 /// <summary>Which streams to read for a debate's outcome and for an agenda's briefs, from the Debates index.</summary>
-public sealed class DebateQueries
+public sealed class DebateQueries(IHubDatabase database)
 {
     /// <summary>More meetings than a committee and the Board spend on one bill.</summary>
     private const int MaxMeetings = 24;
-
-    private readonly IHubDatabase database;
-
-    internal DebateQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>Told when a thread's motions move, a vote on its subject is closed or voided, or its bill ends.</summary>
     public static string TopicOf(BillId? bill, ThreadId thread) => $"debates/{SubjectOf(bill, thread)}";

@@ -54,7 +54,7 @@ public sealed record MeetingList(ImmutableArray<MeetingRow> Rows)
 }
 
 /// <summary>Lists of meetings, from the Meetings index; every signed-in person may read them.</summary>
-public sealed class MeetingQueries : IAttendance
+public sealed class MeetingQueries(IHubDatabase database) : IAttendance
 {
     /// <summary>The name of the index that these queries read.</summary>
     public const string Index = "meetings";
@@ -64,10 +64,6 @@ public sealed class MeetingQueries : IAttendance
 
     /// <summary>Every group's meetings for a year ahead, and those of the last year or two.</summary>
     private const int MaxRows = 1_200;
-
-    private readonly IHubDatabase database;
-
-    internal MeetingQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>Told when a meeting of this group is.</summary>
     public static string TopicOf(GroupId group) => $"meetings/group/{group.Value}";

@@ -11,14 +11,10 @@ namespace CalCities.Collab.Referrals;
 public sealed record ReferralList(ImmutableArray<BillId> Bills);
 
 /// <summary>Lists from the Referrals index; every signed-in person may read them.</summary>
-public sealed class ReferralQueries
+public sealed class ReferralQueries(IHubDatabase database)
 {
     /// <summary>More than a committee takes up in a session.</summary>
     private const int MaxRows = 200;
-
-    private readonly IHubDatabase database;
-
-    internal ReferralQueries(IHubDatabase database) => this.database = database;
 
     public static string TopicOf(GroupId group) => $"referrals/group/{group}";
 

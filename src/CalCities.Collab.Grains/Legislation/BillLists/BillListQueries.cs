@@ -12,7 +12,7 @@ namespace CalCities.Collab.BillLists;
 public sealed record BillListRow(BillListHead Head, ImmutableArray<BillId> Bills);
 
 /// <summary>The lists that a person has, from the index. A list's notes are read through <see cref="BillListSight"/>.</summary>
-public sealed class BillListQueries
+public sealed class BillListQueries(IHubDatabase database)
 {
     public const string Index = "bill-lists";
 
@@ -21,10 +21,6 @@ public sealed class BillListQueries
 
     /// <summary>More than a menu can hold. A person's own lists come first.</summary>
     public const int MaxRows = 300;
-
-    private readonly IHubDatabase database;
-
-    internal BillListQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>The lists that someone has now, by name, without the deleted ones.</summary>
     public Task<ImmutableArray<BillListRow>> Of(Viewer viewer, CancellationToken cancel = default) =>

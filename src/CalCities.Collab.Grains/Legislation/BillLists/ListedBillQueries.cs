@@ -6,16 +6,12 @@ using Dapper;
 namespace CalCities.Collab.BillLists;
 
 /// <summary>Looks up bills to put on a list.</summary>
-public sealed class ListedBillQueries
+public sealed class ListedBillQueries(IHubDatabase database)
 {
     private const string Select = "select bill, subject, authors from bills";
 
     /// <summary>Parameters of one statement.</summary>
     private const int AtOnce = 500;
-
-    private readonly IHubDatabase database;
-
-    internal ListedBillQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>The bills of every kind and session that have one of these numbers.</summary>
     public async Task<ImmutableArray<BillOutline>> WithNumbers(IEnumerable<int> numbers, CancellationToken cancel = default)

@@ -45,16 +45,12 @@ public sealed record BillMove(long Position, DateOnly Day);
 public sealed record BillMoves(ImmutableDictionary<BillId, BillMove> Latest);
 
 /// <summary>Which bills have moved; every signed-in person may read it.</summary>
-public sealed class BillMoveQueries
+public sealed class BillMoveQueries(IHubDatabase database)
 {
     public const string Topic = $"{BillMoveIndex.IndexName}/{BillMoveIndex.Key}";
 
     /// <summary>Ten sessions' bills, the latest moves first.</summary>
     private const int MaxRows = 50_000;
-
-    private readonly IHubDatabase database;
-
-    internal BillMoveQueries(IHubDatabase database) => this.database = database;
 
     public async Task<BillMoves> Since(DateOnly day, CancellationToken cancel = default)
     {

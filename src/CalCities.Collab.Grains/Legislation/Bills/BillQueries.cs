@@ -57,7 +57,7 @@ public sealed record FoundBills(ImmutableArray<BillRow> Rows, int Total)
 internal sealed record ObservedBill(long Version, DateTime AsOf, string? Fingerprint);
 
 /// <summary>Lists of bills, from the index.</summary>
-public sealed class BillQueries
+public sealed class BillQueries(IHubDatabase database)
 {
     public const int PageSize = 50;
 
@@ -71,10 +71,7 @@ public sealed class BillQueries
     /// <summary>A list that a page shows is shorter by far.</summary>
     private const int MaxNamed = 1_000;
 
-    private readonly IHubDatabase database;
-    private readonly SearchQueries searches;
-
-    internal BillQueries(IHubDatabase database) => (this.database, searches) = (database, new(database));
+    private readonly SearchQueries searches = new(database);
 
     public async Task<FoundBills> Find(BillSearch search, CancellationToken cancel = default)
     {

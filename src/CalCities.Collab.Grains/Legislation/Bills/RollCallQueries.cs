@@ -17,7 +17,7 @@ public sealed record ListedRollCall(
 }
 
 /// <summary>Roll calls across bills, from their index. They are public.</summary>
-public sealed class RollCallQueries
+public sealed class RollCallQueries(IHubDatabase database)
 {
     public const string Topic = "roll-calls/all";
 
@@ -25,10 +25,6 @@ public sealed class RollCallQueries
     private const string InSession = "r.bill >= @years and r.bill < @until";
 
     private const string WithPosition = "r.bill in (select bill from position_periods where position is not null)";
-
-    private readonly IHubDatabase database;
-
-    internal RollCallQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>All of a session's, the latest first: some twenty thousand.</summary>
     public Task<ImmutableArray<ListedRollCall>> Of(string years, CancellationToken cancel = default) => List(InSession, years, cancel);

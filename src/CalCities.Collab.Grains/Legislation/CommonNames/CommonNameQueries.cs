@@ -6,13 +6,10 @@ using Dapper;
 namespace CalCities.Collab.CommonNames;
 
 /// <summary>The common names that searches use. It reads their short stream itself, so a change counts as soon as it is saved.</summary>
-public sealed class CommonNameQueries
+public sealed class CommonNameQueries(IHubDatabase database)
 {
-    private readonly IHubDatabase database;
     private readonly Lock gate = new();
     private volatile Known known = new(0, CommonNameList.Unchanged);
-
-    internal CommonNameQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>The very same array until staff change something. It costs one lookup in the log's key.</summary>
     public async Task<ImmutableArray<CommonName>> All(CancellationToken cancel = default)

@@ -45,7 +45,7 @@ public sealed record HearingList(ImmutableArray<HearingRow> Rows);
 internal sealed record KnownHearing(long Version, string? Mark, ImmutableHashSet<string> Listed);
 
 /// <summary>Lists of hearings, from the Hearings index; every signed-in person may read them.</summary>
-public sealed class HearingQueries
+public sealed class HearingQueries(IHubDatabase database)
 {
     /// <summary>Told when anything is said of any hearing.</summary>
     public const string TopicOfAll = $"hearings/{HearingIndex.AnyHearing}";
@@ -55,10 +55,6 @@ public sealed class HearingQueries
 
     /// <summary>A month has some 250 hearings; a bill sees a dozen.</summary>
     private const int MaxRows = 500;
-
-    private readonly IHubDatabase database;
-
-    internal HearingQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>Told when anything is said of a hearing that has this bill.</summary>
     public static string TopicOf(BillId bill) => $"hearings/bill/{bill}";

@@ -6,12 +6,8 @@ using Dapper;
 namespace CalCities.Collab.Positions;
 
 /// <summary>The league's positions across bills, from their index. Every member may read them.</summary>
-public sealed class PositionQueries
+public sealed class PositionQueries(IHubDatabase database)
 {
-    private readonly IHubDatabase database;
-
-    internal PositionQueries(IHubDatabase database) => this.database = database;
-
     /// <summary>Which position was in force when on each of a session's bills, the oldest first.</summary>
     public Task<ILookup<BillId, PositionPeriod>> Periods(string years, CancellationToken cancel = default) => database.Read(async db =>
     {

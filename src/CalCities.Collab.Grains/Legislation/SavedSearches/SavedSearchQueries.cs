@@ -9,13 +9,9 @@ namespace CalCities.Collab.SavedSearches;
 public sealed record SavedSearchRow(SavedSearchesId Owner, int Number, string Text, long Saved);
 
 /// <summary>For the hub's own checks. It reads everyone's searches, so no page may show its results.</summary>
-public sealed class SavedSearchQueries
+public sealed class SavedSearchQueries(IHubDatabase database)
 {
     public const string Index = "saved-searches";
-
-    private readonly IHubDatabase database;
-
-    internal SavedSearchQueries(IHubDatabase database) => this.database = database;
 
     public Task<bool> HasAny(CancellationToken cancel) => database.Read(
         async connection => await connection.ExecuteScalarAsync<long?>("select saved from saved_searches limit 1") > 0, cancel);

@@ -11,7 +11,7 @@ using Dapper;
 namespace CalCities.Collab.Search;
 
 /// <summary>The one search: over all that a person may read, or over bills alone.</summary>
-public sealed class SearchQueries
+public sealed class SearchQueries(IHubDatabase database)
 {
     public const int PageSize = 20, MaxSuggestions = 8;
 
@@ -30,10 +30,7 @@ public sealed class SearchQueries
 
     private static readonly Memo<CommonName[], NameTable> NameTables = new();
 
-    private readonly IHubDatabase database;
-    private readonly CommonNameQueries commonNames;
-
-    internal SearchQueries(IHubDatabase database) => (this.database, commonNames) = (database, new(database));
+    private readonly CommonNameQueries commonNames = new(database);
 
     /// <summary>Searches what the reader may read now. Counts, corrections and excerpts rest on nothing else.</summary>
     public async Task<SearchResults> Find(Standing reader, SearchRequest request, CancellationToken cancel = default)

@@ -21,14 +21,10 @@ public sealed record WaitingList(ImmutableArray<WaitingRow> Rows)
 }
 
 /// <summary>Rounds of applications, from their index.</summary>
-public sealed class RoundQueries
+public sealed class RoundQueries(IHubDatabase database)
 {
     /// <summary>Told when an application comes to a desk or leaves it.</summary>
     public const string Topic = "rounds/desks";
-
-    private readonly IHubDatabase database;
-
-    internal RoundQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>For anyone; the latest deadline first.</summary>
     public Task<ImmutableArray<RoundRow>> All() => List("", "");

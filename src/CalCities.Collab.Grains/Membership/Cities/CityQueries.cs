@@ -16,14 +16,10 @@ public sealed record CityRow(CityId City, string Name, string County, GroupId Di
 }
 
 /// <summary>The cities, from the Cities index; every signed-in person may read them.</summary>
-public sealed class CityQueries
+public sealed class CityQueries(IHubDatabase database)
 {
     /// <summary>Told when any city has changed.</summary>
     public const string TopicOfAll = "cities/all";
-
-    private readonly IHubDatabase database;
-
-    internal CityQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>All cities by name; some five hundred.</summary>
     public Task<ImmutableArray<CityRow>> All(CancellationToken cancel = default) => database.Read(async connection =>

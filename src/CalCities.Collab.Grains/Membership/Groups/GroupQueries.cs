@@ -41,17 +41,13 @@ public sealed record RosterRow(MemberId Member, string Office, string? City, Rol
 public sealed record SeatRow(MemberId Member, GroupId Group, string Name, Role Role, Appointer? By);
 
 /// <summary>Lists of groups and of the people in them, from the Groups index; every signed-in person may read them.</summary>
-public sealed class GroupQueries
+public sealed class GroupQueries(IHubDatabase database)
 {
     /// <summary>Told when any group is founded, renamed or has ended.</summary>
     public const string TopicOfAll = "groups/all";
 
     /// <summary>People asked for at once: what one statement names (a body has 5,000 seats at most).</summary>
     private const int MaxNamed = 500;
-
-    private readonly IHubDatabase database;
-
-    internal GroupQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>All groups by kind and name; those that have ended only when asked for.</summary>
     public Task<ImmutableArray<GroupRow>> All(bool withEnded = false) => database.Read(async connection =>

@@ -16,7 +16,7 @@ public sealed record MemberRow(MemberId Member, string? Name, string Office, str
 }
 
 /// <summary>People, from the Members index; every signed-in person may read who is in the league.</summary>
-public sealed class MemberQueries
+public sealed class MemberQueries(IHubDatabase database)
 {
     /// <summary>What one looks through; a longer search has a word more.</summary>
     public const int MaxRows = 100;
@@ -25,10 +25,6 @@ public sealed class MemberQueries
     public const string TopicOfAll = "members/all";
 
     public static string TopicOf(CityId city) => $"members/{city}";
-
-    private readonly IHubDatabase database;
-
-    internal MemberQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>People whose name, office or city hold every word of the text, by city and office; suspended ones only when asked for.</summary>
     public Task<ImmutableArray<MemberRow>> Find(string text, bool withSuspended = false, CancellationToken cancel = default) => database.Read(async connection =>

@@ -12,17 +12,13 @@ namespace CalCities.Collab.Records;
 public sealed record KeptEvent(Recorded<object> Recorded, string Kind, string Body);
 
 /// <summary>Reads the log for exports of the record. It is uncut: whoever asks lets out only what is the person's or the city's own.</summary>
-public sealed class RecordQueries
+public sealed class RecordQueries(IHubDatabase database)
 {
     /// <summary>The name of the index that these queries read.</summary>
     public const string Index = "records";
 
     /// <summary>Events read at once: a post of 10,000 characters is some 40 KB at most.</summary>
     private const int Batch = 100;
-
-    private readonly IHubDatabase database;
-
-    internal RecordQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>The position of the log's last event.</summary>
     public Task<long> Head(CancellationToken cancel = default) => database.Read(connection =>

@@ -9,13 +9,9 @@ namespace CalCities.Collab.Records;
 public sealed record StandingChange(long Position, DateTimeOffset At, string Actor, MemberId Member, string Change);
 
 /// <summary>Changes of standing, from the log, newest first.</summary>
-public sealed class StandingQueries
+public sealed class StandingQueries(IHubDatabase database)
 {
     public const int MaxPage = 1_000;
-
-    private readonly IHubDatabase database;
-
-    internal StandingQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>The changes before a position (null: the newest), of one person or made by them if one is named.</summary>
     public Task<ImmutableArray<StandingChange>> Before(long? position, string? person = null, int count = MaxPage,

@@ -19,14 +19,10 @@ public enum RosterStage
 public sealed record RosterRow(RosterId Id, DateTimeOffset At, MemberId? By, string File, string Plan, int People, int Seats, RosterStage Stage, string? Reason);
 
 /// <summary>Imports of rosters, for staff and admins.</summary>
-public sealed class RosterQueries
+public sealed class RosterQueries(IHubDatabase database)
 {
     /// <summary>What the page lists.</summary>
     public const int MaxRows = 20;
-
-    private readonly IHubDatabase database;
-
-    internal RosterQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>The last imports, the last first.</summary>
     public Task<ImmutableArray<RosterRow>> Last(CancellationToken cancel = default) => Rows("true", MaxRows, cancel);

@@ -17,12 +17,8 @@ public sealed record ArticleRow(ArticleId Id, ArticleText Text, DateTimeOffset P
 }
 
 /// <summary>Articles, the newest first, from the Articles index.</summary>
-public sealed class ArticleQueries
+public sealed class ArticleQueries(IHubDatabase database)
 {
-    private readonly IHubDatabase database;
-
-    internal ArticleQueries(IHubDatabase database) => this.database = database;
-
     /// <summary>For anyone: null unless it is published.</summary>
     public async Task<ArticleRow?> Find(ArticleId id) => id.Stream.IsWellFormed()
         ? (await List("body", "is_public = 1 and id = @id", new { id = id.Value, skip = 0, take = 1 })).SingleOrDefault()

@@ -37,17 +37,13 @@ public enum BriefingNews
 public sealed record BriefingNotice(long Position, BriefingId Briefing, AttendeeId Attendee, BriefingNews News);
 
 /// <summary>Briefings, from their index. Anyone may read the lists, but for a member's own.</summary>
-public sealed class BriefingQueries
+public sealed class BriefingQueries(IHubDatabase database)
 {
     /// <summary>Told when one is announced, changed, ended or called off.</summary>
     public const string Topic = "briefings/all";
 
     /// <summary>Some three years of them.</summary>
     private const int MaxRows = 300;
-
-    private readonly IHubDatabase database;
-
-    internal BriefingQueries(IHubDatabase database) => this.database = database;
 
     public Task<BriefingList> All() => List("", "");
 

@@ -10,7 +10,7 @@ using Dapper;
 namespace CalCities.Collab.Inbox;
 
 /// <summary>A member's notices, before rights are checked: hand them out through <see cref="InboxList.For"/>.</summary>
-public sealed class InboxQueries
+public sealed class InboxQueries(IHubDatabase database)
 {
     /// <summary>Entries on one page of the inbox, for bills and again for everything else.</summary>
     public const int PageSize = 100;
@@ -26,10 +26,6 @@ public sealed class InboxQueries
         """;
 
     private const string IsShown = "i.position = n.position and i.member = @member and i.notice = n.number and n.retracted = 0";
-
-    private readonly IHubDatabase database;
-
-    internal InboxQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>Changes when this member's notices do.</summary>
     public static string TopicOf(MemberId member) => $"inbox/{member.Value}";

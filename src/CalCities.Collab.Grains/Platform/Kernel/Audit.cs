@@ -33,14 +33,10 @@ internal sealed class Audit(IHubDatabase database, TimeProvider clock) : IAudit
 public sealed record AuditEntry(long Id, DateTimeOffset At, string Actor, string Action, string Detail);
 
 /// <summary>Reads the audit, newest first.</summary>
-public sealed class AuditQueries
+public sealed class AuditQueries(IHubDatabase database)
 {
     /// <summary>What a page of it holds at most.</summary>
     public const int MaxPage = 1_000;
-
-    private readonly IHubDatabase database;
-
-    internal AuditQueries(IHubDatabase database) => this.database = database;
 
     /// <summary>The entries before an id (null: the newest), of one actor or action if one is named.</summary>
     public Task<ImmutableArray<AuditEntry>> Before(long? id, string? actor = null, string? action = null, int count = MaxPage,

@@ -1,4 +1,3 @@
-using System.Reflection;
 using CalCities.Collab.Extracts;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Kernel.Log;
@@ -40,9 +39,8 @@ public static class Cluster
         services.AddSingleton<Door>();
         services.AddSingleton<IGuestDoor>(provider => provider.GetRequiredService<Door>());
         services.AddSingleton<IDoor>(provider => provider.GetRequiredService<Door>());
-        // Queries are public for pages, their database isn't: hence the constructor that only this assembly calls.
         foreach (var queries in typeof(Cluster).Assembly.GetTypes().Where(type => type is { IsPublic: true, IsSealed: true } && type.Name.EndsWith("Queries", StringComparison.Ordinal)))
-            services.AddSingleton(queries, provider => Activator.CreateInstance(queries, BindingFlags.Instance | BindingFlags.NonPublic, null, [provider.GetRequiredService<IHubDatabase>()], null)!);
+            services.AddSingleton(queries);
         foreach (var index in IIndex.OfTheHub)
             services.AddSingleton(typeof(IIndex), index);
         foreach (var part in typeof(Cluster).Assembly.GetTypes().Where(type => type is { IsAbstract: false } && typeof(IExtractPart).IsAssignableFrom(type)))

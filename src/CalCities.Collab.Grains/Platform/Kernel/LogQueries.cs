@@ -4,12 +4,8 @@ using Dapper;
 namespace CalCities.Collab.Kernel;
 
 /// <summary>What the log says of itself, without its events.</summary>
-public sealed class LogQueries
+public sealed class LogQueries(IHubDatabase database)
 {
-    private readonly IHubDatabase database;
-
-    internal LogQueries(IHubDatabase database) => this.database = database;
-
     /// <summary>The position of the last event; 0 in an empty log.</summary>
     public Task<long> Head(CancellationToken cancel) =>
         database.Read(connection => connection.ExecuteScalarAsync<long>("select coalesce(max(position), 0) from events"), cancel);

@@ -8,13 +8,9 @@ namespace CalCities.Collab.Kernel;
 public sealed record RefusedCommand(string Policy, string Stream, Refusal Refusal, DateTimeOffset At);
 
 /// <summary>Commands of rules that were refused, newest first.</summary>
-public sealed class RefusedCommandQueries
+public sealed class RefusedCommandQueries(IHubDatabase database)
 {
     public const int MaxRows = 50;
-
-    private readonly IHubDatabase database;
-
-    internal RefusedCommandQueries(IHubDatabase database) => this.database = database;
 
     public Task<ImmutableArray<RefusedCommand>> Latest(CancellationToken cancel = default) => database.Read(async connection =>
     {

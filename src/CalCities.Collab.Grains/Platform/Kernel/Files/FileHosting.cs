@@ -1,6 +1,4 @@
-using CalCities.Collab.Kernel.Log;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 
 namespace CalCities.Collab.Kernel.Files;
 
@@ -9,9 +7,7 @@ internal static class FileHosting
 {
     public static void AddFileStore(this IServiceCollection services)
     {
-        services.AddSingleton(provider => new FileStore(
-            provider.GetRequiredService<IHubDatabase>(), provider.GetRequiredService<TimeProvider>(),
-            provider.GetRequiredService<ILogger<FileStore>>()));
+        services.AddSingleton<FileStore>();
         services.AddHostedService<FileCleanup>();
     }
 }

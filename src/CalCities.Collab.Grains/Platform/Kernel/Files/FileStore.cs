@@ -10,7 +10,7 @@ namespace CalCities.Collab.Kernel.Files;
 /// Files beside the log, each stored once per kind under the SHA-256 of its content, in lowercase hexadecimal. Save a file first, then send
 /// the command whose event names the hash. The store checks no rights: read a file only for someone who may see what refers to it.
 /// </summary>
-public sealed class FileStore
+public sealed class FileStore(IHubDatabase database, TimeProvider clock, ILogger<FileStore> logger)
 {
     /// <summary>How long a file waits for an event to name it. Someone may leave a preview open over a vacation.</summary>
     public static readonly TimeSpan GracePeriod = TimeSpan.FromDays(30);
@@ -20,13 +20,6 @@ public sealed class FileStore
 
     /// <summary>Starts the grace period over. A file that an event has named stays permanent.</summary>
     private const string RenewExpiry = "expires = case when files.expires is not null then @expires end";
-
-    private readonly IHubDatabase database;
-    private readonly TimeProvider clock;
-    private readonly ILogger<FileStore> logger;
-
-    internal FileStore(IHubDatabase database, TimeProvider clock, ILogger<FileStore> logger) =>
-        (this.database, this.clock, this.logger) = (database, clock, logger);
 
     private long GraceEnd => (clock.GetUtcNow() + GracePeriod).ToUnixTimeMilliseconds();
 

@@ -6,12 +6,8 @@ namespace CalCities.Collab.Kernel.Log;
 public sealed record Lag(long Events, DateTimeOffset? Since);
 
 /// <summary>Tells how far a reader of the log is behind.</summary>
-public sealed class LagQueries
+public sealed class LagQueries(IHubDatabase database)
 {
-    private readonly IHubDatabase database;
-
-    internal LagQueries(IHubDatabase database) => this.database = database;
-
     public Task<Lag> After(long position, CancellationToken cancel = default) => database.Read(
         async connection =>
         {
