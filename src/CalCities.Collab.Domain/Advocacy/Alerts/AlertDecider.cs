@@ -92,6 +92,4 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
     }
 
     public static AlertView Fold(AlertView state, Recorded<AlertEvent> recorded) => AlertView.Fold(state, recorded);
-
-    public static Fact? Tell(AlertView state) => null;
 }

@@ -31,6 +31,4 @@ public sealed class CountDecider : IDecider<CountView, CountCommand, CountEvent>
     }
 
     public static CountView Fold(CountView state, Recorded<CountEvent> recorded) => CountView.Fold(state, recorded);
-
-    public static Fact? Tell(CountView state) => null;
 }

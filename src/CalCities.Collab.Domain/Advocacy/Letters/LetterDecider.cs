@@ -71,8 +71,6 @@ public sealed class LetterDecider : IDecider<CityLetters, LetterCommand, LetterE
 
     public static CityLetters Fold(CityLetters state, Recorded<LetterEvent> recorded) => CityLetters.Fold(state, recorded);
 
-    public static Fact? Tell(CityLetters state) => null;
-
     /// <summary>The measure as a letter names it that is finished now.</summary>
     public static Citation Cited(BillFact bill) =>
         bill.Prints.FirstOrDefault() is { } print ? new(bill.Number, bill.Authors, bill.Subject, print.Id, print.Action, print.Date) : new(bill.Number, bill.Authors, bill.Subject, "", "", null);

@@ -30,8 +30,6 @@ public sealed class DocumentDecider : IDecider<DocumentView, DocumentCommand, Do
 
     public static DocumentView Fold(DocumentView state, Recorded<DocumentEvent> recorded) => DocumentView.Fold(state, recorded);
 
-    public static Fact? Tell(DocumentView state) => null;
-
     private static Decision<DocumentEvent> Add(EditionHead? latest, EditionHead head, string text, Circumstances given)
     {
         if (!PlainText.Fits(head.Title, MaxTitleLength))

@@ -30,8 +30,6 @@ public sealed class ConferenceDecider : IDecider<Conference, ConferenceCommand, 
 
     public static Conference Fold(Conference state, Recorded<ConferenceEvent> recorded) => Conference.Fold(state, recorded);
 
-    public static Fact? Tell(Conference state) => null;
-
     private static Decision<ConferenceEvent> Decide(ConferenceTurn turn, ConferenceCommand command) => command switch
     {
         ConferenceCommand.Propose c => DraftRules.Propose(turn, c),

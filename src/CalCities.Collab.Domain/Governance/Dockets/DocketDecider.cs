@@ -68,8 +68,6 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
 
     public static DocketView Fold(DocketView state, Recorded<DocketEvent> recorded) => DocketView.Fold(state, recorded);
 
-    public static Fact? Tell(DocketView state) => null;
-
     /// <summary>A proposed motion or resolution that is sent again starts over: the agenda that it left may have been posted.</summary>
     private static bool IsTakenOff(DocketEntry entry, DocketCommand.Enter c) =>
         entry.IsWithdrawn && (c.Item.Proposed is not null || c.Item.Resolution is not null);

@@ -47,8 +47,6 @@ public sealed class ReferralDecider : IDecider<ReferralView, ReferralCommand, Re
 
     public static ReferralView Fold(ReferralView state, Recorded<ReferralEvent> recorded) => ReferralView.Fold(state, recorded);
 
-    public static Fact? Tell(ReferralView state) => null;
-
     /// <summary>Null where the hub doesn't have the bill.</summary>
     internal static ReferralStage? StageOf(ReferralView state, Circumstances given) =>
         given.Fact<BillFact>(new BillId(given.To.Key).Stream) is { } bill ? new(state, bill, DecisionsOf(given)) : null;

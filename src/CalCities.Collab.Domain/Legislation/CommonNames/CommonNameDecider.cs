@@ -38,8 +38,6 @@ public sealed class CommonNameDecider : IDecider<CommonNameList, CommonNameComma
 
     public static CommonNameList Fold(CommonNameList state, Recorded<CommonNameEvent> recorded) => state.After(recorded.Event);
 
-    public static Fact? Tell(CommonNameList state) => null;
-
     private static Decision<CommonNameEvent> Add(CommonNameList list, CommonName name)
     {
         if (!IsForStaff(name.Id) || list.Find(name.Id) is not null)

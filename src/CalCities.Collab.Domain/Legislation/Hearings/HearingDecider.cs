@@ -68,8 +68,6 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
 
     public static HearingView Fold(HearingView state, Recorded<HearingEvent> recorded) => HearingView.Fold(state, recorded);
 
-    public static Fact? Tell(HearingView state) => null;
-
     /// <summary>
     /// A result needs a hearing that is under way: its hour has come, or the room has reported from it. Against a scheduled hour only
     /// staff's word counts. Null where a result can be reported.

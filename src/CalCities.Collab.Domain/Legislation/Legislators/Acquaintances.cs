@@ -90,8 +90,6 @@ public sealed class AcquaintanceDecider : IDecider<AcquaintanceView, Acquaintanc
 
     public static AcquaintanceView Fold(AcquaintanceView state, Recorded<AcquaintanceEvent> recorded) =>
         AcquaintanceView.Fold(state, recorded);
-
-    public static Fact? Tell(AcquaintanceView state) => null;
 }
 
 /// <summary>Staff see all notes, and an official their own.</summary>

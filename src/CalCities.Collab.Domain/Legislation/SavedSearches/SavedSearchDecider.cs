@@ -37,8 +37,6 @@ public sealed class SavedSearchDecider : IDecider<SavedSearchesView, SavedSearch
     public static SavedSearchesView Fold(SavedSearchesView state, Recorded<SavedSearchEvent> recorded) =>
         SavedSearchesView.Fold(state, recorded);
 
-    public static Fact? Tell(SavedSearchesView state) => null;
-
     /// <summary>Whether it has a word, and is short enough.</summary>
     public static bool CanBeSaved(string? text) =>
         PlainText.Line(text) is { Length: <= MaxTextLength } line && line.Any(char.IsLetterOrDigit);

@@ -49,8 +49,6 @@ public sealed class RoundDecider : IDecider<RoundView, RoundCommand, RoundEvent>
 
     public static RoundView Fold(RoundView state, Recorded<RoundEvent> recorded) => RoundView.Fold(state, recorded);
 
-    public static Fact? Tell(RoundView state) => null;
-
     private static Refusal? Forbidden(RoundCommand command, Actor actor) => (command, actor) switch
     {
         (RoundCommand.Settle, _) => RoundRights.Settle.Against(Relations.Of(actor)),

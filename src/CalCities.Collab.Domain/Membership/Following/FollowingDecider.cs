@@ -54,8 +54,6 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
             _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
         };
 
-    public static Fact? Tell(Followed state) => null;
-
     /// <summary>Whoever opened a thread hears of its posts without following it, and must be able to stop that too.</summary>
     private static Decision<FollowingEvent> Unfollow(Followed state, SubjectId subject, Circumstances given)
     {

@@ -24,8 +24,6 @@ public sealed class RoadmapDecider : IDecider<RoadmapView, RoadmapCommand, Roadm
 
     public static RoadmapView Fold(RoadmapView state, Recorded<RoadmapEvent> recorded) => RoadmapView.Fold(state, recorded);
 
-    public static Fact? Tell(RoadmapView state) => null;
-
     private static Decision<RoadmapEvent> SetDates(RoadmapCommand.SetDates c, DateOnly today)
     {
         if (c.TookOffice < California.Statehood || c.TookOffice > today.AddYears(1))

@@ -73,8 +73,6 @@ public sealed class RosterDecider : IDecider<Roster, RosterCommand, RosterEvent>
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
 
-    public static Fact? Tell(Roster state) => null;
-
     private static string Cut(string reason) => reason.Length <= MaxReasonLength ? reason : reason[..MaxReasonLength];
 
     private static bool IsHash(string text) => text.Length == HashLength && text.All(char.IsAsciiHexDigitLower);

@@ -40,8 +40,6 @@ public sealed class ArticleDecider : IDecider<ArticleView, ArticleCommand, Artic
 
     public static ArticleView Fold(ArticleView state, Recorded<ArticleEvent> recorded) => ArticleView.Fold(state, recorded);
 
-    public static Fact? Tell(ArticleView state) => null;
-
     private static Decision<ArticleEvent> Publish(ArticleView state, ArticleText text, long revision)
     {
         if (!PlainText.Fits(text.Title, MaxTitleLength))

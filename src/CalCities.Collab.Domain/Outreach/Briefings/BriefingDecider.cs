@@ -71,6 +71,4 @@ public sealed class BriefingDecider : IDecider<BriefingView, BriefingCommand, Br
     }
 
     public static BriefingView Fold(BriefingView state, Recorded<BriefingEvent> recorded) => BriefingView.Fold(state, recorded);
-
-    public static Fact? Tell(BriefingView state) => null;
 }

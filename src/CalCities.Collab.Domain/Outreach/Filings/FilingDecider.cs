@@ -25,8 +25,6 @@ public sealed class FilingDecider : IDecider<FilingsView, FilingCommand, FilingE
 
     public static FilingsView Fold(FilingsView state, Recorded<FilingEvent> recorded) => FilingsView.Fold(state, recorded);
 
-    public static Fact? Tell(FilingsView state) => null;
-
     private static Decision<FilingEvent> Post(FilingsView state, Filing filing, DateOnly today)
     {
         if (!PlainText.Fits(filing.Form, MaxFormLength))

@@ -30,6 +30,6 @@ public interface IDecider<TState, TCommand, TEvent>
     /// <summary>Raised whenever <see cref="Fold"/> or the state's shape changes: snapshots of another version are ignored.</summary>
     static abstract int FoldVersion { get; }
 
-    /// <summary>What other slices may know; null before there is anything.</summary>
-    static abstract Fact? Tell(TState state);
+    /// <summary>What other slices may know; null before there is anything, and for an aggregate that tells nothing.</summary>
+    static virtual Fact? Tell(TState state) => null;
 }

@@ -33,8 +33,6 @@ public sealed class LedgerDecider : IDecider<LedgerState, LedgerCommand, LedgerE
         LedgerEvent.Entered e => new(e.Row.Number, e.Range.UpTo),
         _ => throw new UnreachableException($"No fold of {recorded.Event.GetType().Name}."),
     };
-
-    public static Fact? Tell(LedgerState state) => null;
 }
 
 public static class LedgerRefusals

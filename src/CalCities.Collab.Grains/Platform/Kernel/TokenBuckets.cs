@@ -19,21 +19,30 @@ public sealed class Limits
 /// <summary>A token bucket a person and pace on this host.</summary>
 public sealed class TokenBuckets(IOptions<Limits> limits, TimeProvider clock)
 {
+    private readonly KeyedBuckets<(MemberId, Pace)> buckets = new(clock);
+
+    /// <summary>For a demonstration whose clock steps through months in seconds.</summary>
+    public void Refill() => buckets.Refill();
+
+    internal bool TryTake(MemberId member, Pace pace) => buckets.TryTake((member, pace), limits.Value.PerMinute(pace));
+}
+
+/// <summary>A token bucket for each key, such as a member or a network address.</summary>
+public sealed class KeyedBuckets<TKey>(TimeProvider clock) where TKey : notnull
+{
     /// <summary>Beyond this many, buckets that have filled up again are forgotten: a full one is the same as none.</summary>
     private const int ForgetBeyond = 10_000;
 
-    private readonly ConcurrentDictionary<(MemberId, Pace), TokenBucket> buckets = new();
+    private readonly ConcurrentDictionary<TKey, TokenBucket> buckets = new();
 
-    /// <summary>For a demonstration whose clock steps through months in seconds.</summary>
     public void Refill() => buckets.Clear();
 
-    internal bool TryTake(MemberId member, Pace pace)
+    public bool TryTake(TKey key, int perMinute)
     {
         if (buckets.Count > ForgetBeyond)
-            foreach (var (key, bucket) in buckets)
-                if (bucket.IsFull)
-                    buckets.TryRemove(new(key, bucket));
-        return buckets.GetOrAdd((member, pace), _ => new TokenBucket(clock, limits.Value.PerMinute(pace))).TryTake();
+            foreach (var full in buckets.Where(one => one.Value.IsFull))
+                buckets.TryRemove(full);
+        return buckets.GetOrAdd(key, _ => new TokenBucket(clock, perMinute)).TryTake();
     }
 }
 

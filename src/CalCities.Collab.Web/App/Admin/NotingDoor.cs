@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using CalCities.Collab.Api;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -14,10 +13,7 @@ internal sealed class DenialNotes(IAudit audit, RightsTable rights, TimeProvider
     /// <summary>All members together.</summary>
     public const int PerMinute = 120;
 
-    /// <summary>Beyond this many, buckets that have filled up again are forgotten.</summary>
-    private const int ForgetBeyond = 10_000;
-
-    private readonly ConcurrentDictionary<MemberId, TokenBucket> buckets = new();
+    private readonly KeyedBuckets<MemberId> buckets = new(clock);
     private readonly TokenBucket all = new(clock, PerMinute);
 
     public Task Heard(Caller caller, string kind, StreamId to, Outcome outcome) =>
@@ -27,11 +23,7 @@ internal sealed class DenialNotes(IAudit audit, RightsTable rights, TimeProvider
 
     public async Task Note(MemberId member, string detail)
     {
-        if (buckets.Count > ForgetBeyond)
-            foreach (var (key, bucket) in buckets)
-                if (bucket.IsFull)
-                    buckets.TryRemove(new(key, bucket));
-        if (!buckets.GetOrAdd(member, _ => new TokenBucket(clock, PerMemberAndMinute)).TryTake() || !all.TryTake())
+        if (!buckets.TryTake(member, PerMemberAndMinute) || !all.TryTake())
             return;
         try
         {

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Net;
 using CalCities.Collab.Kernel;
 
@@ -16,26 +15,15 @@ internal sealed class SignInLimits(TimeProvider clock)
     /// <summary>A conference's whole room behind one address, each trying a few times in a minute.</summary>
     public const int AddressPerMinute = 600;
 
-    /// <summary>Beyond this many, buckets that have filled up again are forgotten.</summary>
-    private const int ForgetBeyond = 10_000;
-
-    private readonly ConcurrentDictionary<(string Account, IPAddress Address), TokenBucket> pairs = new();
-    private readonly ConcurrentDictionary<IPAddress, TokenBucket> addresses = new();
+    private readonly KeyedBuckets<(string Account, IPAddress Address)> pairs = new(clock);
+    private readonly KeyedBuckets<IPAddress> addresses = new(clock);
 
     /// <summary>Takes one try of an account (an e-mail address, a passkey's id) from a network address.</summary>
-    public bool TryTake(string account, IPAddress? from)
-    {
-        Forget(pairs);
-        var address = Network(from);
-        return TryTake(from) && pairs.GetOrAdd((account.Trim().ToUpperInvariant(), address), _ => new TokenBucket(clock, PairPerMinute)).TryTake();
-    }
+    public bool TryTake(string account, IPAddress? from) =>
+        TryTake(from) && pairs.TryTake((account.Trim().ToUpperInvariant(), Network(from)), PairPerMinute);
 
     /// <summary>Takes one try of a network address that names no account.</summary>
-    public bool TryTake(IPAddress? from)
-    {
-        Forget(addresses);
-        return addresses.GetOrAdd(Network(from), _ => new TokenBucket(clock, AddressPerMinute)).TryTake();
-    }
+    public bool TryTake(IPAddress? from) => addresses.TryTake(Network(from), AddressPerMinute);
 
     /// <summary>One household or office has 2^64 addresses of IPv6: they count as one.</summary>
     internal static IPAddress Network(IPAddress? from)
@@ -49,14 +37,5 @@ internal sealed class SignInLimits(TimeProvider clock)
         var bytes = from.GetAddressBytes();
         bytes.AsSpan(8).Clear();
         return new IPAddress(bytes);
-    }
-
-    private static void Forget<TKey>(ConcurrentDictionary<TKey, TokenBucket> buckets) where TKey : notnull
-    {
-        if (buckets.Count <= ForgetBeyond)
-            return;
-        foreach (var (key, bucket) in buckets)
-            if (bucket.IsFull)
-                buckets.TryRemove(new(key, bucket));
     }
 }

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Globalization;
 using System.Security.Cryptography;
 using CalCities.Collab.Kernel;
@@ -15,17 +14,14 @@ internal sealed class AskingProgram(IGrainFactory grains, TimeProvider clock) : 
     /// <summary>Reading every thread of a busy group once a minute; more is a loop gone wrong.</summary>
     public const int RequestsPerMinute = 600;
 
-    /// <summary>Beyond this many, buckets that have filled up again are forgotten.</summary>
-    private const int ForgetBeyond = 10_000;
-
     private static readonly object ViewerKey = new();
 
-    private readonly ConcurrentDictionary<MemberId, TokenBucket> buckets = new();
+    private readonly KeyedBuckets<MemberId> buckets = new(clock);
 
     public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
         var member = context.HttpContext.User.Caller().Member;
-        if (!BucketOf(member).TryTake())
+        if (!buckets.TryTake(member, RequestsPerMinute))
             return ApiProblem.TooFast;
         if (WrongField.InQuery(context) is { } wrong)
             return ApiProblem.Of(ApiRefusals.BadQuery, wrong);
@@ -45,15 +41,6 @@ internal sealed class AskingProgram(IGrainFactory grains, TimeProvider clock) : 
 
     /// <summary>The token's owner, with the standing that they had when this request began.</summary>
     public static Viewer ViewerOf(HttpContext http) => (Viewer)http.Items[ViewerKey]!;
-
-    private TokenBucket BucketOf(MemberId member)
-    {
-        if (buckets.Count > ForgetBeyond)
-            foreach (var (key, bucket) in buckets)
-                if (bucket.IsFull)
-                    buckets.TryRemove(new(key, bucket));
-        return buckets.GetOrAdd(member, _ => new TokenBucket(clock, RequestsPerMinute));
-    }
 }
 
 /// <summary>One thing for one viewer, asked for again only when it has changed.</summary>
