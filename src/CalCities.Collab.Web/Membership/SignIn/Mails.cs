@@ -1,5 +1,6 @@
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Briefings;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 

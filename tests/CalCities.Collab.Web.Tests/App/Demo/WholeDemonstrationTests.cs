@@ -55,7 +55,7 @@ public sealed class WholeDemonstrationTests : IDisposable
         var groups = Personas.All.SelectMany(persona => persona.Seats).Select(seat => seat.Group);
         Assert.Empty(groups.Except(meetings.Where(row => row.Stage == MeetingStage.Planned).Select(row => row.Group)));
         var hearing = Content().Hearings.First(one => one.IsLive);
-        Assert.NotNull((await stage.Read(hearing, Cancel)).View?.UpNow);
+        Assert.NotNull((await stage.Read(hearing.Id, Cancel)).View?.UpNow);
         await later.StopAsync(Cancel);
     }
 
@@ -127,7 +127,7 @@ public sealed class WholeDemonstrationTests : IDisposable
         var hearing = Content().Hearings.First(one => one.IsLive);
         page = "/hearings";
         await Pass(seconds: 120);
-        Assert.All((await stage.Read(hearing, Cancel)).View!.Bills,
+        Assert.All((await stage.Read(hearing.Id, Cancel)).View!.Bills,
             bill => Assert.True(bill.IsDone));
 
         clock.Later += TimeSpan.FromMinutes(11);

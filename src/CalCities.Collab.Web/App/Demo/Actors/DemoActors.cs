@@ -93,7 +93,7 @@ internal sealed class DemoActors(
     {
         foreach (var hearing in content.Hearings.Where(one => one.IsLive).TakeWhile(one => !stage.IsResting(one.Stream, moment)))
         {
-            var (view, version, _) = await stage.Read(hearing, cancel);
+            var (view, version, _) = await stage.Read(hearing.Id, cancel);
             if (view is null)
             {
                 await stage.Play(DemoAct.Numbered("live", [hearing], content), hearing.Stream, moment, cancel);
