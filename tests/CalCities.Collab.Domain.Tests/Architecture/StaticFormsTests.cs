@@ -15,7 +15,8 @@ public sealed partial class StaticFormsTests
             "Inbox/InboxEndpoints.cs 1",         // programs: one-click unsubscribe
             "Letters/LetterFiles.cs 1",          // files: a page can't answer with a zip
             "Records/RecordEndpoints.cs 2",      // files: the same
-            "SignIn/SignInEndpoints.cs 2",
+            "SignIn/PersonaSignIn.cs 1",
+            "SignIn/SignInEndpoints.cs 1",
             "SignIn/SignInForms.cs 6",
         ],
         Uses(PostEndpoint()));

@@ -18,6 +18,11 @@ public sealed record District(Chamber Chamber, int Number)
 
     public static int SeatsIn(Chamber chamber) => chamber == Chamber.Senate ? 40 : 80;
 
+    /// <summary>"Senate floor", "Assembly Local Government Committee".</summary>
+    public static string BodyName(string location, string name) => ChamberOf(location) is not { } house ? name
+        : location.EndsWith("FLOOR", StringComparison.Ordinal) ? $"{house} floor"
+        : $"{house} {name} Committee";
+
     /// <summary>The house of a committee's or floor's code ("CX10", "SFLOOR"); null for a conference committee.</summary>
     public static Chamber? ChamberOf(string location) => location switch
     {

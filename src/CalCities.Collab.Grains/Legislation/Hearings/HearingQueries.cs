@@ -8,39 +8,6 @@ using Dapper;
 
 namespace CalCities.Collab.Hearings;
 
-/// <summary>A bill of a hearing in a list. ByLeague: the league has said something of it; ForLetters: it has had a position that asks for letters.</summary>
-public sealed record HearingBillRow(BillId Bill, string Number, HearingStanding Standing, DateOnly? MovedTo, bool ByLeague, bool ForLetters)
-{
-    /// <summary>Since when its standing is told; null where only a roll call named the bill.</summary>
-    public DateTimeOffset? Told { get; init; }
-
-    /// <summary>Something was told of it from the room.</summary>
-    public bool IsHeard { get; init; }
-}
-
-/// <summary>
-/// A hearing in a list. Committee as people say it ("Assembly Local Government"); Clock: null where it begins after something else; Heard: when the last word
-/// came from the room; Count: all its bills that are still to be heard, of which Bills holds those that matter to someone here.
-/// </summary>
-public sealed record HearingRow(
-    HearingId Hearing, string Committee, TimeOnly? Clock, string Room, bool IsCancelled, DateTimeOffset LettersDue, bool IsDueKnown, DateTimeOffset? Heard, int Count, ImmutableArray<HearingBillRow> Bills)
-{
-    /// <summary>Committees finish in some hours; without a word for longer it is over or nobody is there.</summary>
-    private static readonly TimeSpan Silence = TimeSpan.FromHours(3);
-
-    /// <summary>A hearing may end after midnight; what is told in the morning was missed the day before.</summary>
-    private static readonly TimeSpan Night = TimeSpan.FromHours(5);
-
-    /// <summary>Every bill that was to be heard has its result.</summary>
-    public bool IsOver { get; init; }
-
-    public bool IsLive(DateTimeOffset now) => !IsOver && Heard is { } heard && now - heard < Silence
-        && (California.Day(heard) == Hearing.Day || California.Day(heard - Night) == Hearing.Day);
-}
-
-/// <summary>Some hearings, by day and hour.</summary>
-public sealed record HearingList(ImmutableArray<HearingRow> Rows);
-
 /// <summary>What the import knows of a hearing: its stream's version, what was told last, and which bills the Legislature's table had.</summary>
 internal sealed record KnownHearing(long Version, string? Mark, ImmutableHashSet<string> Listed);
 

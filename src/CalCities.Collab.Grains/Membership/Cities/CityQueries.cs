@@ -6,15 +6,6 @@ using Dapper;
 
 namespace CalCities.Collab.Cities;
 
-/// <summary>A city in a list; Council is its council's size, 0 where nobody has given it.</summary>
-public sealed record CityRow(CityId City, string Name, string County, GroupId Division, bool IsMember, int Council)
-{
-    /// <inheritdoc cref="AssumedCouncil"/>
-    public bool IsCouncilAssumed { get; init; }
-
-    public bool IsCouncilChecked => Council > 0 && !IsCouncilAssumed;
-}
-
 /// <summary>The cities, from the Cities index; every signed-in person may read them.</summary>
 public sealed class CityQueries(IHubDatabase database)
 {

@@ -7,12 +7,6 @@ using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Counts;
 
-/// <summary>What a city has done toward one legislator. IsAsked: an open alert asks it to call them.</summary>
-public sealed record CityEffort(CityRow City, bool Wrote, bool Called, bool IsAsked)
-{
-    public bool HasActed => Wrote || Called;
-}
-
 /// <summary>Which cities have written on a bill, and which have called whom.</summary>
 internal sealed class Outreach
 {

@@ -25,8 +25,6 @@ internal static class FeedEndpoints
     /// <summary>So often a quiet stream says that it lives, and its key is asked again.</summary>
     private static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(20);
 
-    public static void AddFeeds(this WebApplicationBuilder builder) => builder.Services.AddSingleton<FeedKeys>();
-
     public static void MapFeeds(this WebApplication app)
     {
         app.MapGet("/feeds/{key}/calendar.ics", async (HttpContext http, string key, FeedKeys keys, LiveTopics topics, MeetingQueries meetings, HearingQueries hearings, TimeProvider clock) =>

@@ -16,8 +16,6 @@ public static class RecordEndpoints
 
     private static readonly SemaphoreSlim Slots = new(AtOnce, AtOnce);
 
-    public static void AddRecords(this WebApplicationBuilder builder) => builder.Services.AddSingleton<RecordExport>();
-
     public static void MapRecords(this WebApplication app)
     {
         // The form is what carries the antiforgery token; a GET would let another site make the hub work.

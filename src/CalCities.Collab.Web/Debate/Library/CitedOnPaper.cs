@@ -1,5 +1,5 @@
-using CalCities.Collab.Letters;
 using CalCities.Collab.Papers;
+using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Library;
 
@@ -12,7 +12,7 @@ internal static class CitedOnPaper
         foreach (var address in ParagraphAddress.In(TextOf(paper)))
         {
             if (await library.Find(address) is { } passage)
-                cited.AddRange([new PaperPart.Heading(2, $"Cited: {LibraryWords.Of(passage)}"), .. LetterPaper.Parts(passage.Words)]);
+                cited.AddRange([new PaperPart.Heading(2, $"Cited: {LibraryWords.Of(passage)}"), .. PostPaper.Parts(passage.Words)]);
         }
         return paper with { Parts = paper.Parts.AddRange(cited) };
     }

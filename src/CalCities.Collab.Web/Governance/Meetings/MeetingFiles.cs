@@ -18,8 +18,6 @@ public static class MeetingFiles
 {
     private const string Pdf = "application/pdf", Word = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
 
-    public static void AddPapers(this WebApplicationBuilder builder) => builder.Services.AddSingleton<PaperPress>();
-
     public static void MapMeetings(this WebApplication app)
     {
         Map("votes", "csv", "text/csv; charset=utf-8", (view, _) => Task.FromResult(VotesOf(view)));

@@ -109,7 +109,7 @@ internal static class MinutesText
         if (done.Voided is { } reason)
             yield return PaperPart.Plain($"Voided: {reason} Its ballots count nowhere.");
         if (done.Voided is null)
-            yield return PaperPart.Plain(MotionText.Meaning(plan, session, done));
+            yield return PaperPart.Plain(MotionEffects.Meaning(plan, session, done));
         foreach (var sentence in ResultWords.WhyOf(session, done))
             yield return PaperPart.Plain(sentence);
         foreach (var apart in ResultWords.ApartOf(session, done))

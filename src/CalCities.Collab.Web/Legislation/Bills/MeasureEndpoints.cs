@@ -19,10 +19,6 @@ internal static class MeasureEndpoints
         [".txt"] = ("text/plain; charset=utf-8", []),
     };
 
-    public static void AddBills(this IHostApplicationBuilder builder) =>
-        builder.Services.AddSingleton<PrintDesk>().AddSingleton<PassageReader>().AddSingleton<DiscussedPassages>()
-            .AddSingleton<AnalysisReader>();
-
     /// <summary>Whether a file with this name and these first bytes has one of the accepted formats.</summary>
     public static bool IsText(string name, byte[] start) =>
         Formats.TryGetValue(Path.GetExtension(name), out var format) && start.AsSpan().StartsWith(format.Begins);

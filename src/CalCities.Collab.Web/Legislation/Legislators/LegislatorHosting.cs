@@ -6,9 +6,6 @@ namespace CalCities.Collab.Legislators;
 
 internal static class LegislatorHosting
 {
-    public static void AddLegislators(this IHostApplicationBuilder builder) =>
-        builder.Services.AddSingleton<VotingRecords>().AddSingleton<OpenStatesDownload>();
-
     public static void MapLegislators(this WebApplication app) => app.MapGet("/legislators/{id}/sheet.pdf", Sheet);
 
     private static async Task<IResult> Sheet(

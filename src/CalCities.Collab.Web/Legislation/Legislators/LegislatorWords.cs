@@ -17,11 +17,6 @@ internal static class LegislatorWords
 
     public static string Session(string years) => $"{years[..4]}–{years[6..]}";
 
-    /// <summary>"Senate floor", "Assembly Local Government Committee".</summary>
-    public static string Body(string location, string name) => District.ChamberOf(location) is not { } house ? name
-        : location.EndsWith("FLOOR", StringComparison.Ordinal) ? $"{house} floor"
-        : $"{house} {name} Committee";
-
     public static string Role(CommitteeRole role) => role switch
     {
         CommitteeRole.Chair => "Chair",

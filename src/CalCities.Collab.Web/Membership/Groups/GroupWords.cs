@@ -7,6 +7,21 @@ namespace CalCities.Collab.Groups;
 /// <summary>How groups, their powers and their seats are called on pages.</summary>
 internal static class GroupWords
 {
+    /// <summary>The heading over the groups of a kind.</summary>
+    public static string Heading(GroupKind kind) => kind switch
+    {
+        GroupKind.PolicyCommittee => "Policy committees",
+        GroupKind.Division => "Regional divisions",
+        GroupKind.Department => "Municipal departments",
+        GroupKind.Caucus => "Diversity caucuses",
+        GroupKind.Board => "Board of Directors",
+        GroupKind.Exchange => "Exchanges",
+        GroupKind.ResolutionsCommittee => "Resolutions",
+        GroupKind.GeneralAssembly => "General Assembly",
+        GroupKind.Region => "Coastal regions",
+        _ => "Other groups",
+    };
+
     /// <summary>What the body does with positions.</summary>
     public static string Of(GroupPower power) => power switch
     {

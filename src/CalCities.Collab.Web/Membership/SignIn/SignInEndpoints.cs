@@ -1,7 +1,5 @@
 using CalCities.Collab.Accounts;
-using CalCities.Collab.Demo;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Members;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Mvc;
@@ -38,23 +36,6 @@ public static class SignInEndpoints
 
     public static void MapSignIn(this WebApplication app)
     {
-        app.MapPost("/signin/demo", async (HttpContext http, Demonstration demonstration, IGrainFactory grains, IAudit audit,
-            [FromForm] string? persona, [FromForm] string? tour, [FromForm] string? returnUrl) =>
-        {
-            if (!demonstration.IsOn || Personas.Find(persona) is not { } found)
-                return Results.Text("This hub has no such persona. Go back and choose one from the list.", statusCode: StatusCodes.Status404NotFound);
-            var pass = await grains.GetGrain<IAccessGrain>(found.Slug).Begin(Device.Of(http.Request), "persona");
-            await audit.Note(found.Slug, "signed in", $"by persona, {Device.Of(http.Request)}");
-            var user = SignedIn.Principal(new Caller(new MemberId(found.Slug), pass), found.DisplayName);
-            if (Tour.Find(tour) is { } guided)
-            {
-                user.Identities.Single().AddClaim(new(Tour.Claim, guided.Id));
-                returnUrl = await guided.Prepare(user.Caller(), http.RequestServices) ?? returnUrl;
-            }
-
-            await http.SignInAsync(user, new AuthenticationProperties { IsPersistent = false });
-            return Results.LocalRedirect(Local(returnUrl));
-        });
         app.MapPost("/signout", async (HttpContext http, Entrance entrance, [FromForm] string? returnUrl) =>
         {
             await entrance.End(http, "");

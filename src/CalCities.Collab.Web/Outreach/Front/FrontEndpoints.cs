@@ -3,7 +3,6 @@ using System.Xml.Linq;
 using CalCities.Collab.Articles;
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Help;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Library;
 using CalCities.Collab.SignIn;
@@ -21,12 +20,9 @@ internal static class FrontEndpoints
         "/briefings",
     ];
 
-    public static void AddFront(this IHostApplicationBuilder builder) => builder.Services.AddSingleton<PublicRecord>();
-
     public static void MapFront(this WebApplication app)
     {
         app.MapGet("/pictures/{hash}.webp", Picture);
-        app.MapHelp();
         app.MapGet("/news.atom", Feed);
         app.MapGet("/sitemap.xml", Sitemap);
         app.MapGet("/robots.txt", (HttpRequest request) => $"User-agent: *\nDisallow: /signin\nSitemap: {At(request, "/sitemap.xml")}\n");

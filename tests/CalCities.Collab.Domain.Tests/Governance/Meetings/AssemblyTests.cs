@@ -33,7 +33,7 @@ public sealed class AssemblyTests
         var why = voted.Now().Results[^1].Why!;
         Assert.Equal((VoteOutcome.Rejected, 5, 3, 2, 2, 0), (why.Outcome, why.Denominator, why.Needed, why.Given, why.Count.Absent, why.Count.Vacant));
         Assert.Contains("2 voted Yes (Davis (Mayor); Ojai (Council Member)).", why.Sentences);
-        Assert.Equal("The motion fails.", MotionText.Meaning(voted.Plan(), voted.Now(), voted.Now().Results[^1]));
+        Assert.Equal("The motion fails.", MotionEffects.Meaning(voted.Plan(), voted.Now(), voted.Now().Results[^1]));
         Assert.Contains(voted.View().Record, line => line.Text == "Roll opened by Committee Clerk: 5 member cities, 2 of them without a delegate");
     }
 

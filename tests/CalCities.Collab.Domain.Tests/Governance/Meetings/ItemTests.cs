@@ -286,7 +286,7 @@ public sealed class ItemTests
     {
         var called = InSession.Do(Chair, new MeetingCommand.CallItem(2));
         FakeMeeting Against(FakeMeeting meeting, int item) => new[] { Ana, Ben, Cal }.Aggregate(meeting, (now, person) => now.Do(person, new MeetingCommand.Except(item, person.Member, Choice.No)));
-        string Meaning(FakeMeeting decided) => MotionText.Meaning(decided.Plan(), decided.Now(), decided.Now().Results[^1]);
+        string Meaning(FakeMeeting decided) => MotionEffects.Meaning(decided.Plan(), decided.Now(), decided.Now().Results[^1]);
 
         Assert.Equal("Both items on the consent calendar are adopted.", Meaning(Adopted(called.Do(Ana, new MeetingCommand.Except(3, Ana.Member, Choice.No)))));
         var one = Adopted(Against(called, 3));

@@ -194,7 +194,7 @@ public sealed class MeetingSightTests
     {
         FakeMeeting Closed(Choice choice) => Debated.Do(Chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall)).Do(Ana, Votes(Ana, Choice.Abstain))
             .AllVote(1, 1, (Chair, choice), (ViceChair, choice), (Ben, choice), (Cal, choice)).Do(Clerk, Votes(Ana, choice)).Do(Chair, new MeetingCommand.CloseVote(1));
-        string Meaning(FakeMeeting meeting) => MotionText.Meaning(meeting.Plan(), meeting.Now(), meeting.Now().Results[^1]);
+        string Meaning(FakeMeeting meeting) => MotionEffects.Meaning(meeting.Plan(), meeting.Now(), meeting.Now().Results[^1]);
 
         Assert.Equal("The committee recommends “Support” on SB 54.", Meaning(Closed(Choice.Yes)));
         Assert.Equal("The motion fails and nothing is recommended.", Meaning(Closed(Choice.No)));
@@ -314,7 +314,7 @@ public sealed class MeetingSightTests
         Assert.All(Enum.GetValues<MotionKind>(), kind =>
         {
             var motion = new StatedMotion(2, 4, Ana.Member, kind, SupportIt, 1, null, []) { To = new(Eq, "Environmental Quality") };
-            var (yes, no) = MotionText.Effects(motion, motion with { Motion = 1, Words = new MotionWords(Position.Oppose, "", "") }, "SB 54", GroupPower.Recommends, "The committee");
+            var (yes, no) = MotionEffects.Effects(motion, motion with { Motion = 1, Words = new MotionWords(Position.Oppose, "", "") }, "SB 54", GroupPower.Recommends, "The committee");
             Assert.EndsWith(".", yes, StringComparison.Ordinal);
             Assert.EndsWith(".", no, StringComparison.Ordinal);
             Assert.NotEqual(yes, no);
@@ -324,8 +324,8 @@ public sealed class MeetingSightTests
     public void A_recommendation_and_a_decision_are_said_as_what_they_are()
     {
         var motion = new StatedMotion(1, 4, Ana.Member, MotionKind.Main, new MotionWords(Position.Oppose, "", ""), 1, null, []);
-        Assert.Equal(("The committee recommends “Oppose” on SB 54.", "the motion fails and nothing is recommended."), MotionText.Effects(motion, null, "SB 54", GroupPower.Recommends, "The committee"));
-        Assert.Equal(("The Board takes the position “Oppose” on SB 54.", "the motion fails and no new position is taken."), MotionText.Effects(motion, null, "SB 54", GroupPower.Decides, "The Board"));
+        Assert.Equal(("The committee recommends “Oppose” on SB 54.", "the motion fails and nothing is recommended."), MotionEffects.Effects(motion, null, "SB 54", GroupPower.Recommends, "The committee"));
+        Assert.Equal(("The Board takes the position “Oppose” on SB 54.", "the motion fails and no new position is taken."), MotionEffects.Effects(motion, null, "SB 54", GroupPower.Decides, "The Board"));
     }
 
     /// <summary>An open roll call in which Ana has voted Yes and Ben No.</summary>

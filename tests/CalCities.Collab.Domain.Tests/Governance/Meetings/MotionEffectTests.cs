@@ -56,7 +56,7 @@ public sealed class MotionEffectTests
 
         Assert.Equal(
             ("the motion is changed as marked. As amended, it does not approve the minutes.", "the motion stays as it was."),
-            MotionText.EffectsOnBallot(amending.Plan(), amending.Now()));
+            MotionEffects.EffectsOnBallot(amending.Plan(), amending.Now()));
     }
 
     [Fact]

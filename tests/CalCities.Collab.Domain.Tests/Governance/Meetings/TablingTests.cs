@@ -64,7 +64,7 @@ public sealed class TablingTests
 
         var tabled = put.Do(Clerk, ToJuly);
         Assert.Equal([(4, July)], tabled.Plan().Tabled.Select(item => (item.Item.Item, item.To)));
-        Assert.Equal("SB 54 is put off.", MotionText.Meaning(tabled.Plan(), tabled.Now(), tabled.Now().Results[^1]));
+        Assert.Equal("SB 54 is put off.", MotionEffects.Meaning(tabled.Plan(), tabled.Now(), tabled.Now().Results[^1]));
         tabled.When(ToJuly, Clerk).ThenRefused(MeetingRefusals.NoSuchItem);
         tabled.When(new MeetingCommand.VoidVote(1, "Miscounted"), Chair).ThenRefused(MeetingRefusals.GoneSince);
 

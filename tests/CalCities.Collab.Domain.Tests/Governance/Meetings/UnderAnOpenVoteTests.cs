@@ -37,7 +37,7 @@ public sealed class UnderAnOpenVoteTests
     {
         var rules = EqGroup.Rules with { Order = RulesOfOrder.RobertSmallBoard, Main = Threshold.TwoThirds };
         var substitute = Opened(RollOf(EqGroup with { Rules = rules })).Do(Chair, new MeetingCommand.CallItem(4)).Do(Ana, Moves(Ana, MotionKind.Main, SupportIt)).Do(Ben, Moves(Ben, MotionKind.Substitute, OpposeIt));
-        Assert.Equal(("the motion will read “Oppose”.", "the motion stays “Support”."), MotionText.Effects(substitute.Plan(), substitute.Now(), substitute.Now().Business.Motions));
+        Assert.Equal(("the motion will read “Oppose”.", "the motion stays “Support”."), MotionEffects.Effects(substitute.Plan(), substitute.Now(), substitute.Now().Business.Motions));
         Assert.Equal(Threshold.Majority, Parliamentarian.RuleOf(substitute.Now(), MotionKind.Substitute).Threshold);
         substitute.When(new MeetingCommand.OpenVote(2, VoteMethod.RollCall) { Needs = Threshold.TwoThirds with { Base = VoteBase.Membership } }, Chair).ThenRefused(MeetingRefusals.NeedsLess);
     }

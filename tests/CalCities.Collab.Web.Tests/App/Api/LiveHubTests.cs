@@ -53,6 +53,7 @@ public sealed class LiveHubTests(PassKeepers keepers) : IAsyncLifetime, IClassFi
         host = builder.Build();
         host.MapPages();
         host.MapSignIn();
+        host.MapPersonaSignIn();
         host.MapLiveHub();
         await host.StartAsync(Cancel);
 

@@ -65,7 +65,7 @@ public sealed class TypedTextTests
     [InlineData("| Was | Is |\n|-|-|\n| ~~4~~ | 5 |", "Was | Is / 4 | 5")]
     [InlineData("| Only | Heads |\n|-|-|", "Only | Heads")]
     public void A_letter_prints_what_was_typed(string typed, string printed) =>
-        Assert.Equal(printed, string.Join(" / ", LetterPaper.Parts(typed).SelectMany(LinesOf)));
+        Assert.Equal(printed, string.Join(" / ", PostPaper.Parts(typed).SelectMany(LinesOf)));
 
     private static IEnumerable<string> LinesOf(PaperPart part) => part switch
     {

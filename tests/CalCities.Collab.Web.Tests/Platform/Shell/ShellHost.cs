@@ -52,14 +52,16 @@ public sealed class ShellHost : IAsyncDisposable
         builder.AddMail();
         builder.AddAccountPages();
         builder.AddLive();
-        builder.AddBills();
-        builder.AddFront();
+        builder.Services.AddSingleton<PrintDesk>().AddSingleton<AnalysisReader>();
+        builder.AddDebate();
+        builder.Services.AddSingleton<PublicRecord>();
         builder.Services.AddSingleton<InboxReader>();
         builder.AddPages();
         builder.Services.AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(Pages).Assembly, typeof(ShellHost).Assembly));
         var built = builder.Build();
         built.MapPages();
         built.MapSignIn();
+        built.MapPersonaSignIn();
         built.MapAccounts();
         built.MapGet("/fails", string () => throw new InvalidOperationException("As a page that fails."));
         built.MapGet("/hubs/live/of-tests", () => "reached");

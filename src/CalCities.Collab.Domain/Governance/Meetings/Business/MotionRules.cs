@@ -98,7 +98,7 @@ internal static class MotionRules
     private static MotionWords WordsOf(Session session, MeetingCommand.MakeMotion c)
     {
         if (Parliamentarian.SaysItself(c.Kind) && PlainText.IsBlank(PlainText.Line(c.Words.Text)))
-            return c.Words with { Text = MotionText.Sentence(Parliamentarian.RulesOf(session)[c.Kind].Name) };
+            return c.Words with { Text = MotionEffects.Sentence(Parliamentarian.RulesOf(session)[c.Kind].Name) };
         return c.Words;
     }
 

@@ -176,7 +176,7 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
     private IEnumerable<string> Result(VoteClosed e)
     {
         var (done, why) = (Session.Results[^1], ResultText.Why(Session, e.Why));
-        yield return $"Vote {e.Vote} closed. {why[0]} {MotionText.Meaning(Plan, Session, done)} {why[1]}";
+        yield return $"Vote {e.Vote} closed. {why[0]} {MotionEffects.Meaning(Plan, Session, done)} {why[1]}";
         foreach (var apart in done.Apart)
             yield return $"Item {Number(apart.Item)}, {Title(apart.Item)}: {string.Join(" ", ResultText.Why(Session, apart.Why).Take(2))}";
     }
@@ -196,7 +196,7 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
 
     private int Number(int item) => Plan.NumberOf(item);
 
-    private static string Spoke(ListedSpeaker speaker) => $"{speaker.Name}{MotionText.Of(speaker.Entered)} spoke";
+    private static string Spoke(ListedSpeaker speaker) => $"{speaker.Name}{speaker.Entered.Suffix()} spoke";
 
     private static string If(bool isSo, string words) => isSo ? words : "";
 

@@ -45,7 +45,7 @@ internal sealed class MotionMinutes(MeetingView view)
         var wasDropped = !view.IsSitting && later.TrueForAll(then => then.Event is Seconded or TakenUpWithoutSecond);
         var what = What(motion, step.Pending);
         var sentence = what[0] == '“' ? $"Moved by {who}: {what}" : $"Moved by {MinutesNames.AsSubject(who)} {what}";
-        return Labeled($"{MotionText.Sentence(NameOf(e.Kind))}.", wasDropped ? $"{sentence} It was not voted on." : sentence);
+        return Labeled($"{MotionEffects.Sentence(NameOf(e.Kind))}.", wasDropped ? $"{sentence} It was not voted on." : sentence);
     }
 
     /// <summary>The motion once more, in the words that were voted on.</summary>

@@ -59,3 +59,15 @@ public sealed record Recusal(string Name, int Votes);
 /// <summary>Someone who named an interest in an item when it was under way already.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.state.late-recusal")]
 public sealed record LateRecusal(MemberId Member, string Name, int Item, string Interest);
+
+public static class EnteredByText
+{
+    /// <summary>Follows the name of someone who did not enter it themselves.</summary>
+    public static string Suffix(this EnteredBy by) => by switch
+    {
+        EnteredBy.Themselves => "",
+        EnteredBy.Clerk => " (entered by the clerk)",
+        EnteredBy.Chair => " (entered by the chair)",
+        _ => throw new System.Diagnostics.UnreachableException($"No words for {by}."),
+    };
+}

@@ -1,12 +1,8 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
-using CalCities.Collab.Groups;
-using CalCities.Collab.Kernel;
-using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>Motions in plain words: what is pending, and what a Yes and a No would do.</summary>
+/// <summary>Positions and motions in plain words.</summary>
 public static class MotionText
 {
     /// <summary>The positions that a body can adopt.</summary>
@@ -36,15 +32,6 @@ public static class MotionText
         _ => words.Text,
     };
 
-    /// <summary>What stands behind the name of who did not enter it themselves.</summary>
-    public static string Of(EnteredBy by) => by switch
-    {
-        EnteredBy.Themselves => "",
-        EnteredBy.Clerk => " (entered by the clerk)",
-        EnteredBy.Chair => " (entered by the chair)",
-        _ => throw new UnreachableException($"No words for {by}."),
-    };
-
     /// <summary>Words that go on ("and asks …") go on with the sentence, others begin one of their own.</summary>
     internal static string Joined(string first, string more)
     {
@@ -54,170 +41,4 @@ public static class MotionText
             return $"{first.TrimEnd('.', ';', ',', ' ')}, {more}";
         return first[^1] is '.' or '!' or '?' ? $"{first} {more}" : $"{first}. {more}";
     }
-
-    /// <summary>
-    /// What a Yes does, and what a No does, for the people who vote on it. Subject: the bill or item at hand; below: the motion under the
-    /// one that is voted on.
-    /// </summary>
-    public static (string Yes, string No) Effects(
-        StatedMotion motion, StatedMotion? below, string subject, GroupPower power, string body) => motion.Kind switch
-        {
-            MotionKind.Main or MotionKind.Substitute when motion.Words.Position is not null =>
-                OfPosition(motion, below, subject, power, body),
-            MotionKind.Main when motion.Covers.Length == 1 =>
-                ("the one item of the consent calendar is adopted.", "nothing on the calendar is adopted."),
-            MotionKind.Main when !motion.Covers.IsEmpty =>
-                ($"all {motion.Covers.Length} items of the consent calendar are adopted.", "nothing on the calendar is adopted."),
-            MotionKind.Main or MotionKind.Substitute =>
-                ($"{body} adopts “{Said(motion.Words)}”.", below is null ? "the motion fails." : IsNext(below)),
-            MotionKind.Amend => ($"the motion will read “{Said(motion.Words)}”.",
-                below is null ? "the motion stays as moved." : $"the motion stays “{Said(below.Words)}”."),
-            MotionKind.Adjourn => ("the meeting ends now.", "the meeting goes on."),
-            MotionKind.Recess => ("the meeting pauses.", "the meeting goes on."),
-            MotionKind.FixTimeToAdjourn => ($"the meeting ends as moved: {Said(motion.Words)}.", "no time is set."),
-            MotionKind.Table => ($"{subject} is put off.", $"the debate on {subject} goes on."),
-            MotionKind.Refer => ($"{subject} is referred to {motion.To!.Name}, and nothing is decided on it here.",
-                $"the debate on {subject} goes on."),
-            MotionKind.Postpone => ($"{subject} is postponed to {motion.To!.Name}, and nothing is decided on it today.",
-                $"the debate on {subject} goes on."),
-            MotionKind.LimitDebate => ($"debate is limited: {Said(motion.Words)}.", "debate goes on without that limit."),
-            MotionKind.CallTheQuestion => ("debate ends, and the motion is voted on next.", "debate goes on."),
-            MotionKind.ObjectToConsideration => ($"{subject} is not taken up.", $"{subject} is taken up."),
-            MotionKind.CloseNominations => ("no more names are taken.", "names are still taken."),
-            MotionKind.SuspendRules => ($"the rules step aside for this: {Said(motion.Words)}.", "the rules hold."),
-            MotionKind.Reconsider => ("the motion decided before is open again, as if not voted on.", "the earlier result stands."),
-            MotionKind.Appeal => ("the chair’s ruling is reversed.", "the chair’s ruling stands."),
-            MotionKind.OffAgenda or MotionKind.Emergency =>
-                ($"{subject} is acted on now though it was not on the posted agenda.", $"{subject} waits for a posted agenda."),
-            _ => throw new UnreachableException($"No words for {motion.Kind}."),
-        };
-
-    /// <summary>What a result means, in a sentence: "The committee recommends “Oppose” on SB 54."</summary>
-    public static string Meaning(MeetingPlan plan, Session session, VoteDone done) => done.Why?.Outcome switch
-    {
-        _ when done.IsVoidedLate => "Its ballots don’t count, and it decides nothing.",
-        _ when done is { Voided: not null, Motion.To: { } to } =>
-            $"Its ballots don’t count, so the item does not go to {to.Name}. The motion is pending again.",
-        _ when done.Voided is not null => "Its ballots don’t count, and the motion is pending again.",
-        _ when done.IsReconsidered => "It was taken up again: what is decided then holds in its place.",
-        VoteOutcome.Adopted when done.Apart.Any(apart => apart.Why.Outcome != VoteOutcome.Adopted) => WithoutSome(plan, done),
-        VoteOutcome.Adopted => Sentence(Effects(plan, session, done.Motions).Yes),
-        VoteOutcome.Rejected => Sentence(Effects(plan, session, done.Motions).No),
-        VoteOutcome.NoQuorum => "Nothing is decided: the motion waits for a quorum.",
-        VoteOutcome.VoteAgain => "Nothing is decided yet: the body votes again.",
-        var other => throw new UnreachableException($"{other} means nothing."),
-    };
-
-    private static (string Yes, string No) OfPosition(StatedMotion motion, StatedMotion? below, string subject, GroupPower power,
-        string body)
-    {
-        var (does, fails) = power == GroupPower.Decides
-            ? ("takes the position", "the motion fails and no new position is taken.")
-            : ("recommends", "the motion fails and nothing is recommended.");
-        var no = motion.Kind == MotionKind.Substitute && below is not null ? IsNext(below) : fails;
-        return ($"{body} {does} “{Said(motion.Words)}” on {subject}.", no);
-    }
-
-    private static string IsNext(StatedMotion below) => $"the motion before it, “{Said(below.Words)}”, is taken up next.";
-
-    private static string WithoutSome(MeetingPlan plan, VoteDone done)
-    {
-        var failed = done.Apart.RemoveAll(apart => apart.Why.Outcome == VoteOutcome.Adopted);
-        var (items, adopted) = (done.Motion.Covers.Length, done.Motion.Covers.Length - failed.Length);
-        if (adopted == 0)
-            return "Nothing on the consent calendar is adopted.";
-        var titles = string.Join(", ", failed.Select(apart => $"“{plan.Subject(apart.Item)?.Text.Title}”"));
-        return $"{adopted} of {items} items of the consent calendar {Plural.Word(adopted, "is", "are")} adopted. Not adopted: {titles}.";
-    }
-
-    /// <summary>What a Yes and a No do to the motion that is voted on: the last of these.</summary>
-    public static (string Yes, string No) Effects(MeetingPlan plan, Session session, ImmutableArray<StatedMotion> motions)
-    {
-        var motion = motions[^1];
-        // A substitute that settles nothing rewords the main motion, as an amendment does.
-        if (motion.Kind == MotionKind.Substitute && !Parliamentarian.Disposes(session, MotionKind.Substitute))
-            motion = motion with { Kind = MotionKind.Amend };
-        var below = motions.Length > 1 ? motions[^2] : null;
-        var (yes, no) = Effects(motion, below, SubjectOf(plan, motion), session.Power, BodyOf(plan, session));
-        if (session.MinutesForm >= MinutesForm.Third)
-            yes = AsAnnounced(motion, BodyOf(plan, session)) ?? yes;
-        var (onYes, onNo) = OnResolution(plan, session, motion, below);
-        return ((onYes ?? yes) + BeyondItsWords(plan, session, motion), onNo ?? no);
-    }
-
-    /// <summary>A resolution's amendments are too long to quote whole. Null where the usual sentence will do.</summary>
-    private static (string? Yes, string? No) OnResolution(MeetingPlan plan, Session session, StatedMotion motion, StatedMotion? below)
-    {
-        if (motion.Words.Resolution is not { } moved || motion.Item is not { } item || plan.Subject(item)?.Text.Resolution is not { } text)
-            return default;
-        if (motion.Kind == MotionKind.Amend && below is not null)
-            return ($"the motion is amended {AmendmentWords.Of(below.Words, motion.Words)}.", "the motion stays as it was.");
-        var does = VerdictWords.Present(moved.Verdict, plan.Group == GroupId.Assembly);
-        var how = moved.Changes.IsEmpty ? VerdictWords.Grounds(moved.Verdict) : " as amended";
-        return ($"{BodyOf(plan, session)} {does} {text.Name}{how}.", null);
-    }
-
-    /// <summary>What a Yes does, where a chair says it otherwise than the first two forms of minutes; null elsewhere.</summary>
-    private static string? AsAnnounced(StatedMotion motion, string body)
-    {
-        const string Elect = "Elect ";
-        if (motion is not { Kind: MotionKind.Main or MotionKind.Substitute, Words.Position: null })
-            return null;
-        var said = Said(motion.Words);
-        return motion.Covers.Length switch
-        {
-            0 when said.StartsWith(Elect, StringComparison.Ordinal) => $"{body} elects {said[Elect.Length..]}.",
-            0 => $"{body} adopts the motion: “{said}”.",
-            1 => "the item on the consent calendar is adopted.",
-            2 => "both items on the consent calendar are adopted.",
-            var items => $"all {items} items on the consent calendar are adopted.",
-        };
-    }
-
-    /// <summary>Where an item can approve minutes or take a position, a motion's words alone don't show whether it does.</summary>
-    private static string BeyondItsWords(MeetingPlan plan, Session session, StatedMotion motion)
-    {
-        var isOfSubstance = motion is { Kind: MotionKind.Main or MotionKind.Amend or MotionKind.Substitute, Covers.IsEmpty: true };
-        if (session.MinutesForm == MinutesForm.First || !isOfSubstance || motion.Item is not { } number)
-            return "";
-        var (item, it) = (plan.Subject(number)?.Text, motion.Kind == MotionKind.Amend ? " As amended, it" : " This");
-        if (motion.Words.Approves is not null)
-            return $"{it} approves the minutes{(motion.Words.AsCorrected ? " as corrected" : "")}.";
-        if (item?.Recommends?.Approves is not null)
-            return $"{it} does not approve the minutes.";
-        if (item?.Resolution is not null && motion.Words.Resolution is null)
-            return $"{it} does not decide the resolution.";
-        var couldTakeOne = item?.Bill is not null && Parliamentarian.TakesPositions(session);
-        return couldTakeOne && motion.Words.Position is null ? $"{it} takes no position on the bill." : "";
-    }
-
-    /// <summary>A ballot has the motion or its redline just above, and quotes it again only where a substitute competes.</summary>
-    public static (string Yes, string No) EffectsOnBallot(MeetingPlan plan, Session session)
-    {
-        var (yes, no) = Effects(plan, session, session.Business.Motions);
-        if (session.Top is { Kind: MotionKind.Amend } amendment)
-            return ($"the motion is changed as marked.{BeyondItsWords(plan, session, amendment)}", "the motion stays as it was.");
-        if (session.Top is not { Kind: MotionKind.Main, Covers.IsEmpty: true, Words.Resolution: null } motion)
-            return (yes, no);
-        var body = BodyOf(plan, session);
-        if (motion.Words.Position is null)
-            return ($"{body} adopts this motion.{BeyondItsWords(plan, session, motion)}", no);
-        return ($"{body} {(session.Power == GroupPower.Decides ? "takes" : "recommends")} this position on {SubjectOf(plan, motion)}.", no);
-    }
-
-    private static string SubjectOf(MeetingPlan plan, StatedMotion motion) =>
-        motion.Item is { } item && plan.Subject(item) is { } about ? about.BillNumber ?? about.Text.Title : "this";
-
-    /// <summary>How a body is called where it acts.</summary>
-    private static string BodyOf(MeetingPlan plan, Session session) => session.Power switch
-    {
-        GroupPower.Recommends => "The committee",
-        GroupPower.Decides => $"The {plan.GroupName}",
-        _ => session.MinutesForm < MinutesForm.Third ? "The group" : $"The {plan.GroupName}",
-    };
-
-    internal static string Sentence(string effect) => char.ToUpperInvariant(effect[0]) + effect[1..];
-
-    /// <summary>Within a sentence: without a full stop of its own.</summary>
-    private static string Said(MotionWords words) => Of(words).TrimEnd('.');
 }

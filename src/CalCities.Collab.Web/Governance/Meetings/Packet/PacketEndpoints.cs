@@ -15,9 +15,6 @@ internal static class PacketEndpoints
 
     public static string AddressOf(MeetingId meeting, bool isPublic) => $"/meetings/{meeting}/packet.pdf{(isPublic ? "?for=public" : "")}";
 
-    public static void AddPackets(this WebApplicationBuilder builder) =>
-        builder.Services.AddSingleton<PacketReader>().AddSingleton<PacketPress>();
-
     public static void MapPackets(this WebApplication app)
     {
         app.MapGet("/meetings/{id}/packet.pdf", DownloadPacket);

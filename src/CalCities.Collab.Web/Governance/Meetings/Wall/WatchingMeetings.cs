@@ -21,8 +21,6 @@ internal sealed class WatchingRights : IRights
 
 internal static class WatchingMeetings
 {
-    public static void AddWatchingMeetings(this WebApplicationBuilder builder) => builder.Services.AddSingleton<Usher>();
-
     public static void MapWatchingMeetings(this WebApplication app)
     {
         app.MapGet("/meetings/{id}/watch/events", Gallery);

@@ -31,8 +31,6 @@ internal sealed record HearingShow(HearingId Hearing, HearingBackgrounds Backgro
 
 internal static class WatchingHearings
 {
-    public static void AddWatchingHearings(this WebApplicationBuilder builder) => builder.Services.AddSingleton<HearingBackgrounds>();
-
     public static void MapWatchingHearings(this WebApplication app) => app.MapGet("/hearings/{id}/watch/events", Watch);
 
     private static Task Watch(HttpContext http, string id, HearingBackgrounds backgrounds, Broadcasts broadcasts, IGrainFactory grains)

@@ -1,9 +1,16 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Alerts;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Cities;
 using CalCities.Collab.Legislators;
 
 namespace CalCities.Collab.Counts;
+
+/// <summary>What a city has done toward one legislator. IsAsked: an open alert asks it to call them.</summary>
+public sealed record CityEffort(CityRow City, bool Wrote, bool Called, bool IsAsked)
+{
+    public bool HasActed => Wrote || Called;
+}
 
 /// <summary>One member of the body that is counted. Person is null for someone whom the hub can't link.</summary>
 public sealed record CountRow(string Name, Legislator? Person, CommitteeRole Role, LeanEntry? Entry, Ballot? Voted)

@@ -9,7 +9,7 @@ public sealed record Venue(string Location, Chamber Chamber, string Name)
 {
     public bool IsFloor => Location.EndsWith("FLOOR", StringComparison.Ordinal);
 
-    public string InWords => LegislatorWords.Body(Location, Name);
+    public string InWords => District.BodyName(Location, Name);
 
     /// <summary>The next first: its committee, those that have it on an agenda, the floors, and then where it has been.</summary>
     public static IEnumerable<Venue> AllOf(BillView bill, IEnumerable<HearingRow> coming)

@@ -95,12 +95,3 @@ public sealed class VotingRecord(ImmutableArray<RecordedVote> votes)
     private static Verdict Judge(Ballot ballot, Position position) => ballot == Ballot.NotVoting ? Verdict.NotVoting
         : PositionFact.AsksForAye(position) == (ballot == Ballot.Aye) ? Verdict.With : Verdict.Against;
 }
-
-/// <summary>Reads a session's voting records. They are for members: the caller checks that.</summary>
-internal sealed class VotingRecords(RollCallQueries rollCalls, PositionQueries positions)
-{
-    public async Task<ImmutableDictionary<LegislatorId, VotingRecord>> Of(
-        string years, Legislature legislature, CancellationToken cancel) =>
-        VotingRecord.OfAll(years, legislature, await rollCalls.OnLeagueBills(years, cancel), await positions.Periods(years, cancel),
-            await rollCalls.PrintsOfLeagueBills(years, cancel));
-}

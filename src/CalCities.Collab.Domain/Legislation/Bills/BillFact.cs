@@ -1,0 +1,49 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Bills;
+
+/// <summary>What other slices may know of a bill: "AB 831", its subject, and its prints, the latest first.</summary>
+[GenerateSerializer, Immutable, Alias("bills.fact")]
+public sealed record BillFact(string Number, string Subject) : Fact
+{
+    [Id(2)]
+    public ImmutableArray<BillPrint> Prints { get; init; } = [];
+
+    /// <summary>Who leads it: "Gabriel and Wiener"; empty when not told.</summary>
+    [Id(3)]
+    public string Authors { get; init; } = "";
+
+    /// <summary>It was chaptered, vetoed, adopted or died, or its session has ended.</summary>
+    [Id(4)]
+    public bool HasEnded { get; init; }
+}
+
+/// <summary>A print of a bill and since when the hub has known of it. Order counts down from 99, the first print; action ("Amended Senate") and subject are empty where not told.</summary>
+[GenerateSerializer, Immutable, Alias("bills.print")]
+public sealed record BillPrint(string Id, int Order, DateOnly Date, string Action, string Subject, DateTimeOffset Since)
+{
+    /// <summary>The hash under which its words are kept, the same for two prints with the same words; empty while the hub doesn't have them.</summary>
+    [Id(6)]
+    public string Text { get; init; } = "";
+
+    /// <summary>What its relating clause names; empty where not told.</summary>
+    [Id(7)]
+    public string Relating { get; init; } = "";
+
+    /// <summary>When the hub learnt that its words, which it had, were corrected without a new version; null where they never were.</summary>
+    [Id(8)]
+    public DateTimeOffset? Corrected { get; init; }
+
+    /// <summary>Whether another print has the very same words: only authors, dates or numbers differ.</summary>
+    public bool HasWordsOf(BillPrint other) => Text.Length > 0 && Text == other.Text;
+
+    /// <summary>Whether it is about another thing than an earlier print: its subject or its relating clause was replaced ("gut and amend").</summary>
+    public bool IsReplacementOf(BillPrint before) =>
+        Differ(Subject, before.Subject) || Differ(BillText.TopicOf(Relating), BillText.TopicOf(before.Relating));
+
+    private static bool Differ(string now, string before) => now.Length > 0 && before.Length > 0 && now != before;
+
+    /// <summary>Whether its words may differ from the print before it: an enrolled or chaptered print only carries on the last one.</summary>
+    public bool IsNewText => !Action.StartsWith("Enrolled", StringComparison.OrdinalIgnoreCase) && !Action.StartsWith("Chaptered", StringComparison.OrdinalIgnoreCase);
+}

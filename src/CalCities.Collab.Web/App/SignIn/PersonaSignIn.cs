@@ -1,0 +1,33 @@
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Demo;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Mvc;
+
+namespace CalCities.Collab.SignIn;
+
+/// <summary>In a demonstration, a visitor signs in as a persona, without a secret.</summary>
+internal static class PersonaSignIn
+{
+    public static void MapPersonaSignIn(this WebApplication app) => app.MapPost("/signin/demo", SignIn);
+
+    private static async Task<IResult> SignIn(HttpContext http, Demonstration demonstration, IGrainFactory grains, IAudit audit,
+        [FromForm] string? persona, [FromForm] string? tour, [FromForm] string? returnUrl)
+    {
+        if (!demonstration.IsOn || Personas.Find(persona) is not { } found)
+            return Results.Text("This hub has no such persona. Go back and choose one from the list.",
+                statusCode: StatusCodes.Status404NotFound);
+        var pass = await grains.GetGrain<IAccessGrain>(found.Slug).Begin(Device.Of(http.Request), "persona");
+        await audit.Note(found.Slug, "signed in", $"by persona, {Device.Of(http.Request)}");
+        var user = SignedIn.Principal(new Caller(new MemberId(found.Slug), pass), found.DisplayName);
+        if (Tour.Find(tour) is { } guided)
+        {
+            user.Identities.Single().AddClaim(new(Tour.Claim, guided.Id));
+            returnUrl = await guided.Prepare(user.Caller(), http.RequestServices) ?? returnUrl;
+        }
+
+        await http.SignInAsync(user, new AuthenticationProperties { IsPersistent = false });
+        return Results.LocalRedirect(SignInEndpoints.Local(returnUrl));
+    }
+}

@@ -1,0 +1,27 @@
+using CalCities.Collab.Conferences;
+using CalCities.Collab.Elections;
+using CalCities.Collab.Ledger;
+using CalCities.Collab.Meetings;
+
+namespace CalCities.Collab;
+
+/// <summary>Meetings, elections and conferences, and the ledger of their results.</summary>
+internal static class GovernanceArea
+{
+    public static void AddGovernance(this WebApplicationBuilder builder)
+    {
+        builder.AddLedger();
+        builder.Services.AddSingleton<PacketReader>().AddSingleton<PacketPress>().AddSingleton<Usher>();
+    }
+
+    public static void MapGovernance(this WebApplication app)
+    {
+        app.MapAgendas();
+        app.MapMeetings();
+        app.MapWatchingMeetings();
+        app.MapPackets();
+        app.MapElections();
+        app.MapConferences();
+        app.MapLedger();
+    }
+}

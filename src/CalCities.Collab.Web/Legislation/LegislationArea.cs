@@ -1,0 +1,29 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Changes;
+using CalCities.Collab.Extracts;
+using CalCities.Collab.Hearings;
+using CalCities.Collab.Legislators;
+using CalCities.Collab.SavedSearches;
+
+namespace CalCities.Collab;
+
+/// <summary>The Legislature's bills, hearings and members, and the league's positions on bills.</summary>
+internal static class LegislationArea
+{
+    public static void AddLegislation(this WebApplicationBuilder builder)
+    {
+        builder.AddExtracts();
+        builder.Services.AddSingleton<PrintDesk>().AddSingleton<AnalysisReader>().AddSingleton<HearingBackgrounds>();
+        builder.Services.AddSingleton<VotingRecords>().AddSingleton<OpenStatesDownload>();
+        builder.Services.AddHostedService<SavedSearchChecker>();
+    }
+
+    public static void MapLegislation(this WebApplication app)
+    {
+        app.MapExtracts();
+        app.MapMeasures();
+        app.MapWatchingHearings();
+        app.MapLegislators();
+        app.MapCouncilReports();
+    }
+}

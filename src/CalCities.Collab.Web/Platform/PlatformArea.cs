@@ -1,0 +1,16 @@
+using CalCities.Collab.Live;
+using CalCities.Collab.Mail;
+using CalCities.Collab.Papers;
+
+namespace CalCities.Collab;
+
+/// <summary>What every other area builds on.</summary>
+internal static class PlatformArea
+{
+    public static void AddPlatform(this WebApplicationBuilder builder)
+    {
+        builder.AddMail();   // the outbox and its sender
+        builder.AddLive();   // the views that pages and requests share
+        builder.Services.AddSingleton<PaperPress>();
+    }
+}
