@@ -12,8 +12,8 @@ umask 022
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 version=${VERSION:-1.0.$(git rev-list --count HEAD 2>/dev/null || echo 0)}
 out=$PWD/artifacts/packages
-# Apart from the build that tests use; the analyzers have had their say there.
-build=(src/CalCities.Collab.Web -c Release -v q --artifacts-path "$PWD/artifacts/build" "-p:Version=$version" -p:RunAnalyzers=false)
+# Apart from the build that tests use.
+build=(src/CalCities.Collab.Web -c Release -v q --artifacts-path "$PWD/artifacts/build" "-p:Version=$version")
 
 folder() {   # folder RUNTIME
   rm -rf "$out/collab-$1"
