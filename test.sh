@@ -1,14 +1,15 @@
 #!/usr/bin/env bash
-# ./test.sh [--quick | --system | --long] [--no-build] [--no-skips] [PROJECT [RUNNER ARGUMENTS...]]
+# ./test.sh [--quick | --system | --long] [--area AREA] [--no-build] [--no-skips] [PROJECT [RUNNER ARGUMENTS...]]
 #
-# Builds the solution and tests the rules, grains and components on both databases, and a few journeys in a browser.
+# Builds and tests the rules, grains and components on both databases, and a few journeys in a browser.
 #   --quick      only what needs neither a host nor a browser, for every save
 #   --system     the rest of the gate: kills, released archives, sweeps of every page and the other browser tests
 #   --long       all tests, also of real outages and proxies, with their full rounds; pictures of all pages go to artifacts/pages
+#   --area AREA  only the tests in that area's folders, such as Debate, system tests included
 #   --no-build   tests what was built last
 #   --no-skips   fails where a test is skipped, unless all that it lacks is ../shared
-#   PROJECT      only the projects with this word in their name. Arguments after it go to the xUnit runner, and choose among
-#                system tests too: ./test.sh Grains -class '*Door*'
+#   PROJECT      builds and tests only the projects with this word in their name. Arguments after it go to the xUnit runner, and
+#                choose among system tests too: ./test.sh Grains -class '*Door*'
 # Only the .NET SDK is required. Other programs are installed where that takes no password; otherwise their tests are skipped.
 # The last line is "N passed, N failed" (", N skipped" may follow). Reports and logs are in artifacts/tests.
 set -o pipefail
@@ -16,10 +17,11 @@ cd "$(dirname "${BASH_SOURCE[0]}")" || exit 2
 
 usage() { sed -n '2s/^# /Usage: /p' test.sh >&2; exit 2; }
 
-suite=default build=true skips=true
+suite=default area= build=true skips=true
 while [[ $1 == -* ]]; do
   case $1 in
     --quick | --system | --long) [ $suite = default ] || usage; suite=${1#--} ;;
+    --area) area=$2; shift ;;
     --no-build) build=false ;;
     --no-skips) skips=false ;;
     *) usage ;;
@@ -47,6 +49,20 @@ is_root() { [ "$(id -u)" = 0 ]; }
 # What stops the run before a test could run still ends in a line that counts.
 give_up() { printf '%s\n\n0 passed, 1 failed\n' "$*"; exit 1; }
 
+# classes PROJECT: the runner's arguments that choose the area's test classes.
+classes() { grep -rhoE '^public [a-z ]*class \w+' "tests/CalCities.Collab.$1.Tests/$area" 2>/dev/null | sed 's/.* /-class *./' | sort -u; }
+
+chosen=()
+for project in Domain Grains Web EndToEnd; do
+  [[ CalCities.Collab.$project.Tests == *"$word"* && $suite:$project != quick:EndToEnd ]] || continue
+  [ -z "$area" ] || [ -n "$(classes $project)" ] || continue
+  chosen+=($project)
+done
+[ ${#chosen[@]} -gt 0 ] || give_up "No tests match. Projects: Domain, Grains, Web, EndToEnd. Areas: $(cd src/*.Web && echo [A-Z]*/ | tr -d /)."
+# The rules need no program but .NET.
+needs_programs=true
+[[ $suite != quick && ${chosen[*]} != Domain ]] || needs_programs=false
+
 has dotnet || give_up 'The .NET SDK is missing: dotnet is not on the PATH. Install version 10 of the SDK.'
 
 # The folder of a PostgreSQL server's programs, version 15 or later: on the PATH, or where Debian and Red Hat keep them.
@@ -62,7 +78,7 @@ missing_packages() {
   [ -n "$COLLAB_TEST_POSTGRES$(postgres_bin)" ] || echo postgresql
   [ -f /usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf ] || echo fonts-noto-core
   [ -f /usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc ] || echo fonts-noto-cjk
-  [ $suite != default ] || [ ${#arguments[@]} -gt 0 ] || return 0
+  [ $suite != default ] || [ -n "$area${arguments[*]}" ] || return 0
   has soffice || echo libreoffice-writer-nogui   # letters are opened with what their readers have
   has pdftotext || echo poppler-utils
   [ $suite = long ] || return 0
@@ -89,7 +105,7 @@ install_packages() {
 }
 
 missing=()
-[ $suite = quick ] || missing=($(missing_packages))
+! $needs_programs || missing=($(missing_packages))
 if [ ${#missing[@]} -gt 0 ]; then
   as_root=(bash -c)
   is_root || as_root=(sudo -n bash -c)
@@ -144,7 +160,7 @@ start_postgres() {
   return 1
 }
 
-if [ $suite != quick ] && [ -z "$COLLAB_TEST_POSTGRES" ] && [ -n "$postgres" ]; then
+if $needs_programs && [ -z "$COLLAB_TEST_POSTGRES" ] && [ -n "$postgres" ]; then
   say "Starting $("$postgres/postgres" --version)"
   start_postgres || { $skips && echo 'It did not start, so its tests will be skipped.'; } || give_up 'PostgreSQL did not start.'
 fi
@@ -152,7 +168,9 @@ fi
 if $build; then
   say 'Building'
   started=$SECONDS
-  dotnet build CalCities.Collab.sln -nologo -v q -c $configuration </dev/null || give_up 'The solution does not build.'
+  target=CalCities.Collab.sln
+  [ ${#chosen[@]} -gt 1 ] || target=tests/CalCities.Collab.${chosen[0]}.Tests
+  dotnet build "$target" -nologo -v q -c $configuration </dev/null || give_up 'The build failed.'
   echo "built in $((SECONDS - started)) s"
 fi
 
@@ -164,9 +182,10 @@ runners=() projects=() limit=()
 
 # filter PROJECT: the runner's arguments that choose this suite's tests. The default suite and --system share none and miss none.
 filter() {
+  [ -z "$area" ] || classes "$1"
   [ $suite != long ] || return 0
   echo -trait- run=long
-  case $suite:$1:${#arguments[@]} in
+  case $suite:$1:$area${#arguments[@]} in
     quick:Domain:*) ;;
     quick:*) echo -trait run=quick ;;
     system:EndToEnd:*) echo -trait- run=journey ;;
@@ -179,7 +198,9 @@ filter() {
 # start PROJECT [NICENESS]: its tests run in the background.
 start() {
   local name=CalCities.Collab.$1.Tests
-  [[ $name == *"$word"* ]] || return 0
+  [[ " ${chosen[*]} " == *" $1 "* ]] || return 0
+  local -
+  set -f   # the filter's stars are the runner's
   env "${short_lived[@]}" TMPDIR="$scratch/tmp" nice -n "${2:-0}" "${limit[@]}" \
     dotnet "tests/$name/bin/$configuration/net10.0/$name.dll" -noLogo -noColor -maxThreads 3 -result-xml "$reports/$1.xml" \
     -longRunning 300 $(filter "$1") "${arguments[@]}" </dev/null >"$reports/$1.log" 2>&1 &
@@ -208,13 +229,10 @@ started=$SECONDS
 say 'Testing'
 start Grains
 start Web
-if [ $suite != quick ]; then
-  # Time limits in a browser are a person's: its tests wait until one of the two has ended.
-  while [ "$(jobs -r | wc -l)" -gt 1 ]; do sleep 1; done
-  start EndToEnd
-fi
+# Time limits in a browser are a person's: its tests wait until one of the two has ended.
+while [[ ${chosen[*]} == *EndToEnd && $(jobs -r | wc -l) -gt 1 ]]; do sleep 1; done
+start EndToEnd
 start Domain 10   # the rules wait for nothing, and take the time that the others leave
-[ ${#projects[@]} -gt 0 ] || give_up "No test project has '$word' in its name."
 for at in "${!projects[@]}"; do
   wait "${runners[at]}"
   count "${projects[at]}" $?

@@ -34,7 +34,7 @@ internal sealed record Electorate(OpenVote Room, IReadOnlyList<CookieContainer> 
             cookies[i] = await hub.Cookies(guest);
         });
         await hub.CaughtUp();
-        return new(room, await room.SignIn(), cookies);
+        return new(room, [.. await hub.Cookies(room.Electors)], cookies);
     }
 
     /// <summary>Something of its own for each who is signed in, in their order: a connection, a page.</summary>

@@ -1,4 +1,3 @@
-using System.Net;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -6,11 +5,7 @@ using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Kernel.Notebooks;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
-using CalCities.Collab.SignIn;
 using Dapper;
-using Microsoft.AspNetCore.Authentication;
-using Microsoft.AspNetCore.Authentication.Cookies;
-using Microsoft.AspNetCore.DataProtection;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -118,18 +113,6 @@ public sealed class TestHub : IAsyncDisposable
         await CaughtUp();
         return await Services.GetRequiredService<IHubDatabase>()
             .Read(connection => connection.ExecuteScalarAsync<long>("select count(*) from events where kind <> @kind", new { kind }));
-    }
-
-    /// <summary>What a browser of a member's holds after signing in, at any host on this hub's database.</summary>
-    public async Task<CookieContainer> Cookies(MemberId member)
-    {
-        var pass = await Grains.GetGrain<IAccessGrain>(member.Value).Begin("A browser on a device", "test");
-        var format = new TicketDataFormat(Services.GetRequiredService<IDataProtectionProvider>().CreateProtector(
-            "Microsoft.AspNetCore.Authentication.Cookies.CookieAuthenticationMiddleware", CookieAuthenticationDefaults.AuthenticationScheme, "v2"));
-        var (now, cookies) = (TimeProvider.System.GetUtcNow(), new CookieContainer());
-        cookies.Add(new Cookie("collab", format.Protect(new AuthenticationTicket(SignedIn.Principal(new Caller(member, pass), member.Value),
-            new AuthenticationProperties { IssuedUtc = now, ExpiresUtc = now.AddHours(1) }, CookieAuthenticationDefaults.AuthenticationScheme)), "/", "127.0.0.1"));
-        return cookies;
     }
 
     public async ValueTask DisposeAsync()

@@ -1,4 +1,3 @@
-using CalCities.Collab.Papers;
 using Xunit;
 
 namespace CalCities.Collab;
@@ -28,15 +27,5 @@ public static class Needs
         var path = names.SelectMany(name => folders.Select(folder => Path.Combine(folder, name))).FirstOrDefault(File.Exists);
         Assert.SkipWhen(path is null, $"Install {install}.");
         return path;
-    }
-
-    /// <summary>The fonts of PDF files, with the system's for other scripts.</summary>
-    internal static PaperFonts FontsOfAllScripts()
-    {
-        Assert.SkipUnless(
-            File.Exists("/usr/share/fonts/truetype/noto/NotoSansArabic-Regular.ttf")
-            && File.Exists("/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc"),
-            "Install the Noto fonts (fonts-noto-core and fonts-noto-cjk).");
-        return PaperFonts.Shipped;
     }
 }

@@ -19,6 +19,14 @@ public static class Repository
         return Path.Exists(full) ? full : null;
     }
 
+    /// <summary>The source files below a folder, with their paths from the solution's folder.</summary>
+    public static IEnumerable<(string Path, string Text)> Sources(string folder, params string[] endings) =>
+        from path in Directory.EnumerateFiles(Path.Combine(Root, folder), "*", SearchOption.AllDirectories)
+        let relative = Path.GetRelativePath(Root, path)
+        where endings.Contains(Path.GetExtension(path), StringComparer.Ordinal)
+              && !relative.Split(Path.DirectorySeparatorChar).Intersect(["bin", "obj"], StringComparer.Ordinal).Any()
+        select (relative, File.ReadAllText(path));
+
     /// <summary>The files of this name in the releases' folders.</summary>
     public static string[] ReleasedFiles(string file) => Directory.GetFiles(Released(""), file, SearchOption.AllDirectories);
 

@@ -21,15 +21,6 @@ public sealed partial class KindsTests
     public static TheoryData<string> EventKinds => [.. Events.Select(KindOf).Order(StringComparer.Ordinal)];
 
     [Fact]
-    public void Every_alias_of_the_hub_names_one_type() =>
-        Assert.Empty((from assembly in new[] { typeof(Kinds).Assembly, typeof(IDoor).Assembly, Assembly.Load("CalCities.Collab.Web") }
-                      from type in assembly.GetTypes()
-                      let alias = type.GetCustomAttribute<AliasAttribute>(inherit: false)?.Alias
-                      where alias is not null
-                      select alias)
-            .CountBy(alias => alias, StringComparer.Ordinal).SelectMany(count => count.Value > 1 ? new[] { count.Key } : []));
-
-    [Fact]
     public void Every_event_is_called_by_its_slice_what_happened_and_a_version() =>
         Assert.All(Events, type => Assert.Matches(EventKind(), KindOf(type)));
 

@@ -43,7 +43,7 @@ public sealed class LengthTests
 
     private static Dictionary<string, Excess> Measured() => (
         from folder in (string[])["src", "tests", "bench"]
-        from file in SourcesTests.Files(folder, ".cs", ".razor", ".js", ".css")
+        from file in Repository.Sources(folder, ".cs", ".razor", ".js", ".css")
         let lines = file.Text.TrimEnd('\n').Split('\n')
         let excess = new Excess(Math.Max(0, lines.Length - MaxLines), lines.Count(line => line.Length > MaxColumns))
         where excess != None

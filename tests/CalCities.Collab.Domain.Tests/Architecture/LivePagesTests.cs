@@ -11,7 +11,7 @@ public sealed partial class LivePagesTests
     [Fact]
     public void Only_SendForm_submits_over_a_circuit() =>
         Assert.Equal(["SendForm.razor"], Names(
-            from file in SourcesTests.Files(Web, ".razor")
+            from file in Repository.Sources(Web, ".razor")
             where LibraryForm().IsMatch(file.Text) || file.Text.Split("<form").Skip(1).Any(IsLive)
             select file.Path));
 
@@ -19,13 +19,13 @@ public sealed partial class LivePagesTests
     [Fact]
     public void Components_leave_command_ids_to_Sending() =>
         Assert.Equal(["Composer.razor.cs"], Names(
-            from file in SourcesTests.Files(Web, ".razor", ".cs")
+            from file in Repository.Sources(Web, ".razor", ".cs")
             where IsComponent(file.Path) && OwnCommandId().IsMatch(file.Text)
             select file.Path));
 
     [Fact]
     public void A_control_inside_a_field_with_refusals_is_tied_to_its_error() =>
-        Assert.Empty(from file in SourcesTests.Files(Web, ".razor")
+        Assert.Empty(from file in Repository.Sources(Web, ".razor")
                      from field in file.Text.Split("<Field ").Skip(1)
                      let end = field.IndexOf("</Field>", StringComparison.Ordinal)
                      where end >= 0 && field[..end].Contains("Refusals=", StringComparison.Ordinal)
@@ -36,7 +36,7 @@ public sealed partial class LivePagesTests
     [Fact]
     public void Only_the_draft_store_uses_the_browsers_storage() =>
         Assert.Equal(["drafts.js"], Names(
-            from file in SourcesTests.Files(Web, ".js", ".razor", ".cs")
+            from file in Repository.Sources(Web, ".js", ".razor", ".cs")
             where BrowserStorage().IsMatch(file.Text)
             select file.Path));
 
@@ -44,7 +44,7 @@ public sealed partial class LivePagesTests
     [Fact]
     public void Only_ScriptComponent_calls_scripts() =>
         Assert.Equal(["ScriptArguments.cs", "ScriptComponent.cs"], Names(
-            from file in SourcesTests.Files(Web, ".razor", ".cs")
+            from file in Repository.Sources(Web, ".razor", ".cs")
             where ScriptRuntime().IsMatch(file.Text)
             select file.Path));
 

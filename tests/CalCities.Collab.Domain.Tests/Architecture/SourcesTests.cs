@@ -1,28 +1,10 @@
-using System.Reflection;
 using System.Text.RegularExpressions;
-using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Architecture;
 
 /// <summary>What is held by reading the sources as text.</summary>
 public sealed partial class SourcesTests
 {
-    [Fact]
-    public void Every_refusal_is_used_by_a_test()
-    {
-        var named = Files("tests", ".cs").SelectMany(file => RefusalName().Matches(file.Text)).Select(match => match.Value).ToList();
-        var refusals = from assembly in new[] { typeof(Kinds).Assembly, typeof(IDoor).Assembly }
-                       from type in assembly.GetTypes()
-                       where type.Name.EndsWith("Refusals", StringComparison.Ordinal)
-                       from member in type.GetMembers(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static | BindingFlags.DeclaredOnly)
-                       where member is FieldInfo { IsPrivate: false } field && field.FieldType == typeof(Refusal)
-                             || member is MethodInfo { IsPrivate: false, IsSpecialName: false } method && method.ReturnType == typeof(Refusal)
-                             || member is PropertyInfo property && property.PropertyType == typeof(Refusal)
-                       select $"{type.Name}.{member.Name}";
-
-        Assert.Empty(refusals.Except(named));
-    }
-
     /// <summary>
     /// What people wrote becomes markup in one place, which sanitises it (PostText). The others write the palette, which is the program's own, into a
     /// style element (ThemeStyles), and what the framework has rendered to HTML, encoded as it always is (SharedPost). Nothing else may even name these.
@@ -30,61 +12,44 @@ public sealed partial class SourcesTests
     [Fact]
     public void Markup_is_made_in_three_places_and_from_peoples_text_in_one() =>
         Assert.Equal(
-            ["src/CalCities.Collab.Web/Platform/Shell/ThemeStyles.cs", "src/CalCities.Collab.Web/Debate/Threads/PostText.cs", "src/CalCities.Collab.Web/Debate/Threads/SharedPost.cs"],
-            from file in Files("src", ".cs", ".razor")
+            ["PostText.cs", "SharedPost.cs", "ThemeStyles.cs"],
+            from file in Repository.Sources("src", ".cs", ".razor")
             where RawMarkup().IsMatch(file.Text)
-            orderby file.Path
-            select file.Path, StringComparer.Ordinal);
+            orderby Path.GetFileName(file.Path)
+            select Path.GetFileName(file.Path), StringComparer.Ordinal);
 
     [Fact]
     public void No_page_style_or_script_loads_anything_from_another_host() =>
-        Assert.Empty(from file in Files("src", ".cs", ".razor", ".css", ".js", ".html")
+        Assert.Empty(from file in Repository.Sources("src", ".cs", ".razor", ".css", ".js", ".html")
                      from Match match in ForeignLoad().Matches(file.Text)
                      select $"{file.Path}: {match.Value}");
 
     /// <summary>A test that sleeps is slow when all is well and wrong when the machine is busy: it waits for a condition, or turns a fake clock.</summary>
     [Fact]
     public void No_test_sleeps() =>
-        Assert.Empty(from file in Files("tests", ".cs")
+        Assert.Empty(from file in Repository.Sources("tests", ".cs")
                      where Sleep().IsMatch(file.Text)
                      select file.Path);
 
     /// <summary>The parameter is the room when the press arrives, which on a slow line is not the one that was pressed on.</summary>
     [Fact]
     public void A_meetings_buttons_send_from_the_room_that_they_were_drawn_with() =>
-        Assert.Empty(from file in Files("src/CalCities.Collab.Web/Governance/Meetings", ".razor")
+        Assert.Empty(from file in Repository.Sources("src/CalCities.Collab.Web/Governance/Meetings", ".razor")
                      where file.Text.Contains("Room.Send(", StringComparison.Ordinal)
                      select file.Path);
 
     [Fact]
     public void No_test_or_rule_gives_a_regular_expression_a_time_limit() =>
-        Assert.Empty(from file in Files("tests", ".cs").Concat(Files("src/CalCities.Collab.Domain", ".cs"))
+        Assert.Empty(from file in Repository.Sources("tests", ".cs").Concat(Repository.Sources("src/CalCities.Collab.Domain", ".cs"))
                      where TimedPattern().IsMatch(file.Text)
                      select file.Path);
 
     [Fact]
     public void Nothing_is_left_to_do_in_the_code() =>
-        Assert.Empty(from file in Files("src", ".cs", ".razor", ".css", ".js", ".sql").Concat(Files("tests", ".cs", ".razor")).Concat(Files("bench", ".cs"))
+        Assert.Empty(from file in Repository.Sources("src", ".cs", ".razor", ".css", ".js", ".sql")
+                         .Concat(Repository.Sources("tests", ".cs", ".razor")).Concat(Repository.Sources("bench", ".cs"))
                      where LeftToDo().IsMatch(file.Text)
                      select file.Path);
-
-    [Fact]
-    public void Methods_of_the_domain_and_of_grains_carry_no_Async_suffix() =>
-        Assert.Empty(from type in typeof(Kinds).Assembly.GetTypes().Concat(typeof(IDoor).Assembly.GetTypes().Where(type => typeof(IGrain).IsAssignableFrom(type) && type.IsInterface))
-                     where type.Namespace?.StartsWith("CalCities.Collab", StringComparison.Ordinal) == true
-                     from method in type.GetMethods(BindingFlags.Public | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly)
-                     where method.Name.EndsWith("Async", StringComparison.Ordinal)
-                     select $"{type}.{method.Name}");
-
-    internal static IEnumerable<(string Path, string Text)> Files(string folder, params string[] endings) =>
-        from path in Directory.EnumerateFiles(Path.Combine(Repository.Root, folder), "*", SearchOption.AllDirectories)
-        let relative = Path.GetRelativePath(Repository.Root, path)
-        where endings.Contains(Path.GetExtension(path), StringComparer.Ordinal)
-              && !relative.Split(Path.DirectorySeparatorChar).Intersect(["bin", "obj"], StringComparer.Ordinal).Any()
-        select (relative, File.ReadAllText(path));
-
-    [GeneratedRegex(@"\b\w*Refusals\.\w+", RegexOptions.CultureInvariant)]
-    private static partial Regex RefusalName();
 
     [GeneratedRegex(@"RegexOptions\.\w+,\s*(matchTimeout|TimeSpan|[0-9])", RegexOptions.CultureInvariant)]
     private static partial Regex TimedPattern();

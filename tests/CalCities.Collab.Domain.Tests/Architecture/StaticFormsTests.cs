@@ -40,7 +40,7 @@ public sealed partial class StaticFormsTests
     private static string[] Uses(Regex pattern)
     {
         const string Web = "src/CalCities.Collab.Web";
-        var uses = from file in SourcesTests.Files(Web, ".cs", ".razor")
+        var uses = from file in Repository.Sources(Web, ".cs", ".razor")
                    let count = pattern.Count(file.Text)
                    where count > 0
                    select FormattableString.Invariant($"{string.Join('/', file.Path.Split('/', '\\')[3..])} {count}");

@@ -82,7 +82,7 @@ public abstract class BallotKillTests(string database)
         await using var hub = await TestHub.Start(database.ConnectionString, null, ("Cluster:SiloPort", HostProcess.FreePort().ToString(CultureInfo.InvariantCulture)));
         var room = await OpenVote.InSession(hub, Electors);
         await room.Put();
-        var cookies = await room.SignIn();
+        var cookies = await hub.Cookies(room.Electors);
         return (room, [.. room.Electors.Zip(cookies, (elector, held) => new Elector(HubSession.With(host, held), elector, room))]);
     }
 

@@ -73,6 +73,6 @@ public sealed class GalleryFaultTests(Chromium chromium)
         await using var hub = await TestHub.Start(database.ConnectionString, null, ("Cluster:SiloPort", port));
         var room = await OpenVote.InSession(hub, 5);
         await room.Put();
-        return (room, [.. await room.SignIn()]);
+        return (room, [.. await hub.Cookies(room.Electors)]);
     }
 }

@@ -8,22 +8,47 @@ using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Architecture;
 
-/// <summary>Web → Grains → Domain, nothing back, and no slice inside another.</summary>
+/// <summary>Web → Grains → Domain, the areas in their order, nothing back, and no slice inside another.</summary>
+[Quick]
 public sealed class LayersTests
 {
     private static readonly Assembly Domain = typeof(Kinds).Assembly;
     private static readonly Assembly Grains = typeof(IDoor).Assembly;
-    private static readonly Assembly Web = Assembly.Load("CalCities.Collab.Web");
+    private static readonly Assembly Web = typeof(Program).Assembly;
 
-    private static readonly ImmutableHashSet<string> Infrastructure =
-        ["Design", "Desks", "Hosting", "Live", "Papers", "Security", "Shell", "Spreadsheets"];
-
-    /// <summary>Who asks, their standing as it changes, and how the hub is set up.</summary>
-    private static readonly ImmutableHashSet<string> EveryRequestNeeds =
+    /// <summary>The references to a later area that are allowed. Remove from this list; don't add to it.</summary>
+    private static readonly string[] ToLaterAreas =
     [
-        "SignIn.SignedIn", "SignIn.Presence", "Members.MemberView", "Members.MemberEvent", "Members.MemberSight",
-        "Settings.HubSettings", "Settings.Setting", "Settings.Form", "Demo.Demonstration",
+        // A command is decided by a fact of a later area.
+        "AccessGrain → MeetingFact", "FollowingDecider → BillFact", "FollowingDecider → ThreadFact",
+        // The host finds the parts of an import, and the first look draws whatever page is asked for.
+        "Cluster → IExtractPart", "Opening → Routes",
+        // A notice about a post is read when the post is.
+        "InboxReader → IDraftsAndMarksGrain",
+        // A note on a bill list passes the open-meeting guard, like a post.
+        "EntryForm → TakeNote", "ManyEntriesForm → TakeNote",
+        // A thread shows what became of its motion.
+        "ProposedMotion → SendToAgenda", "ThreadOverview → DebateOutcome", "ThreadOverview → GroupViews",
+        // Articles use the posts' Markdown, with pictures.
+        "PostText → ArticleText",
+        // The public pages lead into the demonstration.
+        "FrontLayout → DemoBanner", "WelcomePage → Tours",
     ];
+
+    /// <summary>Pure rules that combine the views of several slices for pages. They record nothing.</summary>
+    private static readonly string[] Readers =
+        ["CityEffort", "CountRow", "LetterWay", "RecordedVote", "Venue", "VoteCount", "VotingRecord"];
+
+    /// <summary>Ids are everyone's, and an id names its own commands, events and views wherever they are.</summary>
+    [Fact]
+    public void An_area_names_only_earlier_areas() =>
+        Assert.Equal(
+            ToLaterAreas.Order(StringComparer.Ordinal),
+            (from type in new[] { Domain, Grains, Web }.SelectMany(Naming.TypesOf)
+             where !IsId(type)
+             from named in Naming.NamedBy(type).Select(Naming.Outermost).Distinct()
+             where !IsId(named) && Areas.Of(named) > Areas.Of(type)
+             select $"{type.Name} → {named.Name}").Order(StringComparer.Ordinal));
 
     [Fact]
     public void The_domain_rests_on_the_base_library_and_Orleans_attributes_and_serializers_and_a_stemmer_alone() =>
@@ -60,6 +85,7 @@ public sealed class LayersTests
     [Fact]
     public void A_slice_names_only_the_ids_and_facts_of_others_and_their_events_where_it_follows_them() =>
         Assert.Empty(from type in new[] { Domain, Grains }.SelectMany(Naming.TypesOf)
+                     where !Readers.Contains(type.Name)
                      from named in Naming.NamedBy(type)
                      where SliceOf(named) is not "Kernel" and not "Voting" and not "Extracts" && !SliceOf(named).Equals(SliceOf(type), StringComparison.Ordinal)
                            && SliceOf(named) is not "Search" && (SliceOf(type), SliceOf(named)) is not ("Search", "CommonNames")
@@ -80,16 +106,6 @@ public sealed class LayersTests
                      where SliceOf(type) is "Voting" or "Extracts"
                      from named in Naming.NamedBy(type)
                      where SliceOf(named) is not "Kernel" && !SliceOf(named).Equals(SliceOf(type), StringComparison.Ordinal)
-                     select $"{type.FullName} names {named.FullName}");
-
-    /// <summary>Like a slice, it may name ids and facts. The layout and the style guide are exempt: they show slices' parts.</summary>
-    [Fact]
-    public void The_infrastructure_of_pages_names_no_slice() =>
-        Assert.Empty(from type in Naming.TypesOf(Web)
-                     where Infrastructure.Contains(SliceOf(type)) && type.Name is not ("MainLayout" or "DesignPage")
-                     from named in Naming.NamedBy(type)
-                     where SliceOf(named) is not ("Kernel" or "") && !Infrastructure.Contains(SliceOf(named))
-                           && !Told.Contains(named) && !EveryRequestNeeds.Contains($"{SliceOf(named)}.{named.Name}")
                      select $"{type.FullName} names {named.FullName}");
 
     /// <summary>Everyone else asks LiveTopics, which hands a view out only through a sight.</summary>

@@ -6,7 +6,7 @@ namespace CalCities.Collab.Papers;
 [Quick]
 public sealed class ScriptsTests
 {
-    private static PaperFonts Fonts => Needs.FontsOfAllScripts();
+    private static PaperFonts Fonts => TestFonts.OfAllScripts();
 
     [Theory]
     [InlineData("市长 市長")]

@@ -95,5 +95,5 @@ internal static class BusinessFold
     private static ChairsRuling? Appealable(Business business, ChairsRuling last) =>
         business.IsPending(MotionKind.Appeal) ? business.Ruling : last;
 
-    private static string Named(Roll roll, MemberId seat, ActorName by) => roll.Find(seat)!.Called + MotionText.Of(roll.EntryOf(seat, by));
+    private static string Named(Roll roll, MemberId seat, ActorName by) => roll.Find(seat)!.Called + roll.EntryOf(seat, by).Suffix();
 }

@@ -160,7 +160,7 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
     {
         var (name, votes) = (before!.Roll.RecusalOf(e.Member, e.Item)!.Name, MarkedVotes(e.Member, e.Item));
         return $"{name} is not recused from item {Number(e.Item)} any more: the recusal was taken back"
-            + MotionText.Of(Session.Roll.EntryFor(e.Member, recorded.Actor)) + If(votes.Length > 0, $" (no longer marked in vote {votes})");
+            + Session.Roll.EntryFor(e.Member, recorded.Actor).Suffix() + If(votes.Length > 0, $" (no longer marked in vote {votes})");
     }
 
     /// <summary>An open vote's ballots are nobody's business yet, nor those that a void vote hides still.</summary>
@@ -188,7 +188,7 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
 
     private string Names(IEnumerable<MemberId> seats) => string.Join("; ", seats.Select(Name).Order(SearchText.Alphabetical));
 
-    private string Entry(MemberId seat) => MotionText.Of(RollWith(seat).EntryOf(seat, recorded.Actor));
+    private string Entry(MemberId seat) => RollWith(seat).EntryOf(seat, recorded.Actor).Suffix();
 
     private string Who(MemberId seat) => Name(seat) + Entry(seat);
 

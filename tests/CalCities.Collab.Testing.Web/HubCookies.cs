@@ -1,0 +1,33 @@
+using System.Net;
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.SignIn;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.Cookies;
+using Microsoft.AspNetCore.DataProtection;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace CalCities.Collab.Testing;
+
+public static class HubCookies
+{
+    /// <summary>The cookies of each member, in their order.</summary>
+    public static Task<CookieContainer[]> Cookies(this TestHub hub, IEnumerable<MemberId> members) =>
+        Task.WhenAll(members.Select(hub.Cookies));
+
+    /// <summary>The cookies of a member who has signed in, good at any host on this hub's database.</summary>
+    public static async Task<CookieContainer> Cookies(this TestHub hub, MemberId member)
+    {
+        const string Scheme = CookieAuthenticationDefaults.AuthenticationScheme;
+        var pass = await hub.Grains.GetGrain<IAccessGrain>(member.Value).Begin("A browser on a device", "test");
+        var format = new TicketDataFormat(hub.Services.GetRequiredService<IDataProtectionProvider>()
+            .CreateProtector("Microsoft.AspNetCore.Authentication.Cookies.CookieAuthenticationMiddleware", Scheme, "v2"));
+        var now = hub.Services.GetRequiredService<TimeProvider>().GetUtcNow();
+        var ticket = new AuthenticationTicket(SignedIn.Principal(new Caller(member, pass), member.Value),
+            new AuthenticationProperties { IssuedUtc = now, ExpiresUtc = now.AddHours(1) }, Scheme);
+        var cookies = new CookieContainer();
+        cookies.Add(new Cookie("collab", format.Protect(ticket), "/", "127.0.0.1"));
+        return cookies;
+    }
+}
