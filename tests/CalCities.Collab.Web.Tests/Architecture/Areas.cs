@@ -15,7 +15,7 @@ internal enum Area
     App,
 }
 
-/// <summary>A type's area is the folder of the file that declares it. Namespaces don't tell, since a slice can have files in several.</summary>
+/// <summary>A type's area is the folder of the file that declares it. A slice can have files in several areas.</summary>
 internal static partial class Areas
 {
     private static readonly ILookup<(string Project, string Type), Area> Declared = (

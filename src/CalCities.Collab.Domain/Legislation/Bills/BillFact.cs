@@ -19,11 +19,13 @@ public sealed record BillFact(string Number, string Subject) : Fact
     public bool HasEnded { get; init; }
 }
 
-/// <summary>A print of a bill and since when the hub has known of it. Order counts down from 99, the first print; action ("Amended Senate") and subject are empty where not told.</summary>
+/// <summary>A print of a bill, and since when the hub has known of it. Action and subject are empty where unknown.</summary>
+/// <param name="Order">Counts down from 99, the first print.</param>
+/// <param name="Action">"Amended Senate".</param>
 [GenerateSerializer, Immutable, Alias("bills.print")]
 public sealed record BillPrint(string Id, int Order, DateOnly Date, string Action, string Subject, DateTimeOffset Since)
 {
-    /// <summary>The hash under which its words are kept, the same for two prints with the same words; empty while the hub doesn't have them.</summary>
+    /// <summary>The hash of its text, the same for two prints with the same words; empty until the hub has the text.</summary>
     [Id(6)]
     public string Text { get; init; } = "";
 
@@ -31,19 +33,20 @@ public sealed record BillPrint(string Id, int Order, DateOnly Date, string Actio
     [Id(7)]
     public string Relating { get; init; } = "";
 
-    /// <summary>When the hub learnt that its words, which it had, were corrected without a new version; null where they never were.</summary>
+    /// <summary>When the hub learned that its text was corrected without a new version; null if it never was.</summary>
     [Id(8)]
     public DateTimeOffset? Corrected { get; init; }
 
     /// <summary>Whether another print has the very same words: only authors, dates or numbers differ.</summary>
     public bool HasWordsOf(BillPrint other) => Text.Length > 0 && Text == other.Text;
 
-    /// <summary>Whether it is about another thing than an earlier print: its subject or its relating clause was replaced ("gut and amend").</summary>
+    /// <summary>Whether it is a gut-and-amend of an earlier print: its subject or its relating clause was replaced.</summary>
     public bool IsReplacementOf(BillPrint before) =>
         Differ(Subject, before.Subject) || Differ(BillText.TopicOf(Relating), BillText.TopicOf(before.Relating));
 
     private static bool Differ(string now, string before) => now.Length > 0 && before.Length > 0 && now != before;
 
-    /// <summary>Whether its words may differ from the print before it: an enrolled or chaptered print only carries on the last one.</summary>
-    public bool IsNewText => !Action.StartsWith("Enrolled", StringComparison.OrdinalIgnoreCase) && !Action.StartsWith("Chaptered", StringComparison.OrdinalIgnoreCase);
+    /// <summary>Whether its words may differ from the print before it. An enrolled or chaptered print repeats the last one.</summary>
+    public bool IsNewText => !Action.StartsWith("Enrolled", StringComparison.OrdinalIgnoreCase)
+        && !Action.StartsWith("Chaptered", StringComparison.OrdinalIgnoreCase);
 }

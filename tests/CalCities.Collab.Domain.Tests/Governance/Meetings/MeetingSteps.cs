@@ -23,5 +23,6 @@ internal static class MeetingSteps
     }
 
     /// <summary>What the last result means, as the room and the minutes say it.</summary>
-    public static string Meaning(this FakeMeeting meeting) => MotionEffects.Meaning(meeting.Plan(), meeting.Now(), meeting.Now().Results[^1]);
+    public static string Meaning(this FakeMeeting meeting) =>
+        MotionEffects.Meaning(meeting.Plan(), meeting.Now(), meeting.Now().Results[^1]);
 }

@@ -9,7 +9,7 @@ namespace CalCities.Collab.Letters;
 /// What a letter on a bill can do now. To: who has the bill, null where nobody decides at the moment; Due: the last moment for a committee's analysis, or the end of
 /// the Governor's time. Words say it in a sentence, Still what is possible after the deadline.
 /// </summary>
-internal sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words, ImmutableArray<string> Still)
+public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words, ImmutableArray<string> Still)
 {
     public static readonly Addressee Governor = new(AddresseeKind.Governor, "", "Governor");
 

@@ -5,7 +5,6 @@ using CalCities.Collab.Kernel;
 namespace CalCities.Collab.Letters;
 
 /// <summary>What a letter can still do, by where the bill is and by the day.</summary>
-[Quick]
 public sealed class LetterWayTests
 {
     private static readonly DateOnly Thursday = new(2025, 4, 10);
