@@ -69,8 +69,6 @@ public sealed record LegislatureView(
 [GenerateSerializer, Immutable, Alias("legislators.fact")]
 public sealed record LegislatureFact(LegislatureView View) : Fact
 {
-    public Legislature Legislature => View.Lookup();
-
     public static Legislature In(Circumstances given) =>
         (given.Fact<LegislatureFact>(LegislatureId.California.Stream)?.View ?? LegislatureView.Empty).Lookup();
 }

@@ -13,8 +13,6 @@ public sealed record ThreadListPage(ImmutableArray<ThreadRow> Rows, long? Next);
 /// <summary>All threads page by page, from the Threads index, for programs: each page holds only what its viewer may know of.</summary>
 public sealed class ThreadListQueries(IHubDatabase database)
 {
-    public const int MaxPageSize = 100;
-
     /// <summary>Rows read at once; of a list that is mostly others' many are passed over.</summary>
     private const int Batch = 200;
 
