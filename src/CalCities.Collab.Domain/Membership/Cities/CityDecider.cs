@@ -114,7 +114,7 @@ public sealed class CityDecider : IDecider<City, CityCommand, CityEvent>
         return !s.Known.IsMember ? CityRefusals.NotAMember
             : alternates.Length > MaxAlternates || c.All.Distinct().Count() != c.All.Length ? CityRefusals.TooManyAlternates
             : c.All.Any(member => given.Fact<MemberFact>(member.Stream)?.Standing.Home != s.Id) ? CityRefusals.NotOfTheCity
-            : c.CouncilActedOn > DateOnly.FromDateTime(given.Time.UtcDateTime) ? CityRefusals.CouncilActsFirst
+            : c.CouncilActedOn > California.Day(given.Time) ? CityRefusals.CouncilActsFirst
             : s.Delegation is { } now && now.Delegate == c.Delegate && now.Alternates.SequenceEqual(alternates) && now.CouncilActedOn == c.CouncilActedOn ? Decision<CityEvent>.Accept()
             : new CityEvent.Designated(c.Delegate, alternates, c.CouncilActedOn, [.. (s.Delegation?.All ?? []).Except(c.All)]);
     }

@@ -111,6 +111,11 @@ public sealed class CityDeciderTests
     }
 
     [Fact]
+    public void On_a_California_evening_the_council_cannot_have_acted_tomorrow() =>
+        Joined.At(California.At(new(2025, 3, 11), new(18, 0)))
+            .When(new CityCommand.Designate(Mayor, [], new(2025, 3, 12)), Staff).ThenRefused(CityRefusals.CouncilActsFirst);
+
+    [Fact]
     public void Delegates_are_of_the_city_others_than_their_alternates_and_named_after_the_council_acted()
     {
         Joined.When(new CityCommand.Designate(Stranger, [], Day), Staff).ThenRefused(CityRefusals.NotOfTheCity);
