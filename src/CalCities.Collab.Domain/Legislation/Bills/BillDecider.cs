@@ -9,7 +9,7 @@ namespace CalCities.Collab.Bills;
 public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEvent>
 {
     public static BillView Initial => BillView.Unknown;
-    public static int FoldVersion => 9;
+    public static int FoldVersion => 10;
 
     public static Decision<BillEvent> Decide(BillView state, BillCommand command, Circumstances given) =>
         command is not (BillCommand.Observe or BillCommand.EndSession) ? ByHand(state, command, given) : (state, command) switch

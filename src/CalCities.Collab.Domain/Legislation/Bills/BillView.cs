@@ -76,8 +76,16 @@ public sealed record BillView(
         var next = Fold(view, recorded.Event, recorded.Time);
         if (RemovesMadeUpVotes(recorded.Event, recorded.Actor))
             next = next with { RollCalls = next.RollCalls.RemoveAll(call => call.MotionId == RollCall.MadeUp) };
-        return MarksAsImported(recorded.Event, recorded.Actor) is { } isImported ? next with { IsImported = isImported } : next;
+        if (MarksAsImported(recorded.Event, recorded.Actor) is not { } isImported)
+            return next;
+        // The demonstration's past lies before the import, and its positions must bind to the versions of their day.
+        if (view.IsImported && !isImported)
+            next = next with { KnownSince = next.KnownSince.SetItems(next.Versions.Select(KnownSincePrinted)) };
+        return next with { IsImported = isImported };
     }
+
+    private static KeyValuePair<string, DateTimeOffset> KnownSincePrinted(BillVersion version) =>
+        new(version.Id, California.At(version.Date, TimeOnly.MinValue));
 
     public static bool RemovesMadeUpVotes(BillEvent happened, ActorName by) =>
         happened is BillEvent.Observed && by.Program == ImportProgram;

@@ -3,6 +3,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Counts;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Legislators;
+using CalCities.Collab.Letters;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Testing;
@@ -29,10 +30,8 @@ public sealed class DemoAfterImportTests
             host.AddDemonstration();
             host.Services.Remove(host.Services.Single(one => !one.IsKeyedService && one.ImplementationType == typeof(DemoFill)));
         }, ("Demo:Enabled", "true"), ("Demo:Actors", "false"));
-        using var extract = new ExtractFolder();
-        foreach (var table in Directory.GetFiles(extract.Path).Select(Path.GetFileNameWithoutExtension))
-            extract.With(table!, Renumbered);
-        Assert.Equal(0, (await BillImport.Of(hub.Services).Run(extract.WithTexts().Path, cancel: Cancel)).Refused);
+        await Import(hub, "1018");
+        await Import(hub, "306");
         string[] imported = [await Record(hub, Quoted), await Record(hub, Enacted)];
 
         await ActivatorUtilities.CreateInstance<DemoFill>(hub.Services).StartAsync(Cancel);
@@ -41,13 +40,24 @@ public sealed class DemoAfterImportTests
         var player = hub.Services.GetRequiredService<DemoPlayer>();
         Assert.Equal(0, (await player.Ask(CountId.Of(TourSteps.Opposed).Stream)).Version);
         Assert.Equal(0, (await player.Ask(new AcquaintancesId("4").Stream)).Version);
+        Assert.NotEmpty((await hub.Services.GetRequiredService<LetterQueries>().SentOn(TourSteps.Opposed, Cancel)).Rows);
         await DebateAndVote(hub.Services.GetRequiredService<DemoClock>(), player);
         var position = await View<PositionView, PositionEvent>(hub, PositionId.Of(OnlyImported).Stream);
         Assert.Equal(Position.Support, Assert.Single(position.Words).Words.Position);
     }
 
-    private static string Renumbered(string rows) =>
-        rows.Replace("9001", "1018", StringComparison.Ordinal).Replace("9002", "594", StringComparison.Ordinal);
+    /// <summary>Imports the tests' extract with its AB 9001 under this number, and its SB 9002 as SB 594.</summary>
+    private static async Task Import(TestHub hub, string number)
+    {
+        using var extract = new ExtractFolder();
+        foreach (var table in Directory.GetFiles(extract.Path))
+        {
+            extract.With(Path.GetFileNameWithoutExtension(table),
+                rows => rows.Replace("9001", number, StringComparison.Ordinal).Replace("9002", "594", StringComparison.Ordinal));
+        }
+
+        Assert.Equal(0, (await BillImport.Of(hub.Services).Run(extract.WithTexts().Path, cancel: Cancel)).Refused);
+    }
 
     /// <summary>Plays the first thread and a committee's last meeting again, on a bill that the demonstration doesn't know.</summary>
     private static async Task DebateAndVote(DemoClock clock, DemoPlayer player)
