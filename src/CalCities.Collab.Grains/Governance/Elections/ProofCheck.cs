@@ -104,7 +104,7 @@ internal sealed class ProofCheck(
                 if (await record() is not Outcome.Unknown and var outcome)
                     return outcome;
             }
-            catch (Exception failure) when (Door.IsPassing(failure))
+            catch (Exception failure) when (Door.IsTransient(failure))
             {
                 logger.LogWarning(failure, "A checked ballot could not be recorded; trying again.");
             }

@@ -34,6 +34,7 @@ internal sealed record ArchivedTable(
         new("audit", ["id", "at", "actor", "action", "detail"], [], "id"),
         new("checkpoints", ["name", "version", "position"], [], "name", Rows: "name not like 'index:%'"),
         new("refused_policy_commands", ["command", "policy", "stream", "code", "sentence", "at"], [], "command"),
+        new("parked_steps", ["rule", "position", "part", "stream", "due_key", "error", "at"], [], "rule, position, part"),
         new("data_protection_keys", ["name", "xml"], [], "name"),
         new("grain_states", ["hash", "n0", "n1", "type_hash", "type", "extension", "service", "payload", "version"], ["payload"],
             "hash, type_hash, n0, n1", Home: TableHome.State),

@@ -18,6 +18,9 @@ public static class AuditActions
     /// <summary>Someone downloaded a record.</summary>
     public const string Exported = "record-exported";
 
+    /// <summary>An admin had the parked steps of a rule sent again.</summary>
+    public const string StepsRetried = "steps-retried";
+
     /// <summary>Someone made a token for a program.</summary>
     public const string TokenMade = "token-made";
 

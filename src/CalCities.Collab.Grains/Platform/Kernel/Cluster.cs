@@ -25,7 +25,8 @@ public static class Cluster
             .Validate(limits => limits is { WritingPerMinute: > 0, OrdinaryPerMinute: > 0 }, "Limits: each is a number a minute above 0.")
             .ValidateOnStart();
         services.AddSingleton(Kinds.OfTheHub);
-        services.AddSingleton<GrainLog>();
+        services.AddSingleton<GrainLog>().AddSingleton<Snapshots>().AddSingleton<StepSender>();
+        services.AddSingleton(provider => new ParkedSteps(provider.GetRequiredService<IHubDatabase>()));
         services.AddSingleton<AppendChannel>();
         services.AddHostedService(provider => provider.GetRequiredService<AppendChannel>());
         services.AddSingleton<IAudit, Audit>();

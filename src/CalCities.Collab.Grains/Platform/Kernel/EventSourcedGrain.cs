@@ -3,75 +3,74 @@ using System.Diagnostics;
 using CalCities.Collab.Kernel.Log;
 using Microsoft.Extensions.Logging;
 using Orleans.Concurrency;
+using static CalCities.Collab.Kernel.RuleFailedException;
 
 namespace CalCities.Collab.Kernel;
 
 /// <summary>
-/// The one body that all aggregates share, and its path: find the first outcome of this command id, decide, fold, queue, commit, tell followers, answer.
-/// Reentrant with its own group commit: deciding to queueing is one synchronous turn; what queued up while an append was under way goes in the next.
+/// The base of every aggregate. A command is checked for being a repeat, decided, folded and queued in one turn, and answered after its
+/// commit. Commands that arrive during an append are decided against the tentative state, and go into the next append together.
 /// </summary>
 [Reentrant]
 internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(GrainLog log, TimeProvider clock)
-    : Grain, IEventSourcedGrain<TCommand, TEvent>
+    : Grain, IEventSourcedGrain<TCommand, TEvent>, ITracedGrain
     where TDecider : IDecider<TState, TCommand, TEvent>
     where TState : class
     where TCommand : class
     where TEvent : class
 {
-    /// <summary>A snapshot each few hundred events: reading 300 events takes some milliseconds, and a snapshot costs one write.</summary>
+    /// <summary>Reading this many events takes a few milliseconds, and a snapshot costs one write.</summary>
     private const int EventsPerSnapshot = 300;
 
-    /// <summary>Bounds what waits for one grain's log; beyond it a command is answered unknown at once, and the door tries again.</summary>
+    /// <summary>With this many events queued, a command's outcome is unknown at once, and the door tries again.</summary>
     private const int MaxQueued = 5_000;
 
-    private static readonly TimeSpan FollowFor = TimeSpan.FromSeconds(60);
-
-    private readonly Dictionary<CommandId, First> firsts = [];
-    private readonly Dictionary<IFollower<TEvent>, long> followers = [];
-    private readonly List<Recorded<TEvent>> queue = [];
+    private readonly Dictionary<CommandId, AcceptedCommand> accepted = [];
+    private readonly Followers<IFollower<TEvent>> followers = new(clock);
+    private readonly List<(Recorded<TEvent> Recorded, NewEvent Row)> queue = [];
     private StreamId stream;
-    private TState tentative = TDecider.Initial;
-    private TState committed = TDecider.Initial;
-    private long tentativeVersion;
-    private long committedVersion;
-    private long committedPosition;
-    private long snapshotVersion;
-    private bool snapshotting;
-
-    /// <summary>The storage's tag of the snapshot that this activation wrote last: with it the next needn't read that one first.</summary>
-    private string? snapshotTag;
+    private TState tentative = TDecider.Initial, committed = TDecider.Initial;
+    private long tentativeVersion, committedVersion, committedPosition, snapshotVersion;
     private DateTimeOffset lastTime;
-    private bool pumping;
-    private bool failed;
+    private string? snapshotETag;
+    private bool isSavingSnapshot, isAppending, hasFailed;
 
-    /// <summary>Completes when all that is queued now has committed (true) or isn't known to (false).</summary>
-    private TaskCompletionSource<bool> next = NewSource();
+    /// <summary>The result of the next append. Its waiters continue in the turn that completes it, and only send their answers.</summary>
+    private TaskCompletionSource<bool> nextAppend = new();
+
+    /// <summary>True once everything queued so far has committed; false if that is unknown.</summary>
     private Task<bool> settled = Task.FromResult(true);
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
         var id = this.GetGrainId();
         stream = StreamId.Parse($"{id.Type}/{id.Key}");
-        await LoadSnapshot(cancellationToken);
-        for (var page = await log.Store.ReadAfter(stream, committedVersion, cancellationToken); !page.IsEmpty;
-             page = await log.Store.ReadAfter(stream, committedVersion, cancellationToken))
+        if (await log.Snapshots.Load<TState>(stream, TDecider.FoldVersion, cancellationToken) is var (state, last))
+            (committed, committedVersion, committedPosition, lastTime) = (state, last.Version, last.Position, last.Time);
+        snapshotVersion = committedVersion;
+        while (await log.Store.ReadAfter(stream, committedVersion, cancellationToken) is { IsEmpty: false } page)
         {
             foreach (var stored in page)
-                Commit(stored.Read<TEvent>(log.Kinds));
+                Apply(stored.Read<TEvent>(log.Kinds));
         }
 
         foreach (var command in await log.Store.ReadCommands(stream, cancellationToken))
         {
-            // A command that another activation appended between the two reads isn't folded here: start over.
+            // Another activation appended between the two reads.
             if (command.Version > committedVersion)
                 throw new StreamGrewException($"{stream} grew while it was read; the next call starts from the log.");
-            firsts[command.Command] = new First(command.Fingerprint, command.Version) { Position = command.Position };
+            accepted[command.Command] = new(command.Fingerprint, command.Version) { Position = command.Position };
             committedPosition = Math.Max(committedPosition, command.Position);
         }
 
-        tentative = committed;
-        tentativeVersion = committedVersion;
+        (tentative, tentativeVersion) = (committed, committedVersion);
         OnCommitted(committed, committedVersion);
+    }
+
+    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
+    {
+        followers.Notify(follower => follower.Left(stream));
+        return Task.CompletedTask;
     }
 
     /// <summary>Called with the committed state when the grain is activated, and after each append.</summary>
@@ -81,31 +80,36 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
 
     public async Task<Outcome> Execute(CommandId id, TCommand command, Actor actor, ImmutableArray<KnownFact> facts)
     {
-        if (failed || queue.Count >= MaxQueued)
+        if (hasFailed || queue.Count >= MaxQueued)
             return new Outcome.Unknown();
 
-        var fingerprint = log.Kinds.Fingerprint(command);
-        if (firsts.TryGetValue(id, out var first))
-            return !await settled ? new Outcome.Unknown()
-                : first.Fingerprint.AsSpan().SequenceEqual(fingerprint) ? new Outcome.Recorded(first.Version, first.Position)
-                : new Outcome.Refused(KernelRefusals.CommandIdReused);
+        var fingerprint = Guard(() => log.Kinds.Fingerprint(command));
+        if (accepted.TryGetValue(id, out var first))
+        {
+            if (!await settled)
+                return new Outcome.Unknown();
+            var isRepeat = first.Fingerprint.AsSpan().SequenceEqual(fingerprint);
+            return isRepeat ? new Outcome.Recorded(first.Version, first.Position) : new Outcome.Refused(KernelRefusals.CommandIdReused);
+        }
 
         var given = Given(actor, facts);
-        var decision = TDecider.Decide(tentative, command, given);
+        var decision = Decide(command, given);
         if (decision.Refusal is { } refusal)
             return await settled ? new Outcome.Refused(refusal) : new Outcome.Unknown();
         if (decision.Events.IsEmpty)
             return await settled ? new Outcome.Recorded(committedVersion, committedPosition) : new Outcome.Unknown();
 
-        first = Queue(id, fingerprint, decision.Events, actor.NameInLog, given.Time);
-        return await settled ? new Outcome.Recorded(first.Version, first.Position) : new Outcome.Unknown();
+        first = Enqueue(id, fingerprint, decision.Events, given);
+        using var span = Tracing.StartInGrain("commit", stream);
+        first.Span = span?.Id;
+        return span.Report(await settled ? new Outcome.Recorded(first.Version, first.Position) : new Outcome.Unknown());
     }
 
     public async Task<Outcome?> Against(CommandId id, TCommand command, Actor actor, ImmutableArray<KnownFact> facts)
     {
-        if (failed)
+        if (hasFailed)
             return new Outcome.Unknown();
-        if (firsts.ContainsKey(id) || TDecider.Decide(tentative, command, Given(actor, facts)).Refusal is not { } refusal)
+        if (accepted.ContainsKey(id) || Decide(command, Given(actor, facts)).Refusal is not { } refusal)
             return null;
         return await settled ? new Outcome.Refused(refusal) : new Outcome.Unknown();
     }
@@ -120,7 +124,7 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
 
     public Task<long> Follow(IFollower<TEvent> follower)
     {
-        followers[follower] = clock.GetTimestamp();
+        followers.Renew(follower);
         return Task.FromResult(committedVersion);
     }
 
@@ -132,14 +136,16 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
 
     public Task Signal(Passing signal)
     {
-        Notify(follower => follower.Signalled(stream, signal));
+        followers.Notify(follower => follower.Signalled(stream, signal));
         return Task.CompletedTask;
     }
 
-    public Task<KnownFact> Tell() => Task.FromResult(new KnownFact(stream, committedVersion, TDecider.Tell(committed)));
+    public Task<KnownFact> Tell() => Task.FromResult(new KnownFact(stream, committedVersion, Guard(() => TDecider.Tell(committed))));
 
     public async Task<KnownFact> TellSettled() =>
         await settled ? await Tell() : throw new StreamGrewException($"{stream} may have grown; the next call starts from the log.");
+
+    public Task<string?> SpanOf(CommandId command) => Task.FromResult(accepted.GetValueOrDefault(command)?.Span);
 
     private Circumstances Given(Actor actor, ImmutableArray<KnownFact> facts)
     {
@@ -147,179 +153,109 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         return new(actor, now > lastTime ? now : lastTime, facts) { To = stream };
     }
 
-    /// <summary>Folds and queues in one turn: a fold that throws records nothing and leaves the state as it was.</summary>
-    private First Queue(CommandId id, byte[] fingerprint, ImmutableArray<TEvent> events, ActorName actor, DateTimeOffset time)
+    private Decision<TEvent> Decide(TCommand command, Circumstances given)
     {
-        var state = tentative;
-        var version = tentativeVersion;
-        List<Recorded<TEvent>> folded = new(events.Length);
-        foreach (var e in events)
-        {
-            var recorded = new Recorded<TEvent>(stream, ++version, 0, id, folded.Count, actor, time, e);
-            state = TDecider.Fold(state, recorded);
-            folded.Add(recorded);
-        }
-
-        var first = new First(fingerprint, version);
-        (tentative, tentativeVersion, lastTime) = (state, version, time);
-        firsts.Add(id, first);
-        queue.AddRange(folded);
-        settled = next.Task;
-        if (!pumping)
-            _ = Pump();
-        return first;
+        using var span = Tracing.StartInGrain("decide", stream);
+        return Guard(() => TDecider.Decide(tentative, command, given));
     }
 
-    /// <summary>Appends what is queued, over and over until nothing is; any failure ends this activation, since nobody knows what is recorded.</summary>
-    private async Task Pump()
+    /// <summary>If an event can't be folded or serialized, nothing is queued and the state stays as it was.</summary>
+    private AcceptedCommand Enqueue(CommandId id, byte[] fingerprint, ImmutableArray<TEvent> events, Circumstances given)
     {
-        pumping = true;
-        try
+        var (state, version, actor, time) = (tentative, tentativeVersion, given.Actor.NameInLog, given.Time);
+        List<(Recorded<TEvent>, NewEvent)> entries = new(events.Length);
+        foreach (var (part, e) in events.Index())
         {
-            while (queue.Count > 0)
+            var recorded = new Recorded<TEvent>(stream, ++version, 0, id, part, actor, time, e);
+            var (kind, body) = Guard(() => (log.Kinds.NameOf(e), Kinds.Write(e)));
+            state = Fold(state, recorded);
+            entries.Add((recorded, new NewEvent(kind, body, id, part, part == 0 ? fingerprint : null, actor, time)));
+        }
+
+        (tentative, tentativeVersion, lastTime) = (state, version, time);
+        var command = accepted[id] = new(fingerprint, version);
+        queue.AddRange(entries);
+        settled = nextAppend.Task;
+        if (!isAppending)
+            _ = AppendUntilEmpty();
+        return command;
+    }
+
+    private async Task AppendUntilEmpty()
+    {
+        isAppending = true;
+        while (queue.Count > 0)
+        {
+            // Calls that are already waiting for a turn are decided first, and share this append.
+            await Task.Yield();
+            var (batch, result) = (queue.ToArray(), nextAppend);
+            queue.Clear();
+            nextAppend = new();
+            try
             {
-                // Calls that wait for this grain's turn already are decided first, and go into the same append.
-                await Task.Yield();
-                var batch = queue.ToImmutableArray();
-                var done = next;
+                await Append(batch);
+                result.SetResult(true);
+            }
+            catch (Exception failure) // Only the log knows what was recorded, so this activation ends.
+            {
+                log.Logger.LogError(
+                    failure, "{Stream} stops at version {Version}; the next call starts from the log.", stream, committedVersion);
+                hasFailed = true;
                 queue.Clear();
-                next = NewSource();
-                try
-                {
-                    await AppendBatch(batch);
-                    done.SetResult(true);
-                    MaybeSnapshot();
-                }
-                catch (Exception failure) // Whatever it was, the log alone knows now.
-                {
-                    Fail(failure);
-                    done.SetResult(false);
-                    next.SetResult(false);
-                    return;
-                }
+                followers.Notify(follower => follower.Left(stream));
+                DeactivateOnIdle();
+                result.SetResult(false);
+                nextAppend.SetResult(false);
             }
         }
-        finally
-        {
-            pumping = false;
-        }
+
+        isAppending = false;
     }
 
-    private async Task AppendBatch(ImmutableArray<Recorded<TEvent>> batch)
+    private async Task Append((Recorded<TEvent> Recorded, NewEvent Row)[] batch)
     {
-        var events = batch.Select(r => new NewEvent(log.Kinds.NameOf(r.Event), Kinds.Write(r.Event), r.Command, r.Part,
-            r.Part == 0 ? firsts[r.Command].Fingerprint : null, r.Actor, r.Time));
-        var position = await log.Channel.Append(new StreamAppend(stream, batch[0].Version - 1, [.. events]))
-            ?? throw new InvalidOperationException($"{stream} was appended to from elsewhere after version {batch[0].Version - 1}.");
-        var recorded = batch.Select((r, i) => r with { Position = position + i }).ToImmutableArray();
-        foreach (var r in recorded)
+        var position = await log.Channel.Append(new StreamAppend(stream, committedVersion, [.. batch.Select(entry => entry.Row)]))
+            ?? throw new InvalidOperationException($"{stream} was appended to from elsewhere after version {committedVersion}.");
+        var events = batch.Select((entry, i) => entry.Recorded with { Position = position + i }).ToImmutableArray();
+        foreach (var recorded in events)
         {
-            Commit(r);
-            firsts[r.Command].Position = r.Position;
+            Apply(recorded);
+            accepted[recorded.Command].Position = recorded.Position;
         }
 
-        Notify(follower => follower.Advanced(stream, recorded));
+        followers.Notify(follower => follower.Advanced(stream, events));
         OnCommitted(committed, committedVersion);
+        if (!isSavingSnapshot && committedVersion - snapshotVersion >= EventsPerSnapshot)
+            _ = SaveSnapshot(events[^1].Command);
     }
 
-    private void Commit(Recorded<TEvent> recorded)
+    private void Apply(Recorded<TEvent> recorded)
     {
         if (recorded.Version != committedVersion + 1)
             throw new UnreachableException($"{stream} has a gap before version {recorded.Version}.");
-        committed = TDecider.Fold(committed, recorded);
+        committed = Fold(committed, recorded);
         (committedVersion, committedPosition, lastTime) = (recorded.Version, recorded.Position, recorded.Time);
     }
 
-    private void Fail(Exception failure)
+    private static TState Fold(TState state, Recorded<TEvent> recorded) => Guard(() => TDecider.Fold(state, recorded));
+
+    private async Task SaveSnapshot(CommandId last)
     {
-        failed = true;
-        log.Logger.LogError(failure, "{Stream} stops at version {Version}; the next call starts from the log.", stream, committedVersion);
-        queue.Clear();
-        Notify(follower => follower.Left(stream));
-        DeactivateOnIdle();
+        var (state, version) = (committed, committedVersion);
+        (isSavingSnapshot, snapshotVersion) = (true, version);
+        // Off the grain's turn, so that no answer waits for it.
+        snapshotETag = await Task.Run(() => log.Snapshots.Save(stream, TDecider.FoldVersion, state, version, last, snapshotETag));
+        isSavingSnapshot = false;
     }
 
-    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
+    /// <summary>What a repeat of the command is compared to and answered with, and the span of its commit if that was traced.</summary>
+    private sealed record AcceptedCommand(byte[] Fingerprint, long Version)
     {
-        Notify(follower => follower.Left(stream));
-        return Task.CompletedTask;
-    }
-
-    /// <summary>One-way to each follower that renewed within a minute: a dead one delays nobody.</summary>
-    private void Notify(Func<IFollower<TEvent>, Task> notice)
-    {
-        foreach (var (follower, since) in followers)
-        {
-            if (clock.GetElapsedTime(since) > FollowFor)
-                followers.Remove(follower);
-            else
-                notice(follower).Ignore();
-        }
-    }
-
-    private async Task LoadSnapshot(CancellationToken cancel)
-    {
-        try
-        {
-            var kept = new GrainState<Snapshot<TState>>();
-            await log.Snapshots.ReadStateAsync("snapshot", this.GetGrainId(), kept);
-            if (!kept.RecordExists || kept.State is not { State: { } state } snapshot || snapshot.FoldVersion != TDecider.FoldVersion)
-                return;
-            var at = await log.Store.ReadAfter(stream, snapshot.Version - 1, cancel);
-            if (at.IsEmpty || at[0].Command != snapshot.LastCommand)
-                return;
-            (committed, committedVersion, committedPosition, lastTime) = (state, snapshot.Version, at[0].Position, at[0].Time);
-            snapshotVersion = snapshot.Version;
-        }
-        catch (Exception failure) when (!cancel.IsCancellationRequested) // A cache that can't be read is no cache; the log is there.
-        {
-            SnapshotMeter.Failures.Add(1);
-            log.Logger.LogWarning(failure, "The snapshot of {Stream} can't be read.", stream);
-        }
-    }
-
-    private void MaybeSnapshot()
-    {
-        if (snapshotting || committedVersion - snapshotVersion < EventsPerSnapshot)
-            return;
-        snapshotting = true;
-        _ = Save();
-
-        async Task Save()
-        {
-            var (state, version) = (committed, committedVersion);
-            try
-            {
-                var last = (await log.Store.ReadAfter(stream, version - 1))[0];
-                var kept = new GrainState<Snapshot<TState>> { ETag = snapshotTag };
-                if (snapshotTag is null)
-                    await log.Snapshots.ReadStateAsync("snapshot", this.GetGrainId(), kept);
-                kept.State = new Snapshot<TState> { FoldVersion = TDecider.FoldVersion, Version = version, LastCommand = last.Command, State = state };
-                await log.Snapshots.WriteStateAsync("snapshot", this.GetGrainId(), kept);
-                snapshotTag = kept.ETag;
-            }
-            catch (Exception failure) // Nobody waits for it, and the next few hundred events try again.
-            {
-                snapshotTag = null;
-                SnapshotMeter.Failures.Add(1);
-                log.Logger.LogWarning(failure, "The snapshot of {Stream} can't be written.", stream);
-            }
-            finally
-            {
-                snapshotVersion = version;
-                snapshotting = false;
-            }
-        }
-    }
-
-    /// <summary>Completed on this grain's scheduler only, where those who wait for it go on in the same turn: their answers are sent, nothing is decided.</summary>
-    private static TaskCompletionSource<bool> NewSource() => new();
-
-    /// <summary>The first outcome of a command: what was asked, and where it ended.</summary>
-    private sealed class First(byte[] fingerprint, long version)
-    {
-        public byte[] Fingerprint => fingerprint;
-        public long Version => version;
         public long Position { get; set; }
+        public string? Span { get; set; }
     }
 }
+
+/// <summary>A stream was appended to while an activation read it: the next call starts from the log.</summary>
+[GenerateSerializer, Alias("kernel.stream-grew")]
+internal sealed class StreamGrewException(string message) : Exception(message);

@@ -16,7 +16,7 @@ internal interface IIndex
     /// <summary>Creates the hub's indexes outside a host.</summary>
     static IReadOnlyList<IIndex> CreateAll(IEventStore store, IHubDatabase database)
     {
-        using var services = new ServiceCollection().AddSingleton(store).AddSingleton(database).AddSingleton(Kinds.OfTheHub)
+        using var services = new ServiceCollection().AddSingleton(store).AddSingleton(database).AddSingleton(Kinds.OfTheHub).AddLogging()
             .AddSingleton<IEnumerable<DeadlineLine>>(DeadlineLine.All(typeof(Kinds).Assembly))
             .BuildServiceProvider();
         return [.. OfTheHub.Select(type => (IIndex)ActivatorUtilities.CreateInstance(services, type))];

@@ -227,7 +227,7 @@ internal sealed class IndexLoops(
         return [.. batches.SelectMany(one => one.Batch.Touched.Select(key => $"{one.Cursor.Index.Name}/{key}"))];
     }
 
-    private static async Task Execute(IndexBatch batch, DbConnection connection, DbTransaction transaction)
+    public static async Task Execute(IndexBatch batch, DbConnection connection, DbTransaction transaction)
     {
         foreach (var (sql, parameters) in batch.Statements)
             await connection.ExecuteAsync(sql, parameters, transaction);

@@ -3,31 +3,17 @@ using System.Reflection;
 
 namespace CalCities.Collab.Kernel;
 
-/// <summary>One …When… policy as the runner drives it.</summary>
+/// <summary>A policy without its type parameters, for <see cref="PolicyLoop"/>.</summary>
 internal abstract class PolicyLine
 {
     public abstract string Name { get; }
 
-    /// <summary>The commands that follow one event, each sent with the id that derives from it; none for events of other slices.</summary>
-    public abstract IEnumerable<PolicySend> Follow(Recorded<object> recorded, Door door);
+    /// <summary>The commands that follow an event; none for events of other slices.</summary>
+    /// <exception cref="RuleFailedException">The policy threw.</exception>
+    public abstract ImmutableArray<Step> Follow(Recorded<object> recorded);
 
-    /// <summary>All policies of the hub, found by their interface.</summary>
-    public static ImmutableArray<PolicyLine> All(Assembly assembly) => Rules.In<PolicyLine>(assembly, typeof(IPolicy<,>), typeof(PolicyLine<,,>));
-}
-
-/// <summary>A command of a policy's that is to be sent.</summary>
-internal sealed record PolicySend(StreamId To, CommandId Id, Func<CancellationToken, Task<Outcome>> Send);
-
-/// <summary>Finds the rules of an assembly by their interface and wraps each for the runner.</summary>
-internal static class Rules
-{
-    public static ImmutableArray<TLine> In<TLine>(Assembly assembly, Type face, Type line) where TLine : class =>
-    [
-        .. from type in assembly.GetTypes()
-           from own in type.GetInterfaces()
-           where own.IsGenericType && own.GetGenericTypeDefinition() == face
-           select (TLine)Activator.CreateInstance(line.MakeGenericType([type, .. own.GetGenericArguments()]))!,
-    ];
+    public static ImmutableArray<PolicyLine> All(Assembly assembly) =>
+        Rules.In<PolicyLine>(assembly, typeof(IPolicy<,>), typeof(PolicyLine<,,>));
 }
 
 internal sealed class PolicyLine<TPolicy, TEvent, TCommand> : PolicyLine
@@ -37,15 +23,25 @@ internal sealed class PolicyLine<TPolicy, TEvent, TCommand> : PolicyLine
 {
     public override string Name => TPolicy.Name;
 
-    public override IEnumerable<PolicySend> Follow(Recorded<object> recorded, Door door)
+    public override ImmutableArray<Step> Follow(Recorded<object> recorded)
     {
         if (recorded.Event is not TEvent happened)
-            yield break;
-        var actor = new Actor.Policy(TPolicy.Name, recorded.Actor.Member);
-        foreach (var (index, command) in TPolicy.When(recorded.With(happened)).Index())
-        {
-            var id = new CommandId($"{CommandId.PolicyPrefix}{TPolicy.Name}:{recorded.Position}:{index}");
-            yield return new(command.To, id, cancel => door.Execute(actor, command.To, id, command.Command, cancel));
-        }
+            return [];
+        var actor = new Actor.Policy(Name, recorded.Actor.Member);
+        return RuleFailedException.Guard(() => TPolicy.When(recorded.With(happened))
+            .Select((command, part) => Step.Of(actor, recorded.Position, part, command) with { Cause = recorded })
+            .ToImmutableArray());
     }
+}
+
+internal static class Rules
+{
+    /// <summary>Finds the types that implement a generic interface, and wraps each in a generic class.</summary>
+    public static ImmutableArray<TWrapper> In<TWrapper>(Assembly assembly, Type ruleInterface, Type wrapper) =>
+    [
+        .. from type in assembly.GetTypes()
+           from implemented in type.GetInterfaces()
+           where implemented.IsGenericType && implemented.GetGenericTypeDefinition() == ruleInterface
+           select (TWrapper)Activator.CreateInstance(wrapper.MakeGenericType([type, .. implemented.GetGenericArguments()]))!,
+    ];
 }

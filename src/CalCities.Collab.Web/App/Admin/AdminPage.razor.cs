@@ -10,7 +10,6 @@ using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Components;
-using Microsoft.AspNetCore.Components.Authorization;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Options;
 
@@ -21,6 +20,9 @@ public sealed partial class AdminPage
 {
     /// <summary>What one works through in a morning; the rest follows when these are settled.</summary>
     private const int MailsShown = 20;
+
+    /// <summary>The failures of one rule mostly have one cause.</summary>
+    private const int FailuresShown = 5;
 
     /// <summary>The log grows by some megabytes a day; a copy of it must still fit.</summary>
     private const long TightBytes = 2L * 1024 * 1024 * 1024;
@@ -37,13 +39,14 @@ public sealed partial class AdminPage
     private bool all;
     private IReadOnlyList<Check> checks = [];
 
-    [CascadingParameter] private Task<AuthenticationState> Authentication { get; set; } = default!;
-    [Inject] private IGrainFactory Grains { get; set; } = default!;
     [Inject] private AuditQueries Audit { get; set; } = default!;
     [Inject] private BillQueries Bills { get; set; } = default!;
     [Inject] private RecordQueries Records { get; set; } = default!;
     [Inject] private LagQueries Lags { get; set; } = default!;
     [Inject] private RefusedCommandQueries RefusedCommands { get; set; } = default!;
+    [Inject] private ParkedSteps Parked { get; set; } = default!;
+    [Inject] private IAudit AuditLog { get; set; } = default!;
+    [Inject] private DenialNotes Denied { get; set; } = default!;
     [Inject] private HealthCheckService Health { get; set; } = default!;
     [Inject] private HubDatabaseSetting Database { get; set; } = default!;
     [Inject] private DiskRoom Disk { get; set; } = default!;
@@ -53,13 +56,29 @@ public sealed partial class AdminPage
     [Inject] private IOptions<MailSettings> Mailing { get; set; } = default!;
     [Inject] private IOptions<BackupSettings> Backups { get; set; } = default!;
     [Inject] private MailLinks Links { get; set; } = default!;
-    [Inject] private TimeProvider Clock { get; set; } = default!;
 
-    protected override async Task OnInitializedAsync()
+    protected override FormHandler[] Handlers => [On<RetryInput>(Retry)];
+
+    private bool MayRetry => Viewer is not null && AdminRights.MayRetry(Viewer.Standing);
+
+    protected override async Task Load()
     {
-        var standing = await Presence.StandingOf(Grains, (await Authentication).User.Caller().Member);
-        all = standing is not null && AdminRights.SeesEverything(standing);
+        all = Viewer is not null && AdminRights.SeesEverything(Viewer.Standing);
         checks = await Checks().ToListAsync();
+    }
+
+    private async Task Retry(RetryInput input)
+    {
+        if (!MayRetry)
+        {
+            await Denied.Note(Viewer!.Member, "Retry on /admin.");
+            Refuse(AdminRefusals.OnlyAdmins);
+            return;
+        }
+
+        if (await Parked.Retry(input.Rule) is > 0 and var count)
+            await AuditLog.Note(Viewer!.Member.Value, AuditActions.StepsRetried, $"{input.Rule}: {Number(count)} failed.");
+        Navigation.NavigateTo("/admin?done=retry");
     }
 
     private async IAsyncEnumerable<Check> Checks()
@@ -97,7 +116,26 @@ public sealed partial class AdminPage
         var unconfirmed = await Bills.UnconfirmedSessions();
         yield return new("Last import of bills", Due(import is null || !unconfirmed.IsEmpty), [Told(import), .. unconfirmed]);
         var refused = await RefusedCommands.Latest();
-        yield return new("Automatic steps", Due(!refused.IsEmpty), [.. refused.Select(Told).DefaultIfEmpty("None failed.")]);
+        var parked = await Parked.All();
+        if (!refused.IsEmpty || parked.IsEmpty)
+            yield return new("Automatic steps", Due(!refused.IsEmpty), [.. refused.Select(Told).DefaultIfEmpty("None failed.")]);
+        foreach (var steps in parked.GroupBy(step => step.Rule, StringComparer.Ordinal))
+            yield return ParkedRule(steps);
+    }
+
+    private Check ParkedRule(IGrouping<string, ParkedStep> steps)
+    {
+        const string Name = "Parked steps";
+        var failed = steps.Where(step => step.Error is not null).ToList();
+        if (failed.Count == 0)
+            return new(Name, Tone.Gold, $"{steps.Key}: retrying {Number(steps.Count())}.");
+        string?[] lines =
+        [
+            $"{steps.Key}: {Number(failed.Count)} failed, {Number(steps.Count())} parked in all.",
+            .. failed.Take(FailuresShown).Select(Told),
+            "Nothing is lost. The error is in the program’s output; an admin can retry once it is fixed.",
+        ];
+        return new(Name, Tone.Red, lines) { RuleToRetry = MayRetry ? steps.Key : null };
     }
 
     private async Task<Check> Running()
@@ -181,5 +219,16 @@ public sealed partial class AdminPage
     private static string Told(RefusedCommand step) =>
         $"{step.Policy} on {step.Stream}, {California.DateAndTime(step.At)}: {step.Refusal.Sentence}";
 
-    private sealed record Check(string Name, Tone Tone, params string?[] Lines);
+    private static string Told(ParkedStep step)
+    {
+        var failure = $"{Pacific.DateAndTime(DateTimeOffset.FromUnixTimeMilliseconds(step.At))}: {step.Error} on event {step.Position}";
+        return step.HoldsWholeRule ? $"{failure}. All later steps of this rule wait for it." : $"{failure}, for {step.Stream}.";
+    }
+
+    private sealed record Check(string Name, Tone Tone, params string?[] Lines)
+    {
+        public string? RuleToRetry { get; init; }
+    }
+
+    private sealed record RetryInput(string Rule);
 }

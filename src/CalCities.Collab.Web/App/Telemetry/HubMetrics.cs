@@ -7,7 +7,8 @@ namespace CalCities.Collab.Telemetry;
 
 /// <summary>The hub's own metrics. They name kinds and count; none tells who acted, where, or how anyone voted.</summary>
 internal sealed class HubMetrics(
-    IMeterFactory meters, IGrainFactory grains, RecordQueries records, AuditQueries audit, IOutbox outbox, TimeProvider clock)
+    IMeterFactory meters, IGrainFactory grains, RecordQueries records, AuditQueries audit, IOutbox outbox, ParkedSteps parked,
+    TimeProvider clock)
     : BackgroundService
 {
     public const string Name = "CalCities.Collab";
@@ -34,6 +35,7 @@ internal sealed class HubMetrics(
     {
         Gauge("collab.events", "{event}", "Events in the log.");
         Gauge("collab.lists.lag", "{event}", "Events that lists or automatic steps have not taken in yet.");
+        Gauge("collab.steps.parked", "{step}", "Automatic steps that failed, or wait behind one that did.");
         Gauge("collab.mail.waiting", "{email}", "Emails waiting to be sent.");
         Gauge("collab.mail.failed", "{email}", "Emails given up on in the last 90 days, 200 at most.");
         Gauge("collab.import.age", "s", "Time since the last import of bills.");
@@ -59,6 +61,7 @@ internal sealed class HubMetrics(
             {
                 ["collab.events"] = head,
                 ["collab.lists.lag"] = Math.Max(0, head - Math.Min(reached.Indexes, reached.Policies)),
+                ["collab.steps.parked"] = (await parked.All(cancel)).Length,
                 ["collab.mail.waiting"] = await outbox.Waiting(cancel),
                 ["collab.mail.failed"] = (await outbox.Failed(cancel: cancel)).Length,
             };

@@ -7,7 +7,7 @@ using OpenTelemetry.Resources;
 
 namespace CalCities.Collab.Telemetry;
 
-/// <summary>What the hub tells of itself: its log, and metrics where OpenTelemetry's own variables name a collector.</summary>
+/// <summary>What the hub tells of itself: its log, and metrics and traces where OpenTelemetry's variables name a collector.</summary>
 internal static class TelemetryHosting
 {
     private const string Time = "yyyy-MM-dd'T'HH:mm:ss.fff'Z'";
@@ -39,7 +39,7 @@ internal static class TelemetryHosting
     private static void OneLine(SimpleConsoleFormatterOptions text) =>
         (text.SingleLine, text.UseUtcTimestamp, text.TimestampFormat) = (true, true, $"{Time} ");
 
-    /// <summary>No traces: they hold the addresses of requests, and those of sign-in links and feeds are secrets.</summary>
+    /// <summary>Only commands are traced. A request's span holds its address, and those of sign-in links and feeds are secrets.</summary>
     private static void Export(IServiceCollection services)
     {
         services.AddSingleton<HubMetrics>();
@@ -50,6 +50,7 @@ internal static class TelemetryHosting
         services.AddOpenTelemetry()
             .ConfigureResource(resource => resource.AddService("collab").AddEnvironmentVariableDetector())
             .WithMetrics(metrics => metrics.AddMeter(Meters))
+            .WithTracing(tracing => tracing.AddSource(Tracing.SourceName))
             .WithLogging()
             .UseOtlpExporter();
     }

@@ -86,7 +86,7 @@ public abstract class StoppedHub(string kind) : IAsyncLifetime
             await connection.ExecuteAsync("insert into texts (hash, body) values (@hash, @text)", new { hash = Convert.ToHexStringLower(SHA256.HashData(text)), text }, transaction);
             await connection.ExecuteAsync("insert into audit (at, actor, action, detail) values (1, 'clerk', 'signed-in', @anything), (2, 'clerk', '', '')", new { anything }, transaction);
             await connection.ExecuteAsync("insert into data_protection_keys (name, xml) values ('key-1', '<key />')", transaction: transaction);
-            await connection.ExecuteAsync("insert into refused_policy_commands (command, policy, stream, code, sentence, at) values ('when:1', 'when', 'thread/bins', 'NotOpen', 'It is closed.', 3)", transaction: transaction);
+            await connection.ExecuteAsync("insert into refused_policy_commands (command, policy, stream, code, sentence, at) values ('when:1', 'when', 'thread/bins', 'NotOpen', 'It is closed.', 3); insert into parked_steps values ('when', 1, 0, 'thread/bins', null, 'JsonException', 3)", transaction: transaction);
         });
 
         await hub.Services.GetRequiredService<IAccountBook>().Keep([(chair, "Mayor@davis.example"), (member, "council.member@arcata.example")]);

@@ -168,16 +168,13 @@ public sealed class EventSourcedGrainTests : IAsyncLifetime
     [Fact]
     public async Task Each_snapshot_takes_the_place_of_the_one_before()
     {
-        var storage = hub.Services.GetRequiredService<GrainLog>().Snapshots;
-        var grain = hub.Grains.GetGrain<INotebookGrain>(Notebook.Stream.Key).GetGrainId();
+        var snapshots = hub.Services.GetRequiredService<Snapshots>();
         HashSet<long> versions = [];
         for (var i = 0; i < 200 && versions.Count < 3; i++)
         {
             await Write($"c{i}", [.. Enumerable.Repeat("a line", 100)]);
-            var kept = new GrainState<Snapshot<NotebookState>>();
-            await storage.ReadStateAsync("snapshot", grain, kept);
-            if (kept.RecordExists)
-                versions.Add(kept.State!.Version);
+            if (await snapshots.Load<NotebookState>(Notebook.Stream, NotebookDecider.FoldVersion, CancellationToken.None) is var (_, last))
+                versions.Add(last.Version);
         }
 
         Assert.Equal(3, versions.Count);

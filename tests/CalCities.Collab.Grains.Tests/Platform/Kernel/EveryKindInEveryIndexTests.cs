@@ -24,6 +24,9 @@ public sealed class EveryKindInEveryIndexTests
             select $"{index.GetType().Name} fails on {Kinds.OfTheHub.NameOf(sample.Event)}: {failure.Message}";
 
         Assert.Null(failures.FirstOrDefault());
+        // The due index parks an event that a rule throws on.
+        foreach (var rule in DeadlineLine.All(typeof(Kinds).Assembly))
+            samples.ForEach(sample => rule.Follow(sample, Kinds.OfTheHub));
     }
 
     private static Recorded<object> Sample(string file)

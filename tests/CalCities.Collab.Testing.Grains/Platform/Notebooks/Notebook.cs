@@ -68,6 +68,8 @@ public sealed class NotebookDecider : IDecider<NotebookState, NotebookCommand, N
         (state, command) switch
         {
             ({ IsShut: true }, _) => NotebookRefusals.IsShut,
+            // A bug that any other line cures, to see a retry succeed.
+            ({ Lines: 0 }, NotebookCommand.Write { Lines: [['!', ..]] }) => throw new InvalidOperationException("A first line has a !."),
             (_, NotebookCommand.Write c) => Decision<NotebookEvent>.Accept([.. c.Lines.Select(line => new NotebookEvent.Wrote(line))]),
             (_, NotebookCommand.Blot) => new NotebookEvent.Blotted(),
             (_, NotebookCommand.Shut) => new NotebookEvent.WasShut(),

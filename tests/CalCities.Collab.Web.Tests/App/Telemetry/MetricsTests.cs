@@ -15,7 +15,7 @@ namespace CalCities.Collab.Telemetry;
 public sealed class MetricsTests
 {
     [Fact]
-    public async Task A_collector_named_by_the_standard_variables_hears_kinds_and_numbers_but_no_names()
+    public async Task A_collector_named_by_the_standard_variables_hears_metrics_and_traces_but_no_names()
     {
         var heard = Channel.CreateUnbounded<string>();
         var builder = WebApplication.CreateEmptyBuilder(new());
@@ -25,18 +25,25 @@ public sealed class MetricsTests
         await collector.StartAsync();
         await using var host = await WholeHost.Start(
             $"--OTEL_EXPORTER_OTLP_ENDPOINT={collector.Urls.Single()}", "--OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf",
-            "--OTEL_METRIC_EXPORT_INTERVAL=100");
+            "--OTEL_METRIC_EXPORT_INTERVAL=100", "--OTEL_BSP_SCHEDULE_DELAY=100");
         var member = await host.Join("analyst-of-water", "Analyst", null, Duty.Staff);
         var caller = new Caller(member, await host.Grains.GetGrain<IAccessGrain>(member.Value).Begin("A browser", "test"));
 
         await host.Services.GetRequiredService<IDoor>().Execute(
             caller, new GroupId("quiet-group"), new("found"), new GroupCommand.Found("Water", GroupKind.PolicyCommittee, ""));
 
-        string[] wanted = ["collab.command.duration", "groups.found", "recorded", "collab.lists.lag", "collab.mail.waiting", "dotnet.gc"];
+        List<string> wanted =
+        [
+            "collab.command.duration", "recorded", "collab.lists.lag", "collab.steps.parked", "collab.mail.waiting", "dotnet.gc",
+            "command groups.found", "commit group",
+        ];
         using var patience = new CancellationTokenSource(Effort.Patience);
-        var told = await heard.Reader.ReadAllAsync(patience.Token)
-            .FirstAsync(sent => wanted.All(word => sent.Contains(word, StringComparison.Ordinal)));
-        Assert.DoesNotMatch("analyst-of-water|quiet-group", told);
+        while (wanted.Count > 0)
+        {
+            var sent = await heard.Reader.ReadAsync(patience.Token);
+            Assert.DoesNotMatch("analyst-of-water|quiet-group", sent);
+            wanted.RemoveAll(word => sent.Contains(word, StringComparison.Ordinal));
+        }
     }
 
     /// <summary>Protocol buffers hold their strings as they are.</summary>
