@@ -14,6 +14,10 @@ internal abstract class StreamFold
          let name = grain.GetCustomAttribute<GrainTypeAttribute>()!.GetGrainType(null!, grain).ToString()!
          select (name, fold: typeof(StreamFold<,,,>).MakeGenericType(grain.BaseType!.GetGenericArguments()))).ToFrozenDictionary(one => one.name, one => one.fold, StringComparer.Ordinal);
 
+    public static IEnumerable<string> StreamTypes => OfType.Keys;
+
+    public abstract object State { get; }
+
     /// <summary>A stream before its first event; null when no aggregate has such streams.</summary>
     public static StreamFold? Of(StreamId stream) => OfType.TryGetValue(stream.Type, out var type) ? (StreamFold)Activator.CreateInstance(type)! : null;
 
@@ -30,6 +34,8 @@ internal sealed class StreamFold<TDecider, TState, TCommand, TEvent> : StreamFol
     where TEvent : class
 {
     private TState state = TDecider.Initial;
+
+    public override object State => state;
 
     public override void Take(Recorded<object> recorded)
     {
