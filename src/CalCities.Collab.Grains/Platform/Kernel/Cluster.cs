@@ -25,8 +25,7 @@ public static class Cluster
             .Validate(limits => limits is { WritingPerMinute: > 0, OrdinaryPerMinute: > 0 }, "Limits: each is a number a minute above 0.")
             .ValidateOnStart();
         services.AddSingleton(Kinds.OfTheHub);
-        services.AddSingleton<GrainLog>().AddSingleton<Snapshots>().AddSingleton<StepSender>();
-        services.AddSingleton(provider => new ParkedSteps(provider.GetRequiredService<IHubDatabase>()));
+        services.AddSingleton<GrainLog>().AddSingleton<Snapshots>().AddSingleton<StepSender>().AddSingleton<ParkedSteps>();
         services.AddSingleton<AppendChannel>();
         services.AddHostedService(provider => provider.GetRequiredService<AppendChannel>());
         services.AddSingleton<IAudit, Audit>();

@@ -32,7 +32,7 @@ internal sealed class Door(
     {
         if (!id.IsAcceptable)
             return Refused(KernelRefusals.BadCommandId);
-        if (!IsValid(caller.Member.Stream))
+        if (!caller.Member.Stream.IsWellFormed())
             return Refused(KernelRefusals.NoStanding);
         if (!buckets.TryTake(caller.Member, command.Pace))
             return Refused(KernelRefusals.TooFast);
@@ -80,12 +80,12 @@ internal sealed class Door(
     private async Task<Outcome> Send<TCommand>(Identify identify, StreamId to, CommandId id, TCommand command, CancellationToken cancel)
         where TCommand : class, ICommand
     {
-        if (!IsValid(to) || !RuleFailedException.Guard(HasValidNeeds))
+        if (!to.IsWellFormed() || !RuleFailedException.Guard(HasValidNeeds))
             return new Outcome.Refused(KernelRefusals.UnknownCommand);
         using var span = Tracing.StartCommand(kinds, command);
         return span.Report(await SendWithRetries(identify, to, id, command, cancel));
 
-        bool HasValidNeeds() => command.NeedsAt(to) is { Length: <= ICommand.MaxNeeds } needs && needs.All(IsValid);
+        bool HasValidNeeds() => command.NeedsAt(to) is { Length: <= ICommand.MaxNeeds } needs && needs.All(need => need.IsWellFormed());
     }
 
     private async Task<Outcome> SendWithRetries<TCommand>(
@@ -186,8 +186,6 @@ internal sealed class Door(
 
     private TGrain Grain<TGrain>(StreamId stream) where TGrain : IGrain => (TGrain)grains.GetGrain(
         GrainId.Create(stream.Type, stream.Key), interfaceTypes.GetOrAdd(typeof(TGrain), resolver.GetGrainInterfaceType));
-
-    private static bool IsValid(StreamId stream) => StreamId.TryParse(stream.ToString(), out _);
 
     private static Task<Outcome> Refused(Refusal refusal) => Task.FromResult<Outcome>(new Outcome.Refused(refusal));
 }

@@ -32,7 +32,7 @@ public sealed record ParkedStep(
 }
 
 /// <summary>The table of parked steps.</summary>
-public sealed class ParkedSteps
+public sealed class ParkedSteps(IHubDatabase database)
 {
     internal const string Save =
         """
@@ -42,10 +42,6 @@ public sealed class ParkedSteps
         """;
 
     internal const string Delete = "delete from parked_steps where rule = @Rule and position = @Position and part = @Part";
-
-    private readonly IHubDatabase database;
-
-    internal ParkedSteps(IHubDatabase database) => this.database = database;
 
     /// <summary>In the order of their events.</summary>
     public Task<ImmutableArray<ParkedStep>> All(CancellationToken cancel = default) => Where("true", null, cancel);

@@ -221,7 +221,7 @@ public sealed partial class AdminPage
 
     private static string Told(ParkedStep step)
     {
-        var failure = $"{Pacific.DateAndTime(DateTimeOffset.FromUnixTimeMilliseconds(step.At))}: {step.Error} on event {step.Position}";
+        var failure = $"{California.DateAndTime(DateTimeOffset.FromUnixTimeMilliseconds(step.At))}: {step.Error} on event {step.Position}";
         return step.HoldsWholeRule ? $"{failure}. All later steps of this rule wait for it." : $"{failure}, for {step.Stream}.";
     }
 

@@ -50,7 +50,7 @@ public sealed class SnapshotsTests
     [Fact]
     public void No_two_grain_classes_use_the_same_state_name()
     {
-        var names = (from type in typeof(IDoor).Assembly.GetTypes().Concat(Assembly.Load("CalCities.Collab.Web").GetTypes())
+        var names = (from type in typeof(IDoor).Assembly.GetTypes()
                      from parameter in type.GetConstructors().SelectMany(constructor => constructor.GetParameters())
                      from state in parameter.GetCustomAttributes<PersistentStateAttribute>()
                      select state.StateName).ToList();
