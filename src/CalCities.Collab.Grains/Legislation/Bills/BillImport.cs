@@ -24,6 +24,12 @@ public sealed record ImportResult(int Bills, int New, int Changed, int Unchanged
     /// <summary>The analyses that an extract of tables alone lists without their files.</summary>
     [Id(10)]
     public int AnalysesWithoutFiles { get; init; }
+
+    /// <summary>The hub has later data of its session, so its hearings and legislators were skipped.</summary>
+    [Id(11)]
+    public bool IsOlder { get; init; }
+
+    public const string OlderNote = "The hub already has later data, so this extract’s hearings and legislators were skipped.";
 }
 
 /// <summary>How far an import is: what it does now, and how much of it.</summary>
@@ -196,6 +202,7 @@ public sealed class BillImport
         {
             LatestChange = latest,
             AnalysesWithoutFiles = analyses.WithoutFiles,
+            IsOlder = IsOld(extract, observed),
         };
     }
 

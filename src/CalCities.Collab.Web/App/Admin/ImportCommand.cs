@@ -75,6 +75,8 @@ internal static class ImportCommand
         // Advice is for a person at a terminal. Scripts parse the output, and take anything on standard error for a fault.
         if (!Console.IsErrorRedirected)
         {
+            if (result.IsOlder)
+                await Console.Error.WriteLineAsync(ImportResult.OlderNote);
             if (result.AnalysesWithoutFiles > 0)
                 await Console.Error.WriteLineAsync($"Analyses without their files: {result.AnalysesWithoutFiles}.");
             foreach (var advice in await services.GetRequiredService<BillQueries>().UnconfirmedSessions())

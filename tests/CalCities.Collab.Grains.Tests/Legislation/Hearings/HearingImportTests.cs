@@ -294,10 +294,10 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
         var before = await File.ReadAllTextAsync(folder["BILL_TBL"], Cancel);
         folder.With("BILL_TBL", text => text.Replace("2025-03-03 14:05:22\t`CX15`", "2025-10-12 14:05:22\t`CX29`", StringComparison.Ordinal));
         Hears((Trees, Second));
-        await Import();
+        Assert.False((await Import()).IsOlder);
         await File.WriteAllTextAsync(folder["BILL_TBL"], before, Cancel);
         Hears((Trees, First));
-        Assert.Equal(0, (await Import()).Events);
+        Assert.True(await Import() is { Events: 0, IsOlder: true });
         Assert.Equal(HearingStanding.Moved, (await View(First)).Find(Trees)!.Standing);
     }
 
