@@ -42,6 +42,7 @@ internal static class Rules
         .. from type in assembly.GetTypes()
            from implemented in type.GetInterfaces()
            where implemented.IsGenericType && implemented.GetGenericTypeDefinition() == ruleInterface
+           orderby type.FullName
            select (TWrapper)Activator.CreateInstance(wrapper.MakeGenericType([type, .. implemented.GetGenericArguments()]))!,
     ];
 }

@@ -12,6 +12,7 @@ internal abstract class SearchSource
     [
         .. from type in typeof(SearchSource).Assembly.GetTypes()
            where !type.IsAbstract && type.IsAssignableTo(typeof(SearchSource))
+           orderby type.FullName
            select (SearchSource)Activator.CreateInstance(type)!,
     ];
 
