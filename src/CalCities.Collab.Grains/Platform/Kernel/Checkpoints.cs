@@ -1,6 +1,7 @@
 using System.Data.Common;
 using CalCities.Collab.Kernel.Log;
 using Dapper;
+using Npgsql;
 
 namespace CalCities.Collab.Kernel;
 
@@ -16,6 +17,19 @@ internal static class Checkpoints
         const string Sql = "update checkpoints set position = @to where name = @name and position = @from";
         if (await connection.ExecuteAsync(Sql, new { name, from, to }, transaction) != 1)
             throw new InvalidOperationException($"The checkpoint {name} was moved on by another runner.");
+    }
+
+    /// <summary>The same for several checkpoints that stand at one position.</summary>
+    public static async Task Advance(DbConnection connection, DbTransaction transaction, string[] names, long from, long to)
+    {
+        // The first by itself: two runners then wait for one row, instead of locking the others in different orders.
+        await Advance(connection, transaction, names[0], from, to);
+        if (names is not [_, .. { Length: > 0 } others])
+            return;
+        var isNamed = Dialect.Among(connection is NpgsqlConnection, "name", "@others");
+        var sql = $"update checkpoints set position = @to where {isNamed} and position = @from";
+        if (await connection.ExecuteAsync(sql, new { others, from, to }, transaction) != others.Length)
+            throw new InvalidOperationException($"A checkpoint beside {names[0]} was moved on by another runner.");
     }
 
     public static Task<int> Save(DbConnection connection, DbTransaction transaction, string name, int version, long position) =>

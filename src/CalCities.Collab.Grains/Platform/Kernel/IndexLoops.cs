@@ -217,12 +217,11 @@ internal sealed class IndexLoops(
 
         await database.Write(async (connection, transaction) =>
         {
+            // The checkpoints first, so that the duplicate rows of a second runner aren't blamed on an index.
+            foreach (var names in cursors.GroupBy(cursor => cursor.Position, cursor => cursor.Checkpoint))
+                await Checkpoints.Advance(connection, transaction, names.ToArray(), names.Key, page.End);
             foreach (var (cursor, batch) in batches)
-            {
-                // The checkpoint first, so that the duplicate rows of a second runner aren't blamed on the index.
-                await Checkpoints.Advance(connection, transaction, cursor.Checkpoint, cursor.Position, page.End);
                 await cursor.Do(() => Execute(batch, connection, transaction));
-            }
         }, ending);
         return [.. batches.SelectMany(one => one.Batch.Touched.Select(key => $"{one.Cursor.Index.Name}/{key}"))];
     }
