@@ -56,7 +56,7 @@ public sealed class ThreadPropertyTests
 
     [Fact]
     public void Whatever_is_decided_can_be_folded_by_the_rules_and_by_the_view() =>
-        AnyPast.Sample(thread =>
+        AnyPast.SampleRounds(thread =>
         {
             Assert.Equal(thread.Log.Length, thread.View().Version);
             Assert.All(thread.Log, recorded => Assert.NotNull(recorded.Actor.Member));
@@ -64,7 +64,7 @@ public sealed class ThreadPropertyTests
 
     [Fact]
     public void The_view_and_the_rules_agree_on_every_post() =>
-        AnyPast.Where(thread => thread.State is not DiscussionThread.Unopened).Sample(thread =>
+        AnyPast.Where(thread => thread.State is not DiscussionThread.Unopened).SampleRounds(thread =>
         {
             var view = thread.View();
             var (book, open) = thread.State switch
@@ -92,7 +92,7 @@ public sealed class ThreadPropertyTests
 
     [Fact]
     public void Each_member_s_latest_stance_counts_once_and_nothing_else_does() =>
-        AnyPast.Sample(thread =>
+        AnyPast.SampleRounds(thread =>
         {
             var view = thread.View();
             var expected = view.Posts.Where(p => p.Stance != Stance.None && p.State != PostState.Withdrawn)
@@ -103,7 +103,7 @@ public sealed class ThreadPropertyTests
 
     [Fact]
     public void Nobody_sees_the_words_of_a_removed_post_but_its_author_and_the_clerk_nor_an_outsider_anything_of_a_private_thread() =>
-        AnyPast.Sample(thread =>
+        AnyPast.SampleRounds(thread =>
         {
             var view = thread.View();
             foreach (var person in Everyone)

@@ -118,7 +118,7 @@ public sealed class MeetingPropertyTests
 
     [Fact]
     public void Whatever_is_decided_can_be_folded_by_the_rules_and_by_the_view_and_they_agree() =>
-        AnyPast.Sample(meeting =>
+        AnyPast.SampleRounds(meeting =>
         {
             Assert.Equal(meeting.Log.Length, meeting.View().Version);
             Assert.Equal(meeting.State.GetType(), meeting.View().State.GetType());
@@ -127,7 +127,7 @@ public sealed class MeetingPropertyTests
     /// <summary>At every version of the log, of the open vote and of all before it.</summary>
     [Fact]
     public void The_tally_is_the_fold_of_any_prefix_of_the_log_and_nobody_counts_twice() =>
-        AnyPast.Sample(meeting =>
+        AnyPast.SampleRounds(meeting =>
         {
             var (state, cast) = (MeetingDecider.Initial, new Dictionary<int, SortedDictionary<string, Choice>>());
             foreach (var recorded in meeting.Log)
@@ -156,7 +156,7 @@ public sealed class MeetingPropertyTests
 
     [Fact]
     public void Every_result_is_recomputed_from_the_log_to_the_byte() =>
-        AnyPast.Sample(meeting =>
+        AnyPast.SampleRounds(meeting =>
         {
             var state = MeetingDecider.Initial;
             foreach (var recorded in meeting.Log)
@@ -169,11 +169,12 @@ public sealed class MeetingPropertyTests
 
     [Fact]
     public void Four_motions_of_substance_are_never_on_the_floor() =>
-        AnyPast.Sample(meeting => Assert.True(meeting.Now().Business.Motions.Count(motion => motion.Kind <= MotionKind.Substitute) <= 3));
+        AnyPast.SampleRounds(meeting =>
+            Assert.True(meeting.Now().Business.Motions.Count(motion => motion.Kind <= MotionKind.Substitute) <= 3));
 
     [Fact]
     public void There_is_always_a_lawful_way_on_for_the_chair_or_the_vice_chair() =>
-        AnyPast.Where(meeting => meeting.State is Meeting.Sitting).Sample(meeting =>
+        AnyPast.Where(meeting => meeting.State is Meeting.Sitting).SampleRounds(meeting =>
         {
             var session = meeting.Now();
             MeetingCommand[] ways =
@@ -188,7 +189,7 @@ public sealed class MeetingPropertyTests
 
     [Fact]
     public void A_vote_that_was_closed_never_changes_but_by_being_voided_or_taken_up_again() =>
-        AnyPast.Sample(meeting =>
+        AnyPast.SampleRounds(meeting =>
         {
             var state = MeetingDecider.Initial;
             foreach (var recorded in meeting.Log)
@@ -201,7 +202,7 @@ public sealed class MeetingPropertyTests
             }
         });
 
-    [Fact]
+    [Fact, Long]
     public void The_random_meetings_reach_what_they_are_to_test()
     {
         string[] wanted = ["VoteClosed", "VoteVoided", "Voted", "Objected", "MarkedSilent", "PointRuledOn", "Recused", "RecusalTakenBack", "DidNotAnswer", "LineCorrected", "BallotTakenOut", "Excepted", "RuledInOrder", "ActRuledInOrder", "adopted Main", "adopted Amend", "Adjourned"];

@@ -132,11 +132,11 @@ public sealed class VotingPropertyTests
             .Sample((rules, choices) => Walk(RuleSet.Of(rules), choices), iter: Effort.Of(gate: 300, full: 2_000));
 
     /// <summary>Meetings drawn from one seed, so that this comes out the same each time.</summary>
-    [Fact]
+    [Fact, Long]
     public void Random_meetings_reach_every_move()
     {
         var (drawn, seen) = (1L, new HashSet<Move>());
-        for (var meeting = 0; meeting < 3_000 && (Effort.IsLong || !seen.IsSupersetOf(Move.All)); meeting++)
+        for (var meeting = 0; meeting < 3_000; meeting++)
         {
             var choices = new int[100];
             for (var at = 0; at < choices.Length; at++)

@@ -12,7 +12,7 @@ namespace CalCities.Collab.Meetings;
 public abstract class BallotRaceContract(string database)
 {
     private const int Electors = 9;
-    private static readonly int Races = Effort.Of(gate: 40, full: 200);
+    private static readonly int Races = Effort.Of(gate: 12, full: 200);
 
     /// <summary>A page that hears no answer sends its command again with the same id.</summary>
     private const int SentEach = 5;

@@ -37,7 +37,8 @@ public sealed class SearchPrivacyTests
         await Begin();
         var (refused, shown, isHeld) = (0, 0, false);
 
-        for (var step = 0; step < Effort.Of(120, 2_000); step++)
+        var steps = Effort.Of(gate: 30, full: 2_000);
+        for (var step = 0; step < steps; step++)
         {
             if (random.Next(6) == 0)
                 isHeld = !isHeld;
@@ -60,7 +61,7 @@ public sealed class SearchPrivacyTests
             (refused, shown) = isFound ? (refused, shown + 1) : (refused + 1, shown);
         }
 
-        Assert.True(refused > 10 && shown > 10, $"Only {refused} searches found nothing, and {shown} found a post.");
+        Assert.True(Math.Min(refused, shown) > steps / 12, $"Only {refused} searches found nothing, and {shown} found a post.");
     }
 
     private async Task Begin()

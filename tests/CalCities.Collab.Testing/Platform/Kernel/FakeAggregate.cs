@@ -13,7 +13,7 @@ public sealed record FakeAggregate<TDecider, TState, TCommand, TEvent>(StreamId 
     where TDecider : IDecider<TState, TCommand, TEvent>
     where TEvent : class
 {
-    private ImmutableArray<(TEvent Event, ActorName Actor)> Happened { get; init; } = [];
+    private Lazy<TState> Folded { get; init; } = new(() => TDecider.Initial);
     private ImmutableArray<KnownFact> Facts { get; init; } = [];
 
     /// <summary>When the next command is given; the first event happened at <see cref="By.Start"/>, the others a second apart.</summary>
@@ -23,8 +23,13 @@ public sealed record FakeAggregate<TDecider, TState, TCommand, TEvent>(StreamId 
     public FakeAggregate<TDecider, TState, TCommand, TEvent> Given(params IEnumerable<TEvent> events) => GivenBy(By.TheHub, events);
 
     /// <summary>These have happened too, caused by someone.</summary>
-    public FakeAggregate<TDecider, TState, TCommand, TEvent> GivenBy(Actor actor, params IEnumerable<TEvent> events) =>
-        this with { Happened = [.. Happened, .. events.Select(happened => (happened, actor.NameInLog))] };
+    public FakeAggregate<TDecider, TState, TCommand, TEvent> GivenBy(Actor actor, params IEnumerable<TEvent> events)
+    {
+        Recorded<TEvent>[] added = [.. events.Select((happened, i) => Record(Log.Length + i + 1, actor, happened))];
+        if (added.Length == 0)
+            return this;
+        return this with { Log = Log.AddRange(added), Folded = new(() => added.Aggregate(State, TDecider.Fold)) };
+    }
 
     /// <summary>Another stream tells this fact.</summary>
     public FakeAggregate<TDecider, TState, TCommand, TEvent> Knowing(StreamId stream, Fact fact) =>
@@ -37,11 +42,10 @@ public sealed record FakeAggregate<TDecider, TState, TCommand, TEvent>(StreamId 
     public FakeAggregate<TDecider, TState, TCommand, TEvent> At(DateTimeOffset now) => this with { Now = now };
 
     /// <summary>The state after what has happened.</summary>
-    public TState State => Log.Aggregate(TDecider.Initial, TDecider.Fold);
+    public TState State => Folded.Value;
 
     /// <summary>What has happened, as recorded; each event by a command of its own.</summary>
-    public ImmutableArray<Recorded<TEvent>> Log => [.. Happened.Select((happened, i) => new Recorded<TEvent>(
-        Stream, i + 1, i + 1, new CommandId(string.Create(CultureInfo.InvariantCulture, $"given-{i + 1}")), 0, happened.Actor, By.Start.AddSeconds(i), happened.Event))];
+    public ImmutableArray<Recorded<TEvent>> Log { get; private init; } = [];
 
     /// <summary>Decides with the facts that the command needs, and what the door itself tells (the actor's colleagues), as the door does.</summary>
     public Decided When(TCommand command, Actor actor)
@@ -50,8 +54,12 @@ public sealed record FakeAggregate<TDecider, TState, TCommand, TEvent>(StreamId 
         if (command is ICommand { NeedsParents: true } && TDecider.Tell(State) is { } own)
             needs = needs.AddRange(own.Parents());
         var facts = Facts.Where(known => needs.Contains(known.Stream) || known.Fact is CouncilColleagues || known.Stream == Stream);
-        return new(this, TDecider.Decide(State, command, new Circumstances(actor, Now ?? By.Start.AddSeconds(Happened.Length), [.. facts]) { To = Stream }), actor);
+        return new(this, TDecider.Decide(State, command, new Circumstances(actor, Now ?? By.Start.AddSeconds(Log.Length), [.. facts]) { To = Stream }), actor);
     }
+
+    private Recorded<TEvent> Record(int version, Actor actor, TEvent happened) => new(
+        Stream, version, version, new CommandId(string.Create(CultureInfo.InvariantCulture, $"given-{version}")), 0, actor.NameInLog,
+        By.Start.AddSeconds(version - 1), happened);
 
     /// <summary>A decision, to be held against what was expected of it.</summary>
     public sealed class Decided(FakeAggregate<TDecider, TState, TCommand, TEvent> before, Decision<TEvent> decision, Actor actor)
