@@ -1,6 +1,7 @@
 using System.Globalization;
 using CalCities.Collab.Bench;
 
+CalCities.Collab.TestClock.FollowMachine();
 return args switch
 {
     ["append"] => await Printed(Appends.Measure),

@@ -1,5 +1,4 @@
 using CalCities.Collab.Api;
-using CalCities.Collab.Kernel;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Microsoft.Playwright;
@@ -23,30 +22,13 @@ public sealed class DemonstrationHub : IAsyncLifetime
 
     private HubDatabase? database;
     private HostProcess? host;
-    private DateOnly startedOn;
 
     public Uri Address => host!.Address;
-
-    private static DateOnly CaliforniaDay => California.Day(TimeProvider.System.GetUtcNow());
 
     public async ValueTask InitializeAsync()
     {
         database = await HubDatabase.ForDemonstration();
-        startedOn = CaliforniaDay;
         host = await HostProcess.Start(database, Settings);
-    }
-
-    /// <summary>The day of the live hearing. Without actors only a start lists one, so the host starts again after midnight.</summary>
-    public async Task<DateOnly> Today()
-    {
-        if (startedOn != CaliforniaDay)
-        {
-            await host!.Stop();
-            startedOn = CaliforniaDay;
-            await host.Start();
-        }
-
-        return startedOn;
     }
 
     public async ValueTask DisposeAsync()

@@ -90,7 +90,7 @@ public sealed class HostProcess : IAsyncDisposable
     {
         process?.Dispose();
         process = Program(Folder, arguments);
-        foreach (var (name, value) in Variables)
+        foreach (var (name, value) in TestClock.Variables.Concat(Variables))
             process.StartInfo.Environment[name] = value;
         process.OutputDataReceived += (_, line) => Keep(line.Data);
         process.ErrorDataReceived += (_, line) => Keep(line.Data);

@@ -33,7 +33,7 @@ internal static class MeetingSteps
     /// <summary>From the group's page to a meeting in a week.</summary>
     public static async Task Schedule(Visitor visitor, string title)
     {
-        var day = TimeProvider.System.GetUtcNow().AddDays(7).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        var day = TestClock.Now.AddDays(7).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         await visitor.Page.GetByRole(AriaRole.Link, new() { Name = "Schedule a meeting" }).ClickAsync();
         await visitor.Page.GetByLabel("Title", new() { Exact = true }).FillAsync(title);
         await visitor.Page.GetByLabel("Date", new() { Exact = true }).FillAsync(day);

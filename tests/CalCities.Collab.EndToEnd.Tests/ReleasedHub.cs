@@ -27,7 +27,7 @@ internal sealed class ReleasedHub : IAsyncDisposable
 
     public static async Task<ReleasedHub> Start(HubDatabase database)
     {
-        var clock = new DemoClock(new LaterClock { Later = Day - DateTimeOffset.UtcNow });
+        var clock = new DemoClock(new LaterClock { Later = Day - TestClock.Now });
         string[] quiet = ["Microsoft", "Orleans", "Microsoft.Hosting.Lifetime"];
         var app = Program.Build(
         [
@@ -41,8 +41,7 @@ internal sealed class ReleasedHub : IAsyncDisposable
             // Building it takes a minute for a session of bills. No page here reads it, and "verify" leaves it out.
             services.Remove(services.Single(service => !service.IsKeyedService && service.ImplementationType?.Name == "SearchIndex"));
         });
-        await app.StartAsync();
-        SharedByHosts.TakeFrom(app.Services);
+        await SharedByHosts.Start(app);
         return new(app);
     }
 

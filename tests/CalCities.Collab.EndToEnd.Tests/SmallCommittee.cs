@@ -109,7 +109,7 @@ internal sealed class SmallCommittee : IAsyncDisposable
     };
 
     private MeetingCommand.Schedule Schedule(string title) =>
-        new(group, title, false, TimeProvider.System.GetUtcNow().AddDays(30), new("1400 K Street", "", "", "", true));
+        new(group, title, false, TestClock.Now.AddDays(30), new("1400 K Street", "", "", "", true));
 
     private static MeetingCommand.AddItem Item(ItemKind kind, string title) => new(new(kind, title, null, null, []));
 

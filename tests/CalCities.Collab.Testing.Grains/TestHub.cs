@@ -44,6 +44,7 @@ public sealed class TestHub : IAsyncDisposable
         builder.Configuration.AddInMemoryCollection(settings.Select(setting => KeyValuePair.Create(setting.Key, (string?)setting.Value)));
         builder.Logging.AddConsole().SetMinimumLevel(LogLevel.Error);
         builder.Services.AddDataProtection();
+        TestClock.AddTo(builder.Services);
         builder.AddEventLog();
         builder.AddCluster();
         builder.AddAccounts();
@@ -56,8 +57,7 @@ public sealed class TestHub : IAsyncDisposable
         SharedByHosts.GiveTo(builder.Services);
         configure?.Invoke(builder);
         var host = builder.Build();
-        await host.StartAsync();
-        SharedByHosts.TakeFrom(host.Services);
+        await SharedByHosts.Start(host);
         return new TestHub(host, folder);
     }
 

@@ -1,7 +1,7 @@
 namespace CalCities.Collab.Testing;
 
-/// <summary>The real clock, some time later: a silo lives by its timers.</summary>
-public sealed class LaterClock : TimeProvider
+/// <summary>The test clock, some time later. Its timers are real, since a silo lives by them.</summary>
+public sealed class LaterClock : TestClock
 {
     public TimeSpan Later { get; set; }
 

@@ -7,6 +7,7 @@ namespace CalCities.Collab;
 /// <summary>
 /// Takes the place of bUnit's methods of these names, and looks in the renderer's turn. bUnit parses a page when it is first asked and
 /// keeps the result: if the page is rendered meanwhile, the old one is kept, and a press goes to a handler that is gone.
+/// Fire an event in the same turn (InvokeAsync): outside it, bUnit's element can keep a node of an older rendering.
 /// </summary>
 internal static class Finding
 {

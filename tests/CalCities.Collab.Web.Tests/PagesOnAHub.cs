@@ -26,8 +26,8 @@ public abstract class PagesOnAHub : BunitContext, IAsyncLifetime
     {
         Hub = await TestHub.Start();
         Services.AddSingleton<CalCities.Collab.Inbox.InboxReader>();
-        Services.AddSingleton(new LiveTopics(new ClusterSource(Hub.Grains), TimeProvider.System, NullLogger<LiveTopics>.Instance)).AddScoped<CircuitLine>();
-        Services.AddSingleton(Hub.Door).AddSingleton(Hub.Grains).AddSingleton(TimeProvider.System);
+        Services.AddSingleton(new LiveTopics(new ClusterSource(Hub.Grains), TestClock.Shared, NullLogger<LiveTopics>.Instance)).AddScoped<CircuitLine>();
+        Services.AddSingleton(Hub.Door).AddSingleton(Hub.Grains).AddSingleton(TestClock.Shared);
         Services.AddQueries(Hub.Services);
         ComponentFactories.AddStub<Meetings.KeptBallot>();
         // Every room that a clerk opens starts it, some time after its first rendering.

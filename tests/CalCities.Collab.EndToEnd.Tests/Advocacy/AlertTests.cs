@@ -19,7 +19,7 @@ public sealed class AlertTests(DemonstrationHub hub, Chromium chromium)
         await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Take the position" }).ClickAsync();
         await staff.Page.GetByRole(AriaRole.Link, new() { Name = "Ask cities to act" }).ClickAsync();
         await staff.Page.GetByLabel("What should they do?").FillAsync("Call your assembly member.");
-        await staff.Page.GetByLabel("Deadline").FillAsync(TimeProvider.System.GetUtcNow().AddDays(20).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
+        await staff.Page.GetByLabel("Deadline").FillAsync(TestClock.Now.AddDays(20).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
         await staff.Page.GetByLabel("Cities, separated by commas").FillAsync("Davis");
         // As long as a hand takes: leaving the field brings a line that says whom it goes to, above the button.
         await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Send the alert" }).ClickAsync(new() { Delay = 300 });

@@ -65,7 +65,7 @@ public sealed class CountTests(Chromium chromium)
 
     private static byte[] ExtractWithTheVote()
     {
-        var now = FormattableString.Invariant($"{California.Local(TimeProvider.System.GetUtcNow()):yyyy-MM-dd HH:mm:ss}");
+        var now = FormattableString.Invariant($"{California.Local(TestClock.Now):yyyy-MM-dd HH:mm:ss}");
         var votes = Decided.Prepend(27).Append(4).Select((district, place) => FormattableString.Invariant(
             $"`{Bill}`|`CX10`|`District {district}`|{now}|1|`{(place < 6 ? "AYE" : "NOE")}`|7|NULL|NULL|{place}|NULL|NULL"));
         (string Table, string Rows)[] tables =

@@ -219,7 +219,7 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
     }
 
     private static string Day(int ahead) =>
-        TimeProvider.System.GetUtcNow().AddDays(ahead).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        TestClock.Now.AddDays(ahead).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     private async Task<ManualReader> Reader(string persona, string page = "/", VisitorSettings? settings = null)
     {

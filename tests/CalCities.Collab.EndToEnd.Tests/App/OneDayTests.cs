@@ -77,7 +77,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium)
         await staff.Page.GetByRole(AriaRole.Navigation, new() { Name = "Places" }).GetByRole(AriaRole.Link, new() { Name = "Hearings" }).ClickAsync();
         await Open(staff, "Staff: enter a hearing that isn’t listed");
         await staff.Page.GetByLabel("Committee", new() { Exact = true }).SelectOptionAsync(new SelectOptionValue { Value = "CX15" });
-        await staff.Page.GetByLabel("Date", new() { Exact = true }).FillAsync(Kernel.California.Day(TimeProvider.System.GetUtcNow()).ToString("O", CultureInfo.InvariantCulture));
+        await staff.Page.GetByLabel("Date", new() { Exact = true }).FillAsync(Kernel.California.Day(TestClock.Now).ToString("O", CultureInfo.InvariantCulture));
         await Press(staff, "Continue");
         await Open(staff, "Add or update a bill");
         await staff.Page.GetByLabel("Bill", new() { Exact = true }).FillAsync(Bill);

@@ -131,7 +131,7 @@ public sealed class ReleasedDataTests
     }
 
     internal static DatabaseMaintenance Keeper(HubDatabase database) =>
-        new(HubDatabaseSetting.Parse(database.ConnectionString), TimeProvider.System);
+        new(HubDatabaseSetting.Parse(database.ConnectionString), TestClock.Shared);
 
     private static async Task Restore(HubDatabase database, string archive, long events) =>
         Assert.Equal(events, (await Keeper(database).Restore(Repository.Released(archive))).Events);

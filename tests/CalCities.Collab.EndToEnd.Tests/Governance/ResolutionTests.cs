@@ -39,7 +39,7 @@ public sealed class ResolutionTests(Chromium chromium)
         Assert.Empty(await sponsor.SeriousBarriers());
         await Press(sponsor, "Submit it");
 
-        var starts = TimeProvider.System.GetUtcNow().AddHours(80);
+        var starts = TestClock.Now.AddHours(80);
         await As(host.Address, "clerk", new MeetingId("eq-soon").Stream,
             new MeetingCommand.Schedule(Eq, "Committee meeting", false, starts, new("1400 K Street", "", "", "", false)));
         await using var president = await Visit(host, "board-president", "/conferences/annual/3");
@@ -127,7 +127,7 @@ public sealed class ResolutionTests(Chromium chromium)
         await using var host = await HostProcess.Start(database, DemonstrationHub.Settings);
         var alternate = Personas.Find("eq-member-01")!;
         var named = Personas.Delegates.Single(one => one.City == alternate.City);
-        var yesterday = California.Day(TimeProvider.System.GetUtcNow()).AddDays(-1);
+        var yesterday = California.Day(TestClock.Now).AddDays(-1);
         await AsStaff(host.Address, CityId.OfName(named.City!).Stream,
             new CityCommand.Designate(new(named.Slug), [new(alternate.Slug)], yesterday));
         await Convene(host, GroupId.Assembly, "assembly-next", "board-president", named.Slug, "delegate-001", "delegate-002");

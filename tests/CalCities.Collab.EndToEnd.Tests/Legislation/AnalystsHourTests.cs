@@ -15,7 +15,7 @@ public sealed class AnalystsHourTests(Chromium chromium)
 
     private static readonly int[] Numbers = [.. Enumerable.Range(7001, 80)];
 
-    private readonly DateOnly today = California.Day(TimeProvider.System.GetUtcNow());
+    private readonly DateOnly today = California.Day(TestClock.Now);
 
     [Fact]
     public async Task An_analyst_pastes_80_numbers_to_a_shared_list_with_notes_and_an_amendment_arrives_and_the_report_names_it()

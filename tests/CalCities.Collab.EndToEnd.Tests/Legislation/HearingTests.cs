@@ -12,7 +12,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task Three_follow_a_hearing_live_while_a_fourth_works_the_desk_on_a_phone()
     {
-        var hearing = await LiveHearing();
+        var hearing = LiveHearing;
         await using var onBill = await Enter("eq-member-11", $"/bills/{Bill}", new());
         await using var onBoard = await Enter("follower", "/hearings", new());
         await using var desk = await Enter("eq-member-12", $"{hearing}/report", new(390, 844));
@@ -78,7 +78,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_moment_of_a_hearing_waits_in_the_writing_box_of_the_bills_discussion()
     {
-        await using var member = await Enter("eq-member-13", $"{await LiveHearing()}/report", new());
+        await using var member = await Enter("eq-member-13", $"{LiveHearing}/report", new());
         var heard = member.Page.Locator("ol.agenda > li").Filter(new() { Has = member.Page.GetByRole(AriaRole.Link, new() { Name = "SB 594" }) });
         await member.Page.WaitForLoadStateAsync(LoadState.NetworkIdle);
         await heard.Locator("details").EvaluateAsync("details => details.open = true");   // open already while the bill is up
@@ -92,7 +92,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_note_that_is_being_typed_is_there_again_when_the_page_had_to_be_loaded_again()
     {
-        await using var member = await Enter("eq-member-14", $"{await LiveHearing()}/report", new());
+        await using var member = await Enter("eq-member-14", $"{LiveHearing}/report", new());
         var heard = member.Page.Locator("ol.agenda > li").Filter(new() { Has = member.Page.GetByRole(AriaRole.Link, new() { Name = "SB 594" }) });
         await Open();
         await heard.GetByLabel("Only you see this").FillAsync("Ask about haulers.");
@@ -115,7 +115,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
         }
     }
 
-    private async Task<string> LiveHearing() => $"/hearings/{HearingId.Of("CX16", await hub.Today())}";
+    private static string LiveHearing => $"/hearings/{HearingId.Of("CX16", Kernel.California.Day(TestClock.Now))}";
 
     private async Task<Visitor> Enter(string persona, string path, VisitorSettings settings)
     {

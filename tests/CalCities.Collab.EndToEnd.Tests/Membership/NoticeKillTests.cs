@@ -103,7 +103,7 @@ public abstract class NoticeKillTests(string database)
         {
             await hub.Join(member.Value, "Mayor", member.Value, seats: (Eq, Role.Member));
             Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(member, FollowingId.Of(member), new("follow"), new FollowingCommand.Follow(SubjectId.Of(Rates.Stream)), cancel));
-            await hub.Services.GetRequiredService<AccountDirectory>().NoteSignedIn(member, TimeProvider.System.GetUtcNow());
+            await hub.Services.GetRequiredService<AccountDirectory>().NoteSignedIn(member, TestClock.Now);
             Assert.True(await hub.Grains.GetGrain<IInboxGrain>(member.Value).Choose(atOnce));
         });
         await hub.CaughtUp();

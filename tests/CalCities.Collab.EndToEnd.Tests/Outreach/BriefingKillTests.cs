@@ -66,7 +66,7 @@ public sealed class BriefingKillTests
     {
         await using var hub = await TestHub.Start(database.ConnectionString, _ => { }, ("Cluster:SiloPort", $"{HostProcess.FreePort()}"));
         await hub.Join("staff", "Staff", null, Duty.Staff);
-        var announce = new BriefingCommand.Announce(SomeBriefings.At(TimeProvider.System.GetUtcNow().AddDays(9), Places), 0);
+        var announce = new BriefingCommand.Announce(SomeBriefings.At(TestClock.Now.AddDays(9), Places), 0);
         Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(new MemberId("staff"), Packaging, new("announce"), announce));
         var passes = new GuestPasses(hub.Services.GetRequiredService<IDataProtectionProvider>());
         return Enumerable.Range(1, People).Select(n => $"clerk{n}@county.example")

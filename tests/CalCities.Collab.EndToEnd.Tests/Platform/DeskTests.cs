@@ -132,7 +132,7 @@ public sealed class DeskTests(DemonstrationHub hub, Chromium chromium)
     [Fact]
     public async Task A_response_to_an_alert_reaches_its_desk_while_it_is_open()
     {
-        var due = TimeProvider.System.GetUtcNow().AddDays(3);
+        var due = TestClock.Now.AddDays(3);
         await Send("staff", new AlertCommand.Call("Call", due, ["Two"], [new(new("ps-chair"), "North"), new(new("cs-chair"), "South")]));
         await using var staff = await chromium.Visit(hub.Address);
         await staff.SignIn("staff", $"/alerts/{Bill}/answers");

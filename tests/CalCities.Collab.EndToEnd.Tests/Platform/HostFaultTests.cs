@@ -134,7 +134,7 @@ public sealed class HostFaultTests
         await Polling.Until("the host's clock is back", async () =>
         {
             using var answer = await http.GetAsync(new Uri(host.Address, "/health/live"));
-            return answer.Headers.Date < TimeProvider.System.GetUtcNow().AddHours(-1);
+            return answer.Headers.Date < TestClock.Machine.GetUtcNow().AddHours(-1);
         });
 
         Assert.Equal(HttpStatusCode.OK, await host.Readiness());

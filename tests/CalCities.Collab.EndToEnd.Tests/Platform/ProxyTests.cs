@@ -26,7 +26,7 @@ public sealed class ProxyTests : IDisposable
         var names = new SubjectAlternativeNameBuilder();
         names.AddDnsName("localhost");
         request.CertificateExtensions.Add(names.Build());
-        certificate = request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+        certificate = request.CreateSelfSigned(TestClock.Machine.GetUtcNow().AddDays(-1), TestClock.Machine.GetUtcNow().AddDays(1));
         var (open, secret) = (certificate.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem());
         File.WriteAllText(Path.Combine(folder, "hub.pem"), open);
         File.WriteAllText(Path.Combine(folder, "hub.key"), secret);

@@ -29,7 +29,7 @@ internal static class DemonstrationHosting
         var clock = new DemoClock(real);
         services.RemoveAll<TimeProvider>().AddSingleton<TimeProvider>(clock).AddSingleton(clock);
         foreach (var name in OrleansClocks)
-            services.AddKeyedSingleton(name, real);
+            services.AddKeyedSingleton(name, TimeProvider.System);
         var files = new DemoFiles(DemoFiles.BesideTheProgram, Demonstration.Switch(builder.Configuration, "Demo:Small") is true);
         files.ReadAhead(real.GetUtcNow());
         services.AddSingleton(files);

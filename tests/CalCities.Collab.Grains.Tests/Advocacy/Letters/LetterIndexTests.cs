@@ -37,7 +37,7 @@ public abstract class LetterIndexContract(string database)
         Assert.Empty((await queries.SentOn(Bill, Cancel)).Rows);
         Assert.Equal([new(Bill, "AB 9001", Position.OpposeUnlessAmended)], (await queries.Samples(Cancel)).Rows);
 
-        var today = California.Day(TimeProvider.System.GetUtcNow());
+        var today = California.Day(TestClock.Now);
         foreach (var command in new LetterCommand[] { new LetterCommand.Fill(1, LetterText.Signer, "Mayor"), new LetterCommand.Authorise(1, new(AuthorityKind.Council, new(2025, 3, 4))), new LetterCommand.Finish(1), new LetterCommand.MarkSent(1, today) })
             await Do(command);
         await hub.CaughtUp();

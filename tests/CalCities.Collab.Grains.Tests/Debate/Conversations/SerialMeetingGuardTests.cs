@@ -105,7 +105,7 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
         var meeting = new MeetingId("june");
         var chair = await hub.Join("presiding", "Mayor", "Ojai", Duty.None, (Eq, Role.Chair));
         var council = await Council("Davis", 3);
-        await Act(chair, new MeetingCommand.Schedule(Eq, "June", false, DateTimeOffset.UtcNow.AddDays(days), new Place("City hall", "", "", "", true)));
+        await Act(chair, new MeetingCommand.Schedule(Eq, "June", false, TestClock.Now.AddDays(days), new Place("City hall", "", "", "", true)));
         await Act(chair, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Water", bill, null, [])));
         await Act(chair, new MeetingCommand.PostAgenda());
         await Act(chair, new MeetingCommand.OpenRoll(Eq));

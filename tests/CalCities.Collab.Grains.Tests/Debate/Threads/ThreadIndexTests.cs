@@ -114,16 +114,25 @@ public abstract class ThreadIndexContract : IAsyncLifetime
         Assert.Equal([Fires], ThreadList.For(new Viewer(new("admin"), new Standing("Administrator", null, Duty.Admin, [])), list).Rows.Select(r => r.Thread));
     }
 
-    [Theory]
-    [InlineData(Readers.GroupOnly, "", "Council Member, Arcata|Mayor, Davis|Legislative Advocate")]
-    [InlineData(Readers.GroupOnly, "mayor", "Mayor, Davis")]
-    [InlineData(Readers.GroupOnly, "ARC", "Council Member, Arcata")]
-    [InlineData(Readers.GroupOnly, "Fresno", "")]
-    [InlineData(Readers.AllMembers, "mayor, f", "Mayor, Fresno")]
-    [InlineData(Readers.AllMembers, "%", "")]
-    [InlineData(Readers.AllMembers, "_!'", "")]
-    public async Task Those_who_may_read_a_thread_are_offered_to_be_mentioned(Readers readers, string typed, string offered) =>
-        Assert.Equal(offered, string.Join('|', (await Queries.Mentionable(Eq, readers, typed)).Select(person => person.Name)));
+    [Fact]
+    public async Task Those_who_may_read_a_thread_are_offered_to_be_mentioned()
+    {
+        (Readers, string, string)[] cases =
+        [
+            (Readers.GroupOnly, "", "Council Member, Arcata|Mayor, Davis|Legislative Advocate"),
+            (Readers.GroupOnly, "mayor", "Mayor, Davis"),
+            (Readers.GroupOnly, "ARC", "Council Member, Arcata"),
+            (Readers.GroupOnly, "Fresno", ""),
+            (Readers.AllMembers, "mayor, f", "Mayor, Fresno"),
+            (Readers.AllMembers, "%", ""),
+            (Readers.AllMembers, "_!'", ""),
+        ];
+        foreach (var (readers, typed, offered) in cases)
+        {
+            var names = (await Queries.Mentionable(Eq, readers, typed)).Select(person => person.Name);
+            Assert.Equal((typed, offered), (typed, string.Join('|', names)));
+        }
+    }
 
     [Fact]
     public async Task People_are_named_as_they_are_now() =>
@@ -150,20 +159,6 @@ public abstract class ThreadIndexContract : IAsyncLifetime
         await Open(chair, Bins, Eq, Readers.GroupOnly, "Bins");
         Assert.Equal(new Outcome.Refused(ThreadRefusals.MentionCannotRead),
             await hub.Door.Execute(member, Bins, new CommandId("m"), new ThreadCommand.Post(new("p1"), null, null, Stance.None, "@Mayor, Fresno", [outsider])));
-    }
-
-    [Theory]
-    [InlineData("short", "short")]
-    [InlineData("# Title\n\n> a **b**\n- c", "Title: a b c")]
-    public void An_excerpt_is_the_start_of_a_post_on_one_line(string body, string excerpt) =>
-        Assert.Equal(excerpt, ThreadIndex.ExcerptOf(body));
-
-    [Fact]
-    public void An_excerpt_has_two_hundred_characters_at_most_and_no_half_ones()
-    {
-        Assert.Equal(new string('x', 200), ThreadIndex.ExcerptOf(new string('x', 200)));
-        Assert.Equal(new string('x', 199) + "…", ThreadIndex.ExcerptOf(new string('x', 201)));
-        Assert.Equal(new string('x', 198) + "…", ThreadIndex.ExcerptOf(new string('x', 198) + "\ud83d\udd25" + "xx"));
     }
 
     private Task<long> Open(MemberId by, ThreadId thread, GroupId group, Readers readers, string title) =>

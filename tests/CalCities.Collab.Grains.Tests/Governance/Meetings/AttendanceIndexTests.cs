@@ -54,7 +54,7 @@ public abstract class AttendanceIndexContract(string database)
 
         await Do(May, new MeetingCommand.Excuse(ben), new MeetingCommand.Excuse(ana));
         await Do(June, new MeetingCommand.UndoExcuse(cal));
-        var begin = new GroupCommand.BeginTerm("2027") { Begins = TimeProvider.System.GetUtcNow().AddDays(1) };
+        var begin = new GroupCommand.BeginTerm("2027") { Begins = TestClock.Now.AddDays(1) };
         await Change(new GroupCommand.PlanTerm(begin.Name, begin.Begins.Value));
         await hub.ByRule<GroupCommand, GroupEvent>(BeginTermWhenPlanned.Name, Eq, "begin", begin);
         await Hold(August);
@@ -68,7 +68,7 @@ public abstract class AttendanceIndexContract(string database)
     }
 
     private static MeetingCommand.Schedule Schedule =>
-        new(Eq, "Meeting", false, TimeProvider.System.GetUtcNow().AddDays(7), new("City Hall", "", "", "", true));
+        new(Eq, "Meeting", false, TestClock.Now.AddDays(7), new("City Hall", "", "", "", true));
 
     private static MeetingCommand.CheckIn CheckIn(MemberId seat, MemberId occupant) => new(seat, occupant, false);
 

@@ -15,7 +15,7 @@ public abstract class MeetingIndexContract(string database) : IAsyncLifetime
     private static readonly GroupId Eq = new("eq"), Cs = new("cs");
     private static readonly MeetingId June = new("june"), July = new("july"), Other = new("other");
     private static readonly Place Hall = new("1400 K Street, Sacramento", "First floor", "https://video.example/eq", "", true);
-    private static readonly DateTimeOffset Soon = DateTimeOffset.FromUnixTimeMilliseconds(TimeProvider.System.GetUtcNow().AddDays(7).ToUnixTimeMilliseconds());
+    private static readonly DateTimeOffset Soon = DateTimeOffset.FromUnixTimeMilliseconds(TestClock.Now.AddDays(7).ToUnixTimeMilliseconds());
     private KeptDatabase kept = null!;
     private TestHub? hub;
     private MemberId chair, member, alternate, otherChair, clerk;

@@ -92,7 +92,7 @@ public sealed class PracticeOnAHubTests : IDisposable
         }
     }
 
-    private static DatabaseMaintenance Maintenance(string database) => new(HubDatabaseSetting.Parse(database), TimeProvider.System);
+    private static DatabaseMaintenance Maintenance(string database) => new(HubDatabaseSetting.Parse(database), TestClock.Shared);
 
     private string Database(string name) => $"Data Source={Path.Combine(folder.FullName, name)}";
 
@@ -104,14 +104,14 @@ public sealed class PracticeOnAHubTests : IDisposable
         await hub.Join("ana", "Mayor", "Arcata", Duty.None, (Eq, Role.Member));
         await hub.Door.Execute(new Actor.Program("import"), SomeBills.Number.Id, new("bill"),
             new BillCommand.Observe(SomeBills.Observed), Cancel);
-        var starts = TimeProvider.System.GetUtcNow().AddDays(30);
+        var starts = TestClock.Now.AddDays(30);
         await Send(July, new MeetingCommand.Schedule(Eq, "July", false, starts, new("Hall", "", "", "", true)));
         Assert.IsType<Outcome.Recorded>(await Send(July, new MeetingCommand.AddItem(new(ItemKind.Action, "Water", null, null, []))));
     }
 
     private Task Start()
     {
-        practice = PracticeIds.For(Chair, TimeProvider.System.GetUtcNow()).First();
+        practice = PracticeIds.For(Chair, TestClock.Now).First();
         return Do(PracticeDecider.Start(Eq));
     }
 

@@ -13,7 +13,7 @@ public sealed class ReferralOnAHubTests : IAsyncLifetime
 {
     private static readonly GroupId Eq = new("eq"), Ps = new("ps");
     private static readonly MeetingId June = new("june"), July = new("july"), Safety = new("safety");
-    private static readonly DateTimeOffset Soon = TimeProvider.System.GetUtcNow().AddDays(7);
+    private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(7);
     private static readonly MotionWords NoWords = new(null, "", "");
     private static readonly Place Hall = new("1400 K Street", "", "", "", true);
     private TestHub hub = null!;

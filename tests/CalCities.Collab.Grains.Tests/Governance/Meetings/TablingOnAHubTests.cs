@@ -11,7 +11,7 @@ public sealed class TablingOnAHubTests : IAsyncLifetime
 {
     private static readonly GroupId Eq = new("eq");
     private static readonly MeetingId June = new("june"), July = new("july");
-    private static readonly DateTimeOffset Soon = TimeProvider.System.GetUtcNow().AddDays(7);
+    private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(7);
     private TestHub hub = null!;
     private MemberId clerk;
     private int sent;

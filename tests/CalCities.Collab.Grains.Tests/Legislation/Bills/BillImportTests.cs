@@ -465,8 +465,8 @@ internal sealed class HeardTheSecondTime : IExtractPart, IIncomingGrainCallFilte
     }
 }
 
-/// <summary>The real clock, on which an import tells of itself at once and not only after seconds.</summary>
-internal sealed class HurriedClock : TimeProvider
+/// <summary>The test clock, on which an import tells of itself at once and not only after seconds.</summary>
+internal sealed class HurriedClock : TestClock
 {
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) => base.CreateTimer(callback, state, Hurried(dueTime), Hurried(period));
 

@@ -48,7 +48,7 @@ public abstract class LaterExtractsHub(string database) : IAsyncLifetime
     }
 
     protected void SetDay(int year, int month, int day) =>
-        Clock.Later = California.At(new(year, month, day), new(12, 0)) - TimeProvider.System.GetUtcNow();
+        Clock.Later = California.At(new(year, month, day), new(12, 0)) - TestClock.Now;
 
     protected async Task<ImportResult> Import()
     {

@@ -25,7 +25,7 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         kept = await KeptDatabase.New(database);
-        var clock = new LaterClock { Later = California.At(Today, new(12, 0)) - TimeProvider.System.GetUtcNow() };
+        var clock = new LaterClock { Later = California.At(Today, new(12, 0)) - TestClock.Now };
         hub = await TestHub.Start(kept.ConnectionString, builder => builder.Services.AddSingleton<TimeProvider>(clock));
     }
 

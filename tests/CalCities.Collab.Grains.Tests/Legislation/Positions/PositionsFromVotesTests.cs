@@ -17,7 +17,7 @@ public abstract class PositionsFromVotesContract(string database) : IAsyncLifeti
     private static readonly MeetingId EqJune = new("eq-june"), BoardJuly = new("board-july"), BoardAugust = new("board-august"), BoardSeptember = new("board-september");
     private static readonly BillId Bill = SomeBills.Number.Id;
     private static readonly Place Hall = new("1400 K Street, Sacramento", "First floor", "", "", true);
-    private static readonly DateTimeOffset Soon = TimeProvider.System.GetUtcNow().AddDays(7);
+    private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(7);
     private static readonly MotionWords Support = new(Position.Support, "", "Meet with the author.");
     private KeptDatabase kept = null!;
     private TestHub? hub;

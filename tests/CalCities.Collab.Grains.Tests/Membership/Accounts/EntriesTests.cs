@@ -167,8 +167,8 @@ public sealed class EntriesTests
     {
         await using var hub = await TestHub.Start();
         var access = hub.Grains.GetGrain<IAccessGrain>("m1");
-        var over = await access.Begin("A browser", "code from the clerk", DateTimeOffset.UtcNow.AddSeconds(-1));
-        var holds = await access.Begin("A browser", "code from the clerk", DateTimeOffset.UtcNow.AddHours(12));
+        var over = await access.Begin("A browser", "code from the clerk", TestClock.Now.AddSeconds(-1));
+        var holds = await access.Begin("A browser", "code from the clerk", TestClock.Now.AddHours(12));
 
         Assert.Equal(PassState.Ended, await access.StateOf(over));
         Assert.Equal(PassState.Session, await access.StateOf(holds));

@@ -24,7 +24,7 @@ public sealed class SessionsInMeetingsTests : IAsyncLifetime
         await hub.Found("eq", "Environmental Quality");
         chair = await hub.Join("chair", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
         member = await hub.Join("member", "Mayor", "Ojai", Duty.None, (Eq, Role.Member));
-        await Do(chair, new MeetingCommand.Schedule(Eq, "June", false, DateTimeOffset.UtcNow.AddDays(7), new Place("City hall", "", "", "", true)));
+        await Do(chair, new MeetingCommand.Schedule(Eq, "June", false, TestClock.Now.AddDays(7), new Place("City hall", "", "", "", true)));
         await Do(chair, new MeetingCommand.OpenRoll(Eq));
     }
 
@@ -34,7 +34,7 @@ public sealed class SessionsInMeetingsTests : IAsyncLifetime
     public async Task A_session_whose_time_is_over_goes_on_while_its_member_is_checked_in_and_ends_when_they_leave()
     {
         var access = hub.Grains.GetGrain<IAccessGrain>(member.Value);
-        var pass = await access.Begin("A browser", "link", DateTimeOffset.UtcNow.AddSeconds(-1));
+        var pass = await access.Begin("A browser", "link", TestClock.Now.AddSeconds(-1));
         Assert.Equal(PassState.Ended, await access.StateOf(pass));
 
         await Do(member, new MeetingCommand.CheckIn(member, member, IsRemote: true));
@@ -96,7 +96,7 @@ public sealed class SessionsInMeetingsTests : IAsyncLifetime
     public async Task When_the_meeting_ends_nobody_is_checked_in_any_more()
     {
         var access = hub.Grains.GetGrain<IAccessGrain>(member.Value);
-        var pass = await access.Begin("A browser", "link", DateTimeOffset.UtcNow.AddSeconds(-1));
+        var pass = await access.Begin("A browser", "link", TestClock.Now.AddSeconds(-1));
         await Do(member, new MeetingCommand.CheckIn(member, member, IsRemote: true));
         await Do(chair, new MeetingCommand.CheckIn(chair, chair, IsRemote: false));
         await Do(chair, new MeetingCommand.CallToOrder());

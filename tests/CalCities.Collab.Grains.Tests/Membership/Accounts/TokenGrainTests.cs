@@ -123,10 +123,10 @@ public sealed class TokenGrainTests : IAsyncLifetime
         for (var i = 0; i < ITokenGrain.MaxTokens; i++)
             await Make($"Program {i}", mayWrite: false);
 
-        Assert.Equal(new MadeToken(null, TokenRefusals.TooMany), await Grain.Make("One more", false, DateTimeOffset.UtcNow.AddDays(1)));
+        Assert.Equal(new MadeToken(null, TokenRefusals.TooMany), await Grain.Make("One more", false, TestClock.Now.AddDays(1)));
 
         await Grain.End((await Grain.Tokens())[0].Id);
-        Assert.NotNull((await Grain.Make("In its place", false, DateTimeOffset.UtcNow.AddDays(1))).Secret);
+        Assert.NotNull((await Grain.Make("In its place", false, TestClock.Now.AddDays(1))).Secret);
     }
 
     [Theory]
@@ -134,14 +134,14 @@ public sealed class TokenGrainTests : IAsyncLifetime
     [InlineData("  ", 1)]
     [InlineData("1234567890123456789012345678901234567890123456789012345678901", 1)]
     public async Task It_needs_a_name(string name, int days) =>
-        Assert.Equal(new MadeToken(null, TokenRefusals.NoName), await Grain.Make(name, false, DateTimeOffset.UtcNow.AddDays(days)));
+        Assert.Equal(new MadeToken(null, TokenRefusals.NoName), await Grain.Make(name, false, TestClock.Now.AddDays(days)));
 
     [Theory]
     [InlineData(-1)]
     [InlineData(0)]
     [InlineData(367)]
     public async Task It_ends_within_a_year(int days) =>
-        Assert.Equal(new MadeToken(null, TokenRefusals.BadEnd), await Grain.Make("Minutes", false, DateTimeOffset.UtcNow.AddDays(days)));
+        Assert.Equal(new MadeToken(null, TokenRefusals.BadEnd), await Grain.Make("Minutes", false, TestClock.Now.AddDays(days)));
 
     [Fact]
     public async Task The_door_takes_no_command_by_a_token_that_reads()
@@ -153,40 +153,13 @@ public sealed class TokenGrainTests : IAsyncLifetime
         Assert.Equal(new Outcome.Refused(KernelRefusals.TokenReadsOnly), await hub.Door.Execute(new Caller(new MemberId("eq-chair"), read), new GroupId("eq"), new("c1"), command, TestContext.Current.CancellationToken));
     }
 
-    [Theory]
-    [InlineData("cct.eq-chair.00ff.abc_-", "eq-chair", "00ff", "abc_-")]
-    [InlineData("cct.a.member.with.dots.00ff.abc", "a.member.with.dots", "00ff", "abc")]
-    public void A_tokens_text_names_its_member(string text, string member, string id, string secret)
-    {
-        Assert.True(TokenText.TryParse(text, out var token));
-        Assert.Equal((new TokenText(member, id, secret), text), (token, token.ToString()));
-    }
-
-    [Theory]
-    [InlineData(null)]
-    [InlineData("")]
-    [InlineData("cct.")]
-    [InlineData("cct..")]
-    [InlineData("cct...")]
-    [InlineData("cct.eq-chair.00ff")]
-    [InlineData("cct..00ff.abc")]
-    [InlineData("cct.eq-chair..abc")]
-    [InlineData("cct.eq-chair.00ff.")]
-    [InlineData("cct.eq/chair.00ff.abc")]
-    [InlineData("CCT.eq-chair.00ff.abc")]
-    [InlineData("eq-chair.00ff.abc")]
-    public void What_is_no_token_is_not_read_as_one(string? text) => Assert.False(TokenText.TryParse(text, out _));
-
-    [Fact]
-    public void A_token_longer_than_any_is_not_read() => Assert.False(TokenText.TryParse($"cct.{new string('a', 300)}.00ff.abc", out _));
-
     public ValueTask DisposeAsync() => hub.DisposeAsync();
 
     private ITokenGrain Grain => hub.Grains.GetGrain<ITokenGrain>("eq-chair");
 
     private async Task<TokenText> Make(string name, bool mayWrite)
     {
-        var made = await Grain.Make(name, mayWrite, DateTimeOffset.UtcNow.AddDays(30));
+        var made = await Grain.Make(name, mayWrite, TestClock.Now.AddDays(30));
         Assert.True(TokenText.TryParse(made.Secret, out var token), made.Refusal?.Sentence);
         return token;
     }

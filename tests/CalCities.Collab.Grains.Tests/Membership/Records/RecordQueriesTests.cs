@@ -50,12 +50,12 @@ public abstract class RecordQueriesContract(string database) : IAsyncLifetime
     [Fact]
     public async Task What_someone_reported_or_answered_for_a_city_stays_its_own_when_they_leave_it()
     {
-        var (bill, hearing) = (SomeBills.Number.Id, HearingId.Of("CX15", California.Day(TimeProvider.System.GetUtcNow())));
+        var (bill, hearing) = (SomeBills.Number.Id, HearingId.Of("CX15", California.Day(TestClock.Now)));
         await Do(bill, new BillCommand.Observe(SomeBills.Observed));
         await Do(hearing, new HearingCommand.Observe("", null, [new(bill, null, HearingStanding.Set, null)]));
         await hub.Join("staff", "Staff", null, Duty.Staff);
         await By("staff", PositionId.Of(bill), new PositionCommand.TakeUnderPolicy(new(Position.Support, "", ""), "p. 3"));
-        await By("staff", AlertId.Of(bill), new AlertCommand.Call("Call your senator.", TimeProvider.System.GetUtcNow().AddDays(3), ["Davis"], [new(new("davis"), "")]));
+        await By("staff", AlertId.Of(bill), new AlertCommand.Call("Call your senator.", TestClock.Now.AddDays(3), ["Davis"], [new(new("davis"), "")]));
         await By("davis", AlertId.Of(bill), new AlertCommand.Answer(1, AlertAnswer.Called));
         await By("davis", hearing, new HearingCommand.Report(bill, new(MomentKind.ItemUp, null, null, "")));
         await Do(new MemberId("davis"), new MemberCommand.Describe(null, "Mayor", "Woodland", Duty.None));

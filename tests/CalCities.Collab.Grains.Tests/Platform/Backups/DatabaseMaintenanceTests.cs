@@ -172,7 +172,7 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
     [InlineData("delete from file_pieces where number = 1", "The file ", 0)]
     public async Task What_was_changed_behind_the_logs_back_is_found_and_named(string change, string named, int version)
     {
-        await using var other = await KeptDatabase.Bare(stopped.Kind);
+        await using var other = await KeptDatabase.New(stopped.Kind);
         await other.Keeper.Restore(stopped.Archive, Ending);
         var position = await PositionOf(other, version < 0 ? "bill/202520260AB9001" : "thread/bins", Math.Abs(version));
 
@@ -247,11 +247,11 @@ public abstract class DatabaseMaintenanceContract(StoppedHub stopped)
         await using var other = await KeptDatabase.Bare(stopped.Kind);
         var limits = new ArchiveLimits(maxBytes, maxLineBytes);
 
-        await Assert.ThrowsAsync<ArchiveException>(() => new DatabaseMaintenance(other.Setting, TimeProvider.System, limits).Restore(stopped.Archive, Ending));
+        await Assert.ThrowsAsync<ArchiveException>(() => new DatabaseMaintenance(other.Setting, TestClock.Shared, limits).Restore(stopped.Archive, Ending));
 
         Assert.True(await other.IsUntouched());
         var file = Path.Combine(Path.GetDirectoryName(stopped.Archive)!, $"{Guid.NewGuid():N}.zip");
-        await Assert.ThrowsAsync<ArchiveException>(() => new DatabaseMaintenance(stopped.Database.Setting, TimeProvider.System, limits).BackUp(file, Ending));
+        await Assert.ThrowsAsync<ArchiveException>(() => new DatabaseMaintenance(stopped.Database.Setting, TestClock.Shared, limits).BackUp(file, Ending));
         Assert.Empty(Directory.GetFiles(Path.GetDirectoryName(file)!, $"{Path.GetFileName(file)}*"));
     }
 

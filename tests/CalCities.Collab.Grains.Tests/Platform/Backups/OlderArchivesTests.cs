@@ -35,7 +35,7 @@ public sealed class OlderArchivesTests : IDisposable
         await database.Keeper.Restore(Repository.Released("201dec6f/mixed.backup"), Cancel);
 
         using var store = new SqliteEventStore(database.Setting.File!, database.Setting.StateFile!);
-        var files = new FileStore(store, TimeProvider.System, NullLogger<FileStore>.Instance);
+        var files = new FileStore(store, TestClock.Shared, NullLogger<FileStore>.Instance);
         var hashes = (await store.Read(connection => connection.QueryAsync<string>("select hash from texts"), Cancel)).ToList();
         var contents = await Task.WhenAll(hashes.Select(hash => files.Read(new("any") { HasLegacyFiles = true }, hash, Cancel)));
         Assert.Equal(10, hashes.Count);
@@ -48,7 +48,7 @@ public sealed class OlderArchivesTests : IDisposable
         Repository.UnpackReleased("201dec6f/mixed-sqlite.tgz", folder);
         var setting = HubDatabaseSetting.Parse($"Data Source={Directory.GetFiles(folder, "*.db", SearchOption.AllDirectories).Single()}");
 
-        await new DatabaseMaintenance(setting, TimeProvider.System).BackUp(Backup, Cancel);
+        await new DatabaseMaintenance(setting, TestClock.Shared).BackUp(Backup, Cancel);
 
         using var archive = await Archive.Open(Backup, ArchiveLimits.Default, Cancel);
         Assert.Equal(Manifest.OldestParts.ToDictionary(), archive.Manifest.Parts.ToDictionary(part => part.Name, part => part.Columns!));

@@ -27,7 +27,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
     private static readonly ThreadId Rates = new("rates");
     private static readonly BillId Trees = SomeBills.Number.Id;
     private static readonly Place Hall = new("1400 K Street, Sacramento", "", "", "", true);
-    private static readonly DateTimeOffset Soon = DateTimeOffset.FromUnixTimeMilliseconds(TimeProvider.System.GetUtcNow().AddDays(7).ToUnixTimeMilliseconds());
+    private static readonly DateTimeOffset Soon = DateTimeOffset.FromUnixTimeMilliseconds(TestClock.Now.AddDays(7).ToUnixTimeMilliseconds());
     private readonly LaterClock clock = new();
     private KeptDatabase kept = null!;
     private TestHub? hub;
@@ -271,7 +271,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
     {
         await Follow(oakland, $"bill/{Trees}");
         var staff = await hub!.Join("staff", "Advocate", null, Duty.Staff);
-        var today = California.Day(TimeProvider.System.GetUtcNow());
+        var today = California.Day(TestClock.Now);
         var (first, second) = (HearingId.Of("CX15", today.AddDays(8)), HearingId.Of("CX15", today.AddDays(15)));
         var asOf = today.ToDateTime(TimeOnly.MinValue);
         ImmutableArray<BillAction> history = [.. SomeBills.Observed.History!, Action("Set for hearing {0}.")];
@@ -513,7 +513,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         // The same to who follows it as to who took part.
         async Task<IEnumerable<string>> Told(string words, MeasureEnd end)
         {
-            await Do(staff, rule.Id, new BillCommand.Note(California.Day(TimeProvider.System.GetUtcNow()), words, end));
+            await Do(staff, rule.Id, new BillCommand.Note(California.Day(TestClock.Now), words, end));
             var (followed, tookPart) = (await Ends(follower), await Ends(member));
             Assert.Equal([.. followed.Select(end => $"The league had taken no position on its final text. {end}")], tookPart);
             return followed;
@@ -677,7 +677,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
 
     private static bool IsEnd(InboxRow row) => row.Type == BillNotices.Changed || row.Type == PositionNotices.Outcome;
 
-    private static DateOnly Today => California.Day(TimeProvider.System.GetUtcNow());
+    private static DateOnly Today => California.Day(TestClock.Now);
 
     private static string InWords(DateOnly day) => day.ToString("MMMM d", System.Globalization.CultureInfo.InvariantCulture);
 

@@ -29,7 +29,7 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
 {
     private static readonly ThreadId Rates = new("rates");
     private static readonly Place Hall = new("1400 K Street, Sacramento", "", "", "", true);
-    private readonly FakeTimeProvider clock = new(DateTimeOffset.UtcNow);
+    private readonly FakeTimeProvider clock = new(TestClock.Now);
     private readonly DirectoryInfo pickup = Directory.CreateTempSubdirectory("collab-pickup-");
     private KeptDatabase kept = null!;
     private TestHub hub = null!;
@@ -76,7 +76,7 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
     [Fact]
     public async Task A_mention_is_mailed_at_once_however_much_waits_for_the_digest_and_all_of_that_is_in_it()
     {
-        var (today, trees) = (California.Day(TimeProvider.System.GetUtcNow()), SomeBills.Number.Id);
+        var (today, trees) = (California.Day(TestClock.Now), SomeBills.Number.Id);
         await See(SomeBills.Observed);
         await Do(arcata, FollowingId.Of(arcata), new FollowingCommand.Follow(SubjectId.Of(trees.Stream)));
         for (var ago = 7; ago > 0; ago--)
@@ -435,10 +435,10 @@ public abstract class InboxMailerContract(string database) : IAsyncLifetime
     }
 
     private Task Deliver() => new MailSender(
-        new Outbox(hub.Services.GetRequiredService<StateSource>(), hub.Grains, TimeProvider.System),
+        new Outbox(hub.Services.GetRequiredService<StateSource>(), hub.Grains, TestClock.Shared),
         new([new QuoteWriter()]),
         Options.Create(new MailSettings { PickupFolder = pickup.FullName, From = "CalCities Collab <hub@league.example>" }),
-        TimeProvider.System, NullLogger<MailSender>.Instance).SendDue();
+        TestClock.Shared, NullLogger<MailSender>.Instance).SendDue();
 
     /// <summary>The mails that were put down, with their Message-IDs.</summary>
     private ImmutableArray<(string File, string MessageId)> Files() =>

@@ -22,7 +22,7 @@ public sealed class AuditTests
 
         var all = await queries.Before(null);
         Assert.Equal([("m1", "signed-out", ""), ("m2", "refused", $"a b {new string('x', 496)}"), ("m1", "signed-in", "by link")], from entry in all select (entry.Actor, entry.Action, entry.Detail));
-        Assert.All(all, entry => Assert.True(DateTimeOffset.UtcNow - entry.At < TimeSpan.FromMinutes(1)));
+        Assert.All(all, entry => Assert.True(TestClock.Now - entry.At < TimeSpan.FromMinutes(1)));
         Assert.Equal([all[1], all[2]], await queries.Before(all[0].Id));
         Assert.Equal([all[0]], await queries.Before(null, count: 1));
         Assert.Equal([all[0], all[2]], await queries.Before(null, actor: "m1"));

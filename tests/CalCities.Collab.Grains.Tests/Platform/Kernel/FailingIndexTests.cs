@@ -77,7 +77,7 @@ public sealed class FailingIndexTests
         await using var upgraded = await Start(database);
         var needsAdmin = hub.Services.GetRequiredService<AccountDirectory>().NeedsFirstAdmin(Cancel);
 
-        var promise = new NotebookCommand.Promise("due", DateTimeOffset.UtcNow);
+        var promise = new NotebookCommand.Promise("due", TestClock.Now);
         var promised = Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(Program, new NotebookId("n"), new("promise"), promise));
         // The event after the promise is the line that was due.
         var reached = await Feed.WaitFor(promised.Position + 1);

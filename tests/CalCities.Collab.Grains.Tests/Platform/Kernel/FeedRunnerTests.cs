@@ -175,7 +175,7 @@ public abstract class FeedRunnerContract : IAsyncLifetime
 
     private IHubDatabase Database => hub.Services.GetRequiredService<IHubDatabase>();
 
-    private static DateTimeOffset Now => DateTimeOffset.UtcNow;
+    private static DateTimeOffset Now => TestClock.Now;
 
     private Task<TestHub> Start(Action<IHostApplicationBuilder>? configure = null) =>
         TestHub.Start(ConnectionString, configure, ("Cluster:SiloPort", $"{Ports.Reserve()}"));

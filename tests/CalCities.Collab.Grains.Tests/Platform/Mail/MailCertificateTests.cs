@@ -13,7 +13,7 @@ namespace CalCities.Collab.Mail;
 [Quick]
 public sealed class MailCertificateTests : IDisposable
 {
-    private static readonly DateTimeOffset Now = TimeProvider.System.GetUtcNow();
+    private static readonly DateTimeOffset Now = TestClock.Machine.GetUtcNow();
     private static readonly byte[] Serial = [7];
 
     private readonly ECDsa authorityKey = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -41,7 +41,7 @@ public sealed class MailCertificateTests : IDisposable
             request.CertificateExtensions.Add(CertificateRevocationListBuilder.BuildCrlDistributionPointExtension(lists.Urls));
         using var issued = request.Create(authority, Now.AddDays(-2), Now.AddDays(flaw == "expired" ? -1 : 1), Serial);
         using var certificate = issued.CopyWithPrivateKey(serverKey);
-        using var client = new PatientSmtpClient(TimeProvider.System);
+        using var client = new PatientSmtpClient(TestClock.Machine);
         var trust = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, ExtraStore = { authority } };
         if (flaw != "unknown authority")
             trust.CustomTrustStore.Add(authority);

@@ -11,7 +11,7 @@ namespace CalCities.Collab.Mail;
 
 public abstract class MailContract(string kind) : IAsyncLifetime
 {
-    private readonly FakeTimeProvider clock = new(DateTimeOffset.UtcNow);
+    private readonly FakeTimeProvider clock = new(TestClock.Now);
     private readonly MailServer server = new();
     private KeptDatabase database = null!;
     private TestHub hub = null!;

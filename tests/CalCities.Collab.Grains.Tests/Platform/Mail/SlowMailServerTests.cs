@@ -19,7 +19,7 @@ public sealed class SlowMailServerTests
 
         await outbox.Send(new(new("m-1"), "sign-in", "clerk@davis.example", "Sign in", "Text", DateTimeOffset.MaxValue));
         await server.Next();
-        await using var answer = TimeProvider.System.CreateTimer(
+        await using var answer = TestClock.Shared.CreateTimer(
             _ => filter.SetResult(), null, TimeSpan.FromSeconds(32), Timeout.InfiniteTimeSpan);
         await filter.Task;
         // The sender takes one after the other: when the next has arrived, it is done with the first.

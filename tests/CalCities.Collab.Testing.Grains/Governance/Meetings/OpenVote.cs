@@ -48,7 +48,7 @@ internal sealed class OpenVote
         });
         await hub.CaughtUp();
 
-        await now.Do(Clerk, new MeetingCommand.Schedule(Body, "General Assembly", false, TimeProvider.System.GetUtcNow().AddDays(7), new Place("1400 K Street, Sacramento", "", "", "", true)));
+        await now.Do(Clerk, new MeetingCommand.Schedule(Body, "General Assembly", false, TestClock.Now.AddDays(7), new Place("1400 K Street, Sacramento", "", "", "", true)));
         await now.Do(Clerk, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Resolution", null, null, [])));
         await now.Do(Clerk, new MeetingCommand.PostAgenda());
         await now.Do(Clerk, new MeetingCommand.OpenRoll(Body));

@@ -42,7 +42,7 @@ public sealed class AlertsPageTests : PagesOnAHub
         var page = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, Bill.Value));
         await page.WaitForElementAsync(".boxes input", Patience);
         await Type(page, "#ask-what", "Call your senator.");
-        await Type(page, "#ask-day", TimeProvider.System.GetUtcNow().AddDays(9).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
+        await Type(page, "#ask-day", TestClock.Now.AddDays(9).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
         await Type(page, "#ask-cities", "Ojia");
         await page.WaitForAssertionAsync(() => Assert.Contains("No member city is named Ojia. Check the spelling.", page.Markup, StringComparison.Ordinal), Patience);
         await Type(page, "#ask-cities", "");
@@ -117,7 +117,7 @@ public sealed class AlertsPageTests : PagesOnAHub
         var page = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, Bill.Value));
         await page.WaitForElementAsync(".boxes input", Patience);
         await Type(page, "#ask-what", "Call your senator.");
-        await Type(page, "#ask-day", TimeProvider.System.GetUtcNow().AddDays(9).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
+        await Type(page, "#ask-day", TestClock.Now.AddDays(9).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
         await Type(page, "#ask-cities", "Ojai, davis");
         await page.InvokeAsync(() => page.Find("form").Submit());
 

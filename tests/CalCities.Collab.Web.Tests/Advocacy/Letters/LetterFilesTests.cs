@@ -60,7 +60,7 @@ public sealed class LetterFilesTests : IAsyncLifetime
         await host.CaughtUp(await Do(staff, PositionId.Of(Bill), new PositionCommand.TakeUnderPolicy(new(Meetings.Position.Support, "", ""), "Summary, p. 12")));
         Assert.Contains("Not to be sent: The position has changed", await Read(), StringComparison.Ordinal);
 
-        await host.CaughtUp(await Write(new LetterCommand.MarkSent(1, California.Day(TimeProvider.System.GetUtcNow()))));
+        await host.CaughtUp(await Write(new LetterCommand.MarkSent(1, California.Day(TestClock.Now))));
         Assert.DoesNotContain("Not to be sent", await Read(), StringComparison.Ordinal);
 
         async Task<string> Read() => ReadPdf.Words(await (await Get(davis, "letter.pdf")).Content.ReadAsByteArrayAsync(Cancel));
@@ -114,7 +114,7 @@ public sealed class LetterFilesTests : IAsyncLifetime
         await using var zip = new ZipArchive(await answer.Content.ReadAsStreamAsync(Cancel));
         Assert.Equal(["letters.csv", "davis-1.pdf"], zip.Entries.Select(entry => entry.FullName));
         using var table = new StreamReader(await zip.Entries[0].OpenAsync(Cancel));
-        var today = California.Day(TimeProvider.System.GetUtcNow()).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
+        var today = California.Day(TestClock.Now).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
         Assert.Equal($"city,county,division,bill,position,own_position,to,sent_on,marked_by,file\nDavis,Yolo,sacramento-valley,AB 9001,Oppose,no,Assembly,{today},\"Mayor, Davis\",davis-1.pdf\n",
             (await table.ReadToEndAsync(Cancel)).ReplaceLineEndings("\n"));
     }
@@ -124,7 +124,7 @@ public sealed class LetterFilesTests : IAsyncLifetime
         foreach (var command in new LetterCommand[]
                  {
                      new LetterCommand.Fill(1, "What your city asks, and why", "Keep it local."), new LetterCommand.Fill(1, LetterText.Signer, "Mayor"), new LetterCommand.Authorise(1, new(AuthorityKind.Council, new(2025, 3, 4))),
-                     new LetterCommand.Finish(1), new LetterCommand.MarkSent(1, California.Day(TimeProvider.System.GetUtcNow())),
+                     new LetterCommand.Finish(1), new LetterCommand.MarkSent(1, California.Day(TestClock.Now)),
                  })
             await host.CaughtUp(await Write(command));
     }

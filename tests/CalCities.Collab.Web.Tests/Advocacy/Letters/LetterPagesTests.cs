@@ -74,7 +74,7 @@ public sealed class LetterPagesTests : PagesOnAHub
         await page.InvokeAsync(() => Button(page, "Finish the letter").Click());
         await page.WaitForElementAsync("#sent-on", Patience);
         await page.InvokeAsync(() => page.Find("form").Submit());
-        await Shows(page, "header .chip", $"Sent {California.Date(TimeProvider.System.GetUtcNow())}", "▼ Oppose");
+        await Shows(page, "header .chip", $"Sent {California.Date(TestClock.Now)}", "▼ Oppose");
 
         await SignIn(ojai);
         var counted = Render<SentLetters>(p => p.Add(c => c.Bill, Bill));
@@ -449,7 +449,7 @@ public sealed class LetterPagesTests : PagesOnAHub
         await Shows(list, "#ready ~ ul li :is(.chip, .muted)", "▲ Support", "Not offered at the moment");
     }
 
-    private static DateOnly Today => California.Day(TimeProvider.System.GetUtcNow());
+    private static DateOnly Today => California.Day(TestClock.Now);
 
     /// <summary>The committee hears these, and letters to it are due tomorrow at five.</summary>
     private async Task Hear(params IEnumerable<BillId> bills)

@@ -130,7 +130,7 @@ public sealed class AdminTests(ApiHub hub) : IClassFixture<ApiHub>
     public async Task One_makes_a_token_on_ones_page_sees_it_once_and_ends_it()
     {
         using var browser = await hub.BrowserOf("hced-chair");
-        var lastDay = California.Day(DateTimeOffset.UtcNow).AddDays(30);
+        var lastDay = California.Day(TestClock.Now).AddDays(30);
         using var made = await browser.Submit("/me/tokens", "/me/tokens", ("_handler", "TokenInput"), ("name", "Agenda <screen>"),
             ("scope", "write"), ("ends", lastDay.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture)));
         var text = await made.Text();
@@ -155,7 +155,7 @@ public sealed class AdminTests(ApiHub hub) : IClassFixture<ApiHub>
     public async Task A_token_is_not_made_without_its_forms_token_nor_ended_by_someone_else()
     {
         var grain = hub.Grains.GetGrain<ITokenGrain>("ps-chair");
-        await grain.Make("Mine", false, DateTimeOffset.UtcNow.AddDays(1));
+        await grain.Make("Mine", false, TestClock.Now.AddDays(1));
         var id = (await grain.Tokens())[0].Id;
         using var other = await hub.BrowserOf("ps-vice-chair");
         using var form = new FormUrlEncodedContent([new("_handler", "TokenInput"),

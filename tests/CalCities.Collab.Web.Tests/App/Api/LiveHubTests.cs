@@ -27,7 +27,7 @@ public sealed class LiveHubTests(PassKeepers keepers) : IAsyncLifetime, IClassFi
     private static readonly ThreadId Wildfire = new("wildfire");
     private static readonly Byline Mayor = new("Mayor", "Davis", null, Duty.None);
 
-    private readonly MemoryLog log = new(DateTimeOffset.UtcNow);
+    private readonly MemoryLog log = new(TestClock.Now);
     private readonly AskedDoor door = new();
     private WebApplication host = null!;
 

@@ -19,7 +19,7 @@ public sealed class TallyTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         hub = await TestHub.Start();
-        topics = new LiveTopics(new ClusterSource(hub.Grains), TimeProvider.System, NullLogger<LiveTopics>.Instance);
+        topics = new LiveTopics(new ClusterSource(hub.Grains), TestClock.Shared, NullLogger<LiveTopics>.Instance);
         watcher = await hub.Join("watcher", "Mayor", "Ojai");
     }
 

@@ -38,7 +38,7 @@ public sealed class DemoFillTests : IDisposable
 
     private static DemoContent ContentOf(TestHub hub)
     {
-        var now = TimeProvider.System.GetUtcNow();
+        var now = TestClock.Now;
         return hub.Services.GetRequiredService<DemoFiles>().Read(new(California.Day(now), now));
     }
 

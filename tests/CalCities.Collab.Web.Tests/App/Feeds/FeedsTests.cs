@@ -25,7 +25,7 @@ public sealed class FeedsTests : IAsyncLifetime
     private static readonly GroupId Eq = new("eq"), Ps = new("ps");
     private static readonly MeetingId June = new("june"), Fire = new("fire");
     private static readonly Meetings.Place Hall = new("1400 K Street, Sacramento", "First floor", "", "", true);
-    private static readonly DateTimeOffset Soon = DateTimeOffset.FromUnixTimeSeconds(TimeProvider.System.GetUtcNow().AddDays(9).ToUnixTimeSeconds());
+    private static readonly DateTimeOffset Soon = DateTimeOffset.FromUnixTimeSeconds(TestClock.Now.AddDays(9).ToUnixTimeSeconds());
     private static readonly BillId Trees = SomeBills.Number.Id;
     private WholeHost host = null!;
     private HttpClient anyone = null!;
@@ -228,7 +228,7 @@ public sealed class FeedsTests : IAsyncLifetime
     [Fact]
     public async Task Of_two_committees_that_hear_a_bill_on_one_day_its_feed_tells_both_whichever_its_history_names()
     {
-        var (today, day) = (California.Day(TimeProvider.System.GetUtcNow()), California.Day(Soon));
+        var (today, day) = (California.Day(TestClock.Now), California.Day(Soon));
         var set = SomeBills.Action(today.Year, today.Month, today.Day, 4, FormattableString.Invariant($"Set for hearing {day:MMMM d}."), "Assembly", "Committee", "CX15", "In Committee Process");
         await host.Do(Trees, new BillCommand.Observe(SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(1), History = SomeBills.Observed.History!.Value.Add(set) }));
         foreach (var committee in new[] { "CX15", "CX10" })
@@ -255,7 +255,7 @@ public sealed class FeedsTests : IAsyncLifetime
         var adopted = Assert.Single((await Feed(address)).Items);
         Assert.Equal(("Adopted after all", false), (Assert.IsType<TextSyndicationContent>(adopted.Content).Text, adopted.Id == mistaken.Id));
 
-        Task Note(string words, MeasureEnd? end) => Do(staff, rule.Id, new BillCommand.Note(California.Day(TimeProvider.System.GetUtcNow()), words, end));
+        Task Note(string words, MeasureEnd? end) => Do(staff, rule.Id, new BillCommand.Note(California.Day(TestClock.Now), words, end));
     }
 
     [Fact]
@@ -302,8 +302,8 @@ public sealed class FeedsTests : IAsyncLifetime
     {
         await host.Do(GroupId.Board, new GroupCommand.Found("Board of Directors", GroupKind.Board, ""));
         var address = new Uri($"/feeds/{await Key()}/bills/{Trees}/events", UriKind.Relative);
-        await Do(staff, PositionId.Of(Trees), new PositionCommand.EnterDecision(GroupId.Board, new MotionWords(Position.Oppose, "", ""), California.Day(TimeProvider.System.GetUtcNow()).AddDays(-7), "20250AB900199INT", "Minutes, p. 2", false));
-        using var again = new HttpRequestMessage(HttpMethod.Get, address) { Headers = { { "Last-Event-ID", $"{TimeProvider.System.GetUtcNow().AddDays(-1).UtcTicks:D19}-" } } };
+        await Do(staff, PositionId.Of(Trees), new PositionCommand.EnterDecision(GroupId.Board, new MotionWords(Position.Oppose, "", ""), California.Day(TestClock.Now).AddDays(-7), "20250AB900199INT", "Minutes, p. 2", false));
+        using var again = new HttpRequestMessage(HttpMethod.Get, address) { Headers = { { "Last-Event-ID", $"{TestClock.Now.AddDays(-1).UtcTicks:D19}-" } } };
         using var reopened = await anyone.SendAsync(again, HttpCompletionOption.ResponseHeadersRead, Cancel);
         await using var missed = SseParser.Create(await reopened.Content.ReadAsStreamAsync(Cancel)).EnumerateAsync(Cancel).GetAsyncEnumerator(Cancel);
         Assert.Equal("AB 9001: the league’s position is Oppose", await Next(missed));

@@ -132,7 +132,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         await hub.CaughtUp();
         foreach (var command in new MeetingCommand[]
         {
-            new MeetingCommand.Schedule(group, "June", false, DateTimeOffset.UtcNow.AddDays(7), new Meetings.Place("City hall", "", "", "", true)), new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "The air", null, null, [])),
+            new MeetingCommand.Schedule(group, "June", false, TestClock.Now.AddDays(7), new Meetings.Place("City hall", "", "", "", true)), new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "The air", null, null, [])),
             new MeetingCommand.PostAgenda(), new MeetingCommand.OpenRoll(group), new MeetingCommand.CheckIn(mayor, mayor, false), new MeetingCommand.CallToOrder(), new MeetingCommand.CallItem(1),
             new MeetingCommand.MakeMotion(mayor, MotionKind.Main, new MotionWords(null, "", "to write")), new MeetingCommand.OpenVote(1, VoteMethod.RollCall), new MeetingCommand.Cast(1, mayor, Choice.Yes, 1),
         })
@@ -194,7 +194,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         var record = await Download(clerk, "/cities/gustine/record", "/cities/gustine/record/download");
 
         var (name, text) = Assert.Single(record, part => part.Key.Contains("(record-closed)", StringComparison.Ordinal));
-        Assert.Equal($"threads/{California.Day(DateTimeOffset.UtcNow):yyyy-MM-dd} Thread (record-closed).md", name);
+        Assert.Equal($"threads/{California.Day(TestClock.Now):yyyy-MM-dd} Thread (record-closed).md", name);
         Assert.Contains("For Gustine.", text, StringComparison.Ordinal);
         Assert.All(record, part => Assert.DoesNotContain("Xylophone", part.Value, StringComparison.Ordinal));
         Assert.Contains(await Download(own, "/me/record", "/me/record/download"), part => part.Value.Contains("# Xylophone", StringComparison.Ordinal));
@@ -312,7 +312,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         var record = await Download(browser, "/me/record", "/me/record/download");
 
         var file = Assert.Single(record.Keys, name => name.Contains($"({id})", StringComparison.Ordinal));
-        Assert.Equal($"threads/{California.Day(DateTimeOffset.UtcNow):yyyy-MM-dd} {named} ({id}).md", file);
+        Assert.Equal($"threads/{California.Day(TestClock.Now):yyyy-MM-dd} {named} ({id}).md", file);
         Assert.All(record.Keys, name => Assert.True(name.Count(c => c is '/' or '\\') <= 1 && !name.Contains("..", StringComparison.Ordinal), name));
     }
 

@@ -34,8 +34,8 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
         pacifica = await hub.Join("eq-member-01", "Mayor", "Pacifica", seats: (eq, Role.Member));
         oakland = await hub.Join("ps-chair", "Mayor", "Oakland", seats: (ps, Role.Chair));
         Services.AddSingleton<CalCities.Collab.Inbox.InboxReader>();
-        Services.AddSingleton(new LiveTopics(new ClusterSource(hub.Grains), TimeProvider.System, NullLogger<LiveTopics>.Instance)).AddScoped<CircuitLine>();
-        Services.AddSingleton(hub.Door).AddSingleton(hub.Grains).AddSingleton(TimeProvider.System);
+        Services.AddSingleton(new LiveTopics(new ClusterSource(hub.Grains), TestClock.Shared, NullLogger<LiveTopics>.Instance)).AddScoped<CircuitLine>();
+        Services.AddSingleton(hub.Door).AddSingleton(hub.Grains).AddSingleton(TestClock.Shared);
         Services.AddQueries(hub.Services);
         signedIn = this.AddAuthorization();
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));

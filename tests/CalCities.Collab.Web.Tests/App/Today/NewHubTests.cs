@@ -76,7 +76,7 @@ public sealed class NewHubTests : IAsyncLifetime
         Assert.Equal(["Add a league staff member"], await Done());
 
         await host.Do(new CityId("davis"), new CityCommand.SizeBody(LocalBody.Council, 5));
-        await host.Services.GetRequiredService<AccountDirectory>().NoteInvited(mayor, DateTimeOffset.UtcNow);
+        await host.Services.GetRequiredService<AccountDirectory>().NoteInvited(mayor, TestClock.Now);
         foreach (var page in new[] { "mission", "membership" })
             await staff.Press(await staff.Read($"/admin/front/write?id={page}"), "Publish", ("body", "Words."));
         Assert.Equal(["Add a league staff member", Councils, "Invite people"], await Done());

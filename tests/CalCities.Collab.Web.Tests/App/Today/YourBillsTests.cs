@@ -20,7 +20,7 @@ public sealed class YourBillsTests : PagesOnAHub
 {
     private const string Numbers = "li > a b", Kinds = "li > span > b";
 
-    private readonly DateOnly today = California.Day(TimeProvider.System.GetUtcNow());
+    private readonly DateOnly today = California.Day(TestClock.Now);
     private MemberId mayor;
 
     protected override void Exchange(IServiceCollection services)

@@ -18,7 +18,7 @@ public sealed class ComposerFilesTests : PagesOnAHub
     {
         var box = await Open();
         await Choose(box, new Chosen("costs.pdf", "%PDF-1"u8.ToArray()), new Chosen("wrong", "%PDF-2"u8.ToArray()));
-        await box.FindAll(".attached button")[1].ClickAsync(new());
+        await box.InvokeAsync(() => box.FindAll(".attached button")[1].ClickAsync(new()));
 
         var again = await Open();
         await Shows(again, ".attached b", "costs.pdf");

@@ -71,7 +71,7 @@ public sealed partial class DebateLeakTests(ApiHub hub) : IClassFixture<ApiHub>
             await Do(follower, FollowingId.Of(new MemberId(follower)), new FollowingCommand.Follow(SubjectId.Of(Eq.Stream)));
         }
 
-        var starts = TimeProvider.System.GetUtcNow().AddDays(20 + seed);
+        var starts = TestClock.Now.AddDays(20 + seed);
         await Do(Chair, meeting, new MeetingCommand.Schedule(Eq, "Landfills", false, starts, new("1400 K Street", "", "", "", true)));
         await Do(Chair, thread, new ThreadCommand.Open(Eq, Bill, $"About secret{seed}x0z", readers));
         await Do(Reader, FollowingId.Of(new MemberId(Reader)), new FollowingCommand.Follow(SubjectId.Of(thread.Stream)));

@@ -38,7 +38,7 @@ public sealed partial class DiscussionTests
         Assert.Contains("1 moved from For to Against.", Words(Region(page, "Where we stand")), StringComparison.Ordinal);
         Assert.Equal("“Point 1” #3, Mayor, City b ▲ For 2 of 3 ▼ Against 2 of 3", Words(page.Find(".points.common")));
 
-        await Button(page, "By division and name").ClickAsync(new());
+        await page.InvokeAsync(() => Button(page, "By division and name").ClickAsync(new()));
         await page.WaitForAssertionAsync(() => Assert.Equal(["Redwood Empire 0 0 1", "No division 3 0 2"],
             page.FindAll("table[aria-label='Stances by division'] tbody tr").Select(row => string.Join(' ', row.Children.Select(Words)))),
                 Long);
@@ -55,15 +55,15 @@ public sealed partial class DiscussionTests
         var staff = await hub.Join("staff", "Legislative Advocate", null, Duty.Staff);
         await Say(member, "p1", "Rates follow costs.");
         var page = await Show(chair);
-        await Button(page, "Write a summary").ClickAsync(new());
-        await page.Find("#summary-text").ChangeAsync(new ChangeEventArgs { Value = "Costs <b>lead</b> (#1)." });
+        await page.InvokeAsync(() => Button(page, "Write a summary").ClickAsync(new()));
+        await page.InvokeAsync(() => page.Find("#summary-text").ChangeAsync(new ChangeEventArgs { Value = "Costs <b>lead</b> (#1)." }));
         await Say(member, "p2", "Written meanwhile.");
         await Do(staff, new ThreadCommand.Summarize("Staff’s words", 0, 2));
         await page.WaitForAssertionAsync(() => Assert.Equal("Staff’s words", Words(page.Find(".summary"))), Long);
 
-        await page.Find("form[aria-label=Summary]").SubmitAsync();
+        await page.InvokeAsync(() => page.Find("form[aria-label=Summary]").SubmitAsync());
         Assert.Equal(ThreadRefusals.SummaryChanged.Sentence, Words(page.Find("form[aria-label=Summary] .refusal")));
-        await page.Find("form[aria-label=Summary]").SubmitAsync();
+        await page.InvokeAsync(() => page.Find("form[aria-label=Summary]").SubmitAsync());
         await page.WaitForAssertionAsync(() => Assert.Equal("Costs <b>lead</b> (#1).", Words(page.Find(".summary"))), Long);
         Assert.Equal(["#1 p1", "1 post since p2"],
             Region(page, "Summary").QuerySelectorAll("a").Select(link => $"{Words(link)} {link.GetAttribute("data-post")}"));

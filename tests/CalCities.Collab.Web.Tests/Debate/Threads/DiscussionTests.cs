@@ -33,9 +33,9 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         chair = await hub.Join("eq-chair", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
         member = await hub.Join("eq-member-01", "Council Member", "Arcata", Duty.None, (Eq, Role.Member));
         await hub.Join("follower", "Follower", null, Duty.Follower);
-        topics = new LiveTopics(new ClusterSource(hub.Grains), TimeProvider.System, NullLogger<LiveTopics>.Instance);
+        topics = new LiveTopics(new ClusterSource(hub.Grains), TestClock.Shared, NullLogger<LiveTopics>.Instance);
         Services.AddSingleton<CalCities.Collab.Inbox.InboxReader>();
-        Services.AddSingleton(topics).AddScoped<CircuitLine>().AddSingleton(hub.Door).AddSingleton(hub.Grains).AddSingleton(TimeProvider.System).AddQueries(hub.Services);
+        Services.AddSingleton(topics).AddScoped<CircuitLine>().AddSingleton(hub.Door).AddSingleton(hub.Grains).AddSingleton(TestClock.Shared).AddQueries(hub.Services);
         signedIn = this.AddAuthorization();
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));
         script = JSInterop.SetupModule("./threads.js");
@@ -188,12 +188,12 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
             await Say(member, $"p{i}", $"Post number {i}");
         var page = await Show(chair);
         Assert.Equal(Numbers(221, 280), Shown(page));
-        await Button(page, "Show 50 earlier posts").ClickAsync(new());
+        await page.InvokeAsync(() => Button(page, "Show 50 earlier posts").ClickAsync(new()));
         Assert.Equal(Numbers(171, 280), Shown(page));
-        await Button(page, "Show 50 earlier posts").ClickAsync(new());
-        await Button(page, "Show 50 earlier posts").ClickAsync(new());
+        await page.InvokeAsync(() => Button(page, "Show 50 earlier posts").ClickAsync(new()));
+        await page.InvokeAsync(() => Button(page, "Show 50 earlier posts").ClickAsync(new()));
         Assert.Equal(Numbers(71, 270), Shown(page));
-        await Button(page, "Show 10 later posts").ClickAsync(new());
+        await page.InvokeAsync(() => Button(page, "Show 10 later posts").ClickAsync(new()));
         Assert.Equal(Numbers(81, 280), Shown(page));
 
         var talk = page.FindComponent<Discussion>();
@@ -263,7 +263,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         var page = await Show(member);
         await Press(page, "Edit");
         await page.WaitForAssertionAsync(() => Assert.False(page.Find("#post-p1 textarea").HasAttribute("disabled")), Long);
-        await Button(page, "Cancel").ClickAsync(new());
+        await page.InvokeAsync(() => Button(page, "Cancel").ClickAsync(new()));
         Assert.Empty(page.FindAll("#post-p1 textarea"));
         Assert.Equal("First text", Words(page.Find("#post-p1 .words")));
     }

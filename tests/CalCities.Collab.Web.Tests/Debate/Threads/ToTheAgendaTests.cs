@@ -22,7 +22,7 @@ public sealed class ToTheAgendaTests : PagesOnAHub
     private static readonly ThreadId Trees = new("trees");
     private static readonly MeetingId June = new("june"), July = new("july"), OfBoard = new("board-july");
     private static readonly MotionWords Proposed = new(Position.SupportIfAmended, "the state pays", "");
-    private static readonly DateTimeOffset Soon = TimeProvider.System.GetUtcNow().AddDays(7), Later = Soon.AddDays(30);
+    private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(7), Later = Soon.AddDays(30);
     private GroupId eq;
     private MemberId chair, vice, clerk;
     private int sent;
@@ -50,7 +50,7 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         var motion = Render<SendToAgenda>(await Parts(chair));
         await Press(motion, "Send to the agenda");
         Assert.Equal("AB 9001: proposed motion", (await motion.WaitForElementAsync("#agenda-title-1", Patience)).GetAttribute("value"));
-        await motion.Find("form").SubmitAsync();
+        await motion.InvokeAsync(() => motion.Find("form").SubmitAsync());
         motion.Render(await Parts(chair));
         await Shows(motion, ".sent a", $"On the agenda of {California.Date(Soon)}, item 1");
 
@@ -118,14 +118,15 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         await SignIn(vice);
         var motion = Render<SendToAgenda>(await Parts(vice));
         await Press(motion, "Send to the agenda");
-        await (await motion.WaitForElementAsync("#agenda-brief-1", Patience)).ChangeAsync(new ChangeEventArgs { Value = "My own brief." });
+        await motion.WaitForElementAsync("#agenda-brief-1", Patience);
+        await motion.InvokeAsync(() => motion.Find("#agenda-brief-1").ChangeAsync(new ChangeEventArgs { Value = "My own brief." }));
         await Act(chair, Trees, new ThreadCommand.SendToAgenda(1, 1, "AB 9001: proposed motion", "The chair’s brief.", []));
         motion.Render(await Parts(vice));
 
-        await motion.Find("form").SubmitAsync();
+        await motion.InvokeAsync(() => motion.Find("form").SubmitAsync());
         await Shows(motion, "[role=alert]", ProposalRefusals.AlreadySent(new("Mayor", "Davis", Role.Chair, Duty.None)).Sentence);
         await Shows(motion, "button[type=submit]", "Approve the brief");
-        await motion.Find("form").SubmitAsync();
+        await motion.InvokeAsync(() => motion.Find("form").SubmitAsync());
         Assert.Equal("My own brief.", (await Look(vice)).View.Submissions.Single().Brief!.Text);
     }
 

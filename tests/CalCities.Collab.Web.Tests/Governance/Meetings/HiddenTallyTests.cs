@@ -83,7 +83,7 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
         dan = await host.Join("dan", "Mayor", "Dixon", Duty.None, (Board, Role.Member));
         follower = await host.Join("follower", "Reader", null, Duty.Follower);
         await CaughtUp();
-        await Do(chair, new MeetingCommand.Schedule(Board, "June meeting", false, DateTimeOffset.UtcNow.AddDays(7), new Place("City hall", "", "", "", true)));
+        await Do(chair, new MeetingCommand.Schedule(Board, "June meeting", false, TestClock.Now.AddDays(7), new Place("City hall", "", "", "", true)));
         await Do(chair, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Trees", Trees, Support, [])));
         await Do(chair, new MeetingCommand.PostAgenda());
         await Do(chair, new MeetingCommand.OpenRoll(Board));
@@ -280,7 +280,7 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
                 FeedKey = await host.Services.GetRequiredService<FeedKeys>().Of(member),
             };
             person.Program.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer",
-                (await host.Grains.GetGrain<ITokenGrain>(member.Value).Make("A test", mayWrite: false, DateTimeOffset.UtcNow.AddDays(1))).Secret);
+                (await host.Grains.GetGrain<ITokenGrain>(member.Value).Make("A test", mayWrite: false, TestClock.Now.AddDays(1))).Secret);
             await person.Screen.WaitForAssertionAsync(() => Assert.Contains("Please vote now.", person.Screen.Markup, StringComparison.Ordinal), Patience);
             await person.Today.WaitForAssertionAsync(() => Assert.DoesNotContain("role=\"status\"", person.Today.Markup, StringComparison.Ordinal), Patience);
             await person.Meetings.WaitForAssertionAsync(() => Assert.Contains("June meeting", person.Meetings.Markup, StringComparison.Ordinal), Patience);

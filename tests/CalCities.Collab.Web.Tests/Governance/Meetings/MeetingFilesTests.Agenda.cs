@@ -8,22 +8,22 @@ public sealed partial class MeetingFilesTests
     [Fact]
     public async Task The_posted_agenda_is_a_Word_file_for_anyone_and_the_draft_only_for_those_who_write_it()
     {
-        const string Posted = "/agendas/june/agenda.docx", Draft = "/meetings/june/agenda.docx";
+        var (postedFile, draftFile) = ($"/agendas/{June}/agenda.docx", $"/meetings/{June}/agenda.docx");
         using var anyone = await host.Browser(null);
         using var member = await host.Browser(ana);
         using var keeper = await host.Browser(chair);
-        Assert.Equal(HttpStatusCode.NotFound, await StatusOf(anyone, Posted));
+        Assert.Equal(HttpStatusCode.NotFound, await StatusOf(anyone, postedFile));
         await Do(chair, new MeetingCommand.PostAgenda());
         await Do(chair, new MeetingCommand.AddItem(new(ItemKind.Action, "Not yet posted", null, new(null, "", "To write"), [])));
 
-        var (posted, draft) = (WordsOf(await Bytes(anyone, Posted)).Split('\n'), WordsOf(await Bytes(keeper, Draft)).Split('\n'));
+        var (posted, draft) = (WordsOf(await Bytes(anyone, postedFile)).Split('\n'), WordsOf(await Bytes(keeper, draftFile)).Split('\n'));
 
         Assert.Equal(["Agenda: June <script>alert(1)</script>", "Environmental Quality"], posted[..2]);
         Assert.Equal(["1. The air", "Action"], posted[^2..]);
         Assert.Equal(["This is a working copy, not the posted agenda.", "1. The air", "Action", "2. Not yet posted", "Action",
             "Staff recommends: To write"], draft[^6..]);
-        Assert.Equal(HttpStatusCode.Forbidden, await StatusOf(member, Draft));
-        Assert.NotEqual(HttpStatusCode.OK, await StatusOf(anyone, Draft));
+        Assert.Equal(HttpStatusCode.Forbidden, await StatusOf(member, draftFile));
+        Assert.NotEqual(HttpStatusCode.OK, await StatusOf(anyone, draftFile));
 
         static async Task<HttpStatusCode> StatusOf(HttpClient browser, string address)
         {

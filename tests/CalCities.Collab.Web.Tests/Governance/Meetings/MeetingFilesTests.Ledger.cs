@@ -15,16 +15,16 @@ public sealed partial class MeetingFilesTests
         await Do(chair, new MeetingCommand.CallToOrder());
         await Do(chair, new MeetingCommand.Adjourn());
         await ApproveInJuly();
-        await Approved();
+        await CaughtUp();
         var reader = host.Services.GetRequiredService<LedgerReader>();
-        var approved = Assert.Single((await reader.For(PastViews.AnyMember, Cancel)).About("meeting/june"));
+        var approved = Assert.Single((await reader.For(PastViews.AnyMember, Cancel)).About($"meeting/{June}"));
         var entry = LedgerEntry.Read(await reader.Entry(approved, Cancel));
         Assert.Contains(entry.Text, line => line.Contains("Colusa", StringComparison.Ordinal));
         using var reads = await host.Browser(ben);
         Assert.All(await Everywhere(reads), text => Assert.Equal(approved.Head.Root, TreeHead.FindIn(text)?.Root));
 
-        await Do(chair, new MeetingCommand.VoidVote(1, "They were not sent out."), new MeetingId("july"));
-        await Approved();
+        await Do(chair, new MeetingCommand.VoidVote(1, "They were not sent out."), July);
+        await CaughtUp();
         Assert.Equal(EntryKind.ApprovalUndone, (await reader.For(PastViews.AnyMember, Cancel)).Successor(approved)?.Kind);
     }
 }

@@ -6,12 +6,12 @@ namespace CalCities.Collab.Meetings;
 
 public sealed partial class MeetingFilesTests
 {
-    private const string Minutes = "/meetings/june/record";
+    private string Minutes => $"/meetings/{June}/record";
 
     [Fact]
     public async Task The_clerk_adds_edits_and_removes_paragraphs_and_page_Word_and_PDF_show_each_change()
     {
-        using var clerk = await host.Browser(await host.Join("clerk", "Committee Clerk", null, Duty.Clerk));
+        using var clerk = await host.Browser(await host.Join(own["clerk"], "Committee Clerk", null, Duty.Clerk));
         await Hold();
 
         var page = await Follow(clerk, await clerk.Read($"{Minutes}?edit=on"), "Add below “1. The air”");
@@ -38,8 +38,8 @@ public sealed partial class MeetingFilesTests
     public async Task An_absent_member_keeps_the_office_that_they_held_at_the_meeting()
     {
         await Hold();
-        await host.Do(new MemberId("cal"), new MemberCommand.Describe(null, "Council Member", "Colusa", Duty.None));
-        await Wait();
+        await host.Do(new MemberId(own["cal"]), new MemberCommand.Describe(null, "Council Member", "Colusa", Duty.None));
+        await CaughtUp();
 
         using var reads = await host.Browser(follower);
 
@@ -49,7 +49,7 @@ public sealed partial class MeetingFilesTests
     [Fact]
     public async Task A_paragraph_that_changed_meanwhile_is_not_overwritten_and_the_typed_words_are_kept()
     {
-        using var clerk = await host.Browser(await host.Join("clerk", "Committee Clerk", null, Duty.Clerk));
+        using var clerk = await host.Browser(await host.Join(own["clerk"], "Committee Clerk", null, Duty.Clerk));
         await Hold();
         var tools = await clerk.Read($"{Minutes}?edit=on");
         var (first, second) = (await Follow(clerk, tools, "Edit “Absent"), await Follow(clerk, tools, "Edit “Absent"));
@@ -72,5 +72,5 @@ public sealed partial class MeetingFilesTests
     }
 
     private static Task<IDocument> Follow(HttpClient browser, IDocument page, string link) => browser.Read(
-        page.QuerySelectorAll("a").Single(one => one.TextContent.Trim().StartsWith(link, StringComparison.Ordinal)).GetAttribute("href")!);
+        page.QuerySelectorAll("a").Single(a => a.TextContent.Trim().StartsWith(link, StringComparison.Ordinal)).GetAttribute("href")!);
 }

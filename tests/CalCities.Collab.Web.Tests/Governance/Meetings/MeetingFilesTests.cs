@@ -14,48 +14,52 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>A meeting's files and static pages from the whole program: what they say, and that a roll call which is hidden until its close is hidden in each of them.</summary>
-public sealed partial class MeetingFilesTests : IAsyncLifetime
+public sealed partial class MeetingFilesTests(OneHost one) : IClassFixture<OneHost>, IAsyncLifetime
 {
-    private static readonly GroupId Eq = new("eq");
-    private static readonly MeetingId June = new("june");
     private const string Formula = "=HYPERLINK(\"https://example.org\")";
-    private WholeHost host = null!;
+    private readonly WholeHost host = one.Host;
+    private readonly OwnIds own = new();
     private MemberId chair, ana, ben, follower;
     private int sent;
 
+    private GroupId Eq => new(own["eq"]);
+
+    private MeetingId June => new(own["june"]);
+
+    private MeetingId July => new(own["july"]);
+
     public async ValueTask InitializeAsync()
     {
-        host = await WholeHost.Start();
         await host.Do(Eq, new GroupCommand.Found("Environmental Quality", GroupKind.PolicyCommittee, "Air"));
-        chair = await host.Join("chair", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
-        ana = await host.Join("ana", "Mayor", "La Cañada Flintridge", Duty.None, (Eq, Role.Member));
-        ben = await host.Join("ben", "Mayor", "Ojai", Duty.None, (Eq, Role.Member));
-        await host.Join("cal", "Mayor", "Colusa", Duty.None, (Eq, Role.Member));
-        follower = await host.Join("follower", "Reader", null, Duty.Follower);
+        chair = await host.Join(own["chair"], "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
+        ana = await host.Join(own["ana"], "Mayor", "La Cañada Flintridge", Duty.None, (Eq, Role.Member));
+        ben = await host.Join(own["ben"], "Mayor", "Ojai", Duty.None, (Eq, Role.Member));
+        await host.Join(own["cal"], "Mayor", "Colusa", Duty.None, (Eq, Role.Member));
+        follower = await host.Join(own["follower"], "Reader", null, Duty.Follower);
         await host.Do(Eq, new GroupCommand.SetRules(BodyRules.OfTheLeague with { Quorum = QuorumRule.Fixed(2), Tally = TallyPolicy.AfterClose }));
-        await Wait();
-        await Do(chair, new MeetingCommand.Schedule(Eq, "June <script>alert(1)</script>", false, DateTimeOffset.UtcNow.AddDays(7), new Place("City hall", "", "", "", true)));
+        await CaughtUp();
+        await Do(chair, new MeetingCommand.Schedule(Eq, "June <script>alert(1)</script>", false, TestClock.Now.AddDays(7), new Place("City hall", "", "", "", true)));
         await Do(chair, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "The air", null, null, [])));
     }
 
-    public ValueTask DisposeAsync() => host.DisposeAsync();
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
     public async Task The_posted_agenda_is_anyone_s_and_nothing_of_it_is_told_before()
     {
         using var anyone = await host.Browser(null);
-        Assert.Contains("Agenda not found", await Read(anyone, "/agendas/june"), StringComparison.Ordinal);
+        Assert.Contains("Agenda not found", await Read(anyone, $"/agendas/{June}"), StringComparison.Ordinal);
         await Do(chair, new MeetingCommand.PostAgenda());
         await Do(chair, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Not yet posted", null, null, [])));
 
-        var posted = await Read(anyone, "/agendas/june");
+        var posted = await Read(anyone, $"/agendas/{June}");
         Assert.Contains("The air", posted, StringComparison.Ordinal);
         Assert.DoesNotContain("Not yet posted", posted, StringComparison.Ordinal);
         Assert.DoesNotContain("<script>alert", posted, StringComparison.Ordinal);
         Assert.DoesNotContain("What changed", posted, StringComparison.Ordinal);
 
         await Do(chair, new MeetingCommand.PostAgenda());
-        var revised = WebUtility.HtmlDecode(await Read(anyone, "/agendas/june"));
+        var revised = WebUtility.HtmlDecode(await Read(anyone, $"/agendas/{June}"));
         Assert.Contains("What changed in revision 2", revised, StringComparison.Ordinal);
         Assert.Contains("<ins>2. Not yet posted · Action</ins>", revised, StringComparison.Ordinal);
         Assert.Contains("Agenda not found", await Read(anyone, "/agendas/nobody-s"), StringComparison.Ordinal);
@@ -66,20 +70,20 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     public async Task An_earlier_agenda_can_be_read_whole_as_it_was_posted()
     {
         await Do(chair, new MeetingCommand.PostAgenda());
-        await Do(chair, new MeetingCommand.Rearrange("Another name", DateTimeOffset.UtcNow.AddDays(20), new Place("The library", "", "", "", true)));
+        await Do(chair, new MeetingCommand.Rearrange("Another name", TestClock.Now.AddDays(20), new Place("The library", "", "", "", true)));
         await Do(chair, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "The water", null, null, [])));
         await Do(chair, new MeetingCommand.PostAgenda());
         using var anyone = await host.Browser(null);
-        Assert.Contains("href=\"/agendas/june?revision=1\"", await Read(anyone, "/agendas/june"), StringComparison.Ordinal);
+        Assert.Contains($"href=\"/agendas/{June}?revision=1\"", await Read(anyone, $"/agendas/{June}"), StringComparison.Ordinal);
 
-        var first = await Read(anyone, "/agendas/june?revision=1");
+        var first = await Read(anyone, $"/agendas/{June}?revision=1");
         Assert.Contains("This is an earlier agenda", first, StringComparison.Ordinal);
         Assert.Contains("City hall", first, StringComparison.Ordinal);
         Assert.Contains("The air", first, StringComparison.Ordinal);
         Assert.DoesNotMatch("Another name|The library|The water", first);
-        Assert.DoesNotContain("This is an earlier agenda", await Read(anyone, "/agendas/june?revision=2"), StringComparison.Ordinal);
-        Assert.Contains("Agenda not found", await Read(anyone, "/agendas/june?revision=3"), StringComparison.Ordinal);
-        Assert.Contains("Agenda not found", await Read(anyone, "/agendas/june?revision=first"), StringComparison.Ordinal);
+        Assert.DoesNotContain("This is an earlier agenda", await Read(anyone, $"/agendas/{June}?revision=2"), StringComparison.Ordinal);
+        Assert.Contains("Agenda not found", await Read(anyone, $"/agendas/{June}?revision=3"), StringComparison.Ordinal);
+        Assert.Contains("Agenda not found", await Read(anyone, $"/agendas/{June}?revision=first"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -90,19 +94,19 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
         using var reads = await host.Browser(follower);
         Assert.All(await Everywhere(reads), text => Assert.DoesNotContain("Noes", text, StringComparison.Ordinal));
         Assert.All(await Everywhere(reads, "log"), text => Assert.DoesNotContain("Flintridge: No", text, StringComparison.Ordinal));
-        Assert.DoesNotContain("Flintridge", await Read(reads, "/meetings/june/votes.csv"), StringComparison.Ordinal);
-        Assert.DoesNotContain("Flintridge", ReadPdf.Words(await Bytes(reads, "/meetings/june/results.pdf")), StringComparison.Ordinal);
+        Assert.DoesNotContain("Flintridge", await Read(reads, $"/meetings/{June}/votes.csv"), StringComparison.Ordinal);
+        Assert.DoesNotContain("Flintridge", ReadPdf.Words(await Bytes(reads, $"/meetings/{June}/results.pdf")), StringComparison.Ordinal);
 
         await Do(ben, new MeetingCommand.Cast(1, ben, Choice.Yes, 1));
         await Do(chair, new MeetingCommand.Cast(1, chair, Choice.Yes, 1));
         await Do(chair, new MeetingCommand.CloseVote(1));
 
-        var (csv, page) = (await Read(reads, "/meetings/june/votes.csv"), await Read(reads, "/meetings/june/record"));
+        var (csv, page) = (await Read(reads, $"/meetings/{June}/votes.csv"), await Read(reads, $"/meetings/{June}/record"));
         Assert.Contains("1,adopted,Basic motion,\"'=HYPERLINK", csv, StringComparison.Ordinal);   // the formula is quoted for spreadsheets
         Assert.Contains("\"Mayor, La Cañada Flintridge\",No,no,", csv, StringComparison.Ordinal);
         Assert.DoesNotContain(",=HYPERLINK", csv, StringComparison.Ordinal);
         Assert.Matches(@"taken_on_paper,item,bill\s+1,adopted,.*,no,1,\s", csv);
-        var cards = ReadPdf.Words(await Bytes(reads, "/meetings/june/results.pdf"));
+        var cards = ReadPdf.Words(await Bytes(reads, $"/meetings/{June}/results.pdf"));
         Assert.Contains("No: Mayor, La Cañada Flintridge", cards, StringComparison.Ordinal);
         Assert.Contains("Yes: Mayor, Ojai", cards, StringComparison.Ordinal);
         Assert.Contains("Adopted: 2 Yes, 1 No.", cards, StringComparison.Ordinal);
@@ -128,7 +132,7 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
         string[] files = ["votes.csv", "minutes.docx", "minutes.pdf", "results.pdf", "log.docx", "log.pdf", "log", "record", "sheets"];
         foreach (var file in files)
         {
-            using var asked = await anyone.GetAsync(new Uri($"/meetings/june/{file}", UriKind.Relative), Cancel);
+            using var asked = await anyone.GetAsync(new Uri($"/meetings/{June}/{file}", UriKind.Relative), Cancel);
             Assert.Equal(HttpStatusCode.Redirect, asked.StatusCode);
             using var none = await reads.GetAsync(new Uri($"/meetings/none/{file}", UriKind.Relative), Cancel);
             Assert.Equal(file is "log" or "record" or "sheets" ? HttpStatusCode.OK : HttpStatusCode.NotFound, none.StatusCode);
@@ -138,7 +142,7 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     [Fact]
     public async Task Minutes_say_that_they_are_a_draft_show_corrections_as_such_and_a_later_meeting_s_vote_approves_them_once()
     {
-        var clerk = await host.Join("clerk", "Committee Clerk", null, Duty.Clerk);
+        var clerk = await host.Join(own["clerk"], "Committee Clerk", null, Duty.Clerk);
         await Open();
         foreach (var member in new[] { chair, ana, ben })
             await Do(member, new MeetingCommand.Cast(1, member, Choice.Yes, 1));
@@ -156,16 +160,16 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
             Assert.Contains(": The clock was slow)", text, StringComparison.Ordinal);
         }
 
-        Assert.Contains("<del>Adjourned</del>", await Read(reads, "/meetings/june/record"), StringComparison.Ordinal);
-        Assert.Contains("<ins>Adjourned at noon</ins>", await Read(reads, "/meetings/june/record"), StringComparison.Ordinal);
-        using (var word = WordprocessingDocument.Open(new MemoryStream(await Bytes(reads, "/meetings/june/minutes.docx")), isEditable: false))
+        Assert.Contains("<del>Adjourned</del>", await Read(reads, $"/meetings/{June}/record"), StringComparison.Ordinal);
+        Assert.Contains("<ins>Adjourned at noon</ins>", await Read(reads, $"/meetings/{June}/record"), StringComparison.Ordinal);
+        using (var word = WordprocessingDocument.Open(new MemoryStream(await Bytes(reads, $"/meetings/{June}/minutes.docx")), isEditable: false))
         {
             Assert.Equal("Adjourned", Assert.Single(word.MainDocumentPart!.Document!.Body!.Descendants<Strike>()).Parent!.Parent!.InnerText);
             Assert.Equal("Adjourned at noon", Assert.Single(word.MainDocumentPart!.Document!.Body!.Descendants<Underline>()).Parent!.Parent!.InnerText);
         }
 
         await ApproveInJuly();
-        await Approved();
+        await CaughtUp();
         foreach (var text in await Everywhere(reads))
         {
             Assert.Contains("Approved as corrected on ", text, StringComparison.Ordinal);
@@ -176,7 +180,7 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
         var refused = Assert.IsType<Outcome.Refused>(await host.Door.Execute(Caller.InProcess(clerk), June, new CommandId("late"), new MeetingCommand.CorrectLine(adjourned, "Adjourned at noon", "Adjourned late", "why"), Cancel));
         Assert.Equal(MeetingRefusals.MinutesApproved, refused.Refusal);
         var view = await View(June);
-        Assert.Equal((new MeetingId("july"), 1, "July", 1), (view.Plan!.Minutes.Approved!.In, view.Plan.Minutes.Approved.Vote, view.Plan.Minutes.Approved.Title, view.Plan.Minutes.Approved.Corrections));
+        Assert.Equal((July, 1, "July", 1), (view.Plan!.Minutes.Approved!.In, view.Plan.Minutes.Approved.Vote, view.Plan.Minutes.Approved.Title, view.Plan.Minutes.Approved.Corrections));
         Assert.Single(view.Record, line => line.Text == "Minutes approved as corrected at “July”");
     }
 
@@ -184,7 +188,7 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     public async Task The_sheets_have_the_agenda_and_every_voter_with_boxes_for_each_roll_call_that_can_come()
     {
         using var reads = await host.Browser(chair);
-        var page = WebUtility.HtmlDecode(await Read(reads, "/meetings/june/sheets"));
+        var page = WebUtility.HtmlDecode(await Read(reads, $"/meetings/{June}/sheets"));
         string[] voters = ["Mayor, Davis", "Mayor, La Cañada Flintridge", "Mayor, Ojai", "Mayor, Colusa"];
         string[] sheets = [.. page.Split(">Roll call: ").Skip(1)];
         Assert.Equal(3, sheets.Length);   // the item, and two spare ones
@@ -203,23 +207,23 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     [Fact]
     public async Task A_vote_taken_on_paper_says_so_in_each_file()
     {
-        var clerk = await host.Join("clerk", "Committee Clerk", null, Duty.Clerk);
+        var clerk = await host.Join(own["clerk"], "Committee Clerk", null, Duty.Clerk);
         await Open(opens: false);
-        await Do(clerk, new MeetingCommand.OpenVote(1, VoteMethod.RollCall) { TakenOnPaper = DateTimeOffset.UtcNow.AddMinutes(-5) });
+        await Do(clerk, new MeetingCommand.OpenVote(1, VoteMethod.RollCall) { TakenOnPaper = TestClock.Now.AddMinutes(-5) });
         foreach (var member in new[] { chair, ana, ben })
             await Do(clerk, new MeetingCommand.Cast(1, member, member == ana ? Choice.No : Choice.Yes, 1));
         await Do(clerk, new MeetingCommand.CloseVote(1));
         using var reads = await host.Browser(follower);
         Assert.All(await Everywhere(reads), text => Assert.Contains("The vote was taken on paper on ", text, StringComparison.Ordinal));
-        foreach (var text in (await Everywhere(reads, "log")).Append(ReadPdf.Words(await Bytes(reads, "/meetings/june/results.pdf"))))
+        foreach (var text in (await Everywhere(reads, "log")).Append(ReadPdf.Words(await Bytes(reads, $"/meetings/{June}/results.pdf"))))
         {
             Assert.Contains("Taken on paper, ", text, StringComparison.Ordinal);
             Assert.Contains(", taken on paper", text, StringComparison.Ordinal);
             Assert.DoesNotContain("entered by the clerk", text.Replace("Moved by Mayor", "", StringComparison.Ordinal), StringComparison.Ordinal);
         }
 
-        Assert.Contains("taken_on_paper", await Read(reads, "/meetings/june/votes.csv"), StringComparison.Ordinal);
-        Assert.Matches("La Cañada Flintridge\",No,yes,[0-9A-F-]{9},yes", await Read(reads, "/meetings/june/votes.csv"));
+        Assert.Contains("taken_on_paper", await Read(reads, $"/meetings/{June}/votes.csv"), StringComparison.Ordinal);
+        Assert.Matches("La Cañada Flintridge\",No,yes,[0-9A-F-]{9},yes", await Read(reads, $"/meetings/{June}/votes.csv"));
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -240,14 +244,14 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
     }
 
     /// <summary>The page, the Word document and the PDF as running text.</summary>
-    private static async Task<string[]> Everywhere(HttpClient browser, string paper = "minutes")
+    private async Task<string[]> Everywhere(HttpClient browser, string paper = "minutes")
     {
-        var page = WebUtility.HtmlDecode(Tags().Replace(await Read(browser, $"/meetings/june/{(paper == "log" ? "log" : "record")}"), ""));
+        var page = WebUtility.HtmlDecode(Tags().Replace(await Read(browser, $"/meetings/{June}/{(paper == "log" ? "log" : "record")}"), ""));
         return
         [
             string.Join(' ', page.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)),
-            WordsOf(await Bytes(browser, $"/meetings/june/{paper}.docx")),
-            ReadPdf.Words(await Bytes(browser, $"/meetings/june/{paper}.pdf")),
+            WordsOf(await Bytes(browser, $"/meetings/{June}/{paper}.docx")),
+            ReadPdf.Words(await Bytes(browser, $"/meetings/{June}/{paper}.pdf")),
         ];
     }
 
@@ -258,26 +262,24 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
         return watch.View!;
     }
 
-    /// <summary>Waits for the rule that follows the other meeting's vote.</summary>
-    private async Task Approved() => await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head(Cancel));
+    private async Task CaughtUp() => await host.CaughtUp(await host.Services.GetRequiredService<RecordQueries>().Head(Cancel));
 
     private async Task ApproveInJuly()
     {
-        var july = new MeetingId("july");
-        await Do(chair, new MeetingCommand.Schedule(Eq, "July", false, DateTimeOffset.UtcNow.AddDays(8), new Place("City hall", "", "", "", true)), july);
-        await Do(chair, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Minutes of June", null, new MotionWords(null, "", "Approve the minutes of June") { Approves = June }, [])), july);
-        await Do(chair, new MeetingCommand.PostAgenda(), july);
-        await Do(chair, new MeetingCommand.OpenRoll(Eq), july);
+        await Do(chair, new MeetingCommand.Schedule(Eq, "July", false, TestClock.Now.AddDays(8), new Place("City hall", "", "", "", true)), July);
+        await Do(chair, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Minutes of June", null, new MotionWords(null, "", "Approve the minutes of June") { Approves = June }, [])), July);
+        await Do(chair, new MeetingCommand.PostAgenda(), July);
+        await Do(chair, new MeetingCommand.OpenRoll(Eq), July);
         foreach (var member in new[] { chair, ana, ben })
-            await Do(member, new MeetingCommand.CheckIn(member, member, false), july);
-        await Do(chair, new MeetingCommand.CallToOrder(), july);
-        await Do(chair, new MeetingCommand.CallItem(1), july);
-        await Do(ana, new MeetingCommand.MakeMotion(ana, MotionKind.Main, new MotionWords(null, "", "Approve the minutes of June") { Approves = June }), july);
-        await Do(ben, new MeetingCommand.SecondMotion(1, ben), july);
-        await Do(chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall), july);
+            await Do(member, new MeetingCommand.CheckIn(member, member, false), July);
+        await Do(chair, new MeetingCommand.CallToOrder(), July);
+        await Do(chair, new MeetingCommand.CallItem(1), July);
+        await Do(ana, new MeetingCommand.MakeMotion(ana, MotionKind.Main, new MotionWords(null, "", "Approve the minutes of June") { Approves = June }), July);
+        await Do(ben, new MeetingCommand.SecondMotion(1, ben), July);
+        await Do(chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall), July);
         foreach (var member in new[] { chair, ana, ben })
-            await Do(member, new MeetingCommand.Cast(1, member, Choice.Yes, 1), july);
-        await Do(chair, new MeetingCommand.CloseVote(1), july);
+            await Do(member, new MeetingCommand.Cast(1, member, Choice.Yes, 1), July);
+        await Do(chair, new MeetingCommand.CloseVote(1), July);
     }
 
     private async Task Do(MemberId by, MeetingCommand command, MeetingId? meeting = null)
@@ -285,9 +287,6 @@ public sealed partial class MeetingFilesTests : IAsyncLifetime
         var outcome = await host.Door.Execute(Caller.InProcess(by), meeting ?? June, new CommandId($"act-{++sent}"), command, Cancel);
         await host.CaughtUp(Assert.IsType<Outcome.Recorded>(outcome).Position);
     }
-
-    private async Task Wait() =>
-        await host.CaughtUp(Assert.IsType<Outcome.Recorded>(await host.Door.Execute(new Actor.Program("test"), new GroupId("last"), new("last"), new GroupCommand.Found("Last", GroupKind.Caucus, ""), Cancel)).Position);
 
     private static Task<string> Read(HttpClient browser, string address) => browser.GetStringAsync(new Uri(address, UriKind.Relative), Cancel);
 

@@ -14,7 +14,7 @@ namespace CalCities.Collab.Meetings;
 /// <summary>The list of meetings, and the page on which one is scheduled.</summary>
 public sealed class MeetingPagesTests : PagesOnAHub
 {
-    private static readonly DateTimeOffset Soon = DateTimeOffset.UtcNow.AddDays(30);
+    private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(30);
 
     private readonly LaterClock clock = new();
     private GroupId eq;
@@ -80,19 +80,19 @@ public sealed class MeetingPagesTests : PagesOnAHub
         var page = Render<NewMeetingPage>();
         await Shows(page, "#group option", "Environmental Quality");
 
-        await page.Find("#meeting-title").ChangeAsync(new ChangeEventArgs { Value = "July meeting" });
-        await page.Find("#meeting-address").ChangeAsync(new ChangeEventArgs { Value = "1400 K Street, Sacramento" });
-        await page.Find("form").SubmitAsync();
+        await page.InvokeAsync(() => page.Find("#meeting-title").ChangeAsync(new ChangeEventArgs { Value = "July meeting" }));
+        await page.InvokeAsync(() => page.Find("#meeting-address").ChangeAsync(new() { Value = "1400 K Street, Sacramento" }));
+        await page.InvokeAsync(() => page.Find("form").SubmitAsync());
         await Shows(page, "[role=alert]", "Enter the meeting’s date and start time.");
 
-        await page.Find("#meeting-day").ChangeAsync(new ChangeEventArgs { Value = "2001-07-01" });
-        await page.Find("#meeting-time").ChangeAsync(new ChangeEventArgs { Value = "10:00:00" });
-        await page.Find("form").SubmitAsync();
+        await page.InvokeAsync(() => page.Find("#meeting-day").ChangeAsync(new ChangeEventArgs { Value = "2001-07-01" }));
+        await page.InvokeAsync(() => page.Find("#meeting-time").ChangeAsync(new ChangeEventArgs { Value = "10:00:00" }));
+        await page.InvokeAsync(() => page.Find("form").SubmitAsync());
         await Shows(page, "[role=alert]", MeetingRefusals.InThePast.Sentence);
         Assert.Equal("July meeting", page.Find("#meeting-title").GetAttribute("value"));
 
-        await page.Find("#meeting-day").ChangeAsync(new ChangeEventArgs { Value = "2099-07-01" });
-        await page.Find("form").SubmitAsync();
+        await page.InvokeAsync(() => page.Find("#meeting-day").ChangeAsync(new ChangeEventArgs { Value = "2099-07-01" }));
+        await page.InvokeAsync(() => page.Find("form").SubmitAsync());
         await page.WaitForAssertionAsync(() => Assert.Matches("/meetings/m-[0-9a-f]{16}$", Services.GetRequiredService<NavigationManager>().Uri), Patience);
     }
 
@@ -140,7 +140,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
         var page = Render<MeetingPage>(parameters => parameters.Add(shown => shown.Id, "june"));
         await page.WaitForAssertionAsync(() => Assert.Equal("-1", page.Find("#paper-needs").GetAttribute("value")), Patience);
 
-        await page.Find("#needs").ChangeAsync(new ChangeEventArgs { Value = "0" });
+        await page.InvokeAsync(() => page.Find("#needs").ChangeAsync(new ChangeEventArgs { Value = "0" }));
 
         await page.WaitForAssertionAsync(() => Assert.Equal("0", page.Find("#paper-needs").GetAttribute("value")), Patience);
     }

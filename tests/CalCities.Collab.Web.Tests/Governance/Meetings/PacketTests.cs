@@ -236,7 +236,7 @@ public sealed class PacketTests(OneHost one) : IClassFixture<OneHost>, IAsyncLif
 
     private async Task<JsonElement> Api(MeetingId meeting)
     {
-        var token = await Host.Grains.GetGrain<ITokenGrain>(member.Value).Make("A test", false, DateTimeOffset.UtcNow.AddDays(1));
+        var token = await Host.Grains.GetGrain<ITokenGrain>(member.Value).Make("A test", false, TestClock.Now.AddDays(1));
         using var program = new HttpClient { BaseAddress = Host.Address };
         program.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token.Secret);
         using var body = JsonDocument.Parse(await Bytes(program, $"/api/v1/meetings/{meeting}"));
@@ -260,7 +260,7 @@ public sealed class PacketTests(OneHost one) : IClassFixture<OneHost>, IAsyncLif
     }
 
     private Task Schedule(MemberId by, MeetingId meeting, GroupId group, int days) => Act(by, meeting,
-        new MeetingCommand.Schedule(group, "Meeting", false, DateTimeOffset.UtcNow.AddDays(days), new("Hall", "", "", "", true)));
+        new MeetingCommand.Schedule(group, "Meeting", false, TestClock.Now.AddDays(days), new("Hall", "", "", "", true)));
 
     private async Task Act<TCommand, TEvent>(MemberId by, IAggregateId<TCommand, TEvent> to, TCommand command)
         where TCommand : class, ICommand

@@ -85,7 +85,7 @@ public sealed class PassedOverTests : PagesOnAHub
     [Fact]
     public async Task A_report_draws_its_own_bill_of_a_hearing_and_no_other()
     {
-        var hearing = HearingId.Of("CX15", California.Day(TimeProvider.System.GetUtcNow()));
+        var hearing = HearingId.Of("CX15", California.Day(TestClock.Now));
         var staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
         var bills = Enumerable.Range(1, 3).Select(more => new BillId($"{SomeBills.Number.Id.Value[..^1]}{more}")).ToList();
         var listed = bills.Select(bill => new SeenBill(bill, null, HearingStanding.Set, null));

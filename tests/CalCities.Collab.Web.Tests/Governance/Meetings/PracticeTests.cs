@@ -79,7 +79,7 @@ public sealed class PracticeTests : IAsyncLifetime
         await CaughtUp();
         using var browser = await host.Browser(chair);
         using var program = new HttpClient { BaseAddress = host.Address };
-        var token = await host.Grains.GetGrain<ITokenGrain>(chair.Value).Make("A test", mayWrite: true, DateTimeOffset.UtcNow.AddDays(1));
+        var token = await host.Grains.GetGrain<ITokenGrain>(chair.Value).Make("A test", mayWrite: true, TestClock.Now.AddDays(1));
         program.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token.Secret);
         await using var live = await HubSession.With(host.Address, await host.Cookies(chair)).Connect(Cancel);
 
@@ -119,11 +119,11 @@ public sealed class PracticeTests : IAsyncLifetime
         var button = pages.Render<PracticeButton>(with => with.Add(p => p.Group, Eq));
         var started = await Task.WhenAll(Enumerable.Range(1, PracticeIds.MaxPerDay - 1).Select(_ => Start()));
 
-        await button.Find("button").ClickAsync(new());
+        await button.InvokeAsync(() => button.Find("button").ClickAsync(new()));
         var last = PracticePages.MeetingAt(new Uri(pages.Services.GetRequiredService<NavigationManager>().Uri).PathAndQuery);
         Assert.Equal(PracticeIds.MaxPerDay, started.Append(last!.Value).Distinct().Count());
 
-        await button.Find("button").ClickAsync(new());
+        await button.InvokeAsync(() => button.Find("button").ClickAsync(new()));
         Assert.Equal(PracticeRefusals.TooManyPractices.Sentence, button.Find("[role=alert]").TextContent);
     }
 
@@ -136,7 +136,7 @@ public sealed class PracticeTests : IAsyncLifetime
     private async Task<MeetingId> Start()
     {
         var (meeting, outcome) =
-            await PracticeStart.AtNextId(host.Grains, chair, DateTimeOffset.UtcNow, id => Send(id, PracticeDecider.Start(Eq)));
+            await PracticeStart.AtNextId(host.Grains, chair, TestClock.Now, id => Send(id, PracticeDecider.Start(Eq)));
         Assert.IsType<Outcome.Recorded>(outcome);
         return meeting;
     }

@@ -15,7 +15,7 @@ public sealed class PreparingTests : PagesOnAHub
 {
     private static readonly Place Hall = new("City Hall", "", "", "", true);
     private static readonly MeetingId May = new("may"), June = new("june");
-    private static readonly DateTimeOffset Soon = DateTimeOffset.UtcNow.AddDays(30);
+    private static readonly DateTimeOffset Soon = TestClock.Now.AddDays(30);
 
     private GroupId eq;
     private MemberId chair, ana, clerk;

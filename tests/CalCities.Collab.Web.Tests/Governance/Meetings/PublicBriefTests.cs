@@ -32,7 +32,7 @@ public sealed class PublicBriefTests(OneHost one) : IClassFixture<OneHost>
         var chair = await Host.Join("chair", "Mayor", "Davis", Duty.None, (Eq, Role.Chair));
         var outsider = await Host.Join("outsider", "Mayor", "Fresno");
         await CaughtUp();
-        var starts = DateTimeOffset.UtcNow.AddDays(7);
+        var starts = TestClock.Now.AddDays(7);
         await Act(chair, June, new MeetingCommand.Schedule(Eq, "June", false, starts, new("Hall", "", "", "", true)));
         await Say(chair, new ThreadCommand.Open(Eq, null, "Our quarrel", Readers.GroupOnly));
         await Say(chair, new ThreadCommand.Post(new("p1"), null, null, Stance.None, "Weekly, please.", []));
@@ -64,7 +64,7 @@ public sealed class PublicBriefTests(OneHost one) : IClassFixture<OneHost>
 
     private async Task<(string? Thread, string? Brief, string Tag)> Ask(MemberId owner)
     {
-        var token = await Host.Grains.GetGrain<ITokenGrain>(owner.Value).Make("A test", false, DateTimeOffset.UtcNow.AddDays(1));
+        var token = await Host.Grains.GetGrain<ITokenGrain>(owner.Value).Make("A test", false, TestClock.Now.AddDays(1));
         using var program = new HttpClient { BaseAddress = Host.Address };
         program.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token.Secret);
         using var answer = await program.GetAsync(new Uri("/api/v1/meetings/june", UriKind.Relative), Cancel);

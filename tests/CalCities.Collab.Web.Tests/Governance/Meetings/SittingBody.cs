@@ -54,7 +54,7 @@ internal sealed class SittingBody(WholeHost host)
         await host.Join(Ben.Value, "Mayor", "Biggs", Duty.None, (Group, Role.Member));
         await host.Join(Guest.Value, "Mayor", "Colusa");
         await CaughtUp();
-        var (words, starts) = (new MotionWords(null, "", "plant more trees"), TimeProvider.System.GetUtcNow().AddDays(7));
+        var (words, starts) = (new MotionWords(null, "", "plant more trees"), TestClock.Now.AddDays(7));
         await Do(Chair, new MeetingCommand.Schedule(Group, "June meeting", false, starts, new Place("City hall", "", "", "", true)));
         await Do(Chair, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Trees", null, null, [])));
         await Do(Chair, new MeetingCommand.PostAgenda());

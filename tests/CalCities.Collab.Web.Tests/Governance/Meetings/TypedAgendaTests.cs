@@ -17,7 +17,7 @@ public sealed class TypedAgendaTests : PagesOnAHub
     {
         var eq = await Hub.Found("eq", "Environmental Quality");
         clerk = await Hub.Join("clerk", "Clerk", null, Duty.Clerk);
-        await Act(new MeetingCommand.Schedule(eq, "June", false, DateTimeOffset.UtcNow.AddDays(30), new("City Hall", "", "", "", true)));
+        await Act(new MeetingCommand.Schedule(eq, "June", false, TestClock.Now.AddDays(30), new("City Hall", "", "", "", true)));
         await SignIn(clerk);
     }
 

@@ -37,7 +37,7 @@ public sealed class GroupViewsTests : PagesOnAHub
     {
         MeetingCommand[] meeting =
         [
-            new MeetingCommand.Schedule(latino, "Caucus", false, DateTimeOffset.UtcNow.AddDays(7), new("City hall", "", "", "", true)),
+            new MeetingCommand.Schedule(latino, "Caucus", false, TestClock.Now.AddDays(7), new("City hall", "", "", "", true)),
             new MeetingCommand.AddItem(new(ItemKind.Action, "The bill", Bill, null, [])), new MeetingCommand.PostAgenda(),
             new MeetingCommand.OpenRoll(latino), new MeetingCommand.CheckIn(president, president, false),
             new MeetingCommand.CheckIn(outsider, outsider, false), new MeetingCommand.CallToOrder(), new MeetingCommand.CallItem(1),
@@ -146,7 +146,7 @@ public sealed class GroupViewsTests : PagesOnAHub
     private async Task Resolve(GroupId body, GroupPower power, ResolutionStanding standing)
     {
         var command = new PositionCommand.Resolve(
-            new(body, body.Value, power, new("june"), 1, 1, 1), new(Position.Oppose, "", ""), standing, DateTimeOffset.UtcNow);
+            new(body, body.Value, power, new("june"), 1, 1, 1), new(Position.Oppose, "", ""), standing, TestClock.Now);
         Assert.IsType<Outcome.Recorded>(await Hub.ByRule("resolve-position-when-voted", PositionId.Of(Bill), $"{Guid.NewGuid()}", command));
     }
 

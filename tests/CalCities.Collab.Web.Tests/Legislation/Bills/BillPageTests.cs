@@ -24,7 +24,7 @@ public sealed class BillPageTests : BunitContext, IAsyncLifetime
         Services.AddSingleton(log.Topics).AddScoped<CircuitLine>();
         Services.AddQueries(hub.Services);
         Services.AddSingleton(hub.Door).AddSingleton(hub.Grains);
-        Services.AddSingleton(TimeProvider.System);
+        Services.AddSingleton(TestClock.Shared);
         this.AddAuthorization().SetAuthorized(me.Value).SetClaims(new Claim(ClaimTypes.NameIdentifier, me.Value));
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));
     }

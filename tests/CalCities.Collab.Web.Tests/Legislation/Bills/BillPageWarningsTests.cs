@@ -15,7 +15,7 @@ namespace CalCities.Collab.Bills;
 public sealed class BillPageWarningsTests : PagesOnAHub
 {
     private static readonly BillId Bill = SomeBills.Number.Id;
-    private static DateOnly Today => California.Day(TimeProvider.System.GetUtcNow());
+    private static DateOnly Today => California.Day(TestClock.Now);
     private GroupId housing;
     private MemberId staff, davis;
 
@@ -51,7 +51,7 @@ public sealed class BillPageWarningsTests : PagesOnAHub
             new LetterCommand.Begin(new(AddresseeKind.Committee, "CX15", "Assembly Local Government Committee"), "City of Davis"),
             .. LetterText.FieldsOf(LetterText.Blank).Select(field => new LetterCommand.Fill(1, field.Name, "Trees.")),
             new LetterCommand.Fill(1, LetterText.Signer, "Mayor"), new LetterCommand.Authorise(1, new(AuthorityKind.Council, Today)),
-            new LetterCommand.Finish(1), new LetterCommand.MarkSent(1, California.Day(TimeProvider.System.GetUtcNow())),
+            new LetterCommand.Finish(1), new LetterCommand.MarkSent(1, California.Day(TestClock.Now)),
         ];
         foreach (var command in commands)
             await Send(davis, CityLettersId.Of(new("davis"), Bill), command);

@@ -9,7 +9,7 @@ namespace CalCities.Collab.Bills;
 public sealed class MeasureCardTests : PagesOnAHub
 {
     private static readonly BillNumber Rule = new("20252026", 0, "RULE", 1);
-    private static readonly DateTimeOffset Due = California.At(California.Day(TimeProvider.System.GetUtcNow()).AddDays(30), new(17, 0));
+    private static readonly DateTimeOffset Due = California.At(California.Day(TestClock.Now).AddDays(30), new(17, 0));
     private static readonly MeasureFacts Facts = new("Air Resources Board", "2026-07", Due, "");
     private MemberId staff;
 

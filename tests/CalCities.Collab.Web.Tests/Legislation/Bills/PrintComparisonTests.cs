@@ -71,12 +71,12 @@ public sealed class PrintComparisonTests
                       select string.Join(' ', from word in Enumerable.Range(1, 25) select $"w{(section * paragraph * word % (section % 10 == 0 ? seed : 97))}"),
                ]),
         ]);
-        var since = TimeProvider.System.GetTimestamp();
+        var since = TestClock.Shared.GetTimestamp();
 
         var compared = PrintComparison.Of(Long(89), Long(83));
 
         Assert.Equal((402, 362), (compared.Sections.Length, compared.Count(PrintChange.Same)));
-        Assert.InRange(TimeProvider.System.GetElapsedTime(since), TimeSpan.Zero, Effort.Patience);
+        Assert.InRange(TestClock.Shared.GetElapsedTime(since), TimeSpan.Zero, Effort.Patience);
     }
 
     private static string Shown(ComparedWords words) => words.Change switch { PrintChange.Added => $"+{words.Text}+", PrintChange.Removed => $"-{words.Text}-", _ => words.Text };

@@ -36,7 +36,7 @@ public sealed class CouncilReportTests(OneHost one) : IClassFixture<OneHost>
             Numbered(1).Then(new(2025, 3, 31), "From committee: Do pass.").Then(new(2025, 5, 1), "In committee: Held under submission."),
             await Numbered(2).Amended(new(2025, 4, 1), Files),
             Numbered(3).Then(new(2025, 4, 30), "Vetoed by Governor.", "Vetoed"));
-        var (amended, today) = (Numbered(2).Number.Id, California.Day(TimeProvider.System.GetUtcNow()));
+        var (amended, today) = (Numbered(2).Number.Id, California.Day(TestClock.Now));
         await By(analyst, list,
             new BillListCommand.Edit([amended]) { Note = new("Ask Parks.\nSoon.", 0), Position = new(Position.Oppose) });
         await By(await Host.Join("staff", "Staff", null, Duty.Staff), PositionId.Of(amended),

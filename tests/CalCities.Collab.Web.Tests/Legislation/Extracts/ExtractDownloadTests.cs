@@ -33,7 +33,7 @@ public sealed class ExtractDownloadTests : IAsyncLifetime
 
         var host = WebApplication.CreateSlimBuilder();
         host.Logging.ClearProviders();
-        host.Services.AddSingleton(TimeProvider.System);
+        host.Services.AddSingleton(TestClock.Shared);
         host.AddExtracts();
         services = host.Services.BuildServiceProvider();
     }

@@ -26,7 +26,7 @@ public sealed class ExtractInboxTests
             File.SetLastWriteTimeUtc(Path.Combine(folder.FullName, name), new(2026, 1, written, 0, 0, 0, DateTimeKind.Utc));
         }
 
-        using var inbox = new ExtractInbox(hub.Services, Options.Create(new ExtractOptions { Folder = folder.FullName }), TimeProvider.System, NullLogger<ExtractInbox>.Instance);
+        using var inbox = new ExtractInbox(hub.Services, Options.Create(new ExtractOptions { Folder = folder.FullName }), TestClock.Shared, NullLogger<ExtractInbox>.Instance);
         await inbox.Look(cancel);
         await inbox.Look(cancel);
 
@@ -44,7 +44,7 @@ public sealed class ExtractInboxTests
         var copy = Path.Combine(folder.FullName, "copy.zip");
         await File.WriteAllBytesAsync(copy, whole[..1_000], cancel);
         await using var hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<IIncomingGrainCallFilter>(new Before(nameof(IImportGrain.End), _ => File.WriteAllBytes(copy, whole))));
-        using var inbox = new ExtractInbox(hub.Services, Options.Create(new ExtractOptions { Folder = folder.FullName }), TimeProvider.System, NullLogger<ExtractInbox>.Instance);
+        using var inbox = new ExtractInbox(hub.Services, Options.Create(new ExtractOptions { Folder = folder.FullName }), TestClock.Shared, NullLogger<ExtractInbox>.Instance);
 
         for (var look = 0; look < 4; look++)
             await inbox.Look(cancel);
@@ -61,7 +61,7 @@ public sealed class ExtractInboxTests
         var folder = Directory.CreateTempSubdirectory("collab-inbox-");
         File.Copy(extract.Zip(), Path.Combine(folder.FullName, "one.zip"));
         await using var hub = await TestHub.Start();
-        using var inbox = new ExtractInbox(hub.Services, Options.Create(new ExtractOptions { Folder = folder.FullName }), TimeProvider.System, NullLogger<ExtractInbox>.Instance);
+        using var inbox = new ExtractInbox(hub.Services, Options.Create(new ExtractOptions { Folder = folder.FullName }), TestClock.Shared, NullLogger<ExtractInbox>.Instance);
         await inbox.Look(cancel);
         var turns = hub.Grains.GetGrain<IImportGrain>(IImportGrain.Key);
         Assert.Null(await turns.Begin("other", "one.zip"));
@@ -81,7 +81,7 @@ public sealed class ExtractInboxTests
         var options = Options.Create(new ExtractOptions { Folder = Path.Combine(above.FullName, "extracts") });
         await File.WriteAllTextAsync(options.Value.Folder!, "A zip that was copied to the folder's name.");
         await using var hub = await TestHub.Start();
-        using var inbox = new ExtractInbox(hub.Services, options, TimeProvider.System, NullLogger<ExtractInbox>.Instance);
+        using var inbox = new ExtractInbox(hub.Services, options, TestClock.Shared, NullLogger<ExtractInbox>.Instance);
 
         await inbox.Look(CancellationToken.None);
         Assert.Single(above.GetFiles()).Delete();

@@ -35,9 +35,9 @@ public sealed class ExtractScheduleTests
         var folder = Directory.CreateTempSubdirectory("collab-schedule-");
         using var http = new HttpClient();
         using var schedule = new ExtractSchedule(hub.Grains, new ExtractDownload(http, clock), Options.Create(new ExtractOptions { Address = server.Urls.Single() + "/{day}.zip", At = "21:45", Folder = folder.FullName }), clock, NullLogger<ExtractSchedule>.Instance);
-        var today = California.Day(TimeProvider.System.GetUtcNow());
+        var today = California.Day(TestClock.Now);
 
-        clock.Later = California.At(today.AddDays(1), new TimeOnly(21, 40)) - TimeProvider.System.GetUtcNow();
+        clock.Later = California.At(today.AddDays(1), new TimeOnly(21, 40)) - TestClock.Now;
         Assert.Equal("PK of the day before", await File.ReadAllTextAsync((await schedule.Look(cancel))!, cancel));
         Assert.Null(await schedule.Look(cancel));
 
@@ -83,7 +83,7 @@ public sealed class ExtractScheduleTests
         await server.StartAsync(cancel);
         using var http = new HttpClient { Timeout = TimeSpan.FromMilliseconds(100) };
         var folder = Directory.CreateTempSubdirectory("collab-schedule-");
-        using var schedule = new ExtractSchedule(hub.Grains, new ExtractDownload(http, TimeProvider.System), Options.Create(new ExtractOptions { Address = server.Urls.Single() + "/day.zip", Folder = folder.FullName }), TimeProvider.System, NullLogger<ExtractSchedule>.Instance);
+        using var schedule = new ExtractSchedule(hub.Grains, new ExtractDownload(http, TestClock.Shared), Options.Create(new ExtractOptions { Address = server.Urls.Single() + "/day.zip", Folder = folder.FullName }), TestClock.Shared, NullLogger<ExtractSchedule>.Instance);
 
         await Assert.ThrowsAsync<TaskCanceledException>(() => schedule.Look(cancel));
 

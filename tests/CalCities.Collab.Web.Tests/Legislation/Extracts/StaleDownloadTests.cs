@@ -16,7 +16,7 @@ public sealed class StaleDownloadTests : IAsyncLifetime
 {
     private static readonly DateTimeOffset Published = California.At(new(2026, 3, 9), new(21, 25));
 
-    private readonly LaterClock clock = new() { Later = Published.AddMinutes(30) - TimeProvider.System.GetUtcNow() };
+    private readonly LaterClock clock = new() { Later = Published.AddMinutes(30) - TestClock.Now };
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("collab-stale-");
     private readonly HttpClient http = new();
     private TestHub hub = null!;

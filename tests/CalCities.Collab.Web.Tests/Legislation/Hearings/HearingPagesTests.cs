@@ -16,7 +16,7 @@ namespace CalCities.Collab.Hearings;
 public sealed class HearingPagesTests : PagesOnAHub
 {
     private static readonly BillId Bill = SomeBills.Number.Id;
-    private static readonly DateOnly Day = California.Day(TimeProvider.System.GetUtcNow());
+    private static readonly DateOnly Day = California.Day(TestClock.Now);
     private static readonly HearingId Today = HearingId.Of("CX15", Day), Later = HearingId.Of("CS75", Day.AddDays(21));
     private readonly LaterClock clock = new();
     private MemberId staff, davis, follower;
@@ -176,7 +176,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Do(hearing, Seen());
         Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(staff), PositionId.Of(Bill), new("take"), new PositionCommand.TakeUnderPolicy(new(Position.Support, "", ""), "p. 3")));
         await Hub.CaughtUp();
-        clock.Later = California.At(monday, new TimeOnly(8, 0)) - TimeProvider.System.GetUtcNow();
+        clock.Later = California.At(monday, new TimeOnly(8, 0)) - TestClock.Now;
         await SignIn(davis);
 
         await Shows(Render<HearingsThisWeek>(), ".week > li > .small:last-child", $"{due} ·");
@@ -212,7 +212,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(davis);
 
-        clock.Later = California.At(monday.AddDays(-5), new TimeOnly(8, 0)) - TimeProvider.System.GetUtcNow();
+        clock.Later = California.At(monday.AddDays(-5), new TimeOnly(8, 0)) - TestClock.Now;
         await Shows(Render<Letters.LettersDue>(), ".card.due b", "AB 9001 to Assembly CX22");
     }
 

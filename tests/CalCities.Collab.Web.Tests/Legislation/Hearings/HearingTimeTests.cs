@@ -9,7 +9,7 @@ namespace CalCities.Collab.Hearings;
 public sealed class HearingTimeTests : PagesOnAHub
 {
     private static readonly BillId Bill = SomeBills.Number.Id;
-    private static readonly HearingId Later = HearingId.Of("CS75", California.Day(TimeProvider.System.GetUtcNow()).AddDays(21));
+    private static readonly HearingId Later = HearingId.Of("CS75", California.Day(TestClock.Now).AddDays(21));
 
     protected override async Task Begin()
     {
@@ -35,7 +35,7 @@ public sealed class HearingTimeTests : PagesOnAHub
     [Fact]
     public async Task Staff_confirm_a_member_s_report_from_their_queue()
     {
-        var today = HearingId.Of("CS75", California.Day(TimeProvider.System.GetUtcNow()));
+        var today = HearingId.Of("CS75", California.Day(TestClock.Now));
         await Do(today, new HearingCommand.Observe("", [], [new(Bill, null, HearingStanding.Set, null)]));
         HearingCommand report = new HearingCommand.Report(Bill, new(MomentKind.ItemUp, null, null, ""));
         var mayor = await Hub.Join("mayor", "Mayor", "Davis", Duty.None);

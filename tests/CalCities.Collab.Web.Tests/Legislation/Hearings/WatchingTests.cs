@@ -14,7 +14,7 @@ namespace CalCities.Collab.Hearings;
 public sealed class WatchingTests(OneHost one) : IClassFixture<OneHost>
 {
     private static readonly BillId First = new("202520260AB1"), Second = new("202520260AB2"), Mine = SomeBills.Number.Id;
-    private static HearingId Today => HearingId.Of("CX15", California.Day(TimeProvider.System.GetUtcNow()));
+    private static HearingId Today => HearingId.Of("CX15", California.Day(TestClock.Now));
 
     [Fact]
     public async Task A_watcher_sees_what_is_up_and_how_far_their_bill_is_and_live_ends_with_the_last_result()
@@ -48,7 +48,7 @@ public sealed class WatchingTests(OneHost one) : IClassFixture<OneHost>
     }
 
     private async Task<bool> IsListedAsLive() =>
-        (await one.Host.Services.GetRequiredService<HearingQueries>().Of(Mine)).Rows.Single().IsLive(TimeProvider.System.GetUtcNow());
+        (await one.Host.Services.GetRequiredService<HearingQueries>().Of(Mine)).Rows.Single().IsLive(TestClock.Now);
 
     private Task Report(MemberId by, BillId bill, MomentKind kind) =>
         Do(by, Today, new HearingCommand.Report(bill, new(kind, null, null, "")));

@@ -61,15 +61,17 @@ public sealed class VotingRecordTests
         var (staff, votes) = (await host.Join("staff", "Staff", null, Duty.Staff), Rows("BILL_DETAIL_VOTE_TBL"));
         await host.Do(GroupId.Board, new GroupCommand.Found("Board of Directors", GroupKind.Board, "It decides."));
         var prints = Rows("BILL_VERSION_TBL").ToDictionary(row => row[1], row => (Id: row[0], Day: row[3][..10]), StringComparer.Ordinal);
+        var last = 0L;
         foreach (var bill in votes.Select(vote => vote[0]).Distinct(StringComparer.Ordinal))
         {
             var (words, day) = (new MotionWords(Supports(bill) ? Position.Support : Position.Oppose, "", ""), prints[bill].Day);
             PositionCommand enter =
                 new PositionCommand.EnterDecision(GroupId.Board, words, DateOnly.Parse(day, null), prints[bill].Id, "Test", false);
             var outcome = await host.Door.Execute(Caller.InProcess(staff), PositionId.Of(new(bill)), new("enter"), enter, cancel);
-            await host.CaughtUp(Assert.IsType<Outcome.Recorded>(outcome).Position);
+            last = Assert.IsType<Outcome.Recorded>(outcome).Position;
         }
 
+        await host.CaughtUp(last);
         var legislature = await host.Services.GetRequiredService<LiveTopics>().Legislature(cancel);
         var calls = await host.Services.GetRequiredService<RollCallQueries>().Of(Years, cancel);
         var records = await host.Services.GetRequiredService<VotingRecords>().Of(Years, legislature, cancel);

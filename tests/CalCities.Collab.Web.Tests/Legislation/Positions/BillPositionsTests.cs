@@ -55,7 +55,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         await page.InvokeAsync(() => page.Find("form[aria-label='Staff position on this bill']").Submit());
 
         await Shows(page, "p.empty", "The league has no position yet. These are recommendations until the Board decides.");
-        await Shows(page, "tbody th", $"Staff recommendation {California.Date(TimeProvider.System.GetUtcNow())}");
+        await Shows(page, "tbody th", $"Staff recommendation {California.Date(TestClock.Now)}");
         await Shows(page, "tbody .chip", "◆▲ Support if amended");
         await SignIn(davis);
         Assert.Empty(Head().FindAll(".in-force"));
@@ -150,7 +150,7 @@ public sealed class BillPositionsTests : PagesOnAHub
     {
         var meeting = new MeetingId("board-june");
         async Task Keep(MeetingCommand command) => Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(Caller.InProcess(president), meeting, new($"keep-{++sent}"), command, Xunit.TestContext.Current.CancellationToken));
-        await Keep(new MeetingCommand.Schedule(board, "June meeting", false, TimeProvider.System.GetUtcNow().AddDays(30), new Place("1400 K Street", "", "", "", false)));
+        await Keep(new MeetingCommand.Schedule(board, "June meeting", false, TestClock.Now.AddDays(30), new Place("1400 K Street", "", "", "", false)));
         await Resolve(eq, GroupPower.Recommends, Position.Support);
         await Hub.CaughtUp();
         await Keep(new MeetingCommand.PostAgenda());
@@ -280,7 +280,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         // What a later vote in the hub decides stays, whatever is entered of before.
         await Resolve(board, GroupPower.Decides, Position.Support);
         await Shows(Head(), ".chip, .warns", "▲ Support");
-        await Shows(page, "form[aria-label='A decision taken elsewhere'] p.small[role=status]:not(.done)", $"The decision of {California.Date(TimeProvider.System.GetUtcNow())} is newer and stays in effect. This one is kept on record.");
+        await Shows(page, "form[aria-label='A decision taken elsewhere'] p.small[role=status]:not(.done)", $"The decision of {California.Date(TestClock.Now)} is newer and stays in effect. This one is kept on record.");
 
         await page.InvokeAsync(() => page.Find("[id^=mistake-]").Change("It was another bill."));
         await page.InvokeAsync(() => page.Find("form[aria-label^='Take the entry back']").Submit());
@@ -291,7 +291,7 @@ public sealed class BillPositionsTests : PagesOnAHub
     [Fact]
     public async Task Every_word_of_a_body_stays_with_its_day_its_version_and_its_directions()
     {
-        var today = California.Date(TimeProvider.System.GetUtcNow());
+        var today = California.Date(TestClock.Now);
         await Resolve(board, GroupPower.Decides, Position.Watch, directions: "Ask the author for grants.");
         view = await Observe(Amended(SomeBills.Observed.Subject!));
         await Resolve(board, GroupPower.Decides, Position.Oppose, motion: 2);
@@ -314,7 +314,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         var page = Open();
         await page.WaitForElementAsync(".stale button", Patience);
         await page.InvokeAsync(() => page.Find(".stale button").Click());
-        await Shows(page, ".stale .small", $"Mayor, Ojai asked the body to decide again, {California.Date(TimeProvider.System.GetUtcNow())}.");
+        await Shows(page, ".stale .small", $"Mayor, Ojai asked the body to decide again, {California.Date(TestClock.Now)}.");
         await Hub.CaughtUp();
 
         var docket = Render<GroupDocket>(p => p.Add(c => c.Group, board));
@@ -356,7 +356,7 @@ public sealed class BillPositionsTests : PagesOnAHub
 
     private async Task Resolve(GroupId group, GroupPower power, Position position, ResolutionStanding standing = ResolutionStanding.Adopted, int motion = 1, string directions = "") =>
         Assert.IsType<Outcome.Recorded>(await Hub.ByRule("resolve-position-when-voted", PositionId.Of(Bill), $"resolve-{++sent}", new PositionCommand.Resolve(
-            new BodyMotion(group, group.Value, power, new MeetingId("june"), motion, 1, 1), new MotionWords(position, "", directions), standing, TimeProvider.System.GetUtcNow())));
+            new BodyMotion(group, group.Value, power, new MeetingId("june"), motion, 1, 1), new MotionWords(position, "", directions), standing, TestClock.Now)));
 
     private static Task Type(IRenderedComponent<BillPositions> page, string field, string value) => page.InvokeAsync(() => page.Find(field).Change(value));
 

@@ -95,19 +95,17 @@ public sealed partial class WaysInTests : IAsyncLifetime
         Assert.DoesNotContain(audit, entry => entry.Detail.Contains("stranger", StringComparison.Ordinal));
     }
 
-    [Theory]
-    [InlineData("")]
-    [InlineData("davis")]
-    [InlineData("a@b")]
-    [InlineData("a@b@davis.example")]
-    [InlineData("a b@davis.example")]
-    [InlineData("<a@davis.example>")]
-    [InlineData("a@davis.example\r\nBcc: b@davis.example")]
-    public async Task What_is_no_address_is_said_so(string typed)
+    [Fact]
+    public async Task What_is_no_address_is_said_so()
     {
+        string[] texts =
+            ["", "davis", "a@b", "a@b@davis.example", "a b@davis.example", "<a@davis.example>", "a@davis.example\r\nBcc: b@davis.example"];
         using var browser = await host.Browser(null);
-        using var asked = await browser.Submit("/signin", "/signin/mail", ("email", typed));
-        Assert.Equal("/signin?problem=NoAddress", asked.Headers.Location?.OriginalString);
+        foreach (var typed in texts)
+        {
+            using var asked = await browser.Submit("/signin", "/signin/mail", ("email", typed));
+            Assert.Equal((typed, "/signin?problem=NoAddress"), (typed, asked.Headers.Location?.OriginalString));
+        }
     }
 
     [Fact]
@@ -196,7 +194,7 @@ public sealed partial class WaysInTests : IAsyncLifetime
         Assert.Equal("/", typed.Headers.Location?.OriginalString);
         Assert.Contains("code from the clerk", await Page(browser, "/me"), StringComparison.Ordinal);
         var session = Assert.Single(await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions());
-        Assert.InRange(session.Until!.Value - DateTimeOffset.UtcNow, TimeSpan.FromHours(11.9), TimeSpan.FromHours(12));
+        Assert.InRange(session.Until!.Value - TestClock.Now, TimeSpan.FromHours(11.9), TimeSpan.FromHours(12));
         Assert.Contains(await host.Services.GetRequiredService<AuditQueries>().Before(null), entry => (entry.Actor, entry.Action, entry.Detail) == ("clerk", "code handed over", "m-clerk"));
 
         using var outsider = await host.Browser(new MemberId("m-clerk"));
@@ -213,7 +211,7 @@ public sealed partial class WaysInTests : IAsyncLifetime
         using var typed = await lent.Submit("/signin/code", "/signin/code", ("email", Email), ("code", issued.Code));
         using var own = await host.Browser(new MemberId("m-clerk"));
         (string, string)[] token = [("_handler", "TokenInput"), ("name", "Agenda screen"), ("scope", "write"),
-            ("ends", $"{California.Day(DateTimeOffset.UtcNow).AddDays(30):yyyy-MM-dd}")];
+            ("ends", $"{California.Day(TestClock.Now).AddDays(30):yyyy-MM-dd}")];
         var sentence = SignInRefusals.OnlyForNow.Sentence;
 
         using var passkey = await lent.Submit("/me", "/me/passkeys", ("challenge", ""), ("credential", ""));

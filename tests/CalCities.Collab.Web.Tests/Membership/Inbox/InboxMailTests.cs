@@ -40,7 +40,7 @@ public sealed class InboxMailTests : IAsyncLifetime
             || (await host.Grains.GetGrain<IMemberGrain>(davis.Value).Tell()).Fact is not MemberFact { Standing.Seats.IsEmpty: false })
             await host.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key).Reached();
         await host.Services.GetRequiredService<IAccountBook>().Keep([(arcata, "mayor@arcata.example")], Cancel);
-        await host.Services.GetRequiredService<AccountDirectory>().NoteSignedIn(arcata, DateTimeOffset.UtcNow);
+        await host.Services.GetRequiredService<AccountDirectory>().NoteSignedIn(arcata, TestClock.Now);
         await host.Grains.GetGrain<IInboxGrain>(arcata.Value).Choose(MailChoices.Usual with { QuietFrom = 0, QuietUntil = 0 });
         await Do(new ThreadCommand.Open(eq, null, "Rates", Readers.GroupOnly));
         await QueueDue();

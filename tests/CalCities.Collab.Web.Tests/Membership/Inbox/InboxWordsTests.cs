@@ -17,7 +17,7 @@ public sealed class InboxWordsTests : BunitContext
     [Fact]
     public void Each_change_of_a_bill_stays_readable_on_the_page()
     {
-        Services.AddSingleton(TimeProvider.System);
+        Services.AddSingleton(TestClock.Shared);
         var item = Render<InboxItem>(parameters => parameters.Add(p => p.Entry, Changes).Add(p => p.OnRead, _ => { }));
 
         Assert.Equal("New: AB 831: 2 updates", item.Find("b").TextContent);

@@ -87,7 +87,7 @@ public sealed class SignOnLinkTests(SignOnTests.Both shared) : IClassFixture<Sig
     [Fact]
     public async Task A_session_from_a_clerks_code_links_nothing_even_if_it_finds_the_way_there()
     {
-        var (clerk, now) = (await Member("clerk"), TimeProvider.System.GetUtcNow());
+        var (clerk, now) = (await Member("clerk"), TestClock.Now);
         await using var scope = host.Services.CreateAsyncScope();
         var links = scope.ServiceProvider.GetRequiredService<SignOnLinks>();
         var session = new Session("pass", "A phone", "code from the clerk", now, now) { Until = now.AddHours(12) };

@@ -91,7 +91,7 @@ public sealed class SignOnProvider : IAsyncDisposable
 
     private string Token(string nonce)
     {
-        var now = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
+        var now = TestClock.Machine.GetUtcNow().ToUnixTimeSeconds();
         var claims = new Dictionary<string, object>(Says, StringComparer.Ordinal)
         {
             ["iss"] = Address,

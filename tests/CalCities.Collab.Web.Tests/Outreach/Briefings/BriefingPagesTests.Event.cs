@@ -184,7 +184,7 @@ public sealed partial class BriefingPagesTests
     /// <summary>A briefing that began within the last two minutes, and offers CPE.</summary>
     private Task Begin()
     {
-        var starts = DateTimeOffset.FromUnixTimeSeconds((TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() / 60 * 60) - 60);
+        var starts = DateTimeOffset.FromUnixTimeSeconds((TestClock.Now.ToUnixTimeSeconds() / 60 * 60) - 60);
         var plan = SomeBriefings.At(starts, places: 5) with { Credits = [new(CreditKind.Cpe, "1 credit", 50, 3)] };
         return league.ByStaff(id, new BriefingCommand.Announce(plan, 0));
     }

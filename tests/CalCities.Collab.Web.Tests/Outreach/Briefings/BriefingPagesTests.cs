@@ -14,7 +14,7 @@ namespace CalCities.Collab.Briefings;
 /// <summary>Guests and members with nothing but their email, at a briefing with one place.</summary>
 public sealed partial class BriefingPagesTests(BriefingPagesTests.MailingLeague league) : IClassFixture<BriefingPagesTests.MailingLeague>
 {
-    private static readonly int Year = TimeProvider.System.GetUtcNow().Year + 2;
+    private static readonly int Year = TestClock.Now.Year + 2;
 
     private readonly BriefingId id = new($"{Guid.NewGuid():N}");
 

@@ -19,7 +19,7 @@ public sealed class PartnerListTests(SmallLeague league) : IClassFixture<SmallLe
     private readonly BriefingId id = new($"{Guid.NewGuid():N}");
 
     public async ValueTask InitializeAsync() =>
-        await league.ByStaff(id, new BriefingCommand.Announce(SomeBriefings.At(TimeProvider.System.GetUtcNow().AddDays(30), places: 3), 0));
+        await league.ByStaff(id, new BriefingCommand.Announce(SomeBriefings.At(TestClock.Now.AddDays(30), places: 3), 0));
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 

@@ -31,7 +31,7 @@ public abstract partial class FrontDoorContract
     [Fact]
     public async Task The_newest_story_leads_unless_staff_chose_one_whose_last_day_has_not_passed()
     {
-        var today = California.Day(DateTimeOffset.UtcNow);
+        var today = California.Day(TestClock.Now);
         var older = await Publish(ArticleKind.News, "Older");
         var newer = await Publish(ArticleKind.News, "Newer");
         Assert.Equal(["Newer", "Older"], await Headlines());

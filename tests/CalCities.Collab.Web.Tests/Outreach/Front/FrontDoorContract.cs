@@ -97,7 +97,7 @@ public abstract partial class FrontDoorContract(SmallLeague league)
     {
         var (position, support) = (PositionId.Of(SomeBills.Number.Id), new MotionWords(Position.Support, "", ""));
         await league.ByStaff(position, new PositionCommand.Recommend(support, "For members alone."));
-        await league.Host.Do(HearingId.Of("CX15", California.Day(DateTimeOffset.UtcNow).AddDays(2)),
+        await league.Host.Do(HearingId.Of("CX15", California.Day(TestClock.Now).AddDays(2)),
             new HearingCommand.Observe("Local Government", null, [new(SomeBills.Number.Id, null, HearingStanding.Set, null)]));
         var form = await Staff.Press(await Staff.Read("/admin/front/write?kind=Priority"), "Publish",
             ("title", "Trees"), ("summary", "Shade."), ("year", 2027), ("rank", 1), ("bills", "A.B. 9001 (Ramos) and ab9001."));
@@ -166,7 +166,7 @@ public abstract partial class FrontDoorContract(SmallLeague league)
         var joined = await joiner.Press(await joiner.Read("/league/latino"), "Join");
         Assert.Equal(["You have joined. Its agendas will come to your inbox."], joined.Says(".notice"));
         await league.ByStaff(new MeetingId("next"), new MeetingCommand.Schedule(
-            SmallLeague.Latino, "Secret title", false, DateTimeOffset.UtcNow.AddDays(9), new("Secret room", "", "", "", true)));
+            SmallLeague.Latino, "Secret title", false, TestClock.Now.AddDays(9), new("Secret room", "", "", "", true)));
 
         var page = await Anyone.Read("/league/latino");
         Assert.Equal(["The agenda isn’t posted yet.", "President Leader, Davis"], page.Says("aside .whom .muted, #leaders + p"));

@@ -28,7 +28,7 @@ public sealed class PublicGroupsTests(SmallLeague league) : IClassFixture<SmallL
     public async Task A_group_of_cities_is_counted_in_cities_and_listed_with_its_next_meeting_and_its_page_has_them_on_a_map()
     {
         var coast = await Create("coast", "Coast", GroupKind.Exchange, new([new("davis")], []));
-        var starts = new DateTimeOffset(DateTime.UtcNow.Year + 1, 1, 20, 18, 0, 0, TimeSpan.Zero);
+        var starts = new DateTimeOffset(TestClock.Now.Year + 1, 1, 20, 18, 0, 0, TimeSpan.Zero);
         await league.ByStaff(new MeetingId("call"),
             new MeetingCommand.Schedule(coast, "Call", false, starts, new("Hall", "", "", "", true)));
 

@@ -76,7 +76,7 @@ public sealed class TitlesTests(SmallLeague league) : IClassFixture<SmallLeague>
     [Fact]
     public async Task A_briefing_can_have_the_day_and_title_of_another_even_of_a_canceled_one()
     {
-        var day = $"{DateTime.UtcNow.AddYears(1):yyyy-MM-dd}";
+        var day = $"{TestClock.Now.AddYears(1):yyyy-MM-dd}";
         List<string> addresses = [await Plan("10:00"), await Plan("14:00")];
         await league.ByStaff(new BriefingId($"{day}-water"), new BriefingCommand.CallOff("The speaker is ill."));
         addresses.Add(await Plan("16:00"));

@@ -42,8 +42,7 @@ public sealed class WholeHost : IAsyncDisposable
             $"--ConnectionStrings:Hub=Data Source={Path.Combine(folder, "collab.db")}",
             "--applicationName=CalCities.Collab.Web", "--Logging:Console:LogLevel:Default=None", "--Logging:Console:LogLevel:Microsoft=None", "--Logging:Console:LogLevel:Orleans=None", "--Limits:WritingPerMinute=1000000", "--Limits:OrdinaryPerMinute=1000000", .. settings,
         ], SharedByHosts.GiveTo + (Action<IServiceCollection>)WaitForWholePages + exchange);
-        await app.StartAsync(Xunit.TestContext.Current.CancellationToken);
-        SharedByHosts.TakeFrom(app.Services);
+        await SharedByHosts.Start(app, Xunit.TestContext.Current.CancellationToken);
         return new WholeHost(app, folder);
     }
 
@@ -97,7 +96,7 @@ public sealed class WholeHost : IAsyncDisposable
         var pass = await Grains.GetGrain<IAccessGrain>(who.Value).Begin("A browser on a device", "test");
         var format = Services.GetRequiredService<IOptionsMonitor<CookieAuthenticationOptions>>().Get(CookieAuthenticationDefaults.AuthenticationScheme).TicketDataFormat;
         var ticket = new AuthenticationTicket(SignedIn.Principal(new Caller(who, pass), who.Value),
-            new AuthenticationProperties { IssuedUtc = DateTimeOffset.UtcNow, ExpiresUtc = DateTimeOffset.UtcNow.AddHours(1) }, CookieAuthenticationDefaults.AuthenticationScheme);
+            new AuthenticationProperties { IssuedUtc = TestClock.Now, ExpiresUtc = TestClock.Now.AddHours(1) }, CookieAuthenticationDefaults.AuthenticationScheme);
         var cookies = new CookieContainer();
         cookies.Add(new Cookie("collab", format.Protect(ticket), "/", "127.0.0.1"));
         return cookies;

@@ -32,5 +32,5 @@ public sealed class FolderCheckTests : IDisposable
     }
 
     private static async Task<Finding> Disk(IConfigurationRoot settings) =>
-        (await new SetupCheck(settings, TimeProvider.System).Run(CancellationToken.None)).Single(finding => finding.Part == "Disk");
+        (await new SetupCheck(settings, TestClock.Machine).Run(CancellationToken.None)).Single(finding => finding.Part == "Disk");
 }

@@ -74,7 +74,7 @@ public sealed class PackagedServiceTests : IDisposable
         var settings = new ConfigurationBuilder().AddInMemoryCollection(await Variables())
             .AddCommandLine([$"ConnectionStrings:Hub=Data Source={open.FullName}/collab.db", "Mail:From=hub@league.example"])
             .AddCommandLine([$"{setting}={value}"]).Build();
-        var found = await new SetupCheck(settings, TimeProvider.System).Run(CancellationToken.None);
+        var found = await new SetupCheck(settings, TestClock.Machine).Run(CancellationToken.None);
         return found.Where(finding => finding.Verdict == Verdict.Problem);
     }
 }

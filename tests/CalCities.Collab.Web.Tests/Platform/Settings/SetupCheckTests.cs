@@ -52,7 +52,7 @@ public sealed class SetupCheckTests
             "Mail:Host=127.0.0.1", $"Mail:Port={nobody}", "Mail:From=hub@league.example",
         ]).Build();
 
-        var found = await new SetupCheck(settings, TimeProvider.System).Run(CancellationToken.None);
+        var found = await new SetupCheck(settings, TestClock.Machine).Run(CancellationToken.None);
 
         var problems = found.Where(finding => finding.Verdict == Verdict.Problem).Select(finding => finding.Lines[0]).ToList();
         Assert.Collection(problems,

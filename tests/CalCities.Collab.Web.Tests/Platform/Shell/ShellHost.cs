@@ -58,6 +58,7 @@ public sealed class ShellHost : IAsyncDisposable
         builder.Services.AddSingleton<InboxReader>();
         builder.AddPages();
         builder.Services.AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(Pages).Assembly, typeof(ShellHost).Assembly));
+        SharedByHosts.GiveTo(builder.Services);
         var built = builder.Build();
         built.MapPages();
         built.MapSignIn();
@@ -65,7 +66,7 @@ public sealed class ShellHost : IAsyncDisposable
         built.MapAccounts();
         built.MapGet("/fails", string () => throw new InvalidOperationException("As a page that fails."));
         built.MapGet("/hubs/live/of-tests", () => "reached");
-        await built.StartAsync(Xunit.TestContext.Current.CancellationToken);
+        await SharedByHosts.Start(built, Xunit.TestContext.Current.CancellationToken);
         return new ShellHost(built, folder);
     }
 

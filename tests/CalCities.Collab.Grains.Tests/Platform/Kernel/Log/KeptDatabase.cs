@@ -20,7 +20,7 @@ internal sealed class KeptDatabase : IAsyncDisposable
 
     public HubDatabaseSetting Setting { get; }
 
-    public DatabaseMaintenance Keeper => new(Setting, TimeProvider.System);
+    public DatabaseMaintenance Keeper => new(Setting, TestClock.Shared);
 
     /// <summary>"SQLite" or "PostgreSQL", with the hub's tables.</summary>
     public static Task<KeptDatabase> New(string kind) => Make(kind, isBare: false);

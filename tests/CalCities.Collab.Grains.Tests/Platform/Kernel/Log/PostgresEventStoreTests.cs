@@ -89,10 +89,10 @@ public sealed class PostgresEventStoreTests : EventStoreContract
         await host.Head(Ending);
 
         line.FallSilent();
-        var since = TimeProvider.System.GetTimestamp();
+        var since = TestClock.Shared.GetTimestamp();
         await Assert.ThrowsAnyAsync<NpgsqlException>(() => host.Append([new(Thread, 0, [Event("a")])], Ending));
 
-        Assert.InRange(TimeProvider.System.GetElapsedTime(since).TotalSeconds, 4, 20);
+        Assert.InRange(TestClock.Shared.GetElapsedTime(since).TotalSeconds, 4, 20);
         Assert.Equal(0, await Store.Head(Ending));
     }
 

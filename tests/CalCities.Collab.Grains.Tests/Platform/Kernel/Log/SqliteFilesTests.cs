@@ -25,7 +25,7 @@ public sealed class SqliteFilesTests : IDisposable
 
     private string Elsewhere => Path.Combine(folder, "elsewhere");
 
-    private DatabaseMaintenance Keeper => new(HubDatabaseSetting.Parse($"Data Source={LogFile}"), TimeProvider.System);
+    private DatabaseMaintenance Keeper => new(HubDatabaseSetting.Parse($"Data Source={LogFile}"), TestClock.Shared);
 
     public SqliteFilesTests()
     {

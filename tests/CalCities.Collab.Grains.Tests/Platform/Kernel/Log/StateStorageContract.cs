@@ -156,6 +156,7 @@ public abstract class StateStorageContract : IAsyncLifetime
                 cluster(silo, database);
             silo.AddStateStorage(database);
         });
+        SharedByHosts.GiveTo(builder.Services);
         return builder.Build();
     }
 

@@ -17,7 +17,7 @@ internal static class Advocacy
     private const string Question = "What your city asks, and why", Sent = "Keep it local.", Draft = "Between us in Davis";
 
     private static readonly BillId Bill = SomeBills.Number.Id;
-    private static readonly HearingId Hearing = HearingId.Of("CX15", California.Day(DateTimeOffset.UtcNow).AddDays(2));
+    private static readonly HearingId Hearing = HearingId.Of("CX15", California.Day(TestClock.Now).AddDays(2));
 
     /// <summary>Davis has sent a letter and drafts another; Woodland only drafts. Staff ask "member" and "chair", who answers.</summary>
     public static async Task Arrange(WholeHost host)
@@ -30,7 +30,7 @@ internal static class Advocacy
             new LetterCommand.Begin(new(AddresseeKind.Floor, "AFLOOR", "Assembly"), "City of Davis"),
             new LetterCommand.Fill(1, Question, Sent), new LetterCommand.Fill(1, LetterText.Signer, "Mayor"),
             new LetterCommand.Authorise(1, new(AuthorityKind.Council, new(2025, 3, 4))), new LetterCommand.Finish(1),
-            new LetterCommand.MarkSent(1, California.Day(DateTimeOffset.UtcNow)),
+            new LetterCommand.MarkSent(1, California.Day(TestClock.Now)),
             new LetterCommand.Begin(new(AddresseeKind.Floor, "SFLOOR", "Senate"), "City of Davis"),
             new LetterCommand.Fill(2, Question, Draft),
         ];
@@ -45,7 +45,7 @@ internal static class Advocacy
         await Do("caucus-president", ReferralId.Of(Bill),
             new ReferralCommand.SendView(caucus, ViewStance.Against, Sent, "20250AB900199INT", null, 0, false));
         AskedMember[] asked = [new(new("member"), ""), new(new("chair"), "")];
-        var due = DateTimeOffset.UtcNow.AddDays(3);
+        var due = TestClock.Now.AddDays(3);
         await Do("staff", AlertId.Of(Bill), new AlertCommand.Call("Call your senator", due, ["Davis"], [.. asked]));
         await host.CaughtUp(await Do("chair", AlertId.Of(Bill), new AlertCommand.Answer(1, AlertAnswer.Cannot)));
 

@@ -47,7 +47,7 @@ public sealed class ApiHub : IAsyncLifetime
         var tokens = await grain.Tokens();
         if (tokens.Length == ITokenGrain.MaxTokens)
             await grain.End(tokens[^1].Id);
-        return Assert.IsType<string>((await grain.Make("A test", mayWrite, DateTimeOffset.UtcNow.AddDays(1))).Secret);
+        return Assert.IsType<string>((await grain.Make("A test", mayWrite, TestClock.Now.AddDays(1))).Secret);
     }
 
     public HttpClient Asker(string? bearer)

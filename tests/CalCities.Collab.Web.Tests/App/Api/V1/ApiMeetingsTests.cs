@@ -35,7 +35,7 @@ public sealed class ApiMeetingsTests : IAsyncLifetime
         follower = await host.Join("follower", "Reader", null, Duty.Follower);
         await host.Do(Eq, new GroupCommand.SetRules(BodyRules.OfTheLeague with { Quorum = QuorumRule.Fixed(2), Tally = TallyPolicy.AfterClose }));
         await CaughtUp();
-        await Do(chair, new MeetingCommand.Schedule(Eq, "June", false, DateTimeOffset.UtcNow.AddDays(7), new Meetings.Place("City hall", "", "", "", true)));
+        await Do(chair, new MeetingCommand.Schedule(Eq, "June", false, TestClock.Now.AddDays(7), new Meetings.Place("City hall", "", "", "", true)));
         await Do(chair, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "The air", null, new MotionWords(null, "", "Write to the author"), [])));
     }
 
@@ -162,7 +162,7 @@ public sealed class ApiMeetingsTests : IAsyncLifetime
         return program;
     }
 
-    private async Task<string> TokenOf(MemberId owner, bool mayWrite) => (await host.Grains.GetGrain<ITokenGrain>(owner.Value).Make("A test", mayWrite, DateTimeOffset.UtcNow.AddDays(1))).Secret!;
+    private async Task<string> TokenOf(MemberId owner, bool mayWrite) => (await host.Grains.GetGrain<ITokenGrain>(owner.Value).Make("A test", mayWrite, TestClock.Now.AddDays(1))).Secret!;
 
     private async Task Do(MemberId by, MeetingCommand command) => Assert.IsType<Outcome.Recorded>(
         await host.Door.Execute(Caller.InProcess(by), June, new CommandId($"act-{++sent}"), command, Cancel));

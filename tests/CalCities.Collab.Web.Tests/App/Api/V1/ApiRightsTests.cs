@@ -60,7 +60,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
         await host.Do(new CityId("davis"), new CityCommand.Register("Davis", "Yolo", new GroupId("sacramento-valley")));
         await CaughtUp();
         Assert.IsType<Outcome.Recorded>(await host.Door.Execute(Caller.InProcess(new("chair")), new MeetingId("june"), new CommandId("schedule"),
-            new MeetingCommand.Schedule(Eq, "June", false, DateTimeOffset.UtcNow.AddDays(7), new Meetings.Place("City hall", "", "", "", true)), Cancel));
+            new MeetingCommand.Schedule(Eq, "June", false, TestClock.Now.AddDays(7), new Meetings.Place("City hall", "", "", "", true)), Cancel));
         await Open("private", Readers.GroupOnly);
         await Say("chair", "private", new ThreadCommand.Post(new("p2"), null, null, Stance.None, Hidden, []));
         await Say("chair", "private", new ThreadCommand.Hide(new("p2"), "Rude"));
@@ -210,7 +210,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
     {
         var program = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false }) { BaseAddress = host.Address };
         if (slug != "anonymous")
-            program.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", (await host.Grains.GetGrain<ITokenGrain>(slug).Make("A test", mayWrite, DateTimeOffset.UtcNow.AddDays(1))).Secret);
+            program.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", (await host.Grains.GetGrain<ITokenGrain>(slug).Make("A test", mayWrite, TestClock.Now.AddDays(1))).Secret);
         return program;
     }
 
