@@ -20,7 +20,7 @@ public sealed record VotesNeeded(int Ayes, string Rule)
         new((members / 2) + 1, FormattableString.Invariant($"a majority of its {members} members"));
 
     /// <param name="required">The latest print's "vote required"; null where the Legislature hasn't said.</param>
-    /// <param name="needsTwoThirds">An urgency bill or a constitutional amendment (Cal. Const. art. IV,  8; art. XVIII,  1).</param>
+    /// <param name="needsTwoThirds">An urgency bill or a constitutional amendment (Cal. Const. art. IV, § 8; art. XVIII, § 1).</param>
     public static VotesNeeded OnFloor(Chamber chamber, string? required, bool needsTwoThirds)
     {
         var (seats, said) = (District.SeatsIn(chamber), SearchText.Of(required));

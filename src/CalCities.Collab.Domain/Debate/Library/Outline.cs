@@ -109,8 +109,8 @@ public static partial class Outline
     [GeneratedRegex(@"\A[-*•·\uF0B7]\s+", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Bullet();
 
-    /// <summary>"(a)", "iv.", "2)", "4.1 Dues", "Section 3", " 3".</summary>
-    [GeneratedRegex(@"\A(\(?([A-Za-z]|[ivxIVX]{2,5}|[0-9]{1,3})(\)|\.\s)|[0-9]+(\.[0-9]+)+\.?\s+[A-Z]|(Section|SECTION|Sec\.|) ?[0-9])",
+    /// <summary>"(a)", "iv.", "2)", "4.1 Dues", "Section 3", "§ 3".</summary>
+    [GeneratedRegex(@"\A(\(?([A-Za-z]|[ivxIVX]{2,5}|[0-9]{1,3})(\)|\.\s)|[0-9]+(\.[0-9]+)+\.?\s+[A-Z]|(Section|SECTION|Sec\.|§) ?[0-9])",
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Clause();
 

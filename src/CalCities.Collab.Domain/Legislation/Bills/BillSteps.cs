@@ -139,7 +139,7 @@ public static partial class BillSteps
                 marks[Stage.Governor] = (action.Date, null, "Signed");
             else if (action.Status is "Chaptered")
             {
-                // Chaptered without a signature: it became law by itself after twelve or thirty days (California Constitution, Art. IV, 10).
+                // Chaptered without a signature: it became law by itself after twelve or thirty days (California Constitution, Art. IV, §10).
                 if (marks.GetValueOrDefault(Stage.Governor).Note is not "Signed")
                     marks[Stage.Governor] = (action.Date, null, "Became law");
                 at = Stage.Finished;

@@ -3,7 +3,7 @@ using System.Collections.Frozen;
 namespace CalCities.Collab.Bills;
 
 /// <summary>
-/// Until when the Governor may sign or veto (California Constitution, Art. IV, 10(b)): twelve days after a bill was presented; at the end of a year's session thirty
+/// Until when the Governor may sign or veto (California Constitution, Art. IV, §10(b)): twelve days after a bill was presented; at the end of a year's session thirty
 /// days after the recess began, in the second year until September 30. IsCertain is false where the day of the recess isn't known yet: then the thirty days may hold.
 /// </summary>
 public sealed record GovernorsClock(DateOnly Presented, DateOnly By, bool IsCertain)

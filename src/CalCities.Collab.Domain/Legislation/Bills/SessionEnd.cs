@@ -19,7 +19,7 @@ public sealed record SessionEnd(DateOnly On, string LastStep, DateOnly? LastStep
 {
     public const string Label = "Session ended";
 
-    /// <summary>November 30 of the session's even year (California Constitution, Art. IV, 3(a)).</summary>
+    /// <summary>November 30 of the session's even year (California Constitution, Art. IV, §3(a)).</summary>
     public static DateOnly LastDay(BillNumber bill) => new(Math.Min(FirstYear(bill) + 1, DateOnly.MaxValue.Year), 11, 30);
 
     /// <summary>The odd year of the session that is under way on a day. A session begins in the December before that year.</summary>

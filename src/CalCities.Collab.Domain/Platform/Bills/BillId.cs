@@ -24,7 +24,7 @@ public sealed partial record BillNumber(string Years, int Session, string Measur
 {
     public BillId Id => new(string.Create(CultureInfo.InvariantCulture, $"{Years}{Session}{Measure}{Number}"));
 
-    /// <summary>A resolution is adopted by the houses and never goes to the Governor; only AB and SB do (California Constitution, Art. IV, 10).</summary>
+    /// <summary>A resolution is adopted by the houses and never goes to the Governor; only AB and SB do (California Constitution, Art. IV, §10).</summary>
     public bool IsResolution => Measure is not ("AB" or "SB");
 
     /// <summary>A house's own resolution (HR, SR) never leaves it.</summary>

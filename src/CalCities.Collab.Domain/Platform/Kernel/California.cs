@@ -62,7 +62,7 @@ public static class California
     }
 
     /// <summary>
-    /// Whether state offices are closed for a holiday (Government Code 19853). One that falls on a Sunday is kept on Monday, Veterans Day of a Saturday on Friday (6701).
+    /// Whether state offices are closed for a holiday (Government Code §19853). One that falls on a Sunday is kept on Monday, Veterans Day of a Saturday on Friday (§6701).
     /// </summary>
     public static bool IsHoliday(DateOnly day) =>
         IsDated(day) || (day.DayOfWeek == DayOfWeek.Monday && IsDated(day.AddDays(-1))) || day is { Month: 11, Day: 10, DayOfWeek: DayOfWeek.Friday }

@@ -11,7 +11,7 @@ internal sealed class PaperFonts
     public static readonly ImmutableArray<string> SystemFolders = ["/usr/share/fonts/opentype/noto", "/usr/share/fonts/truetype/noto"];
 
     /// <summary>Letters that a paper of this league can't do without.</summary>
-    private const string Needed = "La Cañada Flintridge “Yes” – ½ ";
+    private const string Needed = "La Cañada Flintridge “Yes” – ½ §";
 
     private static readonly (string Plain, string Bold)[] Files =
         [("DejaVuSans.ttf", "DejaVuSans-Bold.ttf"), ("LiberationSans-Regular.ttf", "LiberationSans-Bold.ttf")];
