@@ -22,7 +22,8 @@ public sealed class RetractedNewsTests
             Rescinded = [Step(rescinded, 10)],
         };
 
-        var retracted = BillDecider.Decide(known, new BillCommand.Observe(seen) { Hearings = [Hearing] }, new(By.TheHub, By.Start, []))
+        var import = new Actor.Program(BillView.ImportProgram);
+        var retracted = BillDecider.Decide(known, new BillCommand.Observe(seen) { Hearings = [Hearing] }, new(import, By.Start, []))
             .Events[0];
 
         Assert.Equal(rescinded, Assert.Single(Assert.IsType<BillEvent.NewsRetracted>(retracted).Retracted).Words);
