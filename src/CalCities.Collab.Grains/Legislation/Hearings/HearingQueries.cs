@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Data.Common;
 using System.Globalization;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using Dapper;
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Log;
 using Dapper;

@@ -10,9 +10,8 @@ internal abstract class SearchSource
 {
     public static ImmutableArray<SearchSource> All { get; } =
     [
-        .. from type in typeof(SearchSource).Assembly.GetTypes()
+        .. from type in typeof(SearchSource).Assembly.GetTypes().OrderBy(type => type.Namespace, StringComparer.Ordinal)
            where !type.IsAbstract && type.IsAssignableTo(typeof(SearchSource))
-           orderby type.FullName
            select (SearchSource)Activator.CreateInstance(type)!,
     ];
 

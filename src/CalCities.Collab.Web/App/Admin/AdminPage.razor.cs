@@ -7,7 +7,6 @@ using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Records;
 using CalCities.Collab.Security;
-using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.Diagnostics.HealthChecks;

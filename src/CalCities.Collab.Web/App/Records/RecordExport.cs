@@ -6,7 +6,6 @@ using System.Text.Json;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Meetings;
-using CalCities.Collab.Shell;
 using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Records;

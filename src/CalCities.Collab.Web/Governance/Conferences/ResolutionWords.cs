@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using CalCities.Collab.Design;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Meetings;
 using static System.FormattableString;
 
 namespace CalCities.Collab.Conferences;

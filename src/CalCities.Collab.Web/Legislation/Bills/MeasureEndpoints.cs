@@ -2,7 +2,6 @@ using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
-using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Bills;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Briefings;
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using CalCities.Collab.Backups;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Shell;
 using static System.FormattableString;
 
 namespace CalCities.Collab.Ledger;

@@ -1,6 +1,5 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Papers;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Ledger;
 

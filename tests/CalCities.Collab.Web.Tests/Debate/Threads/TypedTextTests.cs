@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using CalCities.Collab.Letters;
 using CalCities.Collab.Papers;
 
 namespace CalCities.Collab.Threads;

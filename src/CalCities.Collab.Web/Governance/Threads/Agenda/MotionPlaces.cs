@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using CalCities.Collab.Dockets;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Threads;
 
