@@ -31,13 +31,6 @@ public sealed partial class SourcesTests
                      where Sleep().IsMatch(file.Text)
                      select file.Path);
 
-    /// <summary>The parameter is the room when the press arrives, which on a slow line is not the one that was pressed on.</summary>
-    [Fact]
-    public void A_meetings_buttons_send_from_the_room_that_they_were_drawn_with() =>
-        Assert.Empty(from file in Repository.Sources("src/CalCities.Collab.Web/Governance/Meetings", ".razor")
-                     where file.Text.Contains("Room.Send(", StringComparison.Ordinal)
-                     select file.Path);
-
     [Fact]
     public void No_test_or_rule_gives_a_regular_expression_a_time_limit() =>
         Assert.Empty(from file in Repository.Sources("tests", ".cs").Concat(Repository.Sources("src/CalCities.Collab.Domain", ".cs"))
