@@ -28,7 +28,7 @@ public class TestClock : TimeProvider
     public static DateTimeOffset Now => Shared.GetUtcNow();
 
     /// <summary>The environment that gives this clock to the program in a process of its own.</summary>
-    public static Dictionary<string, string> Variables => new(StringComparer.Ordinal)
+    public static IReadOnlyDictionary<string, string> Variables => new Dictionary<string, string>(StringComparer.Ordinal)
     {
         ["DOTNET_STARTUP_HOOKS"] = typeof(TestClock).Assembly.Location,
         [StartupVariable] = AssemblyName,
