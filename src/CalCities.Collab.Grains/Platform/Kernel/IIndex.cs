@@ -10,10 +10,10 @@ namespace CalCities.Collab.Kernel;
 /// </summary>
 internal interface IIndex
 {
-    /// <summary>The hub's own indexes, by name, so that their order doesn't depend on folders.</summary>
+    /// <summary>The hub's own indexes, in an order that doesn't depend on folders.</summary>
     static IEnumerable<Type> OfTheHub => typeof(IIndex).Assembly.GetTypes()
         .Where(type => type is { IsClass: true, IsAbstract: false } && type.IsAssignableTo(typeof(IIndex)))
-        .OrderBy(type => type.FullName, StringComparer.Ordinal);
+        .OrderByDescending(type => type.FullName, StringComparer.Ordinal);
 
     /// <summary>Creates the hub's indexes outside a host.</summary>
     static IReadOnlyList<IIndex> CreateAll(IEventStore store, IHubDatabase database)

@@ -39,7 +39,7 @@ internal static class Rules
     /// <summary>Finds the types that implement a generic interface, and wraps each in a generic class.</summary>
     public static ImmutableArray<TWrapper> In<TWrapper>(Assembly assembly, Type ruleInterface, Type wrapper) =>
     [
-        .. from type in assembly.GetTypes().OrderBy(type => type.Namespace, StringComparer.Ordinal)
+        .. from type in assembly.GetTypes()
            from implemented in type.GetInterfaces()
            where implemented.IsGenericType && implemented.GetGenericTypeDefinition() == ruleInterface
            select (TWrapper)Activator.CreateInstance(wrapper.MakeGenericType([type, .. implemented.GetGenericArguments()]))!,

@@ -10,7 +10,7 @@ internal abstract class SearchSource
 {
     public static ImmutableArray<SearchSource> All { get; } =
     [
-        .. from type in typeof(SearchSource).Assembly.GetTypes().OrderBy(type => type.Namespace, StringComparer.Ordinal)
+        .. from type in typeof(SearchSource).Assembly.GetTypes()
            where !type.IsAbstract && type.IsAssignableTo(typeof(SearchSource))
            select (SearchSource)Activator.CreateInstance(type)!,
     ];
