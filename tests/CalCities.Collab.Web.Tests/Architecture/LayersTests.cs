@@ -147,7 +147,8 @@ public sealed class LayersTests
                                                                       || type.Namespace is "CalCities.Collab.Notices"
                                                                       || type == typeof(BillSpelling) || type == typeof(SpelledBill)
                                                                       || type == typeof(Threads.PostWords) || type == typeof(RollCall)
-                                                                      || type == typeof(ElectedOfficer) || type == typeof(Legislators.Legislature)
+                                                                      || type == typeof(ElectedOfficer)
+                                                                      || type == typeof(Legislators.Legislature)
                                                                   select type);
 
     /// <summary>Events, with all that is reached through their properties.</summary>
