@@ -67,8 +67,8 @@ public sealed class DemoAfterImportTests
         var thread = content.Threads[0] with { Id = new("arbor-week"), Bill = OnlyImported, Acts = [] };
         var item = new DemoItem(ItemKind.Action, "Arbor Week", OnlyImported, new(Position.Support, "", ""), Approves: null, Files: [],
             Docket: false, Moved: null, No: 1, Abstain: 0, RollCall: true);
-        var meeting = content.Meetings.Where(one => one.Group == thread.Group && one.Starts < now).MaxBy(one => one.Starts)!
-            with { Id = new("arbor-week"), Items = [item], Acts = [] };
+        var last = content.Meetings.Where(one => one.Group == thread.Group && one.Starts < now).MaxBy(one => one.Starts)!;
+        var meeting = last with { Id = new("arbor-week"), Items = [item], Acts = [] };
 
         foreach (var minute in DemoAct.Numbered("test", [thread, meeting], content).GroupBy(act => act.At).OrderBy(acts => acts.Key))
         {
