@@ -74,6 +74,9 @@ public static class ConferenceRefusals
     public static readonly Refusal NotSubmitted = new("NotSubmitted", "Only a submitted resolution is referred, and a petition never is.");
     public static readonly Refusal BadCommittees = new("NotPolicyCommittees", "Choose only policy committees.");
 
+    public static readonly Refusal WasLeftOut =
+        new("CommitteeWasLeftOut", "A committee that passed it on and was then left out can’t be added again. Choose another.");
+
     public static readonly Refusal HasActed =
         new("CommitteeHasActed", "A committee that has acted on it can’t be left out, and none is added once a later body has acted.");
 

@@ -61,6 +61,12 @@ public sealed record ConferenceResolution(int Number, int Version, ResolutionDra
     /// <summary>Drafts are for members. What a body has acted on stays public whatever follows.</summary>
     public bool IsPublic => Submitted is not null || !Actions.IsEmpty;
 
+    /// <summary>A committee referred it on, and the president then left that committee out.</summary>
+    public bool SetsAside(BodyAction action) => action.ReferredTo is not null
+        && !Actions.Exists(other => other.ReferredTo?.Group == action.Body.Group)
+        && Committees.All(body => body.Group != action.Body.Group)
+        && Referrals.Exists(earlier => earlier.Committees.Any(body => body.Group == action.Body.Group));
+
     public Signature? SignatureOf(CityId? city) => Signatures.Find(signature => signature.City == city);
 }
 

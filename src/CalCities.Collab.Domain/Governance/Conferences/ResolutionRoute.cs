@@ -48,7 +48,7 @@ public sealed record ResolutionRoute(
         NamedBody committee = new(plan.Committee, conference.CommitteeName), assembly = new(GroupId.Assembly, conference.AssemblyName);
         var policy = resolution.Committees.Select(body => Follow(actions, body)).ToList();
         var approvals = actions.Where(action => action.Approves && policy.Exists(step => step.Action == action)).ToList();
-        var fromPolicy = approvals.Aggregate(LineChanges.None, (all, action) => all.Then(action.Changes));
+        var (fromPolicy, disputed) = CombinedAmendments.Of(approvals.Select(action => action.Changes));
         var review = Follow(actions, committee);
         var changes = review.Action is { Approves: true } approved ? approved.Changes : fromPolicy;
 
@@ -70,8 +70,8 @@ public sealed record ResolutionRoute(
         if (policy.Exists(step => step.Action is null) && review is { Action: null, WasReferred: false })
         {
             ImmutableArray<NamedBody> waiting = [.. policy.Where(step => step.Action is null).Select(step => step.Body).Distinct()];
-            var amended = policy.Where(step => step.Action is null).Select(step => step.Amended).OfType<LineChanges>()
-                .Aggregate(changes, (all, more) => all.Then(more));
+            var pending = policy.Where(step => step.Action is null).Select(step => step.Amended).OfType<LineChanges>();
+            var amended = CombinedAmendments.Of(pending.Prepend(changes)).Changes;
             return new(ResolutionStage.InPolicyCommittee, waiting, amended, [.. places]) { WaitsOnAReferral = waitsOnAReferral };
         }
 
@@ -92,9 +92,13 @@ public sealed record ResolutionRoute(
         return new(now.Stage, now.Next, changes, [.. places])
         {
             WaitsOnAReferral = waitsOnAReferral,
-            Disputed = review.Action is { Approves: true } ? [] : DisputedBy(approvals),
+            Disputed = review.Action is { Approves: true } ? [] : [.. disputed],
         };
     }
+
+    /// <summary>A committee has given its verdict, or the body to which it referred the resolution has.</summary>
+    internal static bool HasVerdictOf(NamedBody committee, ConferenceResolution resolution) =>
+        Follow(resolution.Actions, committee).Action is not null;
 
     private static ResolutionRoute AfterAssembly(Step step, LineChanges fromCommittees)
     {
@@ -121,12 +125,6 @@ public sealed record ResolutionRoute(
 
         return step;
     }
-
-    private static ImmutableArray<int> DisputedBy(List<BodyAction> approvals) =>
-    [
-        .. approvals.SelectMany(action => action.Changes.Lines).Distinct().CountBy(change => change.Line)
-            .Where(line => line.Value > 1).Select(line => line.Key).Order(),
-    ];
 
     /// <summary>The body whose say it is, what it did if it has acted, and the amendments with which it was referred there.</summary>
     private sealed record Step(NamedBody Body, BodyAction? Action, bool WasReferred, LineChanges? Amended = null);

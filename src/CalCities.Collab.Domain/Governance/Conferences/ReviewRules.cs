@@ -20,7 +20,7 @@ public static class ReviewRules
     internal static Decision<ConferenceEvent> Refer(ConferenceTurn turn, ConferenceResolution resolution, ConferenceCommand.Refer c)
     {
         ImmutableArray<GroupId> wanted = c.Committees.IsDefault ? [] : [.. c.Committees.Distinct()];
-        var dropped = resolution.Committees.Select(body => body.Group).Except(wanted).ToList();
+        var dropped = resolution.Committees.Where(body => !wanted.Contains(body.Group)).ToList();
         if (!ConferenceRights.MayRefer(turn.By.Standing))
             return ConferenceRefusals.OnlyThePresident;
         if (resolution.Withdrawn is not null)
@@ -32,9 +32,10 @@ public static class ReviewRules
         if (resolution.IsReferred && dropped.Count == 0 && wanted.Length == resolution.Committees.Length)
             return ConferenceDecider.Unchanged;
         // One that only referred it can be dropped, or that referral could keep it from the conference.
-        var dropsAVerdict = resolution.Actions.Exists(action => action.ReferredTo is null && dropped.Contains(action.Body.Group));
-        if (!MayBeReferred(turn.Plan, resolution) || dropsAVerdict)
+        if (!MayBeReferred(turn.Plan, resolution) || dropped.Exists(body => ResolutionRoute.HasVerdictOf(body, resolution)))
             return ConferenceRefusals.HasActed;
+        if (resolution.Actions.Exists(action => resolution.SetsAside(action) && wanted.Contains(action.Body.Group)))
+            return ConferenceRefusals.WasLeftOut;
         if (wanted.Any(group => FactOf(group) is not { Kind: GroupKind.PolicyCommittee, HasEnded: false }))
             return ConferenceRefusals.BadCommittees;
         return new ConferenceEvent.Referred(c.Number, [.. wanted.Select(group => new NamedBody(group, FactOf(group)!.Name))], turn.Byline);

@@ -64,7 +64,12 @@ public static class ResolutionWords
 
     public static IEnumerable<TrailStep> Trail(Conference conference, ConferenceResolution resolution)
     {
-        List<TrailStep> steps = [.. resolution.Actions.Select(action => new TrailStep(action.At, action.InWords(), action))];
+        const string SetAside = " The president later left this committee out, so its referral and any amendments no longer apply.";
+        List<TrailStep> steps =
+        [
+            .. from action in resolution.Actions
+               select new TrailStep(action.At, action.InWords() + (resolution.SetsAside(action) ? SetAside : ""), action),
+        ];
         steps.InsertRange(0,
             from referral in resolution.Referrals.Index()
             let to = string.Join("; ", referral.Item.Committees.Select(one => one.Name).DefaultIfEmpty(conference.CommitteeName))

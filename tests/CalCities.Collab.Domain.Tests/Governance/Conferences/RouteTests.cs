@@ -49,6 +49,24 @@ public sealed class RouteTests
         Assert.Equal([GroupId.Board], held.Route().Next.Select(body => body.Group));
         Assert.Equal([Committee, Assembly], freed.Route().Next.Select(body => body.Group));
         Assert.Equal([2, 1], freed.First().Referrals.Select(referral => referral.Committees.Length));
+        freed.Refuses(new Refer(1, 1, [Rt, Eq]), ConferenceRefusals.WasLeftOut);
+        held.After(Act(GroupId.Board, Verdict.Approve)).Refuses(new Refer(1, 1, [Rt]), ConferenceRefusals.HasActed);
+    }
+
+    [Theory]
+    [InlineData("{0}\nGrants.", "", "Grants.", false)]
+    [InlineData("", "{0}\nGrants.", "Grants.", false)]
+    [InlineData("Reworded.", "{0}\nGrants.", "Reworded.\nGrants.", false)]
+    [InlineData("{0}\nGrants.", "{0}\nLoans.", "{0}\nGrants.\nLoans.", false)]
+    [InlineData("Reworded.\nGrants.", "", "Grants.", true)]
+    public void A_clause_that_one_committee_adds_survives_what_another_does_to_its_line(string eq, string rt, string now, bool isDisputed)
+    {
+        var line = Referred.First().Draft.Text.Split('\n')[2];
+        var route = Referred.After(Act(Eq, Verdict.Approve, Line(eq)), Act(Rt, Verdict.Approve, Line(rt))).Route();
+
+        Assert.Equal((Line(now), isDisputed), (route.Changes, route.Disputed.Contains(3)));
+
+        LineChanges Line(string words) => Amended((3, words.Replace("{0}", line, StringComparison.Ordinal)));
     }
 
     [Fact]
