@@ -46,10 +46,11 @@ public sealed class ElectionTests(Chromium chromium)
         await staff.Page.GetByText("Something went wrong").ClickAsync();
         await staff.Page.GetByLabel("Why?").FillAsync("A title was misspelled.");
         await Press(staff, "Ask to void this round");
-        await Expect(first.Page.GetByText("“A title was misspelled.” That needs a second person.")).ToBeVisibleAsync();
+        foreach (var reader in new[] { first, staff })
+            await Expect(reader.Page.GetByText("“A title was misspelled.” That needs a second person.")).ToBeVisibleAsync();
         await Expect(first.Page.GetByText("The count waits for the inspectors’ lot.")).ToBeVisibleAsync();
         await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Drawn:" }).Last.ClickAsync();
-        await Press(staff, "Declare the result");
+        await Press(staff, "Declare the result anyway");
         await Expect(second.Page.GetByText("A tie was settled by lot.")).ToBeVisibleAsync();
         Assert.Empty(await second.SeriousBarriers());
         var ballots = await second.Page.APIRequest.GetAsync($"{second.Page.Url}/ballots.blt?round=1&office=0");

@@ -34,6 +34,8 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
             return refusal;
         if (state.Report is not null && command is not ElectionCommand.Plan)
             return command is ElectionCommand.Cast or ElectionCommand.CastSecret ? ElectionRefusals.NotOpen : ElectionRefusals.HasEnded;
+        if (plan.Meeting is { } meeting && AgainstInMeeting(state, command, given.Fact<MeetingFact>(meeting.Stream)) is { } notNow)
+            return notNow;
         var line = Byline.Of(by.Standing, plan.Group);
         return command switch
         {
@@ -63,6 +65,15 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
     public static Election Fold(Election state, Recorded<ElectionEvent> recorded) => Election.Fold(state, recorded);
 
     public static Fact? Tell(Election state) => state.Plan is { } plan ? new ElectionFact(plan.Group, plan.Meeting) : null;
+
+    /// <summary>What is said to have happened in a meeting must have. Only a closing time keeps the polls open after it.</summary>
+    private static Refusal? AgainstInMeeting(Election state, ElectionCommand command, MeetingFact? meeting)
+    {
+        var isBallot = command is ElectionCommand.Cast or ElectionCommand.CastSecret && state.Current is { State: RoundState.Open };
+        if (meeting is { IsNotBegun: true } && (isBallot || command is ElectionCommand.Declare or ElectionCommand.Acclaim))
+            return ElectionRefusals.NotInSession;
+        return isBallot && meeting is { HasEnded: true } && state.Current!.Closes is null ? ElectionRefusals.MeetingIsOver : null;
+    }
 
     /// <summary>A ballot, an acceptance and a withdrawal are judged by their own rules, which know whose they are.</summary>
     private static Refusal? Against(Election state, ElectionCommand command, Actor.Person by, ElectionPlan plan, Circumstances given)

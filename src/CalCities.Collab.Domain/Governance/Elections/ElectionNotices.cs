@@ -31,7 +31,7 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
 
     private const string Nominate = "nominate", Vote = "vote", Declare = "declare", Keys = "keys", Count = "count";
 
-    public static int Version => 1;
+    public static int Version => 2;
 
     public static IEnumerable<NoticeAction> When(Recorded<ElectionEvent> recorded, Election view) => new Teller(recorded, view).Actions();
 
@@ -52,8 +52,9 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
         public IEnumerable<NoticeAction> Actions() => recorded.Event switch
         {
             ElectionEvent.Planned => [.. AskForKeys(), .. AskForNominations()],
-            ElectionEvent.Nominated e => [new Tell(Audience.Of(e.Member),
-                About(Nominated, $"You were nominated for {view.OfficeOf(e.Office).Title} of {view.GroupName}. Accept or decline."))],
+            ElectionEvent.Nominated e => [AskNominee(e)],
+            ElectionEvent.Accepted e => [new Retract(subject, KeyOfNominee(e.Nominee))],
+            ElectionEvent.Withdrawn e => [new Retract(subject, KeyOfNominee(e.Nominee))],
             ElectionEvent.Opened => [new Retract(subject, Nominate), .. AskToVote($"Voting is open: “{plan.Title}”.")],
             ElectionEvent.Reminded => AskToVote($"You haven’t voted yet: “{plan.Title}”."),
             ElectionEvent.CloseMoved => [new Retract(subject, Vote), .. AskToVote($"“{plan.Title}” has a new closing time.")],
@@ -92,6 +93,14 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
             ElectionEvent.TermMoved => [TellGroup(Changed, $"The term in “{plan.Title}” was corrected.", view.Corrections[^1])],
             _ => [],
         };
+
+        private static string KeyOfNominee(int nominee) => FormattableString.Invariant($"{Nominate}/{nominee}");
+
+        private Tell AskNominee(ElectionEvent.Nominated e)
+        {
+            var sentence = $"You were nominated for {view.OfficeOf(e.Office).Title} of {view.GroupName}. Accept or decline.";
+            return new Tell(Audience.Of(e.Member), About(Nominated, sentence) with { Key = KeyOfNominee(e.Nominee) });
+        }
 
         private Notice About(NoticeType type, string sentence, string excerpt = "") =>
             new(type, subject, plan.Title, sentence, $"/elections/{recorded.Stream.Key}")

@@ -62,6 +62,8 @@ public static class ElectionRefusals
         "Choose a closing time within the next 90 days. A written ballot needs one; a consent has none.");
     public static readonly Refusal TooSoon = new("TooSoon", "An earlier closing time must leave voters a full day. Choose a later one.");
     public static readonly Refusal NotOpen = new("NotOpen", "Voting has closed, so this ballot was not counted.");
+    public static readonly Refusal MeetingIsOver = new("MeetingIsOver",
+        "This vote was taken in a meeting that has adjourned, so this ballot was not counted.");
     public static readonly Refusal OnPaper = new("OnPaper", "This vote is on paper. The inspectors enter the ballots, which closes it.");
     public static readonly Refusal BadBallot = new("BadBallot",
         "Mark only candidates on this ballot, each once, and no more than it allows.");

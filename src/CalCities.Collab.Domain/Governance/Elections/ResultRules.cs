@@ -26,7 +26,7 @@ public static class ResultRules
         return [voided, .. counts.Select(count => $"Voided count, which decides nothing. {count}")];
     }
 
-    /// <summary>A closed written ballot like any other vote. A withheld answer counts toward the quorum, like an abstention.</summary>
+    /// <summary>A closed written ballot like any other vote. An abstention counts toward the quorum.</summary>
     public static Tally TallyOf(ElectionPlan plan, VotingRound round)
     {
         var (yes, no, electors) = (Marked(Question.Yes), Marked(Question.No), round.Electors.Count);
@@ -157,5 +157,5 @@ public static class ResultRules
     }
 
     private static string Answers(Tally tally) => Invariant(
-        $"{tally.Present} of {tally.Count.Seats} answered: {tally.Count.Yes} Yes, {tally.Count.No} No, {tally.Count.Abstain} withheld.");
+        $"{tally.Present} of {tally.Count.Seats} answered: {tally.Count.Yes} Yes, {tally.Count.No} No, {tally.Count.Abstain} Abstain.");
 }

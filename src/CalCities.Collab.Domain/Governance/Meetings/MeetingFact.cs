@@ -58,6 +58,10 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
     [Id(83)]
     public ImmutableList<HandedVote> HandedVotes { get; init; } = [];
 
+    /// <summary>It hasn't been called to order, or that was undone.</summary>
+    [Id(84)]
+    public bool IsNotBegun { get; init; }
+
     internal static MeetingFact Of(Meeting meeting)
     {
         var (plan, session) = (meeting.ItsPlan, (meeting as Meeting.Sitting)?.Session);
@@ -75,6 +79,7 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
             NoticeHours = plan.NoticeHours,
             OnTheFloor = up?.Resolution,
             HandedVotes = HandedVote.In((session ?? (meeting as Meeting.Adjourned)?.Session)?.Roll),
+            IsNotBegun = meeting is Meeting.Planned or Meeting.Cancelled || session?.Phase == Phase.RollOpen,
             IsCancelled = meeting is Meeting.Cancelled,
             Adopted = (session ?? (meeting as Meeting.Adjourned)?.Session) is { } held ? Advice.Of(plan, held) : [],
         };

@@ -19,17 +19,20 @@ public sealed class GroupNotices : INoticeRules<GroupEvent, GroupView>
 
     public static readonly NoticeType NoChair = OfficeEnded with { Name = "no-chair" };
 
-    public static int Version => 2;
+    public static readonly NoticeType NotSeated = OfficeEnded with { Name = "winner-not-seated" };
+
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<GroupEvent> recorded, GroupView view) =>
-        [.. OfSeats(recorded.Event, view), .. OfTheChair(recorded, view)];
+        [.. OfSeats(recorded.Event, view, view.RoleChangedAt == recorded.Version), .. OfTheChair(recorded, view)];
 
-    private static IEnumerable<NoticeAction> OfSeats(GroupEvent happened, GroupView view) => happened switch
+    private static IEnumerable<NoticeAction> OfSeats(GroupEvent happened, GroupView view, bool hadSeat) => happened switch
     {
-        GroupEvent.SeatFilled e => Latest(e.Member, Seat(view, Audience.Of(e.Member), e.Role)),
-        GroupEvent.Appointed e => Latest(e.Member, Seat(view, Audience.Of(e.Member), e.Role)),
+        GroupEvent.SeatFilled e => Latest(e.Member, Seat(view, Audience.Of(e.Member), e.Role, hadSeat)),
+        GroupEvent.Appointed e => Latest(e.Member, Seat(view, Audience.Of(e.Member), e.Role, hadSeat)),
         GroupEvent.SeatVacated e => Latest(e.Member, Unseat(view, Audience.Of(e.Member))),
-        GroupEvent.OfficersSeated => [.. view.Relieved.Select((officer, item) => Relieve(view, officer) with { Item = item })],
+        GroupEvent.OfficersSeated e => view.Relieved.Select(officer => Relieve(view, officer))
+            .Concat(e.Missed.Select(winner => PassOver(view, winner))).Select((tell, item) => tell with { Item = item }),
         _ => [],
     };
 
@@ -52,6 +55,13 @@ public sealed class GroupNotices : INoticeRules<GroupEvent, GroupView>
             IncludesActor = true,
         };
 
+    private static Tell PassOver(GroupView view, ElectedOfficer winner)
+    {
+        var sentence = $"The winner for {winner.Title} had left {view.Name}, and did not take office.";
+        var told = Audiences.SeatsOf(view.Group).Plus(Audiences.Staff).Plus(Audience.Of(winner.Member));
+        return new(told, About(view, NotSeated, sentence)) { IncludesActor = true };
+    }
+
     /// <summary>Only the latest news of a member's seat is emailed.</summary>
     private static IEnumerable<NoticeAction> Latest(MemberId member, NoticeAction[] actions)
     {
@@ -61,11 +71,13 @@ public sealed class GroupNotices : INoticeRules<GroupEvent, GroupView>
             : [action]);
     }
 
-    private static NoticeAction[] Seat(GroupView view, Audience member, Role role) =>
+    private static NoticeAction[] Seat(GroupView view, Audience member, Role role, bool hadSeat) =>
     [
         new Join(Audiences.SeatsOf(view.Group), member),
         role == Role.Chair ? new Join(Audiences.ChairsOf(view.Group), member) : new Leave(Audiences.ChairsOf(view.Group), member),
-        new Tell(member, About(view, SeatGiven, $"You joined {view.Name} as {NameOf(role)}, so see what is coming up there.")),
+        new Tell(member, About(view, SeatGiven, hadSeat
+            ? $"Your role in {view.Name} has changed: you are now {NameOf(role)}."
+            : $"You joined {view.Name} as {NameOf(role)}, so see what is coming up there.")),
     ];
 
     private static NoticeAction[] Unseat(GroupView view, Audience member) =>

@@ -36,6 +36,9 @@ public sealed record GroupView(
     /// <summary>The version of the last event that left it without a chair.</summary>
     public long? LostChairAt { get; init; }
 
+    /// <summary>The version of the last event that gave another role to someone who had a seat.</summary>
+    public long? RoleChangedAt { get; init; }
+
     public ImmutableArray<ElectedOfficer> Officers() => ElectedOfficers.Serving(Elected, Seats);
 
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
@@ -61,8 +64,12 @@ public sealed record GroupView(
             GroupEvent.SeatVacated e => e.Member,
             _ => null,
         };
-        var wasChair = moved is { } member && view.Seats.GetValueOrDefault(member.Value)?.Role == Role.Chair;
-        return wasChair && after.Seats.Values.All(seat => seat.Role != Role.Chair) ? after with { LostChairAt = recorded.Version } : after;
+        if (moved is not { } member || view.Seats.GetValueOrDefault(member.Value) is not { Role: var was })
+            return after;
+        if (after.Seats.GetValueOrDefault(member.Value) is { } held && held.Role != was)
+            after = after with { RoleChangedAt = recorded.Version };
+        var lostChair = was == Role.Chair && after.Seats.Values.All(seat => seat.Role != Role.Chair);
+        return lostChair ? after with { LostChairAt = recorded.Version } : after;
     }
 
     private static GroupView After(GroupView view, Recorded<GroupEvent> recorded) =>

@@ -44,6 +44,19 @@ public sealed record ElectionRoom(ElectionId Id, Election Election, Viewer Viewe
     public bool MayAgreeToVoid => Election.Current?.VoidRequest is { } request && request.Member != Viewer.Member
         && (MayRun || ElectionRights.MaySecondVoid(Viewer.Member, Election));
 
+    /// <summary>The viewer may have a step to take. Inspectors of a secret election have a page of their own for all but a lot.</summary>
+    public bool HasDesk => Election.Report is null && (MayRun || MayAgreeToVoid || (MayInspect && (!Election.Plan!.IsSecret || IsLotDue)));
+
+    /// <summary>Winners, and candidates while it lasts, who have no seat in the group any more.</summary>
+    public IEnumerable<Nominee> Departed =>
+        from nominee in Election.Nominees
+        where nominee.State == NomineeState.Elected || (nominee.State == NomineeState.Accepted && Election.Report is null)
+        where Group?.Seats.ContainsKey(nominee.Member.Value) == false
+        select nominee;
+
+    private bool IsLotDue =>
+        Election.Current is { State: RoundState.Closed } round && ResultRules.Against(Election, round) == ElectionRefusals.LotDue;
+
     /// <summary>The form that corrects the plan.</summary>
     public string PlanAddress => $"/groups/{Election.Plan!.Group}/election?edit={Id}";
 

@@ -31,6 +31,9 @@ internal static class ElectionWords
         _ => "Hasn’t answered",
     };
 
+    public static string Of(ElectionEvent.VoidRequested request) =>
+        $"{request.By.DisplayName} asked to void this round: “{request.Reason}”";
+
     /// <summary>"President", "Director, 3 seats".</summary>
     public static string Of(Office office, int seats) =>
         seats == 1 ? office.Title : FormattableString.Invariant($"{office.Title}, {seats} seats");

@@ -83,17 +83,17 @@ public sealed class FairnessTests
             [
                 "Ended without a decision after the vote was voided.",
                 "Round 1 was voided after the close by Staff and by Clerk. Reason: The ballot was wrong.",
-                "Voided count, which decides nothing. 5 of 5 answered: 2 Yes, 3 No, 0 withheld.",
+                "Voided count, which decides nothing. 5 of 5 answered: 2 Yes, 3 No, 0 Abstain.",
             ],
             failed.Do(SetAside).Do(SetAside, Clerk).Do(end).State.Report!.Split('\n'));
         Assert.Equal("Canceled before anything was decided.", Planned(Dues).Do(end).State.Report);
     }
 
     [Theory]
-    [InlineData(50, null, "Not adopted. 170 of 476 answered: 50 Yes, 40 No, 80 withheld." + Needed)]
-    [InlineData(79, null, "Not adopted. 170 of 476 answered: 79 Yes, 40 No, 51 withheld." + Needed)]
-    [InlineData(80, null, "Adopted. 170 of 476 answered: 80 Yes, 40 No, 50 withheld.")]
-    [InlineData(50, false, "Adopted. 170 of 476 answered: 50 Yes, 40 No, 80 withheld.")]
+    [InlineData(50, null, "Not adopted. 170 of 476 answered: 50 Yes, 40 No, 80 Abstain." + Needed)]
+    [InlineData(79, null, "Not adopted. 170 of 476 answered: 79 Yes, 40 No, 51 Abstain." + Needed)]
+    [InlineData(80, null, "Adopted. 170 of 476 answered: 80 Yes, 40 No, 50 Abstain.")]
+    [InlineData(50, false, "Adopted. 170 of 476 answered: 50 Yes, 40 No, 80 Abstain.")]
     public void Yes_votes_must_be_a_majority_of_the_quorum_unless_the_plan_says_otherwise(int yes, bool? rule, string report)
     {
         var plan = Dues with { Quorum = 159, NeedsMajorityOfQuorum = rule };
@@ -196,6 +196,34 @@ public sealed class FairnessTests
             Audience.Difference rest => Listed(rest.Left).Except(Listed(rest.Right), StringComparer.Ordinal),
             _ => [],
         };
+    }
+
+    [Fact]
+    public void A_nominee_is_no_longer_asked_to_answer_once_she_has()
+    {
+        var nominee = Voters[4];
+        var nominated = Planned(Plan).Do(new ElectionCommand.Nominate(0, nominee.Member, false));
+        var asked = Assert.IsType<NoticeAction.Tell>(Assert.Single(Actions(nominated))).Notice;
+        ElectionCommand[] answers = [new ElectionCommand.Accept(1, ""), new ElectionCommand.Withdraw(1)];
+
+        Assert.NotEqual("", asked.Key);
+        Assert.All(answers, answer =>
+            Assert.Equal([new NoticeAction.Retract(asked.Subject, asked.Key)], Actions(nominated.Do(answer, nominee))));
+
+        static IEnumerable<NoticeAction> Actions(FakeElection election) => ElectionNotices.When(election.Log[^1], election.State);
+    }
+
+    [Fact]
+    public void An_election_in_a_meeting_takes_no_ballot_after_it_and_has_no_result_while_it_is_not_called_to_order()
+    {
+        var (sitting, voter) = (Sitting(Caucus), Voters[0]);
+        var open = Nominated(Plan).Knowing(Annual.Stream, sitting).Do(new ElectionCommand.Plan(Plan with { Meeting = Annual }))
+            .Do(Open with { Electors = [.. Voters.Select(one => one.Member.Value)] });
+        var undone = sitting with { IsNoticed = false, IsNotBegun = true };
+
+        open.KnowingNow(Annual.Stream, sitting with { HasEnded = true }).Refuses(Ballot(1), ElectionRefusals.MeetingIsOver, voter);
+        open.KnowingNow(Annual.Stream, undone).Refuses(Ballot(1), ElectionRefusals.NotInSession, voter);
+        open.Voted(1, 1, 2).KnowingNow(Annual.Stream, undone).Refuses(new ElectionCommand.Declare(1), ElectionRefusals.NotInSession);
     }
 
     private static Actor InSeat(string slug, Role role) => By.Person(slug, new Seat(GroupId.Assembly, role));

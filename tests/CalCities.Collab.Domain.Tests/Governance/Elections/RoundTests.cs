@@ -131,12 +131,12 @@ public sealed class RoundTests
     }
 
     [Theory]
-    [InlineData(QuestionRule.Majority, new[] { 1, 1, 1, 2, 2 }, "Adopted. 5 of 5 answered: 3 Yes, 2 No, 0 withheld.")]
-    [InlineData(QuestionRule.TwoThirds, new[] { 1, 1, 1, 2, 2 }, "Not adopted. 5 of 5 answered: 3 Yes, 2 No, 0 withheld.")]
-    [InlineData(QuestionRule.Majority, new[] { 1 }, "Not adopted, for lack of a quorum. 1 of 5 answered: 1 Yes, 0 No, 0 withheld.")]
-    [InlineData(QuestionRule.Unanimous, new[] { 1 }, "Not adopted. 1 of 5 answered: 1 Yes, 0 No, 0 withheld.")]
-    [InlineData(QuestionRule.Unanimous, new[] { 1, 1, 1, 1 }, "Not adopted. 4 of 5 answered: 4 Yes, 0 No, 0 withheld.")]
-    [InlineData(QuestionRule.Unanimous, new[] { 1, 1, 1, 1, 1 }, "Adopted. 5 of 5 answered: 5 Yes, 0 No, 0 withheld.")]
+    [InlineData(QuestionRule.Majority, new[] { 1, 1, 1, 2, 2 }, "Adopted. 5 of 5 answered: 3 Yes, 2 No, 0 Abstain.")]
+    [InlineData(QuestionRule.TwoThirds, new[] { 1, 1, 1, 2, 2 }, "Not adopted. 5 of 5 answered: 3 Yes, 2 No, 0 Abstain.")]
+    [InlineData(QuestionRule.Majority, new[] { 1 }, "Not adopted, for lack of a quorum. 1 of 5 answered: 1 Yes, 0 No, 0 Abstain.")]
+    [InlineData(QuestionRule.Unanimous, new[] { 1 }, "Not adopted. 1 of 5 answered: 1 Yes, 0 No, 0 Abstain.")]
+    [InlineData(QuestionRule.Unanimous, new[] { 1, 1, 1, 1 }, "Not adopted. 4 of 5 answered: 4 Yes, 0 No, 0 Abstain.")]
+    [InlineData(QuestionRule.Unanimous, new[] { 1, 1, 1, 1, 1 }, "Adopted. 5 of 5 answered: 5 Yes, 0 No, 0 Abstain.")]
     public void A_written_vote_cannot_be_revoked_and_is_counted_by_its_rule(QuestionRule rule, int[] answers, string report)
     {
         var isConsent = rule == QuestionRule.Unanimous;

@@ -71,6 +71,15 @@ public sealed class ElectedOfficerTests
     }
 
     [Fact]
+    public void A_group_hears_that_a_winner_who_had_left_it_did_not_take_office() => Assert.Equal(
+        ["The winner for President had left Caucus, and did not take office."], Told(Elect(Caucus, "President", Role.Chair, "gone")));
+
+    [Fact]
+    public void A_chair_who_becomes_a_member_is_not_told_that_she_joined() => Assert.Contains(
+        "Your role in Caucus has changed: you are now a member.",
+        Told(Caucus.Given(new GroupEvent.SeatFilled(new("a"), Role.Member))), StringComparer.Ordinal);
+
+    [Fact]
     public void A_group_hears_that_it_has_no_chair_until_it_has_one()
     {
         var without = Caucus.Given(new GroupEvent.SeatVacated(new("a")));
