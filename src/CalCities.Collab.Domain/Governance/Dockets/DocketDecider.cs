@@ -48,7 +48,7 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
                 return Decision<DocketEvent>.Accept(
                 [
                     .. from entry in state.Entries
-                       where entry.Source == c.Source && (entry.Meeting == c.DecidedIn || !IsSame(entry.Item, c.OnAgenda))
+                       where IsFrom(entry, c.Source) && (entry.Meeting == c.DecidedIn || !IsSame(entry.Item, c.OnAgenda))
                        select entry.Meeting is { } at && at != c.DecidedIn ? (DocketEvent)new DocketEvent.Withdrawn(entry.Entry, entry.Source, at, c.OnAgenda) : new DocketEvent.Struck(entry.Entry, null),
                 ]);
             case DocketCommand.OpenAgenda c:
@@ -85,6 +85,10 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
 
     public static DocketView Fold(DocketView state, Recorded<DocketEvent> recorded) => DocketView.Fold(state, recorded);
 
+    /// <summary>A conference can recall its resolution also where another body's referral brought it.</summary>
+    private static bool IsFrom(DocketEntry entry, string source) =>
+        entry.Source == source || (entry.Item.Resolution is { } text && ResolutionText.SourceOf(text.Conference, text.Number) == source);
+
     /// <summary>A proposed motion or resolution that is sent again starts over: the agenda that it left may have been posted.</summary>
     private static bool IsTakenOff(DocketEntry entry, DocketCommand.Enter c) =>
         entry.IsWithdrawn && (c.Item.Proposed is not null || c.Item.Resolution is not null);
@@ -114,8 +118,7 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
     /// </summary>
     private static ImmutableArray<DocketEvent> EndMeeting(DocketView state, DocketCommand.EndMeeting c)
     {
-        var settled = state.Entries.Where(entry => !entry.IsWithdrawn && entry.Item.Proposed is [var motion]
-            && (c.Adopted ?? []).Any(one => one.Bill == entry.Item.Bill && one.At >= entry.At && one.Words.Settles(motion.Words))).ToList();
+        var settled = state.Entries.Where(entry => !entry.IsWithdrawn && (c.Adopted ?? []).Any(one => Settles(one, entry))).ToList();
         var isKnown = state.Agendas.ContainsKey(c.Meeting.Value) || state.Posted.ContainsKey(c.Meeting.Value)
             || state.Entries.Any(entry => entry.Meeting == c.Meeting);
         if (!isKnown && c.Left.IsEmpty && settled.Count == 0)
@@ -129,6 +132,16 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
             new DocketEvent.AgendaClosed(c.Meeting, c.IsCancelled),
             .. comesBack.Select((left, i) => EnteredAgain(state, left, state.LastEntry + 1 + i)),
         ];
+    }
+
+    /// <summary>Any item on a bill shows the Board what each committee recommends, so its position answers them all.</summary>
+    private static bool Settles(AdoptedWords adopted, DocketEntry entry)
+    {
+        if (adopted.Bill != entry.Item.Bill || adopted.At < entry.At)
+            return false;
+        if (entry.Item.Proposed is [var motion])
+            return adopted.Words.Settles(motion.Words);
+        return entry.From is not null && adopted.Words.Position is not null;
     }
 
     private static DocketEvent.Entered EnteredAgain(DocketView state, AgendaItem left, int entry)

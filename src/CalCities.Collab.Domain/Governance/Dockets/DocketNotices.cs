@@ -12,10 +12,12 @@ public sealed class DocketNotices : INoticeRules<DocketEvent, DocketView>
 {
     public static readonly NoticeType Missed = new("agenda-missed", InboxKind.Reviews, MayRead) { StandsAlone = true };
 
+    private const string Entries = "entry";
+
     /// <summary>The notice that the law asks for a regular meeting (Gov. Code 54954.2). The meeting's page has the body's own.</summary>
     private static readonly TimeSpan UsualNotice = TimeSpan.FromHours(72);
 
-    public static int Version => 1;
+    public static int Version => 2;
 
     public static IEnumerable<NoticeAction> When(Recorded<DocketEvent> recorded, DocketView view) => recorded.Event switch
     {
@@ -23,6 +25,8 @@ public sealed class DocketNotices : INoticeRules<DocketEvent, DocketView>
         DocketEvent.Placed e when view.Posted.ContainsKey(e.Meeting.Value) => [Done(recorded, e.Entry)],
         DocketEvent.Struck e => [Done(recorded, e.Entry)],
         DocketEvent.Withdrawn e => [Done(recorded, e.Entry)],
+        DocketEvent.AgendaClosed when view.Posted.Values.All(starts => starts <= recorded.Time) =>
+            [new NoticeAction.Retract(SubjectId.Of(recorded.Stream), Entries)],
         _ => [],
     };
 
@@ -49,5 +53,5 @@ public sealed class DocketNotices : INoticeRules<DocketEvent, DocketView>
     private static bool MayRead(Standing standing, Notice notice) =>
         notice.Group is { } group && DocketRights.Strike.Allows(standing.To(group));
 
-    private static string KeyOf(int entry) => FormattableString.Invariant($"entry/{entry}");
+    private static string KeyOf(int entry) => FormattableString.Invariant($"{Entries}/{entry}");
 }

@@ -71,7 +71,8 @@ public sealed class EnterWhenRecommended : IPolicy<PositionEvent, DocketCommand>
 
     private static ItemText Recommended(string number, string body, BillId bill, MotionWords words, string print) => Item($"{number}: recommendation of {body}", bill, words) with { Print = print };
 
-    private static ItemText TakenBack(string number, string body, BillId bill) => Item($"{number}: recommendation of {body}, taken back", bill, null);
+    private static ItemText TakenBack(string number, string body, BillId bill) =>
+        Item($"{number}: {body} took back its earlier recommendation", bill, null);
 
     private static ItemText Item(string title, BillId bill, MotionWords? recommends) => new(Voting.ItemKind.Action, title, bill, recommends, []);
 

@@ -39,6 +39,7 @@ public abstract record Meeting
         /// <summary>Until then its opening can be undone.</summary>
         public bool HasDoneBusiness => !Plan.Pulled.IsEmpty || Session is not
         {
+            HasReport: false,
             Business: { Up: null, Earlier.IsEmpty: true, LastMotion: 0, Point: null, Ruling: null, Exceptions.IsEmpty: true },
             Speakers: { Speech: null, Spoken: [] },
         };
@@ -70,6 +71,10 @@ public sealed record Session(BodyRules Rules, GroupPower Power)
 
     [Id(54)]
     public MinutesForm MinutesForm { get; init; }
+
+    /// <summary>An election's result or a credentials report was entered after the call to order.</summary>
+    [Id(55)]
+    public bool HasReport { get; init; }
 
     public Phase Phase => Business.Phase;
 
@@ -148,6 +153,7 @@ public sealed record Session(BodyRules Rules, GroupPower Power)
         var votes = Results.Where(done => done.Motion.IsOn(item)).ToList();
         var isTabled = votes is [.., { Motion.Kind: MotionKind.Table, Voided: null, IsAdopted: true }];
         var calendar = votes.FindLast(done => done.Stands && Parliamentarian.Disposes(this, done.Motion.Kind));
-        return isTabled || Business.WithoutQuorum.Contains(item) || calendar?.LeavesUndecided(item) == true;
+        return isTabled || Business.WithoutQuorum.Contains(item) || calendar?.LeavesUndecided(item) == true
+            || Decisions.WasLeftUndecided(this, item);
     }
 }

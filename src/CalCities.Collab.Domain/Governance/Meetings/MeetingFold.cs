@@ -33,6 +33,8 @@ internal static class MeetingFold
             meeting = With(meeting, meeting.ItsPlan with { Absences = meeting.ItsPlan.Absences.After(recorded) });
         if ((parts & (Parts.Roll | Parts.Business | Parts.Speakers | Parts.Votes)) != Parts.None)
             meeting = InSession(meeting, recorded, parts);
+        if (recorded.Event is MeetingEvent.Reported && meeting is Meeting.Sitting { Session.Phase: not Phase.RollOpen } sitting)
+            meeting = sitting with { Session = sitting.Session with { HasReport = true } };
         if (parts.HasFlag(Parts.Whole))
             meeting = Whole(meeting, recorded);
         if (parts.HasFlag(Parts.Minutes) || MinutesFold.IsCorrectable(recorded.Event))

@@ -133,8 +133,9 @@ public sealed class MeetingRights : IRights
     internal static ActorKinds ToChair(MemberId member, Standing standing, GroupId group, Session? session)
     {
         var kinds = standing.To(group) & ~(ActorKinds.AlternateSeated | ActorKinds.AlternateUnseated);
-        var isNamed = session?.Roll is { } roll && roll.ProTem == member && roll.SeatOf(member) is not null;
-        return isNamed ? kinds | ActorKinds.ViceChair : kinds;
+        // A president whose successor is elected in the meeting presides until someone takes the chair.
+        var presides = session?.Roll is { } roll && (roll.ProTem == member || roll.Presiding == member) && roll.SeatOf(member) is not null;
+        return presides ? kinds | ActorKinds.ViceChair : kinds;
     }
 
     /// <summary>

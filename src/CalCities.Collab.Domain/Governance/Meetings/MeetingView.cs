@@ -81,6 +81,16 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     /// <summary>A seat's ballot in a vote, open or closed, if it has one that this viewer may see.</summary>
     public Ballot? BallotOf(int vote, MemberId seat) => Ballots.GetValueOrDefault(vote)?.GetValueOrDefault(seat.Value);
 
+    /// <summary>Whether the chair or the clerk entered how a named member stands on one item of a consent calendar in a vote.</summary>
+    public bool WasEnteredFor(string name, int vote, int item)
+    {
+        var last = Proceedings.TakeWhile(step => (step.Event as MeetingEvent.VoteClosed)?.Vote != vote)
+            .LastOrDefault(step => (step.Event as MeetingEvent.Excepted)?.Item == item && step.Who == name);
+        if (last is { Event: MeetingEvent.Excepted { Choice: not Choice.Yes } })
+            return last.IsEntered;
+        return Ballots.GetValueOrDefault(vote)?.Values.Any(ballot => ballot.Name == name && ballot.IsEntered) == true;
+    }
+
     /// <summary>The ballot that someone cast in a vote, for whichever seat; null where another cast their seat's.</summary>
     public Ballot? CastBy(MemberId member, int vote) => BallotOf(vote, member) is { } own && own.CastBy.Occupant == member
         ? own

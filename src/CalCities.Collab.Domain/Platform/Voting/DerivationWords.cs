@@ -18,10 +18,11 @@ internal static class DerivationWords
         Turn(why),
     ];
 
-    public static ImmutableArray<string> OfVoided(Derivation why) => why switch
+    public static ImmutableArray<string> OfVoided(Derivation why, bool isCorrected) => why switch
     {
         { IsByConsent: true } => ["The chair had asked for unanimous consent, so no vote was taken."],
         { IsByVoice: true } => ["It was a voice vote, so votes were not counted."],
+        _ when isCorrected => [$"As corrected, the count was {Votes(why.Count)}. It decides nothing.", .. why.Portions.Select(Place)],
         _ => [$"Before it was voided, the count was {Votes(why.Count)}.", .. why.Portions.Select(Place)],
     };
 
@@ -80,12 +81,8 @@ internal static class DerivationWords
 
     public static string ConsentResult(Derivation why)
     {
-        var apart = string.Join(" and ",
-            from portion in why.Portions
-            where portion.Vote is SeatVote.No or SeatVote.Abstain
-            select $"{portion.Seats} {portion.Why}");
-        if (apart.Length > 0)
-            return $"{Result(why.Outcome)}, with {apart}.";
+        if (DecisionWords.Dissent(why) is { } dissent)
+            return $"{Result(why.Outcome)}, with {dissent}.";
         return why.Outcome switch
         {
             VoteOutcome.Adopted => "Adopted without objection.",

@@ -30,6 +30,8 @@ internal static class MeetingWords
             return "";
         if (session.SentOn(item)?.To is { } to)
             return $", {(to.Meeting is null ? "referred" : "postponed")} to {to.Name}";
+        if (Decisions.WasLeftUndecided(session, item))
+            return ", not decided";
         return session.IsPutOff(item) ? ", postponed" : ", done";
     }
 

@@ -85,7 +85,7 @@ internal static class MinutesText
 
     private static IEnumerable<PaperPart> VoteOf(MeetingView view, Session session, VoteDone done)
     {
-        yield return new PaperPart.Heading(1, $"Vote {done.Vote.Vote.ToString(CultureInfo.InvariantCulture)}: {ResultWords.Of(done)}");
+        yield return new PaperPart.Heading(1, FormattableString.Invariant($"Vote {done.Vote.Vote}: {ResultWords.InTheLog(session, done)}"));
         foreach (var part in WhatOf(view.Plan!, session, done))
             yield return part;
         if (view.Hidden.Contains(done.Vote.Vote))

@@ -6,12 +6,25 @@ namespace CalCities.Collab.Meetings;
 /// <summary>Results in words.</summary>
 internal static class ResultWords
 {
-    public static string Of(VoteDone done) => done switch
+    public static string Of(VoteDone done) =>
+        done is { Stands: true, IsAdopted: true, Apart.IsEmpty: false } ? OfCalendar(done) : OfTheMotion(done);
+
+    public static string InTheLog(Session session, VoteDone done) =>
+        session.MinutesForm < MinutesForm.Fourth ? OfTheMotion(done) : Of(done);
+
+    private static string OfTheMotion(VoteDone done) => done switch
     {
         { Stands: true, IsAdopted: true, Why.IsByConsent: true } => "adopted without objection",
         { Stands: true, Why: { IsByVoice: true, IsDecided: true } } => $"{OutcomeOf(done)} by voice vote",
         _ => OutcomeOf(done),
     };
+
+    private static string OfCalendar(VoteDone done)
+    {
+        if (done.AdoptsNothing)
+            return "no item adopted";
+        return done.Apart.Any(apart => apart.Why.Outcome != VoteOutcome.Adopted) ? "adopted in part" : "adopted";
+    }
 
     /// <summary>Whatever the method was: the values of the result column in votes.csv.</summary>
     public static string OutcomeOf(VoteDone done) =>
@@ -38,7 +51,7 @@ internal static class ResultWords
             return [];
         if (!done.Vote.Ballots.IsEmpty)
             why = why with { Portions = [.. why.Portions.Select(WithoutVoters)] };
-        return done.Voided is null ? ResultText.Why(session, why) : ResultText.OfVoided(session, why);
+        return done.Voided is null ? ResultText.Why(session, why) : ResultText.OfVoided(session, why, !done.Corrections.IsEmpty);
     }
 
     /// <summary>Items of a consent calendar with a result of their own. A void vote has none.</summary>

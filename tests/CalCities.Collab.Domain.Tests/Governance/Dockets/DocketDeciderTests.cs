@@ -183,10 +183,16 @@ public sealed class DocketDeciderTests
         var enter = Assert.IsType<DocketCommand.Enter>(sent.Command);
         Assert.Equal(("202520260AB831:eq:eq-next:1:4", "AB 831: recommendation of Environmental Quality", "20250AB83199INT"), (enter.Source, enter.Item.Title, enter.Item.Print));
 
-        foreach (var (standing, reads) in new[] { (ResolutionStanding.Rejected, "taken back"), (ResolutionStanding.Suspended, "suspended while it is reconsidered"), (ResolutionStanding.TakenBack, "taken back") })
+        const string TakenBack = "AB 831: Environmental Quality took back its earlier recommendation";
+        (ResolutionStanding, string)[] titles =
+        [
+            (ResolutionStanding.Rejected, TakenBack), (ResolutionStanding.TakenBack, TakenBack),
+            (ResolutionStanding.Suspended, $"{enter.Item.Title}, suspended while it is reconsidered"),
+        ];
+        foreach (var (standing, reads) in titles)
         {
             var withdraw = Assert.IsType<DocketCommand.Withdraw>(Assert.Single(EnterWhenRecommended.When(Recorded(Resolved(standing)))).Command);
-            Assert.Equal((enter.Source, $"{enter.Item.Title}, {reads}", null), (withdraw.Source, withdraw.OnAgenda!.Title, withdraw.OnAgenda.Recommends));
+            Assert.Equal((enter.Source, reads, null), (withdraw.Source, withdraw.OnAgenda!.Title, withdraw.OnAgenda.Recommends));
         }
     }
 

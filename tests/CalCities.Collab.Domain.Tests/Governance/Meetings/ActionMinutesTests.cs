@@ -161,6 +161,31 @@ public sealed class ActionMinutesTests
     }
 
     [Fact]
+    public void An_item_that_is_finished_after_its_vote_was_voided_is_listed_as_undecided()
+    {
+        var meeting = Debated.VotedBy(Choice.Yes).After.Do(Chair, new MeetingCommand.VoidVote(1, "Wrong motion"))
+            .Do(Ana, new MeetingCommand.WithdrawMotion(1)).Do(Chair, new MeetingCommand.FinishItem())
+            .Do(Chair, new MeetingCommand.Adjourn());
+
+        Assert.Contains("The motion “Support” was withdrawn.", Read(meeting));
+        Assert.Equal("Left undecided, for the next agenda: item 4 (SB 54: Solid waste).", Read(meeting)[^2]);
+    }
+
+    [Fact]
+    public void A_meeting_that_elected_a_new_chair_keeps_its_record_and_the_chair_who_called_it_to_order()
+    {
+        var seats = EqGroup.Seats.SetItem(Chair.Member.Value, EqGroup.Seats[Ana.Member.Value])
+            .SetItem(Ben.Member.Value, EqGroup.Seats[Chair.Member.Value]);
+        var former = Chair with { Standing = Chair.Standing with { Seats = Ana.Standing.Seats } };
+        var elected = InSession.Do(By.Rule, new MeetingCommand.ReportElection("Elected: Biggs."))
+            .KnowingNow(Eq.Stream, EqGroup with { Seats = seats }).Do(By.Rule, new MeetingCommand.ReviseRoll(Eq));
+
+        Assert.Equal(MeetingRefusals.BusinessDone, elected.RefusalOf(Clerk, new MeetingCommand.CloseRoll()));
+        var minutes = Read(elected.Do(former, new MeetingCommand.Adjourn()));
+        Assert.Contains(minutes, line => line.StartsWith("Present (5): Mayor, Davis (Chair);", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void An_item_of_the_calendar_that_someone_is_recorded_against_has_its_own_result()
     {
         var meeting = InSession.Do(Chair, new MeetingCommand.CallItem(2)).Do(Cal, new MeetingCommand.Except(3, Cal.Member, Choice.No))

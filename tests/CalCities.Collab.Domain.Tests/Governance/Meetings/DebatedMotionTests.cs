@@ -156,5 +156,5 @@ public sealed class DebatedMotionTests
 
     private static string Results(FakeMeeting meeting) => string.Join("; ",
         from result in ItemResults.Of(meeting.Now(), meeting.Plan().Find(1)!)
-        select FormattableString.Invariant($"{result.Kind} {result.Words.InWords()} {result.Count!.Yes}-{result.Count.No}"));
+        select FormattableString.Invariant($"{result.Kind} {result.Words.InWords()} {result.Why.Count.Yes}-{result.Why.Count.No}"));
 }

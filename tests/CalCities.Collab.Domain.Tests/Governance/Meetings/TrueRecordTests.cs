@@ -68,14 +68,16 @@ public sealed class TrueRecordTests
         meaning, OnSb54.WithMotion(Moves(Ana, MotionKind.Main, new(null, "", words))).VotedBy(Choice.Yes).After.Meaning(),
         StringComparison.Ordinal);
 
-    [Fact]
-    public void The_details_of_a_void_vote_give_its_count_and_no_outcome()
+    [Theory]
+    [InlineData(false, "Before it was voided, the count was 5 Yes, 0 No.")]
+    [InlineData(true, "As corrected, the count was 5 Yes, 0 No. It decides nothing.")]
+    public void The_details_of_a_void_vote_give_its_count_and_no_outcome(bool isCorrected, string count)
     {
         var session = Debated.VotedBy(Choice.Yes).After.Do(Chair, new MeetingCommand.VoidVote(1, "Wrong motion")).Now();
 
-        var details = ResultText.OfVoided(session, session.Results[0].Why!);
+        var details = ResultText.OfVoided(session, session.Results[0].Why!, isCorrected);
 
-        Assert.Equal("Before it was voided, the count was 5 Yes, 0 No.", details[0]);
+        Assert.Equal(count, details[0]);
         Assert.DoesNotContain(details, sentence => sentence.Contains("adopted", StringComparison.OrdinalIgnoreCase));
     }
 

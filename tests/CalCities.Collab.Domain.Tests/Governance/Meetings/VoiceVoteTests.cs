@@ -41,7 +41,7 @@ public sealed class VoiceVoteTests
             ],
             why.Sentences, StringComparer.Ordinal);
         Assert.Equal(standing, Assert.IsType<MeetingEvent.Resolved>(declared.Log[^1].Event).On.Single().Standing);
-        Assert.Null(ItemResults.Of(declared.Now(), declared.Plan().Find(4)!).Single().Count);
+        Assert.False(ItemResults.Of(declared.Now(), declared.Plan().Find(4)!).Single().Why.IsCounted);
         Assert.Null(declared.Now().Top);
     }
 

@@ -37,6 +37,14 @@ public sealed class ConsequenceTests
     }
 
     [Fact]
+    public void An_item_that_the_chair_finishes_after_its_vote_was_voided_waits_for_the_next_agenda()
+    {
+        Play(Eq, (Decide, Support), (Deed.Void, 0), (MoveOn, 0), (Adjourn, 0));
+
+        Assert.Equal(["Topic 1 on the docket of eq"], Waiting());
+    }
+
+    [Fact]
     public void When_a_correction_voids_a_reconsideration_the_first_position_is_back_in_place_of_the_amended_one()
     {
         const int ByOneVote = 1;
@@ -83,6 +91,29 @@ public sealed class ConsequenceTests
     }
 
     [Fact]
+    public void A_recommendation_that_missed_the_agenda_no_longer_waits_when_the_Board_has_decided_on_its_bill()
+    {
+        Play(Board, (Schedule, 40), (WriteItem, 0), (Post, 0));
+        Play(Eq, (Decide, Support), (Adjourn, 0));
+        Assert.Contains("AB 1: recommendation of Environmental Quality on the docket of board", Waiting());
+
+        Play(Board, (Decide, Support), (Adjourn, 0));
+
+        Assert.Empty(Waiting());
+    }
+
+    [Fact]
+    public void Nobody_is_asked_to_revise_the_agenda_of_a_meeting_that_is_canceled()
+    {
+        Play(Board, (Schedule, 40), (WriteItem, 1), (Post, 0));
+        Play(Eq, (Decide, Support), (Adjourn, 0));
+
+        Play(Board, (Cancel, 0));
+
+        Assert.Empty(Told(DocketNotices.Missed));
+    }
+
+    [Fact]
     public void A_recommendation_that_is_removed_from_an_agenda_waits_for_the_next()
     {
         Play(Board, (Schedule, 40));
@@ -125,6 +156,17 @@ public sealed class ConsequenceTests
         Assert.Equal(ConferenceRefusals.OnTheFloor, Withdraw(Staff));
 
         Refusal? Withdraw(Actor by) => league.Hub.Send(League.Annual.Stream, new ConferenceCommand.Withdraw(1), by);
+    }
+
+    [Fact]
+    public void A_resolution_leaves_the_body_to_which_a_committee_referred_it_when_that_committee_is_left_out()
+    {
+        Play(Eq, (SubmitResolution, Ordinary), (Refer, 0), (Adjourn, 0));
+        Assert.Equal(["Resolution 1: Roads on the docket of housing"], Waiting());
+
+        Assert.Null(league.Hub.Send(League.Annual.Stream, new ConferenceCommand.Refer(1, 1, []), Staff));
+
+        Assert.Equal(["Resolution 1: Roads on grc-1"], Waiting());
     }
 
     [Fact]

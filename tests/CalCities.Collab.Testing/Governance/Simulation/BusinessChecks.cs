@@ -66,6 +66,10 @@ public static class BusinessChecks
             var (vote, words) = model.Positions(bill).LastOrDefault(one => one.Vote.Body == committee);
             if (places.Exists(place => place.Item.Recommends != words))
                 yield return new("The Board is given a recommendation that doesn’t stand", $"{title} is on {places[0]}.");
+            var hasDecided = vote is not null && model.Positions(bill).Any(later =>
+                later.Vote.Body == GroupId.Board && model.IsAfter(later.Vote, vote) && later.Vote.Meeting != league.Sitting?.Meeting);
+            if (hasDecided && places.Count > 0 && league.Sitting?.Plan!.Group != committee)
+                yield return new("A recommendation waits although the Board has decided", $"{title} is on {places[0]}.");
             var isAnswered = vote is null || league.Sitting?.Plan!.Group == committee || model.Standing.Any(later =>
                 league.PowerOf(later.Body) == GroupPower.Decides && model.IsAfter(later, vote)
                 && later.Matters.Any(matter => matter.Bill == bill)

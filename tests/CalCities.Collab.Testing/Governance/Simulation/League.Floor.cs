@@ -5,7 +5,7 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Simulation;
 
-// What happens in the meeting room. The chair never leaves an item that the body hasn't decided or sent on.
+// What happens in the meeting room. The chair leaves no item before the body has voted on it.
 public sealed partial class League
 {
     /// <summary>The yes votes of five that a step's "how" stands for. Most motions pass, and many by one vote.</summary>
@@ -203,6 +203,18 @@ public sealed partial class League
             return;
         Model.Correct(wrong, mayor);
         Tell($"The clerk corrects vote {wrong.Number} to {wrong.Yes}–{wrong.No}.");
+    }
+
+    /// <summary>After a decision was undone, its mover withdraws the motion and the chair finishes the item.</summary>
+    private void MoveOn()
+    {
+        if (Sitting is not { Session.Business.Motions: [{ Kind: MotionKind.Main, Item: { } item } motion] } meeting)
+            return;
+        if (!Model.Votes.Any(vote => vote.Meeting == meeting.Meeting && vote.Decides && vote.IsOn(item) && !Model.Stands(vote)))
+            return;
+        Must(meeting.Meeting.Stream, new MeetingCommand.WithdrawMotion(motion.Motion), Clerk);
+        Must(meeting.Meeting.Stream, new MeetingCommand.FinishItem(), Chair);
+        Tell($"The motion is withdrawn, and the chair finishes the item.");
     }
 
     private void HearPublic(GroupId body, int which)

@@ -112,6 +112,7 @@ public sealed partial class League
             Deed.Reconsider => () => Reconsider(which, how),
             Deed.Void => VoidLastVote,
             Deed.Correct => () => Correct(which, how),
+            Deed.MoveOn => MoveOn,
             Deed.HearPublic => () => HearPublic(body, which),
             _ => Adjourn,
         };

@@ -154,7 +154,7 @@ public sealed partial class RoomTests
             Render<CorrectedBallots>(p => p.Add(c => c.Room, room)).FindAll("p").Select(Words));
         Assert.Contains("No, entered by the clerk, corrected from Yes", Render<ResultCards>(p => p.Add(c => c.Room, room)).Markup,
             StringComparison.Ordinal);
-        Assert.Contains("\"Mayor, Arcata\",No,yes,", System.Text.Encoding.UTF8.GetString(MeetingFiles.VotesOf(room.View)),
+        Assert.Contains("\"Mayor, Arcata\",No,yes,", System.Text.Encoding.UTF8.GetString(VotesFile.Of(room.View)),
             StringComparison.Ordinal);
     }
 

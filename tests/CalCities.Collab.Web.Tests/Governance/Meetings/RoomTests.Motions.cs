@@ -180,7 +180,7 @@ public sealed partial class RoomTests
         var declared = Do(VoiceVoteOpen(), Chair, new MeetingCommand.DeclareVoiceVote(1, AyesHaveIt: true));
 
         var results = Words(Render<ResultCards>(p => p.Add(c => c.Room, RoomOf(declared, Ana))).Find(".result"));
-        var rows = System.Text.Encoding.UTF8.GetString(MeetingFiles.VotesOf(View(declared))).TrimEnd().Split('\n');
+        var rows = System.Text.Encoding.UTF8.GetString(VotesFile.Of(View(declared))).TrimEnd().Split('\n');
 
         Assert.StartsWith("Vote 1: adopted by voice vote", results, StringComparison.Ordinal);
         Assert.DoesNotContain("0", results, StringComparison.Ordinal);

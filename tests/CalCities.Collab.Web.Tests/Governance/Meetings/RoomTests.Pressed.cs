@@ -127,7 +127,7 @@ public sealed partial class RoomTests
         Assert.Contains(lists, text => text.StartsWith("Yes: ", StringComparison.Ordinal));
         var (_, card) = ResultPaper.Of(view, Ledger.LedgerView.Empty).Parts.OfType<PaperPart.Roll>().Single();
         lists.Add(string.Concat(card));
-        lists.Add(System.Text.Encoding.UTF8.GetString(MeetingFiles.VotesOf(view)));
+        lists.Add(System.Text.Encoding.UTF8.GetString(VotesFile.Of(view)));
         Assert.All(lists, list => Assert.Matches("(?s)Ángels.*Biggs.*Yreka", list));
     }
 

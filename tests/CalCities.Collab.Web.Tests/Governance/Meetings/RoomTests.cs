@@ -149,7 +149,7 @@ public sealed partial class RoomTests : BunitContext
 
         var closed = Do(voted, Chair, new MeetingCommand.CloseVote(1));
         Assert.Contains(Render<ResultCards>(p => p.Add(c => c.Room, RoomOf(closed, Ben))).FindAll("td"), cell => Words(cell) == "No, not counted: no tie");
-        var row = Assert.Single(System.Text.Encoding.UTF8.GetString(MeetingFiles.VotesOf(View(closed))).Split('\n'), line => line.Contains("Davis", StringComparison.Ordinal));
+        var row = Assert.Single(System.Text.Encoding.UTF8.GetString(VotesFile.Of(View(closed))).Split('\n'), line => line.Contains("Davis", StringComparison.Ordinal));
         Assert.Contains("\"No, not counted: no tie\"", row, StringComparison.Ordinal);
     }
 

@@ -23,7 +23,7 @@ internal static class StoredMinutes
         foreach (var view in views)
         {
             text.Append(Text(view, MinutesText.Of(view, FrozenDictionary<string, string>.Empty), ResultPaper.Of(view, LedgerView.Empty)));
-            var rows = Encoding.UTF8.GetString(MeetingFiles.VotesOf(view)).TrimStart('\uFEFF').ReplaceLineEndings("\n").TrimEnd('\n');
+            var rows = Encoding.UTF8.GetString(VotesFile.Of(view)).TrimStart('\uFEFF').ReplaceLineEndings("\n").TrimEnd('\n');
             text.AppendJoin('\n', rows.Split('\n').Select(row => string.Join(',', row.Split(',')[..^laterColumns]))).Append('\n');
         }
 

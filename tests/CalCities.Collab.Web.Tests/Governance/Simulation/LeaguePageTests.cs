@@ -24,7 +24,7 @@ public sealed class LeaguePageTests
 
     private static IEnumerable<Fault> Export(LeagueModel model, MeetingView meeting)
     {
-        var rows = Encoding.UTF8.GetString(MeetingFiles.VotesOf(meeting)).Split('\n');
+        var rows = Encoding.UTF8.GetString(VotesFile.Of(meeting)).Split('\n');
         foreach (var vote in model.Votes.Where(one => one.Meeting == meeting.Meeting))
         {
             var result = vote.IsVoid ? "void" : vote.Passed ? "adopted" : "failed";

@@ -8,6 +8,9 @@ namespace CalCities.Collab.Meetings;
 /// <summary>Who was present, excused and absent, and who came or went after the call to order.</summary>
 internal sealed class AttendanceMinutes(MeetingView view, MinutesNames names)
 {
+    /// <summary>Officers are those of the call to order, whoever is elected afterward.</summary>
+    private readonly Roll? atTheCall = view.Session!.MinutesForm >= MinutesForm.Fourth ? ActionMinutes.CallToOrder(view)?.Roll : null;
+
     /// <summary>Line: the version that names these paragraphs.</summary>
     public IEnumerable<MinutesBlock> Lists(long line)
     {
@@ -66,7 +69,7 @@ internal sealed class AttendanceMinutes(MeetingView view, MinutesNames names)
             .Select(seat => seat.Called + OfficeOf(seat)),
     ];
 
-    private string OfficeOf(MeetingSeat seat) => seat switch
+    private string OfficeOf(MeetingSeat seat) => (atTheCall?.Find(seat.Holder) ?? seat) switch
     {
         _ when view.Session!.Roll.IsByCity => "",
         _ when seat.Occupant != seat.Holder => " (alternate)",

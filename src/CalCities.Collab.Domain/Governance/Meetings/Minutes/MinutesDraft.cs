@@ -37,6 +37,8 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
 
     private Session Session => view.Session!;
 
+    private bool IsFourthForm => view.Session?.MinutesForm >= MinutesForm.Fourth;
+
     public List<MinutesBlock> Write()
     {
         var first = view.Proceedings[0].Version;
@@ -167,6 +169,10 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
         ItemPulled e => $"{AsSubject(step.Who)} pulled {ItemOf(Plan, e.Item)} from the consent calendar",
         ItemTabled e => $"“{TitleOf(Plan, e.Item.Item)}” was continued to {Quoted(e.ToTitle)}",
         DiedForWantOfSecond => $"The {MotionMinutes.NameOf(step.Pending!.Kind)} died for lack of a second",
+        MotionWithdrawn e when IsFourthForm && justMoved?.Motion != e.Motion =>
+            $"The {MotionMinutes.NameOf(step.Pending!.Kind)} “{MotionText.Of(step.Pending.Words).TrimEnd('.')}” was withdrawn",
+        BusinessReopened e when IsFourthForm && !e.Items.IsEmpty =>
+            $"A corrected ballot voided an earlier vote, which left {And([.. e.Items.Select(item => ItemOf(Plan, item))])} undecided",
         MotionWithdrawn => $"The {MotionMinutes.NameOf(step.Pending!.Kind)} was withdrawn",
         AmendedByConsent e => $"The mover{(step.Pending!.Second is null ? "" : " and the seconder")} accepted a friendly amendment "
             + AmendmentWords.Of(step.Pending.Words, e.Words),
@@ -325,6 +331,13 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
         var left = Plan.Items.Where(item => !takenUp.Contains(item.Item)).Select(item => ItemOf(Plan, item.Item)).ToList();
         if (left.Count > 0)
             Paragraph(new ParagraphKey(step.Version, 1), Labeled("Not taken up:", Ended(string.Join("; ", left))));
+        var undecided = ((Adjourned)step.Event).Unfinished?.Select(item => item.Item).Intersect(takenUp).ToList();
+        if (IsFourthForm && undecided?.Count > 0)
+        {
+            var items = string.Join("; ", undecided.Select(item => ItemOf(Plan, item)));
+            Paragraph(new ParagraphKey(step.Version, 2), Labeled("Left undecided, for the next agenda:", Ended(items)));
+        }
+
         Paragraph(step, Ended($"The meeting was adjourned at {TimeOf(step)}"));
     }
 

@@ -18,4 +18,10 @@ public enum MinutesForm
 
     /// <summary>Results are worded as a chair would announce them. Minutes approved in this form are <see cref="ActionMinutes"/>.</summary>
     Third = 2,
+
+    /// <summary>
+    /// Only a roll is opened in this form. A withdrawn motion is named, so is business that a correction reopens or that is left
+    /// undecided, a consent calendar is called adopted only if all its items are, and officers are those of the call to order.
+    /// </summary>
+    Fourth = 3,
 }

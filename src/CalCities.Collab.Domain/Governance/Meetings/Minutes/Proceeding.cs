@@ -24,6 +24,9 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
     /// <summary>Of a call to order.</summary>
     public (int Present, int Members, int Quorum, int Seats) Count { get; private init; }
 
+    /// <summary>Of a call to order.</summary>
+    public Roll? Roll { get; private init; }
+
     /// <summary>The items of the consent calendar, where that was called.</summary>
     public ImmutableArray<int> Calendar { get; private init; } = [];
 
@@ -32,6 +35,9 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
 
     /// <summary>The item ended because recusals had taken its quorum.</summary>
     public bool LackedQuorum { get; private init; }
+
+    /// <summary>The chair or the clerk entered it for whoever sat in <see cref="Seat"/>.</summary>
+    public bool IsEntered { get; private init; }
 
     /// <summary>The name of whoever sat in <see cref="Seat"/>.</summary>
     public string Who => Seat?.Called ?? "";
@@ -49,9 +55,14 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
         };
         return recorded.Event switch
         {
-            CalledToOrder => step with { Count = (session.Attending, session.Roll.Filled, session.QuorumNeeded, session.Roll.AllSeats) },
+            CalledToOrder => step with
+            {
+                Count = (session.Attending, session.Roll.Filled, session.QuorumNeeded, session.Roll.AllSeats),
+                Roll = session.Roll,
+            },
             ItemCalled => step with { Calendar = [.. after.Plan!.CalendarUp(session).Select(item => item.Item)] },
             ItemFinished e => step with { LackedQuorum = session.Business.WithoutQuorum.Contains(e.Item) },
+            Excepted e => step with { IsEntered = before.Roll.EntryOf(e.Seat, recorded.Actor) != EnteredBy.Themselves },
             Recognised e => step with { Speaker = before.Speakers.Find(e.Speaker) },
             VoteClosed => step with { Unfilled = [.. before.Roll.Seats.Values.Where(one => one.Name is null).Select(one => one.Holder)] },
             _ => step,
@@ -67,6 +78,7 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
         Recused e => e.Seat,
         ProTemNamed e => e.Seat,
         ItemPulled e => e.Seat,
+        Excepted e => e.Seat,
         Moved e => e.Seat,
         Seconded e => e.Seat,
         Nominated e => e.Seat,

@@ -10,6 +10,8 @@ public static class ResultText
         session.MinutesForm < MinutesForm.Third ? FormerDerivationWords.Of(why) : why.Sentences;
 
     /// <summary>Of a vote that was closed and then voided: the count, and no word of an outcome.</summary>
-    public static ImmutableArray<string> OfVoided(Session session, Derivation why) =>
-        session.MinutesForm < MinutesForm.Third ? FormerDerivationWords.Of(why) : DerivationWords.OfVoided(why);
+    public static ImmutableArray<string> OfVoided(Session session, Derivation why, bool isCorrected) =>
+        session.MinutesForm < MinutesForm.Third
+            ? FormerDerivationWords.Of(why)
+            : DerivationWords.OfVoided(why, isCorrected && session.MinutesForm >= MinutesForm.Fourth);
 }

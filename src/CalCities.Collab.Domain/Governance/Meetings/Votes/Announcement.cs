@@ -20,6 +20,8 @@ public static class Announcement
             return $"{body} {(to.Meeting is null ? "referred" : "postponed")} {MatterOf(plan, motion)} to {to.Name}";
         if (!Parliamentarian.Disposes(session, motion.Kind))
             return $"{Verb(isPosition: false)} {Parliamentarian.RulesOf(session)[motion.Kind].Name}{on}";
+        if (done.AdoptsNothing)
+            return $"{body} adopted no item on its consent calendar";
         if (!motion.Covers.IsEmpty)
             return $"{Verb(isPosition: false)} its consent calendar{NotAdopted(plan, done)}";
         if (done.IsAdopted && motion.Words.Resolution is { } moved)

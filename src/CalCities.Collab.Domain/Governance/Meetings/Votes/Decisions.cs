@@ -14,6 +14,15 @@ public static class Decisions
     public static bool IsDecided(Session session, int item) =>
         session.Results.Any(done => done.Stands && done.Motion.Covers.IsEmpty && done.Motion.Item == item && Decides(session, done));
 
+    /// <summary>The chair finished the item after its decision was voided or reconsidered, and the body made no other.</summary>
+    public static bool WasLeftUndecided(Session session, int item)
+    {
+        var votes = session.Results.Where(done => done.Why is not null && done.Motion.IsOn(item)).ToList();
+        return session.Business.IsFinished(item)
+            && votes.Exists(done => !done.Stands && Parliamentarian.Disposes(session, done.Motion.Kind))
+            && !votes.Exists(done => done.Stands && (Decides(session, done) || done.PutsOff == item));
+    }
+
     /// <summary>
     /// The decisions that stand on the item that is up, so that who is recused from it stays out when one is reconsidered. A calendar's
     /// is taken up again by any of its items, while it is up.

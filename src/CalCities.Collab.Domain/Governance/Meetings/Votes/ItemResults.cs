@@ -12,11 +12,9 @@ public enum ItemResultKind
     SentOn,
 }
 
-/// <summary>What a vote did with an item. Count is null where nothing was counted.</summary>
-public sealed record ItemResult(int Vote, ItemResultKind Kind, MotionWords Words, Count? Count)
+/// <summary>What a vote did with an item. Why: the item's own count, if a consent calendar's differs.</summary>
+public sealed record ItemResult(int Vote, ItemResultKind Kind, MotionWords Words, Derivation Why)
 {
-    public bool IsByVoice { get; init; }
-
     /// <summary>When the vote was taken, which may not be the day that the meeting was scheduled for.</summary>
     public DateTimeOffset At { get; init; }
 }
@@ -31,14 +29,15 @@ public static class ItemResults
         let kind = KindOf(session, done, item.Item)
         where words is not null && kind is not null
         let why = done.Apart.FirstOrDefault(apart => apart.Item == item.Item)?.Why ?? done.Why!
-        select new ItemResult(done.Vote.Vote, kind.Value, words, why.IsCounted ? why.Count : null)
-        {
-            IsByVoice = why.IsByVoice,
-            At = done.Vote.TakenOnPaper ?? done.Vote.Opened,
-        };
+        select new ItemResult(done.Vote.Vote, kind.Value, words, why) { At = done.Vote.TakenOnPaper ?? done.Vote.Opened };
 
     /// <summary>Whether the body has dealt with the item, so that it doesn't go back to the docket.</summary>
     public static bool IsSettled(MeetingPlan plan, Session session, AgendaItem item) => DocketItemRules.IsSettled(plan, session, item);
+
+    /// <summary>The items that would go on the next agenda if the meeting ended now.</summary>
+    public static IEnumerable<AgendaItem> Unfinished(MeetingView view) =>
+        (DocketItemRules.Unfinished(view.Meeting, view.Plan!, view.Session) ?? []).Select(left => left.Item).Distinct()
+            .Select(view.Plan!.Find).OfType<AgendaItem>();
 
     private static ItemResultKind? KindOf(Session session, VoteDone done, int item)
     {

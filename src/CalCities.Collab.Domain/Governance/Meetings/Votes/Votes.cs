@@ -67,6 +67,9 @@ public sealed record VoteDone(BallotBox Vote, StatedMotion Motion, Derivation? W
     /// <summary>When it was closed, whether or not that stands.</summary>
     public bool IsAdopted => Why?.Outcome == VoteOutcome.Adopted;
 
+    /// <summary>Its consent calendar carried, but no item on it did.</summary>
+    public bool AdoptsNothing => IsAdopted && !Motion.Covers.IsEmpty && Motion.Covers.All(item => OutcomeOn(item) != VoteOutcome.Adopted);
+
     /// <summary>The item that it tabled, referred, postponed, or kept from being taken up.</summary>
     internal int? PutsOff => IsAdopted && Motion.EndsItem ? Motion.Item : null;
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -63,12 +64,20 @@ public sealed record Offer(string Label, MeetingCommand Command)
             Act.Resume => new(label, new MeetingCommand.Resume()),
             _ => new($"{label} …", new MeetingCommand.Adjourn())
             {
-                Question = "This ends the meeting and can’t be undone.",
+                Question = $"This ends the meeting and can’t be undone.{Undecided(room.View)}",
                 Yes = "Yes, adjourn",
             },
         };
 
         Offer Vote(VoteMethod method) =>
             new(label, new MeetingCommand.OpenVote(session.Top!.Motion, method) { After = session.Votes.LastVote });
+    }
+
+    private static string Undecided(MeetingView view)
+    {
+        var numbers = ItemResults.Unfinished(view).Select(item => view.Plan!.NumberOf(item.Item)).ToList();
+        if (numbers.Count == 0 || view.Meeting.IsPractice)
+            return "";
+        return $" For the next agenda: {Plural.Word(numbers.Count, "item")} {string.Join(", ", numbers)}.";
     }
 }

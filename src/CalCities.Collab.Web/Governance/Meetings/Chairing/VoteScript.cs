@@ -57,6 +57,7 @@ internal static class VoteScript
             : "";
         return done.Why.Outcome switch
         {
+            VoteOutcome.Adopted when done.AdoptsNothing => $"No item on the {name} is adopted.",
             VoteOutcome.Adopted when done.Apart.Any(apart => apart.Why.Outcome != VoteOutcome.Adopted) =>
                 $"The {name} is adopted{count}, except for {Plural.Of(NotAdopted(done), "item")}.",
             VoteOutcome.Adopted => $"The {name} is adopted{(done.Why.IsByConsent ? " without objection" : count)}.",

@@ -10,7 +10,7 @@ namespace CalCities.Collab.Threads;
 /// <summary>One thing that happened: who did what, in which words, and the day and the count, which link to the record.</summary>
 internal sealed record OutcomeStep(string Heading, string Words, string Source, string Address, ImmutableArray<string> Notes);
 
-/// <summary>What came of a thread's subject: its group's votes, then the Board's, then the bill's end.</summary>
+/// <summary>What came of a thread's subject: its group's votes and the Board's in order of time, then the bill's end.</summary>
 internal static class OutcomeSteps
 {
     public static ImmutableArray<OutcomeStep> Of(ThreadView thread, IReadOnlyList<MeetingView> meetings, PositionView position)
@@ -19,7 +19,8 @@ internal static class OutcomeSteps
         List<OutcomeStep> steps =
         [
             .. from body in new[] { head.Group, GroupId.Board }.Distinct()
-               from dated in Voted(thread, meetings, position, body).Concat(Entered(head, position, body)).OrderBy(one => one.At)
+               from dated in Voted(thread, meetings, position, body).Concat(Entered(head, position, body))
+               orderby dated.At
                select dated.Step,
         ];
         if (position.Conclusion is { } end)
@@ -87,8 +88,9 @@ internal static class OutcomeSteps
     {
         if (result.Kind == ItemResultKind.Reconsidered)
             return "no current result";
-        if (result.Count is not { } count)
-            return result.IsByVoice ? "by voice vote" : "without objection";
+        if (!result.Why.IsCounted)
+            return result.Why.IsByVoice ? "by voice vote" : DecisionWords.Dissent(result.Why) ?? "without objection";
+        var count = result.Why.Count;
         var abstaining = count.Abstain > 0 ? FormattableString.Invariant($", {count.Abstain} abstaining") : "";
         return FormattableString.Invariant($"{count.Yes} Yes, {count.No} No{abstaining}");
     }
