@@ -30,6 +30,7 @@ public sealed class ResolutionTests(Chromium chromium)
         await sponsor.Page.GetByRole(AriaRole.Link, new() { Name = "Draft a resolution" }).ClickAsync();
         await sponsor.Page.GetByLabel("Title").FillAsync("Storm drains");
         await sponsor.Page.GetByLabel("Whereas and resolved clauses").FillAsync(Pasted);
+        await sponsor.Page.GetByLabel("It amends the bylaws").CheckAsync();
         await Button(sponsor, "Save the draft").DblClickAsync();
         await Expect(Part(sponsor, "Concurrence")).ToContainTextAsync("0 cities of the 5 needed");
         await As(host.Address, "staff", Annual.Stream, [.. Enumerable.Range(2, 4).Select(n => Paper(3, $"eq-member-0{n}"))]);
@@ -73,6 +74,10 @@ public sealed class ResolutionTests(Chromium chromium)
         await Carry(president, mover, seconder);
 
         await Expect(Part(sponsor, "Trail")).ToContainTextAsync("General Assembly adopted it as amended, 2–0.");
+        await other.SignIn("staff", "/admin/library?conference=annual&resolution=3");
+        await Press(other, "Preview");
+        await Press(other, "Publish this edition");
+        await Expect(other.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Publish this when the meeting has adjourned.");
         await sponsor.Page.GotoAsync("/meetings/assembly-next/record");
         await Expect(sponsor.Page.GetByRole(AriaRole.Main)).ToContainTextAsync("to strike “60” and insert “90” on line 2");
         await Expect(sponsor.Page.Locator(".decided")).ToContainTextAsync(

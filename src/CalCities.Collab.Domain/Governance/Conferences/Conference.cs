@@ -42,6 +42,8 @@ public sealed record Conference(
                 Instructions = e.Text == "" ? one.Instructions.Remove(e.City.Value) : one.Instructions.SetItem(e.City.Value, e.Text),
             }),
             ConferenceEvent.EditionRecorded e => view.With(e.Number, one => one with { Edition = new(e.Document, e.Edition) }),
+            ConferenceEvent.ActionRecorded { Action: { IsPutOff: true } left } e =>
+                view.With(e.Number, one => one with { PutOff = one.PutOff.Add(left) }),
             ConferenceEvent.ActionRecorded e => view.With(e.Number, one => one with { Actions = Recorded(one.Actions, e) }),
             ConferenceEvent.Placed e => view.With(e.Number,
                 one => one with { Placements = one.Placements.RemoveAll(placed => placed.Body == e.To.Body).Add(e.To) }),

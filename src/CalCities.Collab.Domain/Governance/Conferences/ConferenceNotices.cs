@@ -14,7 +14,7 @@ public sealed class ConferenceNotices : INoticeRules<ConferenceEvent, Conference
 
     public static readonly NoticeType Moved = new("resolution-moved", InboxKind.Results, NoticeType.AnyMember) { StandsAlone = true };
 
-    public static int Version => 2;
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<ConferenceEvent> recorded, Conference view)
     {
@@ -84,16 +84,23 @@ public sealed class ConferenceNotices : INoticeRules<ConferenceEvent, Conference
         {
             var key = $"action/{e.Meeting}";
             yield return Done(e.Number, key);
-            if (e.Meeting == view.Plan!.AssemblyMeeting)
-                yield return Done(e.Number, "edition");
+            yield return Done(e.Number, "edition");
+            if (EditionToDo(Of(e.Number), view) is { } toDo)
+                yield return Tell(e.Number, "edition", Audiences.Staff, ToDo, toDo);
             if (e.Action is not { } action)
                 yield break;
-            if (action.Approves && action.Body.Group == GroupId.Assembly && Of(e.Number).Draft.AmendsBylaws)
-                yield return Tell(e.Number, "edition", Audiences.Staff, ToDo, "amended the bylaws. Publish the new edition.");
             var to = action.ReferredTo is { } other ? Supporters(e.Number).Plus(Audiences.ChairsOf(other.Group)) : Supporters(e.Number);
             yield return new Tell(to, About(e.Number, key, Moved, action.InWords(Of(e.Number).Name)));
         }
     }
+
+    private static string? EditionToDo(ConferenceResolution resolution, Conference conference) =>
+        (resolution.Draft.AmendsBylaws, ResolutionRoute.Of(conference, resolution).Stage, resolution.Edition) switch
+        {
+            (true, ResolutionStage.Adopted, null) => "amended the bylaws. Publish the new edition when the meeting has adjourned.",
+            (true, not ResolutionStage.Adopted, not null) => "is in the published bylaws, but is no longer adopted. Publish a correction.",
+            _ => null,
+        };
 
     private static Audience Officers => Audiences.ChairsOf(GroupId.Board).Plus(Audiences.Staff);
 

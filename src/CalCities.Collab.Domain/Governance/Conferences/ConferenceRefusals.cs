@@ -74,6 +74,9 @@ public static class ConferenceRefusals
     public static readonly Refusal NotSubmitted = new("NotSubmitted", "Only a submitted resolution is referred, and a petition never is.");
     public static readonly Refusal BadCommittees = new("NotPolicyCommittees", "Choose only policy committees.");
 
+    public static readonly Refusal StillSitting =
+        new("AssemblyStillSitting", "The vote can still be voided or reconsidered. Publish this when the meeting has adjourned.");
+
     public static readonly Refusal WasLeftOut =
         new("CommitteeWasLeftOut", "A committee that passed it on and was then left out can’t be added again. Choose another.");
 

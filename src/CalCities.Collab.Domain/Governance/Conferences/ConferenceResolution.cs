@@ -28,6 +28,10 @@ public sealed record ConferenceResolution(int Number, int Version, ResolutionDra
     [Id(9)]
     public ImmutableList<BodyAction> Actions { get; init; } = [];
 
+    /// <summary>The meetings that amended it without deciding it, in order. They are not among the <see cref="Actions"/>.</summary>
+    [Id(17)]
+    public ImmutableList<BodyAction> PutOff { get; init; } = [];
+
     [Id(10)]
     public DateTimeOffset? Withdrawn { get; init; }
 
@@ -97,6 +101,10 @@ public sealed record BodyAction(
     [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsReferredAsAmended { get; init; }
 
+    /// <summary>The meeting adopted <see cref="Changes"/> and ended without a verdict, so the body still has it.</summary>
+    [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsPutOff { get; init; }
+
     [JsonIgnore]
     public bool Approves => Verdict == Voting.Verdict.Approve;
 
@@ -107,6 +115,8 @@ public sealed record BodyAction(
     public string InWords(string resolution = "it")
     {
         var (isAssembly, votes) = (Body.Group == GroupId.Assembly, Votes == "" ? "" : $", {Votes}");
+        if (IsPutOff)
+            return $"{Body.Name} amended {resolution} and left it for a later meeting.";
         if (ReferredTo is { } other)
             return $"{Body.Name} referred {resolution}{(IsReferredAsAmended ? " as amended" : "")} to {other.Name}{votes}.";
         if (Verdict is not { } verdict)

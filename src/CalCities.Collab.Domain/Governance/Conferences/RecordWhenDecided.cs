@@ -19,6 +19,7 @@ public sealed class RecordWhenDecided : IPolicy<MeetingEvent, ConferenceCommand>
             ? new BodyAction(new(e.Group, e.GroupName), meeting, recorded.Time, result.Verdict, result.Changes, referredTo, result.Votes)
             {
                 IsReferredAsAmended = result.IsReferredAsAmended,
+                IsPutOff = result.IsPutOff,
             }
             : null;
         return [new(e.Conference.Stream, new ConferenceCommand.RecordAction(e.Number, meeting, action))];

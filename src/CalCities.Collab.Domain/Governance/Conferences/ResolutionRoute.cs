@@ -42,7 +42,24 @@ public sealed record ResolutionRoute(
 
     public bool IsOpen => Stage <= ResolutionStage.Referred;
 
+    /// <summary>A body that amended it and put it off goes on with those amendments.</summary>
     public static ResolutionRoute Of(Conference conference, ConferenceResolution resolution)
+    {
+        var route = ByActions(conference, resolution);
+        var waiting = route.Next.Select(body => LeftBy(body.Group)).OfType<LineChanges>().ToList();
+        if (waiting.Count == 0)
+            return route;
+        var isSideBySide = route.Stage == ResolutionStage.InPolicyCommittee;
+        return route with
+        {
+            Changes = isSideBySide ? CombinedAmendments.Of(waiting.Prepend(route.Changes)).Changes : waiting[^1],
+            Placements = [.. route.Placements.Select(place => place with { Carried = LeftBy(place.Body) ?? place.Carried })],
+        };
+
+        LineChanges? LeftBy(GroupId body) => resolution.PutOff.FindLast(left => left.Body.Group == body)?.Changes;
+    }
+
+    private static ResolutionRoute ByActions(Conference conference, ConferenceResolution resolution)
     {
         var (plan, actions) = (conference.Plan!, resolution.Actions);
         NamedBody committee = new(plan.Committee, conference.CommitteeName), assembly = new(GroupId.Assembly, conference.AssemblyName);
@@ -89,7 +106,9 @@ public sealed record ResolutionRoute(
             (_, true) => (ResolutionStage.BeforeAssembly, [assembly]),
             _ => (ResolutionStage.NotApproved, []),
         };
-        return new(now.Stage, now.Next, changes, [.. places])
+        // A policy committee whose vote was voided this late still has it on its docket.
+        var late = policy.Where(step => step.Action is null).Select(step => step.Body);
+        return new(now.Stage, [.. now.Next.Concat(late).DistinctBy(body => body.Group)], changes, [.. places])
         {
             WaitsOnAReferral = waitsOnAReferral,
             Disputed = review.Action is { Approves: true } ? [] : [.. disputed],

@@ -29,6 +29,7 @@ internal sealed class ResolutionEntries : ILedgerSource
         action.Changes.Apply(resolution.Draft.Text).Select(line => $"{line.Label}. {line.Words}").Prepend(action switch
         {
             { IsReferredAsAmended: true } => "The text as amended and referred:",
+            { IsPutOff: true } => "The text as amended so far:",
             { Verdict: null } => "The text as submitted, without amendments:",
             _ => "The text as decided:",
         });

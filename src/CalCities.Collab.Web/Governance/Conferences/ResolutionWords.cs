@@ -67,7 +67,7 @@ public static class ResolutionWords
         const string SetAside = " The president later left this committee out, so its referral and any amendments no longer apply.";
         List<TrailStep> steps =
         [
-            .. from action in resolution.Actions
+            .. from action in resolution.PutOff.Concat(resolution.Actions)
                select new TrailStep(action.At, action.InWords() + (resolution.SetsAside(action) ? SetAside : ""), action),
         ];
         steps.InsertRange(0,

@@ -36,7 +36,19 @@ public sealed class ConferenceNoticesTests
         var reported = Petition.SignedBy(Davis, Ojai, Arcata).After(Act(Committee, Verdict.Approve));
         var told = Told(reported, reported.After(Act(GroupId.Assembly, Verdict.Approve)));
         var toDo = Assert.Single(told, one => one.Notice.Type == ConferenceNotices.ToDo);
-        Assert.Equal((Audiences.Staff, "Resolution 1 amended the bylaws. Publish the new edition."), (toDo.To, toDo.Notice.Sentence));
+        Assert.Equal(Audiences.Staff, toDo.To);
+        Assert.Equal("Resolution 1 amended the bylaws. Publish the new edition when the meeting has adjourned.", toDo.Notice.Sentence);
+    }
+
+    [Fact]
+    public void Staff_are_told_to_correct_an_edition_whose_vote_is_voided()
+    {
+        var published = Petition.SignedBy(Davis, Ojai, Arcata).After(Act(GroupId.Assembly, Verdict.Approve))
+            .Do(new RecordEdition(1, new("bylaws"), 2));
+
+        var told = Assert.Single(Told(published, published.After(Act(GroupId.Assembly, null) with { Action = null })));
+
+        Assert.Equal("Resolution 1 is in the published bylaws, but is no longer adopted. Publish a correction.", told.Notice.Sentence);
     }
 
     [Fact]

@@ -169,6 +169,20 @@ public sealed class ConsequenceTests
         Assert.Equal(["Resolution 1: Roads on grc-1"], Waiting());
     }
 
+    [Theory]
+    [InlineData(Move)]
+    [InlineData(Postpone)]
+    public void A_resolution_that_the_Assembly_amends_and_does_not_decide_keeps_the_amendment(Deed then)
+    {
+        Play(Assembly, (SubmitResolution, Petition), (Amend, 0), (then, 0), (Adjourn, 0));
+
+        var resolution = league.Conference.Resolutions[0];
+        var amended = ResolutionRoute.Of(league.Conference, resolution).Changes;
+        Assert.Equal("General Assembly amended it and left it for a later meeting.", Assert.Single(resolution.PutOff).InWords());
+        Assert.Equal("RESOLVED, to ask General Assembly for help.", amended.Find(2));
+        Assert.Equal(amended, BusinessChecks.Places(league).Single(place => place.Body == GroupId.Assembly).Item.Resolution!.Carried);
+    }
+
     [Fact]
     public void A_resolution_that_is_approved_after_the_conference_waits_for_the_next_meetings()
     {

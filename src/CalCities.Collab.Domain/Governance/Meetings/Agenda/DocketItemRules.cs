@@ -67,7 +67,7 @@ internal static class DocketItemRules
             .. from item in plan.Items
                where !ResolutionText.IsNotice(item) && (session is null || !IsSettled(plan, session, item))
                let isOwed = plan.TakenOver.Any(taken => taken.Here == item.Item) || (session is not null && HasBegunOn(session, item.Item))
-               from entry in (isOwed ? item.CarriedFrom(meeting) : item).Entries()
+               from entry in ResolutionMotionRules.AsLeft(session, isOwed ? item.CarriedFrom(meeting) : item).Entries()
                select entry,
         ];
         return left.IsEmpty ? null : left;

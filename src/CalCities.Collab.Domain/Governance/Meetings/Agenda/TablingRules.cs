@@ -18,6 +18,7 @@ internal static class TablingRules
             return MeetingRefusals.TooManyItems;
         if (LaterMeeting(turn, c.To) is not { } to)
             return MeetingRefusals.NoSuchLaterMeeting;
+        item = ResolutionMotionRules.AsLeft((turn.Meeting as Meeting.Sitting)?.Session, item);
         return new MeetingEvent.ItemTabled(item, c.To, to.Title, to.Starts, turn.Byline) { Group = plan.Group };
     }
 

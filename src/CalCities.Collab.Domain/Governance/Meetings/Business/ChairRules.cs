@@ -91,6 +91,6 @@ internal static class ChairRules
             Unfinished = DocketItemRules.Unfinished(MeetingId.Of(turn.Given.To), plan, session),
             Adopted = adopted.IsEmpty ? null : adopted,
         };
-        return [.. Resolutions.Lapsed(plan, session), adjourned];
+        return [.. Resolutions.Lapsed(plan, session), .. ResolutionMotionRules.PutOff(plan, session), adjourned];
     }
 }

@@ -15,6 +15,10 @@ public sealed record ResolutionResult(Verdict? Verdict, LineChanges Changes, Des
     /// <summary>It was referred with <see cref="Changes"/>, which the body had adopted.</summary>
     [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsReferredAsAmended { get; init; }
+
+    /// <summary>The meeting ended without a verdict, after the body had adopted <see cref="Changes"/>.</summary>
+    [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsPutOff { get; init; }
 }
 
 public abstract partial record MeetingCommand
@@ -100,10 +104,35 @@ public static class ResolutionMotionRules
     }
 
     /// <summary>The changes in the pending motion to approve, if the body had amended it before this vote; otherwise null.</summary>
-    internal static LineChanges? AmendedBefore(VoteDone done) =>
-        done.Motions[0] is { Kind: MotionKind.Main, IsAmended: true, Words.Resolution: { Verdict: Verdict.Approve } moved }
-            ? moved.Changes
-            : null;
+    internal static LineChanges? AmendedBefore(VoteDone done) => AmendmentsIn(done.Motions[0]);
+
+    /// <summary>An item as it leaves undecided: a resolution keeps the amendments that the body adopted.</summary>
+    internal static AgendaItem AsLeft(Session? session, AgendaItem item) =>
+        item.Text.Resolution is { } text && session is not null && AmendedSoFar(session, item.Item) is { } amended
+            ? item with { Text = item.Text with { Resolution = text with { Carried = amended } } }
+            : item;
+
+    /// <summary>Tells the conference of the resolutions that the meeting amended and didn't decide.</summary>
+    internal static IEnumerable<MeetingEvent> PutOff(MeetingPlan plan, Session session) =>
+        from item in plan.Items.Concat(plan.Tabled.Select(tabled => tabled.Item))
+        let text = item.Text.Resolution
+        where text is not null && ResultOn(session, item.Item) is null
+        let amended = AmendedSoFar(session, item.Item)
+        where amended is not null
+        select new MeetingEvent.ResolutionDecided(
+            text.Conference, text.Number, plan.Group, plan.GroupName, new(null, amended, null, "") { IsPutOff = true });
+
+    /// <summary>In the motion that is pending, or that was when the body put the item off.</summary>
+    private static LineChanges? AmendedSoFar(Session session, int item)
+    {
+        if (session.Business.Motions is [var main, ..] && main.Item == item)
+            return AmendmentsIn(main);
+        var last = session.Results.LastOrDefault(done => done.Stands && done.Motions[0].Item == item);
+        return last is { IsAdopted: true, Motion: { EndsItem: true } or { Kind: MotionKind.Adjourn } } ? AmendedBefore(last) : null;
+    }
+
+    private static LineChanges? AmendmentsIn(StatedMotion motion) =>
+        motion is { Kind: MotionKind.Main, IsAmended: true, Words.Resolution: { Verdict: Verdict.Approve } moved } ? moved.Changes : null;
 
     private static string VotesOf(VoteDone done) => done.Why is { IsCounted: true, Count: var count } why
         ? $"{count.Yes}–{count.No}{(why.FailedDespiteMajority ? $", with {why.Needed} needed" : "")}"
