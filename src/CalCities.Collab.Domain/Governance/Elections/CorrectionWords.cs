@@ -24,5 +24,5 @@ internal static class CorrectionWords
         Invariant($"{moved.By.DisplayName} set round {moved.Round} to close {California.Appointment(moved.Closes)}")
         + (before is { } old ? $", instead of {California.Appointment(old)}." : ".");
 
-    private static string Term(ElectionPlan plan) => plan.TermBegins is { } day ? $"on {California.Date(day)}" : "at once";
+    private static string Term(ElectionPlan plan) => plan.TermBegins is { } day ? $"on {California.Date(day)}" : "when it ends";
 }

@@ -57,7 +57,7 @@ public static class ElectionRefusals
     public static readonly Refusal Changed = new("Changed", "The election has moved on since you looked. Look again.");
     public static readonly Refusal NoCandidates = new("NoCandidates", "Nobody has accepted a nomination yet.");
     public static readonly Refusal NotInSession = new("NotInSession",
-        "This vote is taken in a meeting of the group. Post its agenda in time, and call it to order first.");
+        "This vote is taken in a meeting of the group. Post its agenda in time and call it to order, or name another meeting in the plan.");
     public static readonly Refusal BadDeadline = new("BadDeadline",
         "Choose a closing time within the next 90 days. A written ballot needs one; a consent has none.");
     public static readonly Refusal TooSoon = new("TooSoon", "An earlier closing time must leave voters a full day. Choose a later one.");

@@ -138,10 +138,17 @@ public static class ResultRules
         var votes = result.Stages[0].Votes.OrderByDescending(one => one.Value)
             .Select(one => $"{state.NameOf(one.Key)} {ElectionResult.InWords(one.Value)}");
         var counted = round.ContestOf(race, default).IsRanked ? "First choices" : "Votes";
-        var blank = round.Returned > result.Cast ? Invariant($", {round.Returned - result.Cast} of them for no candidate") : "";
-        return Invariant($"{state.OfficeOf(race.Office).Title}, round {round.Number}. Ballots: {round.Returned}{blank}. ")
-            + $"{counted}: {string.Join("; ", votes)}.";
+        var withdrawn = race.Candidates.Intersect(round.Withdrawn).Select(one => $" {state.NameOf(one)} had withdrawn.");
+        var forNobody = ForNobody(round, race, result.Cast) is > 0 and var count ? Invariant($", {count} of them for no candidate") : "";
+        return Invariant($"{state.OfficeOf(race.Office).Title}, round {round.Number}. Ballots: {round.Returned}{forNobody}. ")
+            + $"{counted}: {string.Join("; ", votes)}.{string.Concat(withdrawn)}";
     }
+
+    /// <summary>Ballots that are blank or spoiled, or that name only candidates who withdrew. A secret round has only its totals.</summary>
+    private static int ForNobody(VotingRound round, Race race, int cast) => round.Secret is not null
+        ? round.Returned - cast
+        : round.Returned - round.PilesOf(race).Where(pile => !pile.IsSpoiled && pile.Marks.Except(round.Withdrawn).Any())
+            .Sum(pile => pile.Count);
 
     private static string Answer(ElectionPlan plan, VotingRound round)
     {

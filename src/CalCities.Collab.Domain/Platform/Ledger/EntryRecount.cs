@@ -54,8 +54,8 @@ public static class EntryRecount
             ? ElectionCount.Of(race.Contest, totals.Cast, race.Contest.Candidates.Zip(totals.Votes).ToDictionary())
             : ElectionCount.Of(race.Contest, race.Piles);
         var elected = again.Elected.IsEmpty ? "nobody" : StageWords.Names(again.Elected, NameOf);
-        var kind = race.Piles.Sum(pile => pile.Count) > again.Cast ? "ballots for a candidate" : "ballots";
-        var counted = race.Totals is null ? Invariant($"{again.Cast} {kind}") : "the decrypted totals of the secret ballots";
+        var ballots = race.Piles.Sum(pile => pile.Count);
+        var counted = race.Totals is null ? Invariant($"{ballots} ballots") : "the decrypted totals of the secret ballots";
         return again.Elected.Order().SequenceEqual(race.Elected.Order())
             ? new(true, $"{race.About}: {counted}. The recount agrees: it elects {elected}.")
             : new(false, $"{race.About}: the recount elects {elected}, which is not what the entry says.");

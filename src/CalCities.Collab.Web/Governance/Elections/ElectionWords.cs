@@ -20,7 +20,7 @@ internal static class ElectionWords
         ElectionStage.Voting => "Voting is open",
         ElectionStage.Counted => "Voting has closed",
         ElectionStage.Ended => "Ended",
-        _ => "Before the vote",
+        _ => "Voting isn’t open",
     };
 
     public static string Of(NomineeState state) => state switch

@@ -46,7 +46,7 @@ public sealed class CorrectionTests
             [
                 "Staff changed the title from “Officers” to “Officers for 2026”.",
                 "Staff changed an office’s title from “President” to “Chair”.",
-                "Staff had winners take office on Jul 1, 2025 instead of at once.",
+                "Staff had winners take office on Jul 1, 2025 instead of when it ends.",
             ],
             open.Do(new ElectionCommand.Plan(corrected)).State.Corrections.AsEnumerable());
         open.Refuses(new ElectionCommand.Plan(corrected with { Quorum = 1 }), ElectionRefusals.Frozen);

@@ -5,6 +5,7 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Notices;
+using CalCities.Collab.Voting;
 using static CalCities.Collab.Elections.SomeElection;
 
 namespace CalCities.Collab.Elections;
@@ -224,6 +225,19 @@ public sealed class FairnessTests
         open.KnowingNow(Annual.Stream, sitting with { HasEnded = true }).Refuses(Ballot(1), ElectionRefusals.MeetingIsOver, voter);
         open.KnowingNow(Annual.Stream, undone).Refuses(Ballot(1), ElectionRefusals.NotInSession, voter);
         open.Voted(1, 1, 2).KnowingNow(Annual.Stream, undone).Refuses(new ElectionCommand.Declare(1), ElectionRefusals.NotInSession);
+    }
+
+    [Fact]
+    public void A_result_accounts_for_blank_and_spoiled_ballots_and_those_for_a_candidate_who_withdrew()
+    {
+        ImmutableArray<Pile> papers = [new([2], 2), new([1], 1), new([], 1), new([], 1, IsSpoiled: true)];
+        var counted = Nominated(Plan with { OnPaper = true }).Do(Open).Do(new ElectionCommand.Withdraw(1), Voters[0])
+            .Do(new ElectionCommand.EnterPapers(1, [papers])).State;
+
+        Assert.Equal(
+            $"President, round 1. Ballots: 5, 3 of them for no candidate. Votes: {Name} 2; {Name} 0. {Name} had withdrawn. "
+            + $"Elected: {Name}.",
+            Assert.Single(ResultRules.Report(counted, counted.Rounds[0])));
     }
 
     private static Actor InSeat(string slug, Role role) => By.Person(slug, new Seat(GroupId.Assembly, role));

@@ -47,7 +47,9 @@ public sealed class FromDocketTests
         // It is known which version of the bill was recommended on, until its keepers write another recommendation.
         var bound = Planned.Do(TheRule, Places with { Item = Draft with { Print = "20250SB5498AMD" } });
         Assert.Equal("20250SB5498AMD", bound.Do(Clerk, new MeetingCommand.ChangeItem(1, Draft with { Title = "Plastics" })).Plan().Find(1)!.Text.Print);
-        Assert.Null(bound.Do(Clerk, new MeetingCommand.ChangeItem(1, Draft with { Recommends = SupportIt with { Text = "Ask for grants." } })).Plan().Find(1)!.Text.Print);
+        var other = new MeetingCommand.ChangeItem(1, Draft with { Recommends = SupportIt with { Text = "Ask for grants." } });
+        var changed = bound.Do(Clerk, other).Plan().Find(1)!.Text;
+        Assert.Equal(($"{Draft.Title} (“Support”), changed for this agenda", null), (changed.Title, changed.Print));
         Assert.Null(Planned.Do(Clerk, new MeetingCommand.AddItem(Draft with { Print = "20250SB5498AMD" })).Plan().Items[^1].Text.Print);
         Planned.When(new MeetingCommand.ReviseItem("a", Suspended), Clerk).ThenRefused(MeetingRefusals.OnlyByDocket);
     }

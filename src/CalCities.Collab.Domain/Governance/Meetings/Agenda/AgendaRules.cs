@@ -35,6 +35,9 @@ internal static class AgendaRules
         // Typed again on another keyboard it is still the title that was posted, so the item keeps its notice.
         var posted = turn.Plan.Published.Where(item => item.Item == c.Item).Select(item => item.Text.Title);
         var title = posted.FirstOrDefault(known => TypedName.AreSame(known, now.Text.Title)) ?? now.Text.Title;
+        // The title says whose recommendation it is, so it must not pass other words off as theirs.
+        if (was.Text is { Print: not null, Recommends.Position: { } theirs } && !recommendsTheSame && title == was.Text.Title)
+            title += $" (“{MotionText.Of(theirs)}”), changed for this agenda";
         var text = now.Text with
         {
             Title = title,
