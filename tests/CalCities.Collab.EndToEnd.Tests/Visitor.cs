@@ -179,7 +179,13 @@ public sealed class Visitor : IAsyncDisposable
         await DisposeAsync();
     }
 
-    public async ValueTask DisposeAsync() => await context.DisposeAsync();
+    /// <summary>A test that fails before <see cref="Leave"/> still shows what the browser complained of.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var fault in Faults)
+            TestContext.Current.TestOutputHelper?.WriteLine(fault);
+        await context.DisposeAsync();
+    }
 
     private void Note(string fault) => faults.Enqueue(fault);
 

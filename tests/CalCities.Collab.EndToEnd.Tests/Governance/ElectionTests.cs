@@ -30,7 +30,7 @@ public sealed class ElectionTests(Chromium chromium)
         await Expect(first.Page.GetByRole(AriaRole.Heading, new() { Name = "Secretary" })).ToBeVisibleAsync();
         await Press(staff, "Open voting");
         await Rank(first, "1", "2");
-        await Rank(second, "2", "3");
+        await RankWithoutAConnection(second);
         Assert.Empty(await third.SeriousBarriers());
         await Rank(third, "3", "1");
         await Expect(staff.Page.GetByText("3 of 7 have voted.")).ToBeVisibleAsync();
@@ -69,6 +69,23 @@ public sealed class ElectionTests(Chromium chromium)
         await voter.Page.GetByLabel("Choice 1").SelectOptionAsync(first);
         await voter.Page.GetByLabel("Choice 2").SelectOptionAsync(second);
         await voter.Page.GetByRole(AriaRole.Button, new() { Name = "Cast ballot" }).DblClickAsync();
+        await Expect(voter.Page.GetByText("Your ballot is recorded.")).ToBeVisibleAsync();
+    }
+
+    /// <summary>The hub has heard of another first choice than the page shows.</summary>
+    private static async Task RankWithoutAConnection(Visitor voter)
+    {
+        voter.Forgive("console:");
+        voter.Forgive("Cannot send data");
+        await voter.Page.GetByLabel("Choice 1").SelectOptionAsync("1");
+        await voter.Page.Context.SetOfflineAsync(true);
+        await voter.Page.EvaluateAsync("Blazor._internal.forceCloseConnection()");
+        await Expect(voter.Page.GetByText("Connection lost")).ToBeVisibleAsync();
+        await voter.Page.GetByLabel("Choice 1").SelectOptionAsync("2");
+        await voter.Page.GetByLabel("Choice 2").SelectOptionAsync("3");
+        await voter.Page.Context.SetOfflineAsync(false);
+        await Expect(voter.Page.GetByText("Connection lost")).ToBeHiddenAsync();
+        await Press(voter, "Cast ballot");
         await Expect(voter.Page.GetByText("Your ballot is recorded.")).ToBeVisibleAsync();
     }
 

@@ -78,12 +78,11 @@ public sealed partial class BillTable
         editing = null;
     }
 
-    private void Toggle(string key)
+    private void Show(string key, bool isShown)
     {
-        var chosen = BillColumns.Chosen(columns, List is not null);
-        var isShown = chosen.Contains(key, StringComparer.Ordinal);
+        var others = BillColumns.Chosen(columns, List is not null).Remove(key, StringComparer.Ordinal);
         // An empty field would be dropped from the address, and mean the usual columns.
-        columns = string.Join('.', (isShown ? chosen.Remove(key, StringComparer.Ordinal) : chosen.Add(key)).DefaultIfEmpty("bill"));
+        columns = string.Join('.', (isShown ? others.Add(key) : others).DefaultIfEmpty("bill"));
     }
 
     private Task<Outcome> Send(BillListId to, CommandId id, BillListCommand command) => Execute(to, id, command);

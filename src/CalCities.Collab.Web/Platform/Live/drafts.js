@@ -137,7 +137,48 @@ const typedDraft = tabDraft('typed');
 /** @type {Map<string, string>} */
 const typed = new Map(typedDraft.read() ?? []);
 typedDraft.remove();
-if (document.getElementById('components-reconnect-modal')) saveAndRestoreFields();
+const connection = document.getElementById('components-reconnect-modal');
+if (connection) {
+    saveAndRestoreFields();
+    resendChanges(connection);
+}
+
+/**
+ * The hub doesn't hear what is typed or chosen while the connection is down, and would send a form with other values than it shows.
+ * So those changes are told again when it is back. Handlers must take a field's value from the event, and never toggle.
+ * @param {HTMLElement} panel
+ */
+function resendChanges(panel) {
+    // A dead connection is noticed only after half a minute of silence.
+    const unnoticed = 45_000;
+    /** @type {Map<HTMLInputElement, { at: number, value: string }>} The latest change comes last. */
+    const changes = new Map();
+    /** @param {HTMLInputElement} field */
+    const valueOf = field => `${field.checked} ${field.value}`;
+    let isDown = false;
+
+    function forgetHeard() {
+        for (const [field, { at }] of changes) if (!isDown && Date.now() - at > unnoticed) changes.delete(field);
+    }
+
+    document.addEventListener('input', event => {
+        const field = /** @type {HTMLInputElement} */ (event.target);
+        if (!field.matches('select, textarea, input:not([type="file"])') || field.closest('header.bar, form[method]')) return;
+        forgetHeard();
+        changes.delete(field);
+        changes.set(field, { at: Date.now(), value: valueOf(field) });
+    }, true);
+
+    panel.addEventListener('components-reconnect-state-changed', event => {
+        forgetHeard();
+        isDown = /** @type {CustomEvent} */ (event).detail.state !== 'hide';
+        if (isDown) return;
+        const shown = [...changes].filter(([field, { value }]) => field.isConnected && valueOf(field) === value);
+        for (const [field] of shown) {
+            for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
+        }
+    });
+}
 
 /**
  * Text in a live page's forms is stored when the page goes, and put back as soon as its field is there again. On a desk, a form asks
