@@ -24,10 +24,7 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
         switch (command)
         {
             case DocketCommand.Strike c:
-                return given.Actor is not Actor.Person by || DocketRights.Strike.Against(by.Standing.To(new GroupId(given.To.Key))) is not null ? DocketRefusals.OnlyItsKeepers
-                    : state.Waiting.All(entry => entry.Entry != c.Entry) ? DocketRefusals.NotWaiting
-                    : state.Waiting.Any(entry => entry.Entry == c.Entry && entry.Item.Resolution is not null) ? DocketRefusals.AwaitsAction
-                    : new DocketEvent.Struck(c.Entry, Byline.Of(by.Standing, new GroupId(given.To.Key)));
+                return DocketMoves.Strike(state, c, given);
             case DocketCommand.AddToAgenda c:
                 return DocketMoves.AddToAgenda(state, c, given);
 
@@ -141,7 +138,7 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
             return false;
         if (entry.Item.Proposed is [var motion])
             return adopted.Words.Settles(motion.Words);
-        return entry.From is not null && adopted.Words.Position is not null;
+        return entry is { From: not null, Item.Referral: null } && adopted.Words.Position is not null;
     }
 
     private static DocketEvent.Entered EnteredAgain(DocketView state, AgendaItem left, int entry)

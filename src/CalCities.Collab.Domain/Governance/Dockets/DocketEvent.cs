@@ -25,7 +25,15 @@ public abstract record DocketEvent
 
     /// <summary>It waits no longer: it was on no agenda, or its meeting has decided it. By: null when what brought it here went, or a later one took its place.</summary>
     [GenerateSerializer, Immutable, Alias("dockets.struck.v1")]
-    public sealed record Struck(int Entry, Byline? By) : DocketEvent;
+    public sealed record Struck(int Entry, Byline? By) : DocketEvent
+    {
+        /// <summary>The body that had sent what a person took off, which is told.</summary>
+        [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public GroupId? From { get; init; }
+
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Title { get; init; }
+    }
 
     [GenerateSerializer, Immutable, Alias("dockets.agenda-opened.v1")]
     public sealed record AgendaOpened(MeetingId Meeting, DateTimeOffset Starts) : DocketEvent;

@@ -6,6 +6,18 @@ namespace CalCities.Collab.Dockets;
 /// <summary>An entry goes from one agenda to another, and is never on two.</summary>
 internal static class DocketMoves
 {
+    public static Decision<DocketEvent> Strike(DocketView state, DocketCommand.Strike c, Circumstances given)
+    {
+        var group = new GroupId(given.To.Key);
+        if (given.Actor is not Actor.Person by || !DocketRights.Strike.Allows(by.Standing.To(group)))
+            return DocketRefusals.OnlyItsKeepers;
+        if (state.Waiting.FirstOrDefault(known => known.Entry == c.Entry) is not { } entry)
+            return DocketRefusals.NotWaiting;
+        if (entry.Item.Resolution is not null)
+            return DocketRefusals.AwaitsAction;
+        return new DocketEvent.Struck(c.Entry, Byline.Of(by.Standing, group)) { From = entry.From, Title = entry.Item.Title };
+    }
+
     public static Decision<DocketEvent> AddToAgenda(DocketView state, DocketCommand.AddToAgenda c, Circumstances given)
     {
         if (given.Actor is not Actor.Person by || !DocketRights.Strike.Allows(by.Standing.To(new GroupId(given.To.Key))))

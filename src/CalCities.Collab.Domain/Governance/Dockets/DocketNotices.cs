@@ -7,10 +7,15 @@ using CalCities.Collab.Notices;
 
 namespace CalCities.Collab.Dockets;
 
-/// <summary>Tells a body's chairs and staff of an item that missed a posted agenda, while there is time to revise it.</summary>
+/// <summary>
+/// Tells a body's chairs and staff of an item that missed a posted agenda, while there is time to revise it.
+/// Tells a body's chairs when what it sent is dropped.
+/// </summary>
 public sealed class DocketNotices : INoticeRules<DocketEvent, DocketView>
 {
     public static readonly NoticeType Missed = new("agenda-missed", InboxKind.Reviews, MayRead) { StandsAlone = true };
+
+    public static readonly NoticeType Dropped = new("docket-dropped", InboxKind.Results, NoticeType.AnyMember) { StandsAlone = true };
 
     private const string Entries = "entry";
 
@@ -23,6 +28,7 @@ public sealed class DocketNotices : INoticeRules<DocketEvent, DocketView>
     {
         DocketEvent.Entered { Meeting: null } e => Missing(recorded, view, e),
         DocketEvent.Placed e when view.Posted.ContainsKey(e.Meeting.Value) => [Done(recorded, e.Entry)],
+        DocketEvent.Struck { By: { } by, From: { } from, Title: { } title } e => [Done(recorded, e.Entry), Drop(recorded, by, from, title)],
         DocketEvent.Struck e => [Done(recorded, e.Entry)],
         DocketEvent.Withdrawn e => [Done(recorded, e.Entry)],
         DocketEvent.AgendaClosed when view.Posted.Values.All(starts => starts <= recorded.Time) =>
@@ -46,6 +52,13 @@ public sealed class DocketNotices : INoticeRules<DocketEvent, DocketView>
             Due = starts - UsualNotice,
         };
         return [new NoticeAction.Tell(Audiences.ChairsOf(group).Plus(Audiences.Staff), notice) { IncludesActor = true }];
+    }
+
+    private static NoticeAction.Tell Drop(Recorded<DocketEvent> recorded, Byline by, GroupId from, string title)
+    {
+        var sentence = $"{by.DisplayName} took an item that your group sent off the docket, so it will be on no agenda.";
+        var notice = new Notice(Dropped, SubjectId.Of(recorded.Stream), "Taken off a docket", sentence, $"/groups/{recorded.Stream.Key}");
+        return new(Audiences.ChairsOf(from), notice with { Excerpt = Notice.Shorten(title), Group = from });
     }
 
     private static NoticeAction.Retract Done(Recorded<DocketEvent> recorded, int entry) => new(SubjectId.Of(recorded.Stream), KeyOf(entry));

@@ -14,7 +14,7 @@ public sealed class EnterWhenReferred : IPolicy<MeetingEvent, DocketCommand>
         return recorded.Event switch
         {
             MeetingEvent.ItemSent { To.Meeting: null } e =>
-                [new(DocketId.Of(e.To.Group).Stream, new DocketCommand.Enter(SourceOf(e.Item), e.Item.Text))],
+                [new(DocketId.Of(e.To.Group).Stream, new DocketCommand.Enter(SourceOf(e.Item), e.Item.Text) { From = e.Group })],
             MeetingEvent.ItemRecalled { From.Meeting: null } e =>
                 [new(DocketId.Of(e.From.Group).Stream, new DocketCommand.Withdraw(SourceOf(e.Item), Withdrawn(e.Item.Text)))],
             _ => [],

@@ -37,7 +37,7 @@ public static class ElectionRefusals
         $"List 1 to {ElectionPlan.MaxOffices} different offices, each with 1 to {ElectionPlan.MaxSeats} seats. Only one can preside.");
     public static readonly Refusal BadMethod = new("BadMethod",
         "A runoff fills one seat. For an office with several, choose another method.");
-    public static readonly Refusal BadTerm = new("BadTerm", "Enter the day on which the term begins, or leave it empty.");
+    public static readonly Refusal BadTerm = new("BadTerm", "Enter a coming day on which the term begins, or leave it empty.");
     public static readonly Refusal Frozen = new("Frozen",
         "Only titles and the day of taking office can be corrected now. For other changes, end this election and plan another.");
     public static readonly Refusal OfficeHasNominees = new("OfficeHasNominees",

@@ -44,6 +44,8 @@ public static class PlanRules
         if (!MayMoveTerm(state, now) || !ChangesOnlyTitlesAndTerm(before, plan) || plan.Title != before.Title
             || !plan.Offices.Select(one => one.Title).SequenceEqual(before.Offices.Select(one => one.Title), StringComparer.Ordinal))
             return ElectionRefusals.HasEnded;
+        if (plan.TermBegins < California.Day(now))
+            return ElectionRefusals.BadTerm;
         return plan.TermBegins == before.TermBegins
             ? ElectionDecider.Unchanged
             : new ElectionEvent.TermMoved(plan.Group, ResultRules.Winners(state), plan.TermBegins, by);

@@ -61,6 +61,13 @@ public static class ResultRules
         return round.Races.Any(race => state.Count(round, race).Tie is not null) ? ElectionRefusals.LotDue : null;
     }
 
+    /// <summary>The offices of a plan that another election's winners are to take on the same day.</summary>
+    public static IEnumerable<string> AlsoFilledBy(Election other, ElectionPlan plan) =>
+        from office in plan.Offices
+        where other.Plan!.TermBegins == plan.TermBegins
+        where Winners(other).Any(winner => string.Equals(winner.Title, office.Title, StringComparison.OrdinalIgnoreCase))
+        select office.Title;
+
     internal static Decision<ElectionEvent> Acclaim(Election state, ElectionCommand.Acclaim c, Byline by) =>
         c.Nominees.IsDefaultOrEmpty || !c.Nominees.SequenceEqual(state.Unopposed())
             ? ElectionRefusals.Changed

@@ -75,6 +75,7 @@ public sealed class CorrectionTests
         Assert.Equal((first.Key, California.At(right, TimeOnly.MinValue)), (moved.Key, moved.At));
         Assert.Equal(Kinds.Write(first.Command!.Command), Kinds.Write(moved.Command!.Command));
         ended.Refuses(new ElectionCommand.Plan(wrong with { Title = "Another" }), ElectionRefusals.HasEnded);
+        ended.Refuses(new ElectionCommand.Plan(wrong with { TermBegins = new(2024, 7, 1) }), ElectionRefusals.BadTerm);
         ended.At(first.At).Refuses(correct, ElectionRefusals.HasEnded);
     }
 

@@ -240,6 +240,16 @@ public sealed class FairnessTests
             Assert.Single(ResultRules.Report(counted, counted.Rounds[0])));
     }
 
+    [Fact]
+    public void A_second_election_for_an_office_from_the_same_day_knows_of_the_first()
+    {
+        var plan = Plan with { TermBegins = new(2025, 7, 1) };
+        var first = Nominated(plan).Do(Open).Voted(1, 1).Do(new ElectionCommand.Declare(1)).State;
+
+        Assert.Equal(["President"], ResultRules.AlsoFilledBy(first, plan));
+        Assert.Empty(ResultRules.AlsoFilledBy(first, plan with { TermBegins = new(2026, 7, 1) }));
+    }
+
     private static Actor InSeat(string slug, Role role) => By.Person(slug, new Seat(GroupId.Assembly, role));
 
     private static CityFact City(bool isMember) => new("City", new("valley"), isMember, ImmutableSortedDictionary<string, int>.Empty);

@@ -114,6 +114,17 @@ public sealed class ConsequenceTests
     }
 
     [Fact]
+    public void A_chair_hears_when_the_item_that_her_committee_referred_is_taken_off()
+    {
+        Play(Eq, (Refer, 0), (Adjourn, 0));
+
+        Assert.Null(league.Hub.Send(DocketId.Of(League.Housing).Stream, new DocketCommand.Strike(1), Staff));
+
+        var told = Assert.Single(league.Hub.Notices, tell => tell.Notice.Type == DocketNotices.Dropped);
+        Assert.Equal(Audiences.ChairsOf(League.Eq), told.To);
+    }
+
+    [Fact]
     public void A_recommendation_that_is_removed_from_an_agenda_waits_for_the_next()
     {
         Play(Board, (Schedule, 40));

@@ -87,8 +87,9 @@ internal sealed class MotionPlaces(ThreadView thread, DocketView docket, IReadOn
     {
         if (missed is null || thread.Head is not { Bill: { } bill } head)
             return null;
-        var plan = meetings.FirstOrDefault(meeting => meeting.Meeting == missed.Meeting)?.Plan;
-        if (plan?.Items.FirstOrDefault(one => one.Text.Bill == bill) is not { } item)
+        if (meetings.FirstOrDefault(meeting => meeting.Meeting == missed.Meeting) is not { Plan: { } plan, Session: var session })
+            return null;
+        if (plan.Items.FirstOrDefault(one => one.Text.Bill == bill && session?.Business.IsFinished(one.Item) != true) is not { } item)
             return null;
         return Place(sent, $"{head.BillNumber} is on {Where(plan, item)}, and a member can move this wording there.",
             $"/meetings/{missed.Meeting}", $"If that meeting doesn’t decide it, {otherwise}.");
