@@ -77,7 +77,7 @@ public sealed class ResolutionTests(Chromium chromium)
         await other.SignIn("staff", "/admin/library?conference=annual&resolution=3");
         await Press(other, "Preview");
         await Press(other, "Publish this edition");
-        await Expect(other.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Publish this when the meeting has adjourned.");
+        await Expect(other.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync(ConferenceRefusals.StillSitting.Sentence);
         await sponsor.Page.GotoAsync("/meetings/assembly-next/record");
         await Expect(sponsor.Page.GetByRole(AriaRole.Main)).ToContainTextAsync("to strike “60” and insert “90” on line 2");
         await Expect(sponsor.Page.Locator(".decided")).ToContainTextAsync(

@@ -66,7 +66,7 @@ public sealed class AccountBookTests
         Assert.Equal(3, joined.Distinct().Count());
     }
 
-    [Theory]
+    [Theory, SystemTest]
     [InlineData("SQLite")]
     [InlineData("PostgreSQL")]
     public async Task A_roster_of_10000_people_is_kept_and_found_while_one_waits(string kind)

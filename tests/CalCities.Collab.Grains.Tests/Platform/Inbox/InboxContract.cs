@@ -559,7 +559,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Equal(
             [
                 "Your seat in Environmental Quality has ended, but you can still follow the group.",
-                "You joined Environmental Quality as vice chair, so see what is coming up there.",
+                "Your role in Environmental Quality has changed: you are now vice chair.",
                 "You joined Public Safety as chair, so see what is coming up there.",
             ], (await Of(oakland)).Select(row => row.Notice.Sentence));
     }
@@ -644,7 +644,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Single((await hub.Services.GetRequiredService<ThreadQueries>().MentionsOf(clerk)).Rows);
     }
 
-    [Fact]
+    [Fact, SystemTest]
     public async Task Marks_of_more_than_the_inbox_shows_are_forgotten_the_oldest_first()
     {
         var inbox = hub!.Grains.GetGrain<IInboxGrain>(member.Value);

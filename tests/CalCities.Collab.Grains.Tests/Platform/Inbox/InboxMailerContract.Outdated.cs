@@ -57,7 +57,7 @@ public abstract partial class InboxMailerContract
         await QueueDue();
 
         Assert.Equal(
-            ["You joined Environmental Quality as vice chair, so see what is coming up there."],
+            ["Your role in Environmental Quality has changed: you are now vice chair."],
             SentToArcata().Select(row => row.Notice.Sentence));
     }
 

@@ -171,8 +171,9 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
         DiedForWantOfSecond => $"The {MotionMinutes.NameOf(step.Pending!.Kind)} died for lack of a second",
         MotionWithdrawn e when IsFourthForm && justMoved?.Motion != e.Motion =>
             $"The {MotionMinutes.NameOf(step.Pending!.Kind)} “{MotionText.Of(step.Pending.Words).TrimEnd('.')}” was withdrawn",
-        BusinessReopened e when IsFourthForm && !e.Items.IsEmpty =>
-            $"A corrected ballot voided an earlier vote, which left {And([.. e.Items.Select(item => ItemOf(Plan, item))])} undecided",
+        BusinessReopened when IsFourthForm && step.Undecided.IsEmpty => "A corrected ballot voided an earlier vote",
+        BusinessReopened when IsFourthForm =>
+            $"A corrected ballot voided an earlier vote, and left {And([.. step.Undecided.Select(item => ItemOf(Plan, item))])} undecided",
         MotionWithdrawn => $"The {MotionMinutes.NameOf(step.Pending!.Kind)} was withdrawn",
         AmendedByConsent e => $"The mover{(step.Pending!.Second is null ? "" : " and the seconder")} accepted a friendly amendment "
             + AmendmentWords.Of(step.Pending.Words, e.Words),

@@ -33,6 +33,9 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
     /// <summary>Seats in which nobody had checked in when a vote was closed. Its result counts them without names.</summary>
     public ImmutableArray<MemberId> Unfilled { get; private init; } = [];
 
+    /// <summary>The items that a correction left without a decision. Where it voided a reconsideration, the first one stands.</summary>
+    public ImmutableArray<int> Undecided { get; private init; } = [];
+
     /// <summary>The item ended because recusals had taken its quorum.</summary>
     public bool LackedQuorum { get; private init; }
 
@@ -63,6 +66,7 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
             ItemCalled => step with { Calendar = [.. after.Plan!.CalendarUp(session).Select(item => item.Item)] },
             ItemFinished e => step with { LackedQuorum = session.Business.WithoutQuorum.Contains(e.Item) },
             Excepted e => step with { IsEntered = before.Roll.EntryOf(e.Seat, recorded.Actor) != EnteredBy.Themselves },
+            BusinessReopened e => step with { Undecided = e.Items.RemoveAll(item => DocketItemRules.IsDealtWith(session, item)) },
             Recognised e => step with { Speaker = before.Speakers.Find(e.Speaker) },
             VoteClosed => step with { Unfilled = [.. before.Roll.Seats.Values.Where(one => one.Name is null).Select(one => one.Holder)] },
             _ => step,
