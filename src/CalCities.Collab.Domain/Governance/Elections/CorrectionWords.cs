@@ -16,6 +16,8 @@ internal static class CorrectionWords
                 yield return $"{by.DisplayName} changed an office’s title from “{old.Title}” to “{office.Title}”.";
         }
 
+        if (before.Meeting != after.Meeting)
+            yield return $"{by.DisplayName} changed the meeting in which it is held.";
         if (before.TermBegins != after.TermBegins)
             yield return $"{by.DisplayName} had winners take office {Term(after)} instead of {Term(before)}.";
     }

@@ -238,7 +238,7 @@ public sealed record Election(
         ElectionEvent.ShareEntered e => WithSecret(secret => secret with { Shares = secret.Shares.Add(e) }),
         ElectionEvent.CountFailed => WithSecret(secret => secret with { HasFailedCount = true }),
         ElectionEvent.Decrypted e => WithSecret(secret => secret with { Totals = e }),
-        ElectionEvent.Reminded => this,
+        ElectionEvent.Reminded or ElectionEvent.StepReported => this,
         ElectionEvent.Closed e => WithLast(Rounds[^1].Closed(
             e.Papers, [.. Nominees.Where(one => one.State == NomineeState.Withdrawn).Select(one => one.Number)])),
         ElectionEvent.LotEntered e => WithLast(Rounds[^1] with { Lots = Rounds[^1].Lots.Add(e) }),

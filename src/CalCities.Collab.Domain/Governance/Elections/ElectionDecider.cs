@@ -34,10 +34,10 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
             return refusal;
         if (state.Report is not null && command is not ElectionCommand.Plan)
             return command is ElectionCommand.Cast or ElectionCommand.CastSecret ? ElectionRefusals.NotOpen : ElectionRefusals.HasEnded;
-        if (plan.Meeting is { } meeting && AgainstInMeeting(state, command, given.Fact<MeetingFact>(meeting.Stream)) is { } notNow)
+        if (StepsInMeeting.Against(state, command, given) is { } notNow)
             return notNow;
         var line = Byline.Of(by.Standing, plan.Group);
-        return command switch
+        return StepsInMeeting.Reported(state, command switch
         {
             ElectionCommand.Plan c => PlanRules.Plan(state, c.Terms, line, given),
             ElectionCommand.Nominate c => NominationRules.Nominate(state, c, by, given),
@@ -59,21 +59,12 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
             ElectionCommand.Declare c => ResultRules.Declare(state, c, line),
             ElectionCommand.EndEarly => state.Current is null ? ResultRules.Finished(state) : ElectionRefusals.Changed,
             _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
-        };
+        });
     }
 
     public static Election Fold(Election state, Recorded<ElectionEvent> recorded) => Election.Fold(state, recorded);
 
     public static Fact? Tell(Election state) => state.Plan is { } plan ? new ElectionFact(plan.Group, plan.Meeting) : null;
-
-    /// <summary>What is said to have happened in a meeting must have. Only a closing time keeps the polls open after it.</summary>
-    private static Refusal? AgainstInMeeting(Election state, ElectionCommand command, MeetingFact? meeting)
-    {
-        var isBallot = command is ElectionCommand.Cast or ElectionCommand.CastSecret && state.Current is { State: RoundState.Open };
-        if (meeting is { IsNotBegun: true } && (isBallot || command is ElectionCommand.Declare or ElectionCommand.Acclaim))
-            return ElectionRefusals.NotInSession;
-        return isBallot && meeting is { HasEnded: true } && state.Current!.Closes is null ? ElectionRefusals.MeetingIsOver : null;
-    }
 
     /// <summary>A ballot, an acceptance and a withdrawal are judged by their own rules, which know whose they are.</summary>
     private static Refusal? Against(Election state, ElectionCommand command, Actor.Person by, ElectionPlan plan, Circumstances given)

@@ -107,6 +107,10 @@ public abstract record ElectionEvent
     [GenerateSerializer, Immutable, Alias("elections.voided.v1")]
     public sealed record Voided(int Round, string Reason, Byline By) : ElectionEvent;
 
+    /// <summary>News for the minutes of the meeting that it is held in: a step that doesn't end the election.</summary>
+    [GenerateSerializer, Immutable, Alias("elections.step-reported.v1")]
+    public sealed record StepReported(MeetingId Meeting, string Words) : ElectionEvent;
+
     /// <summary>Nothing more is voted on. It carries what the group and the meeting need to know.</summary>
     [GenerateSerializer, Immutable, Alias("elections.finished.v1")]
     public sealed record Finished(

@@ -13,6 +13,9 @@ public static class PlanRules
     public static bool MayMoveTerm(Election state, DateTimeOffset now) =>
         state.Plan!.TermBegins > California.Day(now) && state.Nominees.Any(one => one.State == NomineeState.Elected);
 
+    /// <summary>Between rounds, an election that one meeting didn't finish can go on in another.</summary>
+    public static bool MayMoveMeeting(Election state) => state is { Plan.Meeting: not null, Current: null, Report: null };
+
     internal static Decision<ElectionEvent> Plan(Election state, ElectionPlan asked, Byline by, Circumstances given)
     {
         if (given.Fact<GroupFact>(asked.Group.Stream) is not { HasEnded: false } group)
@@ -24,12 +27,16 @@ public static class PlanRules
             return wrong;
         if (state.Report is not null)
             return MoveTerm(state, plan, by, given.Time);
-        if (state.IsFrozen)
-            return ChangesOnlyTitlesAndTerm(state.Plan!, plan) ? new ElectionEvent.Planned(plan, group.Name, by) : ElectionRefusals.Frozen;
-        if (plan.IsSecret && SecretRules.AgainstPlan(plan, given) is { } refusal)
-            return refusal;
         if (plan.Meeting is { } meeting && given.Fact<MeetingFact>(meeting.Stream)?.Group != plan.Group)
             return ElectionRefusals.NotInSession;
+        if (state.IsFrozen)
+        {
+            var frozen = MayMoveMeeting(state) && plan.Meeting is not null ? state.Plan! with { Meeting = plan.Meeting } : state.Plan!;
+            return ChangesOnlyTitlesAndTerm(frozen, plan) ? new ElectionEvent.Planned(plan, group.Name, by) : ElectionRefusals.Frozen;
+        }
+
+        if (plan.IsSecret && SecretRules.AgainstPlan(plan, given) is { } refusal)
+            return refusal;
         var nominees = state.Nominees.RemoveAll(one => one.State == NomineeState.Withdrawn);
         if (nominees.Select(one => one.Member).Concat(state.HaveStood).Any(plan.Inspectors.Contains))
             return ElectionRefusals.BadInspectors;

@@ -101,7 +101,7 @@ public static class ResultRules
         var elected = state.Nominees.Where(nominee => nominee.State == NomineeState.Elected).ToList();
         var unopposed = from nominee in elected
                         where !voted.Exists(result => result.Elected.Contains(nominee.Number))
-                        select $"{state.OfficeOf(nominee.Office).Title}: {nominee.Name} was elected without opposition.";
+                        select Unopposed(state, nominee);
         var vacant = from one in plan.OfficesById()
                      where state.SeatsLeft(one.Id) > 0
                      select Invariant($"{one.Office.Title}: {state.SeatsLeft(one.Id)} of {one.Office.Seats} left unfilled.");
@@ -112,6 +112,9 @@ public static class ResultRules
         var report = string.Join('\n', outcome.Concat(voided));
         return new ElectionEvent.Finished(plan.Group, plan.Meeting, Winners(state), plan.TermBegins, report);
     }
+
+    internal static string Unopposed(Election state, Nominee nominee) =>
+        $"{state.OfficeOf(nominee.Office).Title}: {nominee.Name} was elected without opposition.";
 
     internal static ImmutableArray<ElectedOfficer> Winners(Election state) =>
     [

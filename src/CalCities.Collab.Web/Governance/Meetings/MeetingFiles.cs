@@ -1,8 +1,6 @@
-using CalCities.Collab.Kernel;
 using CalCities.Collab.Ledger;
 using CalCities.Collab.Library;
 using CalCities.Collab.Live;
-using CalCities.Collab.Members;
 using CalCities.Collab.Papers;
 using CalCities.Collab.SignIn;
 

@@ -250,6 +250,24 @@ public sealed class FairnessTests
         Assert.Empty(ResultRules.AlsoFilledBy(first, plan with { TermBegins = new(2026, 7, 1) }));
     }
 
+    [Fact]
+    public void A_meeting_hears_of_each_round_and_the_rest_can_be_held_in_the_next()
+    {
+        var (next, plan) = (new MeetingId("next"), Plan with { Method = ElectionMethod.Majority, Meeting = Annual });
+        var open = Nominated(Plan).Knowing(Annual.Stream, Sitting(Caucus)).Knowing(next.Stream, Sitting(Caucus))
+            .Do(new ElectionCommand.Plan(plan)).Do(Open with { Electors = [.. Voters.Select(one => one.Member.Value)] });
+        var (tied, move) = (open.Voted(1, 2).Do(new ElectionCommand.Declare(1)), new ElectionCommand.Plan(plan with { Meeting = next }));
+
+        var minutes = tied.Log.SelectMany(recorded => ReportWhenElected.When(recorded))
+            .Select(sent => Assert.IsType<MeetingCommand.ReportElection>(sent.Command).Words);
+
+        Assert.Collection(minutes,
+            words => Assert.Equal("“Officers”: Voting opened in round 1, with 5 who may vote.", words),
+            words => Assert.EndsWith("Nobody was elected.", words, StringComparison.Ordinal));
+        open.Refuses(move, ElectionRefusals.Frozen);
+        Assert.Equal(next, tied.Do(move).State.Plan!.Meeting);
+    }
+
     private static Actor InSeat(string slug, Role role) => By.Person(slug, new Seat(GroupId.Assembly, role));
 
     private static CityFact City(bool isMember) => new("City", new("valley"), isMember, ImmutableSortedDictionary<string, int>.Empty);

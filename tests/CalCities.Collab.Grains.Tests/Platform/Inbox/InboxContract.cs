@@ -559,7 +559,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Equal(
             [
                 "Your seat in Environmental Quality has ended, but you can still follow the group.",
-                "Your role in Environmental Quality has changed: you are now vice chair.",
+                "You joined Environmental Quality as vice chair, so see what is coming up there.",
                 "You joined Public Safety as chair, so see what is coming up there.",
             ], (await Of(oakland)).Select(row => row.Notice.Sentence));
     }
