@@ -23,7 +23,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         ["eq-member-01"] =
         [
             "/inbox", "/me", "/me/record", "/me/tokens", "/letters", $"/letters/{Bill}", $"/letters/{Bill} → /letters/{Bill}/",
-            "/search?q=landfill",
+            "/search?q=landfill", "/threads",
             "/meetings", "/meetings/eq-next", "/meetings/eq-next/screen", "/meetings/eq-next/record", $"/bills/{Bill}/text/98",
             "/bills/202520260AB1018/analyses/1",
         ],

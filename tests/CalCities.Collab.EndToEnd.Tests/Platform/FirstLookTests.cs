@@ -79,7 +79,7 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(Part(phone, "History").Locator("table").First).ToBeVisibleAsync();
 
         await Open(phone, "/groups");
-        await phone.Page.GetByRole(AriaRole.Link, new() { Name = "Directory", Exact = true }).ClickAsync();
+        await phone.Page.GetByRole(AriaRole.Link, new() { Name = "Find a person or a city" }).ClickAsync();
         await phone.Page.Locator("#q").FillAsync("daviss");
         await phone.Page.Keyboard.PressAsync("ArrowLeft");
         await GoLive(phone);

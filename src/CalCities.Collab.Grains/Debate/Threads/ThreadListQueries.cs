@@ -10,7 +10,16 @@ namespace CalCities.Collab.Threads;
 /// <summary>Some of a list's threads, the one last written in first; Next asks for what stands below them, null at the list's end.</summary>
 public sealed record ThreadListPage(ImmutableArray<ThreadRow> Rows, long? Next);
 
-/// <summary>All threads page by page, from the Threads index, for programs: each page holds only what its viewer may know of.</summary>
+/// <summary>Which of the threads that a viewer may read. Mine: those they opened, wrote in or were mentioned in.</summary>
+public enum ThreadScope
+{
+    All,
+    MyGroups,
+    Mine,
+    MineOrMyGroups,
+}
+
+/// <summary>All threads page by page, from the Threads index. Each page holds only what its viewer may know of.</summary>
 public sealed class ThreadListQueries(IHubDatabase database)
 {
     /// <summary>Rows read at once; of a list that is mostly others' many are passed over.</summary>
@@ -38,6 +47,39 @@ public sealed class ThreadListQueries(IHubDatabase database)
                 return new([.. shown.Select(one => one.Row)], null);
         }
     }
+
+    /// <summary>For people, by place in the list: a position in the log must not show in an address.</summary>
+    public Task<ImmutableArray<ThreadRow>> Page(Viewer viewer, ThreadScope scope, int skip, int size, CancellationToken cancel) =>
+        database.Read(async connection =>
+        {
+            const string IsMine = "exists (select 1 from thread_people p where p.thread = t.thread and p.member = @member)";
+            var inMyGroups = Dialect.Among(database.IsPostgres, "t.group_slug", "@seats");
+            var isInScope = scope switch
+            {
+                ThreadScope.MyGroups => inMyGroups,
+                ThreadScope.Mine => IsMine,
+                ThreadScope.MineOrMyGroups => $"({IsMine} or {inMyGroups})",
+                _ => "1 = 1",
+            };
+            var groups = await connection.QueryAsync<string>(
+                new CommandDefinition("select distinct group_slug from threads_list", cancellationToken: cancel));
+            var parameters = new
+            {
+                member = viewer.Member.Value,
+                seats = viewer.Standing.Seats.Select(seat => seat.Group.Value).ToArray(),
+                inside = groups.Where(group => ThreadRights.MayRead(viewer.Standing, new(group), Readers.GroupOnly)).ToArray(),
+                everyone = (int)Readers.AllMembers,
+                skip,
+                size,
+            };
+            var rows = await connection.QueryAsync<ThreadListed>(new CommandDefinition(
+                $"""
+                select {ThreadListed.Columns} from threads_list t
+                where (t.readers = @everyone or {Dialect.Among(database.IsPostgres, "t.group_slug", "@inside")}) and {isInScope}
+                order by t.moved desc limit @size offset @skip
+                """, parameters, cancellationToken: cancel));
+            return ThreadList.For(viewer, new([.. rows.Select(row => row.ToThreadRow())])).Rows;
+        }, cancel);
 
     private Task<ImmutableArray<(ThreadRow, long)>> Read(long below, GroupId? group, BillId? bill, CancellationToken cancel) => database.Read(async connection =>
     {

@@ -58,6 +58,30 @@ public abstract class ThreadIndexContract : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_page_of_threads_is_filled_with_those_that_its_viewer_may_read()
+    {
+        await Open(outsider, Parks, Cs, Readers.AllMembers, "Parks");
+        await Open(chair, Bins, Eq, Readers.GroupOnly, "Bins");
+        await Open(member, Fires, Eq, Readers.GroupOnly, "Fires");
+        await hub.CaughtUp();
+        Seat[] seated = [new(Eq, Role.Chair)];
+
+        Assert.Equal(["Parks"], await Page(ThreadScope.All, 0, Duty.None, []));
+        Assert.Equal(["Parks"], await Page(ThreadScope.All, 0, Duty.Admin, seated));
+        Assert.Equal(["Bins", "Parks"], await Page(ThreadScope.All, 1, Duty.Staff, []));
+        Assert.Equal(["Fires", "Bins"], await Page(ThreadScope.MineOrMyGroups, 0, Duty.None, seated));
+        Assert.Equal(["Bins"], await Page(ThreadScope.Mine, 0, Duty.None, seated));
+        Assert.Empty(await Page(ThreadScope.MyGroups, 0, Duty.Staff, []));
+
+        async Task<IEnumerable<string>> Page(ThreadScope scope, int skip, Duty duty, Seat[] seats)
+        {
+            var viewer = new Viewer(chair, new Standing("Mayor", "Davis", duty, [.. seats]));
+            var lists = hub.Services.GetRequiredService<ThreadListQueries>();
+            return (await lists.Page(viewer, scope, skip, size: 2, TestContext.Current.CancellationToken)).Select(row => row.Title);
+        }
+    }
+
+    [Fact]
     public async Task The_thread_last_written_in_stands_first()
     {
         await Open(chair, Bins, Eq, Readers.GroupOnly, "Bins");

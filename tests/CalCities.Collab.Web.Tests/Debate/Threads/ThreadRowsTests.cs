@@ -1,9 +1,8 @@
 using System.Collections.Immutable;
 using Bunit;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Threads;
 
-namespace CalCities.Collab.Today;
+namespace CalCities.Collab.Threads;
 
 [Quick]
 public sealed class ThreadRowsTests : BunitContext

@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.Members;
+using Microsoft.AspNetCore.Components;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>Every discussion that a member may read. It is read when it opens, so that no row moves away under a finger.</summary>
+public sealed partial class DiscussionsPage : LiveComponent
+{
+    internal const int PageSize = 25;
+
+    /// <summary>Read marks aren't in the index, so unread posts are looked for in this many discussions.</summary>
+    private const int MostCounted = 200;
+
+    private const int LastPage = 10_000;
+
+    private static readonly Tab
+        UnreadTab = new("unread", "Unread", ThreadScope.MineOrMyGroups, "You have read everything in your discussions."),
+        GroupsTab = new("groups", "My groups", ThreadScope.MyGroups, "Your groups have no discussions yet."),
+        MineTab = new("mine", "Mine", ThreadScope.Mine, "Discussions that you start, write in or are mentioned in will appear here."),
+        AllTab = new("all", "All", ThreadScope.All, "There are no discussions that you can read yet.");
+
+    private static readonly Tab[] Tabs = [UnreadTab, GroupsTab, MineTab, AllTab];
+
+    private Watch<MemberView>? me;
+    private Standing? readFor;
+    private ThreadList? list;
+    private bool hasOlder;
+    private ImmutableDictionary<ThreadId, int> unread = [];
+
+    [SupplyParameterFromQuery(Name = "show")] private string? Show { get; set; }
+    [SupplyParameterFromQuery(Name = "page")] private string? Page { get; set; }
+
+    [Inject] private ThreadListQueries Lists { get; set; } = null!;
+    [Inject] private ThreadQueries Threads { get; set; } = null!;
+    [Inject] private IGrainFactory Grains { get; set; } = null!;
+
+    private Viewer? Viewer => me?.Viewer;
+
+    private Tab Shown => Array.Find(Tabs, tab => tab.Key == Show) ?? (Viewer is { Standing.Seats.IsEmpty: true } ? AllTab : GroupsTab);
+
+    private int Number =>
+        Shown != UnreadTab && int.TryParse(Page, CultureInfo.InvariantCulture, out var number) ? Math.Clamp(number, 1, LastPage) : 1;
+
+    /// <summary>A seat that has ended takes its rows away before the list is read again.</summary>
+    private ImmutableArray<ThreadRow>? Rows => (Viewer, list) switch
+    {
+        ({ } viewer, { } read) => ThreadList.For(viewer, read).Rows,
+        (null, _) when me is { State: LiveState.Live } => [],
+        _ => null,
+    };
+
+    protected override async Task Follow()
+    {
+        me = await Watch(Me);
+        if (Viewer is not { } viewer)
+            return;
+        readFor = viewer.Standing;
+        var (tab, size) = (Shown, Shown == UnreadTab ? MostCounted : PageSize);
+        var found = await Lists.Page(viewer, tab.Scope, (Number - 1) * size, size + 1, Gone);
+        var rows = found.Take(size).ToImmutableArray();
+        var counts = await CountUnread(tab == AllTab ? rows.RemoveAll(row => viewer.Standing.RoleIn(row.Group) is null) : rows);
+        (hasOlder, unread) = (found.Length > size, counts);
+        list = new(tab == UnreadTab ? rows.RemoveAll(row => !counts.ContainsKey(row.Thread)) : rows);
+    }
+
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        await base.OnAfterRenderAsync(firstRender);
+        if (Viewer is { } viewer && !ReferenceEquals(viewer.Standing, readFor))
+            await FollowAgain();
+    }
+
+    private static string AddressOf(Tab tab, int page) =>
+        FormattableString.Invariant($"/threads?show={tab.Key}{(page > 1 ? $"&page={page}" : "")}");
+
+    private async Task<ImmutableDictionary<ThreadId, int>> CountUnread(ImmutableArray<ThreadRow> rows)
+    {
+        var marks = await Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value).ReadIn([.. rows.Select(row => row.Thread)]);
+        ImmutableDictionary<ThreadId, int> counts = [];
+        foreach (var some in rows.Chunk(ThreadQueries.MaxCounted))
+            counts = counts.AddRange(await Threads.Unread(Me, [.. some.Select(row => (row.Thread, marks[row.Thread]))], Gone));
+        return counts;
+    }
+
+    /// <param name="Key">Its value in the address.</param>
+    private sealed record Tab(string Key, string Text, ThreadScope Scope, string Empty);
+}
