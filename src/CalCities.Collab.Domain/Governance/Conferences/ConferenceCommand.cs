@@ -81,6 +81,10 @@ public abstract record ConferenceCommand : ICommand
     [GenerateSerializer, Immutable, Alias("conferences.record-action")]
     public sealed record RecordAction(int Number, MeetingId Meeting, BodyAction? Action) : ConferenceCommand;
 
+    /// <summary>It has entered this body's docket, and is recalled if it is decided already. By the hub's rule alone.</summary>
+    [GenerateSerializer, Immutable, Alias("conferences.recheck")]
+    public sealed record Recheck(int Number, GroupId Body) : ConferenceCommand;
+
     private IEnumerable<StreamId> Named() => this switch
     {
         Plan c => [c.Terms.AssemblyMeeting.Stream, c.Terms.CommitteeMeeting.Stream, c.Terms.Committee.Stream],

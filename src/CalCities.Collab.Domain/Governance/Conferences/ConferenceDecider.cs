@@ -24,6 +24,7 @@ public sealed class ConferenceDecider : IDecider<Conference, ConferenceCommand, 
         {
             (_, ConferenceCommand.Plan c) => Plan(state, c.Terms with { Title = PlainText.Line(c.Terms.Title) }, given),
             (_, ConferenceCommand.RecordAction c) => ReviewRules.RecordAction(state, c, given.Actor),
+            (_, ConferenceCommand.Recheck c) => PlacementRules.Recheck(state, c, given.Actor),
             _ when state.Plan is null => ConferenceRefusals.NoSuchConference,
             (Actor.Person by, _) => Decide(new ConferenceTurn(state, by, given), command),
             _ => ConferenceRefusals.OnlySponsors,

@@ -55,6 +55,8 @@ public sealed record ConferenceResolution(int Number, int Version, ResolutionDra
 
     public bool IsReferred => !Referrals.IsEmpty;
 
+    public bool HasAssemblyActed => Actions.Exists(action => action.Body.Group == GroupId.Assembly);
+
     /// <summary>The policy committees that the president referred it to.</summary>
     public ImmutableArray<NamedBody> Committees => Referrals is [.., var last] ? last.Committees : [];
 

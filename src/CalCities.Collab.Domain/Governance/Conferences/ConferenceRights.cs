@@ -37,7 +37,8 @@ public sealed class ConferenceRights : IRights
     public static readonly Right Instruct =
         new("one's city's", ActorKinds.CityClerk | ActorKinds.Delegate, ConferenceRefusals.OnlyTheCity, "conferences.instruct");
 
-    public static readonly Right Record = new("any", ActorKinds.Rule, ConferenceRefusals.OnlyTheHub, "conferences.record-action");
+    public static readonly Right Record = new("any", ActorKinds.Rule, ConferenceRefusals.OnlyTheHub,
+        "conferences.record-action", "conferences.recheck");
 
     public static readonly Right See =
         new("drafts only for members; an instruction only in its city", Relations.Anyone, KernelRefusals.NoStanding, "see conference");

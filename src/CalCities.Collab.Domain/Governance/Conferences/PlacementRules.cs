@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Voting;
@@ -13,18 +14,54 @@ internal static class PlacementRules
         var after = happened.Aggregate(state,
             (now, next) => Conference.Fold(now, new(given.To, 0, 0, default, 0, new ActorName(null, null), given.Time, next)));
         var id = new ConferenceId(given.To.Key);
-        var cutOff = happened.OfType<ConferenceEvent.Referred>().SelectMany(referred => CutOff(state, after, referred.Number));
-        return Decision<ConferenceEvent>.Accept([.. happened, .. cutOff, .. after.Resolutions.SelectMany(one => Changed(id, after, one))]);
+        var referred = after.Resolutions.SelectMany(one => ByReferral(id, state, after, one));
+        var changed = after.Resolutions.SelectMany(one => Changed(id, after, one));
+        return Decision<ConferenceEvent>.Accept([.. happened, .. referred, .. changed]);
     }
 
-    /// <summary>It leaves the bodies that had it only by the referral of a committee that is now left out.</summary>
-    private static IEnumerable<ConferenceEvent> CutOff(Conference before, Conference after, int number)
+    /// <summary>A meeting that ended without acting can hand it to its docket after the Assembly has decided.</summary>
+    public static Decision<ConferenceEvent> Recheck(Conference state, ConferenceCommand.Recheck c, Actor actor)
     {
-        var resolution = before.Find(number)!;
-        var gone = ResolutionRoute.Of(before, resolution).Next.Select(body => body.Group)
-            .Except(ResolutionRoute.Of(after, after.Find(number)!).Next.Select(body => body.Group))
-            .Except(resolution.Placements.Select(place => place.Body));
-        return gone.Select(body => new ConferenceEvent.Recalled(number, body, null, Listed(resolution)));
+        if (ConferenceRights.Record.Against(Relations.Of(actor)) is { } refusal)
+            return refusal;
+        if (state.Find(c.Number) is not { } resolution)
+            return ConferenceRefusals.NoSuchResolution;
+        return ResolutionRoute.Of(state, resolution).Stage is ResolutionStage.Adopted or ResolutionStage.Rejected
+            ? new ConferenceEvent.Recalled(c.Number, c.Body, null, Listed(resolution))
+            : ConferenceDecider.Unchanged;
+    }
+
+    /// <summary>
+    /// A body that has it only by another's referral loses it when that one is left out, or when the Assembly acts first. It gets it back
+    /// if the Assembly's vote is undone.
+    /// </summary>
+    private static IEnumerable<ConferenceEvent> ByReferral(ConferenceId id, Conference before, Conference after, ConferenceResolution now)
+    {
+        if (before.Find(now.Number) is not { } was)
+            return [];
+        var (old, route) = (ResolutionRoute.Of(before, was), ResolutionRoute.Of(after, now));
+        if (now.Referrals.Count > was.Referrals.Count || (now.HasAssemblyActed && !was.HasAssemblyActed))
+        {
+            return from body in Bodies(old).Except(Bodies(route)).Except(was.Placements.Select(place => place.Body))
+                   where body != GroupId.Assembly
+                   select new ConferenceEvent.Recalled(now.Number, body, null, Listed(now));
+        }
+
+        return from body in Bodies(route).Except(route.Placements.Select(place => place.Body))
+               where was.HasAssemblyActed && !now.HasAssemblyActed
+               let referral = now.Actions.FindLast(action => action.ReferredTo?.Group == body)
+               let carried = referral is { IsReferredAsAmended: true } ? referral.Changes : route.Changes
+               select Place(id, after, now, new(body, null, carried, now.Draft.AmendsBylaws ? after.Plan!.BylawsShare : null));
+    }
+
+    private static IEnumerable<GroupId> Bodies(ResolutionRoute route) => route.Next.Select(body => body.Group);
+
+    private static ConferenceEvent.Placed Place(ConferenceId id, Conference conference, ConferenceResolution resolution, Placement place)
+    {
+        var mayDisqualify = resolution.Draft.IsPetition && place.Body == conference.Plan!.Committee;
+        var text = new ResolutionText(id, resolution.Number, resolution.Draft.Text, place.Carried, place.BylawsShare, mayDisqualify);
+        var from = resolution.Placements.Find(before => before.Body == place.Body && before.Meeting != place.Meeting)?.Meeting;
+        return new(resolution.Number, place, Listed(resolution) with { Resolution = text }, from);
     }
 
     private static ItemText Listed(ConferenceResolution resolution) => new(ItemKind.Action, resolution.Heading, null, null, []);
@@ -32,17 +69,12 @@ internal static class PlacementRules
     /// <summary>A body that has acted is left alone.</summary>
     private static IEnumerable<ConferenceEvent> Changed(ConferenceId id, Conference conference, ConferenceResolution resolution)
     {
-        var (wanted, sent) = (ResolutionRoute.Of(conference, resolution).Placements, resolution.Placements);
-        var listed = Listed(resolution);
-        foreach (var gone in sent.Where(place => IsToAct(place) && wanted.All(other => other.Body != place.Body)))
-            yield return new ConferenceEvent.Recalled(resolution.Number, gone.Body, gone.Meeting, listed);
-        foreach (var place in wanted.Except(sent).Where(IsToAct))
-        {
-            var mayDisqualify = resolution.Draft.IsPetition && place.Body == conference.Plan!.Committee;
-            var text = new ResolutionText(id, resolution.Number, resolution.Draft.Text, place.Carried, place.BylawsShare, mayDisqualify);
-            var from = sent.Find(before => before.Body == place.Body && before.Meeting != place.Meeting)?.Meeting;
-            yield return new ConferenceEvent.Placed(resolution.Number, place, listed with { Resolution = text }, from);
-        }
+        var (route, sent) = (ResolutionRoute.Of(conference, resolution), resolution.Placements);
+        var wanted = route.Placements.Select(place => place.Body).Concat(resolution.HasAssemblyActed ? [] : Bodies(route)).ToHashSet();
+        foreach (var gone in sent.Where(place => IsToAct(place) && !wanted.Contains(place.Body)))
+            yield return new ConferenceEvent.Recalled(resolution.Number, gone.Body, gone.Meeting, Listed(resolution));
+        foreach (var place in route.Placements.Except(sent).Where(IsToAct))
+            yield return Place(id, conference, resolution, place);
 
         bool IsToAct(Placement place) => !resolution.Actions.Exists(action => action.Body.Group == place.Body);
     }

@@ -61,7 +61,8 @@ public sealed record ResolutionRoute(
 
     private static ResolutionRoute ByActions(Conference conference, ConferenceResolution resolution)
     {
-        var (plan, actions) = (conference.Plan!, resolution.Actions);
+        // What a committee does after the Assembly can't change the text that the Assembly had.
+        var (plan, actions) = (conference.Plan!, resolution.Actions.TakeWhile(one => one.Body.Group != GroupId.Assembly).ToImmutableList());
         NamedBody committee = new(plan.Committee, conference.CommitteeName), assembly = new(GroupId.Assembly, conference.AssemblyName);
         var policy = resolution.Committees.Select(body => Follow(actions, body)).ToList();
         var approvals = actions.Where(action => action.Approves && policy.Exists(step => step.Action == action)).ToList();
@@ -70,8 +71,8 @@ public sealed record ResolutionRoute(
         var changes = review.Action is { Approves: true } approved ? approved.Changes : fromPolicy;
 
         // The Assembly's own act counts, whatever else has happened.
-        if (actions.Exists(action => action.Body.Group == GroupId.Assembly))
-            return AfterAssembly(Follow(actions, assembly), changes);
+        if (resolution.HasAssemblyActed)
+            return AfterAssembly(Follow(resolution.Actions, assembly), changes);
         if (resolution.Withdrawn is not null)
             return new(ResolutionStage.Withdrawn, [], changes, []);
         if (resolution.Submitted is null)

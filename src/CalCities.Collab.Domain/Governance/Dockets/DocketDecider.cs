@@ -39,7 +39,7 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
             case DocketCommand.Enter c:
                 var entered = new DocketEvent.Entered(state.LastEntry + 1, c.Source, c.Item) { From = c.From };
                 DocketEvent[] forgotten = state.OnAgenda(c.Source) is { } old ? [new DocketEvent.Struck(old.Entry, null)] : [];
-                return Place(state, given, [.. forgotten, .. Replaced(state, c), entered]);
+                return Place(state, given, [.. forgotten, .. Replaced(state, c), .. Overtaken(state, c), entered]);
             case DocketCommand.Withdraw c:
                 return Decision<DocketEvent>.Accept(
                 [
@@ -81,9 +81,16 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
 
     public static DocketView Fold(DocketView state, Recorded<DocketEvent> recorded) => DocketView.Fold(state, recorded);
 
-    /// <summary>A conference can recall its resolution also where another body's referral brought it.</summary>
-    private static bool IsFrom(DocketEntry entry, string source) =>
-        entry.Source == source || (entry.Item.Resolution is { } text && ResolutionText.SourceOf(text.Conference, text.Number) == source);
+    /// <summary>A conference can recall its resolution also where a committee's referral brought it, but not the Assembly's.</summary>
+    private static bool IsFrom(DocketEntry entry, string source) => entry.Source == source
+        || (entry.Item.Resolution is { IsPastAssembly: false } text && ResolutionText.SourceOf(text.Conference, text.Number) == source);
+
+    /// <summary>The Assembly's referral of a resolution takes the place of any earlier way by which it came here.</summary>
+    private static IEnumerable<DocketEvent> Overtaken(DocketView state, DocketCommand.Enter c) =>
+        c.Item.Resolution is { IsPastAssembly: true } text
+            ? state.Entries.Where(entry => IsFrom(entry, ResolutionText.SourceOf(text.Conference, text.Number)) && entry.Source != c.Source)
+                .SelectMany(DocketMoves.Forget)
+            : [];
 
     /// <summary>A proposed motion or resolution that is sent again starts over: the agenda that it left may have been posted.</summary>
     private static bool IsTakenOff(DocketEntry entry, DocketCommand.Enter c) =>

@@ -9,13 +9,15 @@ namespace CalCities.Collab.Dockets;
 
 /// <summary>
 /// Tells a body's chairs and staff of an item that missed a posted agenda, while there is time to revise it.
-/// Tells a body's chairs when what it sent is dropped.
+/// Tells a body's chairs of what is referred to it, and when what it sent is dropped.
 /// </summary>
 public sealed class DocketNotices : INoticeRules<DocketEvent, DocketView>
 {
     public static readonly NoticeType Missed = new("agenda-missed", InboxKind.Reviews, MayRead) { StandsAlone = true };
 
     public static readonly NoticeType Dropped = new("docket-dropped", InboxKind.Results, NoticeType.AnyMember) { StandsAlone = true };
+
+    public static readonly NoticeType Referred = Dropped with { Name = "docket-referred" };
 
     private const string Entries = "entry";
 
@@ -26,7 +28,7 @@ public sealed class DocketNotices : INoticeRules<DocketEvent, DocketView>
 
     public static IEnumerable<NoticeAction> When(Recorded<DocketEvent> recorded, DocketView view) => recorded.Event switch
     {
-        DocketEvent.Entered { Meeting: null } e => Missing(recorded, view, e),
+        DocketEvent.Entered { Meeting: null } e => [.. Missing(recorded, view, e), .. Arrived(recorded, e)],
         DocketEvent.Placed e when view.Posted.ContainsKey(e.Meeting.Value) => [Done(recorded, e.Entry)],
         DocketEvent.Struck { By: { } by, From: { } from, Title: { } title } e => [Done(recorded, e.Entry), Drop(recorded, by, from, title)],
         DocketEvent.Struck e => [Done(recorded, e.Entry)],
@@ -52,6 +54,20 @@ public sealed class DocketNotices : INoticeRules<DocketEvent, DocketView>
             Due = starts - UsualNotice,
         };
         return [new NoticeAction.Tell(Audiences.ChairsOf(group).Plus(Audiences.Staff), notice) { IncludesActor = true }];
+    }
+
+    private static IEnumerable<NoticeAction> Arrived(Recorded<DocketEvent> recorded, DocketEvent.Entered e)
+    {
+        if (e is not { From: not null, Item.Referral: { } referral })
+            return [];
+        var (group, sentence) = (new GroupId(recorded.Stream.Key), $"{referral.By} referred an item to your group.");
+        var notice = new Notice(Referred, SubjectId.Of(recorded.Stream), "Referred to your group", sentence, $"/groups/{group}")
+        {
+            Excerpt = Notice.Shorten(e.Item.Title),
+            Key = KeyOf(e.Entry),
+            Group = group,
+        };
+        return [new NoticeAction.Tell(Audiences.ChairsOf(group), notice) { Item = 1 }];
     }
 
     private static NoticeAction.Tell Drop(Recorded<DocketEvent> recorded, Byline by, GroupId from, string title)

@@ -16,11 +16,12 @@ internal sealed class ResolutionEntries : ILedgerSource
             return null;
         var resolution = conference.Find(e.Number)!;
         var (subject, about) = (Invariant($"{recorded.Stream}/{e.Number}/{e.Meeting}"), $"{plan.Title}, {resolution.Heading}");
+        var status = ResolutionWords.Of(ResolutionRoute.Of(conference, resolution).Stage, resolution.Draft.IsPetition, false);
         LedgerEntry entry = e.Action is { } action
             ? new(EntryKind.ResolutionDecided, subject, action.InWords(resolution.Name).TrimEnd('.'),
                 [about, .. LinesOf(resolution, action)], recorded.Time)
-            : new(EntryKind.DecisionUndone, subject, $"{resolution.Name}: decision undone",
-                [about, "The vote that decided it was voided or reconsidered."], recorded.Time);
+            : new(EntryKind.DecisionUndone, subject, $"{resolution.Name}: one body’s vote undone",
+                [about, "A vote on it was voided or reconsidered.", $"Its status after that: {status}."], recorded.Time);
         return entry with { Address = Invariant($"/conferences/{recorded.Stream.Key}/{e.Number}") };
     }
 

@@ -30,6 +30,9 @@ public sealed record ElectionRoom(ElectionId Id, Election Election, Viewer Viewe
     /// <summary>Of the meeting in which it is held.</summary>
     public ImmutableList<HandedVote> HandedVotes { get; init; } = [];
 
+    /// <summary>The meeting in which it is held has adjourned.</summary>
+    public bool IsMeetingOver { get; init; }
+
     /// <summary>Whose vote the viewer casts now.</summary>
     public string? Elector => ElectionRights.ElectorOf(Viewer.Member, Viewer.Standing, Election.Plan!, HandedVotes);
 

@@ -25,6 +25,7 @@ public abstract class ElectionWatch : LiveComponent
         ? new(new(Id), election, viewer, (id, command) => Execute(new ElectionId(Id), id, command))
         {
             Group = group?.View,
+            IsMeetingOver = meeting?.View?.State is Meeting.Adjourned,
             HandedVotes = HandedVote.In(meeting?.View?.Session?.Roll),
         }
         : null;

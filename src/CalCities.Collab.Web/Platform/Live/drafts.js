@@ -154,7 +154,7 @@ function resendChanges(panel) {
     /** @type {Map<HTMLInputElement, { at: number, value: string }>} The latest change comes last. */
     const changes = new Map();
     /** @param {HTMLInputElement} field */
-    const valueOf = field => `${field.checked} ${field.value}`;
+    const stateOf = field => `${field.checked} ${field.value}`;
     let isDown = false;
 
     function forgetHeard() {
@@ -166,14 +166,14 @@ function resendChanges(panel) {
         if (!field.matches('select, textarea, input:not([type="file"])') || field.closest('header.bar, form[method]')) return;
         forgetHeard();
         changes.delete(field);
-        changes.set(field, { at: Date.now(), value: valueOf(field) });
+        changes.set(field, { at: Date.now(), value: stateOf(field) });
     }, true);
 
     panel.addEventListener('components-reconnect-state-changed', event => {
         forgetHeard();
         isDown = /** @type {CustomEvent} */ (event).detail.state !== 'hide';
         if (isDown) return;
-        const shown = [...changes].filter(([field, { value }]) => field.isConnected && valueOf(field) === value);
+        const shown = [...changes].filter(([field, { value }]) => field.isConnected && stateOf(field) === value);
         for (const [field] of shown) {
             for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
         }

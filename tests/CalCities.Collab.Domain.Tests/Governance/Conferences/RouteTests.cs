@@ -103,6 +103,28 @@ public sealed class RouteTests
     }
 
     [Fact]
+    public void The_Assemblys_vote_takes_it_from_a_body_that_it_was_referred_to_and_a_void_gives_it_back()
+    {
+        var referred = Petition.SignedBy(Davis, Ojai, Biggs).After(Act(Committee, null, to: Eq));
+        var rejected = referred.When(Act(Assembly, Verdict.Disapprove), By.Rule);
+        var voided = rejected.After.When(Act(Assembly, null) with { Action = null }, By.Rule);
+
+        Assert.Equal([Eq], rejected.Decision.Events.OfType<ConferenceEvent.Recalled>().Select(gone => gone.Body));
+        Assert.Contains(voided.Decision.Events, happened => happened is ConferenceEvent.Placed placed && placed.To.Body == Eq);
+        Assert.Equal(LineChanges.None, rejected.After.After(Act(Eq, Verdict.Approve, Amended((1, "")))).Route().Changes);
+    }
+
+    [Fact]
+    public void It_is_recalled_from_a_docket_that_it_enters_after_the_Assembly_has_decided()
+    {
+        var (open, recheck) = (Petition.SignedBy(Davis, Ojai, Biggs), new Recheck(1, Committee));
+
+        open.When(recheck, By.Rule).ThenNothing();
+        var recalled = Assert.Single(open.After(Act(Assembly, Verdict.Approve)).When(recheck, By.Rule).Decision.Events);
+        Assert.Equal(Committee, Assert.IsType<ConferenceEvent.Recalled>(recalled).Body);
+    }
+
+    [Fact]
     public void Only_disqualification_keeps_a_petition_from_the_Assembly()
     {
         var qualified = Petition.SignedBy(Davis, Ojai, Biggs);

@@ -168,7 +168,7 @@ public sealed class ActionMinutesTests
             .Do(Chair, new MeetingCommand.Adjourn());
 
         Assert.Contains("The motion “Support” was withdrawn.", Read(meeting));
-        Assert.Equal("Left undecided, for the next agenda: item 4 (SB 54: Solid waste).", Read(meeting)[^2]);
+        Assert.Equal("Left undecided: item 4 (SB 54: Solid waste).", Read(meeting)[^2]);
     }
 
     [Fact]

@@ -114,9 +114,10 @@ public sealed class ConsequenceTests
     }
 
     [Fact]
-    public void A_chair_hears_when_the_item_that_her_committee_referred_is_taken_off()
+    public void One_chair_hears_of_a_referral_and_the_other_when_it_is_taken_off()
     {
         Play(Eq, (Refer, 0), (Adjourn, 0));
+        Assert.Equal(["Environmental Quality referred an item to your group. Topic 1"], Told(DocketNotices.Referred));
 
         Assert.Null(league.Hub.Send(DocketId.Of(League.Housing).Stream, new DocketCommand.Strike(1), Staff));
 
@@ -192,6 +193,20 @@ public sealed class ConsequenceTests
         Assert.Equal("General Assembly amended it and left it for a later meeting.", Assert.Single(resolution.PutOff).InWords());
         Assert.Equal("RESOLVED, to ask General Assembly for help.", amended.Find(2));
         Assert.Equal(amended, BusinessChecks.Places(league).Single(place => place.Body == GroupId.Assembly).Item.Resolution!.Carried);
+    }
+
+    [Fact]
+    public void A_resolution_that_two_bodies_refer_to_the_Board_waits_there_once_also_after_a_void()
+    {
+        const int ToTheBoard = 1;
+        var committee = League.Bodies.IndexOf(league.Conference.Plan!.Committee);
+        Play(committee, (SubmitResolution, Petition), (Refer, ToTheBoard), (Adjourn, 0));
+
+        Play(Assembly, (Refer, ToTheBoard));
+        Assert.Equal(["Resolution 1: Roads on the docket of board"], Waiting());
+
+        Play(Assembly, (Deed.Void, 0));
+        Assert.Equal(["Resolution 1: Roads on the docket of board", "Resolution 1: Roads on general-assembly-2"], Waiting());
     }
 
     [Fact]

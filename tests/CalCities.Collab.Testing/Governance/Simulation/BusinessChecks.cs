@@ -23,6 +23,7 @@ public static class BusinessChecks
             .. League.Bills.SelectMany(bill => Recommendations(league, bill, places)),
             .. league.Model.Sent.SelectMany(sent => Proposed(league, sent, places)),
             .. league.Conference.Resolutions.SelectMany(resolution => Resolution(league, resolution, places)),
+            .. league.Conference.Resolutions.SelectMany(resolution => Decided(league, resolution, places)),
         ];
     }
 
@@ -90,6 +91,12 @@ public static class BusinessChecks
             && vote.Matters.Any(matter => matter.Item.Text.Motions().Any(motion => motion.Thread == sent.Thread)));
         return Once("A proposed motion", sent.Thread.Value, decided is null && !wasTakenUp, places);
     }
+
+    private static IEnumerable<Fault> Decided(League league, ConferenceResolution resolution, List<Whereabouts> all) =>
+        from place in all
+        where league.Sitting is null && place.Item.Resolution?.Number == resolution.Number
+        where ResolutionRoute.Of(league.Conference, resolution).Stage is ResolutionStage.Adopted or ResolutionStage.Rejected
+        select new Fault("A resolution waits although the Assembly has decided", $"{resolution.Name} is on {place}.");
 
     /// <summary>A resolution is before each body that its page names as next.</summary>
     private static IEnumerable<Fault> Resolution(League league, ConferenceResolution resolution, List<Whereabouts> all) =>

@@ -336,7 +336,7 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
         if (IsFourthForm && undecided?.Count > 0)
         {
             var items = string.Join("; ", undecided.Select(item => ItemOf(Plan, item)));
-            Paragraph(new ParagraphKey(step.Version, 2), Labeled("Left undecided, for the next agenda:", Ended(items)));
+            Paragraph(new ParagraphKey(step.Version, 2), Labeled("Left undecided:", Ended(items)));
         }
 
         Paragraph(step, Ended($"The meeting was adjourned at {TimeOf(step)}"));

@@ -78,6 +78,6 @@ public sealed record Offer(string Label, MeetingCommand Command)
         var numbers = ItemResults.Unfinished(view).Select(item => view.Plan!.NumberOf(item.Item)).ToList();
         if (numbers.Count == 0 || view.Meeting.IsPractice)
             return "";
-        return $" For the next agenda: {Plural.Word(numbers.Count, "item")} {string.Join(", ", numbers)}.";
+        return $" Not decided: {Plural.Word(numbers.Count, "item")} {string.Join(", ", numbers)}.";
     }
 }
