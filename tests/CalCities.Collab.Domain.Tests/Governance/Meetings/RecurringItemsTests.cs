@@ -10,7 +10,8 @@ using FakeMeeting = FakeAggregate<MeetingDecider, Meeting, MeetingCommand, Meeti
 /// <summary>The standard items, and the copy of the last agenda.</summary>
 public sealed class RecurringItemsTests
 {
-    private const string JuneMinutes = "Minutes of Mar 18, 2025";
+    /// <summary>It was called to order a week before its posted day.</summary>
+    private const string JuneMinutes = "Minutes of Mar 11, 2025";
 
     private static readonly BillId Ab1 = new("202520260AB1");
 

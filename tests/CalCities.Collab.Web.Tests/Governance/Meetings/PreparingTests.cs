@@ -86,7 +86,7 @@ public sealed class PreparingTests : PagesOnAHub
         await Act(clerk, June, new MeetingCommand.Schedule(eq, "June meeting", false, Soon.AddDays(30), Hall));
         await Hub.CaughtUp();
         await SignIn(clerk);
-        var (page, minutes) = (Open(June), $"Minutes of {California.Date(Soon)}");
+        var (page, minutes) = (Open(June), $"Minutes of {California.Date(TestClock.Now)}");
 
         await Task.WhenAll(Press(page, "Copy the last agenda"), Press(page, "Copy the last agenda"));
         await Shows(page, "li.item > p", $"1. {minutes}", "2. Reports from cities");

@@ -124,7 +124,7 @@ public static class RecurringItems
         return from view in Enumerable.Reverse(earlier)
                where view is { State: Meeting.Adjourned, Plan.Minutes.Approved: null }
                where recent.Any(held => held.Meeting == view.Meeting || Lists(held, view)) && !upcoming.Any(other => Lists(other, view))
-               let day = California.Date(view.Plan!.Starts)
+               let day = California.Date(ActionMinutes.Began(view))
                let words = new MotionWords(null, "", $"Approve the minutes of {day}") { Approves = view.Meeting }
                select Item(kind, $"Minutes of {day}") with { Recommends = words };
 
