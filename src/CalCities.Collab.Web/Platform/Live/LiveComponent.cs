@@ -42,6 +42,9 @@ public abstract class LiveComponent : ScriptComponent
     /// <summary>True for what stands on pages that never are live too: it shows what there is when the page is made, and lets go with it.</summary>
     protected virtual bool ShowsStill => false;
 
+    /// <summary>True where what it watches depends on what it sees: <see cref="Follow"/> is then called again after every change.</summary>
+    protected virtual bool FollowsEveryChange => false;
+
     /// <summary>Watches what the parameters ask for; called again when they change. What isn't asked for again is let go.</summary>
     protected abstract Task Follow();
 
@@ -188,8 +191,24 @@ public abstract class LiveComponent : ScriptComponent
         if (end.IsCancellationRequested)
             return;
         step();
-        StateHasChanged();
+        if (FollowsEveryChange)
+            _ = FollowAfterChange();
+        else
+            StateHasChanged();
     });
+
+    /// <summary>Nothing awaits it, so a failure is handed to the page's error boundary.</summary>
+    private async Task FollowAfterChange()
+    {
+        try
+        {
+            await FollowAgain();
+        }
+        catch (Exception failure)
+        {
+            await DispatchExceptionAsync(failure);
+        }
+    }
 
     private static async Task LetGo(Dictionary<object, IAsyncDisposable> watches)
     {

@@ -146,6 +146,7 @@ if (connection) {
 /**
  * The hub doesn't hear what is typed or chosen while the connection is down, and would send a form with other values than it shows.
  * So those changes are told again when it is back. Handlers must take a field's value from the event, and never toggle.
+ * A field that sends a command as it changes has data-sends, and is left out: it could undo what a colleague has chosen since.
  * @param {HTMLElement} panel
  */
 function resendChanges(panel) {
@@ -163,7 +164,7 @@ function resendChanges(panel) {
 
     document.addEventListener('input', event => {
         const field = /** @type {HTMLInputElement} */ (event.target);
-        if (!field.matches('select, textarea, input:not([type="file"])') || field.closest('header.bar, form[method]')) return;
+        if (!field.matches('select, textarea, input:not([type="file"])') || field.closest('header.bar, form[method], [data-sends]')) return;
         forgetHeard();
         changes.delete(field);
         changes.set(field, { at: Date.now(), value: stateOf(field) });
