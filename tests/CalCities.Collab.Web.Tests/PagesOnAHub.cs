@@ -57,6 +57,9 @@ public abstract class PagesOnAHub : BunitContext, IAsyncLifetime
 
     protected Task SignIn(MemberId member) => Hub.SignIn(signedIn, member);
 
+    /// <summary>Changes the address's query, as a tab or a menu's link does: "tab=people".</summary>
+    protected void GoTo(string query) => Services.GetRequiredService<NavigationManager>().NavigateTo($"?{query}");
+
     /// <summary>Something that the program itself records.</summary>
     protected async Task Do<TCommand, TEvent>(IAggregateId<TCommand, TEvent> to, TCommand command)
         where TCommand : class, ICommand =>

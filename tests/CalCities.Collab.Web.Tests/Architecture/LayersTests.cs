@@ -31,8 +31,8 @@ public sealed class LayersTests
         "ProposedMotion → SendToAgenda", "ThreadOverview → DebateOutcome", "ThreadOverview → GroupViews",
         // Articles use the posts' Markdown, with pictures.
         "PostText → ArticleText",
-        // The public pages lead into the demonstration.
-        "FrontLayout → DemoBanner", "WelcomePage → Tours",
+        // The public pages lead into the demonstration, and members see them in their own frame.
+        "FrontLayout → DemoBanner", "FrontLayout → MainLayout", "WelcomePage → Tours",
     ];
 
     /// <summary>Pure rules that combine the views of several slices for pages. They record nothing.</summary>

@@ -28,7 +28,7 @@ public sealed record Persona(string Slug, string Office, string? City, Duty Duty
     public string Part => Duty switch
     {
         Duty.Staff => "Serves every group, votes in none",
-        Duty.Clerk => "Keeps the record of meetings and threads",
+        Duty.Clerk => "Keeps the record of meetings and discussions",
         Duty.Admin => "Runs accounts, imports and health",
         Duty.Follower => "Reads what all members may read",
         _ when Seats[0].Group == Personas.Board => Seats[0].Role == Role.Chair ? "President of the Board" : "Director",

@@ -20,7 +20,7 @@ internal static class TourSteps
     public static TourStep[] OfCouncil(MemberId me, FollowingView? following, ThreadView? debate, CityLetters? letters) =>
     [
         new(following?.Follows(SubjectId.Of(Followed.Stream)) is true, Tour.Council.Start,
-            "Press “Follow” just below Status to hear when SB 594 moves."),
+            "Press “Follow” to hear when SB 594 moves."),
         new(debate?.Posts.Any(post => post.Author == me || post.Agreements.Any(one => one.Member == me)) is true, $"/threads/{Debate}",
             "Your committee is debating it. Press “Agree” under a post, or write your own."),
         new(letters is { Letters.IsEmpty: false }, $"/bills/{Opposed}",
@@ -31,9 +31,9 @@ internal static class TourSteps
     public static TourStep[] OfStaff(PositionView? position, ArticleView? priority) =>
     [
         new(position?.Summary is not null, Tour.Staff.Start,
-            "Scroll to Positions. Open “Staff: write the plain summary” and say what SB 569 does."),
+            "In the Staff menu, choose “Write the plain summary” and say what SB 569 does."),
         new(position?.InForce is not null, Tour.Staff.Start,
-            "Open “Staff: recommend, or take a position”, and take one under existing policy."),
+            "In the Staff menu, choose “Recommend, or take a position”, and take one under existing policy."),
         new(priority?.Text?.Priority?.Bills.Contains(Advised) is true, ArticleWords.EditOf(Homelessness),
             "Add SB 569 to the homelessness priority’s bills, and publish."),
         new(false, $"/priorities/{Homelessness}", "The public now sees the bill and your position under this priority."),

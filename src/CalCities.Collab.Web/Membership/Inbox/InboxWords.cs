@@ -41,7 +41,7 @@ internal static class InboxWords
         InboxKind.Results => ("Results of votes in meetings", "Result"),
         InboxKind.Mentions => ("Mentions and bills assigned to you", "For you"),
         InboxKind.Replies => ("Replies to your posts", "Reply"),
-        InboxKind.Threads => ("Posts and threads that you follow", "Thread"),
+        InboxKind.Threads => ("Posts and discussions that you follow", "Discussion"),
         InboxKind.Bills => ("Bills that you follow", "Bill"),
         InboxKind.Alerts => ("Action alerts", "Action alert"),
         InboxKind.Applications => ("Your applications", "Application"),

@@ -203,16 +203,15 @@ document.addEventListener('click', ({ target }) => {
     target.dataset.pressed = '';
 });
 
-// A link to something in a folded card unfolds it, also if the page draws that thing only later.
+// A link to something in a folded card unfolds it. One to something that the page draws only later, as in another tab, still leads there.
 let revealed;
 function reveal() {
     const target = location.hash && revealed !== location.href && document.getElementById(location.hash.slice(1));
-    if (!target) return;
+    if (!target || target.closest('#live[hidden]')) return;
     revealed = location.href;
     const unfold = target.closest('.card')?.querySelector(':scope > .unfold');
-    if (!unfold) return;
-    unfold.setAttribute('aria-expanded', 'true');
-    target.scrollIntoView();
+    unfold?.setAttribute('aria-expanded', 'true');
+    if (unfold || (scrollY === 0 && target.getBoundingClientRect().top > innerHeight / 2)) target.scrollIntoView();
 }
 const revealAgain = () => { revealed = null; setTimeout(reveal); };
 new MutationObserver(reveal).observe(document.body, { childList: true, subtree: true });

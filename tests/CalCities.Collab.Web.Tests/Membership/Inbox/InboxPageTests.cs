@@ -38,7 +38,7 @@ public sealed class InboxPageTests : PagesOnAHub
     {
         await SignIn(clerk);
         var page = Render<InboxPage>();
-        await Shows(page, "[aria-labelledby=notifications] .empty", "Nothing yet. Agendas, mentions and replies arrive here. Follow a bill, group or thread to get its updates too.");
+        await Shows(page, "[aria-labelledby=notifications] .empty", "Nothing yet. Agendas, mentions and replies arrive here. Follow a bill, group or discussion to get its updates too.");
         await Shows(page, "#followed + .empty", "Nothing yet. Press “Follow” on a bill, a group or a thread.");
         await Shows(Render<Bell>(), ".count");
     }
@@ -52,7 +52,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await SignIn(arcata);
         var (page, bell) = (Render<InboxPage>(), Render<Bell>());
         await Shows(page, Titles, "New: Mayor, Davis posted in “Rates”.", $"New: {Joined}");
-        await Shows(bell, ".bell", "2");
+        await Shows(bell, ".bell .count", "2");
         Assert.Equal("", bell.Find("[role=status]").TextContent);
 
         await Post("two", "Second");
@@ -60,19 +60,19 @@ public sealed class InboxPageTests : PagesOnAHub
 
         await Shows(page, Titles, $"New: {Mentioned}", $"New: {TwoPosts}", $"New: {Joined}");
         Assert.Equal(["/threads/rates#post-three", "/threads/rates#post-one", "/groups/eq"], page.FindAll("ul[aria-label=Notifications] a").Select(link => link.GetAttribute("href")!));
-        await Shows(bell, ".bell", "4");
+        await Shows(bell, ".bell .count", "4");
         Assert.Equal("Inbox, 4 new", bell.Find(".bell").GetAttribute("aria-label"));
         Assert.Equal("There is something new in your inbox.", bell.Find("[role=status]").TextContent);
-        await Shows(page, "h1", "Inbox 4 new");
+        await Shows(page, "h1", "Inbox: 4 new");
 
         // What was read in the thread is read here, once anything tells; and the bell hears of the page's marks at once.
         await Hub.Grains.GetGrain<IDraftsAndMarksGrain>(arcata.Value).MarkRead(Rates, Versions.UpTo(3));
         Services.GetRequiredService<InboxReader>().Tell(arcata);
-        await Shows(bell, ".bell", "2");
+        await Shows(bell, ".bell .count", "2");
         await page.InvokeAsync(() => page.Find("button[aria-label^='Mark as read: Mayor, Davis']").Click());
-        await Shows(bell, ".bell", "1");
+        await Shows(bell, ".bell .count", "1");
         await page.InvokeAsync(() => page.Find("header button").Click());
-        await Shows(bell, ".bell", "");
+        await Shows(bell, ".bell", "Inbox");
         await Shows(page, "h1", "Inbox");
         Assert.Equal("", bell.Find("[role=status]").TextContent);
         await Shows(page, Titles, Mentioned, TwoPosts, Joined);
@@ -85,10 +85,10 @@ public sealed class InboxPageTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(arcata);
         var (page, bell) = (Render<InboxPage>(), Render<Bell>());
-        await Shows(bell, ".bell", "2");
-        await Shows(page, "h1", "Inbox 2 new");
+        await Shows(bell, ".bell .count", "2");
+        await Shows(page, "h1", "Inbox: 2 new");
         await page.InvokeAsync(() => page.Find("ul[aria-label=Notifications] a").Click());
-        await Shows(bell, ".bell", "1");
+        await Shows(bell, ".bell .count", "1");
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(arcata);
         var page = Render<InboxPage>();
-        await Shows(page, "h1", "Inbox 3 new");
+        await Shows(page, "h1", "Inbox: 3 new");
 
         await page.InvokeAsync(() => page.Find("button[aria-label^='Mark as read: Mayor, Davis mentioned']").Click());
 
@@ -115,13 +115,13 @@ public sealed class InboxPageTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(arcata);
         var (page, bell) = (Render<InboxPage>(), Render<Bell>());
-        await Shows(bell, ".bell", "2");
+        await Shows(bell, ".bell .count", "2");
 
         await Do(eq, new GroupCommand.VacateSeat(arcata));
 
         await Shows(page, Titles,
             "New: Your seat in Environmental Quality has ended, but you can still follow the group.", $"New: {Joined}");
-        await Shows(bell, ".bell", "2");
+        await Shows(bell, ".bell .count", "2");
         Assert.DoesNotContain("Between us", page.Markup, StringComparison.Ordinal);
     }
 
@@ -152,7 +152,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await Shows(button, "button", "Following Rates, press to stop");
 
         var page = Render<InboxPage>();
-        await Shows(page, "ul[aria-label=Followed] .grow", "Rates Thread");
+        await Shows(page, "ul[aria-label=Followed] .grow", "Rates Discussion");
         await Shows(page, "ul[aria-label='Your groups'] li", "Environmental Quality Mute meetings: Environmental Quality");
         await page.InvokeAsync(() => page.Find("ul[aria-label='Your groups'] button").Click());
         await Shows(page, "ul[aria-label='Your groups'] button", "Unmute meetings: Environmental Quality");
@@ -189,7 +189,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await SignIn(arcata);
         SetRendererInfo(new Microsoft.AspNetCore.Components.RendererInfo("Static", isInteractive: false));
 
-        await Shows(Render<Bell>(), ".bell", "2");
+        await Shows(Render<Bell>(), ".bell .count", "2");
     }
 
     [Fact]
@@ -197,7 +197,7 @@ public sealed class InboxPageTests : PagesOnAHub
     {
         await SignIn(arcata);
         var bell = Render<Bell>();
-        await Shows(bell, ".bell", "1");
+        await Shows(bell, ".bell .count", "1");
         var topics = Services.GetRequiredService<LiveTopics>();
         var followed = topics.Count;
         await DisposeComponentsAsync();

@@ -21,7 +21,7 @@ public sealed class PublicGroupsTests(SmallLeague league) : IClassFixture<SmallL
         Assert.Equal(["Managers You can join", "Clerks"], (await manager.Read("/league?kind=departments")).Says("main h2"));
 
         var joined = await manager.Press(await manager.Read("/league/managers"), "Join");
-        Assert.Equal(["You belong to this group.", "Go to threads and meetings", "Leave this group"], joined.Says(WayIn));
+        Assert.Equal(["You belong to this group.", "Go to discussions and meetings", "Leave this group"], joined.Says(WayIn));
     }
 
     [Fact]

@@ -52,9 +52,9 @@ public sealed class FirstLookTests(OneHost one) : IClassFixture<OneHost>
 
     [Theory]
     [InlineData("/groups", "first-look", "_framework/blazor",
-        "shell", "account-menu", "downloads", "drafts", "limits", "paste", "clock", "tab-title")]
-    [InlineData("/me", "shell", "account-menu", "downloads", "drafts", "limits", "paste", "signin")]
-    [InlineData("/welcome", "shell", "account-menu", "downloads", "drafts", "limits", "paste")]
+        "shell", "menus", "downloads", "drafts", "limits", "paste", "unread", "clock", "tab-title")]
+    [InlineData("/me", "shell", "menus", "downloads", "drafts", "limits", "paste", "signin", "unread")]
+    [InlineData("/welcome", "shell", "menus", "downloads", "drafts", "limits", "paste", "unread")]
     public async Task A_page_names_only_the_scripts_that_it_uses_and_all_but_its_font_comes_compressed(string page, params string[] scripts)
     {
         using var browser = await Host.Browser(await Host.Join($"reader-of-{page[1..]}", "Mayor", "Colusa"));

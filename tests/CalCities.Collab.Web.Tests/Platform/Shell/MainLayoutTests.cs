@@ -17,18 +17,17 @@ public sealed class MainLayoutTests : BunitContext
         signedIn = this.AddAuthorization();
         ComponentFactories.AddStub<CalCities.Collab.Inbox.Bell>();
         ComponentFactories.AddStub<Meetings.VoteAlerts>();
+        ComponentFactories.AddStub<Places>();
         Services.AddSingleton<Kernel.Outage>();
     }
 
     [Fact]
-    public void The_bar_names_the_places_and_who_is_signed_in()
+    public void The_bar_says_who_is_signed_in()
     {
         signedIn.SetAuthorized("Mayor, Davis").SetClaims(new Claim(ClaimTypes.NameIdentifier, "eq-chair"), new Claim(ClaimTypes.Name, "Mayor, Davis"));
 
         var layout = Show();
 
-        Assert.Equal(["Today", "Discussions", "Bills", "Hearings", "Meetings", "Groups"], layout.FindAll("nav a").Select(link => link.TextContent.Trim()), StringComparer.Ordinal);
-        Assert.Equal("page", layout.Find("nav a[href='/']").GetAttribute("aria-current"));
         Assert.Equal("Your account: Mayor, Davis", layout.Find("button.me").GetAttribute("aria-label"));
         Assert.Equal(("post", "/signout"), (layout.Find("#account form").GetAttribute("method"), layout.Find("#account form").GetAttribute("action")));
     }

@@ -1,4 +1,5 @@
-// The account menu and its choice of colors. It is no popover, because Safari has none before version 17.
+// The account menu with its choice of colors, and the menus of pages (Menu.razor). None is a popover, because
+// Safari has none before version 17.
 
 /** @type {Record<string, string>} */
 const media = { dark: 'all', light: 'not all', system: '(prefers-color-scheme: dark)' };
@@ -17,6 +18,13 @@ function close() {
     return button instanceof HTMLElement ? button : null;
 }
 
+/** @param {EventTarget | null} target */
+function closeMenusBut(target) {
+    for (const menu of document.querySelectorAll('.menu[open]')) {
+        if (!(target instanceof Node && menu.contains(target))) menu.removeAttribute('open');
+    }
+}
+
 document.addEventListener('click', ({ target }) => {
     const button = target instanceof Element && target.closest('button.me');
     if (!button || close()) return;
@@ -28,10 +36,18 @@ document.addEventListener('click', ({ target }) => {
 for (const type of ['pointerdown', 'focusin']) {
     document.addEventListener(type, ({ target }) => {
         if (target instanceof Element && !target.closest('button.me, #account')) close();
+        closeMenusBut(target);
     });
 }
 
-document.addEventListener('keydown', ({ key }) => { if (key === 'Escape') close()?.focus(); });
+document.addEventListener('click', ({ target }) => { if (target instanceof Element && target.closest('.menu a')) closeMenusBut(null); });
+
+document.addEventListener('keydown', ({ key }) => {
+    if (key !== 'Escape') return;
+    const button = close() ?? document.querySelector('.menu[open] > summary');
+    closeMenusBut(null);
+    if (button instanceof HTMLElement) button.focus();
+});
 
 // A menu that was opened in the first look stays open in the live page (first-look.js).
 addEventListener('live', showChosenTheme);
