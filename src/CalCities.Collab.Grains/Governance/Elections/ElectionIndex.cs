@@ -2,9 +2,12 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Elections;
 
-/// <summary>Each group's elections and how far they are. Topics: a group's id.</summary>
+/// <summary>Each group's elections and how far they are. Topics: <see cref="ElectionQueries"/>.</summary>
 internal sealed class ElectionIndex : IIndex
 {
+    /// <summary>No group's id.</summary>
+    public const string Any = "any/election";
+
     public string Name => "elections";
     public int Version => 1;
     public IReadOnlyList<string> Tables => ["elections"];
@@ -21,11 +24,13 @@ internal sealed class ElectionIndex : IIndex
                 on conflict (election) do update set meeting = excluded.meeting, title = excluded.title
                 """, new { election, body = plan.Group.Value, meeting = plan.Meeting?.Value ?? "", plan.Title, recorded.Position });
             batch.Touch(plan.Group.Value);
+            batch.Touch(Any);
         }
         else if (StageAfter(recorded.Event) is { } stage)
         {
             batch.Run("update elections set stage = @stage where election = @election", new { election, stage = (int)stage });
             batch.TouchFound("select group_id from elections where election = @key", election);
+            batch.Touch(Any);
         }
     }
 

@@ -7,7 +7,7 @@ internal sealed class MeetingIndex : IIndex
 {
     public string Name => MeetingQueries.Index;
 
-    public int Version => 6;
+    public int Version => 7;
 
     public IReadOnlyList<string> Tables => ["meetings_list", "meeting_present"];
 
@@ -83,6 +83,10 @@ internal sealed class MeetingIndex : IIndex
                 foreach (var seat in e.Vacated.Concat(e.Emptied))
                     Gone(seat.Value);
                 return;
+            case MeetingEvent.MinutesApproved or MeetingEvent.CorrectionsFinished or MeetingEvent.ApprovalUndone:
+                batch.Run("update meetings_list set awaits_corrections = @awaits where id = @id",
+                    new { id, awaits = happened is MeetingEvent.MinutesApproved { AsCorrected: true } ? 1 : 0 });
+                break;
             // No row changes, but a resolution's trail names the meeting whose agenda has it.
             case MeetingEvent.ItemAdded { Item.Text.Resolution: not null } or MeetingEvent.ItemTakenOver { Item.Text.Resolution: not null }:
             case MeetingEvent.ItemRemoved:

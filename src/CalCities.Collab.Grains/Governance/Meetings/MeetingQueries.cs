@@ -75,6 +75,9 @@ public sealed class MeetingQueries(IHubDatabase database) : IAttendance
     /// <summary>The meetings in which a vote is open.</summary>
     public Task<MeetingList> Voting(CancellationToken cancel = default) => List("where voting = 1", "", cancel);
 
+    /// <summary>The meetings whose minutes were approved as corrected, and are not final yet.</summary>
+    public Task<MeetingList> AwaitingCorrections(CancellationToken cancel = default) => List("where awaits_corrections = 1", "", cancel);
+
     /// <inheritdoc />
     public Task<bool> IsCheckedIn(MemberId member, CancellationToken cancel = default) => database.Read(async connection =>
         await connection.ExecuteScalarAsync<long>(new CommandDefinition("select count(*) from meeting_present where member = @member", new { member = member.Value }, cancellationToken: cancel)) > 0, cancel);

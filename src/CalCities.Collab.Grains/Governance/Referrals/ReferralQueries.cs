@@ -28,6 +28,10 @@ public sealed class ReferralQueries(IHubDatabase database)
     public Task<ReferralList> ViewsOf(GroupId group, CancellationToken cancel = default) =>
         List(group, ReferralIndex.Asked, ReferralIndex.Sent, cancel);
 
+    /// <summary>The bills on which a group is asked for a view by a time that is still to come.</summary>
+    public Task<ReferralList> DueFrom(GroupId group, DateTimeOffset now, CancellationToken cancel = default) =>
+        List(group, ReferralIndex.Asked, ReferralIndex.Asked, cancel, now.ToUnixTimeMilliseconds());
+
     /// <summary>The meetings in which groups adopted a motion on the bill, whether or not it still stands.</summary>
     public Task<ImmutableArray<MeetingId>> MeetingsOn(BillId bill, CancellationToken cancel = default) => database.Read(async connection =>
         (await connection.QueryAsync<string>(new CommandDefinition(
@@ -36,13 +40,14 @@ public sealed class ReferralQueries(IHubDatabase database)
         .Select(meeting => new MeetingId(meeting)).ToImmutableArray(), cancel);
 
     /// <summary>A view is mostly sent before it is due, so the earlier time of a bill is its view's, if it has one.</summary>
-    private Task<ReferralList> List(GroupId group, int first, int last, CancellationToken cancel) => database.Read(async connection =>
+    private Task<ReferralList> List(
+        GroupId group, int first, int last, CancellationToken cancel, long after = 0) => database.Read(async db =>
     {
-        var bills = await connection.QueryAsync<string>(new CommandDefinition(
+        var bills = await db.QueryAsync<string>(new CommandDefinition(
             """
-            select bill from referral_groups where group_slug = @slug and part between @first and @last
+            select bill from referral_groups where group_slug = @slug and part between @first and @last and at > @after
             group by bill order by min(at) desc, bill limit @limit
-            """, new { slug = group.Value, first, last, limit = MaxRows }, cancellationToken: cancel));
+            """, new { slug = group.Value, first, last, after, limit = MaxRows }, cancellationToken: cancel));
         return new ReferralList([.. bills.Select(bill => new BillId(bill))]);
     }, cancel);
 }

@@ -17,7 +17,7 @@ namespace CalCities.Collab.Today;
 /// </summary>
 public sealed partial class YourBills : FollowingComponent
 {
-    private const int MaxShown = 5, MaxLines = 3;
+    private const int MaxShown = 3, MaxLines = 3;
 
     /// <summary>As many as one list holds.</summary>
     private const int MaxBills = BillListDecider.MaxBills;

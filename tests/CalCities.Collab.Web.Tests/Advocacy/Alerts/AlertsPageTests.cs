@@ -55,12 +55,11 @@ public sealed class AlertsPageTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(ojai);
         var other = Render<TodayPage>();
-        await Shows(other, "[aria-labelledby=conversations] .empty", "Threads you post in or are mentioned in will appear here.");
-        Assert.Empty(other.FindAll(".card.due"));
+        await Shows(other, "[aria-labelledby=conversations] .empty", "There are no discussions that you can read yet.");
+        Assert.Empty(other.FindAll(".to-dos"));
         await SignIn(davis);
         var today = Render<TodayPage>();
-        await Shows(today, "h1", "Today 1 item needs your attention");
-        await Shows(today, ".card.due b", "AB 9001: Call your senator.");
+        await Shows(today, ".to-dos b", "AB 9001: Street trees: grants");
         var asked = Render<AlertsPage>(parameters => parameters.Add(one => one.Bill, Bill.Value));
         await asked.WaitForElementAsync(".choice button", Patience);
         Assert.Empty(asked.FindAll("table, #ask-what"));
@@ -69,7 +68,7 @@ public sealed class AlertsPageTests : PagesOnAHub
         await Shows(asked, ".choice [aria-pressed=true]", "Called");   // only once it is recorded
 
         await Shows(page, "tbody tr", "Sacramento Valley 1 0 1 0 0");
-        await Shows(today, "h1", "Today");
+        await Shows(today, ".to-dos");
     }
 
     [Fact]
@@ -96,13 +95,13 @@ public sealed class AlertsPageTests : PagesOnAHub
         await Act(staff, AlertId.Of(Bill), new AlertCommand.Call("Call your senator.", clock.GetUtcNow().AddDays(3), ["Davis"], [new(davis, "Sacramento Valley")]));
         await Hub.CaughtUp();
         await SignIn(davis);
-        await Shows(Render<TodayPage>(), ".card.due b", "AB 9001: Call your senator.");
+        await Shows(Render<TodayPage>(), ".to-dos b", "AB 9001: Street trees: grants");
 
         clock.Later = TimeSpan.FromDays(4);
 
         var today = Render<TodayPage>();
-        await Shows(today, "[aria-labelledby=conversations] .empty", "Threads you post in or are mentioned in will appear here.");
-        Assert.Empty(today.FindAll(".card.due"));
+        await Shows(today, "[aria-labelledby=conversations] .empty", "There are no discussions that you can read yet.");
+        Assert.Empty(today.FindAll(".to-dos"));
     }
 
     [Fact]

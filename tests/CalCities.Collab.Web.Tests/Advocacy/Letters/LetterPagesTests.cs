@@ -84,21 +84,18 @@ public sealed class LetterPagesTests : PagesOnAHub
     }
 
     [Fact]
-    public async Task Today_asks_officials_for_a_letter_that_is_due_soon_one_press_from_its_draft()
+    public async Task Today_asks_officials_for_a_letter_that_is_due_soon_until_it_is_sent()
     {
         await Offer();
         await Hear(Bill);
         await SignIn(davis);
         var page = Render<TodayPage>();
 
-        await Shows(page, ".card.due .chip", "Letter due tomorrow");
-        await Shows(page, ".card.due b", "AB 9001 to Assembly Local Government");
-        await Shows(page, ".card.due .muted", "5:00 p.m.");
-        await Shows(page, ".card.due button", "Draft letter: AB 9001");
-        await Shows(page, "h1", "Today 1 item needs your attention");
-        await page.InvokeAsync(() => page.Find(".card.due button").Click());
-        await page.WaitForAssertionAsync(() => Assert.EndsWith($"/letters/{Bill}/davis/1", Services.GetRequiredService<NavigationManager>().Uri, StringComparison.Ordinal), Patience);
-        await Shows(page, ".card.due a", "Continue letter: AB 9001");
+        await Shows(page, ".item .small.muted", "▼ Oppose Letter to Assembly Local Government due tomorrow, 5:00 p.m.");
+        await Shows(page, ".item > a", "Draft letter: AB 9001: Street trees: grants");
+        Assert.Equal($"/letters/{Bill}?to=Committee%3ACX15", page.Find(".item > a").GetAttribute("href"));
+        await Send(davis, new LetterCommand.Begin(Committee, "City of Davis"));
+        await Shows(page, ".item > a", "Continue letter: AB 9001: Street trees: grants");
 
         await SignIn(staff);
         var ofStaff = Render<TodayPage>();
@@ -111,8 +108,7 @@ public sealed class LetterPagesTests : PagesOnAHub
                      new LetterCommand.Finish(1), new LetterCommand.MarkSent(1, Today),
                  })
             await Send(davis, command);
-        await Shows(page, "h1", "Today");
-        Assert.Empty(page.FindAll(".card.due"));
+        await Shows(page, ".to-dos");
     }
 
     [Fact]
@@ -130,24 +126,23 @@ public sealed class LetterPagesTests : PagesOnAHub
         await Hear([.. others.Select(other => other.Id), Bill]);
         await SignIn(davis);
 
-        await Shows(Render<TodayPage>(), ".card.due b", "AB 9001 to Assembly Local Government");
+        await Shows(Render<TodayPage>(), ".to-dos b", "AB 9001: Street trees: grants");
     }
 
     [Fact]
     public async Task The_card_of_a_letter_that_is_due_knows_which_letters_speak_for_the_position_that_holds()
     {
         await Offer();
-        var bill = new HearingBillRow(Bill, "AB 9001", HearingStanding.Set, null, true, true);
-        var hearing = new HearingRow(HearingId.Of("CX15", Today.AddDays(6)), "Assembly Local Government", null, "", false, California.At(Today.AddDays(1), new(17, 0)), false, null, 1, [bill]);
+        await Hear(Bill);
         await SignIn(davis);
-        var card = Render<LetterDue>(p => p.Add(c => c.Hearing, hearing).Add(c => c.Bill, bill).Add(c => c.Standing, new Standing("Mayor", "Davis", Duty.None, [])));
-        await Shows(card, ".muted", "5:00 p.m. (check the committee’s page)");
+        var card = Render<ToDoList>();
+        await Shows(card, ".item > a", "Draft letter: AB 9001: Street trees: grants");
 
         // The Legislature's sources call a committee differently.
         await Send(davis, new LetterCommand.Begin(Committee with { Name = "Assembly Committee on Local Government" }, "City of Davis"));
-        await Shows(card, "a, button", "Continue letter: AB 9001");
+        await Shows(card, ".item > a", "Continue letter: AB 9001: Street trees: grants");
         await Position(Meetings.Position.Support);
-        await Shows(card, "a, button", "Draft letter: AB 9001");
+        await Shows(card, ".item > a", "Draft letter: AB 9001: Street trees: grants");
 
         foreach (var command in new LetterCommand[]
                  {
@@ -155,12 +150,12 @@ public sealed class LetterPagesTests : PagesOnAHub
                      new LetterCommand.Authorise(2, new(AuthorityKind.Council, new(2025, 3, 4))), new LetterCommand.Finish(2), new LetterCommand.MarkSent(2, Today),
                  })
             await Send(davis, command);
-        await Shows(card, ".card");
+        await Shows(card, ".item");
         await Position(Meetings.Position.Concerns);
-        await Shows(card, "a, button", "Draft letter: AB 9001");
+        await Shows(card, ".item > a", "Draft letter: AB 9001: Street trees: grants");
 
         await Send(davis, new LetterCommand.StandApart(new(Meetings.Position.Neutral, "", ""), new(AuthorityKind.Council, new(2025, 3, 4))));
-        await Shows(card, ".card");
+        await Shows(card, ".item");
     }
 
     [Fact]

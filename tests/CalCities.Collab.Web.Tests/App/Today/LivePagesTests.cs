@@ -60,16 +60,14 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
 
         var today = Render<TodayPage>();
 
-        await Shows(today, "h1", "Today 1 item needs your attention");
-        await Shows(today, ".card.due a", "Read: Rate adjustments");
-        Assert.Equal("/threads/rates#post-one", today.Find(".card.due a").GetAttribute("href"));
-        await Shows(today, "#conversations", "Conversations 1 new");
-        await Shows(today, "#elsewhere ~ ul a b", "Ports");
-        await Shows(today, "#your-groups + ul a", "Environmental Quality Chair");
+        await Shows(today, ".to-dos .item > a", "Read: Rate adjustments");
+        Assert.Equal("/threads/rates#post-one", today.Find(".to-dos .item > a").GetAttribute("href"));
+        await Shows(today, "#conversations span", "1 new post");
+        Assert.Equal(["Rate adjustments", "Ports"], today.FindAll(".threads b").Select(title => title.TextContent), StringComparer.Ordinal);
 
         await Send(pacifica, Rates, new ThreadCommand.Post(new("two"), null, null, Stance.None, "And Arcata?", []));
 
-        await Shows(today, "#conversations", "Conversations 2 new");
+        await Shows(today, "#conversations span", "2 new posts");
     }
 
     [Fact]
@@ -94,7 +92,7 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
 
         var today = Render<TodayPage>();
 
-        await Shows(today, "#elsewhere ~ ul a b", "Ports");
+        await Shows(today, ".threads b", "Ports");
         Assert.DoesNotContain("Rate adjustments", today.Markup, StringComparison.Ordinal);
     }
 
@@ -107,7 +105,7 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_groups_page_shows_its_threads_and_roster_and_offers_a_thread_to_those_who_sit_in_it()
+    public async Task A_groups_page_shows_its_threads_and_offers_a_thread_to_those_who_sit_in_it()
     {
         await Send(davis, Rates, new ThreadCommand.Open(eq, null, "Rate adjustments", Readers.AllMembers));
         await hub.CaughtUp();
@@ -117,15 +115,14 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
 
         await Shows(page, "h1", "Environmental Quality");
         await Shows(page, "[aria-labelledby=threads] b", "Rate adjustments");
-        await Shows(page, "table tbody tr", "DavisMayor Chair You");
-        Assert.Equal(["threads", "bills", "meetings", "officers", "roster"],
-            page.FindAll("[role=region]").Select(region => region.GetAttribute("aria-labelledby")!), StringComparer.Ordinal);
+        Assert.Equal(["Discussions", "Meetings", "Bills", "People", "Settings"],
+            page.FindAll(".tabs > a").Select(tab => tab.TextContent.Trim()), StringComparer.Ordinal);
         Assert.Equal("/threads/new?group=eq", page.Find("header a.btn").GetAttribute("href"));
 
         SignIn(oakland, "Mayor, Oakland");
         var visited = Render<GroupPage>(p => p.Add(g => g.Slug, "eq"));
         await Shows(visited, "[aria-labelledby=threads] b", "Rate adjustments");
-        Assert.Empty(visited.FindAll("header a.btn"));
+        Assert.Empty(visited.FindAll("header a.btn, a[href$='tab=settings']"));
     }
 
     [Theory]

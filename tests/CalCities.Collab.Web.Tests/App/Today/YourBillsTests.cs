@@ -62,6 +62,7 @@ public sealed class YourBillsTests : PagesOnAHub
         await By(await Hub.Join("staff", "Staff", null, Duty.Staff), PositionId.Of(Id(5)),
             new PositionCommand.TakeUnderPolicy(new(Position.Oppose, "", ""), "p. 3"));
 
+        await Press(card, "Show all 5");
         await Shows(card, Numbers, "AB 3", "AB 5", "AB 2", "AB 4", "AB 1");
         await Shows(card, Kinds, "Vetoed.", "The league took a position.", "Amended.", "Hearing set.", "Passed in committee.");
         await Shows(card, "li > span:not(:has(b))", "Now also adds Penal Code Section 337o.");
@@ -70,21 +71,21 @@ public sealed class YourBillsTests : PagesOnAHub
     [Fact]
     public async Task News_stays_through_a_reload_until_it_is_marked_and_only_what_was_shown_is_marked()
     {
-        foreach (var number in Enumerable.Range(1, 6))
+        foreach (var number in Enumerable.Range(1, 4))
             await Observe(Numbered(number).Then(today.AddDays(-number), "Ordered to inactive file."));
-        string[] first = ["AB 1", "AB 2", "AB 3", "AB 4", "AB 5"];
+        string[] first = ["AB 1", "AB 2", "AB 3"];
         await Shows(Render<YourBills>(), Numbers, first);
         var reloaded = Render<YourBills>();
         await Shows(reloaded, Numbers, first);
 
-        await Press(reloaded, "Mark these 5 as read");
-        await Shows(reloaded, Numbers, "AB 6");
-        await Shows(Render<YourBills>(), Numbers, "AB 6");
+        await Press(reloaded, "Mark these 3 as read");
+        await Shows(reloaded, Numbers, "AB 4");
+        await Shows(Render<YourBills>(), Numbers, "AB 4");
 
         await Press(reloaded, "Undo");
         await Shows(Render<YourBills>(), Numbers, first);
 
-        await Press(reloaded, "Show all 6");
+        await Press(reloaded, "Show all 4");
         await Press(reloaded, "Mark as read");
         await Observe(Numbered(7).Then(today.AddDays(-10), "A step that the extract brought late."));
         await Shows(reloaded, Numbers, "AB 7");

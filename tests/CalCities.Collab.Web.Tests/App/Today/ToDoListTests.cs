@@ -1,0 +1,137 @@
+using System.Security.Claims;
+using Bunit;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Elections;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Referrals;
+using CalCities.Collab.Threads;
+using CalCities.Collab.Voting;
+using Microsoft.AspNetCore.Components.Authorization;
+
+namespace CalCities.Collab.Today;
+
+/// <summary>Each to-do comes and goes on a list that stays open.</summary>
+public sealed class ToDoListTests : PagesOnAHub
+{
+    private const string Links = ".item > a";
+
+    private static readonly BillId Bill = SomeBills.Number.Id;
+    private static readonly ElectionId Officers = new("officers");
+    private static readonly ThreadId Bins = new("bins");
+    private static readonly Place Hall = new("City hall", "", "", "", true);
+
+    private GroupId caucus;
+    private MemberId staff, chair, davis, ojai;
+
+    protected override async Task Begin()
+    {
+        caucus = await Hub.Found("latino", "Latino", GroupKind.Caucus);
+        staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
+        chair = await Hub.Join("chair", "Mayor", "Biggs", seats: (caucus, Role.Chair));
+        davis = await Hub.Join("davis", "Mayor", "Davis", seats: (caucus, Role.Member));
+        ojai = await Hub.Join("ojai", "Mayor", "Ojai", seats: (caucus, Role.Member));
+    }
+
+    [Fact]
+    public async Task An_election_asks_each_person_for_their_own_next_step_and_no_longer()
+    {
+        var plan = new ElectionPlan(caucus, "Officers", [new("President", 1, Role.Chair)], null, false, ElectionMethod.Plurality,
+            TieBreak.Lot, false, 1, true, null, null, []);
+        await As(staff, Officers, new ElectionCommand.Plan(plan));
+        var (nominee, officer, outsider) = (await ListOf(davis), await ListOf(staff), await ListOf(await Hub.Join("x", "Mayor", "Weed")));
+
+        await As(ojai, Officers, new ElectionCommand.Nominate(0, davis, false));
+        await Shows(nominee, Links, "Answer: Officers");
+        await As(davis, Officers, new ElectionCommand.Accept(1, ""));
+        await Shows(nominee, Links);
+
+        await As(staff, Officers, new ElectionCommand.Open(1, TestClock.Now.AddDays(3), []));
+        await Shows(nominee, Links, "Vote: Officers");
+        await As(davis, Officers, new ElectionCommand.Cast(1, [[1]], null));
+        await Shows(nominee, Links);
+        await Shows(await ListOf(ojai), Links, "Vote: Officers");
+        Assert.Empty(officer.FindAll(Links).Concat(outsider.FindAll(Links)));
+
+        await As(staff, Officers, new ElectionCommand.Close(1));
+        await Shows(officer, Links, "Declare: Officers");
+        await Shows(await ListOf(ojai), Links);
+        await As(staff, Officers, new ElectionCommand.Declare(1));
+        await Shows(officer, Links);
+    }
+
+    [Fact]
+    public async Task A_deadline_comes_first_and_a_dismissal_lasts_until_it_is_undone_or_something_new_happens()
+    {
+        const string View = "Send view: AB 9001: Street trees: grants", Review = "Review: Bins";
+        await Do(Bill, new BillCommand.Observe(SomeBills.Observed));
+        await As(chair, Bins, new ThreadCommand.Open(caucus, null, "Bins", Readers.GroupOnly));
+        await As(chair, Bins, new ThreadCommand.Propose(null, new(null, "", "Buy bins")));
+        var list = await ListOf(chair);
+
+        await As(davis, Bins, new ThreadCommand.SuggestChange(1, 1, new(null, "", "Buy green bins"), ""));
+        await As(staff, ReferralId.Of(Bill), new ReferralCommand.Ask([caucus], California.Day(TestClock.Now).AddDays(5)));
+        await Shows(list, Links, View, Review);
+        await Shows(await ListOf(davis), Links);
+
+        await list.InvokeAsync(() => list.Find("[aria-label='Dismiss: Bins']").ClickAsync());
+        var later = await ListOf(chair);
+        await Shows(later, Links, View);
+        await later.InvokeAsync(() => later.Find("details button").ClickAsync());
+        await Shows(await ListOf(chair), Links, View, Review);
+
+        await later.InvokeAsync(() => later.Find("[aria-label='Dismiss: Bins']").ClickAsync());
+        await As(ojai, Bins, new ThreadCommand.SuggestChange(1, 1, new(null, "", "Buy blue bins"), ""));
+        await Shows(later, Links, View, Review);
+
+        await As(chair, Bins, new ThreadCommand.DeclineChange(1, 1));
+        await As(chair, Bins, new ThreadCommand.DeclineChange(1, 2));
+        var print = SomeBills.After(SomeBills.Observed).Prints[0].Id;
+        await As(chair, ReferralId.Of(Bill), new ReferralCommand.SendView(caucus, ViewStance.For, "Shade.", print, null, 0, false));
+        await Shows(later, ".item");
+    }
+
+    [Fact]
+    public async Task Minutes_that_were_approved_as_corrected_wait_for_the_clerk_alone()
+    {
+        var (may, clerk) = (new MeetingId("may"), await Hub.Join("clerk", "Clerk", null, Duty.Clerk));
+        MeetingCommand[] meeting =
+        [
+            new MeetingCommand.Schedule(caucus, "May", false, TestClock.Now.AddDays(7), Hall),
+            new MeetingCommand.AddItem(new(ItemKind.Action, "Bins", null, null, [])), new MeetingCommand.PostAgenda(),
+            new MeetingCommand.OpenRoll(caucus), new MeetingCommand.CheckIn(chair, chair, false),
+            new MeetingCommand.CheckIn(davis, davis, false), new MeetingCommand.CallToOrder(), new MeetingCommand.Adjourn(),
+        ];
+        foreach (var command in meeting)
+            await As(chair, may, command);
+        var list = await ListOf(clerk);
+
+        var approval = new MeetingCommand.ApproveMinutes(new("june"), 1, caucus, "June", TestClock.Now) { AsCorrected = true };
+        Assert.IsType<Outcome.Recorded>(await Hub.Grains.GetGrain<IMeetingGrain>(may.Value).Execute(new("approve"), approval, By.Rule, []));
+
+        await Shows(list, Links, $"Finish: Minutes of May, {California.Date(TestClock.Now.AddDays(7))}");
+        await Shows(await ListOf(davis), Links);
+        await As(clerk, may, new MeetingCommand.FinishCorrections());
+        await Shows(list, Links);
+    }
+
+    /// <summary>Returns once it has read all of its sources, and keeps this member while others sign in.</summary>
+    private async Task<IRenderedComponent<ToDoList>> ListOf(MemberId member)
+    {
+        await Hub.CaughtUp();
+        var user = new ClaimsPrincipal(new ClaimsIdentity([new(ClaimTypes.NameIdentifier, member.Value)], "test"));
+        var list = Render<ToDoList>(p => p.AddCascadingValue(Task.FromResult(new AuthenticationState(user))));
+        await list.WaitForStateAsync(() => list.RenderCount > 1, Patience);
+        return list;
+    }
+
+    private async Task As<TCommand, TEvent>(MemberId member, IAggregateId<TCommand, TEvent> to, TCommand command)
+        where TCommand : class, ICommand
+    {
+        var outcome = await Hub.Door.Execute(
+            Caller.InProcess(member), to, new(Guid.NewGuid().ToString("N")), command, Xunit.TestContext.Current.CancellationToken);
+        Assert.True(outcome is Outcome.Recorded, outcome.ToString());
+    }
+}
