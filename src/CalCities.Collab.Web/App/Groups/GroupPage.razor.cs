@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
-using CalCities.Collab.Front;
+using CalCities.Collab.Design;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
@@ -15,8 +15,18 @@ namespace CalCities.Collab.Groups;
 /// <summary>One group: its threads, the bills they are about, its meetings and who sits in it.</summary>
 public sealed partial class GroupPage : LiveComponent
 {
-    /// <summary>A longer list starts out folded on a phone, where it would push the meetings far down.</summary>
-    private const int BillsOnPhones = 3;
+    /// <summary>On a phone, a roster with more seats than this starts out folded.</summary>
+    private const int LongRoster = 20;
+
+    private static readonly PageTab Settings = new("settings", "Settings", "keeping");
+
+    private static readonly PageTab[] AllTabs =
+    [
+        new("discussions", "Discussions"),
+        new("meetings", "Meetings", "meetings", "docket", "elections"),
+        new("bills", "Bills", "bills", "views"),
+        new("people", "People", "roster", "appointees", "cities", "attendance", "next-term"),
+    ];
 
     private Watch<GroupView>? group;
     private IndexWatch<ThreadList>? threads;
@@ -25,13 +35,14 @@ public sealed partial class GroupPage : LiveComponent
     private IndexWatch<ReferralList>? referred;
     private IndexWatch<GroupNames>? groups;
     private bool looked;
-    private bool isCounting;
     private (ThreadList? Threads, ReferralList? Referred) counted;
     private ImmutableDictionary<ThreadId, int> unread = ImmutableDictionary<ThreadId, int>.Empty;
     private ImmutableArray<BillRow> bills = [];
     private ImmutableArray<CityRow> cities = [];
 
     [Parameter, EditorRequired] public required string Slug { get; set; }
+
+    [SupplyParameterFromQuery(Name = "tab")] private string? Tab { get; set; }
 
     [Inject] private GroupQueries Groups { get; set; } = null!;
     [Inject] private CityQueries Cities { get; set; } = null!;
@@ -41,7 +52,8 @@ public sealed partial class GroupPage : LiveComponent
     [Inject] private BillQueries Bills { get; set; } = null!;
     [Inject] private IGrainFactory Grains { get; set; } = null!;
 
-    private bool HasAllLists => groups is not null;
+    protected override bool FollowsEveryChange => true;
+
     private GroupView? view => group?.View;
     private IReadOnlyDictionary<string, GroupRow> names => groups?.Result?.BySlug ?? GroupNames.None;
     private bool MayOpen => view is { End: null } && group?.Viewer is { } viewer && ThreadRights.MayWrite(viewer.Standing, new GroupId(Slug));
@@ -80,44 +92,27 @@ public sealed partial class GroupPage : LiveComponent
         looked = true;
         if (view is null)
             return;
-        cities = view.Kind is GroupKind.Division or GroupKind.Exchange ? await Cities.All(Gone) : [];
+        if (cities.IsEmpty && view.Kind is GroupKind.Division or GroupKind.Exchange)
+            cities = await Cities.All(Gone);
         threads = await WatchIndex(ThreadQueries.TopicOf(id), "rows", cancel => Threads.Of(id, cancel), ThreadList.For);
         meetings = await WatchIndex(MeetingQueries.TopicOf(id), "rows", cancel => Meetings.Of(id, cancel), (_, all) => all);
         referred = await WatchIndex(ReferralQueries.TopicOf(id), "referred", cancel => Referrals.ReferredTo(id, cancel), (_, all) => all);
         roster = await WatchIndex($"groups/{id}", "roster", async _ => new Roster(await Groups.Roster(id)), (_, found) => found);
         groups = await WatchIndex(GroupQueries.TopicOfAll, "names", async _ => new GroupNames((await Groups.All(withEnded: true)).ToDictionary(row => row.Group.Value, StringComparer.Ordinal)), (_, all) => all);
-        await Count();
-    }
-
-    protected override async Task OnAfterRenderAsync(bool firstRender)
-    {
-        var isCounted = ReferenceEquals(counted.Threads, threads?.Result) && ReferenceEquals(counted.Referred, referred?.Result);
-        if (HasAllLists && !isCounted && await Count())
-            StateHasChanged();
-    }
-
-    /// <summary>Counts what is new and looks the bills up; false when there is no list yet, or it is being done (then the next rendering looks again).</summary>
-    private async Task<bool> Count()
-    {
-        if (isCounting || threads?.Result is not { } list)
-            return false;
-        isCounting = true;
-        try
-        {
+        if (threads.Result is { } list && !(ReferenceEquals(counted.Threads, list) && ReferenceEquals(counted.Referred, referred.Result)))
             await Count(list);
-        }
-        finally
-        {
-            isCounting = false;
-        }
-
-        return true;
     }
+
+    private PageTab[] OfferedTabs() => MayChange ? [.. AllTabs, Settings] : AllTabs;
+
+    private bool MayChange => view is { End: null } && group?.Viewer is { Standing: var standing }
+        && (GroupRights.MayKeep(standing) || GroupRights.AllowSoundings.Allows(standing.To(view.Group)));
+
+    private string NoThread => MayOpen
+        ? "No discussion yet. Start one, and everyone in this group sees it right away."
+        : "This group has no discussions open to all members yet. Follow it to hear when it does.";
 
     private static string NoMeeting => "No meeting is scheduled. The group’s chair or clerk can schedule one.";
-
-    private PublicMeeting? NextMeeting =>
-        meetings?.Result is { } all ? PublicMeeting.Coming(all, Clock.GetUtcNow()).FirstOrDefault() : null;
 
     private IReadOnlyList<MeetingRow>? MeetingsByDay =>
         meetings?.Result is { } all ? [.. all.Coming(Clock.GetUtcNow()), .. all.Past(Clock.GetUtcNow())] : null;
@@ -125,8 +120,7 @@ public sealed partial class GroupPage : LiveComponent
     private async Task Count(ThreadList list)
     {
         counted = (list, referred?.Result);
-        var marks = await Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value).ReadIn([.. list.Rows.Select(row => row.Thread)]);
-        unread = await Threads.Unread(Me, [.. list.Rows.Select(row => (row.Thread, marks[row.Thread]))], Gone);
+        unread = await Threads.CountUnread(Grains, Me, list.Rows, Gone);
         var discussed = list.Rows.Select(row => row.Bill).OfType<BillId>();
         bills = await Bills.Named([.. (counted.Referred?.Bills ?? []).Union(discussed)], Gone);
     }

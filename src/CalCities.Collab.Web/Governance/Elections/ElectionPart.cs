@@ -50,11 +50,11 @@ public sealed record ElectionRoom(ElectionId Id, Election Election, Viewer Viewe
     /// <summary>The viewer may have a step to take. Inspectors of a secret election have a page of their own for all but a lot.</summary>
     public bool HasDesk => Election.Report is null && (MayRun || MayAgreeToVoid || (MayInspect && (!Election.Plan!.IsSecret || IsLotDue)));
 
-    /// <summary>Winners, and candidates while it lasts, who have no seat in the group any more.</summary>
+    /// <summary>Winners, and candidates while it lasts, who have no voting seat in the group any more.</summary>
     public IEnumerable<Nominee> Departed =>
         from nominee in Election.Nominees
         where nominee.State == NomineeState.Elected || (nominee.State == NomineeState.Accepted && Election.Report is null)
-        where Group?.Seats.ContainsKey(nominee.Member.Value) == false
+        where Group is not null && Group.Seats.GetValueOrDefault(nominee.Member.Value) is not { Counts: true }
         select nominee;
 
     private bool IsLotDue =>

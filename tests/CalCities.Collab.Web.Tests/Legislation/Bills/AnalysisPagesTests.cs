@@ -27,7 +27,7 @@ public sealed class AnalysisPagesTests(OneHost one) : IClassFixture<OneHost>
         await BillImport.Of(one.Host.Services).Run(folder.Path, cancel: Cancel);
         using var browser = await one.Host.Browser(await one.Host.Join("reader", "Council member", "Fresno"));
 
-        var card = (await Page(browser, Bill)).QuerySelector("[aria-labelledby=analyses]")!;
+        var card = (await Page(browser, $"{Bill}?tab=text")).QuerySelector("[aria-labelledby=analyses]")!;
         Assert.Equal(
             ("Assembly Local Government", "Apr 3, 2025 · not in the hub", "On the version of Feb 19, 2025"),
             (Words(card, "b"), Words(card, "li .muted"), Words(card, "li .line")));

@@ -1,5 +1,6 @@
 using AngleSharp.Dom;
 using Bunit;
+using CalCities.Collab.Design;
 
 namespace CalCities.Collab.Bills;
 
@@ -18,22 +19,9 @@ public sealed class BillDetailsTests : BunitContext
     });
 
     [Fact]
-    public void The_heading_says_number_and_authors_and_the_regions_stand_under_their_names()
-    {
-        var page = Details(Bill);
-
-        Assert.Equal("AB 9001 Primero and Compañero", Text(page.Find("h1")));
-        Assert.Equal("Street trees: grants.", Text(page.Find(".subject")));
-        Assert.Equal(["Status", "Positions", "Hearings", "History", "Roll calls", "Versions"],
-            page.FindAll("section[role=region]").Select(s => Text(page.Find($"#{s.GetAttribute("aria-labelledby")}"))));
-        Assert.Equal("talk", Text(page.Find("#talk")));
-        Assert.Equal("Tercero", Text(page.Find("details p")));
-    }
-
-    [Fact]
     public void The_steps_say_in_words_what_their_colours_show()
     {
-        var page = Details(Bill);
+        var page = Status(Bill);
 
         Assert.Equal(
         [
@@ -46,7 +34,8 @@ public sealed class BillDetailsTests : BunitContext
     [Fact]
     public void A_step_that_was_left_out_says_so_and_what_a_dead_bill_did_not_reach_is_no_longer_to_come()
     {
-        var page = Details(Bill with { History = [.. Bill.History, SomeBills.Action(2026, 2, 2, 9, "Died on floor.", "Assembly", "Floor", null, "Died")] });
+        var died = SomeBills.Action(2026, 2, 2, 9, "Died on floor.", "Assembly", "Floor", null, "Died");
+        var page = Status(Bill with { History = [.. Bill.History, died] });
 
         Assert.Equal(
         [
@@ -56,68 +45,74 @@ public sealed class BillDetailsTests : BunitContext
     }
 
     [Fact]
-    public void Of_many_authors_the_heading_names_the_first_and_the_rest_are_a_click_away()
+    public void Of_many_authors_the_heading_names_the_first_and_the_text_tab_has_all()
     {
-        var page = Details(Bill with { Authors = [.. Bill.Authors, new BillAuthor("Cuarta", "Assembly", Authorship.Author, false, 3, "D"), new BillAuthor("Quinto", "Senate", Authorship.Author, false, 4, "D")] });
+        BillAuthor[] more =
+            [new("Cuarta", "Assembly", Authorship.Author, false, 3, "D"), new("Quinto", "Senate", Authorship.Author, false, 4, "D")];
+        var many = Bill with { Authors = [.. Bill.Authors, .. more] };
 
-        Assert.Equal("AB 9001 Primero and 3 others", Text(page.Find("h1")));
-        Assert.Equal(["All authors (4) Primero, Compañero, Cuarta and Quinto", "Coauthors (1) Tercero"], page.FindAll("aside details").Select(Text));
+        Assert.Equal("Primero and Compañero", Authors(Bill, isWhole: false));
+        Assert.Equal("Primero and 3 others", Authors(many, isWhole: false));
+        Assert.Equal("Authors Primero, Compañero, Cuarta and Quinto Coauthors (1) Tercero", Authors(many, isWhole: true));
     }
 
     [Fact]
     public void A_roll_call_opens_to_who_voted_how() =>
-        Assert.Equal("Assembly Local Government Mar 3, 2025 Ayes 2, noes 1, not voting 0 · passed Ayes (2) Primero, Segundo Noes (1) Tercero", Text(Details(Bill).Find("details.rollcall")));
+        Assert.Equal("Assembly Local Government Mar 3, 2025 Ayes 2, noes 1, not voting 0 · passed Ayes (2) Primero, Segundo Noes (1) Tercero", Text(Render<BillRollCalls>(p => p.Add(c => c.Bill, Bill)).Find("details.rollcall")));
 
     [Fact]
     public void The_history_stands_newest_first_and_a_long_one_keeps_the_rest_a_click_away()
     {
-        var page = Details(Bill with { History = [.. Enumerable.Range(1, 10).Select(i => SomeBills.Action(2025, 3, i, i, $"Action {i}.", "Assembly", "Desk", null, "Pending Referral"))] });
-        var history = page.Find("section[aria-labelledby=history]");
+        var actions = Enumerable.Range(1, 10)
+            .Select(i => SomeBills.Action(2025, 3, i, i, $"Action {i}.", "Assembly", "Desk", null, "Pending Referral"));
+        var page = History(Bill with { History = [.. actions] });
 
-        Assert.Equal(["Mar 10, 2025 Action 10.", "Mar 9, 2025 Action 9."], history.QuerySelectorAll("tbody tr").Take(2).Select(Text));
-        Assert.All(history.QuerySelectorAll("table"), table => Assert.Equal(["Date", "Action"], table.QuerySelectorAll("th[scope=col]").Select(Text)));
-        Assert.Equal(["2 earlier actions"], history.QuerySelectorAll("summary").Select(Text));
-        Assert.Equal(["Mar 2, 2025 Action 2.", "Mar 1, 2025 Action 1."], history.QuerySelectorAll("details tbody tr").Select(Text));
+        Assert.Equal(["Mar 10, 2025 Action 10.", "Mar 9, 2025 Action 9."], page.FindAll("tbody tr").Take(2).Select(Text));
+        Assert.All(page.FindAll("table"), table => Assert.Equal(["Date", "Action"], table.QuerySelectorAll("th[scope=col]").Select(Text)));
+        Assert.Equal(["2 earlier actions"], page.FindAll("summary").Select(Text));
+        Assert.Equal(["Mar 2, 2025 Action 2.", "Mar 1, 2025 Action 1."], page.FindAll("details tbody tr").Select(Text));
     }
 
     [Fact]
     public void The_version_that_made_another_bill_of_it_says_so_and_what_it_was_about_before()
     {
         var replaced = Bill.Versions[0] with { Id = "20250AB900198AMD", Order = 98, Action = "Amended Senate", Date = new DateOnly(2025, 6, 23), Subject = "Sweepstakes." };
-        var page = Details(SomeBills.After(SomeBills.Observed, SomeBills.Observed with { AsOf = SomeBills.Observed.AsOf.AddDays(112), Subject = replaced.Subject, Versions = [replaced, Bill.Versions[0]] }));
+        var first = SomeBills.Observed;
+        var later = first with { AsOf = first.AsOf.AddDays(112), Subject = replaced.Subject, Versions = [replaced, Bill.Versions[0]] };
+        var page = Versions(SomeBills.After(first, later));
 
         Assert.Equal(["Amended Senate Jun 23, 2025 ⚠ A different bill from here on (a “gut and amend”)",
             "Introduced Feb 19, 2025 Subject at the time: Street trees: grants."],
-            page.FindAll("section[aria-labelledby=versions] li").Select(Text));
+            page.FindAll("li").Select(Text));
     }
 
     [Fact]
     public void A_bill_of_which_little_is_told_says_what_will_stand_where()
     {
-        var page = Details(SomeBills.After(SomeBills.Observed with { Subject = null, Authors = null, Versions = null, History = null, RollCalls = null, Committees = null }));
+        var bare = SomeBills.After(SomeBills.Observed with { Subject = null, Authors = null, Versions = null, History = null });
 
-        Assert.Equal("AB 9001", Text(page.Find("h1")));
-        Assert.Equal("The Legislature hasn’t published the subject yet.", Text(page.Find(".subject")));
-        Assert.Equal(["history", "versions"], page.FindAll("section:has(> p.empty)").Select(s => s.GetAttribute("aria-labelledby")));
+        Assert.Equal("AB 9001", BillNames.WithSubject(bare));
+        Assert.Equal("No version has been published yet.", Text(Versions(bare).Find("p.empty")));
+        Assert.Single(History(bare).FindAll("p.empty"));
     }
 
     [Fact]
     public void What_the_extract_says_is_shown_as_text_and_never_as_markup()
     {
-        var page = Details(Bill with { Subject = "<img src=x onerror=alert(1)>", History = [SomeBills.Action(2025, 3, 1, 1, "<script>alert(1)</script>", null, null, null, null)] });
+        var page = History(Bill with { History = [SomeBills.Action(2025, 3, 1, 1, "<script>alert(1)</script>", null, null, null, null)] });
 
         Assert.Empty(page.FindAll("img, script"));
-        Assert.Equal("<img src=x onerror=alert(1)>", Text(page.Find(".subject")));
+        Assert.Equal("<script>alert(1)</script>", Text(page.Find("td:last-child")));
     }
 
     [Fact]
     public void A_rescinded_row_appears_in_the_history_in_its_place_and_marked()
     {
-        var page = Details(Bill with { Rescinded = [SomeBills.Action(2025, 2, 25, 2, "Died.", "Assembly", "Desk", null, "Died")] });
+        var page = History(Bill with { Rescinded = [SomeBills.Action(2025, 2, 25, 2, "Died.", "Assembly", "Desk", null, "Died")] });
 
         Assert.Equal(
             ["Referred to Com. on L. GOV.", "Rescinded Died.", "From printer. May be heard in committee March 22."],
-            page.FindAll("[aria-labelledby=history] td:last-child").Take(3).Select(Text));
+            page.FindAll("td:last-child").Take(3).Select(Text));
     }
 
     [Theory]
@@ -125,7 +120,7 @@ public sealed class BillDetailsTests : BunitContext
     [InlineData(SessionResult.Died, "Died Session ended Nov 30, 2026", false)]
     public void After_its_session_the_status_says_so_with_the_last_known_step(SessionResult result, string status, bool mayHaveMoved)
     {
-        var page = Details(Bill with { SessionEnd = new(new(2026, 11, 30), "Referred.", new(2025, 3, 3), result) });
+        var page = Status(Bill with { SessionEnd = new(new(2026, 11, 30), "Referred.", new(2025, 3, 3), result) });
 
         Assert.Equal(status, Text(page.Find(".now-at")));
         Assert.Equal("Last known step, Mar 3, 2025: Referred.", page.Find(".last-step").TextContent);
@@ -133,8 +128,15 @@ public sealed class BillDetailsTests : BunitContext
         Assert.Empty(page.FindAll("[aria-current]"));
     }
 
-    private IRenderedComponent<BillDetails> Details(BillView bill) => Render<BillDetails>(p => p
-        .Add(c => c.Bill, bill).Add(c => c.Today, new DateOnly(2025, 3, 11)).Add(c => c.Discussion, "<p id=\"talk\">talk</p>").Add(c => c.Hearings, "<p>heard</p>"));
+    private IRenderedComponent<BillStatus> Status(BillView bill) =>
+        Render<BillStatus>(p => p.Add(c => c.Bill, bill).Add(c => c.Today, new DateOnly(2025, 3, 11)));
+
+    private IRenderedComponent<BillHistory> History(BillView bill) => Render<BillHistory>(p => p.Add(c => c.Bill, bill));
+
+    private IRenderedComponent<BillVersions> Versions(BillView bill) => Render<BillVersions>(p => p.Add(c => c.Bill, bill));
+
+    private string Authors(BillView bill, bool isWhole) => Text(Render<Card>(card => card.Add(c => c.Id, "card").Add(c => c.Title, "")
+        .AddChildContent<BillAuthors>(p => p.Add(c => c.Bill, bill).Add(c => c.IsWhole, isWhole))).Find("section"));
 
     /// <summary>The words of an element, those of different elements apart.</summary>
     internal static string Text(IElement element) =>

@@ -41,15 +41,15 @@ public sealed class BillPageTests : BunitContext, IAsyncLifetime
     {
         Tell(SomeBills.Observed);
         var page = Render<BillPage>(p => p.Add(c => c.Id, SomeBills.Number.Id.Value));
-        await page.WaitForAssertionAsync(() => Assert.Equal("AB 9001 Primero", Text(page.Find("h1"))));
-        Assert.Equal("Discussion", page.Find(".talk").GetAttribute("aria-label"));
+        await page.WaitForAssertionAsync(() => Assert.Equal("AB 9001: Street trees: grants", Text(page.Find("h1"))));
+        Assert.Equal("Primero", Text(page.Find(".authors")));
 
         log.Of<BillEvent>(SomeBills.Number.Id.Stream).Append(me, new BillEvent.Titled("Sweepstakes."));
 
         await MemoryLog.Until(() =>
         {
             log.Clock.Advance(Telling.Every);
-            return Text(page.Find(".subject")) == "Sweepstakes.";
+            return Text(page.Find("h1")) == "AB 9001: Sweepstakes";
         });
     }
 

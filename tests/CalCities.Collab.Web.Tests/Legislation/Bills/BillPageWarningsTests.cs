@@ -33,10 +33,10 @@ public sealed class BillPageWarningsTests : PagesOnAHub
         var thread = new ThreadId("ours");
         await SignIn(davis);
         var page = Render<BillDiscussion>(p => p.Add(c => c.Bill, Bill));
-        await Shows(page, ".empty", "No discussion yet. Committee members can open a thread.");
+        await Shows(page, ".empty", "No discussion yet. Committee members can start one.");
 
         await Send<ThreadCommand, ThreadEvent>(staff, thread, new ThreadCommand.Open(housing, Bill, "Our strategy", Readers.GroupOnly));
-        await Shows(page, ".empty", "Housing is discussing this bill in a thread that only the group and league staff can read.");
+        await Shows(page, ".empty", "Housing is discussing this bill in a discussion that only the group and league staff can read.");
         Assert.DoesNotContain("strategy", page.Markup, StringComparison.Ordinal);
         Assert.DoesNotContain(thread.Value, page.Markup, StringComparison.Ordinal);
     }

@@ -138,7 +138,12 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
 
     private string Address => Services.GetRequiredService<NavigationManager>().Uri;
 
-    private async Task Import() => await BillImport.Of(hub.Services).Run(ExtractFolder.Original);
+    /// <summary>These pages get no hint from the hub, so search must have the bills before they open.</summary>
+    private async Task Import()
+    {
+        await BillImport.Of(hub.Services).Run(ExtractFolder.Original);
+        await hub.CaughtUp();
+    }
 
     private async Task<IRenderedComponent<BillsPage>> Open(string address, string summary)
     {

@@ -24,6 +24,7 @@ public sealed class MeasureCardTests : PagesOnAHub
     {
         await SignIn(staff);
         var known = await Known();
+        GoTo("do=correct");
         var card = Render<MeasureCard>(p => p.Add(c => c.Bill, known));
         await card.WaitForElementAsync("#measure-subject", Patience);
         await card.InvokeAsync(() => card.Find("#measure-subject").Change("Small off-road engines"));

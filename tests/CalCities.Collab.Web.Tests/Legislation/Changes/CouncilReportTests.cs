@@ -118,7 +118,7 @@ public sealed class CouncilReportTests(OneHost one) : IClassFixture<OneHost>
 
         Assert.Equal(50, versions);
         using var browser = await Host.Browser(await Host.Join("reader", "Mayor", "Arcata"));
-        foreach (var page in new[] { "/bills/202520260AB831", "/bills/202520260AB831/compare/99/98" })
+        foreach (var page in new[] { "/bills/202520260AB831?tab=text", "/bills/202520260AB831/compare/99/98" })
         {
             var html = await browser.GetStringAsync(new Uri(page, UriKind.Relative), Cancel);
             Assert.Contains("Now amends Business and Professions Code Section 17539.1; adds Penal Code Section 337o.",

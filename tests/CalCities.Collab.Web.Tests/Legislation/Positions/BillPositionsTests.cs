@@ -46,6 +46,7 @@ public sealed class BillPositionsTests : PagesOnAHub
     {
         await SignIn(staff);
         var page = Open();
+        GoTo("do=advise");
         await page.WaitForElementAsync("#say-position", Patience);
         await Type(page, "#say-position", "SupportIfAmended");
         await page.InvokeAsync(() => page.Find("form[aria-label='Staff position on this bill']").Submit());
@@ -66,6 +67,7 @@ public sealed class BillPositionsTests : PagesOnAHub
     {
         await SignIn(staff);
         var page = Open();
+        GoTo("do=advise");
         await page.WaitForElementAsync("#say-kind", Patience);
         await Type(page, "#say-kind", "UnderPolicy");
         await Type(page, "#say-position", "Oppose");
@@ -95,6 +97,7 @@ public sealed class BillPositionsTests : PagesOnAHub
     {
         await SignIn(staff);
         var page = Open();
+        GoTo("do=priority");
         await page.WaitForElementAsync("#tier", Patience);
         await Type(page, "#tier", "Hot");
 
@@ -110,6 +113,7 @@ public sealed class BillPositionsTests : PagesOnAHub
     {
         await SignIn(staff);
         var page = Open();
+        GoTo("do=advise");
         await page.WaitForElementAsync("#say-position", Patience);
         await Type(page, "#say-position", "OpposeUnlessAmended");
         await Type(page, "#say-note", "Costs.");
@@ -253,7 +257,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         view = await Observe(Amended(SomeBills.Observed.Subject!));
         var stale = Render<StalePositions>();
         await Shows(stale, "li", "AB 9001 ▼ Oppose Now: Amended Senate, Jun 23, 2025 What changed in AB 9001 Confirm, ask the body, or reopen the position on AB 9001");
-        Assert.Equal([$"/bills/{Bill}/compare/99/90", $"/bills/{Bill}#positions"], stale.FindAll("li a").Select(link => link.GetAttribute("href")));
+        Assert.Equal([$"/bills/{Bill}/compare/99/90", $"/bills/{Bill}?tab=positions#positions"], stale.FindAll("li a").Select(link => link.GetAttribute("href")));
     }
 
     [Fact]
@@ -262,6 +266,7 @@ public sealed class BillPositionsTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(staff);
         var page = Open();
+        GoTo("do=decision");
         await page.WaitForElementAsync("#entered-body option[value=board]", Patience);
         await Type(page, "#entered-body", "board");
         await Type(page, "#entered-day", "2025-03-04");

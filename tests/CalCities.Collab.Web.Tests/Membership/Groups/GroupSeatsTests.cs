@@ -41,8 +41,9 @@ public sealed class GroupSeatsTests : PagesOnAHub
 
         await Shows(page, "table[aria-labelledby=roster] tbody tr", "The President 1 vacant", "Sacramento Valley · division 1 vacant", "Davis Mayor", "Colfax City Manager Alternate for Mayor, Davis You");
         await Shows(page, "#roster", "Roster 2 seated, 2 vacant");
-        await Shows(page, "#roster + button + p", "1 of 1 voting seats are held by elected officials.");
-        await Shows(page, "header .facts span", "Recommends positions to the Board", "Next term 2030–31 begins Oct 10, 2030");
+        await Shows(page, "#roster + p", "1 of 1 voting seats are held by elected officials.");
+        await Shows(page, "header .facts :is(b, span)", "Recommends positions to the Board", "Next term 2030–31 begins Oct 10, 2030");
+        GoTo("tab=people");
         await Shows(page, "#next-term", "Next term 2030–31 begins Oct 10, 2030");
         await Shows(page, "table[aria-labelledby=next-term] tbody tr", "The President 1 vacant", "Sacramento Valley · division 1 vacant", "Colfax City Manager You");
         Assert.Empty(page.FindAll("#keeping, .vacate"));
@@ -52,7 +53,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
     public async Task Staff_say_how_long_members_may_object_to_unanimous_consent()
     {
         await SignIn(staff);
-        var page = Open("eq");
+        var page = Open("eq", "settings");
         await page.WaitForAssertionAsync(() => Assert.Equal("5", page.Find("#rules-objection").GetAttribute("value")), Patience);
 
         await page.InvokeAsync(() => page.Find("#rules-objection").ChangeAsync(new() { Value = "601" }));
@@ -70,7 +71,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
     public async Task Staff_say_how_long_before_a_regular_and_a_special_meeting_its_agenda_is_due()
     {
         await SignIn(staff);
-        var page = Open("eq");
+        var page = Open("eq", "settings");
         await page.WaitForAssertionAsync(() => Assert.Equal(("72", "24"), (page.Find("#rules-notice").GetAttribute("value"), page.Find("#rules-special-notice").GetAttribute("value"))), Patience);
 
         await page.InvokeAsync(() => page.Find("#rules-notice").ChangeAsync(new() { Value = "96" }));
@@ -139,11 +140,14 @@ public sealed class GroupSeatsTests : PagesOnAHub
         var page = Open("eq");
         await Shows(page, "#seat-by option", "Sacramento Valley (1 vacant)", "The President (1 vacant)", "Nobody: an additional seat");
 
+        GoTo("tab=settings");
+        await page.WaitForElementAsync("#term-name", Patience);
         await page.InvokeAsync(() => page.Find("#term-name").ChangeAsync("2030–31"));
         await page.InvokeAsync(() => page.Find("form[aria-label='Next term']").SubmitAsync());
         await Shows(page, "form[aria-label='Next term'] .refusal", "Enter the date the term begins.");
         await page.InvokeAsync(() => page.Find("#term-begins").ChangeAsync("2030-10-10"));
         await page.InvokeAsync(() => page.Find("form[aria-label='Next term']").SubmitAsync());
+        GoTo("tab=people");
         await Shows(page, "#next-term", "Next term 2030–31 begins Oct 10, 2030");
 
         await page.InvokeAsync(() => page.Find("#seat-by").ChangeAsync("sacramento-valley"));
@@ -152,9 +156,11 @@ public sealed class GroupSeatsTests : PagesOnAHub
         await page.InvokeAsync(() => page.Find("form[aria-label='Fill a seat']").SubmitAsync());
         await Shows(page, "table[aria-labelledby=next-term] tbody tr", "The President 1 vacant", "Sacramento Valley · division 1 vacant", "Colfax City Manager Vacate: City Manager, Colfax");
 
+        GoTo("tab=settings");
+        await page.WaitForElementAsync("input[name=guard]", Patience);
         await page.InvokeAsync(() => page.FindAll("input[name=guard]")[1].ChangeAsync("on"));
         await page.InvokeAsync(() => page.Find("form[aria-label='Open-meeting guard']").SubmitAsync());
-        await Shows(page, "#keeping ~ details:nth-of-type(3) summary", "Open-meeting guard: warn");
+        await Shows(page, "#keeping ~ details:nth-of-type(2) summary", "Open-meeting guard: warn");
     }
 
     [Fact]
@@ -179,7 +185,7 @@ public sealed class GroupSeatsTests : PagesOnAHub
     public async Task Staff_rename_a_group_say_who_appoints_how_many_and_end_it_with_a_second_press()
     {
         await SignIn(staff);
-        var page = Open("eq");
+        var page = Open("eq", "settings");
         await Shows(page, "#group-power option", "Takes no positions", "Recommends positions to the Board", "Decides positions", "Shares information; takes no votes");
 
         await page.InvokeAsync(() => page.Find("#group-name").ChangeAsync("Environment"));
@@ -193,9 +199,12 @@ public sealed class GroupSeatsTests : PagesOnAHub
         await page.InvokeAsync(() => page.Find("#appointer").ChangeAsync("sacramento-valley"));
         await page.InvokeAsync(() => page.Find("#allotted").ChangeAsync("3"));
         await page.InvokeAsync(() => page.Find("form[aria-label='Seats of an appointer']").SubmitAsync());
+        GoTo("tab=people");
         await page.WaitForAssertionAsync(() => Assert.Contains("Sacramento Valley (2 vacant)", page.FindAll("#seat-by option").Select(Words), StringComparer.Ordinal), Patience);
 
         var end = "form[aria-label='End this group']";
+        GoTo("tab=settings");
+        await page.WaitForElementAsync(end, Patience);
         await page.InvokeAsync(() => page.Find(end).SubmitAsync());
         await Shows(page, $"{end} .refusal", $"Say why in 1 to {GroupDecider.MaxReasonLength} characters: the reason is shown on the group's page.");
         await page.InvokeAsync(() => page.Find("#end-reason").ChangeAsync("Its work is done"));
@@ -225,7 +234,11 @@ public sealed class GroupSeatsTests : PagesOnAHub
         Assert.EndsWith("/groups/water-drought", Services.GetRequiredService<Microsoft.AspNetCore.Components.NavigationManager>().Uri, StringComparison.Ordinal);
     }
 
-    private IRenderedComponent<GroupPage> Open(string slug) => Render<GroupPage>(p => p.Add(page => page.Slug, slug));
+    private IRenderedComponent<GroupPage> Open(string slug, string tab = "people")
+    {
+        GoTo($"tab={tab}");
+        return Render<GroupPage>(p => p.Add(page => page.Slug, slug));
+    }
 
     private static async Task Choose(IRenderedComponent<GroupPage> page, string text)
     {

@@ -56,6 +56,8 @@ public sealed class JoiningPageTests : PagesOnAHub
         Assert.False((await FactOf(Coast)).IsOpen);
 
         var page = await Save(Coast, "City of Eureka\narcata\nEureka");
+        await Shows(page, "form[aria-label='Who can join'] .done", "Saved.");
+        GoTo("tab=people");
         await Shows(page, "#cities, [aria-labelledby=cities] :is(dt, dd, dl + p)",
             "Cities 2", "Humboldt County", "Arcata*, Eureka", "* Not currently a member of the league.");
     }
@@ -83,11 +85,15 @@ public sealed class JoiningPageTests : PagesOnAHub
 
     private async Task<GroupFact> FactOf(GroupId group) => (GroupFact)(await Hub.Grains.GetGrain<IGroupGrain>(group.Value).Tell()).Fact!;
 
-    private IRenderedComponent<GroupPage> Open(GroupId group) => Render<GroupPage>(p => p.Add(page => page.Slug, group.Value));
+    private IRenderedComponent<GroupPage> Open(GroupId group, string tab = "people")
+    {
+        GoTo($"tab={tab}");
+        return Render<GroupPage>(p => p.Add(page => page.Slug, group.Value));
+    }
 
     private async Task<IRenderedComponent<GroupPage>> Save(GroupId group, string lines)
     {
-        var page = Open(group);
+        var page = Open(group, "settings");
         await page.WaitForAssertionAsync(() => Assert.NotEmpty(page.FindAll("#eligible")), Patience);
         await page.InvokeAsync(() => page.Find("#eligible").ChangeAsync(new() { Value = lines }));
         await page.InvokeAsync(() => page.Find("form[aria-label='Who can join'] [type=checkbox]").ChangeAsync(new() { Value = true }));

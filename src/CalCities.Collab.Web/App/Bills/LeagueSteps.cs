@@ -1,0 +1,35 @@
+using CalCities.Collab.Design;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Bills;
+
+/// <summary>A bill's way through the league. Any step can be left out, so each says only what has happened.</summary>
+internal static class LeagueSteps
+{
+    /// <param name="discussions">Those that the viewer may read.</param>
+    /// <param name="cities">How many have sent a letter that still applies.</param>
+    public static TrackStep[] Of(PositionView position, int discussions, int cities)
+    {
+        var staff = position.Words.LastOrDefault(word => word.Kind != WordKind.OfABody);
+        var committees = position.OfCommittees.Where(word => word.Standing == ResolutionStanding.Adopted).Select(Said)
+            .Distinct(StringComparer.Ordinal).ToList();
+        var board = position.InForce is { By: not null } decided ? decided : null;
+        return
+        [
+            Step("Staff", staff is null ? null : $"{(staff.Kind == WordKind.UnderPolicy ? "Under policy" : "Advised")}: {Said(staff)}"),
+            Step("Debate", discussions == 0 ? null : Plural.Of(discussions, "discussion")),
+            Step("Committee", committees.Count == 0 ? null : $"Advised: {string.Join("; ", committees)}"),
+            Step(board is null || board.By!.Group == GroupId.Board ? "Board" : board.By.Name, board is null ? null : Said(board)),
+            Step("Cities", cities == 0 ? null : $"{Plural.Of(cities, "city", "cities")} wrote"),
+        ];
+    }
+
+    private static TrackStep Step(string name, string? happened) =>
+        happened is null ? new(name, TrackMark.Open) { Spoken = "nothing so far" } : new(name, TrackMark.Done, happened);
+
+    private static string Said(PositionWord word) => word.Words.Position is { } position ? MotionText.Of(position) : "No position";
+}

@@ -1,0 +1,40 @@
+using CalCities.Collab.Design;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Bills;
+
+[Quick]
+public sealed class LeagueStepsTests
+{
+    private static readonly PositionWord Advice = Word(WordKind.Recommendation, Position.Oppose, null);
+    private static readonly PositionWord Committee = Word(WordKind.OfABody, Position.Support, ("eq", GroupPower.Recommends));
+    private static readonly PositionWord Board = Word(WordKind.OfABody, Position.Watch, ("board", GroupPower.Decides));
+
+    [Fact]
+    public void Each_step_says_what_was_said_there() => Assert.Equal(
+        ["Staff Advised: Oppose", "Debate 2 discussions", "Committee Advised: Support", "Board Watch", "Cities 1 city wrote"],
+        Done([Advice, Committee, Board], discussions: 2, cities: 1), StringComparer.Ordinal);
+
+    [Fact]
+    public void A_position_under_policy_is_not_the_Boards() =>
+        Assert.Equal("Staff Under policy: Oppose", Assert.Single(Done([Advice with { Kind = WordKind.UnderPolicy }])));
+
+    [Theory]
+    [InlineData(ResolutionStanding.Rejected)]
+    [InlineData(ResolutionStanding.Suspended)]
+    [InlineData(ResolutionStanding.TakenBack)]
+    public void A_vote_that_does_not_stand_marks_no_step(ResolutionStanding standing) =>
+        Assert.Empty(Done([Committee with { Standing = standing }, Board with { Standing = standing }]));
+
+    private static IEnumerable<string> Done(PositionWord[] words, int discussions = 0, int cities = 0) =>
+        LeagueSteps.Of(PositionView.Nothing with { Words = [.. words] }, discussions, cities)
+            .Where(step => step.Mark == TrackMark.Done).Select(step => $"{step.Name} {step.Lines[0]}");
+
+    private static PositionWord Word(WordKind kind, Position position, (string Id, GroupPower Power)? body) =>
+        new(1, kind, new(position, "", ""), "", "", By.Start, null,
+            body is var (id, power) ? new(new(id), id, power, new("june"), 1, 1, 1) : null, ResolutionStanding.Adopted);
+}
