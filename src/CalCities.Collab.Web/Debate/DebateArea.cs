@@ -10,5 +10,9 @@ internal static class DebateArea
         builder.Services.AddSingleton<PassageReader>().AddSingleton<DiscussedPassages>();
     }
 
-    public static void MapDebate(this WebApplication app) => app.MapAttachments();
+    public static void MapDebate(this WebApplication app)
+    {
+        app.MapAttachments();
+        app.MapUnread();
+    }
 }

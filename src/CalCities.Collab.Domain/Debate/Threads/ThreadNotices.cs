@@ -47,7 +47,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
         Audience followers = Audiences.FollowersOf(head.Group.Stream);
         if (head.Bill is { } bill)
             followers = followers.Plus(Audiences.FollowersOf(bill.Stream));
-        var sentence = $"{head.By.DisplayName} opened the thread “{head.Title}”.";
+        var sentence = $"{head.By.DisplayName} started the discussion “{head.Title}”.";
         yield return new Tell(followers, About(view, Opened, sentence) with { Excerpt = head.GroupName });
         yield return new Join(Audiences.OpenerOf(SubjectOf(view)), Audience.Of(head.OpenedBy));
     }
@@ -63,7 +63,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
         yield return new Tell(Audiences.FollowersOf(view.Id.Stream),
             About(view, post, Posted, $"{by} posted in “{title}”."));
         yield return new Tell(Audiences.OpenerOf(SubjectOf(view)),
-            About(view, post, PostedInOwnThread, $"{by} posted in your thread “{title}”."));
+            About(view, post, PostedInOwnThread, $"{by} posted in your discussion “{title}”."));
         if (view.Head.Bill is { } bill)
             yield return new Join(Audiences.ParticipantsIn(bill), Audience.Of(post.Author));
     }

@@ -4,30 +4,30 @@ namespace CalCities.Collab.Threads;
 
 public static class ThreadRefusals
 {
-    public static readonly Refusal OnlyPeople = new("OnlyPeople", "Sign in to open a thread or post.");
-    public static readonly Refusal AlreadyOpened = new("AlreadyOpened", "This thread already exists. Write your post there.");
+    public static readonly Refusal OnlyPeople = new("OnlyPeople", "Sign in to start a discussion or post.");
+    public static readonly Refusal AlreadyOpened = new("AlreadyOpened", "This discussion already exists. Write your post there.");
     /// <summary>Also told to those who may not read it: they shall not learn that it is there.</summary>
-    public static readonly Refusal NoSuchThread = new("NoSuchThread", "This thread doesn't exist, or you don't have access to it.");
+    public static readonly Refusal NoSuchThread = new("NoSuchThread", "This discussion doesn't exist, or you don't have access to it.");
     public static readonly Refusal NoSuchGroup = new("NoSuchGroup", "Group not found. Choose one from the list of groups.");
     public static readonly Refusal NoSuchBill = new("NoSuchBill", "Bill not found. Choose one from the list of bills.");
     public static readonly Refusal NoSeat = new("NoSeat", "Only this group's members and league staff can post here.");
-    public static readonly Refusal BadTitle = new("BadTitle", $"A thread needs a title of 1 to {ThreadDecider.MaxTitleLength} characters that says what it is about.");
-    public static readonly Refusal NotOpen = new("NotOpen", "The chair has closed this thread. Your text is kept: ask the chair to reopen it.");
+    public static readonly Refusal BadTitle = new("BadTitle", $"A discussion needs a title of 1 to {ThreadDecider.MaxTitleLength} characters that says what it is about.");
+    public static readonly Refusal NotOpen = new("NotOpen", "The chair has closed this discussion. Your text is kept: ask the chair to reopen it.");
     public static readonly Refusal Full = new("Full",
-        $"This thread has reached the limit of {ThreadDecider.MaxPosts:N0} posts. Open another thread.");
+        $"This discussion has reached the limit of {ThreadDecider.MaxPosts:N0} posts. Start another discussion.");
     public static readonly Refusal BadPostId = new("BadPostId", "This post has an invalid id. Reload the page and try again.");
     public static readonly Refusal PostIdTaken = new("PostIdTaken", "Another post already has this id. Send yours again as a new one.");
     public static readonly Refusal EmptyBody = new("EmptyBody", "This post is empty. Write a few words.");
     public static readonly Refusal BodyTooLong = new("BodyTooLong", $"A post can have up to {ThreadDecider.MaxBodyLength:N0} characters. Shorten it, or send it as two.");
-    public static readonly Refusal UnknownParent = new("UnknownParent", "The post you are replying to is not in this thread.");
+    public static readonly Refusal UnknownParent = new("UnknownParent", "The post you are replying to is not in this discussion.");
     public static readonly Refusal ReplyToReply = new("ReplyToReply", "Replies go one level deep. Reply to the original post and quote this one.");
     public static readonly Refusal BadQuote = new("BadQuote",
-        $"A quote must be 1 to {ThreadDecider.MaxQuoteLength} characters from a post in this thread.");
+        $"A quote must be 1 to {ThreadDecider.MaxQuoteLength} characters from a post in this discussion.");
     public static readonly Refusal TooManyMentions = new("TooManyMentions",
         $"A post can mention up to {ThreadDecider.MaxMentions} people.");
-    public static readonly Refusal MentionCannotRead = new("MentionCannotRead", "Someone you mentioned can't read this thread. Remove the mention, or choose someone from the list.");
+    public static readonly Refusal MentionCannotRead = new("MentionCannotRead", "Someone you mentioned can't read this discussion. Remove the mention, or choose someone from the list.");
     public static readonly Refusal MentionNotInText = new("MentionNotInText", "A mention must appear in the text with an @ before the person's name.");
-    public static readonly Refusal NoSuchPost = new("NoSuchPost", "That post isn’t in this thread.");
+    public static readonly Refusal NoSuchPost = new("NoSuchPost", "That post isn’t in this discussion.");
     public static readonly Refusal NotYours = new("NotYours", "Only its author can edit or withdraw a post.");
     public static readonly Refusal OwnPost = new("OwnPost", "You can’t agree with your own post.");
     public static readonly Refusal PostHidden = new("PostHidden", "This post is hidden. Ask the chair or staff to show it again first.");
@@ -36,18 +36,18 @@ public static class ThreadRefusals
     public static readonly Refusal TooManyEdits = new("TooManyEdits", $"A post can be edited up to {ThreadDecider.MaxEdits} times. Write a new one.");
     public static readonly Refusal TooManyAgreements = new("TooManyAgreements",
         $"Up to {ThreadDecider.MaxAgreements:N0} people can agree with a post. Say that you agree in a reply.");
-    public static readonly Refusal OnlyTheChair = new("OnlyTheChair", "Only the chair or vice chair of this group can close or reopen threads and pin posts.");
+    public static readonly Refusal OnlyTheChair = new("OnlyTheChair", "Only the chair or vice chair of this group can close or reopen discussions and pin posts.");
     public static readonly Refusal OnlyChairOrStaff = new("OnlyChairOrStaff", "Only the chair, the vice chair or league staff can hide or restore a post.");
     public static readonly Refusal TooManyPins = new("TooManyPins",
-        $"A thread can have up to {ThreadDecider.MaxPins} pinned posts. Unpin one first.");
+        $"A discussion can have up to {ThreadDecider.MaxPins} pinned posts. Unpin one first.");
     public static readonly Refusal BadReason = new("BadReason", $"Give a reason of up to {ThreadDecider.MaxReasonLength} characters. It is shown in place of the post.");
     public static readonly Refusal NoStance = new("NoStance", "Only this group's members can take a stance. Post without a stance.");
     public static readonly Refusal AnswersFellow = new("AnswersFellow",
         "This replies to a member of your own council or commission, which the open-meeting law (Gov. Code 54952.2) restricts outside a noticed meeting. "
-        + "Say it to the whole thread without replying, quoting, naming or agreeing, or at a noticed meeting.");
+        + "Say it to the whole discussion without replying, quoting, naming or agreeing, or at a noticed meeting.");
     public static readonly Refusal AnswersFellowWarning = new("AnswersFellowWarning",
         "This replies to a member of your own council or commission. The open-meeting law (Gov. Code 54952.2) bars a majority from deliberating by messages. "
-        + "Say it to the whole thread instead, or acknowledge this and continue.");
+        + "Say it to the whole discussion instead, or acknowledge this and continue.");
 
     public static readonly Refusal OutcomeTooLong =
         new("OutcomeTooLong", $"Describe the outcome in up to {ThreadDecider.MaxOutcomeLength} characters.");
@@ -66,7 +66,7 @@ public static class ThreadRefusals
     public static readonly Refusal AnswersItself = new("AnswersItself", "A question can’t be its own answer. Choose another post.");
 
     public static Refusal CitesUnknownPost(int number) =>
-        new("CitesUnknownPost", $"This thread has no post #{number}. Correct the number, or leave out the # if you don’t mean a post.");
+        new("CitesUnknownPost", $"This discussion has no post #{number}. Correct the number, or leave out the # if you don’t mean a post.");
 
     public static Refusal CitesRemovedPost(int number, PostState state) => new("CitesRemovedPost",
         $"Post #{number} is {(state == PostState.Hidden ? "hidden" : "withdrawn")}. Remove its number and its words from your text.");

@@ -12,7 +12,7 @@ public static class ReferralRefusals
     public static readonly Refusal OnlyTheChair = new("OnlyTheChairAnswers",
         "Only the committee’s chair or vice chair answers a view. Ask one of them.");
     public static readonly Refusal NotForYou = new("CommentsAreForOthers",
-        "Comments are for city officials without a seat on this committee. If you have a seat, post in its thread.");
+        "Comments are for city officials without a seat on this committee. If you have a seat, post in its discussion.");
     public static readonly Refusal OnlyChairOrStaff = new("OnlyChairOrStaffHideComments",
         "Only the committee’s chair or league staff can hide a comment or show it again. Ask one of them.");
     public static readonly Refusal OnlyTheHub = new("OnlyTheHubChecksReferrals",

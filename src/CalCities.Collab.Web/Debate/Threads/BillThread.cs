@@ -14,7 +14,7 @@ public sealed record BillThread(BillId Bill, GroupId Group, string GroupName, st
 {
     /// <summary>What to tell the writer before they post.</summary>
     public string Sentence =>
-        (Thread is null ? $"Your post opens the thread “{Title}” in {GroupName}. " : $"Your post goes to “{Title}” in {GroupName}. ")
+        (Thread is null ? $"Your post starts the discussion “{Title}” in {GroupName}. " : $"Your post goes to “{Title}” in {GroupName}. ")
         + (Readers == Readers.AllMembers ? "All members can read it." : "Only that group and league staff can read it.");
 
     /// <summary>

@@ -19,6 +19,9 @@ public sealed partial class Composer
     private int received;
     private long lastKept = long.MinValue;
 
+    /// <summary>The text as it would be posted; null unless the writer asked to see that.</summary>
+    private Revision? preview;
+
     /// <summary>One part of a text, from the first on; anything else starts anew.</summary>
     [JSInvokable]
     public void TakePart(long revision, int index, string? text)
@@ -40,6 +43,14 @@ public sealed partial class Composer
         received++;
     }
 
+    /// <summary>Shows what has been handed over as it would be posted, or stops showing it.</summary>
+    [JSInvokable]
+    public void Preview(string? from, long revision, int count, string? stance, string[]? mentions)
+    {
+        preview = preview is null && from == key && Taken(revision, count, stance, mentions) is { } draft ? PreviewOf(draft) : null;
+        StateHasChanged();
+    }
+
     /// <summary>Puts what has been handed over on the desk; true when it is kept there durably.</summary>
     [JSInvokable]
     public async Task<bool> Keep(string? from, long revision, int count, string? stance, string[]? mentions)
@@ -48,6 +59,12 @@ public sealed partial class Composer
             || (lastKept != long.MinValue && Clock.GetElapsedTime(lastKept) < KeepEvery))
             return false;
         lastKept = Clock.GetTimestamp();
+        if (preview is not null)
+        {
+            preview = PreviewOf(draft);
+            StateHasChanged();
+        }
+
         return await Desk.Keep(draft);
     }
 
@@ -94,7 +111,7 @@ public sealed partial class Composer
                     sent = (key, draft.Text);
                     await AtTheDesk(Desk.PutAway(Place, draft.Command));
                     Renew();
-                    (of, inReplyTo, quote) = (null, null, null);
+                    (of, inReplyTo, quote, preview) = (null, null, null, null);
                     await ForgetAttachmentsOf(draft);
                     StateHasChanged();
                     return new(null, key);
@@ -111,6 +128,9 @@ public sealed partial class Composer
             isSending = false;
         }
     }
+
+    private Revision PreviewOf(Draft draft) =>
+        new(Clock.GetUtcNow(), draft.Text.Length > ThreadDecider.MaxBodyLength ? "This text is too long for one post." : draft.Text, []);
 
     private async Task AtTheDesk(Task keeping)
     {

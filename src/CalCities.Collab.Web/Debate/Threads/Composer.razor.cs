@@ -17,6 +17,9 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>A quote without marked words is the post's first sentence or so.</summary>
     private const int QuoteLength = 200;
 
+    /// <summary>The kinds are those of formatting.js, and the ids of their icons.</summary>
+    private static readonly (string Kind, string Name)[] Formats = [("bold", "Bold"), ("list", "Bulleted list"), ("link", "Link")];
+
     private readonly string id = Guid.NewGuid().ToString("N")[..8];
     private ElementReference root;
     private string key = "";

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using Microsoft.JSInterop;
@@ -13,6 +14,10 @@ public sealed partial class Discussion
     private bool atEnd = true;
     private PostId? seek;
     private object? authorized;
+    private ThreadProgress? progress;
+    private (ImmutableArray<Proposal> Proposals, int Shown, ThreadProgress? Progress) placedFor;
+    private ThreadLine[] lines = [];
+    private ILookup<PostId, ThreadLine>? linesByPost;
 
     private PostReader Reader { get; set; } = null!;
 
@@ -67,10 +72,24 @@ public sealed partial class Discussion
     private static string ShowMore(int left, string which) =>
         $"Show {Plural.Of(Math.Min(left, PostWindow.Step), $"{which} post")}";
 
+    private void Progressed(ThreadProgress now) => progress = now;
+
+    /// <summary>New lines redraw every post, so a sounding, which changes a motion but no line, must not make any.</summary>
+    private void PlaceLines()
+    {
+        var given = (view!.Proposals, view.Proposals.Count(view.IsShown), progress);
+        if (!IsPage || given == placedFor)
+            return;
+        placedFor = given;
+        ThreadLine[] now = [.. ThreadLine.OfMotions(view), .. progress?.Results ?? []];
+        if (!now.SequenceEqual(lines))
+            (lines, linesByPost) = (now, ThreadLine.ByPost(view, now));
+    }
+
     /// <summary>Works out what the rows offer, but only when something has changed that decides it.</summary>
     private void Authorize()
     {
-        var given = (thread!.Viewer, view!.Closing, reading, opened);
+        var given = (thread!.Viewer, view!.Closing, reading, opened, linesByPost);
         if (given.Equals(authorized))
             return;
         authorized = given;
@@ -78,6 +97,7 @@ public sealed partial class Discussion
         var (mayChair, mayHide) = (ThreadRights.MayChair(Standing, group), ThreadRights.MayHide(Standing, group));
         Reader = new(Me, ThreadRights.MayWrite(Standing, group), mayChair, mayHide, reading?.FirstNew, opened)
         {
+            Lines = linesByPost,
             MayMarkAnswers = ThreadRights.MarkAnswer.Allows(Standing.To(group)),
             MayPropose = IsPage && view.Closing is null && ThreadRights.Propose.Allows(Standing.To(group)),
         };

@@ -1,3 +1,4 @@
+using CalCities.Collab.Design;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
@@ -13,6 +14,13 @@ namespace CalCities.Collab.Threads;
 /// </summary>
 public sealed partial class Discussion : LiveComponent
 {
+    internal static readonly PageTab[] PageTabs =
+    [
+        new("posts", "Posts"),
+        new("overview", "Overview and motions", "motion-", "poll-", "proposed-motions", "what-happened", "opening-question",
+            "where-we-stand", "thread-summary", "common-ground", "open-questions", "our-groups"),
+    ];
+
     private Watch<ThreadView>? thread;
     private ThreadView? view;
     private Composer? composer;
@@ -34,8 +42,8 @@ public sealed partial class Discussion : LiveComponent
     /// <summary>A post that gets the focus once the thread is shown.</summary>
     [Parameter] public PostId? OpensAt { get; set; }
 
-    /// <summary>Told what the thread is called, for the window's title.</summary>
-    [Parameter] public EventCallback<string> TitleChanged { get; set; }
+    /// <summary>The tab that its own page opens with on a phone. Later the browser switches them (thread-tabs.js).</summary>
+    [Parameter] public PageTab? Tab { get; set; }
 
     [Inject] private IGrainFactory Grains { get; set; } = null!;
     [Inject] private ThreadQueries Queries { get; set; } = null!;
@@ -48,7 +56,7 @@ public sealed partial class Discussion : LiveComponent
 
     /// <summary>An agreement changes none of this. On a bill's page the header also counts the stances.</summary>
     private object HeaderShows =>
-        (IsPage ? view!.Posts.Count : view!.Version, reading?.Next, (here, hereNames), Debater, view.Head, view.Closing, thread!.State);
+        (IsPage ? view!.Posts.Count : view!.Version, progress?.State, (here, hereNames), Debater, view.Head, view.Closing, thread!.State);
 
     protected override async Task Follow()
     {
@@ -57,8 +65,6 @@ public sealed partial class Discussion : LiveComponent
         {
             (shown, seek) = (Thread, OpensAt);
             (read, reading) = ((await Desk.ReadIn([Thread])).Values.Single(), null);
-            if (thread.View?.Head is { } head)
-                await TitleChanged.InvokeAsync(head.Title);
         }
     }
 
@@ -85,9 +91,14 @@ public sealed partial class Discussion : LiveComponent
             (window, heardUpTo) = (PostWindow.AtEnd(view.Posts.Count, Latest), view.Version);
         window.Follow(view.Posts.Count, atEnd && filtered is null);
         filtered?.Follow(view, atEnd);
-        if (read is not null)
-            reading ??= new(view, read, Me, window.From);
+        if (read is not null && reading is null)
+        {
+            reading = new(view, read, Me, window.From);
+            if (IsPage && reading.FirstNew is { } first)
+                window.Include(view.Find(first)!.Number - 1);
+        }
 
+        PlaceLines();
         Authorize();
         Hear();
         Present();

@@ -12,9 +12,6 @@ public sealed partial class DiscussionsPage : LiveComponent
 {
     internal const int PageSize = 25;
 
-    /// <summary>Read marks aren't in the index, so unread posts are looked for in this many discussions.</summary>
-    private const int MostCounted = 200;
-
     private const int LastPage = 10_000;
 
     private static readonly Tab
@@ -23,10 +20,9 @@ public sealed partial class DiscussionsPage : LiveComponent
         MineTab = new("mine", "Mine", ThreadScope.Mine, "Discussions that you start, write in or are mentioned in will appear here."),
         AllTab = new("all", "All", ThreadScope.All, "There are no discussions that you can read yet.");
 
-    private static readonly Tab[] Tabs = [UnreadTab, GroupsTab, MineTab, AllTab];
+    private static readonly Tab[] AllTabs = [UnreadTab, GroupsTab, MineTab, AllTab];
 
     private Watch<MemberView>? me;
-    private Standing? readFor;
     private ThreadList? list;
     private bool hasOlder;
     private ImmutableDictionary<ThreadId, int> unread = [];
@@ -38,9 +34,11 @@ public sealed partial class DiscussionsPage : LiveComponent
     [Inject] private ThreadQueries Threads { get; set; } = null!;
     [Inject] private IGrainFactory Grains { get; set; } = null!;
 
+    protected override bool FollowsEveryChange => true;
+
     private Viewer? Viewer => me?.Viewer;
 
-    private Tab Shown => Array.Find(Tabs, tab => tab.Key == Show) ?? (Viewer is { Standing.Seats.IsEmpty: true } ? AllTab : GroupsTab);
+    private Tab Shown => Array.Find(AllTabs, tab => tab.Key == Show) ?? (Viewer is { Standing.Seats.IsEmpty: true } ? AllTab : GroupsTab);
 
     private int Number =>
         Shown != UnreadTab && int.TryParse(Page, CultureInfo.InvariantCulture, out var number) ? Math.Clamp(number, 1, LastPage) : 1;
@@ -58,33 +56,17 @@ public sealed partial class DiscussionsPage : LiveComponent
         me = await Watch(Me);
         if (Viewer is not { } viewer)
             return;
-        readFor = viewer.Standing;
-        var (tab, size) = (Shown, Shown == UnreadTab ? MostCounted : PageSize);
+        var (tab, size) = (Shown, Shown == UnreadTab ? UnreadThreads.MostCounted : PageSize);
         var found = await Lists.Page(viewer, tab.Scope, (Number - 1) * size, size + 1, Gone);
         var rows = found.Take(size).ToImmutableArray();
-        var counts = await CountUnread(tab == AllTab ? rows.RemoveAll(row => viewer.Standing.RoleIn(row.Group) is null) : rows);
+        var own = tab == AllTab ? rows.RemoveAll(row => viewer.Standing.RoleIn(row.Group) is null) : rows;
+        var counts = await Threads.CountUnread(Grains, Me, own, Gone);
         (hasOlder, unread) = (found.Length > size, counts);
         list = new(tab == UnreadTab ? rows.RemoveAll(row => !counts.ContainsKey(row.Thread)) : rows);
     }
 
-    protected override async Task OnAfterRenderAsync(bool firstRender)
-    {
-        await base.OnAfterRenderAsync(firstRender);
-        if (Viewer is { } viewer && !ReferenceEquals(viewer.Standing, readFor))
-            await FollowAgain();
-    }
-
     private static string AddressOf(Tab tab, int page) =>
         FormattableString.Invariant($"/threads?show={tab.Key}{(page > 1 ? $"&page={page}" : "")}");
-
-    private async Task<ImmutableDictionary<ThreadId, int>> CountUnread(ImmutableArray<ThreadRow> rows)
-    {
-        var marks = await Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value).ReadIn([.. rows.Select(row => row.Thread)]);
-        ImmutableDictionary<ThreadId, int> counts = [];
-        foreach (var some in rows.Chunk(ThreadQueries.MaxCounted))
-            counts = counts.AddRange(await Threads.Unread(Me, [.. some.Select(row => (row.Thread, marks[row.Thread]))], Gone));
-        return counts;
-    }
 
     /// <param name="Key">Its value in the address.</param>
     private sealed record Tab(string Key, string Text, ThreadScope Scope, string Empty);

@@ -21,6 +21,9 @@ public sealed record PostReader(
 
     public bool MayPropose { get; init; }
 
+    /// <summary>What happened after each post; null while nothing has.</summary>
+    public ILookup<PostId, ThreadLine>? Lines { get; init; }
+
     public bool MayMarkAnswerFor(MemberId asker) => MayWrite && (MayMarkAnswers || asker == Me);
 }
 

@@ -10,6 +10,6 @@ internal sealed class ThreadPageRights : IRights
     public static ImmutableArray<Right> Rows { get; } =
     [
         new("any", Relations.SignedIn, WebRefusals.SignInFirst, "page /threads", "page /threads/new", "page /threads/{Id}",
-            "page /bills/{Id}/text/{Print}/discuss", "GET /threads/{thread}/posts/{post}/files/{hash}"),
+            "page /bills/{Id}/text/{Print}/discuss", "GET /threads/{thread}/posts/{post}/files/{hash}", "GET /me/unread"),
     ];
 }

@@ -1,5 +1,6 @@
 // The browser's part of reading a thread: it keeps the place while posts come and go, and leads to a post or to the writing box.
 import { markReading } from './reading.js';
+import { followTabs } from './thread-tabs.js';
 import { call, pageIsShown } from './unanswered.js';
 
 /** The posts in `room`: keeps the place, follows permalinks, tells the server what was read and whether the end is in sight. */
@@ -11,6 +12,7 @@ export async function follow(room, owner) {
     const writingBox = () => card.querySelector(':scope > .composer');
     const listening = new AbortController();
     const on = (target, name, act, more) => target.addEventListener(name, act, { signal: listening.signal, ...more });
+    const openTab = followTabs(section, listening.signal);
     let kept = null, sought = null, focused = null, pressed = null, wasAtEnd = true;
     // We keep the place ourselves: browsers differ, and one of them doesn't.
     document.documentElement.style.overflowAnchor = 'none';
@@ -23,16 +25,20 @@ export async function follow(room, owner) {
 
     const pick = () => keep(beforeTheEyes());
 
-    /** What the reader is working in, else the box if they can see it, else the first post in sight. */
+    /** What the reader is working in, else the end of the posts if they can see it, else the first post in sight. */
     function beforeTheEyes() {
-        const [box, active] = [writingBox(), document.activeElement];
+        const [last, active] = [card.querySelector(':scope > .writing'), document.activeElement];
         const isOutside = section.contains(active) && !card.contains(active);
         const used = isOutside ? active : active?.closest('li.post, .post-filters');
         if (used && inSight(used)) return used;
-        // They read the overview: what is posted below it moves nothing.
-        if (section.matches('.debate') && top(card) > innerHeight / 2 && !(card.contains(active) && inSight(active))) return null;
-        if (box && top(box) > 0 && top(box) < innerHeight) return box;
-        return [...posts.children].find(inSight) ?? box;
+        if (top(last) > 0 && top(last) < lowerEdge()) return last;
+        return [...posts.children].find(inSight) ?? last;
+    }
+
+    /** A docked writing box covers what is behind it. */
+    function lowerEdge() {
+        const box = writingBox();
+        return box && top(box) > 0 ? Math.min(innerHeight, top(box)) : innerHeight;
     }
 
     const idOf = row => row.id.slice('post-'.length);
@@ -42,7 +48,7 @@ export async function follow(room, owner) {
         return bottom > 8 && top < innerHeight;
     };
 
-    const marks = markReading(room, posts, owner);
+    const marks = markReading(room, posts, owner, lowerEdge);
 
     function end() {
         const last = posts.lastElementChild;
@@ -88,6 +94,7 @@ export async function follow(room, owner) {
             return;
         }
         sought = null;
+        openTab('posts');
         post.scrollIntoView({ block: 'center', behavior: 'instant' });
         post.focus({ preventScroll: true });
         post.classList.remove('found');
@@ -111,12 +118,18 @@ export async function follow(room, owner) {
         seek(link.dataset.post);
     }, { capture: true });
 
+    // The docked box can be far from the end, where the writer's post appears.
+    on(card, 'posted', () => {
+        const last = card.querySelector(':scope > .writing');
+        if (top(last) > lowerEdge()) last.scrollIntoView({ block: 'end', behavior: 'instant' });
+    });
+
     function write() {
-        writingBox()?.scrollIntoView({ block: 'center', behavior: 'instant' });
+        openTab('posts');
         writingBox()?.querySelector('textarea').focus({ preventScroll: true });
+        writingBox()?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
     }
 
-    on(section, 'click', ({ target }) => { if (target.closest('[data-write]')) write(); });
     // With Alt, so that speech input can't press it by accident (WCAG 2.1.4). On a Mac the same keys type a sign, which a field keeps.
     on(document, 'keydown', event => {
         if (!event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || !writingBox()) return;
@@ -130,7 +143,10 @@ export async function follow(room, owner) {
         const button = event.target.closest('button[data-act]');
         if (!button) return;
         pressed = button.dataset.act;
-        if (pressed === 'propose') focused = null;   // its form takes the focus
+        if (pressed === 'propose') {
+            focused = null;   // its form takes the focus
+            openTab('overview');
+        }
         call(owner, 'Press', pressed, idOf(button.closest('li.post'))).catch(() => { });
     });
 
@@ -151,6 +167,8 @@ export async function follow(room, owner) {
         if (id) seek(id);
     }
 
+    const unread = section.matches('.debate') && !location.hash && scrollY === 0 && posts.querySelector('.unread-mark');
+    if (unread && top(unread) > lowerEdge() - 120) unread.scrollIntoView({ behavior: 'instant' });
     pick();
     hash();
     marks.look();

@@ -8,7 +8,7 @@ const waitForEachHere = 10;
 
 const numberOf = post => Number(post.querySelector('[data-number]').dataset.number);
 
-export function markReading(room, posts, owner) {
+export function markReading(room, posts, owner, lowerEdge) {
     const read = new Set(), untold = [];
     let glimpsed = [], looking = 0, telling = 0, toldAt = -Infinity;
 
@@ -39,9 +39,10 @@ export function markReading(room, posts, owner) {
 
     /** The numbers of the posts of which half, or some lines, can be seen. */
     function onScreen() {
+        const edge = lowerEdge();
         return [...posts.children].flatMap(post => {
             const { top, bottom, height } = post.getBoundingClientRect();
-            return Math.min(bottom, innerHeight) - Math.max(top, 0) > Math.min(height / 2, 150) ? [numberOf(post)] : [];
+            return Math.min(bottom, edge) - Math.max(top, 0) > Math.min(height / 2, 150) ? [numberOf(post)] : [];
         });
     }
 

@@ -1,5 +1,6 @@
 // The browser's part of a discussion: it holds what is being written. Reading is in posts.js.
 import { storedDraft } from './drafts.js';
+import { format } from './formatting.js';
 import { suggestNames } from './mentions.js';
 import { after, call, keeper, line, waitsBelow } from './unanswered.js';
 
@@ -113,6 +114,16 @@ export function compose(root, owner, { member, place, key, most, kept, text, sta
         if (dirty && !stopped) setTimeout(soon, 1500);
     }
 
+    async function preview() {
+        if (sending) return;
+        settle();
+        while (saving) await new Promise(resume => setTimeout(resume, 50));
+        saving = true;
+        await hand('Preview', box.value).catch(() => tell('The preview needs a connection. Your text is kept.'));
+        saving = false;
+        if (dirty) saveLater();
+    }
+
     /** WebKit would show the box alone, and leave its button below the screen. */
     function focus() {
         box.focus({ preventScroll: true });
@@ -174,6 +185,8 @@ export function compose(root, owner, { member, place, key, most, kept, text, sta
         known.clear();
         if (stopped) return;
         box.value = '';
+        root.toggleAttribute('data-open', false);
+        if (!edits) root.dispatchEvent(new Event('posted', { bubbles: true }));
         if (choice) choice.value = 'None';
         heard.textContent = edits ? 'Saved' : 'Posted';
         setTimeout(() => { heard.textContent = ''; }, 3000);
@@ -224,6 +237,14 @@ export function compose(root, owner, { member, place, key, most, kept, text, sta
     });
     on(box, 'blur', () => setTimeout(names.close, 200));
     on(button, 'click', post);
+    on(root, 'click', ({ target }) => {
+        const kind = target.closest('[data-format]')?.dataset.format;
+        if (kind && !sending) format(box, kind);
+    });
+    on(part('preview'), 'click', preview);
+    // On a phone the box is one line until it is used (Composer.razor.css). Safari gives buttons no focus, so this isn't :focus-within.
+    for (const name of ['focusin', 'input', 'click']) on(root, name, () => root.toggleAttribute('data-open', true));
+    on(document, 'click', event => { if (!event.composedPath().includes(root)) root.toggleAttribute('data-open', false); });
     if (choice) on(choice, 'change', changed);
     on(window, 'pagehide', () => { settle(); save(); });
 

@@ -96,18 +96,18 @@ public sealed partial class DiscussionTests
     public async Task Closing_asks_what_came_of_it_and_the_chair_corrects_that()
     {
         var page = await Show(chair);
-        await StateOutcome(page, "Close thread", "We oppose <b>it</b>.");
+        await StateOutcome(page, "Close discussion", "We oppose <b>it</b>.");
         Assert.Equal("What came of it: We oppose <b>it</b>.", Words(page.Find(".closed-note .outcome")));
         await StateOutcome(page, "Edit the outcome", "We support it.");
         Assert.Equal("What came of it: We support it.", Words(page.Find(".closed-note .outcome")));
-        await page.InvokeAsync(() => Button(page, "Reopen thread").ClickAsync(new()));
+        await page.InvokeAsync(() => Button(page, "Reopen discussion").ClickAsync(new()));
         Assert.Empty(page.FindAll(".closed-note"));
     }
 
     [Fact]
     public async Task Whoever_opened_a_thread_is_following_it_and_stops_with_one_press()
     {
-        var page = await Show(chair, until: ".talk-head use[href='icons.svg#check']");
+        var page = await Show(chair, until: ".page-head use[href='icons.svg#check']");
         await page.InvokeAsync(() => Button(page, "Following Who pays for the bins?, press to stop").ClickAsync(new()));
         await page.WaitForAssertionAsync(() => Assert.NotNull(Button(page, "Follow Who pays for the bins?")), Long);
     }

@@ -283,7 +283,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         await page.InvokeAsync(() => page.Find("form.reason").SubmitAsync());
         Assert.Contains(": Privacy", Words(page.Find("#post-p1 .removed")), StringComparison.Ordinal);
         Assert.Empty(page.FindAll("#post-p1 .words"));
-        await StateOutcome(page, "Close thread", "");
+        await StateOutcome(page, "Close discussion", "");
         Assert.StartsWith("Closed by Mayor, Davis", Words(page.Find(".closed-note")), StringComparison.Ordinal);
         Assert.Empty(page.FindAll("textarea"));
     }
@@ -410,7 +410,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         new(new("p"), 1, 2, new("m"), new Byline("Mayor", "Davis", Role.Chair, Duty.None), DateTimeOffset.UnixEpoch, Stance.None, null, null, PostState.Standing, null,
             [new Revision(DateTimeOffset.UnixEpoch, body, [])], []);
 
-    private async Task<IRenderedComponent<ThreadPage>> Show(MemberId viewer, string until = ".talk-head h1")
+    private async Task<IRenderedComponent<ThreadPage>> Show(MemberId viewer, string until = ".page-head h1")
     {
         await hub.SignIn(signedIn, viewer);
         var page = Render<ThreadPage>(p => p.Add(c => c.Id, Bins.Value));

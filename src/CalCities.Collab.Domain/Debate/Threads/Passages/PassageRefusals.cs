@@ -6,7 +6,7 @@ namespace CalCities.Collab.Threads;
 public static class PassageRefusals
 {
     public static readonly Refusal NotThisBillsText = new("NotThisBillsText",
-        "This passage doesn’t match any version of the thread’s bill. Remove it, or select it again in the bill’s text.");
+        "This passage doesn’t match any version of the discussion’s bill. Remove it, or select it again in the bill’s text.");
     public static readonly Refusal BadPassage =
         new("BadPassage", $"A passage can have up to {Passage.MaxLength:N0} characters of the bill’s text. Select a shorter one.");
 }

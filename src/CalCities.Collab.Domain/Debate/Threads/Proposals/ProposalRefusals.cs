@@ -24,7 +24,7 @@ public static class ProposalRefusals
         "A motion needs a position or wording, and “if amended” or “unless amended” needs its conditions. "
         + $"Each can have up to {Proposal.MaxLength:N0} characters.");
     public static readonly Refusal TooManyProposals = new("TooManyProposals",
-        $"A thread can have up to {Proposal.MaxInThread} proposed motions. Suggest a change to one, or open another thread.");
+        $"A discussion can have up to {Proposal.MaxInThread} proposed motions. Suggest a change to one, or start another discussion.");
     public static readonly Refusal AlreadyProposed =
         new("AlreadyProposed", "This wording has already been proposed. Say whether you can support it, or suggest a change.");
     public static readonly Refusal ProposalGone =
@@ -57,7 +57,7 @@ public static class ProposalRefusals
         $"A poll needs a question and 2 to {Poll.MaxChoices} different choices of up to {Poll.MaxLength} characters. "
         + "In a poll of dates, each choice is a date.");
     public static readonly Refusal TooManyPolls =
-        new("TooManyPolls", $"A thread can have up to {StrawPoll.MaxInThread} straw polls. Open another thread.");
+        new("TooManyPolls", $"A discussion can have up to {StrawPoll.MaxInThread} straw polls. Start another discussion.");
     public static readonly Refusal PollGone = new("PollGone", "This poll was removed or isn’t here.");
     public static readonly Refusal PollClosed =
         new("PollClosed", "This poll is closed, so your answer wasn’t counted. Ask the person who started it to reopen it.");

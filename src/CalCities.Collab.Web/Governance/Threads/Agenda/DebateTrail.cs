@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 
@@ -7,6 +9,8 @@ namespace CalCities.Collab.Threads;
 /// <summary>Where a thread's motions are and what came of its subject, worked out once for all its pages.</summary>
 internal sealed record DebateTrail(ImmutableArray<MotionPlace> Places, ImmutableArray<OutcomeStep> Steps)
 {
+    public ThreadProgress Progress { get; private init; } = new(null, []);
+
     public static async Task<DebateTrail> Read(
         LiveTopics topics, DebateQueries debates, MeetingQueries schedule, ThreadId id, CancellationToken cancel)
     {
@@ -23,9 +27,28 @@ internal sealed record DebateTrail(ImmutableArray<MotionPlace> Places, Immutable
             meetings.Add(await reading.Meeting(meeting));
 
         var steps = OutcomeSteps.Of(thread, meetings, await reading.Position(head.Bill));
+        ImmutableArray<ThreadLine> results =
+            [.. steps.Select(step => new ThreadLine(step.At, $"{step.Heading} {step.Words} ({step.Source})", step.Address))];
+        var progress = new ThreadProgress(Upcoming(thread, meetings) ?? Latest(id, steps), results);
         if (motions.Count == 0)
-            return new([], steps);
+            return new([], steps) { Progress = progress };
         var places = new MotionPlaces(thread, await reading.Docket(head.Group), meetings, await schedule.Of(head.Group, cancel));
-        return new([.. motions.Select(motion => places.Of(motion.Sent, motion.Reached))], steps);
+        return new([.. motions.Select(motion => places.Of(motion.Sent, motion.Reached))], steps) { Progress = progress };
     }
+
+    /// <summary>The next meeting of the thread's group or the Board that has its subject on the agenda and hasn't dealt with it.</summary>
+    private static ThreadLine? Upcoming(ThreadView thread, List<MeetingView> meetings) =>
+        (from meeting in meetings
+         where meeting is { Plan: not null, State: not (Meeting.Adjourned or Meeting.Cancelled) }
+         let plan = meeting.Plan!
+         where plan.Group == thread.Head!.Group || plan.Group == GroupId.Board
+         where OutcomeSteps.ItemsOf(thread, plan)
+             .Any(item => plan.Items.Contains(item) && (meeting.Session is not { } session || !ItemResults.IsSettled(plan, session, item)))
+         orderby plan.Starts
+         select new ThreadLine(plan.Starts, $"{plan.GroupName} takes this up on {California.Date(plan.Starts)}",
+             $"/meetings/{meeting.Meeting}")).FirstOrDefault();
+
+    private static ThreadLine? Latest(ThreadId thread, ImmutableArray<OutcomeStep> steps) => steps is [.., var last]
+        ? new(last.At, $"{last.Heading} {last.Words}", $"/threads/{thread}#what-happened")
+        : null;
 }

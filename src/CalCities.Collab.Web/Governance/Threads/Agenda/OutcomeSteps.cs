@@ -8,7 +8,10 @@ using CalCities.Collab.Voting;
 namespace CalCities.Collab.Threads;
 
 /// <summary>One thing that happened: who did what, in which words, and the day and the count, which link to the record.</summary>
-internal sealed record OutcomeStep(string Heading, string Words, string Source, string Address, ImmutableArray<string> Notes);
+internal sealed record OutcomeStep(string Heading, string Words, string Source, string Address, ImmutableArray<string> Notes)
+{
+    public DateTimeOffset At { get; init; }
+}
 
 /// <summary>What came of a thread's subject: its group's votes and the Board's in order of time, then the bill's end.</summary>
 internal static class OutcomeSteps
@@ -21,10 +24,15 @@ internal static class OutcomeSteps
             .. from body in new[] { head.Group, GroupId.Board }.Distinct()
                from dated in Voted(thread, meetings, position, body).Concat(Entered(head, position, body))
                orderby dated.At
-               select dated.Step,
+               select dated.Step with { At = dated.At },
         ];
         if (position.Conclusion is { } end)
-            steps.Add(new($"{head.BillNumber} {Of(end.End)}", end.Words, "The bill’s history", $"/bills/{head.Bill}", []));
+        {
+            steps.Add(new($"{head.BillNumber} {Of(end.End)}", end.Words, "The bill’s history", $"/bills/{head.Bill}?tab=history", [])
+            {
+                At = end.At,
+            });
+        }
         return [.. steps];
     }
 

@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Members;
+using CalCities.Collab.SignIn;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>Counts a member's unread posts, the same way for every list and for the side bar.</summary>
+internal static class UnreadThreads
+{
+    /// <summary>Read marks aren't in the index, so unread posts are looked for in a member's latest discussions.</summary>
+    public const int MostCounted = 200;
+
+    /// <summary>Unread posts by thread; a thread without any is left out.</summary>
+    public static async Task<ImmutableDictionary<ThreadId, int>> CountUnread(
+        this ThreadQueries threads, IGrainFactory grains, MemberId member, ImmutableArray<ThreadRow> rows, CancellationToken cancel)
+    {
+        if (rows.IsEmpty)
+            return [];
+        var marks = await grains.GetGrain<IDraftsAndMarksGrain>(member.Value).ReadIn([.. rows.Select(row => row.Thread)]);
+        ImmutableDictionary<ThreadId, int> counts = [];
+        foreach (var some in rows.Chunk(ThreadQueries.MaxCounted))
+            counts = counts.AddRange(await threads.Unread(member, [.. some.Select(row => (row.Thread, marks[row.Thread]))], cancel));
+        return counts;
+    }
+
+    public static void MapUnread(this WebApplication app) => app.MapGet("/me/unread", ByAddress).ExcludeFromDescription();
+
+    /// <summary>How many discussions have unread posts, for each link of the side bar (unread.js).</summary>
+    private static async Task<IResult> ByAddress(HttpContext http, ThreadListQueries lists, ThreadQueries threads, IGrainFactory grains)
+    {
+        http.Response.Headers.CacheControl = "no-store";
+        Dictionary<string, int> counts = [];
+        if (await http.Viewer() is not { } viewer)
+            return Results.Json(counts);
+        var rows = await lists.Page(viewer, ThreadScope.MineOrMyGroups, 0, MostCounted, http.RequestAborted);
+        var unread = await threads.CountUnread(grains, viewer.Member, rows, http.RequestAborted);
+        counts = rows.Where(row => unread.ContainsKey(row.Thread)).CountBy(row => $"/groups/{row.Group}").ToDictionary();
+        counts["/threads"] = unread.Count;
+        return Results.Json(counts);
+    }
+}
