@@ -14,6 +14,9 @@ public enum SearchKind
     City = 5,
     Person = 6,
     Resolution = 7,
+
+    /// <summary>Headings only: the index spells a shelf with one letter, and this takes the 25th.</summary>
+    Election = 8,
 }
 
 /// <summary>Where a result matched, the best place first. The index stores these numbers.</summary>

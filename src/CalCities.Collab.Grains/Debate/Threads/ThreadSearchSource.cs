@@ -6,8 +6,8 @@ using CalCities.Collab.Search;
 namespace CalCities.Collab.Threads;
 
 /// <summary>
-/// Search finds a thread by its title, and each post and proposed motion by its latest words. What is hidden or withdrawn is found by
-/// nobody.
+/// Search finds a thread by its title, each post and proposed motion by its latest words, and a post by its files' names too. What is
+/// hidden or withdrawn is found by nobody.
 /// </summary>
 internal sealed class ThreadSearchSource : SearchSource<ThreadView, ThreadEvent>
 {
@@ -15,7 +15,7 @@ internal sealed class ThreadSearchSource : SearchSource<ThreadView, ThreadEvent>
 
     public override ImmutableArray<string> Retractions =>
     [
-        "threads.hidden.v1", "threads.withdrawn.v1", "threads.edited.v1",
+        "threads.hidden.v1", "threads.withdrawn.v1", "threads.edited.v1", "threads.attachment-removed.v1",
         "threads.proposal-withdrawn.v1", "threads.reworded.v1", "threads.change-accepted.v1",
     ];
 
@@ -48,12 +48,13 @@ internal sealed class ThreadSearchSource : SearchSource<ThreadView, ThreadEvent>
         var motions = Motions(view, thread, view.Proposals.Where(one => one.From == id));
         if (view.Find(id) is not { State: PostState.Standing } post)
             return motions;
+        var files = post.Attachments.Where(file => !post.IsRemoved(file)).Select(file => file.Name);
         return motions.Prepend(thread with
         {
             Address = $"{thread.Address}#post-{id}",
             Byline = $"{post.By.DisplayName} · {head.GroupName}",
             Day = California.Day(post.At),
-            Passages = [new(SearchField.Text, PostWords.Plain(post.Revisions[^1].Body))],
+            Passages = [new(SearchField.Text, string.Join('\n', files.Prepend(PostWords.Plain(post.Revisions[^1].Body))))],
         });
     }
 
@@ -76,6 +77,7 @@ internal sealed class ThreadSearchSource : SearchSource<ThreadView, ThreadEvent>
         ThreadEvent.Withdrawn e => e.Post,
         ThreadEvent.Hidden e => e.Post,
         ThreadEvent.Unhidden e => e.Post,
+        ThreadEvent.AttachmentRemoved e => e.Post,
         _ => null,
     };
 }

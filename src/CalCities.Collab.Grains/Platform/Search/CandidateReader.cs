@@ -74,7 +74,7 @@ internal sealed class CandidateReader(DbConnection connection, bool isPostgres, 
     private static IEnumerable<int> LevelsOf(SearchKind kind, int lastLevel) => (kind switch
     {
         SearchKind.Bill => [SearchShelf.Headings, SearchShelf.Summaries, SearchShelf.Texts],
-        SearchKind.City or SearchKind.Person => [SearchShelf.Headings],
+        SearchKind.City or SearchKind.Person or SearchKind.Election => [SearchShelf.Headings],
         _ => new[] { SearchShelf.Headings, SearchShelf.Texts },
     }).Where(level => level <= lastLevel);
 

@@ -8,10 +8,13 @@ namespace CalCities.Collab.Search;
 /// <summary>The results of a search, for what this person may read at this moment. All of its state is its address.</summary>
 public sealed partial class SearchPage
 {
+    private const int MaxPageMatches = 4;
+
     private static readonly (string Key, string Name, int Days)[] Periods =
         [("", "Any time", 0), ("week", "Past week", 7), ("month", "Past month", 31), ("year", "Past year", 366)];
 
     private SearchResults? results;
+    private List<PageMatch> pages = [];
 
     [Inject] private SearchQueries Queries { get; set; } = null!;
 
@@ -38,7 +41,7 @@ public sealed partial class SearchPage
         get
         {
             var shown = results!.Groups.Where(group => Kind is null || group.Kind == Kind).ToList();
-            var (count, more) = (shown.Sum(group => group.Count), shown.Exists(group => group.IsCut) ? "+" : "");
+            var (count, more) = (shown.Sum(group => group.Count) + pages.Count, shown.Exists(group => group.IsCut) ? "+" : "");
             if (results.Reading.Query.Terms.IsEmpty)
                 return "Type a word or a bill’s number, such as housing or AB 306.";
             if (count > 0)
@@ -60,6 +63,8 @@ public sealed partial class SearchPage
             IsExact = IsExact,
         };
         results = await Queries.Find(Viewer.Standing, request, Http.RequestAborted);
+        if (Kind is null && days == 0)
+            pages = [.. PageMatches.For(Viewer.Standing, Text).Take(MaxPageMatches)];
     }
 
     private static int Pages(SearchGroup group) => (group.Count + SearchQueries.PageSize - 1) / SearchQueries.PageSize;

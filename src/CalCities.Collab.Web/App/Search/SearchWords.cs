@@ -11,6 +11,7 @@ internal static class SearchWords
         (SearchKind.Discussion, "discussions", "Discussion", "Discussions"),
         (SearchKind.Meeting, "meetings", "Meeting", "Meetings"),
         (SearchKind.Resolution, "resolutions", "Resolution", "Resolutions"),
+        (SearchKind.Election, "elections", "Election", "Elections"),
         (SearchKind.Library, "library", "Library", "Library"),
         (SearchKind.Briefing, "briefings", "Briefing", "Briefings"),
         (SearchKind.City, "cities", "City", "Cities"),

@@ -1,5 +1,6 @@
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Elections;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Log;
@@ -32,6 +33,9 @@ public sealed class SearchTests
         ("canopy", ["/threads/canopy Title", "/meetings/june/record Text", "/meetings/june Text"]),
         ("住宅", ["/threads/canopy#post-first Text"]),
         ("宅住", []),
+        ("arborist", ["/threads/canopy#post-files Text"]),
+        ("payroll", []),
+        ("treasurer", ["/elections/officers Title"]),
         ("June adjourned", ["/meetings/june/record Text"]),
         ("dues", ["/library/bylaws/1/1.2 Text"]),
         ("la canada", ["/cities/la-canada-flintridge Title"]),
@@ -141,6 +145,14 @@ public sealed class SearchTests
         await search.Do(staff, FollowingId.Of(staff), new FollowingCommand.Follow(SubjectId.Of(SomeBills.Number.Id.Stream)));
         await search.Do(chair, thread, new ThreadCommand.Open(eq, null, "Our canopy", Readers.AllMembers));
         await search.Do(chair, thread, new ThreadCommand.Post(new("first"), null, null, Stance.None, "See **Assembly Bill 9001**: 住宅", []));
+        var report = new Threads.Attachment(new('a', 64), "Arborist notes.pdf", Kernel.FileFormat.Pdf, 9);
+        var slip = report with { Hash = new('b', 64), Name = "Payroll.pdf" };
+        var withFiles = new ThreadCommand.Post(new("files"), null, null, Stance.None, "Here.", []) { Attachments = [report, slip] };
+        await search.Do(chair, thread, withFiles);
+        await search.Do(chair, thread, new ThreadCommand.RemoveAttachment(new("files"), slip.Hash));
+        var caucus = await search.Hub.Found("latino", "Latino", GroupKind.Caucus);
+        await search.Do(staff, new ElectionId("officers"), new ElectionCommand.Plan(new(caucus, "Choosing a treasurer",
+            [new("Treasurer", 1, Role.Member)], null, false, ElectionMethod.Plurality, TieBreak.Lot, false, 1, true, null, null, [])));
         await search.Do(staff, new DocumentId("bylaws"),
             new DocumentCommand.AddEdition(new(1, Shelf.Bylaws, "Bylaws", new(2024, 10, 1)), "Any city may join.\n\nDues are yearly."));
 
