@@ -15,6 +15,9 @@ public sealed record HearingBillRow(
 
     /// <summary>Something was told of it from the room.</summary>
     public bool IsHeard { get; init; }
+
+    /// <summary>Empty where the hub doesn't have the bill.</summary>
+    public string Subject { get; init; } = "";
 }
 
 /// <summary>A hearing in a list.</summary>

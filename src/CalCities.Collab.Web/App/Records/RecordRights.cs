@@ -21,7 +21,7 @@ internal sealed class RecordRights : IRights
 
     public static ImmutableArray<Right> Rows { get; } =
     [
-        new("one's own", Relations.Everyone, WebRefusals.SignInFirst, "page /me/record", "POST /me/record/download"),
+        new("one's own", Relations.Everyone, WebRefusals.SignInFirst, "page /me/record", "page /me/votes", "POST /me/record/download"),
         // Which city is known only when the address is read: the row above decides there.
         new("any", Relations.Everyone, WebRefusals.SignInFirst, "page /cities/{Slug}/record", "POST /cities/{slug}/record/download"),
         OfCity,

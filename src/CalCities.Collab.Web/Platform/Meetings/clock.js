@@ -53,3 +53,26 @@ class CountDown extends HTMLElement {
 }
 
 customElements.define('count-down', CountDown);
+
+// <time-ago since now>: how many minutes have passed, by the server's clock as the page gave it in "now".
+customElements.define('time-ago', class extends HTMLElement {
+    static observedAttributes = ['since', 'now'];
+    began = 0;
+    ticking = 0;
+
+    connectedCallback() { this.ticking = setInterval(() => this.tick(), 10_000); }
+
+    disconnectedCallback() { clearInterval(this.ticking); }
+
+    attributeChangedCallback() {
+        this.began = Date.now() - Date.parse(this.getAttribute('now') ?? '') + Date.parse(this.getAttribute('since') ?? '');
+        this.tick();
+    }
+
+    tick() {
+        const minutes = Math.floor((Date.now() - this.began) / 60_000);
+        if (Number.isNaN(minutes)) return;
+        const text = minutes < 1 ? '(just now)' : `(${minutes} ${minutes === 1 ? 'minute' : 'minutes'} ago)`;
+        if (this.textContent !== text) this.textContent = text;
+    }
+});

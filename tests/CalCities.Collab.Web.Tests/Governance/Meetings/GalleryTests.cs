@@ -103,7 +103,7 @@ public sealed class GalleryTests(OneHost one) : IClassFixture<OneHost>
         await AskEveryone();
 
         Assert.Equal(Broadcasts.Reload, await wall.Next());
-        Assert.Equal(["This link opens no screen"], (await nobody.Read(link)).Says("h1"));
+        Assert.Equal(["This link opens no wall"], (await nobody.Read(link)).Says("h1"));
         Assert.NotEqual(link, await MakeLink(body));
     }
 

@@ -261,11 +261,12 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
         {
             var pages = new BunitContext();
             pages.Services.AddFallbackServiceProvider(host.Services);
-            pages.Services.AddScoped<CircuitLine>();
+            pages.Services.AddScoped<CircuitLine>().AddQueries(host.Services).AddSingleton(host.Grains).AddSingleton(TestClock.Shared);
             pages.JSInterop.SetupModule("./ballot.js").SetupModule("keep", _ => true).Mode = JSRuntimeMode.Loose;
             pages.JSInterop.SetupModule("./roll-call.js").SetupModule("start", _ => true).Mode = JSRuntimeMode.Loose;
             await host.Grains.SignIn(pages.AddAuthorization(), member);
             pages.SetRendererInfo(new RendererInfo("Server", isInteractive: true));
+            pages.Services.GetRequiredService<NavigationManager>().NavigateTo("?tab=all");
             var cookies = await host.Cookies(member);
             var person = new Person(member, pages)
             {

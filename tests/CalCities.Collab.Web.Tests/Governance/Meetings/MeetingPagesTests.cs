@@ -34,6 +34,7 @@ public sealed class MeetingPagesTests : PagesOnAHub
     public async Task The_list_says_what_a_meeting_is_and_shows_those_under_way_those_to_come_and_those_past()
     {
         await SignIn(member);
+        GoTo("tab=all");
         var page = Render<MeetingsPage>();
         await Shows(page, ".empty", "No meeting is scheduled. A chair or clerk can schedule one.");
         Assert.Empty(page.FindAll("a[href='/meetings/new']"));
@@ -46,12 +47,15 @@ public sealed class MeetingPagesTests : PagesOnAHub
         await Hub.CaughtUp();
 
         await Shows(page, "ul[aria-label='Current and upcoming'] b", "May meeting", "Canceled: April meeting", "June meeting");
-        await Shows(page, "ul[aria-label='Current and upcoming'] .chip", "Roll open", "Planned");
+        await Shows(page, "ul[aria-label='Current and upcoming'] .chip", "Roll open");
         Assert.All(page.FindAll("li .small"), line => Assert.Contains(".m. Pacific time", line.TextContent, StringComparison.Ordinal));
-        await Shows(page, "ul[aria-label='Past'] b");
+        GoTo("tab=mine");
+        await Shows(page, "#coming + ul b", "May meeting", "Canceled: April meeting", "June meeting");
+        GoTo("tab=past");
+        await Shows(page, "#past + .empty", "Your groups have no past meetings yet.");
 
         clock.Later = TimeSpan.FromDays(30);
-        await Shows(Render<MeetingsPage>(), "ul[aria-label='Past'] b", "Canceled: April meeting");
+        await Shows(Render<MeetingsPage>(), "#past + ul b", "Canceled: April meeting");
     }
 
     [Fact]

@@ -122,6 +122,7 @@ public sealed class PreparingTests : PagesOnAHub
         await Do<GroupCommand, GroupEvent>(eq, new GroupCommand.VacateSeat(ana));
         await Hub.Join("ben", "Mayor", "Biggs", seats: (eq, Role.Member));
         await SignIn(clerk);
+        GoTo("tab=people");
         var group = Render<GroupPage>(parameters => parameters.Add(shown => shown.Slug, "eq"));
         await Shows(group, ".attendance tbody tr", "Mayor, Davis 1 0 0 0", "Mayor, Biggs 0 0 0 0", "Mayor, Arcata (former member) 0 0 0 1");
 

@@ -99,9 +99,9 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Do(Later, Seen());
         await Hub.CaughtUp();
         await SignIn(staff);
+        GoTo("do=advise");
         var page = Render<BillPositions>(p => p.Add(x => x.Bill, Bill).Add(x => x.Prints, SomeBills.After(SomeBills.Observed).Prints));
         await page.WaitForElementAsync("#say-position", Patience);
-
         await page.InvokeAsync(() => page.Find("#say-position").Change("SupportIfAmended"));
         await Shows(page, ".warns", "⚠ This committee’s analysis does not list “Support if amended”. Such a letter is filed but not listed.");
         await page.InvokeAsync(() => page.Find("#say-position").Change("Support"));
@@ -213,7 +213,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await SignIn(davis);
 
         clock.Later = California.At(monday.AddDays(-5), new TimeOnly(8, 0)) - TestClock.Now;
-        await Shows(Render<Letters.LettersDue>(), ".card.due b", "AB 9001 to Assembly CX22");
+        await Shows(Render<Collab.Today.ToDoList>(), ".to-dos b", "AB 9001: Street trees: grants");
     }
 
     [Fact]

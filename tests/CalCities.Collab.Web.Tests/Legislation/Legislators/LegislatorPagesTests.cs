@@ -45,7 +45,7 @@ public sealed class LegislatorPagesTests
         const string Theirs = "Assembly District 4 Assemblymember Uno Primero (D) (916) 555-0199 | "
             + "Senate District 3 Senator Tres Tercero (D) | Senate District 4 Vacant";
         Assert.Equal([Theirs, Theirs], [Legislators(await mayor.Read("/me")), Legislators(await anyone.Read("/advocacy?city=davis"))]);
-        var bill = await mayor.Read($"/bills/{Bill}");
+        var bill = await mayor.Read($"/bills/{Bill}?tab=history");
         Assert.Equal(["Primero (D), Secundo (D)"], bill.Says(".rollcall dd"));
         Assert.Equal(["/legislators/1", "/legislators/2"], bill.QuerySelectorAll(".rollcall a").Select(link => link.GetAttribute("href")));
         Assert.Equal(["Local Government (Chair)"], (await mayor.Read("/legislators/1")).Says("[aria-labelledby=committees] li"));
