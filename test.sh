@@ -87,6 +87,8 @@ missing_packages() {
   [ $suite = long ] || return 0
   has go || echo golang-go
   [ -d /usr/share/gocode/src/golang.org/x/mod ] || echo golang-golang-x-mod-dev
+  has WebKitWebDriver && has xvfb-run || echo webkit2gtk-driver xvfb xauth dbus-x11
+  has firefox-esr || has firefox || echo firefox-esr
   for program in nginx caddy haproxy faketime belenios-tool; do has $program || echo $program; done
 }
 

@@ -8,7 +8,9 @@ internal static class Layout
         () => {
             const faults = new Set(), boxes = [], range = new Range(), page = document.documentElement;
             if (page.scrollWidth > page.clientWidth) faults.add(`${page.scrollWidth - page.clientWidth} px scroll sideways`);
-            if (innerWidth === 390 && page.scrollHeight > 3400 && !document.querySelector('.talk-page, .reading, .document'))
+            const isMainPage = /^\/($|meetings$|bills\/\d\w+$|groups\/\w+$)/.test(location.pathname) && !location.search;
+            if (innerWidth === 390 && page.scrollHeight > (isMainPage ? 3 * 844 : 3400)
+                && !document.querySelector('.talk-page, .reading, .document'))
                 faults.add(`${page.scrollHeight} px high`);
 
             const within = (box, clip) => ({
@@ -49,6 +51,22 @@ internal static class Layout
             return [...faults].slice(0, 5);
         }
         """);
+
+    /// <summary>How far a phone's page scrolls sideways when its owner has doubled the browser's text size.</summary>
+    public static async Task<int> OverflowAtDoubledText(this Visitor visitor)
+    {
+        var window = visitor.Page.ViewportSize!;
+        await using var tools = await visitor.Page.Context.NewCDPSessionAsync(visitor.Page);
+        await visitor.Page.SetViewportSizeAsync(390, 844);
+        await SetText(32);
+        var pixels = await visitor.Page.EvaluateAsync<int>("document.documentElement.scrollWidth - innerWidth");
+        await SetText(16);
+        await visitor.Page.SetViewportSizeAsync(window.Width, window.Height);
+        return pixels;
+
+        Task SetText(int standard) =>
+            tools.SendAsync("Page.setFontSizes", new(StringComparer.Ordinal) { ["fontSizes"] = new { standard } });
+    }
 
     /// <summary>Waits until a page is live, if it will be, and nothing on it is still loading.</summary>
     public static Task Loaded(this Visitor visitor) => visitor.Page.WaitForFunctionAsync("""

@@ -18,7 +18,7 @@ internal sealed class ManualReader(Visitor visitor) : IAsyncDisposable
             const away = part => !part ? 100 : part.textContent.includes(beside) ? 0 : 1 + away(part.parentElement);
             const controls = [...document.querySelectorAll('button, a, summary')]
                 .filter(control => control.checkVisibility() && !control.matches('[aria-disabled=true], :disabled') && away(control) < 100)
-                .sort((one, other) => away(one) - away(other));
+                .sort((one, other) => away(one) - away(other) || !!one.closest('.places') - !!other.closest('.places'));
             return controls.find(control => shown(control) === words.replace(/ …$/, ''))
                 ?? controls.find(control => words.length > 4 && shown(control).startsWith(words));
         }

@@ -30,7 +30,7 @@ internal static class MeetingSteps
         }
     }
 
-    /// <summary>From the group's page to a meeting in a week.</summary>
+    /// <summary>From the Meetings tab of the group's page to a meeting in a week.</summary>
     public static async Task Schedule(Visitor visitor, string title)
     {
         var day = TestClock.Now.AddDays(7).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);

@@ -20,6 +20,16 @@ internal static class OnPage
         await visitor.Page.GetByRole(AriaRole.Link, new() { Name = of }).First.ClickAsync();
     }
 
+    public static Task OpenTab(Visitor visitor, string name) =>
+        visitor.Page.Locator(".tabs > a").Filter(new() { HasText = name }).ClickAsync();
+
+    public static async Task FromStaffMenu(Visitor visitor, string action)
+    {
+        await visitor.Loaded();
+        await visitor.Page.Locator(".menu > summary", new() { HasText = "Staff" }).ClickAsync();
+        await visitor.Page.GetByRole(AriaRole.Link, new() { Name = action }).ClickAsync();
+    }
+
     public static async Task Open(Visitor visitor, string summary)
     {
         var details = visitor.Page.Locator("details").Filter(new() { Has = visitor.Page.Locator("summary", new() { HasText = summary }) });

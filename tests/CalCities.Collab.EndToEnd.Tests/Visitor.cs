@@ -35,7 +35,10 @@ public sealed class Visitor : IAsyncDisposable
         var visitor = new Visitor(context, host, await context.NewPageAsync());
         context.Console += (_, message) =>
         {
-            if (message.Type is "error")
+            // The side bar asks for its counts a moment after a page opens, when a test may have stopped the host or its database.
+            var isUnanswered = message.Location.Contains("/me/unread", StringComparison.Ordinal)
+                && (message.Text.Contains("net::ERR_", StringComparison.Ordinal) || message.Text.Contains("503", StringComparison.Ordinal));
+            if (message.Type is "error" && !isUnanswered)
             {
                 visitor.Note($"console: {message.Text} ({message.Location})");
             }

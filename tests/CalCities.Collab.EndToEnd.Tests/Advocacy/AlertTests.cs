@@ -13,11 +13,12 @@ public sealed class AlertTests(DemonstrationHub hub, Chromium chromium)
         await staff.SignIn("staff");
         // A bill of its own: with another position of the league's, its sample letters would not be offered any more.
         await staff.Page.GotoAsync("/bills/202520260SB569");
-        await staff.Page.GetByText("Staff: recommend, or take a position").ClickAsync();
+        await OnPage.FromStaffMenu(staff, "Recommend, or take a position");
         await staff.Page.GetByLabel("What is it?").SelectOptionAsync("UnderPolicy");
         await staff.Page.GetByLabel("The existing policy that settles it").FillAsync("Summary of Existing Policy, p. 9");
         await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Take the position" }).ClickAsync();
-        await staff.Page.GetByRole(AriaRole.Link, new() { Name = "Ask cities to act" }).ClickAsync();
+        await OnPage.Part(staff, "The league’s position").WaitForAsync();
+        await OnPage.FromStaffMenu(staff, "Ask cities to act");
         await staff.Page.GetByLabel("What should they do?").FillAsync("Call your assembly member.");
         await staff.Page.GetByLabel("Deadline").FillAsync(TestClock.Now.AddDays(20).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
         await staff.Page.GetByLabel("Cities, separated by commas").FillAsync("Davis");

@@ -19,7 +19,7 @@ public sealed class CountTests(Chromium chromium)
         await using var host = await InProcessHub.Start(database);
         await using var staff = await chromium.Visit(host.Address);
         await staff.SignIn("staff", $"/bills/{Bill}");
-        await staff.Page.GetByRole(AriaRole.Link, new() { Name = "Count the votes" }).ClickAsync();
+        await OnPage.FromStaffMenu(staff, "Count the votes");
         foreach (var (place, district) in Decided.Index())
             await Lean(staff, district).SelectOptionAsync(place < 5 ? "Yes" : "No");
         await Expect(staff.Page.GetByRole(AriaRole.Heading, new() { Name = "5 likely ayes. It needs 7." })).ToBeVisibleAsync();

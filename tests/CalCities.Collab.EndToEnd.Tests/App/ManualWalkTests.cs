@@ -16,11 +16,13 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
     public async Task A_member_follows_a_bill_and_chooses_emails_and_feeds()
     {
         await using var member = await Reader("eq-member-40");
+        await member.Sees("Discussions");
+        await member.Picture("today");
         await member.Press("Bills");
         await member.Fill("Search bills", "AB 306");
         await member.Press("Search");
         await member.Pick("AB 306");
-        await member.Sees("Versions");
+        await member.Sees("In the league");
         await member.Picture("bill");
         await member.Press("Follow");
         await member.Sees("Following");
@@ -41,7 +43,7 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
     public async Task Staff_send_an_alert_and_enter_a_rulemaking_and_an_admin_finds_the_imports()
     {
         await using var staff = await Reader("staff", Opposed);
-        await staff.Press("Ask cities to act");
+        await staff.Press("Staff", "Ask cities to act");
         await staff.Fill("What should they do?", "Call your assembly member.");
         await staff.Fill("Deadline", Day(20));
         await staff.Page.GetByLabel("Cities, separated by commas").FillAsync(Demo.Personas.Find("eq-member-39")!.City!);
@@ -54,11 +56,11 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await staff.Fill("What is it about?", "Small engines of parks departments");
         await staff.Page.GetByLabel("Which agency makes the rule?").FillAsync("Air Resources Board");
         await staff.Press("Enter it");
-        await staff.Sees("Staff: say what happened");
+        await staff.Finds("Air Resources Board");
+        await staff.Press("Staff", "Say what happened");
 
         await using var admin = await Reader("admin");
-        await admin.PressRoundButton();
-        await admin.Press("Your account", "Administration");
+        await admin.Press("Administration");
         await admin.Page.GetByText("Import the Legislature’s extract").ClickAsync();
         await admin.Sees("Upload it");
     }
@@ -71,10 +73,10 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await phone.Picture("thread-phone");
 
         await using var member = await Reader("eq-member-38", "/groups/eq");
-        await member.Press("Open a thread");
+        await member.Press("Start a discussion");
         await member.Fill("What is it about?", "Work program for the year");
         await member.Check("All members");
-        await member.Press("Open the thread");
+        await member.Press("Start the discussion");
         await member.Choose("Stance", "For");
         await member.Page.GetByLabel("Write to the committee").FillAsync("Water first.");
         await member.Press("Post", "Edit");
@@ -87,7 +89,7 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
         await chair.Page.GetByLabel("Why are you hiding it?").FillAsync("Off the subject.");
         await chair.Press("Hide this post");
         await chair.Finds("Hidden by");
-        await chair.Press("More", "Show again", "Close thread", "Close this thread", "Reopen thread");
+        await chair.Press("More", "Show again", "Close discussion", "Close this discussion", "Reopen discussion");
         await member.Press("More", "Withdraw", "Yes, withdraw it");
         await chair.Finds("Withdrawn by its author");
     }

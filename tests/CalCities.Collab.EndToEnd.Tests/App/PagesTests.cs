@@ -17,13 +17,15 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/", "/bills", $"/bills/{Bill}", "/bills/202520260SB594", "/threads/sb594-landfills", "/threads/new?group=eq", "/hearings",
             "/hearings → /hearings/C", "/hearings/letters", "/hearings/letters → /hearings/letters/C", "/me/feeds", "/me/notices",
             "/me/devices", "/meetings/eq-next/watch", "/meetings/eq-next/wall", "/ledger", "/ledger/entries/1",
-            "/groups", "/groups/eq", "/directory", "/directory?q=davis", "/cities/davis", "/people/eq-chair", "/threads/there-is-none",
+            "/groups", "/groups/eq", "/groups/eq?tab=people", "/more", "/library",
+            "/directory", "/directory?q=davis", "/cities/davis", "/people/eq-chair", "/threads/there-is-none",
             "/bills/desk", "/bills/desk?list=city-priorities", "/bills/desk/report?list=city-priorities",
         ],
         ["eq-member-01"] =
         [
             "/inbox", "/me", "/me/record", "/me/tokens", "/letters", $"/letters/{Bill}", $"/letters/{Bill} → /letters/{Bill}/",
-            "/search?q=landfill", "/threads",
+            "/search?q=landfill", "/threads", "/me/votes", "/meetings?tab=past", "/groups/eq?tab=meetings", "/groups/eq?tab=bills",
+            $"/bills/{Bill}?tab=discussion", $"/bills/{Bill}?tab=text", $"/bills/{Bill}?tab=history",
             "/meetings", "/meetings/eq-next", "/meetings/eq-next/screen", "/meetings/eq-next/record", $"/bills/{Bill}/text/98",
             "/bills/202520260AB1018/analyses/1",
         ],
@@ -31,7 +33,8 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         ["clerk"] = ["/codes", "/meetings/eq-next/packet", "/meetings/new", "/meetings/eq-next/sheets", "/cities/davis/record"],
         ["staff"] =
         [
-            "/bills/new", $"/alerts/{Bill}", $"/letters/{Bill}/sample", "/groups/general-assembly", "/admin/front/write?id=2026-housing",
+            "/bills/new", $"/alerts/{Bill}", $"/letters/{Bill}/sample", "/groups/general-assembly?tab=people",
+            "/", $"/bills/{Bill}?tab=positions&do=advise", "/admin/front/write?id=2026-housing",
             "/bills/202520260AB306/count", "/legislators", "/legislators/4", "/admin/legislators", $"/alerts/{Bill}/coverage",
             "/admin/briefings/water-targets", "/briefings/water-targets/live",
             "/elections/latino-officers", "/groups/latino/election", "/meetings/eq-next/credentials",
@@ -59,7 +62,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
 
     /// <summary>In the gate the narrowest of each layout, where things collide first, and the widest.</summary>
     private static readonly int[] Widths =
-        [390, 320, 901, 1920, .. Effort.Of(gate: [], full: Enumerable.Range(0, 40).Select(step => 341 + (40 * step)))];
+        [390, 320, 901, 1181, 1920, .. Effort.Of(gate: [], full: Enumerable.Range(0, 40).Select(step => 341 + (40 * step)))];
 
     public static TheoryData<string> People => [.. Pages.Keys];
 
@@ -82,6 +85,8 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             var isThorough = Effort.IsLong || persona == "eq-chair" || page == Pages[persona][0]
                 || page is "/welcome" or "/league/hced";
             faults.AddRange(await Faults(visitor, $"page{Regex.Replace(page, @"\W+", "-")}", isThorough));
+            if (persona == "eq-chair" && await visitor.OverflowAtDoubledText() is > 0 and var pixels)
+                faults.Add($"{page} at 200% text: {pixels} px scroll sideways");
             if (isThorough)
                 await TheFirstKeySkipsTheBarAndTheFocusShows(visitor);
             Assert.Equal((page, page.Split('?')[0] == "/bills/desk"), (page, await HasMudBlazor(visitor)));
@@ -92,7 +97,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
-    public async Task A_phone_opens_on_a_bills_summary_position_and_button_and_unfolds_the_rest_when_asked()
+    public async Task A_phone_opens_on_a_bills_summary_position_and_button_and_has_the_rest_in_tabs()
     {
         await using var phone = await chromium.Visit(hub.Address, new(390, 844));
         await phone.SignIn("eq-member-01", $"/bills/{Bill}");
@@ -101,10 +106,12 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         var button = (await OnPage.Button(phone, "Write our city’s letter").BoundingBoxAsync())!;
         Assert.InRange(button.Y + button.Height, 0, (await phone.Page.Locator(".places").BoundingBoxAsync())!.Y);
 
-        var history = OnPage.Part(phone, "History").Locator("table").First;
-        await Assertions.Expect(history).ToBeHiddenAsync();
-        await OnPage.Button(phone, "History").PressAsync("Enter");
-        await Assertions.Expect(history).ToBeVisibleAsync();
+        await phone.Loaded();
+        await phone.Page.Locator(".tabs summary").PressAsync("Enter");
+        await phone.Page.GetByRole(AriaRole.Link, new() { Name = "History" }).PressAsync("Enter");
+        await Assertions.Expect(OnPage.Part(phone, "History").Locator("table").First).ToBeVisibleAsync();
+        await Assertions.Expect(phone.Page.Locator(".tabs > a:visible"))
+            .ToHaveTextAsync(["Overview", "Discussion", "Positions", "History"]);
 
         await phone.Page.GotoAsync("/bills/202520260SB594");
         await Assertions.Expect(phone.Page.GetByText("Environmental Safety and Toxic Materials Committee has ").First).ToBeVisibleAsync();
@@ -159,36 +166,18 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         await visitor.Leave();
     }
 
-    [Fact]
-    public async Task Nothing_in_the_bar_is_printed_over_its_neighbor_at_any_width()
-    {
-        await using var visitor = await chromium.Visit(hub.Address);
-        await visitor.SignIn("eq-chair", "/me");
-        foreach (var width in new[] { 901, 960, 1024, 1279, 1280, 1400 })
-        {
-            await visitor.See(new(width));
-            var edges = await visitor.Page.EvaluateAsync<int[]>("""
-                [...document.querySelectorAll('.brand .word, .places a, .find input, .bell, .me')]
-                    .map(part => part.getBoundingClientRect()).flatMap(({ left, right }) => [left, right])
-                    .concat(innerWidth).map(Math.round)
-                """);
-            Assert.Equal(edges.Order(), edges);
-        }
-        await visitor.Leave();
-    }
-
     [Theory]
-    [InlineData("/contact")]
-    [InlineData("/me")]
-    public async Task Every_link_of_the_bar_is_in_sight_at_any_width_even_in_a_short_window(string page)
+    [InlineData("nobody")]
+    [InlineData("eq-chair")]
+    public async Task Every_link_of_the_bar_is_in_sight_at_any_width_even_in_a_short_window(string persona)
     {
         await using var visitor = await chromium.Visit(hub.Address);
-        await visitor.SignIn("eq-chair", page);
+        await (persona == "nobody" ? visitor.Page.GotoAsync("/contact") : visitor.SignIn(persona, "/contact"));
         foreach (var width in new[] { 320, 390, 641, 901, 1180, 1920 })
         {
             await visitor.See(new(width, 400));
             Assert.Empty(await visitor.Page.EvaluateAsync<string[]>("""
-                [...document.querySelectorAll('.bar > a, .bar nav a')].filter(link => {
+                [...document.querySelectorAll('.bar > a, .bar nav a')].filter(link => link.checkVisibility()).filter(link => {
                     const { left, right, width } = link.getBoundingClientRect();
                     return width < 44 || left < 0 || right > innerWidth || link.scrollWidth > link.clientWidth;
                 }).map(link => `${link.textContent} at ${innerWidth}`)

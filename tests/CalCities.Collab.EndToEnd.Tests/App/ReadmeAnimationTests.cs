@@ -36,13 +36,13 @@ public sealed class ReadmeAnimationTests(DemonstrationHub hub, Chromium chromium
         await Post(member).GetByRole(AriaRole.Button, new() { Name = "More" }).ClickAsync();
         await Post(member).GetByRole(AriaRole.Button, new() { Name = "Propose a motion" }).ClickAsync();
         await Press(member, "Propose this motion");
-        await Motions(chair).GetByRole(AriaRole.Button, new() { Name = "Proposed motions" }).ClickAsync();
+        await OpenTab(chair, "Overview");
         await Frame("The post becomes a motion.", Wording(member), Wording(chair));
 
         await Press(chair, "Send to the agenda");
         await Press(chair, "Approve and send");
         await Expect(Motions(member)).ToContainTextAsync("docket");
-        await chair.Page.GotoAsync("/groups/cs");
+        await chair.Page.GotoAsync("/groups/cs?tab=meetings");
         await Schedule(chair, "Community Services");
         await Expect(Part(chair, "Agenda")).ToContainTextAsync("SB 569");
         await Press(chair, "Post the agenda");

@@ -29,7 +29,7 @@ public sealed class DebateJourneyTests(DemonstrationHub hub, Chromium chromium)
         // The caucus's view reaches the debate, and the chair answers it.
         await using var chair = await Enter("cs-chair", Thread);
         await using var officer =
-            await Enter(Personas.All.First(one => one.Seats.Contains(new Seat(Caucus, Role.Chair))).Slug, $"/bills/{Bill}");
+            await Enter(Personas.All.First(one => one.Seats.Contains(new Seat(Caucus, Role.Chair))).Slug, $"/bills/{Bill}#our-groups");
         await Open(officer, "Send the view of the");
         await Part(officer, "What our groups say").GetByRole(AriaRole.Radio, new() { Name = "If amended" }).First.CheckAsync();
         await Part(officer, "What our groups say").GetByLabel("Reasons").First.FillAsync("Outreach must come first.");
@@ -64,17 +64,21 @@ public sealed class DebateJourneyTests(DemonstrationHub hub, Chromium chromium)
         await Expect(Motions(member)).ToContainTextAsync("docket");
         Assert.Empty(await chair.SeriousBarriers());
         Assert.Empty(await member.SeriousBarriers());
-        await chair.Page.GetByRole(AriaRole.Link, new() { Name = "Community Services", Exact = true }).First.ClickAsync();
+        await chair.Page.Locator("main").GetByRole(AriaRole.Link, new() { Name = "Community Services", Exact = true }).First.ClickAsync();
+        await OpenTab(chair, "Meetings");
         await Schedule(chair, "Outreach meeting");
         await Expect(Part(chair, "Agenda")).ToContainTextAsync("Outreach must come first.");
         await Press(chair, "Post the agenda");
         await Motions(member).GetByRole(AriaRole.Link, new() { Name = "On the agenda of" }).ClickAsync();
         await Decide(chair, member, await PlaceOf(chair, "SB 569"));
         await member.Page.GotoAsync(Thread);
+        await Expect(member.Posts().Locator(".happened")).ToContainTextAsync(["proposed motion 1", "was accepted", "recommended"]);
+        await member.Loaded();
+        await member.Page.Locator(".state a", new() { HasText = "Community Services recommended" }).ClickAsync();
         await Expect(Part(member, "What happened")).ToContainTextAsync($"Community Services recommended “{Motion}”");
 
         // The Board has the view beside the recommendation, and its decision comes back by itself.
-        await using var president = await Enter("board-president", "/groups/board");
+        await using var president = await Enter("board-president", "/groups/board?tab=meetings");
         await using var director = await Enter("board-member-01", "/");
         await Schedule(president, "Board on outreach");
         var place = await PlaceOf(president, "SB 569");

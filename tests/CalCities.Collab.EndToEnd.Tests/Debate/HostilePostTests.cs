@@ -41,11 +41,11 @@ public sealed class HostilePostTests(DemonstrationHub hub, Chromium chromium)
         }
 
         Assert.InRange(posted, 60, HostilePosts.All.Length);
-        await Assertions.Expect(reader.Page.Locator(".talk-head").GetByText($"{posted} posts")).ToBeVisibleAsync();
+        await Assertions.Expect(reader.Page.Locator(".page-head").GetByText($"{posted} posts")).ToBeVisibleAsync();
         Assert.True(await Intact(reader, thread), "The reader's page broke.");
         await reader.Page.ReloadAsync();
         await Assertions.Expect(reader.Page.Locator(".composer textarea")).ToBeEnabledAsync();
-        for (var earlier = reader.Page.Locator("button", new() { HasText = "earlier post" }); await earlier.CountAsync() > 0;)
+        for (var earlier = reader.Page.Locator(".jumps button:has-text('earlier'), .newer").First; await earlier.CountAsync() > 0;)
         {
             var before = await reader.Page.Locator(".posts > li").CountAsync();   // posts hold lists of their own
             await earlier.ClickAsync();

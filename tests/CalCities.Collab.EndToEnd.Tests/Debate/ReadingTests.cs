@@ -40,7 +40,7 @@ public sealed class ReadingTests(DemonstrationHub hub, Chromium chromium)
                 const posts = Object.assign(document.createElement('ol'), { style: 'position: fixed; top: 0' });
                 const [told, looks, wait] = [[], [], window.setTimeout];
                 const owner = { invokeMethodAsync: async (_, numbers) => { told.push(numbers); } };
-                const marks = markReading({ dataset: { here: '1000' } }, document.body.appendChild(posts), owner);
+                const marks = markReading({ dataset: { here: '1000' } }, document.body.appendChild(posts), owner, () => innerHeight);
                 window.setTimeout = (act, after) => after < 1000 ? looks.push(act) : -1;
                 for (const number of [1, 2, 3]) {
                     posts.append(Object.assign(document.createElement('li'), { innerHTML: `<a data-number="${number}">Words</a>` }));

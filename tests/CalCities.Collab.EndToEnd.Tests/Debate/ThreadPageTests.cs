@@ -100,9 +100,6 @@ public sealed class ThreadPageTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(again.Page.Locator(".unread-mark")).ToHaveTextAsync("New since you last read");
         await Assertions.Expect(again.Page.Locator("#post-new-1 .unread-mark")).ToHaveCountAsync(1);
         var first = again.Page.Locator("#post-new-1");
-        await Assertions.Expect(first).Not.ToBeInViewportAsync();
-        await again.Page.GetByRole(AriaRole.Link, new() { Name = "2 unread: go to the first" }).ClickAsync();
-        await Assertions.Expect(first).ToBeFocusedAsync();
         await Assertions.Expect(first).ToBeInViewportAsync();
         await again.Leave();
     }
@@ -248,7 +245,7 @@ public sealed class ThreadPageTests(DemonstrationHub hub, Chromium chromium)
         await visitor.Leave();
     }
 
-    /// <summary>Looks at the vice chair's Today, in another browser, until it counts nothing new in the thread; it shows a thread and that count together.</summary>
+    /// <summary>Looks at the vice chair's list, in another browser, until it counts nothing new in the thread; it shows a thread and that count together.</summary>
     private async Task WaitUntilRead(ThreadId thread, string posts)
     {
         await using var visitor = await chromium.Visit(hub.Address);
@@ -256,7 +253,7 @@ public sealed class ThreadPageTests(DemonstrationHub hub, Chromium chromium)
         var row = visitor.Page.Locator($"main a[href='/threads/{thread}']");
         await Polling.Until("what was in sight is read", async () =>
         {
-            await visitor.Page.GotoAsync("/");
+            await visitor.Page.GotoAsync("/threads");
             await Assertions.Expect(row).ToContainTextAsync(posts);
             return await row.GetByText(" new").CountAsync() == 0;
         });

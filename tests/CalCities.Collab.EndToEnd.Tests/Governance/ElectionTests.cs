@@ -59,7 +59,7 @@ public sealed class ElectionTests(Chromium chromium)
         Assert.True(Assert.Single(Ledger.EntryRecount.Of(certified)).Agrees);
 
         // Only the group's officers may plan an election, so the link shows that the winner is seated.
-        await first.Page.GotoAsync("/groups/womens");
+        await first.Page.GotoAsync("/groups/womens?tab=meetings");
         await Expect(first.Page.GetByRole(AriaRole.Link, new() { Name = "Plan an election" })).ToBeVisibleAsync();
         await Task.WhenAll(staff.Leave(), first.Leave(), second.Leave(), third.Leave());
     }

@@ -250,10 +250,10 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Look("minutes", recused);
 
         // What was adopted is the committee's word on the bill, nobody's position yet, and waits for the Board's next agenda.
-        await keyboard.Page.GotoAsync("/bills/202520260SB594");
+        await keyboard.Page.GotoAsync("/bills/202520260SB594#positions");
         await Assertions.Expect(Part(keyboard, "Positions").GetByRole(AriaRole.Row).Filter(new() { HasText = "Environmental Quality" })).ToContainTextAsync("Support if amended");
         await Assertions.Expect(Part(keyboard, "Positions")).ToContainTextAsync("The league has no position yet.");
-        await phone.Page.GotoAsync("/groups/board");
+        await phone.Page.GotoAsync("/groups/board#docket");
         await Assertions.Expect(Part(phone, "Waiting for an agenda")).ToContainTextAsync("SB 594: recommendation of Environmental Quality");
         await Look("recommended", keyboard, phone);
         foreach (var visitor in new[] { clerk, chair, keyboard, recused, phone, wall })
@@ -312,7 +312,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         var (room, counts) = (seated.Page.Url, $"of {CityList.All.Count(known => known.IsMember)} present, 2 needed");
         await seated.Page.GotoAsync($"/cities/{CityId.OfName(city)}");
         await Names("[aria-labelledby=delegation]");
-        await seated.Page.GotoAsync("/groups/general-assembly");
+        await seated.Page.GotoAsync("/groups/general-assembly?tab=people");
         await Names(".roster .mine");
         await seated.Page.GotoAsync($"/directory?q={city}");
         await Names(".directory");

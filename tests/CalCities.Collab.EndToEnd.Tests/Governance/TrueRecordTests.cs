@@ -54,7 +54,7 @@ public sealed class TrueRecordTests(DemonstrationHub hub, Chromium chromium)
         await phone.Page.ReloadAsync();
         await Assertions.Expect(Part(phone, "Vote")).ToContainTextAsync("Your objection came too late and was not recorded");
 
-        await phone.Page.GotoAsync("/groups/desert-mountain");
+        await phone.Page.GotoAsync("/groups/desert-mountain?tab=meetings");
         await Assertions.Expect(Part(phone, "Waiting for an agenda")).ToContainTextAsync("Referred by Water: “Refer Rates to Desert");
         await committee.Do(new MeetingCommand.VoidVote(1, "An objection was missed"));
         await Assertions.Expect(Part(phone, "Waiting for an agenda")).ToHaveCountAsync(0);

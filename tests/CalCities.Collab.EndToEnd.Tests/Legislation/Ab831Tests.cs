@@ -18,7 +18,7 @@ public sealed partial class Ab831Tests(DemonstrationHub hub, Chromium chromium)
         using (var early = Extract("pubinfo_20250310", Made))
             await BringIn(admin, early, "1 new, 0 changed");
         await using var staff = await Enter("staff", "/bills/202520260AB831");
-        await Open(staff, "Staff: recommend, or take a position");
+        await FromStaffMenu(staff, "Recommend, or take a position");
         var form = staff.Page.GetByRole(AriaRole.Form, new() { Name = "Staff position on this bill" });
         await form.GetByLabel("What is it?").SelectOptionAsync("UnderPolicy");
         await form.GetByLabel("Position", new() { Exact = true }).SelectOptionAsync("Watch");

@@ -13,7 +13,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
     public async Task Three_follow_a_hearing_live_while_a_fourth_works_the_desk_on_a_phone()
     {
         var hearing = LiveHearing;
-        await using var onBill = await Enter("eq-member-11", $"/bills/{Bill}", new());
+        await using var onBill = await Enter("eq-member-11", $"/bills/{Bill}?tab=hearings", new());
         await using var onBoard = await Enter("follower", "/hearings", new());
         await using var desk = await Enter("eq-member-12", $"{hearing}/report", new(390, 844));
         await using var watching = await Enter("eq-member-15", hearing, new(390, 844));

@@ -31,7 +31,7 @@ public sealed class InboxTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(follower.Page.Locator("a.bell")).ToHaveAccessibleNameAsync("Inbox, 2 new");
 
         await follower.Page.Locator("a.bell").ClickAsync();
-        await Assertions.Expect(follower.Page.GetByRole(AriaRole.Heading, new() { Name = "Inbox 2 new" })).ToBeVisibleAsync();
+        await Assertions.Expect(follower.Page.GetByRole(AriaRole.Heading, new() { Name = "Inbox: 2 new" })).ToBeVisibleAsync();
         Assert.Empty(await follower.SeriousBarriers());
         await follower.Page.GetByRole(AriaRole.Link, new() { Name = "2 new posts in “A thread to follow”" }).ClickAsync();
         await Assertions.Expect(follower.Page).ToHaveURLAsync(new System.Text.RegularExpressions.Regex($"/threads/{thread}#post-"));

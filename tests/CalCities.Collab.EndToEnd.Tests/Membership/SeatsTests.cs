@@ -11,7 +11,7 @@ public sealed class SeatsTests(DemonstrationHub hub, Chromium chromium)
     public async Task A_seat_is_filled_and_vacated_with_the_keyboard_alone_which_is_never_lost()
     {
         await using var visitor = await chromium.Visit(hub.Address);
-        await visitor.SignIn("staff", "/groups/cs");
+        await visitor.SignIn("staff", "/groups/cs?tab=people");
         await WhenComplete(visitor);
 
         await visitor.TabTo(".keep summary");
@@ -102,11 +102,13 @@ public sealed class SeatsTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(visitor.Page).ToHaveURLAsync(new Uri(hub.Address, "/groups/drought-task-force").ToString());
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = "Drought Task Force" })).ToBeVisibleAsync();
         await WhenComplete(visitor);
+        await OnPage.OpenTab(visitor, "Settings");
         await visitor.Page.GetByText("Name and purpose").ClickAsync();
         await visitor.Page.GetByRole(AriaRole.Textbox, new() { Name = "Name", Exact = true }).FillAsync("Water Task Force");
         await visitor.Page.GetByRole(AriaRole.Button, new() { Name = "Save" }).ClickAsync();
 
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Level = 1, Name = "Water Task Force" })).ToBeVisibleAsync();
+        await OnPage.OpenTab(visitor, "People");
         await visitor.Page.GetByText("Group history").ClickAsync();
         await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Listitem).Filter(new() { HasText = "Drought Task Force" })).ToBeVisibleAsync();
         await Look(visitor, "group-renamed");

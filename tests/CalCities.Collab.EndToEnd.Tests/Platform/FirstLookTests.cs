@@ -66,17 +66,17 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
         await using var phone = await Phone();
         await phone.SignIn("eq-member-01", "/health/live");
         await Open(phone, $"/bills/{Bill}");
-        await Press(phone, "History");
-        await Part(phone, "History").Locator("h2").SelectTextAsync();
+        await Press(phone, "Your legislators");
+        await Part(phone, "Your legislators").Locator("h2").SelectTextAsync();
         const string Place = "`${scrollY > 0} ${Math.round(document.activeElement.getBoundingClientRect().y)} ${getSelection()}`";
         var place = await phone.Page.EvaluateAsync<string>(Place);
 
         await GoLive(phone);
 
-        Assert.Matches(@"^true \d+ History", place);
+        Assert.Matches(@"^true \d+ Your legislators", place);
         Assert.Equal(place, await phone.Page.EvaluateAsync<string>(Place));
-        await Assertions.Expect(Button(phone, "History")).ToBeFocusedAsync();
-        await Assertions.Expect(Part(phone, "History").Locator("table").First).ToBeVisibleAsync();
+        await Assertions.Expect(Button(phone, "Your legislators")).ToBeFocusedAsync();
+        await Assertions.Expect(Part(phone, "Your legislators").Locator("li").First).ToBeVisibleAsync();
 
         await Open(phone, "/groups");
         await phone.Page.GetByRole(AriaRole.Link, new() { Name = "Find a person or a city" }).ClickAsync();

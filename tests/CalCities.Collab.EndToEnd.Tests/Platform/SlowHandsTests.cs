@@ -109,7 +109,7 @@ public sealed class SlowHandsTests(DemonstrationHub hub, Chromium chromium)
         for (var press = 0; press < 10; press++)
         {
             await member.Page.EvaluateAsync("pressedAt += 600");
-            await member.Page.Mouse.ClickAsync(100, 100);
+            await member.Page.Mouse.ClickAsync(400, 100);
             counted.Add(await member.Page.EvaluateAsync<int>("taken.length"));
         }
 
@@ -123,7 +123,7 @@ public sealed class SlowHandsTests(DemonstrationHub hub, Chromium chromium)
         await using var member = await BeforeTwoButtons();
         await Settle(member.Page);
         await member.Page.EvaluateAsync("window.requestAnimationFrame = () => 0; scrollBy({ top: 200, behavior: 'instant' })");
-        await member.Page.Mouse.ClickAsync(100, 100);
+        await member.Page.Mouse.ClickAsync(400, 100);
         Assert.Equal(1, await member.Page.EvaluateAsync<int>("presses"));
     }
 

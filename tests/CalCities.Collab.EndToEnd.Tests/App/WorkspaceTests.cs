@@ -1,0 +1,114 @@
+using CalCities.Collab.Testing;
+using CalCities.Collab.Threads;
+using Microsoft.Playwright;
+using static CalCities.Collab.OnPage;
+using static Microsoft.Playwright.Assertions;
+
+namespace CalCities.Collab;
+
+/// <summary>The frame around every page, and a discussion on a phone.</summary>
+[Collection(nameof(FirstLane))]
+public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
+{
+    [Fact]
+    public async Task A_member_finds_what_is_unread_from_the_side_bar_and_keeps_it_on_public_pages()
+    {
+        var thread = await WithPosts("Unread in the side bar", 2);
+        await using var desk = await chromium.Visit(hub.Address);
+        await desk.SignIn("eq-member-21", "/library");
+        var count = desk.Page.Locator(".places a[href='/groups/eq'] .count");
+        await Expect(count).ToContainTextAsync("unread");
+        var before = int.Parse((await count.TextContentAsync())!.Split(' ')[1], System.Globalization.CultureInfo.InvariantCulture);
+
+        await count.ClickAsync();
+        await desk.Loaded();
+        await desk.Page.Locator($"main a[href='/threads/{thread}']").ClickAsync();
+        await Expect(desk.Page.Locator("h1")).ToHaveTextAsync("Unread in the side bar");
+        await using var other = await chromium.Visit(hub.Address);
+        await other.SignIn("eq-member-21", "/health/live");
+        await Polling.Until("it is read", async () => (await (await other.Page.APIRequest.GetAsync("/me/unread")).JsonAsync())!.Value
+            .GetProperty("/groups/eq").GetInt32() == before - 1);
+
+        await desk.Page.GetByRole(AriaRole.Combobox, new() { Name = "Search the hub" }).PressSequentiallyAsync("email sett");
+        await desk.Page.GetByRole(AriaRole.Option, new() { Name = "Email settings" }).First.ClickAsync();
+        await desk.Page.WaitForURLAsync("**/me/notices");
+        await Expect(count).ToHaveTextAsync($"{before - 1} unread");
+        await desk.Leave();
+    }
+
+    [Fact]
+    public async Task On_a_phone_a_discussion_opens_at_the_first_unread_post_with_the_writing_box_in_sight()
+    {
+        var thread = await WithPosts("Seventy posts", 70);
+        await using var phone = await chromium.Visit(hub.Address, new(390, 844));
+        await phone.SignIn("eq-member-22", $"/threads/{thread}");
+        await Expect(phone.WritingBox()).ToBeEnabledAsync();
+        await Expect(phone.Page.Locator("#post-p11 .words")).ToBeInViewportAsync();
+        await Expect(phone.WritingBox()).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Press(phone, "Mark all as read");
+        await Expect(Button(phone, "Mark all as read")).ToHaveCountAsync(0);
+
+        await phone.WritingBox().FillAsync("Rates follow costs");
+        await phone.WritingBox().SelectTextAsync();
+        await Press(phone, "Bold");
+        await Press(phone, "Bulleted list");
+        await Press(phone, "Preview");
+        await Expect(Part(phone, "Preview").Locator("li strong")).ToHaveTextAsync("Rates follow costs");
+        await OpenTab(phone, "Overview");
+        await Expect(phone.Posts()).ToBeHiddenAsync();
+        await OpenTab(phone, "Posts");
+        await Expect(phone.WritingBox()).ToHaveValueAsync("- **Rates follow costs**");
+        await phone.PostButton().ClickAsync();
+        await Expect(phone.Posts().Locator("li li strong")).ToBeInViewportAsync();
+
+        await Post(thread, 71, 72);
+        await phone.Page.GotoAsync("/threads");
+        await phone.Loaded();
+        await phone.Page.Locator($"main a[href='/threads/{thread}']").ClickAsync();
+        await Expect(phone.Page.Locator("#post-p71 .unread-mark")).ToBeInViewportAsync();
+        await Expect(phone.WritingBox()).ToBeInViewportAsync(new() { Ratio = 1 });
+        await phone.Leave();
+    }
+
+    [Fact]
+    public async Task Colleagues_see_the_contact_details_that_a_member_shows_until_they_are_cleared()
+    {
+        await using Visitor member = await chromium.Visit(hub.Address), colleague = await chromium.Visit(hub.Address);
+        await member.SignIn("eq-member-23", "/me");
+        await colleague.SignIn("eq-member-24", "/health/live");
+        await member.Page.GetByLabel("Email to show").FillAsync("city hall");
+        await Press(member, "Save contact details");
+        await Expect(member.Page.GetByText("Enter one email address").First).ToBeVisibleAsync();
+
+        foreach (var (email, links) in new[] { ("hall@city.example", 1), ("", 0) })
+        {
+            await member.Page.GotoAsync("/me");
+            await member.Page.GetByLabel("Email to show").FillAsync(email);
+            await Press(member, "Save contact details");
+            await Expect(member.Page.GetByText("Your contact details are saved.")).ToBeVisibleAsync();
+            await colleague.Page.GotoAsync("/people/eq-member-23");
+            await colleague.Loaded();
+            await Expect(colleague.Page.Locator("main a[href='mailto:hall@city.example']")).ToHaveCountAsync(links);
+        }
+
+        await member.Leave();
+        await colleague.Leave();
+    }
+
+    private async Task<ThreadId> WithPosts(string title, int count)
+    {
+        var thread = await DemonstrationHub.OpenThread(hub.Address, title);
+        await Post(thread, 1, count);
+        return thread;
+    }
+
+    private async Task Post(ThreadId thread, int first, int last)
+    {
+        await using var writer = await (await HubSession.SignIn(hub.Address, "eq-member-25")).Connect(CancellationToken.None);
+        for (var number = first; number <= last; number++)
+        {
+            var post = new ThreadCommand.Post(new($"p{number}"), null, null, Stance.None, $"Point {number}.", []);
+            await writer.Execute(thread.Stream, $"p{number}", post, CancellationToken.None);
+        }
+    }
+}
