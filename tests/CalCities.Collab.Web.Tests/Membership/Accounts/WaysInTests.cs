@@ -8,6 +8,7 @@ using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
 
 namespace CalCities.Collab.Accounts;
 
@@ -23,7 +24,9 @@ public sealed partial class WaysInTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        host = await WholeHost.Start([.. mail.Settings.Select(setting => $"--{setting.Key}={setting.Value}")]);
+        // Tries come back with time, which on a slow machine would pass between two guesses.
+        host = await WholeHost.StartWith(services => services.AddSingleton(new SignInLimits(new FakeTimeProvider())),
+            [.. mail.Settings.Select(setting => $"--{setting.Key}={setting.Value}")]);
         await Account("admin", "admin@league.example", "Hub administrator", null, Duty.Admin);
         await Account("m-clerk", Email, "City Clerk", "Davis", Duty.CityClerk);
     }
