@@ -13,7 +13,7 @@ public sealed class LiveDemonstrationTests(Chromium chromium)
         await using var host = await HostProcess.Start(null, "--Demo:Small=false", "--Demo:Actors=true");
         await using var visitor = await chromium.Visit(host.Address, new(Width: 390, Height: 844));
         await visitor.SignIn("eq-member-12", "/threads/sb594-landfills");
-        var others = visitor.Page.GetByRole(AriaRole.Complementary, new() { Name = "Others in the demonstration" });
+        var others = visitor.Page.GetByRole(AriaRole.Group, new() { Name = "Others in the demonstration" });
         await Expect(others.GetByRole(AriaRole.Link)).ToBeVisibleAsync();
 
         // A press on something that has just moved doesn't count, so the others wait while the visitor aims.

@@ -65,7 +65,8 @@ public sealed class ReleasedDataTests
         await using (var hub = await ReleasedHub.Start(database))
         {
             await hub.Shows(Member, "/groups/hced", "57 new");
-            await hub.Shows(Member, "/inbox", "opened the thread “SB 677: what should we tell the Board?”", "SB 92 passed in committee");
+            await hub.Shows(Member, "/inbox", "started the discussion “SB 677: what should we tell the Board?”",
+                "SB 92 passed in committee");
             await hub.Shows(Member, "/threads/092d206d9c2a46d0", "322 posts", "Summary so far: most cities are at support if amended.");
             Assert.Contains("Evacuation routes: one road out of the canyon.",
                 await hub.Text(Member, "/threads/092d206d9c2a46d0", "article[aria-label^='Post 263 by City Manager, Woodland']"),

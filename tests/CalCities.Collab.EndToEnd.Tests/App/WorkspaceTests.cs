@@ -1,3 +1,4 @@
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Microsoft.Playwright;
@@ -93,6 +94,28 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
 
         await member.Leave();
         await colleague.Leave();
+    }
+
+    [Fact]
+    public async Task A_member_looks_up_a_vote_that_the_clerk_entered_and_one_who_cast_none_finds_none()
+    {
+        await using var committee = await SmallCommittee.Found(hub.Address);
+        await committee.Meet(SmallCommittee.Moment.RollCall);
+        var absent = SmallCommittee.Members[2];
+        foreach (var member in SmallCommittee.Members.Where(member => member != absent).Append(new(SmallCommittee.Chair)))
+            await committee.Do(new MeetingCommand.Cast(1, member, Choice.No, 1), SmallCommittee.Clerk);
+        await committee.Do(new MeetingCommand.MarkSilent(1, absent, Silence.Unreachable));
+        await committee.Do(new MeetingCommand.CloseVote(1));
+        await committee.Do(new MeetingCommand.Adjourn());
+
+        await using Visitor voter = await chromium.Visit(hub.Address), silent = await chromium.Visit(hub.Address);
+        await voter.SignIn(SmallCommittee.Members[1].Value, "/me/votes");
+        await Expect(Part(voter, committee.Title)).ToContainTextAsync("You voted No. The motion did not carry.");
+        await silent.SignIn(absent.Value, "/me/votes");
+        await Expect(silent.Page.Locator("h1")).ToHaveTextAsync("Your votes");
+        await Expect(Part(silent, committee.Title)).ToHaveCountAsync(0);
+        await voter.Leave();
+        await silent.Leave();
     }
 
     private async Task<ThreadId> WithPosts(string title, int count)

@@ -18,7 +18,7 @@ public sealed class ThreadNoticesTests
     [Fact]
     public void A_new_thread_is_told_to_the_followers_of_its_group_and_its_bill() => Assert.Equal(
         [
-            $"tell (followers/group/eq and followers/bill/{Sb54}): Mayor, Davis opened the thread {Title}.",
+            $"tell (followers/group/eq and followers/bill/{Sb54}): Mayor, Davis started the discussion {Title}.",
             "eq-chair join opener/thread/t1",
         ], Actions(Opened).Lines());
 
@@ -28,7 +28,7 @@ public sealed class ThreadNoticesTests
             $"tell clerk: Council Member, Ojai mentioned you in {Title}.",
             $"tell eq-member-01: Council Member, Ojai replied to you in {Title}.",
             $"tell followers/thread/t1: Council Member, Ojai posted in {Title}.",
-            $"tell opener/thread/t1: Council Member, Ojai posted in your thread {Title}.",
+            $"tell opener/thread/t1: Council Member, Ojai posted in your discussion {Title}.",
             $"eq-member-02 join participants/{Sb54}",
         ], Actions(Answered).Lines());
 

@@ -55,9 +55,11 @@ public sealed class ToDoListTests : PagesOnAHub
         await Shows(await ListOf(ojai), Links, "Vote: Officers");
         Assert.Empty(officer.FindAll(Links).Concat(outsider.FindAll(Links)));
 
+        await As(ojai, Officers, new ElectionCommand.Cast(1, [[1]], null));
+        await As(chair, Officers, new ElectionCommand.Cast(1, [[1]], null));
         await As(staff, Officers, new ElectionCommand.Close(1));
         await Shows(officer, Links, "Declare: Officers");
-        await Shows(await ListOf(ojai), Links);
+        await Shows(nominee, Links);
         await As(staff, Officers, new ElectionCommand.Declare(1));
         await Shows(officer, Links);
     }

@@ -266,7 +266,7 @@ public sealed partial class HiddenTallyTests : IAsyncLifetime
             pages.JSInterop.SetupModule("./roll-call.js").SetupModule("start", _ => true).Mode = JSRuntimeMode.Loose;
             await host.Grains.SignIn(pages.AddAuthorization(), member);
             pages.SetRendererInfo(new RendererInfo("Server", isInteractive: true));
-            pages.Services.GetRequiredService<NavigationManager>().NavigateTo("?tab=all");
+            pages.Services.GetRequiredService<NavigationManager>().NavigateTo("?tab=all&view=full");
             var cookies = await host.Cookies(member);
             var person = new Person(member, pages)
             {

@@ -39,7 +39,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await SignIn(clerk);
         var page = Render<InboxPage>();
         await Shows(page, "[aria-labelledby=notifications] .empty", "Nothing yet. Agendas, mentions and replies arrive here. Follow a bill, group or discussion to get its updates too.");
-        await Shows(page, "#followed + .empty", "Nothing yet. Press “Follow” on a bill, a group or a thread.");
+        await Shows(page, "#followed + .empty", "Nothing yet. Press “Follow” on a bill, a group or a discussion.");
         await Shows(Render<Bell>(), ".count");
     }
 
@@ -157,7 +157,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await page.InvokeAsync(() => page.Find("ul[aria-label='Your groups'] button").Click());
         await Shows(page, "ul[aria-label='Your groups'] button", "Unmute meetings: Environmental Quality");
         await page.InvokeAsync(() => page.Find("ul[aria-label=Followed] button").Click());
-        await Shows(page, "#followed + .empty", "Nothing yet. Press “Follow” on a bill, a group or a thread.");
+        await Shows(page, "#followed + .empty", "Nothing yet. Press “Follow” on a bill, a group or a discussion.");
         await Shows(button, "button", "Follow Rates");
     }
 

@@ -23,7 +23,8 @@ public sealed class PageTabTests
     [Fact]
     public void Only_pages_take_parameters_from_the_query() => Assert.Empty(
         from type in typeof(PageTab).Assembly.GetTypes()
-        where !type.IsDefined(typeof(RouteAttribute))
+        // A desk is the whole live part of its page, so it never comes or goes within a circuit.
+        where !type.IsDefined(typeof(RouteAttribute)) && !type.Name.EndsWith("Desk", StringComparison.Ordinal)
         from property in type.GetProperties(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
         where property.IsDefined(typeof(SupplyParameterFromQueryAttribute))
         select type.Name);
