@@ -110,10 +110,11 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
 
         await using Visitor voter = await chromium.Visit(hub.Address), silent = await chromium.Visit(hub.Address);
         await voter.SignIn(SmallCommittee.Members[1].Value, "/me/votes");
-        await Expect(Part(voter, committee.Title)).ToContainTextAsync("You voted No. The motion did not carry.");
+        var vote = $"main a[href='/meetings/{committee.Meeting}/record']";
+        await Expect(voter.Page.Locator(vote)).ToContainTextAsync("You voted No. The motion did not carry.");
         await silent.SignIn(absent.Value, "/me/votes");
         await Expect(silent.Page.Locator("h1")).ToHaveTextAsync("Your votes");
-        await Expect(Part(silent, committee.Title)).ToHaveCountAsync(0);
+        await Expect(silent.Page.Locator(vote)).ToHaveCountAsync(0);
         await voter.Leave();
         await silent.Leave();
     }
