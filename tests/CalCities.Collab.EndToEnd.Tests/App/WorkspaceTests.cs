@@ -49,6 +49,9 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
         await Press(phone, "Mark all as read");
         await Expect(Button(phone, "Mark all as read")).ToHaveCountAsync(0);
 
+        await Press(phone, "Link");
+        await Press(phone, "Link");
+        await Expect(phone.WritingBox()).ToHaveValueAsync("[link text](https://)");
         await phone.WritingBox().FillAsync("Rates follow costs");
         await phone.WritingBox().SelectTextAsync();
         await Press(phone, "Bold");

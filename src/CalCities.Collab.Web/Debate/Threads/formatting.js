@@ -30,6 +30,8 @@ export function format(box, kind) {
     const start = box.selectionStart + (words ? chosen.indexOf(words) : 0), end = start + words.length;
     if (kind === 'bold') return bold(box, start, end, words);
     if (kind === 'list') return list(box, start, end);
+    // A second press finds the first one's placeholder selected.
+    if (words === 'https://' || words === 'link text') return box.focus({ preventScroll: true });
     if (/^https?:\/\/\S+$/.test(words)) return replace(box, start, end, '[', 'link text', `](${words})`);
     replace(box, start, end, `[${words || 'link text'}](`, 'https://', ')');
 }
