@@ -245,7 +245,7 @@ public sealed class ThreadPageTests(DemonstrationHub hub, Chromium chromium)
         await visitor.Leave();
     }
 
-    /// <summary>Looks at the vice chair's list, in another browser, until it counts nothing new in the thread; it shows a thread and that count together.</summary>
+    /// <summary>Looks at the vice chair's list, in another browser, until it shows the thread with nothing new.</summary>
     private async Task WaitUntilRead(ThreadId thread, string posts)
     {
         await using var visitor = await chromium.Visit(hub.Address);

@@ -6,11 +6,13 @@ namespace CalCities.Collab.Conversations;
 public static class ConversationRefusals
 {
     public static readonly Refusal MajorityOfCouncil = new("MajorityOfCouncil",
-        "Counting you, a majority of your council or commission would be discussing this, which the open-meeting law (Gov. Code 54952.2) forbids outside a noticed meeting. "
+        "Counting you, a majority of your council or commission would be discussing this, which the open-meeting law "
+        + "(Gov. Code 54952.2) forbids outside a noticed meeting. "
         + "You can keep reading, speak and vote in your seat at a noticed meeting, or send your view to league staff or your city's clerk.");
 
     public static readonly Refusal MajorityWarning = new("MajorityWarning",
-        "Counting you, a majority of your council or commission would be discussing this. The open-meeting law (Gov. Code 54952.2) forbids that outside a noticed meeting. "
+        "Counting you, a majority of your council or commission would be discussing this. The open-meeting law "
+        + "(Gov. Code 54952.2) forbids that outside a noticed meeting. "
         + "Ask your city attorney if you are unsure. You can keep reading, wait for a noticed meeting, or acknowledge this and continue.");
 
     public static readonly Refusal OnlyTheDoor = new("OnlyTheDoor",

@@ -11,8 +11,10 @@ public static class ThreadRefusals
     public static readonly Refusal NoSuchGroup = new("NoSuchGroup", "Group not found. Choose one from the list of groups.");
     public static readonly Refusal NoSuchBill = new("NoSuchBill", "Bill not found. Choose one from the list of bills.");
     public static readonly Refusal NoSeat = new("NoSeat", "Only this group's members and league staff can post here.");
-    public static readonly Refusal BadTitle = new("BadTitle", $"A discussion needs a title of 1 to {ThreadDecider.MaxTitleLength} characters that says what it is about.");
-    public static readonly Refusal NotOpen = new("NotOpen", "The chair has closed this discussion. Your text is kept: ask the chair to reopen it.");
+    public static readonly Refusal BadTitle = new("BadTitle",
+        $"A discussion needs a title of 1 to {ThreadDecider.MaxTitleLength} characters that says what it is about.");
+    public static readonly Refusal NotOpen = new("NotOpen",
+        "The chair has closed this discussion. Your text is kept: ask the chair to reopen it.");
     public static readonly Refusal Full = new("Full",
         $"This discussion has reached the limit of {ThreadDecider.MaxPosts:N0} posts. Start another discussion.");
     public static readonly Refusal BadPostId = new("BadPostId", "This post has an invalid id. Reload the page and try again.");
@@ -25,7 +27,8 @@ public static class ThreadRefusals
         $"A quote must be 1 to {ThreadDecider.MaxQuoteLength} characters from a post in this discussion.");
     public static readonly Refusal TooManyMentions = new("TooManyMentions",
         $"A post can mention up to {ThreadDecider.MaxMentions} people.");
-    public static readonly Refusal MentionCannotRead = new("MentionCannotRead", "Someone you mentioned can't read this discussion. Remove the mention, or choose someone from the list.");
+    public static readonly Refusal MentionCannotRead = new("MentionCannotRead",
+        "Someone you mentioned can't read this discussion. Remove the mention, or choose someone from the list.");
     public static readonly Refusal MentionNotInText = new("MentionNotInText", "A mention must appear in the text with an @ before the person's name.");
     public static readonly Refusal NoSuchPost = new("NoSuchPost", "That post isn’t in this discussion.");
     public static readonly Refusal NotYours = new("NotYours", "Only its author can edit or withdraw a post.");
@@ -36,7 +39,8 @@ public static class ThreadRefusals
     public static readonly Refusal TooManyEdits = new("TooManyEdits", $"A post can be edited up to {ThreadDecider.MaxEdits} times. Write a new one.");
     public static readonly Refusal TooManyAgreements = new("TooManyAgreements",
         $"Up to {ThreadDecider.MaxAgreements:N0} people can agree with a post. Say that you agree in a reply.");
-    public static readonly Refusal OnlyTheChair = new("OnlyTheChair", "Only the chair or vice chair of this group can close or reopen discussions and pin posts.");
+    public static readonly Refusal OnlyTheChair = new("OnlyTheChair",
+        "Only the chair or vice chair of this group can close or reopen discussions and pin posts.");
     public static readonly Refusal OnlyChairOrStaff = new("OnlyChairOrStaff", "Only the chair, the vice chair or league staff can hide or restore a post.");
     public static readonly Refusal TooManyPins = new("TooManyPins",
         $"A discussion can have up to {ThreadDecider.MaxPins} pinned posts. Unpin one first.");

@@ -89,7 +89,8 @@ public sealed class HearingQueries(IHubDatabase database)
         var named = (await connection.QueryAsync<BillRow>(new CommandDefinition(
             $"""
             select b.hearing as Hearing, b.bill as Bill, b.number as Number, b.standing as Standing, b.moved_to as MovedTo, b.told as Told, case when m.bill is null then 0 else 1 end as ByLeague,
-                case when l.bill is null then 0 else 1 end as ForLetters, (select count(*) from hearing_reports r where r.hearing = b.hearing and r.bill = b.bill) as Reports,
+                case when l.bill is null then 0 else 1 end as ForLetters,
+                (select count(*) from hearing_reports r where r.hearing = b.hearing and r.bill = b.bill) as Reports,
                 coalesce((select subject from bills where bills.bill = b.bill), '') as Subject
             from hearing_bills b join hearings_list h on h.id = b.hearing
                 left join hearing_minded m on m.bill = b.bill and m.by = '{HearingIndex.League}' left join hearing_minded l on l.bill = b.bill and l.by = '{HearingIndex.Letters}'

@@ -257,7 +257,8 @@ public sealed class BillPositionsTests : PagesOnAHub
         view = await Observe(Amended(SomeBills.Observed.Subject!));
         var stale = Render<StalePositions>();
         await Shows(stale, "li", "AB 9001 ▼ Oppose Now: Amended Senate, Jun 23, 2025 What changed in AB 9001 Confirm, ask the body, or reopen the position on AB 9001");
-        Assert.Equal([$"/bills/{Bill}/compare/99/90", $"/bills/{Bill}?tab=positions#positions"], stale.FindAll("li a").Select(link => link.GetAttribute("href")));
+        Assert.Equal([$"/bills/{Bill}/compare/99/90", $"/bills/{Bill}?tab=positions#positions"],
+            stale.FindAll("li a").Select(link => link.GetAttribute("href")));
     }
 
     [Fact]

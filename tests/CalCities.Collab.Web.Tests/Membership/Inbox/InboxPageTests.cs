@@ -38,7 +38,8 @@ public sealed class InboxPageTests : PagesOnAHub
     {
         await SignIn(clerk);
         var page = Render<InboxPage>();
-        await Shows(page, "[aria-labelledby=notifications] .empty", "Nothing yet. Agendas, mentions and replies arrive here. Follow a bill, group or discussion to get its updates too.");
+        await Shows(page, "[aria-labelledby=notifications] .empty",
+            "Nothing yet. Agendas, mentions and replies arrive here. Follow a bill, group or discussion to get its updates too.");
         await Shows(page, "#followed + .empty", "Nothing yet. Press “Follow” on a bill, a group or a discussion.");
         await Shows(Render<Bell>(), ".count");
     }
