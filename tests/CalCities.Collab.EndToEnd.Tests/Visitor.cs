@@ -120,8 +120,8 @@ public sealed class Visitor : IAsyncDisposable
                     return (everything || !legible.includes(key)) && hasText(node, ...rest) && !!lettering.add(key);
                 };
 
-                // Axe works in one piece, and a page that can't ping its host for 30 seconds loses its circuit. On a roll of 476 it took
-                // that long, also when told to exclude rows. So rows that are built alike step out, and are back before any script runs.
+                // Axe works in one piece, and a page that is too busy to ping its host loses its circuit. On a roll of 476 it took
+                // 30 seconds, also when told to exclude rows. So rows that are built alike step out, and are back before any script runs.
                 const shapeOf = row => [row, ...row.querySelectorAll('*')].map(({ tagName, className, attributes, textContent }) => [
                     tagName, `${className}`, !textContent.trim(),
                     [...attributes].filter(({ name }) => !name.startsWith('_bl_')).map(({ name, value }) => name + value.match(/^\w*$/)),

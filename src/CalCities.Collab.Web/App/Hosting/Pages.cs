@@ -15,6 +15,11 @@ public static class Pages
     /// <summary>Wi-Fi that blinks drops a whole room at once; each kept circuit costs up to 400 KiB, so this many cost 0.4 GB.</summary>
     public const int MaxRetainedCircuits = 1_000;
 
+    /// <summary>
+    /// A page pings every 15 seconds. With SignalR's default of 30, a slow device that is busy for 15 with an assembly's roll is cut off.
+    /// </summary>
+    private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(60);
+
     /// <summary>Adds the pages, what they may be asked by whom (Security) and the demonstration's switch.</summary>
     public static void AddPages(this WebApplicationBuilder builder)
     {
@@ -30,7 +35,7 @@ public static class Pages
             circuits.DetailedErrors = false;
             circuits.DisconnectedCircuitMaxRetained = MaxRetainedCircuits;
             circuits.DisconnectedCircuitRetentionPeriod = TimeSpan.FromMinutes(3);
-        });
+        }).AddHubOptions(hub => hub.ClientTimeoutInterval = LongestSilence);
         ScriptArguments.AddTo(builder.Services);
         builder.Services.AddMudServices(mud =>
         {
