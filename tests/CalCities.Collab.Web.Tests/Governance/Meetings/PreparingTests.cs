@@ -100,10 +100,14 @@ public sealed class PreparingTests : PagesOnAHub
     public async Task A_member_sends_regrets_and_the_chair_excuses_them_and_can_undo_it()
     {
         await Act(clerk, June, new MeetingCommand.Schedule(eq, "June meeting", false, Soon, Hall));
+        await Hub.CaughtUp();
         await SignIn(ana);
         var page = Open(June);
+        await Shows(page, "[aria-labelledby=expected] b", "2 of 2 voting members");
         await Press(page, "Send regrets");
         await Shows(page, "[aria-labelledby=regrets] .btn", "I can attend after all");
+        await Shows(page, "[aria-labelledby=expected] p",
+            "1 of 2 voting members expected. Members reply only if they can’t attend.", "Can’t attend: Mayor, Arcata", "See the roster");
         await DisposeComponentsAsync();
 
         await SignIn(chair);
