@@ -49,6 +49,7 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
         await Press(phone, "Mark all as read");
         await Expect(Button(phone, "Mark all as read")).ToHaveCountAsync(0);
 
+        await phone.WritingBox().ClickAsync();
         await Press(phone, "Link");
         await Press(phone, "Link");
         await Expect(phone.WritingBox()).ToHaveValueAsync("[link text](https://)");
@@ -97,6 +98,31 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
 
         await member.Leave();
         await colleague.Leave();
+    }
+
+    [Fact]
+    public async Task A_question_from_a_persons_page_reaches_their_inbox_and_is_never_asked_where_they_cant_read_it()
+    {
+        await using Visitor member = await chromium.Visit(hub.Address, new(390, 844)), asked = await chromium.Visit(hub.Address);
+        await member.SignIn("eq-member-26", "/people/delegate-002");
+        await member.Page.GetByRole(AriaRole.Link, new() { Name = "Ask in a discussion" }).ClickAsync();
+        await member.Page.WaitForURLAsync("**/threads/new?to=delegate-002");
+        await Expect(member.Page.GetByLabel("All members")).ToBeCheckedAsync();
+        await member.Page.GetByLabel("What is it about?").FillAsync("Your hauling contract");
+        await member.Page.GetByLabel("Only this group and league staff").CheckAsync();
+        await Press(member, "Start the discussion");
+        await Expect(member.Page.GetByText("couldn’t read it").First).ToBeVisibleAsync();
+
+        await member.Page.GetByLabel("All members").CheckAsync();
+        await Press(member, "Start the discussion");
+        var mention = $"@Voting Delegate, {Demo.Personas.Find("delegate-002")!.City} ";
+        await Expect(member.WritingBox()).ToHaveValueAsync(mention);
+        await member.WritingBox().FillAsync($"{mention}could you share it?");
+        await member.PostButton().ClickAsync();
+        await asked.SignIn("delegate-002", "/inbox");
+        await Expect(asked.Page.GetByText("mentioned you in “Your hauling contract”")).ToBeVisibleAsync();
+        await member.Leave();
+        await asked.Leave();
     }
 
     [Fact]

@@ -191,7 +191,16 @@ public sealed partial class Composer : ScriptComponent
     public void Types() => Writing();
 
     /// <summary>The ids of a draft come from one key, so that a page can hold on to them over a reload.</summary>
-    private void Renew() => key = Guid.NewGuid().ToString("N")[..20];
+    private void Renew() => key = NewKey();
+
+    private static string NewKey() => Guid.NewGuid().ToString("N")[..20];
+
+    /// <summary>A draft that begins with a mention, for the writing box to find.</summary>
+    internal static Draft Addressed(ThreadId thread, MemberId person, string name)
+    {
+        var key = NewKey();
+        return new($"{thread}", 1, new($"post-{key}"), new(key), $"@{name} ", Stance.None, null, null, [person]);
+    }
 }
 
 /// <summary>Whether it is recorded (no refusal: the box may be emptied) or why not, and the key of what is written next.</summary>

@@ -80,8 +80,7 @@ public sealed class DirectoryTests : PagesOnAHub
         var page = Person("mayor");
 
         await Shows(page, "h1", "Mayor, Davis");
-        await Shows(page, ".told > div", "Office Mayor", "City Davis", "Sits on The city council",
-            "Contact Not shown. Type @ and their name in a discussion, and they are notified.");
+        await Shows(page, ".told > div", "Office Mayor", "City Davis", "Sits on The city council", "Contact Not shown");
         await Shows(page, "[aria-labelledby=seats] li", "Environmental Quality Appointed by: Sacramento Valley Member", "Sacramento Valley Chair");
         Assert.Equal(["/cities/davis", "/groups/eq", "/groups/sacramento-valley"], page.FindAll("section a").Select(link => link.GetAttribute("href")!), StringComparer.Ordinal);
 
