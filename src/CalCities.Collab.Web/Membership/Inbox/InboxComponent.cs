@@ -42,6 +42,9 @@ public abstract class InboxComponent : LiveComponent
             StateHasChanged();
     }
 
+    /// <summary>Reads what else is shown with these notices, before they are drawn.</summary>
+    protected virtual Task Prepare(InboxList list) => Task.CompletedTask;
+
     /// <summary>Called when the entries have been counted anew.</summary>
     protected virtual void Counted()
     {
@@ -62,6 +65,7 @@ public abstract class InboxComponent : LiveComponent
         try
         {
             (counted, hasMoved) = (list, false);
+            await Prepare(list);
             Entries = await Reader.Read(Me, list);
             Counted();
         }

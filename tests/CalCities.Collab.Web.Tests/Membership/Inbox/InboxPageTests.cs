@@ -1,10 +1,12 @@
 using Bunit;
+using CalCities.Collab.Bills;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
+using CalCities.Collab.Positions;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
@@ -42,6 +44,19 @@ public sealed class InboxPageTests : PagesOnAHub
             "Nothing yet. Agendas, mentions and replies arrive here. Follow a bill, group or discussion to get its updates too.");
         await Shows(page, "#followed + .empty", "Nothing yet. Press “Follow” on a bill, a group or a discussion.");
         await Shows(Render<Bell>(), ".count");
+    }
+
+    [Fact]
+    public async Task A_notice_about_a_bill_says_its_subject()
+    {
+        var (bill, staff) = (SomeBills.Number.Id, await Hub.Join("staff", "Lobbyist", null, Duty.Staff));
+        await Do(bill, new BillCommand.Observe(SomeBills.Observed));
+        await Send(arcata, FollowingId.Of(arcata), new FollowingCommand.Follow(SubjectId.Of(bill.Stream)));
+        await Send(staff, PositionId.Of(bill), new PositionCommand.TakeUnderPolicy(new(Position.Support, "", ""), "Urban forests, p. 4"));
+        await Hub.CaughtUp();
+        await SignIn(arcata);
+
+        await Shows(Render<InboxPage>(), "ul[aria-label=Notifications] a[href^='/bills'] b + .line", "Street trees: grants.");
     }
 
     [Fact]
