@@ -6,7 +6,12 @@ hearings:
   room: 1021 O Street, Room 2100
   bills: [SB 72, AB 66]
   acts:
+  - { at: -2 09:10, by: staff, do: hearings.report, with: { bill: SB 72, moment: { kind: ItemUp } } }
+  - { at: -2 09:12, by: staff, do: hearings.report, with: { bill: SB 72, moment: { kind: AuthorPresents } } }
+  - { at: -2 09:30, by: staff, do: hearings.report, with: { bill: SB 72, moment: { kind: LeagueTestifies } } }
   - { at: -2 09:50, by: staff, do: hearings.report, with: { bill: SB 72, moment: { kind: TestimonyOnly } } }
+  - { at: -2 09:55, by: staff, do: hearings.report, with: { bill: AB 66, moment: { kind: ItemUp } } }
+  - { at: -2 09:58, by: staff, do: hearings.report, with: { bill: AB 66, moment: { kind: AuthorPresents } } }
   - { at: -2 10:25, by: staff, do: hearings.report, with: { bill: AB 66, moment: { kind: TestimonyOnly } } }
 
 - committee: CX25
