@@ -37,6 +37,8 @@ public sealed class SearchJourneyTests(DemonstrationHub hub, Chromium chromium)
         await Expect(page.Locator("main a[href='/conferences/annual/1']")).ToContainTextAsync("Resolution 1");
         await page.GotoAsync("/search?q=%22applicant+pays+for+the+hearing%22");
         await Expect(page.Locator("main a[href$='#motion-1']")).ToContainTextAsync("Motion proposed by");
+        await page.GotoAsync("/search?q=%22Senate+District+3%22&kind=people");
+        await Expect(page.Locator("main a[href='/legislators/83']")).ToBeVisibleAsync();
 
         (string Query, string Sentence)[] odd =
         [
