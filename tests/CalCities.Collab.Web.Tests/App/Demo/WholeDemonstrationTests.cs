@@ -25,6 +25,7 @@ public sealed class WholeDemonstrationTests : IDisposable
     private DemoStage stage = null!;
     private DemoActors actors = null!;
     private string page = "/bills";
+    private MemberId looking = Visitor;
 
     private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
 
@@ -38,7 +39,7 @@ public sealed class WholeDemonstrationTests : IDisposable
         {
             await ThePastIsWhole();
             await NobodyActsUnseenOrPaused();
-            using (audience.Enter(() => new(Visitor, page), () => { }))
+            using (audience.Enter(() => new(looking, page), () => { }))
             {
                 await AColleagueAnswersOnce();
                 await TheVoteWaitsForTheVisitor();
@@ -117,6 +118,11 @@ public sealed class WholeDemonstrationTests : IDisposable
         await Send(meeting, new MeetingCommand.Cast(1, Visitor, Choice.Yes, Wording: 1));
         await Pass(seconds: 1);
         Assert.True(Assert.Single((await Session()).Results).IsAdopted);
+
+        looking = new("follower");
+        await Pass(seconds: 100);
+        Assert.Equal(2, (await Session()).Results.Length);
+        Assert.Null((await stage.Read(meeting, Cancel)).View!.BallotOf(2, Visitor));
 
         async Task<Session> Session() => (await stage.Read(meeting, Cancel)).View!.Session!;
     }

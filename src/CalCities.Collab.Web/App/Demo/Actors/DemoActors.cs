@@ -1,6 +1,7 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
 using CalCities.Collab.Threads;
 using static System.FormattableString;
 
@@ -21,6 +22,10 @@ internal sealed class DemoActors(
     /// <summary>The live meeting adjourns when nobody has looked for this long.</summary>
     private static readonly TimeSpan Deserted = TimeSpan.FromMinutes(10);
 
+    /// <summary>For so long after a visitor's last live page, nobody writes or votes as their persona.</summary>
+    private static readonly TimeSpan Reserved = TimeSpan.FromHours(1);
+
+    private readonly Dictionary<MemberId, DateTimeOffset> lastSeen = [];
     private readonly Dictionary<ThreadId, DateTimeOffset> typingSince = [];
     private DemoContent? today;
     private DateTimeOffset lastLook, nextOtherThread;
@@ -34,6 +39,9 @@ internal sealed class DemoActors(
     {
         var watching = broadcasts.Members().Select(one => new DemoVisitor(one.Member, $"/{one.Stream.Type}s/{one.Stream.Key}"));
         var moment = new DemoMoment(Clock.GetUtcNow(), [.. audience.Visitors, .. watching]);
+        foreach (var visitor in moment.Visitors)
+            lastSeen[visitor.Member] = moment.Now;
+        moment = moment with { Recent = [.. lastSeen.Where(seen => moment.Now - seen.Value < Reserved).Select(seen => seen.Key)] };
         var day = California.Day(moment.Now);
         if (mayBeInSession && moment.Now - lastLook > Deserted)
             await EndMeetings(Content(), moment, cancel);

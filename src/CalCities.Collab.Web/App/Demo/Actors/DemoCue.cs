@@ -16,10 +16,13 @@ internal sealed record DemoCue(ImmutableArray<(MemberId By, ICommand Command)> A
 /// <summary>Who is looking, and when.</summary>
 internal sealed record DemoMoment(DateTimeOffset Now, ImmutableArray<DemoVisitor> Visitors)
 {
+    /// <summary>Personas that a visitor had lately, and may come back to from a static page or a locked phone.</summary>
+    public ImmutableHashSet<MemberId> Recent { get; init; } = [];
+
     public bool IsVisitor(MemberId member) => Visitors.Any(visitor => visitor.Member == member);
 
     /// <summary>Whether actors may act as this persona. A tour's steps are left for whoever takes it.</summary>
-    public bool IsFree(MemberId member) => !IsVisitor(member) && Tour.All.All(tour => tour.Persona != member.Value);
+    public bool IsFree(MemberId member) => !IsVisitor(member) && !Recent.Contains(member) && Tour.All.All(tour => tour.Persona != member.Value);
 
     public bool IsOpen(string page) => Visitors.Any(visitor => visitor.Page == page);
 }
