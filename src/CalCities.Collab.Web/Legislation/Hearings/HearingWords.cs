@@ -69,7 +69,7 @@ internal static class HearingWords
     {
         Listed.AsOpposition => $"This committee lists “{MotionText.Of(position)}” as opposition.",
         Listed.Not => $"This committee’s analysis does not list “{MotionText.Of(position)}”. Such a letter is filed but not listed.",
-        Listed.Unsaid => $"This committee does not say whether its analysis lists “{MotionText.Of(position)}”. Ask its staff.",
+        Listed.Unsaid => $"The committee that hears it does not say whether its analysis lists “{MotionText.Of(position)}”. Ask its staff.",
         _ => null,
     };
 

@@ -1,0 +1,31 @@
+using Bunit;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Hearings;
+
+public sealed class VoteByTests : PagesOnAHub
+{
+    private static readonly BillId Bill = SomeBills.Number.Id;
+    private static readonly HearingId Hearing = HearingId.Of("CS75", California.Day(TestClock.Now).AddDays(30));
+
+    protected override async Task Begin()
+    {
+        await Do(Bill, new BillCommand.Observe(SomeBills.Observed));
+        await Do(Hearing, new HearingCommand.Observe("Senate Housing", [], [new(Bill, 1, HearingStanding.Set, null)]));
+        await SignIn(await Hub.Join("davis", "Mayor", "Davis"));
+        await Hub.CaughtUp();
+    }
+
+    [Theory]
+    [InlineData(-1, false)]
+    [InlineData(1, true)]
+    public async Task An_agenda_warns_when_letters_are_due_before_its_meeting(int hoursAfterDue, bool warns)
+    {
+        var meets = LetterRules.Initial.Of(Hearing.Committee).DueFor(Hearing.Day).AddHours(hoursAfterDue);
+        var clock = Render<VoteBy>(given => given.Add(one => one.Bill, Bill).Add(one => one.Meets, meets));
+
+        await clock.WaitForElementAsync(".vote-by", Patience);
+        await Shows(clock, ".warns", warns ? ["That is before this meeting."] : []);
+    }
+}
