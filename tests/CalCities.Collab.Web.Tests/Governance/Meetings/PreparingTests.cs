@@ -107,7 +107,8 @@ public sealed class PreparingTests : PagesOnAHub
         await Press(page, "Send regrets");
         await Shows(page, "[aria-labelledby=regrets] .btn", "I can attend after all");
         await Shows(page, "[aria-labelledby=expected] p",
-            "1 of 2 voting members expected. Members reply only if they can’t attend.", "Can’t attend: Mayor, Arcata", "See the roster");
+            "1 of 2 voting members expected. A quorum is 2. Members reply only if they can’t attend.",
+            "Can’t attend: Mayor, Arcata", "See the roster");
         await DisposeComponentsAsync();
 
         await SignIn(chair);

@@ -16,7 +16,7 @@ internal static class ChairScript
         if (room.Session is not { } session)
             return BeforeTheRoll(room);
         if (!room.IsSitting)
-            return new("", null) { Note = "The meeting is adjourned, and the minutes are ready." };
+            return new("", null) { Note = "The meeting is adjourned, and the draft minutes are ready." };
         if (CheckIn(room, session) is { } checkIn)
             return checkIn;
         return session.Phase switch
