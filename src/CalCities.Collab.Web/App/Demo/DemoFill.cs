@@ -15,8 +15,8 @@ namespace CalCities.Collab.Demo;
 /// every start, so a fill that was cut off goes on and nothing is there twice. The follower joins last: where it is, all is.
 /// </summary>
 internal sealed class DemoFill(
-    IDoor door, DemoPlayer player, DemoUpcoming upcoming, DemoClock clock, TokenBuckets buckets, LogQueries log, ILogger<DemoFill> logger)
-    : IHostedService, LeagueSeed.ISender
+    IDoor door, DemoPlayer player, DemoUpcoming upcoming, DemoClock clock, TokenBuckets buckets, LogQueries log, IGrainFactory grains,
+    ILogger<DemoFill> logger) : IHostedService, LeagueSeed.ISender
 {
     /// <summary>Commands under way together: the log takes them in as one append, more would only wait in memory.</summary>
     private const int AtOnce = 64;
@@ -99,9 +99,14 @@ internal sealed class DemoFill(
         }
 
         Report(4, "upcoming events, and signatures on the results");
+        await Task.WhenAll(Personas.All.Where(persona => persona.Seats.Any(seat => seat.Role == Role.Chair)).Select(ShowContactDetails));
         await Join(Follower)(cancel);
         return leftOut;
     }
+
+    /// <summary>The domain and the number are reserved for examples.</summary>
+    private Task ShowContactDetails(Persona persona) =>
+        grains.GetGrain<IContactGrain>(persona.Slug).Save(new($"{persona.Slug}@example.org", "(916) 555-0199"));
 
     private static void Report(int step, string what) => Console.WriteLine($"Filling the demonstration, step {step} of 4: {what}");
 
