@@ -17,7 +17,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/", "/bills", $"/bills/{Bill}", "/bills/202520260SB594", "/threads/sb594-landfills", "/threads/new?group=eq", "/hearings",
             "/hearings → /hearings/C", "/hearings/letters", "/hearings/letters → /hearings/letters/C", "/me/feeds", "/me/notices",
             "/me/devices", "/meetings/eq-next/watch", "/meetings/eq-next/wall", "/ledger", "/ledger/entries/1",
-            "/groups", "/groups/eq", "/groups/eq?tab=people", "/more", "/library",
+            "/groups", "/groups/eq", "/groups/eq?tab=people", "/groups/eq?do=announce", "/more", "/library",
             "/directory", "/directory?q=davis", "/cities/davis", "/people/eq-chair", "/threads/there-is-none",
             "/bills/desk", "/bills/desk?list=city-priorities", "/bills/desk/report?list=city-priorities",
         ],
@@ -85,7 +85,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             var isThorough = Effort.IsLong || persona == "eq-chair" || page == Pages[persona][0]
                 || page is "/welcome" or "/league/hced";
             faults.AddRange(await Faults(visitor, $"page{Regex.Replace(page, @"\W+", "-")}", isThorough));
-            if (persona == "eq-chair" && await visitor.OverflowAtDoubledText() is > 0 and var pixels)
+            if (await visitor.OverflowAtDoubledText() is > 0 and var pixels)
                 faults.Add($"{page} at 200% text: {pixels} px scroll sideways");
             if (isThorough)
                 await TheFirstKeySkipsTheBarAndTheFocusShows(visitor);

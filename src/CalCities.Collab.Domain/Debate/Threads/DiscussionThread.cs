@@ -74,6 +74,9 @@ public sealed record Entry(MemberId Author, bool IsReply, ImmutableArray<int> Le
     /// <summary>The hashes of the files that it still carries.</summary>
     [Id(9)]
     public ImmutableArray<string> Attachments { get; init; } = [];
+
+    [Id(10)]
+    public bool IsAnnounced { get; init; }
 }
 
 [GenerateSerializer, Alias("threads.state.post")]

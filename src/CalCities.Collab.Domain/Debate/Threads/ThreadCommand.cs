@@ -94,6 +94,10 @@ public abstract record ThreadCommand : ICommand
     [GenerateSerializer, Immutable, Alias("threads.unpin")]
     public sealed record Unpin(PostId Id) : ThreadCommand;
 
+    /// <summary>A chair or staff send a post of their own to everyone who has a seat in the group.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.announce")]
+    public sealed record Announce(PostId Id) : ThreadCommand;
+
     [GenerateSerializer, Immutable, Alias("threads.hide")]
     public sealed record Hide(PostId Id, string Reason) : ThreadCommand;
 

@@ -41,7 +41,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     public const int MaxOutcomeLength = 600;
 
     public static DiscussionThread Initial => new DiscussionThread.Unopened();
-    public static int FoldVersion => 5;
+    public static int FoldVersion => 6;
 
     public static Decision<ThreadEvent> Decide(DiscussionThread state, ThreadCommand command, Circumstances given) =>
         given.Actor is Actor.Person person ? Decide(state, command, person, given) : ThreadRefusals.OnlyPeople;
@@ -83,6 +83,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (DiscussionThread.Open t, ThreadCommand.Post c) => Post(t.Book, c, by, given),
             (DiscussionThread.Open t, ThreadCommand.Edit c) => Edit(t.Book, c, by, given),
             (DiscussionThread.Open t, ThreadCommand.Withdraw c) => Withdraw(t.Book, c, by),
+            (DiscussionThread.Open t, ThreadCommand.Announce c) => AnnouncementRules.Announce(t.Book, c, by),
             (DiscussionThread.Open t, ThreadCommand.Agree c) => Agree(t.Book, c, by, given),
             (DiscussionThread.Open t, ThreadCommand.TakeBackAgreement c) => TakeBackAgreement(t.Book, c, by),
             (DiscussionThread.Open t, ThreadCommand.Propose c) => ProposalRules.Propose(t.Book, c, by, given),
@@ -123,6 +124,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (DiscussionThread.Open t, ThreadEvent.Edited e) =>
                 With(t, e.Post, entry => entry with { Lengths = entry.Lengths.Add(e.Body.Length), Mentions = e.Mentions }),
             (DiscussionThread.Open t, ThreadEvent.Withdrawn e) => WithState(t, e.Post, PostState.Withdrawn),
+            (DiscussionThread.Open t, ThreadEvent.Announced e) => With(t, e.Post, entry => entry with { IsAnnounced = true }),
             (DiscussionThread.Open t, ThreadEvent.Agreed e) => With(t, e.Post, entry => entry with { Agreed = entry.Agreed.Add(AuthorOf(recorded).Value) }),
             (DiscussionThread.Open t, ThreadEvent.AgreementTakenBack e) => With(t, e.Post, entry => entry with { Agreed = entry.Agreed.Remove(AuthorOf(recorded).Value) }),
 

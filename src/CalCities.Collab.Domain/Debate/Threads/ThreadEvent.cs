@@ -71,6 +71,9 @@ public abstract record ThreadEvent
     [GenerateSerializer, Immutable, Alias("threads.unpinned.v1")]
     public sealed record Unpinned(PostId Post, Byline By) : ThreadEvent, ISigned;
 
+    [GenerateSerializer, Immutable, Alias("threads.announced.v1")]
+    public sealed record Announced(PostId Post, Byline By) : ThreadEvent, ISigned;
+
     [GenerateSerializer, Immutable, Alias("threads.hidden.v1")]
     public sealed record Hidden(PostId Post, Byline By, string Reason) : ThreadEvent, ISigned;
 

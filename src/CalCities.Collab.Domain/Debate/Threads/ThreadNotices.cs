@@ -16,6 +16,9 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
     public static readonly NoticeType Mentioned =
         new("mentioned", InboxKind.Mentions, MayRead) { StandsAlone = true, WaitsForEdits = true, IsPushed = true, CoversWholeLog = true };
 
+    public static readonly NoticeType Announced =
+        new("announced", InboxKind.Mentions, MayRead) { StandsAlone = true, WaitsForEdits = true };
+
     public static readonly NoticeType Replied = new("replied", InboxKind.Replies, MayRead) { StandsAlone = true, CoversWholeLog = true };
 
     public static readonly NoticeType Posted = new("posted", InboxKind.Threads, MayRead) { Counted = NewPosts, CoversWholeLog = true };
@@ -33,6 +36,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
         ThreadEvent.Opened => Open(view, view.Head!),
         ThreadEvent.Posted e => Post(view, view.Find(e.Post)!),
         ThreadEvent.Edited e => Edit(view, view.Find(e.Post)!),
+        ThreadEvent.Announced e => [Announce(view, view.Find(e.Post)!)],
         ThreadEvent.Withdrawn e => [new Retract(SubjectOf(view), KeyOf(e.Post))],
         ThreadEvent.Hidden e => [new Retract(SubjectOf(view), KeyOf(e.Post))],
         ThreadEvent.Unhidden e => [new Restore(SubjectOf(view), KeyOf(e.Post))],
@@ -66,6 +70,12 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
             About(view, post, PostedInOwnThread, $"{by} posted in your discussion “{title}”."));
         if (view.Head.Bill is { } bill)
             yield return new Join(Audiences.ParticipantsIn(bill), Audience.Of(post.Author));
+    }
+
+    private static Tell Announce(ThreadView view, PostView post)
+    {
+        var sentence = $"{post.By.DisplayName} wrote to all of {view.Head!.GroupName}: “{view.Head.Title}”.";
+        return new(Audiences.SeatsOf(view.Head.Group), About(view, post, Announced, sentence) with { Key = $"{KeyOf(post.Id)}/announced" });
     }
 
     private static IEnumerable<NoticeAction> Edit(ThreadView view, PostView post)

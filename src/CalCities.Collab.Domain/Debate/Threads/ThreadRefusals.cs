@@ -55,6 +55,10 @@ public static class ThreadRefusals
 
     public static readonly Refusal OutcomeTooLong =
         new("OutcomeTooLong", $"Describe the outcome in up to {ThreadDecider.MaxOutcomeLength} characters.");
+    public static readonly Refusal OnlyChairOrStaffAnnounce = new("OnlyChairOrStaffAnnounce",
+        "Only the chair, the vice chair or league staff can notify the whole group. To reach a few people, mention them.");
+    public static readonly Refusal AnnounceOwnPost = new("AnnounceOwnPost",
+        "You can only announce a post of your own. Write one, and link to this post in it.");
     public static readonly Refusal OnlyChairOrStaffSummarize =
         new("OnlyChairOrStaffSummarize", "Only the chair, the vice chair or league staff can write the summary.");
     public static readonly Refusal SummaryTooLong =

@@ -42,6 +42,10 @@ public sealed class ThreadRights : IRights
 
     public static readonly Right Hide = new("open or closed", Chairs | ActorKinds.Staff | ActorKinds.ApiToken, ThreadRefusals.OnlyChairOrStaff, "threads.hide", "threads.unhide") { Never = Apart };
 
+    private static readonly Right Announce = new("open", Chairs | ActorKinds.Staff | ActorKinds.ApiToken,
+        ThreadRefusals.OnlyChairOrStaffAnnounce, "threads.announce")
+    { Never = Apart };
+
     public static readonly Right Summarize = new("open or closed", Chairs | ActorKinds.Staff | ActorKinds.ApiToken,
         ThreadRefusals.OnlyChairOrStaffSummarize, "threads.summarize")
     { Never = Apart };
@@ -82,7 +86,7 @@ public sealed class ThreadRights : IRights
 
     public static ImmutableArray<Right> Rows { get; } =
     [
-        ReadGroupOnly, ReadOpen, ReadRemoved, Write, TakeStance, ChangePost, RemoveAttachment, Chair, Hide,
+        ReadGroupOnly, ReadOpen, ReadRemoved, Write, TakeStance, ChangePost, RemoveAttachment, Chair, Hide, Announce,
         Summarize, MarkAnswer, Propose, Reword, Retract, Sound, PickDates, SendToAgenda,
     ];
 
@@ -106,6 +110,8 @@ public sealed class ThreadRights : IRights
 
     /// <summary>Hides a post with a reason.</summary>
     public static bool MayHide(Standing standing, GroupId group) => Hide.Allows(standing.To(group));
+
+    public static bool MayAnnounce(Standing standing, GroupId group) => Announce.Allows(standing.To(group));
 
     /// <summary>Keeps the group's record and so reads what is hidden or withdrawn.</summary>
     public static bool KeepsRecord(Standing standing, GroupId group) => ReadRemoved.Allows(standing.To(group));

@@ -116,6 +116,7 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
             ThreadEvent.Closed e => view with { Closing = new ThreadClosing(e.By, recorded.Time) },
             ThreadEvent.Reopened => view with { Closing = null },
             ThreadEvent.OutcomeStated e => view with { Closing = view.Closing! with { Outcome = e.Text } },
+            ThreadEvent.Announced e => view.With(e.Post, post => post with { IsAnnounced = true }),
             ThreadEvent.Pinned e => view with { Pins = view.Pins.Add(e.Post) },
             ThreadEvent.Unpinned e => view with { Pins = view.Pins.Remove(e.Post) },
             ThreadEvent.Hidden e => view.With(e.Post, post => post with { State = PostState.Hidden, Removal = new Removal(e.By, recorded.Time, e.Reason) }),
@@ -274,6 +275,9 @@ public sealed record PostView(
 {
     /// <summary>The post that was marked as its answer. <see cref="ThreadView.AnswerTo"/> says whether that still counts.</summary>
     public PostId? Answer { get; init; }
+
+    /// <summary>It was sent to everyone who has a seat in the group.</summary>
+    public bool IsAnnounced { get; init; }
 
     /// <summary>The questions that it is marked as answering.</summary>
     public ImmutableArray<PostId> AnswerOf { get; init; } = [];

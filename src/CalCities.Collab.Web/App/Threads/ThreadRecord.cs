@@ -127,6 +127,7 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
         ThreadEvent.AgreementTakenBack e => $"Took back the agreement with {OfAnother(e.Post)}",
         ThreadEvent.Closed => "Closed the thread",
         ThreadEvent.Reopened => "Reopened the thread",
+        ThreadEvent.Announced e => $"Sent post {Named(e.Post)} to the whole group",
         ThreadEvent.Pinned e => $"Pinned {OfAnother(e.Post)}",
         ThreadEvent.Unpinned e => $"Unpinned {OfAnother(e.Post)}",
         ThreadEvent.Hidden e => $"Hid {OfAnother(e.Post)}",

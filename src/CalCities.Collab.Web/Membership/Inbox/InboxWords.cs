@@ -39,7 +39,7 @@ internal static class InboxWords
     {
         InboxKind.Meetings => ("Agendas and meeting changes", "Meeting"),
         InboxKind.Results => ("Results of votes in meetings", "Result"),
-        InboxKind.Mentions => ("Mentions and bills assigned to you", "For you"),
+        InboxKind.Mentions => ("Mentions, announcements and bills assigned to you", "For you"),
         InboxKind.Replies => ("Replies to your posts", "Reply"),
         InboxKind.Threads => ("Posts and discussions that you follow", "Discussion"),
         InboxKind.Bills => ("Bills that you follow", "Bill"),

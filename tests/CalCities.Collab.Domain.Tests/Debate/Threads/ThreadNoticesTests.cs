@@ -33,6 +33,11 @@ public sealed class ThreadNoticesTests
         ], Actions(Answered).Lines());
 
     [Fact]
+    public void An_announcement_is_told_to_every_seat() => Assert.Equal(
+        [$"tell seats/eq: Mayor, Davis wrote to all of Environmental Quality: {Title}."],
+        Actions(Opened.GivenBy(Chair, Says(Chair, First, "By Friday"), new ThreadEvent.Announced(First, Line(Chair)))).Lines());
+
+    [Fact]
     public void An_edit_revises_the_words_takes_back_old_mentions_and_tells_new_ones() => Assert.Equal(
         [
             "revise post/second: Ask @Staff",

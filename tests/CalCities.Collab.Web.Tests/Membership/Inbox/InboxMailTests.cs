@@ -68,7 +68,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         using var anyone = await host.Browser(null);
         var opened = await anyone.GetAsync(new Uri(stop, UriKind.Relative), Cancel);
         var asked = await anyone.GetAsync(opened.Headers.Location, Cancel);
-        Assert.Contains("You will get no more emails about “Mentions and bills assigned to you”",
+        Assert.Contains("You will get no more emails about “Mentions, announcements and bills assigned to you”",
             WebUtility.HtmlDecode(await asked.Text()), StringComparison.Ordinal);
         Assert.Equal(MailWay.AtOnce, (await Choices()).WayOf(InboxKind.Mentions));
         using var press = new FormUrlEncodedContent([new("List-Unsubscribe", "One-Click")]);
@@ -129,7 +129,7 @@ public sealed class InboxMailTests : IAsyncLifetime
         await host.QueueLegacy("arcata", "digest", "mayor@arcata.example", "", $"{one} {two}");
         using var digest = await MimeMessage.LoadAsync((await Written()).FullName, Cancel);
 
-        Assert.Matches(@"(?s)\(two\).*No more emails about “Mentions and bills assigned to you”", notice.TextBody);
+        Assert.Matches(@"(?s)\(two\).*No more emails about “Mentions, announcements and bills assigned to you”", notice.TextBody);
         Assert.Matches(@"(?s)\(two\).*\(one\).*This is your daily digest", digest.TextBody);
     }
 

@@ -26,6 +26,8 @@ public sealed class InboxPageTests : PagesOnAHub
     private GroupId eq;
     private MemberId davis, arcata, clerk;
 
+    private string Address => Services.GetRequiredService<Microsoft.AspNetCore.Components.NavigationManager>().Uri;
+
     protected override async Task Begin()
     {
         eq = await Hub.Found("eq", "Environmental Quality");
@@ -44,6 +46,27 @@ public sealed class InboxPageTests : PagesOnAHub
             "Nothing yet. Agendas, mentions and replies arrive here. Follow a bill, group or discussion to get its updates too.");
         await Shows(page, "#followed + .empty", "Nothing yet. Press “Follow” on a bill, a group or a discussion.");
         await Shows(Render<Bell>(), ".count");
+    }
+
+    [Fact]
+    public async Task An_announcement_reaches_a_seat_that_follows_nothing_once_and_leaves_the_inbox_when_it_is_withdrawn()
+    {
+        await Hub.CaughtUp();
+        await SignIn(davis);
+        var roster = await Services.GetRequiredService<GroupQueries>().Roster(eq);
+        var form = Render<AnnouncementForm>(given => given.Add(one => one.Group, eq).Add(one => one.Roster, roster));
+        await Shows(form, "p b", "1 member");
+        await form.InvokeAsync(() => form.Find("#announce-title").Change("Your numbers"));
+        await form.InvokeAsync(() => form.Find("#announce-body").Change("By Friday, please."));
+        await form.InvokeAsync(() => Task.WhenAll(form.Find("form").SubmitAsync(), form.Find("form").SubmitAsync()));
+        var thread = new ThreadId(Address.Split('/')[^1]);
+        await DisposeComponentsAsync();
+
+        await SignIn(arcata);
+        var page = Render<InboxPage>();
+        await Shows(page, Titles, "New: Mayor, Davis wrote to all of Environmental Quality: “Your numbers”.", $"New: {Joined}");
+        await Send(davis, thread, new ThreadCommand.Withdraw(new("announcement")));
+        await Shows(page, Titles, $"New: {Joined}");
     }
 
     [Fact]

@@ -195,6 +195,7 @@ threads:
     agree: [eq-member-01, eq-member-06]
     text: Some will, sure. I'd still take fewer of them on the beach and in the storm drains. Support.
   acts:
+  - { at: -77 09:11, by: eq-chair, do: threads.announce, with: { id: p1 } }
   - at: -69 09:15
     by: eq-chair
     do: threads.close
