@@ -110,7 +110,7 @@ public abstract partial class FrontDoorContract(SmallLeague league)
         var print = SomeBills.After(SomeBills.Observed).Prints[0];
         await league.ByStaff(position, new PositionCommand.EnterDecision(GroupId.Board, support, print.Date, print.Id, "Minutes", false));
         Assert.Equal(["AB 9001", "▲Support"], (await Anyone.Read("/priorities/2025-trees")).Says(".item b, .item .chip"));
-        Assert.Equal(["AB 9001"], (await Anyone.Read("/advocacy")).Says("#hearings ~ ul .line"));
+        Assert.Equal(["AB 9001: Street trees: grants"], (await Anyone.Read("/advocacy")).Says("#hearings ~ ul .line"));
 
         await league.Host.Do(SomeBills.Number.Id, new BillCommand.Observe(SomeBills.Observed with
         {
