@@ -22,7 +22,8 @@ internal sealed record DemoMoment(DateTimeOffset Now, ImmutableArray<DemoVisitor
     public bool IsVisitor(MemberId member) => Visitors.Any(visitor => visitor.Member == member);
 
     /// <summary>Whether actors may act as this persona. A tour's steps are left for whoever takes it.</summary>
-    public bool IsFree(MemberId member) => !IsVisitor(member) && !Recent.Contains(member) && Tour.All.All(tour => tour.Persona != member.Value);
+    public bool IsFree(MemberId member) =>
+        !IsVisitor(member) && !Recent.Contains(member) && Tour.All.All(tour => tour.Persona != member.Value);
 
     public bool IsOpen(string page) => Visitors.Any(visitor => visitor.Page == page);
 }
