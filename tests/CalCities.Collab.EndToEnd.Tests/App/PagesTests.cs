@@ -17,7 +17,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/", "/bills", $"/bills/{Bill}", "/bills/202520260SB594", "/threads/sb594-landfills", "/threads/new?group=eq", "/hearings",
             "/hearings → /hearings/C", "/hearings/letters", "/hearings/letters → /hearings/letters/C", "/me/feeds", "/me/notices",
             "/me/devices", "/meetings/eq-next/watch", "/meetings/eq-next/wall", "/ledger", "/ledger/entries/1",
-            "/groups", "/groups/eq", "/groups/eq?tab=people", "/groups/eq?do=announce", "/more", "/library",
+            "/groups", "/groups/eq", "/groups/eq?tab=people", "/more", "/library",
             "/directory", "/directory?q=davis", "/cities/davis", "/people/eq-chair", "/threads/there-is-none",
             "/bills/desk", "/bills/desk?list=city-priorities", "/bills/desk/report?list=city-priorities",
         ],
@@ -38,7 +38,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/bills/202520260AB306/count", "/legislators", "/legislators/4", "/admin/legislators", $"/alerts/{Bill}/coverage",
             "/admin/briefings/water-targets", "/briefings/water-targets/live",
             "/elections/latino-officers", "/groups/latino/election", "/meetings/eq-next/credentials",
-            "/elections/secret-president",
+            "/elections/secret-president", "/groups/eq?do=announce",
             "/conferences/annual/1", "/conferences/annual/2", "/conferences/annual/draft", "/admin/conference?edit=annual",
             .. Effort.Of<string[]>(gate: [], full: ["/admin/front", "/admin/library", "/admin/filings", "/admin/rounds", "/appointments"]),
         ],
@@ -111,7 +111,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         await phone.Page.GetByRole(AriaRole.Link, new() { Name = "History" }).PressAsync("Enter");
         await Assertions.Expect(OnPage.Part(phone, "History").Locator("table").First).ToBeVisibleAsync();
         await Assertions.Expect(phone.Page.Locator(".tabs > a:visible"))
-            .ToHaveTextAsync(["Overview", "Discussion", "Positions", "History"]);
+            .ToHaveTextAsync(["Overview", "Discussion", "History"]);
 
         await phone.Page.GotoAsync("/bills/202520260SB594");
         await Assertions.Expect(phone.Page.GetByText("Environmental Safety and Toxic Materials Committee has ").First).ToBeVisibleAsync();

@@ -221,7 +221,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         using var page = await browser.Open("/cities/davis/record");
         using var download = await browser.Submit("/me/record", "/cities/davis/record/download");
 
-        var shown = await page.Text();
+        var shown = WebUtility.HtmlDecode(await page.Text());
         Assert.Contains("You don’t have access to this record", shown, StringComparison.Ordinal);
         Assert.DoesNotContain("Download the record", shown, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.Forbidden, download.StatusCode);

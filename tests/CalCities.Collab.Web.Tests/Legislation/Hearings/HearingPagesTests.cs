@@ -316,8 +316,8 @@ public sealed class HearingPagesTests : PagesOnAHub
 
         var page = Open(Later);
 
-        Assert.Equal($"Senate hearing {HearingWords.Day(Later.Day)}", Words(page.Find("h1")));
-        Assert.Empty(page.FindAll(".head > p"));
+        var head = Words(page.Find(".page-head"));
+        Assert.Equal($"Hearings Senate hearing {HearingWords.Day(Later.Day)} Watch the hearing", head);
     }
 
     [Fact]

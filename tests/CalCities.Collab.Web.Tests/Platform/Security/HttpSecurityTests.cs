@@ -79,7 +79,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
         using var answer = await browser.Open("/fails");
 
         var text = await answer.Text();
-        Assert.Contains("<h1>Something went wrong</h1>", text, StringComparison.Ordinal);
+        Assert.Contains(">Something went wrong</h1>", text, StringComparison.Ordinal);
         Assert.DoesNotContain("As a page that fails", text, StringComparison.Ordinal);
     }
 
@@ -91,7 +91,7 @@ public sealed partial class HttpSecurityTests(SharedShell shell) : IClassFixture
         browser.DefaultRequestHeaders.Remove("Accept");
         using var bare = await browser.Open("/no/such/page");
 
-        Assert.Contains("<h1>Page not found</h1>", await page.Text(), StringComparison.Ordinal);
+        Assert.Contains(">Page not found</h1>", await page.Text(), StringComparison.Ordinal);
         Assert.Equal((HttpStatusCode.NotFound, ""), (bare.StatusCode, await bare.Text()));
     }
 

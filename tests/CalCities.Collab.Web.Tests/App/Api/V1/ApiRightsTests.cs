@@ -34,9 +34,10 @@ public sealed class ApiRightsTests : IAsyncLifetime
         new ThreadCommand.Post(new("own"), null, null, Stance.None, "a", []),
         new ThreadCommand.Post(new("stance"), null, null, Stance.For, "a", []),
         new ThreadCommand.Edit(new("own"), "b", []),
+        new ThreadCommand.Announce(new("own")),
         new ThreadCommand.Withdraw(new("own")),
         .. Sample.OfEvery<ThreadCommand>(new PostId("p1"), "why", ImmutableArray<MemberId>.Empty, 1)
-            .Where(command => command is not (ThreadCommand.Open or ThreadCommand.Post))
+            .Where(command => command is not (ThreadCommand.Open or ThreadCommand.Post or ThreadCommand.Announce))
             .OrderBy(command => command is ThreadCommand.Close or ThreadCommand.Reopen),
     ];
 
