@@ -54,10 +54,15 @@ public sealed class InboxPageTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(davis);
         var roster = await Services.GetRequiredService<GroupQueries>().Roster(eq);
+        GoTo("do=announce");
         var form = Render<AnnouncementForm>(given => given.Add(one => one.Group, eq).Add(one => one.Roster, roster));
         await Shows(form, "p b", "1 member");
         await form.InvokeAsync(() => form.Find("#announce-title").Change("Your numbers"));
         await form.InvokeAsync(() => form.Find("#announce-body").Change("By Friday, please."));
+        await form.InvokeAsync(() => GoTo("tab=people"));
+        await Shows(form, "form");
+        await form.InvokeAsync(() => GoTo("do=announce"));
+        await Shows(form, "p b", "1 member");
         await form.InvokeAsync(() => Task.WhenAll(form.Find("form").SubmitAsync(), form.Find("form").SubmitAsync()));
         var thread = new ThreadId(Address.Split('/')[^1]);
         await DisposeComponentsAsync();
