@@ -54,9 +54,9 @@ public sealed partial class Discussion : LiveComponent
     private int Unread => reading?.Left ?? 0;
     private IDraftsAndMarksGrain Desk => Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
 
-    /// <summary>An agreement changes none of this. On a bill's page the header also counts the stances.</summary>
+    /// <summary>A post changes none of this, except on a bill's page, where the header counts posts and stances.</summary>
     private object HeaderShows =>
-        (IsPage ? view!.Posts.Count : view!.Version, progress?.State, (here, hereNames), Debater, view.Head, view.Closing, thread!.State);
+        (IsPage ? 0 : view!.Version, progress?.State, (here, hereNames), Debater, view!.Head, view.Closing, thread!.State);
 
     protected override async Task Follow()
     {
