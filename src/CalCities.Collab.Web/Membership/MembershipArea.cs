@@ -26,5 +26,6 @@ internal static class MembershipArea
         app.MapAccounts();
         app.MapRosters();
         app.MapInbox();
+        app.MapPush();
     }
 }

@@ -14,6 +14,7 @@ public sealed partial class StaticFormsTests
             "Extracts/ExtractHosting.cs 1",      // files: gigabytes, written as they arrive
             "Inbox/InboxEndpoints.cs 1",         // programs: one-click unsubscribe
             "Letters/LetterFiles.cs 1",          // files: a page can't answer with a zip
+            "Push/PushHosting.cs 1",             // programs: a browser renews its subscription
             "Records/RecordEndpoints.cs 2",      // files: the same
             "SignIn/PersonaSignIn.cs 1",
             "SignIn/SignInEndpoints.cs 1",

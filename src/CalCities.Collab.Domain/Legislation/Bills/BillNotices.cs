@@ -16,7 +16,10 @@ public sealed class BillNotices : INoticeRules<BillEvent>, INoticeRules<HearingE
 {
     public static readonly NoticeType Changed = new("bill-changed", InboxKind.Bills, NoticeType.AnyMember) { CoversWholeLog = true };
 
-    public static int Version => 1;
+    /// <summary>A gut-and-amend, for those who follow the bill itself.</summary>
+    public static readonly NoticeType Replaced = Changed with { Name = "bill-replaced", IsPushed = true };
+
+    public static int Version => 2;
 
     public static IEnumerable<NoticeAction> When(Recorded<BillEvent> recorded)
     {
@@ -79,7 +82,7 @@ public sealed class BillNotices : INoticeRules<BillEvent>, INoticeRules<HearingE
         var followers = Audiences.FollowersOf(bill.Stream);
         var once = new ToldOnce { Topic = TopicOf(news), Implies = implies };
         var tell = new Tell(followers, About(bill, news)) { Item = item, IncludesActor = true, Once = once };
-        yield return tell;
+        yield return news.Kind == BillNewsKind.Replaced ? tell with { Notice = tell.Notice with { Type = Replaced } } : tell;
         if (news.Committee is { } code)
         {
             var ofCommittee = Audiences.FollowersOf(SubjectId.OfCommittee(code)).Except(followers);

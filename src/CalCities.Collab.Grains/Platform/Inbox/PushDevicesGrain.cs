@@ -5,7 +5,12 @@ namespace CalCities.Collab.Inbox;
 
 /// <summary>A browser's push subscription (RFC 8291). It works for as long as the session with this handle does.</summary>
 [GenerateSerializer, Immutable, Alias("inbox.push-device")]
-public sealed record PushDevice(string Session, string Endpoint, string PublicKey, string Secret);
+public sealed record PushDevice(string Session, string Endpoint, string PublicKey, string Secret)
+{
+    /// <summary>Its push service no longer knows it. It is kept so that its browser can put a new subscription in its place.</summary>
+    [Id(4)]
+    public bool IsGone { get; init; }
+}
 
 /// <summary>The browsers in which a member has turned notifications on. Its key is the member's id.</summary>
 [Alias("inbox.IPushDevicesGrain")]
@@ -20,6 +25,10 @@ public interface IPushDevicesGrain : IGrainWithStringKey
 
     [Alias("Remove")]
     Task Remove(PushDevice device);
+
+    /// <summary>Does nothing if the first is no longer there.</summary>
+    [Alias("Replace")]
+    Task Replace(PushDevice before, PushDevice after);
 }
 
 /// <inheritdoc cref="IPushDevicesGrain"/>
@@ -34,6 +43,9 @@ internal sealed class PushDevicesGrain([PersistentState("push-devices", GrainLog
         .RemoveAll(old => !sessions.Contains(old.Session, StringComparer.Ordinal)).Add(device));
 
     public Task Remove(PushDevice device) => Save(stored.State.All.Remove(device));
+
+    public Task Replace(PushDevice before, PushDevice after) =>
+        stored.State.All.Contains(before) ? Save(stored.State.All.Replace(before, after)) : Task.CompletedTask;
 
     private async Task Save(ImmutableArray<PushDevice> devices)
     {

@@ -24,6 +24,10 @@ public interface IPushQueueGrain : IGrainWithStringKey
 
     [Alias("TakeDue")]
     Task<ImmutableArray<PushDue>> TakeDue();
+
+    /// <summary>True for the first host that asks on a day, once the hub has keys.</summary>
+    [Alias("TakeDay")]
+    Task<bool> TakeDay(DateOnly day);
 }
 
 /// <inheritdoc cref="IPushQueueGrain"/>
@@ -54,6 +58,14 @@ internal sealed class PushQueueGrain(
         return [.. members.Select(member => new PushDue(member, after + 1, reached))];
     }
 
+    public async Task<bool> TakeDay(DateOnly day)
+    {
+        if (stored.State.Keys is null || day.DayNumber <= stored.State.LastDay)
+            return false;
+        await Save(stored.State with { LastDay = day.DayNumber });
+        return true;
+    }
+
     private async Task Save(PushProgress progress)
     {
         try
@@ -73,4 +85,7 @@ internal sealed class PushQueueGrain(
 internal sealed record PushProgress(PushKeys? Keys, long UpTo)
 {
     public PushProgress() : this(null, 0) { }
+
+    [Id(2)]
+    public int LastDay { get; init; }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Net;
 using System.Text.Json;
@@ -21,6 +22,9 @@ internal sealed record PushText(string Title, string Body, string Address)
         : new(notice.Sentence, notice.Excerpt, notice.Address);
 }
 
+/// <summary>What a push service answered. Without a pause, trying again would not help.</summary>
+internal readonly record struct PushResult(bool IsTaken, TimeSpan? Pause = null);
+
 /// <summary>Sends new notices to members' devices, by their rights, choices and sessions at that moment.</summary>
 internal sealed class PushSender(
     IGrainFactory grains, InboxQueries inbox, PushServices services, MailLinks links, TimeProvider clock, ILogger<PushSender> logger)
@@ -31,6 +35,9 @@ internal sealed class PushSender(
     /// <summary>Later than this, a bill is no longer next and a vote is closed.</summary>
     private static readonly TimeSpan FleetingFor = TimeSpan.FromMinutes(10), OthersFor = TimeSpan.FromHours(4);
 
+    /// <summary>It doubles with each try, unless the service names its own.</summary>
+    private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(2);
+
     private static readonly HttpClient Http =
         new(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false, PooledConnectionLifetime = TimeSpan.FromMinutes(5) })
         {
@@ -38,6 +45,11 @@ internal sealed class PushSender(
         };
 
     private readonly PushServiceClient client = new(Http) { AutoRetryAfter = false };
+    private readonly VapidTokens tokens = new();
+
+    /// <summary>Pushes that a service could not take yet. They end with their life, or with this host.</summary>
+    private readonly ConcurrentQueue<Delivery> retries = new();
+
     private PushKeys? keys;
 
     private IPushQueueGrain Queue => grains.GetGrain<IPushQueueGrain>(IPushQueueGrain.Key);
@@ -49,14 +61,14 @@ internal sealed class PushSender(
     {
         var devices = await grains.GetGrain<IPushDevicesGrain>(member.Value).All();
         var sessions = devices.IsEmpty ? [] : await grains.GetGrain<IAccessGrain>(member.Value).Sessions();
-        return devices.RemoveAll(device => sessions.All(session => session.Handle != device.Session));
+        return devices.RemoveAll(device => device.IsGone || sessions.All(session => session.Handle != device.Session));
     }
 
-    /// <summary>Whether the push service took it. A device that the service reports gone is removed.</summary>
-    public async Task<bool> Send(MemberId member, PushDevice device, PushText text, TimeSpan life, CancellationToken cancel)
+    /// <summary>A device that the service reports gone gets no more.</summary>
+    public async Task<PushResult> Send(MemberId member, PushDevice device, PushText text, TimeSpan life, CancellationToken cancel)
     {
         if (!services.Allow(device.Endpoint))
-            return false;
+            return default;
         var subscription = new PushSubscription { Endpoint = device.Endpoint };
         subscription.SetKey(PushEncryptionKeyName.P256DH, device.PublicKey);
         subscription.SetKey(PushEncryptionKeyName.Auth, device.Secret);
@@ -66,43 +78,78 @@ internal sealed class PushSender(
             Urgency = PushMessageUrgency.High,
         };
         var own = await Keys();
-        using var signature = new VapidAuthentication(own.Public, own.Private);
+        using var signature = new VapidAuthentication(own.Public, own.Private) { TokenCache = tokens };
         if (links.Origin is { } origin && origin.StartsWith("https:", StringComparison.Ordinal))
             signature.Subject = origin;
         try
         {
             await client.RequestPushMessageDeliveryAsync(subscription, message, signature, cancel);
-            return true;
+            return new(IsTaken: true);
         }
         catch (PushServiceClientException gone) when (gone.StatusCode is HttpStatusCode.NotFound or HttpStatusCode.Gone)
         {
-            await grains.GetGrain<IPushDevicesGrain>(member.Value).Remove(device);
+            await grains.GetGrain<IPushDevicesGrain>(member.Value).Replace(device, device with { IsGone = true });
+            return default;
         }
         catch (Exception failure) when (!cancel.IsCancellationRequested) // One device's trouble must not stop the others.
         {
             logger.LogWarning(failure, "A push to a device of {Member} failed.", member);
+            return new(IsTaken: false, PauseAfter(failure));
         }
-
-        return false;
     }
 
-    protected override async Task RunOnce(CancellationToken cancel) => await Parallel.ForEachAsync(
-        await Queue.TakeDue(), new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
-        async (due, stop) => await Attempt(nameof(PushSender), _ => SendDue(due, stop), stop));
-
-    private async Task SendDue(PushDue due, CancellationToken cancel)
+    protected override async Task RunOnce(CancellationToken cancel)
     {
-        var devices = await DevicesOf(due.Member);
-        if (devices.IsEmpty || await Presence.StandingOf(grains, due.Member) is not { } standing)
+        var deliveries = (await Queue.TakeDue()).Select(due => new Delivery(due, Only: null, Tries: 0, At: default)).ToList();
+        for (var left = retries.Count; left > 0 && retries.TryDequeue(out var retry); left--)
+        {
+            if (retry.At <= Clock.GetUtcNow())
+                deliveries.Add(retry);
+            else
+                retries.Enqueue(retry);
+        }
+
+        await Parallel.ForEachAsync(deliveries, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel },
+            async (delivery, stop) => await Attempt(nameof(PushSender), _ => Deliver(delivery, stop), stop));
+    }
+
+    /// <summary>A request that timed out may have arrived, so it is not repeated.</summary>
+    private TimeSpan? PauseAfter(Exception failure) => failure switch
+    {
+        PushServiceClientException { StatusCode: HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError } busy =>
+            busy.Headers?.RetryAfter?.Delta ?? (busy.Headers?.RetryAfter?.Date - Clock.GetUtcNow()) ?? TimeSpan.Zero,
+        HttpRequestException => TimeSpan.Zero,
+        _ => null,
+    };
+
+    /// <summary>A retry reads the notice again, so a vote that has closed meanwhile is not announced.</summary>
+    private async Task Deliver(Delivery delivery, CancellationToken cancel)
+    {
+        var (member, first, last) = delivery.Due;
+        var devices = (await DevicesOf(member)).RemoveAll(device => delivery.Only is { } only && device != only.Device);
+        if (devices.IsEmpty || await Presence.StandingOf(grains, member) is not { } standing)
             return;
-        var choices = await grains.GetGrain<IInboxGrain>(due.Member.Value).Choices();
-        var notices = await inbox.Within(due.Member, due.First, due.Last, cancel) ?? new([]);
-        foreach (var row in InboxList.For(new(due.Member, standing), notices).Rows)
+        var choices = await grains.GetGrain<IInboxGrain>(member.Value).Choices();
+        var notices = InboxList.For(new(member, standing), await inbox.Within(member, first, last, cancel) ?? new([]));
+        foreach (var row in notices.Rows.Where(row => delivery.Only is not { } only || row.Item == only.Item))
         {
             var now = Clock.GetUtcNow();
             var life = row.At + (row.Type.IsFleeting ? FleetingFor : OthersFor) - now;
             if (life > TimeSpan.Zero && choices.Pushes(row, now))
-                await Task.WhenAll(devices.Select(device => Send(due.Member, device, PushText.Of(row.Notice), life, cancel)));
+                await Task.WhenAll(devices.Select(device => SendOrRetry(device, row, life)));
+        }
+
+        async Task SendOrRetry(PushDevice device, InboxRow row, TimeSpan life)
+        {
+            if ((await Send(member, device, PushText.Of(row.Notice), life, cancel)).Pause is not { } asked)
+                return;
+            var pause = TimeSpan.FromTicks(Math.Max(asked.Ticks, FirstPause.Ticks << delivery.Tries));
+            var again = new PushDue(member, row.Position, row.Position);
+            if (pause < life)
+                retries.Enqueue(new(again, (device, row.Item), delivery.Tries + 1, Clock.GetUtcNow() + pause));
         }
     }
+
+    /// <summary>A member's new notices, or a retry of one of them on one device.</summary>
+    private sealed record Delivery(PushDue Due, (PushDevice Device, int Item)? Only, int Tries, DateTimeOffset At);
 }

@@ -12,7 +12,7 @@ internal sealed class PushServices(Uri? own = null)
 
     /// <summary>Those of Chrome, Firefox, Safari and Edge. One that begins with a dot stands for the names below it.</summary>
     private static readonly string[] Hosts =
-        ["fcm.googleapis.com", "updates.push.services.mozilla.com", ".push.apple.com", ".notify.windows.com"];
+        ["fcm.googleapis.com", "jmt17.google.com", "updates.push.services.mozilla.com", ".push.apple.com", ".notify.windows.com"];
 
     public bool Allow(string endpoint)
     {

@@ -6,7 +6,7 @@ async function subscribe() {
   if (await Notification.requestPermission() !== 'granted') {
     return 'This browser blocks notifications from the hub. Allow them in its settings for this site, then press again.';
   }
-  await navigator.serviceWorker.register('/push-worker.js');
+  await navigator.serviceWorker.register(`/push-worker.js?key=${form.dataset.key}`);
   const { pushManager } = await navigator.serviceWorker.ready;
   // One that is there may be another member's, who used this browser before.
   await (await pushManager.getSubscription())?.unsubscribe();

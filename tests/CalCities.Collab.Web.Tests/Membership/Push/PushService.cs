@@ -8,7 +8,10 @@ using Microsoft.Extensions.Logging;
 
 namespace CalCities.Collab.Push;
 
-/// <summary>A push service on loopback, with the browser of RFC 8291's example behind it. An endpoint named "gone" answers 410.</summary>
+/// <summary>
+/// A push service on loopback, with the browser of RFC 8291's example behind it.
+/// An endpoint named "gone" answers 410, and one named "busy" first answers 429.
+/// </summary>
 internal sealed class PushService(WebApplication app, Channel<(string Device, string Text, string Authorization)> got) : IAsyncDisposable
 {
     public const string PublicKey = "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4";
@@ -23,10 +26,13 @@ internal sealed class PushService(WebApplication app, Channel<(string Device, st
         var builder = WebApplication.CreateSlimBuilder(["--urls=http://127.0.0.1:0"]);
         builder.Logging.ClearProviders();
         var (app, got) = (builder.Build(), Channel.CreateUnbounded<(string, string, string)>());
+        var asked = 0;
         app.MapPost("/{device}", async (HttpRequest request, string device) =>
         {
             if (device == "gone")
                 return Results.StatusCode(StatusCodes.Status410Gone);
+            if (device == "busy" && Interlocked.Increment(ref asked) == 1)
+                return Results.StatusCode(StatusCodes.Status429TooManyRequests);
             using var body = new MemoryStream();
             await request.Body.CopyToAsync(body, request.HttpContext.RequestAborted);
             got.Writer.TryWrite((device, Decrypt(body.ToArray()), request.Headers.Authorization.ToString()));

@@ -1,4 +1,6 @@
 using System.Buffers.Text;
+using System.Net;
+using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
@@ -9,6 +11,7 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Security;
+using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -27,6 +30,7 @@ public sealed class PushTests
     [Theory]
     [InlineData("https://fcm.googleapis.com/fcm/send/x", true), InlineData("https://web.push.apple.com/x", true)]
     [InlineData("https://updates.push.services.mozilla.com/wpush/v2/x", true), InlineData("https://wns2.notify.windows.com/w/?x", true)]
+    [InlineData("https://jmt17.google.com/fcm/send/x", true), InlineData("https://www.google.com/x", false)]
     [InlineData("http://fcm.googleapis.com/x", false), InlineData("https://fcm.googleapis.com:8443/x", false)]
     [InlineData("https://fcm.googleapis.com.example.org/x", false), InlineData("https://fcm.googleapis.com@example.org/x", false)]
     [InlineData("https://notpush.apple.com/x", false), InlineData("https://127.0.0.1/x", false), InlineData("", false)]
@@ -68,9 +72,39 @@ public sealed class PushTests
         Assert.Equal(new("A vote is open in “June meeting”. Vote now.", "", $"/meetings/{body.Meeting}#ballot"), Read(vote.Text));
         Assert.Equal(("You were mentioned", "Open the hub to read it."), (Read(mention.Text).Title, Read(mention.Text).Body));
         Assert.True(IsSignedBy(vote.Authorization, (await sender.Keys()).Public));
+        Assert.Equal(vote.Authorization, mention.Authorization);
         Assert.Equal([$"{service.Address}phone"], (await sender.DevicesOf(body.Ana)).Select(device => device.Endpoint));
         await host.Grains.GetGrain<IAccessGrain>(body.Ana.Value).EndOthers(null);
         Assert.Empty(await sender.DevicesOf(body.Ana));
+    }
+
+    [Fact]
+    public async Task A_renewed_subscription_gets_a_push_that_its_service_first_refused_and_a_warning_before_a_quiet_month_ends()
+    {
+        var clock = new LaterClock();
+        await using var service = await PushService.Start();
+        await using var host = await WholeHost.StartWith(services => services.AddSingleton(new PushServices(service.Address)));
+        var body = await SittingBody.On(host);
+        using HttpClient phone = await host.Browser(body.Ana), other = await host.Browser(body.Ana);
+        await TurnOn(phone, $"{service.Address}gone");
+        await phone.Press(await phone.Read("/me/devices"), "Send a test to " + (await phone.Read("/me/devices")).Says("li b").Single());
+
+        Assert.Equal((HttpStatusCode.NoContent, HttpStatusCode.NotFound), (await Renew(phone), await Renew(other)));
+        await body.OpenVote();
+        var vote = await service.Next();
+        Assert.Equal(("busy", $"/meetings/{body.Meeting}#ballot"), (vote.Device, Read(vote.Text).Address));
+
+        using var quiet = ActivatorUtilities.CreateInstance<QuietDevices>(host.Services, clock);
+        foreach (var days in new[] { 20, 25 })
+        {
+            clock.Later = TimeSpan.FromDays(days);
+            await quiet.Warn(body.Ana, default);
+        }
+
+        Assert.Equal("Open the hub to keep notifications on", Read((await service.Next()).Text).Title);
+
+        async Task<HttpStatusCode> Renew(HttpClient browser) => (await browser.PostAsJsonAsync("/me/devices/renew",
+            new { endpoint = $"{service.Address}busy", key = PushService.PublicKey, secret = PushService.Secret })).StatusCode;
     }
 
     private static PushText Read(string json) => JsonSerializer.Deserialize<PushText>(json, JsonSerializerOptions.Web)!;
