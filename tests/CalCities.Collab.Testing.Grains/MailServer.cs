@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
 using System.Text;
+using MimeKit;
 
 namespace CalCities.Collab.Testing;
 
@@ -12,6 +13,7 @@ public sealed class MailServer : IAsyncDisposable
     private readonly TcpListener listener = new(IPAddress.Loopback, 0);
     private readonly CancellationTokenSource end = new();
     private readonly Channel<ReceivedMail> received = Channel.CreateUnbounded<ReceivedMail>();
+    private readonly List<ReceivedMail> passedOver = [];
     private readonly Task serving;
 
     public MailServer()
@@ -51,6 +53,24 @@ public sealed class MailServer : IAsyncDisposable
         soon.CancelAfter(Effort.Patience);
         return await received.Reader.ReadAsync(soon.Token);
     }
+
+    /// <summary>The next mail to this address whose subject holds these words. Others are kept for later calls.</summary>
+    public async Task<ReceivedMail> NextTo(string address, string subject = "")
+    {
+        while (true)
+        {
+            if (passedOver.Find(mail => mail.To == address && mail.Subject.Contains(subject, StringComparison.Ordinal)) is { } found)
+            {
+                passedOver.Remove(found);
+                return found;
+            }
+
+            passedOver.Add(await Next());
+        }
+    }
+
+    /// <summary>The subjects of the mails to this address that <see cref="NextTo"/> has passed over.</summary>
+    public IEnumerable<string> PassedOver(string address) => passedOver.Where(mail => mail.To == address).Select(mail => mail.Subject);
 
     /// <summary>Whether none has come in that nobody has read.</summary>
     public bool IsEmpty => received.Reader.Count == 0;
@@ -146,35 +166,16 @@ public sealed class MailServer : IAsyncDisposable
 /// <summary>A mail that came in: to whom, its heading, its text.</summary>
 public sealed record ReceivedMail(string To, string Subject, string Text)
 {
-    /// <summary>Reads a mail as it was sent; of encodings, quoted-printable and those that leave the text as it is.</summary>
+    public MimeMessage Message { get; private init; } = null!;
+
     public static ReceivedMail Of(string to, string raw)
     {
-        var (head, body) = raw.IndexOf("\n\n", StringComparison.Ordinal) is var at and >= 0 ? (raw[..at], raw[(at + 2)..]) : (raw, "");
-        var subject = head.Split('\n').Single(line => line.StartsWith("Subject:", StringComparison.Ordinal))["Subject:".Length..].Trim();
-        return new(to, subject, head.Contains("quoted-printable", StringComparison.OrdinalIgnoreCase) ? Decoded(body) : body);
+        using var sent = new MemoryStream(Encoding.ASCII.GetBytes(raw));
+        var message = MimeMessage.Load(sent);
+        return new(to, message.Subject!, message.TextBody!.ReplaceLineEndings("\n")) { Message = message };
     }
 
     /// <summary>The first address in the text that holds this.</summary>
     public Uri Link(string holding) =>
         new(Text.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries).First(word => word.StartsWith("http", StringComparison.Ordinal) && word.Contains(holding, StringComparison.Ordinal)));
-
-    private static string Decoded(string quoted)
-    {
-        var bytes = new List<byte>();
-        var text = quoted.Replace("=\n", "", StringComparison.Ordinal);
-        for (var i = 0; i < text.Length; i++)
-        {
-            if (text[i] == '=' && i + 2 < text.Length)
-            {
-                bytes.Add(Convert.ToByte(text[(i + 1)..(i + 3)], 16));
-                i += 2;
-            }
-            else
-            {
-                bytes.AddRange(Encoding.UTF8.GetBytes(text[i].ToString()));
-            }
-        }
-
-        return Encoding.UTF8.GetString([.. bytes]);
-    }
 }

@@ -4,6 +4,9 @@ using CalCities.Collab.Api.V1;
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Help;
 using CalCities.Collab.Hosting;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Mail;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Records;
 using CalCities.Collab.Search;
 using CalCities.Collab.SignIn;
@@ -20,6 +23,8 @@ internal static class AppArea
         builder.AddApi();       // for programs: /api/v1 and their tokens
         builder.AddAdmin();     // backups, and denials noted in the audit
         builder.Services.AddSingleton<RecordExport>().AddSingleton<FeedKeys>();
+        builder.Services.AddSingleton<RsvpLinks>().AddSingleton<INoticeEmails, MeetingEmails>();
+        builder.Services.AddSingleton<IMailHandler, CalendarReplies>();
         builder.AddPages();
         builder.AddHealth();
         builder.AddTelemetry();

@@ -1,3 +1,5 @@
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Mail;
 using CalCities.Collab.Threads;
 
 namespace CalCities.Collab;
@@ -8,6 +10,9 @@ internal static class DebateArea
     public static void AddDebate(this WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<PassageReader>().AddSingleton<DiscussedPassages>();
+        builder.Services.AddSingleton<INoticeEmails, ThreadEmails>().AddSingleton<EmailedDiscussions>();
+        builder.Services.AddSingleton<IMailHandler, EmailedReplies>();
+        builder.Services.AddSingleton<IMailHandler>(all => all.GetRequiredService<EmailedDiscussions>());
     }
 
     public static void MapDebate(this WebApplication app)

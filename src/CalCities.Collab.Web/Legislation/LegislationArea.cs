@@ -16,6 +16,8 @@ internal static class LegislationArea
         builder.Services.AddSingleton<PrintDesk>().AddSingleton<AnalysisReader>().AddSingleton<HearingBackgrounds>();
         builder.Services.AddSingleton<VotingRecords>().AddSingleton<OpenStatesDownload>();
         builder.Services.AddHostedService<SavedSearchChecker>();
+        foreach (var type in BillEmails.SubjectTypes)
+            builder.Services.AddSingleton<Inbox.INoticeEmails>(all => ActivatorUtilities.CreateInstance<BillEmails>(all, type));
     }
 
     public static void MapLegislation(this WebApplication app)

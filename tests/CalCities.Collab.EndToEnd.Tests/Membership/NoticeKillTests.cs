@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using CalCities.Collab.Accounts;
@@ -56,16 +55,18 @@ public abstract class NoticeKillTests(string database)
         {
             await host.Start();
             Assert.True(await Say(chair, limit.Token));
-            await Until(() => Task.FromResult(mails.GetFiles("*.eml").Length >= share * Each.Length));
+            await Until(() => Task.FromResult(Mailed().Count() >= share * Each.Length));
             await host.Kill();
-            Tell($"{database}: killed when {mails.GetFiles("*.eml").Length} of {Each.Length} mails were sent.");
+            Tell($"{database}: killed when {Mailed().Count()} of {Each.Length} posts were mailed.");
         }
 
         await host.Start();
-        await Until(() => Task.FromResult(mails.GetFiles("*.eml").Length >= Each.Length));
+        await Until(() => Task.FromResult(Mailed().Count() >= Each.Length));
 
         Assert.Equal(Each, await Told());
-        Assert.Equal(Each, mails.GetFiles().Select(Read).Order(StringComparer.Ordinal));
+        Assert.Equal(Each, Mailed().Order(StringComparer.Ordinal));
+
+        IEnumerable<string> Mailed() => mails.GetFiles("*.eml").SelectMany(Read);
 
         Task<string[]> Told() => hub.Rows(
             """
@@ -75,18 +76,19 @@ public abstract class NoticeKillTests(string database)
 
         async Task Until(Func<Task<bool>> isSo)
         {
-            using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(25));
+            using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
             while (!await isSo())
                 await poll.WaitForNextTickAsync(limit.Token);
         }
     }
 
-    /// <summary>Who is mailed which post; the file is named by the mail's id, so that a mail that is sent again is the same file.</summary>
-    private static string Read(FileInfo file)
+    /// <summary>Who is mailed which posts; the file is named by the mail's id, so a mail that is sent again is the same file.</summary>
+    private static string[] Read(FileInfo file)
     {
         using var mail = MimeMessage.Load(file.FullName);
         Assert.Equal(file.Name, $"{mail.MessageId!.Replace("@league.example", "", StringComparison.Ordinal)}.eml");
-        return $"{mail.To.Mailboxes.Single().LocalPart} {Regex.Match(mail.TextBody!, "#post-(word-[0-9]+)").Groups[1].Value}";
+        var posts = Regex.Matches(mail.TextBody!, "This is (word-[0-9]+)").Select(found => found.Groups[1].Value);
+        return [.. posts.Select(post => $"{mail.To.Mailboxes.Single().LocalPart} {post}")];
     }
 
     /// <summary>Makes the committee in this process, on the database that the host will open: its members follow the thread and want their mails at once. Gives the chair's session.</summary>
@@ -136,20 +138,6 @@ public abstract class NoticeKillTests(string database)
     private static IEnumerable<string> Names(string what, int count) => Enumerable.Range(1, count).Select(n => string.Create(CultureInfo.InvariantCulture, $"{what}-{n:00}"));
 
     private static void Tell(FormattableString text) => TestContext.Current.TestOutputHelper?.WriteLine(FormattableString.Invariant(text));
-
-    /// <summary>With it a hub looks after mails, and writes none.</summary>
-    private sealed class NoOutbox : INoticeOutbox
-    {
-        public bool IsConfigured => true;
-
-        public Task<bool> CanReach(MemberId member) => Task.FromResult(false);
-
-        public Task<ImmutableArray<InboxRow>> Unread(MemberId member, InboxList list) => throw new UnreachableException();
-
-        public Task QueueNotice(MemberId member, string id, InboxRow row) => throw new UnreachableException();
-
-        public Task QueueDigest(MemberId member, string id, ImmutableArray<InboxRow> rows) => throw new UnreachableException();
-    }
 }
 
 public sealed class NoticeKillOnSqliteTests() : NoticeKillTests("SQLite");

@@ -58,6 +58,10 @@ public abstract record ThreadCommand : ICommand
         /// <summary>The passage of the thread's bill that it quotes.</summary>
         [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Passage? Passage { get; init; }
+
+        /// <summary>Set by the hub when it reads the post from its mailbox. No program can send it.</summary>
+        [Id(8), JsonIgnore]
+        public bool IsByEmail { get; init; }
     }
 
     /// <summary>Puts another text in the place of one's own; the earlier ones stay readable. Mentions are those of the new text.</summary>

@@ -202,6 +202,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         {
             Attachments = AttachmentRules.AsRecorded(c.Attachments),
             Passage = c.Passage,
+            IsByEmail = c.IsByEmail,
         };
     }
 

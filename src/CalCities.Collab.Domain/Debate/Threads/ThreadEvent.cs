@@ -32,6 +32,9 @@ public abstract record ThreadEvent
         [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Passage? Passage { get; init; }
 
+        [Id(9), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsByEmail { get; init; }
+
         /// <summary>The text as it reads on one line, without its marks.</summary>
         public string Words => PostWords.Marked(Body);
     }

@@ -19,24 +19,38 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
     public static readonly NoticeType Announced =
         new("announced", InboxKind.Mentions, MayRead) { StandsAlone = true, WaitsForEdits = true };
 
-    public static readonly NoticeType Replied = new("replied", InboxKind.Replies, MayRead) { StandsAlone = true, CoversWholeLog = true };
+    /// <summary>A group's seats hear of a discussion with its first post, so that the email has something to read.</summary>
+    public static readonly NoticeType Started =
+        new("discussion-started", InboxKind.Threads, MayRead) { StandsAlone = true, WaitsForEdits = true, IsHighlight = true };
 
-    public static readonly NoticeType Posted = new("posted", InboxKind.Threads, MayRead) { Counted = NewPosts, CoversWholeLog = true };
+    public static readonly NoticeType Replied =
+        new("replied", InboxKind.Replies, MayRead) { StandsAlone = true, WaitsForEdits = true, CoversWholeLog = true };
 
-    public static readonly NoticeType PostedInOwnThread = new("posted-in-own-thread", InboxKind.Threads, MayRead) { Counted = NewPosts };
+    public static readonly NoticeType Posted =
+        new("posted", InboxKind.Threads, MayRead) { Counted = NewPosts, WaitsForEdits = true, CoversWholeLog = true };
+
+    public static readonly NoticeType PostedInOwnThread = Posted with { Name = "posted-in-own-thread", CoversWholeLog = false };
+
+    /// <summary>For those who wrote in the thread, or subscribe to every post of its group.</summary>
+    public static readonly NoticeType PostedForSubscribers = PostedInOwnThread with { Name = "posted-for-subscribers" };
 
     public static readonly NoticeType Answered = new("question-answered", InboxKind.Replies, MayRead) { StandsAlone = true };
 
     public static readonly NoticeType Concluded = new("thread-concluded", InboxKind.Threads, MayRead) { StandsAlone = true };
 
-    public static int Version => 3;
+    private const string OpenedKey = "opened", PostsKey = "post";
+
+    public static int Version => 4;
+
+    /// <summary>The post that a notice of a thread tells of, if it tells of one.</summary>
+    public static PostId? PostOf(Notice notice) => notice.Key.Split('/') is [PostsKey, var post, ..] ? new PostId(post) : null;
 
     public static IEnumerable<NoticeAction> When(Recorded<ThreadEvent> recorded, ThreadView view) => recorded.Event switch
     {
         ThreadEvent.Opened => Open(view, view.Head!),
         ThreadEvent.Posted e => Post(view, view.Find(e.Post)!),
         ThreadEvent.Edited e => Edit(view, view.Find(e.Post)!),
-        ThreadEvent.Announced e => [Announce(view, view.Find(e.Post)!)],
+        ThreadEvent.Announced e => Announce(view, view.Find(e.Post)!),
         ThreadEvent.Withdrawn e => [new Retract(SubjectOf(view), KeyOf(e.Post))],
         ThreadEvent.Hidden e => [new Retract(SubjectOf(view), KeyOf(e.Post))],
         ThreadEvent.Unhidden e => [new Restore(SubjectOf(view), KeyOf(e.Post))],
@@ -52,7 +66,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
         if (head.Bill is { } bill)
             followers = followers.Plus(Audiences.FollowersOf(bill.Stream));
         var sentence = $"{head.By.DisplayName} started the discussion “{head.Title}”.";
-        yield return new Tell(followers, About(view, Opened, sentence) with { Excerpt = head.GroupName });
+        yield return new Tell(followers, About(view, Opened, sentence) with { Excerpt = head.GroupName, Key = OpenedKey });
         yield return new Join(Audiences.OpenerOf(SubjectOf(view)), Audience.Of(head.OpenedBy));
     }
 
@@ -64,18 +78,31 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
         yield return Mention(view, post, MentionedIn(post.Text!));
         yield return new Tell(Audience.Of(answered.Select(earlier => earlier.Author)),
             About(view, post, Replied, $"{by} replied to you in “{title}”."));
+        var (seats, writers) = (Audiences.UnmutedSeatsOf(view.Head.Group), new Audience.Named($"wrote/{SubjectOf(view)}"));
+        // A first post that was taken down took its notice along.
+        if (view.Posts.Find(one => one.State == PostState.Standing)?.Id == post.Id)
+        {
+            var started = About(view, post, Started, $"{by} started the discussion “{title}”.");
+            yield return new Retract(SubjectOf(view), OpenedKey, seats) { OnlyWith = Started };
+            yield return new Tell(seats, started with { Key = StartKeyOf(post.Id) });
+        }
+
         yield return new Tell(Audiences.FollowersOf(view.Id.Stream),
             About(view, post, Posted, $"{by} posted in “{title}”."));
         yield return new Tell(Audiences.OpenerOf(SubjectOf(view)),
             About(view, post, PostedInOwnThread, $"{by} posted in your discussion “{title}”."));
+        var subscribers = writers.Plus(Audiences.SubscribersOf(view.Head.Group).Among(seats)).Except(Audiences.WhoStopped(SubjectOf(view)));
+        yield return new Tell(subscribers, About(view, post, PostedForSubscribers, $"{by} posted in “{title}”."));
+        yield return new Join(writers, Audience.Of(post.Author));
         if (view.Head.Bill is { } bill)
             yield return new Join(Audiences.ParticipantsIn(bill), Audience.Of(post.Author));
     }
 
-    private static Tell Announce(ThreadView view, PostView post)
+    private static IEnumerable<NoticeAction> Announce(ThreadView view, PostView post)
     {
         var sentence = $"{post.By.DisplayName} wrote to all of {view.Head!.GroupName}: “{view.Head.Title}”.";
-        return new(Audiences.SeatsOf(view.Head.Group), About(view, post, Announced, sentence) with { Key = $"{KeyOf(post.Id)}/announced" });
+        var notice = About(view, post, Announced, sentence) with { Key = $"{KeyOf(post.Id)}/announced" };
+        return [new Retract(SubjectOf(view), StartKeyOf(post.Id)), new Tell(Audiences.SeatsOf(view.Head.Group), notice)];
     }
 
     private static IEnumerable<NoticeAction> Edit(ThreadView view, PostView post)
@@ -143,7 +170,9 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
 
     internal static SubjectId SubjectOf(ThreadView view) => SubjectId.Of(view.Id.Stream);
 
-    private static string KeyOf(PostId post) => $"post/{post}";
+    private static string KeyOf(PostId post) => $"{PostsKey}/{post}";
+
+    private static string StartKeyOf(PostId post) => $"{KeyOf(post)}/started";
 
     private static string MentionKeyOf(PostId post) => $"{KeyOf(post)}/mention";
 }

@@ -192,7 +192,7 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
     {
         var post = new PostView(e.Post, view.Posts.Count + 1, recorded.Version, Author(recorded), e.By, recorded.Time, e.Stance, e.InReplyTo, e.Quote,
             PostState.Standing, null, [new Revision(recorded.Time, e.Body, e.Mentions)], [])
-        { Attachments = e.Attachments ?? [], Passage = e.Passage };
+        { Attachments = e.Attachments ?? [], Passage = e.Passage, IsByEmail = e.IsByEmail };
         var same = ReferenceEquals(view.Posts, view.PostsForAll);
         var posts = view.Posts.Add(post);
         return view with
@@ -278,6 +278,8 @@ public sealed record PostView(
 
     /// <summary>It was sent to everyone who has a seat in the group.</summary>
     public bool IsAnnounced { get; init; }
+
+    public bool IsByEmail { get; init; }
 
     /// <summary>The questions that it is marked as answering.</summary>
     public ImmutableArray<PostId> AnswerOf { get; init; } = [];

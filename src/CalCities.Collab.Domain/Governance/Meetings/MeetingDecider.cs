@@ -8,7 +8,7 @@ namespace CalCities.Collab.Meetings;
 public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEvent>
 {
     public static Meeting Initial => new Meeting.Unscheduled();
-    public static int FoldVersion => 20;
+    public static int FoldVersion => 21;
 
     public static Fact? Tell(Meeting state) => state is Meeting.Unscheduled ? null : MeetingFact.Of(state);
 
@@ -29,6 +29,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         (Actor.Policy, MeetingCommand.RemovePlacedItem c) => DocketItemRules.RemovePlacedItem(state, c.Source),
         (Actor.Policy, MeetingCommand.RestateResolution c) => ResolutionMotionRules.Restate(state, c.Vote),
         (Actor.Policy, MeetingCommand.ReviseRoll) => RollRules.ReviseRoll(state, given),
+        (Actor.Policy, MeetingCommand.SendReminder c) => InvitationRules.Remind(state, c, given.Time),
         _ => MeetingRefusals.OnlyPeople,
     };
 
@@ -47,6 +48,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.UndoExcuse c => AbsenceRules.UndoExcuse(turn, c),
         MeetingCommand.SendRegrets => AbsenceRules.SendRegrets(turn),
         MeetingCommand.TakeBackRegrets => AbsenceRules.TakeBackRegrets(turn),
+        MeetingCommand.AnswerInvitation c => InvitationRules.Answer(turn, c),
         MeetingCommand.CorrectLine c => MinutesRules.CorrectLine(turn, c),
         MeetingCommand.FinishCorrections => MinutesRules.FinishCorrections(turn),
         MeetingCommand.AddParagraph c => ParagraphRules.AddParagraph(turn, c),
@@ -55,6 +57,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
 
         _ when turn.Meeting.HasEnded => MeetingRefusals.HasEnded,
         MeetingCommand.Rearrange c => ScheduleRules.Rearrange(turn, c),
+        MeetingCommand.SendReminder c => InvitationRules.RequestAnswers(turn, c),
         MeetingCommand.Cancel c => ScheduleRules.Cancel(turn, c),
         MeetingCommand.AddItem c => AgendaRules.AddItem(turn, c),
         MeetingCommand.AddItems c => RecurringItemRules.AddItems(turn, c),
@@ -146,6 +149,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         FileAttached or FileChanged or FileReplaced or FileMoved or FileWithdrawn or FileRemoved => Parts.Agenda,
         ItemPulled => Parts.Agenda | Parts.Business,
         Excused or ExcuseUndone or RegretsSent or RegretsTakenBack => Parts.Absences,
+        InvitationAccepted or AcceptanceTakenBack or AnswersRequested => Parts.Absences,
         Returned or ChairTaken or ProTemNamed => Parts.Roll,
         CalledToOrder => Parts.Roll | Parts.Business,
         SteppedOut or Left => Parts.Roll | Parts.Speakers,
@@ -165,7 +169,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         BusinessReopened => Parts.Business,
         LineCorrected or MinutesApproved or CorrectionsFinished or ApprovalUndone => Parts.Minutes,
         ParagraphAdded or ParagraphEdited or ParagraphRemoved => Parts.Minutes,
-        Reported or ResolutionDecided or ItemReturned or ItemDeferred => Parts.None,
+        Reported or ResolutionDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
         Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,   // news for other streams
         _ => throw new UnreachableException($"No part for {happened.GetType().Name}."),
     };

@@ -11,11 +11,26 @@ namespace CalCities.Collab.Meetings;
 /// <summary>Tells a body of its meetings and their results, and notes who voted on a bill.</summary>
 public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
 {
-    public static readonly NoticeType AgendaPosted = new("agenda-posted", InboxKind.Meetings, MayRead) { CoversWholeLog = true };
+    public static readonly NoticeType AgendaPosted = new("agenda-posted", InboxKind.Meetings, MayRead)
+    {
+        IsForCalendar = true,
+        CoversWholeLog = true,
+    };
     public static readonly NoticeType AgendaRevised = AgendaPosted with { Name = "agenda-revised" };
     public static readonly NoticeType Changed = AgendaPosted with { Name = "meeting-changed" };
     public static readonly NoticeType Canceled = AgendaPosted with { Name = "meeting-canceled" };
     public static readonly NoticeType Result = new("vote-result", InboxKind.Results, MayRead) { CoversWholeLog = true };
+    public static readonly NoticeType Decided = new("meeting-decisions", InboxKind.Results, MayRead)
+    {
+        StandsAlone = true,
+        IsEmailOnly = true,
+        IsHighlight = true,
+    };
+    public static readonly NoticeType MinutesFinal = new("minutes-final", InboxKind.Results, MayRead)
+    {
+        StandsAlone = true,
+        IsHighlight = true,
+    };
     public static readonly NoticeType Reconsidered = new("vote-reconsidered", InboxKind.Results, MayRead);
     public static readonly NoticeType BallotCorrected = new("ballot-corrected", InboxKind.Results, MayRead) { StandsAlone = true };
     public static readonly NoticeType VoteOpen = new("vote-open", InboxKind.Meetings, MayRead)
@@ -28,7 +43,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     /// <summary>Keys by which <see cref="OutdatedMeetingNotices"/> stops emails.</summary>
     internal const string AgendaKey = "agenda", ChangeKey = "change";
 
-    private const string OpenVote = "open-vote";
+    private const string OpenVote = "open-vote", VotesKey = "vote", MinutesKey = "minutes";
 
     public static int Version => 2;
 
@@ -45,8 +60,33 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
         MeetingEvent.VoteVoided e => [new Retract(SubjectOf(view), KeyOf(e.Vote)), .. StandsAgain(view, e), StopCalling(view)],
         MeetingEvent.BallotCorrected e => Corrected(view, e),
         MeetingEvent.Resolved e => e.On.Select(on => new Join(Audiences.ParticipantsIn(on.Bill), VotersOn(view, e.Vote, on.Item))),
+        MeetingEvent.Adjourned => Summarize(view),
+        MeetingEvent.MinutesApproved { AsCorrected: false } or MeetingEvent.CorrectionsFinished => [Minutes(view)],
+        MeetingEvent.ApprovalUndone => [new Retract(SubjectOf(view), MinutesKey)],
         _ => [],
     };
+
+    /// <summary>Each result that the body was told of and that still stands, as a sentence with its count.</summary>
+    public static IEnumerable<string> DecisionsOf(MeetingView view) =>
+        from done in view.Session?.Results ?? []
+        where done is { Stands: true, Why: not null }
+        where Parliamentarian.Disposes(view.Session!, done.Motion.Kind) || done is { IsAdopted: true, Motion.To: not null }
+        select $"{Announcement.Of(view.Plan!, view.Session!, done)}. {DecisionWords.CountOf(done.Why!)}";
+
+    /// <summary>One email with all decisions takes the place of those that still wait for the digest.</summary>
+    private static NoticeAction[] Summarize(MeetingView view)
+    {
+        if (!DecisionsOf(view).Any())
+            return [];
+        var tell = TellBody(view, Decided, $"What was decided in “{view.Plan!.Title}”.", Schedule(view), "decisions");
+        return [new Expire(SubjectOf(view), VotesKey) { OnlyWith = Decided }, tell with { IncludesActor = true }];
+    }
+
+    private static Tell Minutes(MeetingView view)
+    {
+        var tell = TellBody(view, MinutesFinal, $"The minutes of “{view.Plan!.Title}” are approved.", Schedule(view), MinutesKey);
+        return tell with { Notice = tell.Notice with { Address = $"/meetings/{view.Meeting}/record" } };
+    }
 
     private static Tell Agenda(MeetingView view, MeetingEvent.AgendaPosted e)
     {
@@ -145,5 +185,5 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
 
     private static SubjectId SubjectOf(MeetingView view) => SubjectId.Of(view.Meeting.Stream);
 
-    private static string KeyOf(int vote) => FormattableString.Invariant($"vote/{vote}");
+    private static string KeyOf(int vote) => FormattableString.Invariant($"{VotesKey}/{vote}");
 }

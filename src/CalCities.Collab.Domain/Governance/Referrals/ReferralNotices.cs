@@ -15,6 +15,10 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
     public static readonly NoticeType Referred = new("bill-referred", InboxKind.Reviews, NoticeType.AnyMember);
     public static readonly NoticeType Asked = new("view-asked", InboxKind.Reviews, NoticeType.AnyMember) { StandsAlone = true };
     public static readonly NoticeType Sent = new("view-sent", InboxKind.Reviews, NoticeType.AnyMember);
+    public static readonly NoticeType SentInYourName = new("view-sent-in-your-name", InboxKind.Outcomes, NoticeType.AnyMember)
+    {
+        IsHighlight = true,
+    };
     public static readonly NoticeType MotionFell = new("view-motion-fell", InboxKind.Reviews, NoticeType.AnyMember);
     public static readonly NoticeType Answered = new("view-answered", InboxKind.Outcomes, NoticeType.AnyMember);
     public static readonly NoticeType Outcome = new("view-outcome", InboxKind.Outcomes, NoticeType.AnyMember);
@@ -75,11 +79,13 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
             .Aggregate((Audience)Audiences.Staff, (all, body) => all.Plus(Audiences.ChairsOf(body)));
         var sentence = $"The {sent.Name} sent its view on {view.Number}.";
         var excerpt = Notice.Shorten($"{ViewWords.Of(sent.Stance)}. {PlainText.Line(sent.Reasons)}".TrimEnd());
+        var toItsOwn = on.Notice(SentInYourName, $"view/{sent.Group}", $"A view on {view.Number} was sent in the name of the {sent.Name}.");
         return
         [
             on.Retract($"asked/{sent.Group}"),
             on.Retract($"view/{sent.Group}"),
             new Tell(told, on.Notice(Sent, $"view/{sent.Group}", sentence) with { Excerpt = excerpt }),
+            new Tell(MembersOf(sent.Group), toItsOwn with { Excerpt = excerpt, Group = sent.Group }),
         ];
     }
 
@@ -124,8 +130,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
     private static Notice Comment(About on, ReferralEvent.Commented e) => on.Notice(Commented, CommentKey(e.Committee, e.Author),
         $"{e.By.DisplayName} sent your committee a comment on {on.Number}.");
 
-    private static Audience MembersOf(GroupId group) =>
-        Audiences.SeatsOf(group).Except(Audiences.WhoMuted(group)).Plus(Audiences.ChairsOf(group));
+    private static Audience MembersOf(GroupId group) => Audiences.UnmutedSeatsOf(group).Plus(Audiences.ChairsOf(group));
 
     private static bool MayReadComments(Standing standing, Notice notice) =>
         notice.Group is { } committee && ReferralRights.ReadComment.Allows(standing.To(committee));

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
 
 namespace CalCities.Collab.Following;
 
@@ -38,4 +39,8 @@ public abstract record FollowingCommand : ICommand
 
     [GenerateSerializer, Immutable, Alias("following.unmute")]
     public sealed record Unmute(GroupId Group) : FollowingCommand;
+
+    /// <summary>Chooses the emails of a group that they sit in. Asking for any also unmutes it.</summary>
+    [GenerateSerializer, Immutable, Alias("following.subscribe")]
+    public sealed record Subscribe(GroupId Group, GroupMail Mail) : FollowingCommand;
 }

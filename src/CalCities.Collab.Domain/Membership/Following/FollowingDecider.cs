@@ -3,13 +3,18 @@ using System.Diagnostics;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
 using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Following;
 
 /// <summary>What a member follows and has muted, by how it is written.</summary>
 [GenerateSerializer, Immutable, Alias("following.state")]
-public sealed record Followed(ImmutableSortedSet<string> Subjects, ImmutableSortedSet<string> Muted);
+public sealed record Followed(ImmutableSortedSet<string> Subjects, ImmutableSortedSet<string> Muted)
+{
+    [Id(2)]
+    public Subscriptions Subscriptions { get; init; } = Subscriptions.None;
+}
 
 /// <summary>The rules of following: one's own choice, of what one may read.</summary>
 public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, FollowingEvent>
@@ -20,7 +25,9 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
     private static readonly ImmutableSortedSet<string> Nothing = ImmutableSortedSet.Create<string>(StringComparer.Ordinal);
 
     public static Followed Initial { get; } = new(Nothing, Nothing);
-    public static int FoldVersion => 1;
+    public static int FoldVersion => 2;
+
+    public static Fact? Tell(Followed state) => state.Subscriptions.ByGroup.IsEmpty ? null : state.Subscriptions;
 
     public static Decision<FollowingEvent> Decide(Followed state, FollowingCommand command, Circumstances given) =>
         command switch
@@ -40,6 +47,7 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
             FollowingCommand.Mute c when state.Muted.Contains(c.Group.Value) => Decision<FollowingEvent>.Accept(),
             FollowingCommand.Mute c => given.Actor is Actor.Person person && person.Standing.RoleIn(c.Group) is not null ? new FollowingEvent.Muted(c.Group) : FollowingRefusals.NoSeatToMute,
             FollowingCommand.Unmute c => state.Muted.Contains(c.Group.Value) ? new FollowingEvent.Unmuted(c.Group) : Decision<FollowingEvent>.Accept(),
+            FollowingCommand.Subscribe c => Subscribe(state, c, given),
 
             _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
@@ -51,10 +59,25 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
             FollowingEvent.Unfollowed e => state with { Subjects = state.Subjects.Remove(e.Subject.Value) },
             FollowingEvent.Muted e => state with { Muted = state.Muted.Add(e.Group.Value) },
             FollowingEvent.Unmuted e => state with { Muted = state.Muted.Remove(e.Group.Value) },
+            FollowingEvent.Subscribed e => state with { Subscriptions = new(state.Subscriptions.ByGroup.SetItem(e.Group.Value, e.Mail)) },
             _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
         };
 
-    /// <summary>Whoever opened a thread hears of its posts without following it, and must be able to stop that too.</summary>
+    private static Decision<FollowingEvent> Subscribe(Followed state, FollowingCommand.Subscribe c, Circumstances given)
+    {
+        if (given.Actor is not Actor.Person person || person.Standing.RoleIn(c.Group) is null)
+            return FollowingRefusals.NoSeatToSubscribe;
+        if (!Enum.IsDefined(c.Mail))
+            return KernelRefusals.UnknownCommand;
+        ImmutableArray<FollowingEvent> events = [];
+        if (c.Mail != GroupMail.Nothing && state.Muted.Contains(c.Group.Value))
+            events = events.Add(new FollowingEvent.Unmuted(c.Group));
+        if (state.Subscriptions.For(c.Group) != c.Mail)
+            events = events.Add(new FollowingEvent.Subscribed(c.Group, c.Mail));
+        return Decision<FollowingEvent>.Accept(events);
+    }
+
+    /// <summary>Whoever opened a thread or wrote in it hears of its posts unasked, and must be able to stop that too.</summary>
     private static Decision<FollowingEvent> Unfollow(Followed state, SubjectId subject, Circumstances given)
     {
         if (state.Subjects.Contains(subject.Value) || (subject.FactStream is { Type: SubjectId.Thread } && IsThere(subject, given)))

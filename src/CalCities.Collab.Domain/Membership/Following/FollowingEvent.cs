@@ -1,4 +1,5 @@
 using CalCities.Collab.Groups;
+using CalCities.Collab.Notices;
 
 namespace CalCities.Collab.Following;
 
@@ -19,4 +20,7 @@ public abstract record FollowingEvent
 
     [GenerateSerializer, Immutable, Alias("following.unmuted.v1")]
     public sealed record Unmuted(GroupId Group) : FollowingEvent;
+
+    [GenerateSerializer, Immutable, Alias("following.subscribed.v1")]
+    public sealed record Subscribed(GroupId Group, GroupMail Mail) : FollowingEvent;
 }

@@ -1,12 +1,13 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
 
 namespace CalCities.Collab.Following;
 
 /// <summary>What one member follows; its key is the member's id.</summary>
 [GenerateSerializer, Immutable, Alias("following.id")]
 public readonly record struct FollowingId(string Value)
-    : IAggregateId<FollowingCommand, FollowingEvent>, IViewedId<FollowingSight, FollowingView, FollowingEvent>
+    : IAggregateId<FollowingCommand, FollowingEvent>, IViewedId<FollowingSight, FollowingView, FollowingEvent>, IFactId<Subscriptions>
 {
     public static FollowingId Of(MemberId member) => new(member.Value);
 

@@ -10,5 +10,8 @@ public static class FollowingRefusals
 
     public static readonly Refusal TooMany = new("TooMany", "You have reached the limit on what you can follow. Stop following something first: your inbox lists it all.");
 
+    public static readonly Refusal NoSeatToSubscribe =
+        new("NoSeatToSubscribe", "You have no seat in this group, so it sends you no emails of its own. You can follow it instead.");
+
     public static readonly Refusal NoSeatToMute = new("NoSeatToMute", "You have no seat in this group, so you get its meeting notices only if you follow it.");
 }

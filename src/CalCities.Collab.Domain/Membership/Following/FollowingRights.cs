@@ -8,7 +8,7 @@ public sealed class FollowingRights : IRights
 {
     public static readonly Right Choose = new("one's own", ActorKinds.Oneself, FollowingRefusals.NotYours,
         "following.follow", "following.unfollow", "following.mute", "following.unmute",
-        "following.follow-bills", "following.unfollow-bills");
+        "following.follow-bills", "following.unfollow-bills", "following.subscribe");
 
     public static readonly Right ByRule =
         new("a bill that one listed or was assigned", ActorKinds.Rule, FollowingRefusals.NotYours, "following.follow-bills");

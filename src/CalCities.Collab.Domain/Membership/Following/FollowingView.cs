@@ -20,7 +20,7 @@ public sealed record FollowingView(FollowingId Id, Followed Followed) : IView<Fo
 
     public bool Follows(SubjectId subject) => Followed.Subjects.Contains(subject.Value);
 
-    /// <summary>Whether they ever stopped following it. Until then, the member who opened a thread hears of its posts.</summary>
+    /// <summary>Whether they ever stopped following it. Until then, whoever opened a thread or wrote in it hears of its posts.</summary>
     public bool HasStopped(SubjectId subject) => Stopped.Contains(subject);
 
     public bool Mutes(GroupId group) => Followed.Muted.Contains(group.Value);

@@ -40,6 +40,10 @@ public abstract record GroupCommand : ICommand
     [GenerateSerializer, Immutable, Alias("groups.allow-soundings")]
     public sealed record AllowSoundings(bool Allowed) : GroupCommand;
 
+    /// <summary>Says whether emails may hold the titles and posts of its threads.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.allow-text-in-email")]
+    public sealed record AllowTextInEmail(bool Allowed) : GroupCommand;
+
     /// <summary>Says how the body meets and votes, from its next meeting on.</summary>
     [GenerateSerializer, Immutable, Alias("groups.set-rules")]
     public sealed record SetRules(BodyRules Rules) : GroupCommand;

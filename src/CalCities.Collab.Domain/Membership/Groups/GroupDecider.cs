@@ -66,6 +66,10 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
     [Id(11)]
     public Eligibility? Eligibility { get; init; }
 
+    /// <summary>Emails say only that there is something new in its threads.</summary>
+    [Id(12)]
+    public bool KeepsTextOutOfEmail { get; init; }
+
     /// <summary>Those who hold an elected office now.</summary>
     [Id(83)]
     public ImmutableArray<ElectedOfficer> Officers { get; init; } = [];
@@ -132,7 +136,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static Body Initial => new Body.Unfounded();
-    public static int FoldVersion => 8;
+    public static int FoldVersion => 9;
 
     public static Decision<GroupEvent> Decide(Body state, GroupCommand command, Circumstances given) =>
         SittingMeetings.Tell(state, Rule(state, command, given));
@@ -152,6 +156,8 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded, GroupCommand.Rename c) => Unnamed(c.Name, c.Scope) is { } refusal ? refusal : new GroupEvent.Renamed(c.Name, c.Scope),
             (Body.Founded g, GroupCommand.Empower c) => g.Power == c.Power ? Decision<GroupEvent>.Accept() : new GroupEvent.Empowered(c.Power),
             (Body.Founded g, GroupCommand.SetGuard c) => g.Known.Guard == c.Mode ? Decision<GroupEvent>.Accept() : new GroupEvent.GuardSet(c.Mode),
+            (Body.Founded g, GroupCommand.AllowTextInEmail c) =>
+                g.Known.KeepsTextOutOfEmail == c.Allowed ? new GroupEvent.TextInEmailAllowed(c.Allowed) : Decision<GroupEvent>.Accept(),
             (Body.Founded g, GroupCommand.AllowSoundings c) =>
                 g.Known.SoundingsAreOff == c.Allowed ? new GroupEvent.SoundingsAllowed(c.Allowed) : Decision<GroupEvent>.Accept(),
             (Body.Founded g, GroupCommand.SetRules c) => !c.Rules.IsAcceptable ? GroupRefusals.BadRules
@@ -200,6 +206,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded g, GroupEvent.Renamed e) => g with { Known = g.Known with { Name = e.Name }, Scope = e.Scope },
             (Body.Founded g, GroupEvent.Empowered e) => g with { Power = e.Power },
             (Body.Founded g, GroupEvent.SoundingsAllowed e) => g with { Known = g.Known with { SoundingsAreOff = !e.Allowed } },
+            (Body.Founded g, GroupEvent.TextInEmailAllowed e) => g with { Known = g.Known with { KeepsTextOutOfEmail = !e.Allowed } },
             (Body.Founded g, GroupEvent.GuardSet e) => g with { Known = g.Known with { Guard = e.Mode } },
             (Body.Founded g, GroupEvent.OpenSet e) => g with { Known = g.Known with { IsOpen = e.IsOpen } },
             (Body.Founded g, GroupEvent.EligibilitySet e) => g with { Known = g.Known with { Eligibility = e.Eligibility } },
@@ -272,7 +279,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         GroupCommand.SeatApplicant or GroupCommand.SeatElected or GroupCommand.NoteMeeting =>
             GroupRights.ByRule.Against(Relations.Of(actor)),
         GroupCommand.Leave => GroupRights.Leave.Against(actor is Actor.Person ? ActorKinds.Oneself : ActorKinds.Nobody),
-        GroupCommand.AllowSoundings => GroupRights.AllowSoundings.Against(
+        GroupCommand.AllowSoundings or GroupCommand.AllowTextInEmail => GroupRights.AllowSoundings.Against(
             actor is Actor.Person by && state is Body.Founded g ? by.Standing.To(g.Id) : Relations.Of(actor)),
         _ => GroupRights.Keep.Against(Relations.Of(actor)),
     };

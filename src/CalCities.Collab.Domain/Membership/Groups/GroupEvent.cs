@@ -28,6 +28,9 @@ public abstract record GroupEvent
     [GenerateSerializer, Immutable, Alias("groups.soundings-allowed.v1")]
     public sealed record SoundingsAllowed(bool Allowed) : GroupEvent;
 
+    [GenerateSerializer, Immutable, Alias("groups.text-in-email-allowed.v1")]
+    public sealed record TextInEmailAllowed(bool Allowed) : GroupEvent;
+
     [GenerateSerializer, Immutable, Alias("groups.rules-set.v1")]
     public sealed record RulesSet(BodyRules Rules) : GroupEvent;
 

@@ -19,6 +19,9 @@ public sealed record GroupView(
     /// <inheritdoc cref="GroupFact.SoundingsAreOff"/>
     public bool SoundingsAreOff { get; init; }
 
+    /// <inheritdoc cref="GroupFact.KeepsTextOutOfEmail"/>
+    public bool KeepsTextOutOfEmail { get; init; }
+
     /// <summary>Its present name and all earlier ones.</summary>
     public ImmutableList<string> Names { get; init; } = [];
 
@@ -96,6 +99,7 @@ public sealed record GroupView(
             GroupEvent.Empowered e => view with { Power = e.Power },
             GroupEvent.GuardSet e => view with { Guard = e.Mode },
             GroupEvent.SoundingsAllowed e => view with { SoundingsAreOff = !e.Allowed },
+            GroupEvent.TextInEmailAllowed e => view with { KeepsTextOutOfEmail = !e.Allowed },
             GroupEvent.OpenSet e => view with { IsOpen = e.IsOpen },
             GroupEvent.EligibilitySet e => view with { Eligibility = e.Eligibility },
             GroupEvent.RulesSet e => view with { Rules = e.Rules },

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
 
 namespace CalCities.Collab.Inbox;
 
@@ -23,22 +24,46 @@ public sealed record MailChoices(ImmutableDictionary<InboxKind, MailWay> Ways, b
 {
     public static MailChoices Usual { get; } = new(ImmutableDictionary<InboxKind, MailWay>.Empty, HasDigest: true, DigestHour: 7, QuietFrom: 21, QuietUntil: 7);
 
+    /// <summary>The address of someone who gets the member's meeting invitations and may answer them.</summary>
+    [Id(5)]
+    public string? Assistant { get; init; }
+
     public bool IsAcceptable =>
         DigestHour is >= 0 and < 24 && QuietFrom is >= 0 and < 24 && QuietUntil is >= 0 and < 24
         && Ways is not null && Ways.All(way => Enum.IsDefined(way.Key) && Enum.IsDefined(way.Value));
 
     public MailWay WayOf(InboxKind kind) => Ways.GetValueOrDefault(kind,
-        kind is InboxKind.Meetings or InboxKind.Mentions or InboxKind.Alerts or InboxKind.Applications ? MailWay.AtOnce : MailWay.InDigest);
+        kind is InboxKind.Meetings or InboxKind.Mentions or InboxKind.Replies or InboxKind.Alerts or InboxKind.Applications
+            ? MailWay.AtOnce
+            : MailWay.InDigest);
 
     /// <summary>How this row goes: at once only what needs the member now, so of meetings those of a body that they sit in, and what would be too late in the digest.</summary>
-    public MailWay WayOf(InboxRow row, bool sits)
+    public MailWay WayOf(InboxRow row, bool sits, GroupMail? chosen = null)
     {
         if (row.Type.IsFleeting)
             return MailWay.Never;
-        var way = WayOf(row.Kind);
+        var way = (sits ? WayBySeat(row.Type, chosen) : null) ?? WayOf(row.Kind);
         if (way is MailWay.AtOnce && row.Kind is InboxKind.Meetings && !sits)
             way = MailWay.InDigest;
         return way is not MailWay.InDigest ? way : !HasDigest ? MailWay.Never : row.Due <= MailTimes.InDigest(row.At, this) ? MailWay.AtOnce : way;
+    }
+
+    /// <summary>How a notice of one of the member's groups goes, by what they chose for the group. Null leaves it to its kind.</summary>
+    public MailWay? WayBySeat(NoticeType type, GroupMail? chosen)
+    {
+        if (chosen is null)
+            return type.IsHighlight && !Ways.ContainsKey(type.Kind) ? MailWay.AtOnce : null;
+        if (type.IsForCalendar)
+            return chosen == GroupMail.Nothing ? MailWay.Never : null;
+        if (!type.IsHighlight && type.Kind != InboxKind.Threads)
+            return null;
+        return chosen switch
+        {
+            GroupMail.EveryPost => MailWay.AtOnce,
+            GroupMail.Highlights => type.IsHighlight ? MailWay.AtOnce : null,
+            GroupMail.Digest => MailWay.InDigest,
+            _ => MailWay.Never,
+        };
     }
 
     /// <summary>Whether this row goes to the member's devices now. What falls in quiet hours would be old when they end.</summary>

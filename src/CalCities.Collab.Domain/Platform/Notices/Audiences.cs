@@ -23,6 +23,14 @@ public static class Audiences
     /// <summary>Whoever opened a thread, until they stop following it.</summary>
     public static Audience.Named OpenerOf(SubjectId thread) => new($"opener/{thread}");
 
+    /// <summary>Whoever ever stopped following a thread. Writing in it again doesn't follow it for them.</summary>
+    public static Audience.Named WhoStopped(SubjectId thread) => new($"stopped/{thread}");
+
+    /// <summary>Whoever asked for every post of a group, right away or in the digest.</summary>
+    public static Audience.Named SubscribersOf(GroupId group) => new($"subscribers/{group}");
+
+    public static Audience UnmutedSeatsOf(GroupId group) => SeatsOf(group).Except(WhoMuted(group));
+
     public static Audience.Named SeatsOf(GroupId group) => new($"seats/{group}");
 
     public static Audience.Named ChairsOf(GroupId group) => new($"chairs/{group}");

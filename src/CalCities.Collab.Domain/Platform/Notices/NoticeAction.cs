@@ -7,6 +7,9 @@ public abstract record NoticeAction
 {
     private NoticeAction() { }
 
+    /// <summary>For an action that makes way for a newer type of notice: it is skipped for events from before that type began.</summary>
+    public NoticeType? OnlyWith { get; init; }
+
     /// <summary>
     /// Gives each member of the audience the notice. A member gets one notice per event and item: the first. The second takes its place
     /// if the first is retracted from that member.

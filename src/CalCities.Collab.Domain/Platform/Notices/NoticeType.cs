@@ -26,6 +26,18 @@ public sealed record NoticeType(string Name, InboxKind Kind, Func<Standing, Noti
     /// <summary>It is over before an email would be read, so none is sent.</summary>
     public bool IsFleeting { get; init; }
 
+    /// <summary>A new discussion or a decision. Its group's members are emailed right away, unless they chose otherwise.</summary>
+    public bool IsHighlight { get; init; }
+
+    /// <summary>
+    /// It invites to a meeting or prepares for it. A seat's holder is emailed even after reading it, since the email changes their
+    /// calendar, and their assistant gets a copy.
+    /// </summary>
+    public bool IsForCalendar { get; init; }
+
+    /// <summary>The inbox doesn't list it. Such a type must stand alone.</summary>
+    public bool IsEmailOnly { get; init; }
+
     /// <summary>
     /// True only for types that released versions sent, which are told from the start of the log. Any other type begins where a hub's log
     /// ended when the hub first ran it.

@@ -72,6 +72,12 @@ public sealed class MeetingQueries(IHubDatabase database) : IAttendance
 
     public Task<MeetingList> Of(GroupId group, CancellationToken cancel = default) => List("where group_slug = @key", group.Value, cancel);
 
+    public async Task<MeetingRow?> Find(MeetingId meeting, CancellationToken cancel = default) =>
+        (await List("where id = @key", meeting.Value, cancel)).Rows.FirstOrDefault();
+
+    /// <summary>The meetings whose rolls are not open yet.</summary>
+    public Task<MeetingList> Planned(CancellationToken cancel = default) => List("where stage = 0", "", cancel);
+
     /// <summary>The meetings in which a vote is open.</summary>
     public Task<MeetingList> Voting(CancellationToken cancel = default) => List("where voting = 1", "", cancel);
 

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
+using CalCities.Collab.Following;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
 
 namespace CalCities.Collab.Inbox;
 
@@ -12,7 +14,7 @@ public interface INoticeOutbox
     /// <summary>Whether the hub has a way to send email, and knows its own address for the links.</summary>
     bool IsConfigured { get; }
 
-    /// <summary>Whether the member has an address and has signed in once. A notice should not be the first they hear of the hub.</summary>
+    /// <summary>Whether the member has an address, and knows of the hub: they were invited or have signed in.</summary>
     Task<bool> CanReach(MemberId member);
 
     /// <summary>The rows that the member has read neither in the inbox nor in their thread, oldest first.</summary>
@@ -21,6 +23,8 @@ public interface INoticeOutbox
     Task QueueNotice(MemberId member, string id, InboxRow row);
 
     Task QueueDigest(MemberId member, string id, ImmutableArray<InboxRow> rows);
+
+    Task QueueForAssistant(MemberId member, string id, InboxRow row, string assistant);
 }
 
 /// <summary>
@@ -68,6 +72,7 @@ internal sealed class InboxMailer(InboxQueries queries, IGrainFactory grains, IN
         if (await grains.FactOf(member) is not { Standing: var standing } || !await outbox.CanReach(member))
             return null;
         var choices = await grains.GetGrain<IInboxGrain>(member.Value).Choices();
+        var subscriptions = await grains.FactOf(FollowingId.Of(member)) ?? Subscriptions.None;
 
         (long? After, DateTimeOffset Due) singles = (pending.SingleAfter, pending.SingleDue);
         if (singles is ({ } unsent, _) && singles.Due <= now)
@@ -86,6 +91,13 @@ internal sealed class InboxMailer(InboxQueries queries, IGrainFactory grains, IN
 
         async Task<(long?, DateTimeOffset)> QueueSingles(long after)
         {
+            // An assistant gets invitations however the member chose to get their own.
+            if (choices.Assistant is { } assistant)
+            {
+                foreach (var row in (await Visible(after)).Rows.Where(row => row.Type.IsForCalendar && HasSeat(row)))
+                    await outbox.QueueForAssistant(member, IdOf(member, "assistant", row.Position, row.Item), row, assistant);
+            }
+
             var rows = await Unread(after, MailWay.AtOnce);
             var due = MailTimes.AtOnce(now, choices);
             if (due > now)
@@ -115,9 +127,13 @@ internal sealed class InboxMailer(InboxQueries queries, IGrainFactory grains, IN
 
         async Task<ImmutableArray<InboxRow>> Unread(long after, MailWay way)
         {
-            var visible = InboxList.For(new(member, standing), await queries.Between(member, after, reached));
-            return [.. (await outbox.Unread(member, visible)).Where(row => !(row.Due <= now) && choices.WayOf(row, HasSeat(row)) == way)];
+            var visible = await Visible(after);
+            var unread = (await outbox.Unread(member, visible)).Select(row => (row.Position, row.Item)).ToHashSet();
+            return visible.Rows.RemoveAll(row => row.Due <= now || choices.WayOf(row, HasSeat(row), subscriptions.For(row.Group)) != way
+                || !(unread.Contains((row.Position, row.Item)) || row.Type.IsEmailOnly || (row.Type.IsForCalendar && HasSeat(row))));
         }
+
+        async Task<InboxList> Visible(long after) => InboxList.For(new(member, standing), await queries.Between(member, after, reached));
 
         bool HasSeat(InboxRow row) => row.Group is { } group && standing.RoleIn(group) is not null;
     }

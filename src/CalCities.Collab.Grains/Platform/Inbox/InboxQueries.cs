@@ -79,6 +79,12 @@ public sealed class InboxQueries(IHubDatabase database)
             where {IsShown} and i.position > @after and i.position <= @until order by i.position, i.item
             """, new { member = member.Value, after, until }, cancel)), cancel);
 
+    /// <summary>A member's newest notices, those that are only emailed included.</summary>
+    public Task<InboxList> Latest(MemberId member, int count, CancellationToken cancel = default) =>
+        database.Read(async connection => new InboxList(await Read(connection,
+            $"select {Columns} from inbox i cross join inbox_notices n where {IsShown} order by i.position desc limit @count",
+            new { member = member.Value, count }, cancel)), cancel);
+
     /// <summary>A member's notices from one position to another, oldest first; null while a rebuild has not reached them.</summary>
     public async Task<InboxList?> Within(MemberId member, long first, long last, CancellationToken cancel = default) =>
         await Reached(cancel) >= last ? await Between(member, first - 1, last, cancel) : null;

@@ -22,6 +22,8 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
 
     public void Write(NoticeAction action)
     {
+        if (action.OnlyWith is { } newer && !starts.Covers(newer, recorded.Position))
+            return;
         switch (action)
         {
             case NoticeAction.Tell tell:
@@ -121,6 +123,8 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
                 @groupSlug, @groupOnly, @due, @version, @at
             where exists (select 1 {Recipients})
             """, values);
+        if (notice.Type.IsEmailOnly)
+            return;
         batch.Run(
             $"""
             insert into inbox_entries (member, read_key, kind, position) select member, @readKey, @kind, @position {Recipients}

@@ -14,12 +14,17 @@ internal sealed class MailCodec(IEnumerable<IMailWriter> writers)
         new Envelope(NameOf(message.GetType()), JsonSerializer.SerializeToElement(message, message.GetType(), Kinds.Json)), Kinds.Json);
 
     /// <summary>The email as it reads now; null if there is nothing left to say.</summary>
-    public async Task<WrittenMail?> Write(DueMail due)
+    public async Task<WrittenMail?> Write(string to, IMailMessage message) => message is TextMail text
+        ? MailLayout.OfText(to, text.Subject, text.Text, text.Button)
+        : await byType[NameOf(message.GetType())].Write(message);
+
+    public IMailMessage Read(DueMail due) => IsLegacy(due) ? Upgrade(due) : Decode(due.Body);
+
+    /// <summary>Null for a message that goes alone, or that this version can't read.</summary>
+    public IBatchedMessage? ReadBatched(DueMail due)
     {
-        var message = IsLegacy(due) ? Upgrade(due) : Decode(due.Body);
-        return message is TextMail text
-            ? new(due.Recipient, text.Subject, text.Text)
-            : await byType[NameOf(message.GetType())].Write(message);
+        var name = IsLegacy(due) ? "" : JsonSerializer.Deserialize<Envelope>(due.Body, Kinds.Json)!.Type;
+        return byType.ContainsKey(name) ? Decode(due.Body) as IBatchedMessage : null;
     }
 
     private IMailMessage Decode(string body)

@@ -7,8 +7,8 @@ namespace CalCities.Collab.Mail;
 public static class MailHosting
 {
     /// <summary>
-    /// The outbox, its sender and the loop. A slice adds its own <see cref="IMailSource"/> and <see cref="IMailWriter"/> as singletons.
-    /// Needs AddEventLog and AddCluster.
+    /// The outbox, its sender, the mailbox and the loop. A slice adds its own <see cref="IMailSource"/>, <see cref="IMailWriter"/>
+    /// and <see cref="IMailHandler"/> as singletons. Needs AddEventLog and AddCluster.
     /// </summary>
     public static IHostApplicationBuilder AddMail(this IHostApplicationBuilder builder)
     {
@@ -20,6 +20,10 @@ public static class MailHosting
         services.AddSingleton<IOutbox>(provider => provider.GetRequiredService<Outbox>());
         services.AddSingleton<MailCodec>();
         services.AddSingleton<MailSender>();
+        services.AddSingleton<ReplyKeys>().AddSingleton<IncomingLog>().AddSingleton<MailboxReader>();
+        services.AddSingleton(provider => new MailPreview(provider.GetRequiredService<Outbox>(), provider.GetRequiredService<MailCodec>()));
+        services.AddSingleton<MailDispatcher>().AddSingleton<IMailDispatcher>(provider => provider.GetRequiredService<MailDispatcher>());
+        services.AddSingleton<IMailSource, MailboxPoll>();
         services.AddHostedService<MailLoop>();
         return builder;
     }

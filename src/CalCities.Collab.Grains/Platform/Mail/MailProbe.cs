@@ -17,12 +17,26 @@ public static class MailProbe
             File.Delete(path);
         }));
 
+    /// <summary>Signs in to the mailbox and opens it. No message is read or moved.</summary>
+    public static async Task<string?> ReachMailbox(MailSettings mail, CancellationToken cancel)
+    {
+        try
+        {
+            using var mailbox = await Mailbox.Open(mail, new MailTokens(TimeProvider.System), cancel);
+            return null;
+        }
+        catch (MailSetupException failure)
+        {
+            return failure.Message;
+        }
+    }
+
     /// <summary>Sends one short mail the way that all others go. A server that takes it may still return it to the sender later.</summary>
     public static Task<string?> SendTest(MailSettings mail, string to, CancellationToken cancel) => Try(mail, async () =>
     {
         if (!MailboxAddress.TryParse(to, out var address) || address.Domain.Length == 0)
             throw new MailSetupException("That isn’t an email address. Write it as name@city.gov.");
-        var (id, test) = (NewId(), new WrittenMail(to, "A test from CalCities Collab", TestText));
+        var (id, test) = (NewId(), MailLayout.OfText(to, "A test from CalCities Collab", TestText, button: null));
         using var message = MimeMessages.Of(mail, id, test);
         await (mail.Host.Length > 0
             ? Connected(mail, server => server.HandOver(message, cancel), cancel)

@@ -63,6 +63,9 @@ internal sealed class MailSender(
     /// <summary>What is taken from the outbox at once.</summary>
     private const int AtOnce = 20;
 
+    /// <summary>Gmail cuts off an email at about 100 KB.</summary>
+    private const int MaxBatch = 25;
+
     private const int MaxWhy = 400;
 
     private readonly MailTokens tokens = new(clock);
@@ -86,11 +89,12 @@ internal sealed class MailSender(
     private async Task Send(MailSettings mail, IReadOnlyCollection<DueMail> due)
     {
         using var server = new PatientSmtpClient(clock);
-        foreach (var (place, one) in due.TakeWhile(next => MayGo(mail, next)).Index())
+        var merged = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var (place, one) in due.TakeWhile(next => MayGo(mail, next)).Index().Where(next => !merged.Contains(next.Item.Id)))
         {
             try
             {
-                if (await codec.Write(one) is not { } written)
+                if (await codec.Write(one.Recipient, await Batched(one, merged)) is not { } written)
                 {
                     await outbox.Drop(one);
                     continue;
@@ -102,7 +106,7 @@ internal sealed class MailSender(
             {
                 // The others would meet the same, and a wrong password that is tried for each of them locks the mailbox.
                 pace.Pause(Why(failure));
-                await RecordFailure([.. due.Skip(place)], failure);
+                await RecordFailure([.. due.Skip(place).Where(left => !merged.Contains(left.Id))], failure);
                 break;
             }
             catch (Exception failure) // Whatever is wrong with one, the others go until the pace says that it is wrong with all.
@@ -118,6 +122,21 @@ internal sealed class MailSender(
 
         if (server.IsConnected)
             await server.DisconnectAsync(quit: true);
+    }
+
+    /// <summary>The batch is stored before it is sent, so that after a crash the same id stands for the same email.</summary>
+    private async Task<IMailMessage> Batched(DueMail first, HashSet<string> merged)
+    {
+        var message = codec.Read(first);
+        if (message is not IBatchedMessage { Batch: { } batch } own)
+            return message;
+        var others = (await outbox.DueTo(first.Member)).Where(other => other.Id != first.Id)
+            .Select(other => (other.Id, Message: codec.ReadBatched(other))).Where(other => other.Message?.Batch == batch)
+            .Take(MaxBatch - 1).ToList();
+        var combined = own.Combine([own, .. others.Select(other => other.Message!)]);
+        await outbox.Merge(first, combined, [.. others.Select(other => other.Id)]);
+        merged.UnionWith(others.Select(other => other.Id));
+        return combined;
     }
 
     private async Task Offer(MailSettings mail, PatientSmtpClient server, string id, WrittenMail written)

@@ -25,11 +25,20 @@ public sealed class MailSettings
     /// <summary>A folder that another program sends from: without a host, each mail is a file in it, named by its Message-ID.</summary>
     public string PickupFolder { get; set; } = "";
 
-    /// <summary>How long the mail about a mention waits, so that a wrong name can be edited out.</summary>
+    /// <summary>How long the mail about a post waits, so that a slip or a wrong name can be edited out.</summary>
     public int MentionWaitSeconds { get; set; } = 60;
 
     /// <summary>The most emails that are offered in any minute; null goes by <see cref="Host"/>.</summary>
     public int? PerMinute { get; set; }
+
+    /// <summary>Where replies arrive.</summary>
+    public MailboxSettings Inbox { get; set; } = new();
+
+    /// <summary>The address of that mailbox; null while the hub takes no replies.</summary>
+    public string? ReplyAddress => Inbox.Address.Length > 0 ? Inbox.Address : Inbox.Host.Length > 0 ? Sender : null;
+
+    /// <summary>The mailbox's address with a tag, as in "hub+eq@example.org"; null while the hub takes no replies.</summary>
+    public string? AddressFor(string tag) => ReplyAddress is { } own ? own.Insert(own.LastIndexOf('@'), $"+{tag}") : null;
 
     /// <summary>Microsoft 365 takes 30 a minute from a mailbox. Null: no limit.</summary>
     internal int? Pace => PerMinute ?? (Host.Equals("smtp.office365.com", StringComparison.OrdinalIgnoreCase) ? 30 : null);
@@ -42,6 +51,23 @@ public sealed class MailSettings
     internal bool SignsIn => OAuth.IsSet || UserName.Length > 0;
 
     internal bool IsPossible => !IsSet || (Port is > 0 and < 65_536 && Sender is not null);
+}
+
+/// <summary>The mailbox that the hub reads by IMAP. What is left empty is as for sending.</summary>
+public sealed class MailboxSettings
+{
+    public string Host { get; set; } = "";
+
+    public int Port { get; set; } = 993;
+
+    public string Address { get; set; } = "";
+
+    public string UserName { get; set; } = "";
+
+    /// <summary>With one, the mailbox doesn't use <see cref="MailSettings.OAuth"/>.</summary>
+    public string Password { get; set; } = "";
+
+    public bool UseTls { get; set; } = true;
 }
 
 /// <summary>The hub as an application that gets tokens for the mail server by its own credentials (RFC 6749, 4.4).</summary>

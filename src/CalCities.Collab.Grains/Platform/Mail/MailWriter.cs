@@ -1,13 +1,31 @@
 namespace CalCities.Collab.Mail;
 
-/// <summary>An email in plain text, ready for the mail server.</summary>
+/// <summary>An email, ready for the mail server. <see cref="MailLayout"/> makes its text and its HTML.</summary>
 public sealed record WrittenMail(string To, string Subject, string Text)
 {
     /// <summary>The link that stops emails like this one (RFC 8058); null for an email that its reader asked for.</summary>
     public string? Unsubscribe { get; init; }
 
     public MailedEntry? Calendar { get; init; }
+
+    public string? Html { get; init; }
+
+    /// <summary>The person whose words it holds. The sender's address stays the hub's.</summary>
+    public string? Author { get; init; }
+
+    public string? ReplyTo { get; init; }
+
+    /// <summary>What mail programs sort and group it by.</summary>
+    public MailConversation? Conversation { get; init; }
+
+    public MailedFile? Attachment { get; init; }
 }
+
+/// <summary>A group's list (RFC 2919), and the ids of the messages that an email follows, without their domain.</summary>
+public sealed record MailConversation(string ListName, string ListId, IReadOnlyList<string> References);
+
+/// <summary>A small text file.</summary>
+public sealed record MailedFile(string Name, string Text);
 
 /// <summary>A calendar entry in a mail (RFC 6047). Method: "REQUEST" or "CANCEL", as in its text.</summary>
 public sealed record MailedEntry(string Method, string Text);

@@ -9,20 +9,22 @@ internal static class MimeMessages
     public static MimeMessage Of(MailSettings mail, string id, WrittenMail written)
     {
         var from = MailboxAddress.Parse(mail.From);
-        var text = new TextPart("plain") { Text = written.Text };
-        var message = new MimeMessage { Subject = written.Subject, MessageId = $"{id}@{from.Domain}", Body = text };
-        if (written.Calendar is { } entry)
-        {
-            // Outlook takes it for an invitation only as an alternative to the text; as an attachment it is just a file.
-            var calendar = new TextPart("calendar") { Text = entry.Text };
-            calendar.ContentTransferEncoding = ContentEncoding.Base64;
-            calendar.ContentType.Parameters["method"] = entry.Method;
-            message.Body = new MultipartAlternative { text, calendar };
-        }
-        message.From.Add(from);
+        var message = new MimeMessage { Subject = written.Subject, MessageId = $"{id}@{from.Domain}", Body = BodyOf(written) };
+        message.From.Add(written.Author is { } author ? new MailboxAddress($"{author} via CalCities Collab", from.Address) : from);
         message.To.Add(MailboxAddress.Parse(written.To));
-        // A holiday's answer to a sign-in link helps nobody.
+        if (written.ReplyTo is { } replies)
+            message.ReplyTo.Add(new MailboxAddress(written.Conversation?.ListName, replies));
+        // Out-of-office replies and reactions help nobody. Exchange goes by its own two headers.
         message.Headers.Add("Auto-Submitted", "auto-generated");
+        message.Headers.Add("X-Auto-Response-Suppress", "OOF, AutoReply");
+        message.Headers.Add("X-MS-Reactions", "disallow");
+        if (written.Conversation is { } conversation)
+        {
+            message.Headers.Add(HeaderId.ListId, $"<{conversation.ListId}.{from.Domain}>");
+            message.References.AddRange(conversation.References.Select(earlier => $"{earlier}@{from.Domain}"));
+            message.InReplyTo = message.References[0];
+        }
+
         if (written.Unsubscribe is { } link)
         {
             message.Headers.Add(HeaderId.ListUnsubscribe, $"<{link}>");
@@ -31,6 +33,24 @@ internal static class MimeMessages
 
         message.Prepare(EncodingConstraint.SevenBit);
         return message;
+    }
+
+    private static MimeEntity BodyOf(WrittenMail written)
+    {
+        var forms = new MultipartAlternative { new TextPart("plain") { Text = written.Text } };
+        if (written.Html is { } html)
+            forms.Add(new TextPart("html") { Text = html });
+        // Outlook takes it for an invitation only as an alternative to the text; as an attachment it is just a file.
+        if (written.Calendar is { } entry)
+        {
+            forms.Add(new TextPart("calendar") { Text = entry.Text, ContentTransferEncoding = ContentEncoding.Base64 });
+            forms[^1].ContentType.Parameters["method"] = entry.Method;
+        }
+
+        var body = forms is [var only] ? only : forms;
+        return written.Attachment is not { } file
+            ? body
+            : new Multipart("mixed") { body, new TextPart("plain") { Text = file.Text, FileName = file.Name, IsAttachment = true } };
     }
 
     /// <summary>Writes it as a file for another program to send; written again it is the same file, and never there in part.</summary>

@@ -6,7 +6,13 @@ using Dapper;
 namespace CalCities.Collab.Mail;
 
 /// <summary>What admins see of an email: when it was queued, how often it was tried and why the last try failed, but no content.</summary>
-public sealed record MailRow(string Id, string Kind, string To, DateTimeOffset Made, int Tries, string? Why, MailState State);
+public sealed record MailRow(string Id, string Kind, string To, DateTimeOffset Made, int Tries, string? Why, MailState State)
+{
+    internal const string Bounced = "Bounced: ";
+
+    /// <summary>The hub's mail server took it, and a later one sent it back.</summary>
+    public bool HasBounced => Why?.StartsWith(Bounced, StringComparison.Ordinal) == true;
+}
 
 /// <summary>How many mails wait for one reason: what their last try met, or null for those that were not tried yet.</summary>
 public sealed record WaitingMails(string? Why, int Count);
@@ -50,6 +56,9 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
     private static readonly TimeSpan KeepFor = TimeSpan.FromDays(90);
 
     private const string Columns = "id, member, kind, recipient, made, tries, why, sent, due";
+
+    private const string DueColumns =
+        "id as Id, member as Member, kind as Kind, recipient as Recipient, subject as Subject, body as Body, tries as Tries";
 
     public async Task Send(OutgoingMail mail)
     {
@@ -116,13 +125,45 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
         var now = clock.GetUtcNow().ToUnixTimeMilliseconds();
         await using var connection = await state.Connections.OpenConnectionAsync();
         return [.. await connection.QueryAsync<DueMail>(
-            """
-            select id as Id, member as Member, kind as Kind, recipient as Recipient, subject as Subject, body as Body, tries as Tries
+            $"""
+            select {DueColumns}
             from outbox where due is not null and due <= @now and until > @now
             order by case kind when @SignIn then 0 when @BriefingLink then 1 when @Invitation then 2 else 3 end, tries, until, due
             limit @count
             """,
             new { now, count, MailKinds.SignIn, MailKinds.BriefingLink, MailKinds.Invitation })];
+    }
+
+    /// <summary>Those that are due to one member, the first queued first.</summary>
+    internal async Task<ImmutableArray<DueMail>> DueTo(string member)
+    {
+        await using var connection = await state.Connections.OpenConnectionAsync();
+        return [.. await connection.QueryAsync<DueMail>(
+            $"select {DueColumns} from outbox where due is not null and due <= @now and until > @now and member = @member order by made",
+            new { now = clock.GetUtcNow().ToUnixTimeMilliseconds(), member })];
+    }
+
+    /// <summary>One email now stands for others too. Their rows stay, so that they aren't queued again.</summary>
+    internal Task Merge(DueMail mail, IMailMessage combined, string[] others) => Write(
+        $"""
+        update outbox set body = case when id = @id then @body else '' end, due = case when id = @id then due end,
+            sent = case when id <> @id then @now end
+        where {Dialect.Among(state.IsPostgres, "id", "@ids")}
+        """,
+        new
+        {
+            id = mail.Id,
+            ids = others.Append(mail.Id).ToArray(),
+            body = MailCodec.Encode(combined),
+            now = clock.GetUtcNow().ToUnixTimeMilliseconds(),
+        });
+
+    /// <summary>A later server returned an email that had gone. False if the hub sent none with this id.</summary>
+    internal async Task<bool> MarkBounced(string id, string why)
+    {
+        await using var connection = await state.Connections.OpenConnectionAsync();
+        return await connection.ExecuteAsync(
+            "update outbox set sent = null, why = @why where id = @id and due is null", new { id, why = MailRow.Bounced + why }) > 0;
     }
 
     /// <summary>Also erases the message, which may hold a secret.</summary>

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Mail;
@@ -11,13 +13,17 @@ namespace CalCities.Collab.Mail;
 public sealed record OutgoingMail(MemberId? Member, string Kind, string To, IMailMessage Message, DateTimeOffset Until)
 {
     /// <summary>An email whose text is final.</summary>
-    public OutgoingMail(MemberId? member, string kind, string to, string subject, string text, DateTimeOffset until)
-        : this(member, kind, to, new TextMail(subject, text), until)
+    public OutgoingMail(
+        MemberId? member, string kind, string to, string subject, string text, DateTimeOffset until, MailLink? button = null)
+        : this(member, kind, to, new TextMail(subject, text) { Button = button }, until)
     {
     }
 
     /// <summary>The outbox accepts each id once. Lowercase letters and digits; null gets a random id.</summary>
     public string? Id { get; init; }
+
+    /// <summary>The same id for the same key. Outboxes remember ids across upgrades, so the formula must not change.</summary>
+    public static string IdOf(string key) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key)))[..32];
 
     /// <summary>It waits until then; null sends it at once.</summary>
     public DateTimeOffset? NotBefore { get; init; }
@@ -35,6 +41,16 @@ public static class MailKinds
 /// <summary>What an email is about: a record with a <see cref="MailTypeAttribute"/>, which the outbox stores as JSON.</summary>
 public interface IMailMessage;
 
+/// <summary>A message that goes in one email with others that wait for the same member, so that a backlog shrinks as it grows.</summary>
+public interface IBatchedMessage : IMailMessage
+{
+    /// <summary>Messages with the same batch go together. Null goes alone.</summary>
+    string? Batch { get; }
+
+    /// <summary>One message for these, of which this is the first. The result must not be batched again.</summary>
+    IMailMessage Combine(IEnumerable<IBatchedMessage> messages);
+}
+
 /// <summary>The name under which a message is stored. As with events, a changed shape needs a new name.</summary>
 [AttributeUsage(AttributeTargets.Class, Inherited = false)]
 public sealed class MailTypeAttribute(string name) : Attribute
@@ -44,4 +60,8 @@ public sealed class MailTypeAttribute(string name) : Attribute
 
 /// <summary>Plain text that is sent as it is, to the address it was queued for. Other messages need a writer.</summary>
 [MailType("mail.text.v1")]
-public sealed record TextMail(string Subject, string Text) : IMailMessage;
+public sealed record TextMail(string Subject, string Text) : IMailMessage
+{
+    /// <summary>The link in its text that is shown as a button.</summary>
+    public MailLink? Button { get; init; }
+}

@@ -117,13 +117,13 @@ internal sealed class PatientSmtpClient : SmtpClient
         }
     }
 
-    private static bool IsTrusted(X509Chain? chain, SslPolicyErrors errors)
+    internal static bool IsTrusted(X509Chain? chain, SslPolicyErrors errors)
     {
         if (errors != SslPolicyErrors.RemoteCertificateChainErrors)
             return errors == SslPolicyErrors.None;
         return chain is { ChainStatus: [_, ..] flaws } && Array.TrueForAll(flaws, flaw => RevocationUnknown.HasFlag(flaw.Status));
     }
 
-    private static bool IsOfTheLine(Exception failure) =>
+    internal static bool IsOfTheLine(Exception failure) =>
         failure is SocketException or IOException or TimeoutException or ProtocolException or CommandException;
 }

@@ -56,6 +56,7 @@ public sealed partial class AdminPage
     [Inject] private IOutbox Outbox { get; set; } = default!;
     [Inject] private IOptions<MailSettings> Mailing { get; set; } = default!;
     [Inject] private IOptions<BackupSettings> Backups { get; set; } = default!;
+    [Inject] private IncomingLog Incoming { get; set; } = default!;
     [Inject] private MailLinks Links { get; set; } = default!;
 
     protected override FormHandler[] Handlers => [On<RetryInput>(Retry)];
@@ -108,6 +109,8 @@ public sealed partial class AdminPage
                 yield return Replaced(found);
             yield return await Backup();
             yield return await Email();
+            if (Mailing.Value.Inbox.Host.Length > 0)
+                yield return await Mailbox();
             yield return Space();
             yield return new("Load", Tone.Green, $"Open pages on this host: {Number(Circuits.Count)}.");
             yield return await Lists();
@@ -176,6 +179,16 @@ public sealed partial class AdminPage
         [
             sends ? null : "No mail server is set (Mail:Host).", $"{Number(waiting)} waiting to be sent.",
             .. held.Select(reason => $"{Number(reason.Count)} held up: {reason.Why}"), .. failed.Select(Told),
+        ]);
+    }
+
+    private async Task<Check> Mailbox()
+    {
+        var (problem, aside) = (await Grains.GetGrain<IMailboxGrain>(IMailboxGrain.Key).Problem(), await Incoming.SetAside(MailsShown));
+        return new("Replies by email", problem is null ? Due(aside.Any(mail => Clock.GetUtcNow() - mail.At < LossShownFor)) : Tone.Red,
+        [
+            problem ?? $"Reading {Mailing.Value.ReplyAddress}.",
+            .. aside.Select(mail => $"Set aside on {California.DateAndTime(mail.At)}, from {mail.Sender}: {mail.Why}"),
         ]);
     }
 

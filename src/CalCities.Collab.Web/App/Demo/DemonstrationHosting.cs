@@ -1,3 +1,4 @@
+using CalCities.Collab.Mail;
 using CalCities.Collab.Security;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -34,6 +35,8 @@ internal static class DemonstrationHosting
         files.ReadAhead(real.GetUtcNow());
         services.AddSingleton(files);
         services.AddSingleton<DemoPlayer>().AddSingleton<DemoUpcoming>().AddHostedService<DemoFill>();
+        if (builder.Configuration.GetSection("Mail").Get<MailSettings>() is not { IsSet: true })
+            services.AddSingleton<DemoMailbox>().PostConfigure<MailSettings>(mail => mail.Inbox.Address = DemoMailbox.HubAddress);
         if (hasActors is not false)
             services.AddSingleton<DemoAudience>().AddSingleton<DemoStage>().AddHostedService<DemoActors>();
     }

@@ -31,7 +31,7 @@ internal sealed class SetupCheck(IConfigurationRoot settings, TimeProvider clock
         if (SettingsCheck.Problems(settings).ToList() is { Count: > 0 } problems)
             return [new("Settings", Verdict.Problem, [.. problems, .. SettingsCheck.Slips(settings)])];
         var (mail, proxy, stored) = (OfMail(cancel), ProxyCheck.Run(settings, cancel), OfDatabase(cancel));
-        return [OfSettings(), .. await stored, await mail, await proxy, .. OfFonts()];
+        return [OfSettings(), .. await stored, await mail, .. await OfMailbox(cancel), await proxy, .. OfFonts()];
     }
 
     /// <summary>Null when the mail server took it; otherwise why not.</summary>
@@ -133,6 +133,16 @@ internal sealed class SetupCheck(IConfigurationRoot settings, TimeProvider clock
         if (await MailProbe.Reach(mail, cancel) is { } problem)
             return new("Email", Verdict.Problem, problem);
         return new("Email", Verdict.Good, $"{mail.Host} answers on port {mail.Port}. Bounces go to {mail.From}.");
+    }
+
+    private async Task<Finding[]> OfMailbox(CancellationToken cancel)
+    {
+        var mail = Mail;
+        if (mail.Inbox.Host.Length == 0)
+            return [];
+        if (await MailProbe.ReachMailbox(mail, cancel) is { } problem)
+            return [new("Replies by email", Verdict.Problem, problem)];
+        return [new("Replies by email", Verdict.Good, $"The mailbox opens. Email to {mail.AddressFor("anything")} must arrive in it too.")];
     }
 
     private Finding[] OfFonts()

@@ -45,7 +45,7 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.Account, "Your posts", "/threads?show=mine", "Discussions that you took part in"),
         new(PlaceKind.Account, "Your votes", "/me/votes", "How you voted in meetings"),
         new(PlaceKind.Account, "My bills", "/bills/desk", "Bills that you follow, and your lists"),
-        new(PlaceKind.Account, "Email settings", "/me/notices", "Which emails you get, and how often"),
+        new(PlaceKind.Account, "Email settings", "/me/notices", "Which emails you get, and your assistant"),
         new(PlaceKind.Account, "Notifications on your devices", "/me/devices", "Push alerts on your phone"),
         new(PlaceKind.Account, "Calendar and feeds", "/me/feeds", "Subscribe in Outlook, Google or Apple Calendar"),
         new(PlaceKind.Account, "Saved searches", "/search/saved", "Hear of new bills on a topic"),

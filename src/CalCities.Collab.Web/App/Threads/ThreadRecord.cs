@@ -144,6 +144,8 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
     {
         if (happened is ThreadEvent.Posted posted)
         {
+            if (posted.IsByEmail)
+                yield return "Sent by email";
             if (posted.InReplyTo is { } parent)
                 yield return $"Replying to {OfAnother(parent)}";
             if (posted.Quote is { } quote)

@@ -27,7 +27,11 @@ public sealed partial class Discussion
     private void Hear()
     {
         for (var i = view!.Posts.Count - 1; i >= 0 && view.Posts[i].Version > heardUpTo; i--)
+        {
+            hasWritten |= view.Posts[i].Author == Me;
             unheard += view.Posts[i].Author == Me ? 0 : 1;
+        }
+
         heardUpTo = view.Version;
         if (announcedAt is { } last && AnnounceEvery - Clock.GetElapsedTime(last) is { Ticks: > 0 } left)
         {

@@ -30,6 +30,7 @@ public sealed partial class Discussion : LiveComponent
     private Versions? read;
     private Reading? reading;
     private DateOnly today;
+    private bool hasWritten;
 
     [Parameter, EditorRequired] public required ThreadId Thread { get; set; }
 
@@ -56,7 +57,7 @@ public sealed partial class Discussion : LiveComponent
 
     /// <summary>A post changes none of this, except on a bill's page, where the header counts posts and stances.</summary>
     private object HeaderShows =>
-        (IsPage ? 0 : view!.Version, progress?.State, (here, hereNames), Debater, view!.Head, view.Closing, thread!.State);
+        (IsPage ? 0 : view!.Version, progress?.State, (here, hereNames, hasWritten), Debater, view!.Head, view.Closing, thread!.State);
 
     protected override async Task Follow()
     {
@@ -88,7 +89,11 @@ public sealed partial class Discussion : LiveComponent
         if (view?.Head is null)
             return;
         if (window is null)
+        {
             (window, heardUpTo) = (PostWindow.AtEnd(view.Posts.Count, Latest), view.Version);
+            hasWritten = view.Posts.Exists(post => post.Author == Me);
+        }
+
         window.Follow(view.Posts.Count, atEnd && filtered is null);
         filtered?.Follow(view, atEnd);
         if (read is not null && reading is null)

@@ -10,6 +10,9 @@ internal sealed class ThreadPageRights : IRights
     public static ImmutableArray<Right> Rows { get; } =
     [
         new("any", Relations.SignedIn, WebRefusals.SignInFirst, "page /threads", "page /threads/new", "page /threads/{Id}",
-            "page /bills/{Id}/text/{Print}/discuss", "GET /threads/{thread}/posts/{post}/files/{hash}", "GET /me/unread"),
+            "page /bills/{Id}/text/{Print}/discuss", "GET /threads/{thread}/posts/{post}/files/{hash}", "GET /me/unread",
+            "page /threads/{Id}/email/{Post}"),
+        // The link's secret went only to the sender's own address.
+        new("any", Relations.SignedIn | ActorKinds.Anonymous, WebRefusals.NotFound, "page /email/confirm/{Token}"),
     ];
 }

@@ -1,4 +1,5 @@
 using CalCities.Collab.Mail;
+using CalCities.Collab.SignIn;
 using Microsoft.Extensions.Options;
 
 namespace CalCities.Collab.Inbox;
@@ -15,6 +16,9 @@ internal static class InboxEndpoints
         builder.AddInboxMailer<NoticeOutbox>();
         builder.Services.AddSingleton<IMailSource, InboxMailSource>().AddSingleton<MailedNotices>();
         builder.Services.AddSingleton<IMailWriter, NoticeMailWriter>().AddSingleton<IMailWriter, DigestMailWriter>();
+        builder.Services.AddSingleton<NoticeBatchWriter>().AddSingleton<IMailWriter>(all => all.GetRequiredService<NoticeBatchWriter>());
+        builder.Services.AddSingleton<IMailWriter, AssistantMailWriter>();
+        builder.Services.AddSingleton<MailAnswers>().AddSingleton<IMailWriter, AnswerMailWriter>();
     }
 
     public static void MapInbox(this WebApplication app)
@@ -25,17 +29,18 @@ internal static class InboxEndpoints
                 Console.WriteLine(app.Services.GetRequiredService<MailLinks>().Sentence);
         });
 
+        app.MapGet("/go", (string? to) => Results.LocalRedirect(SignInEndpoints.Local(to)));
+
         // One address for both: a person who opens it is asked on a page, since programs open links too.
         app.MapGet($"{StopLinks.Path}{{token}}", (string token) => Results.LocalRedirect($"{StopLinks.Page}{token}"));
 
         // A mail program sends this for its reader, without a cookie (RFC 8058). The secret in the address is all it needs.
-        app.MapPost($"{StopLinks.Path}{{token}}", async (string token, StopLinks links, IGrainFactory grains) =>
+        app.MapPost($"{StopLinks.Path}{{token}}", async (string token, StopLinks links) =>
         {
             if (links.Read(token) is not { } stop)
                 return Results.NotFound();
-            await grains.GetGrain<IInboxGrain>(stop.Member.Value).Stop(stop.Kind);
             // RFC 8058, 3.1: a mail program must not be redirected.
-            return Results.Text("Stopped.");
+            return await links.Stop(stop) ? Results.Text("Stopped.") : Results.StatusCode(StatusCodes.Status503ServiceUnavailable);
         }).DisableAntiforgery();
     }
 }

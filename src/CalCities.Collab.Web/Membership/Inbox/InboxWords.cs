@@ -15,14 +15,6 @@ internal static class InboxWords
         return entry.IsList ? $"{notice.Title}: {count} updates" : notice.Type.Counted!(count, notice.Title);
     }
 
-    /// <summary>An entry as an email shows it.</summary>
-    public static string Text(InboxEntry entry)
-    {
-        if (!entry.IsList)
-            return WithExcerpt(Title(entry), "\n", entry.Newest);
-        return string.Join("\n- ", entry.Rows.Select(row => WithExcerpt(row.Notice.Sentence, "\n  ", row)).Prepend(Title(entry)));
-    }
-
     /// <summary>Where to go on reading: the first post that is new.</summary>
     public static string Address(InboxEntry entry) => entry.Oldest.Notice.Address;
 
@@ -32,12 +24,9 @@ internal static class InboxWords
     /// <summary>A kind's label under a notice.</summary>
     public static string Chip(InboxKind kind) => NamesOf(kind).Label;
 
-    private static string WithExcerpt(string sentence, string separator, InboxRow row) =>
-        row.Excerpt.Length == 0 ? sentence : sentence + separator + row.Excerpt;
-
     private static (string Setting, string Label) NamesOf(InboxKind kind) => kind switch
     {
-        InboxKind.Meetings => ("Agendas and meeting changes", "Meeting"),
+        InboxKind.Meetings => ("Invitations, agendas and meeting changes", "Meeting"),
         InboxKind.Results => ("Results of votes in meetings", "Result"),
         InboxKind.Mentions => ("Mentions, announcements and bills assigned to you", "For you"),
         InboxKind.Replies => ("Replies to your posts", "Reply"),

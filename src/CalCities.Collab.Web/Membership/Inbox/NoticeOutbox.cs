@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Accounts;
+using CalCities.Collab.Following;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using Microsoft.Extensions.Options;
@@ -19,7 +20,8 @@ internal sealed class NoticeOutbox(
 {
     public bool IsConfigured => settings.Value.IsSet && links.Origin is not null;
 
-    public async Task<bool> CanReach(MemberId member) => await accounts.Of(member) is { Email: not null, SignedIn: not null };
+    public async Task<bool> CanReach(MemberId member) =>
+        await accounts.Of(member) is { Email: not null } and ({ SignedIn: not null } or { Invited: not null });
 
     public async Task<ImmutableArray<InboxRow>> Unread(MemberId member, InboxList list) =>
     [
@@ -31,7 +33,10 @@ internal sealed class NoticeOutbox(
     {
         if (!(await book.EmailsOf([member])).TryGetValue(member, out var to))
             return;
-        var message = new NoticeMail(member, NoticeKey.Of(row), row.Kind);
+        var message = new NoticeMail(member, NoticeKey.Of(row), row.Kind)
+        {
+            Batch = row.Notice.Subject.Type == SubjectId.Thread ? row.Notice.Subject.Value : null,
+        };
         await outbox.Send(new(member, NoticeMail.MailKindOf(row.Kind), to, message, row.Due ?? DateTimeOffset.MaxValue)
         {
             Id = id,
@@ -45,5 +50,11 @@ internal sealed class NoticeOutbox(
             return;
         var message = new DigestMail(member, [.. rows.Select(NoticeKey.Of)]);
         await outbox.Send(new(member, DigestMail.MailKind, to, message, DateTimeOffset.MaxValue) { Id = id });
+    }
+
+    public Task QueueForAssistant(MemberId member, string id, InboxRow row, string assistant)
+    {
+        var message = new AssistantMail(member, NoticeKey.Of(row), assistant);
+        return outbox.Send(new(member, AssistantMail.MailKind, assistant, message, row.Due ?? DateTimeOffset.MaxValue) { Id = id });
     }
 }

@@ -1,31 +1,72 @@
 using System.Security.Cryptography;
+using CalCities.Collab.Following;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
 using Microsoft.AspNetCore.DataProtection;
 
 namespace CalCities.Collab.Inbox;
 
-/// <summary>Links that turn off one kind of email for a member. Only this hub can make their secret, which does nothing else.</summary>
-internal sealed class StopLinks(IDataProtectionProvider protection)
+/// <summary>Which of a member's emails a link stops: a kind, a group's, or their assistant's. With none of these, the digest.</summary>
+internal sealed record StopTarget(MemberId Member)
+{
+    public InboxKind? Kind { get; init; }
+
+    public GroupId? Group { get; init; }
+
+    public string? Assistant { get; init; }
+}
+
+/// <summary>Links that turn off some of a member's emails. Only this hub can make their secret, which does nothing else.</summary>
+internal sealed class StopLinks(IDataProtectionProvider protection, IGrainFactory grains, IDoor door)
 {
     public const string Path = "/inbox/stop/", Page = "/inbox/stopping/";
 
     private readonly IDataProtector protector = protection.CreateProtector("inbox-stop");
 
-    /// <summary>Of a kind; null: of the digest.</summary>
-    public string Of(MemberId member, InboxKind? kind) => $"{Path}{protector.Protect($"{member.Value} {kind?.ToString() ?? "Digest"}")}";
+    public string Of(StopTarget target) => Path + protector.Protect(target switch
+    {
+        { Group: { } group } => $"{target.Member.Value} group {group}",
+        { Assistant: { } address } => $"{target.Member.Value} assistant {address}",
+        _ => $"{target.Member.Value} {target.Kind?.ToString() ?? "Digest"}",
+    });
 
-    /// <summary>Whose mails of which kind (null: the digest) a link turns off; null for what this hub never wrote.</summary>
-    public (MemberId Member, InboxKind? Kind)? Read(string token)
+    /// <summary>Null for what this hub never wrote.</summary>
+    public StopTarget? Read(string token)
     {
         try
         {
-            return protector.Unprotect(token).Split(' ') is [var member, var kind]
-                ? (new(member), Enum.TryParse<InboxKind>(kind, out var known) ? known : null)
-                : null;
+            return protector.Unprotect(token).Split(' ') switch
+            {
+                [var member, "group", var group] => new(new(member)) { Group = new(group) },
+                [var member, "assistant", var address] => new(new(member)) { Assistant = address },
+                [var member, var kind] => new(new(member)) { Kind = Enum.TryParse<InboxKind>(kind, out var known) ? known : null },
+                _ => null,
+            };
         }
         catch (CryptographicException)
         {
             return null;
         }
+    }
+
+    /// <summary>False if it could not be saved now.</summary>
+    public async Task<bool> Stop(StopTarget target)
+    {
+        var inbox = grains.GetGrain<IInboxGrain>(target.Member.Value);
+        if (target.Group is { } group)
+        {
+            // Without a seat there is nothing left to stop.
+            var outcome = await door.Execute(Caller.InProcess(target.Member), FollowingId.Of(target.Member),
+                new($"stop-{Guid.NewGuid():N}"), new FollowingCommand.Subscribe(group, GroupMail.Nothing));
+            return !Mail.MailOutcome.IsWorthRepeating(outcome);
+        }
+
+        if (target.Assistant is null)
+            await inbox.Stop(target.Kind);
+        else if (await inbox.Choices() is var choices && choices.Assistant == target.Assistant)
+            await inbox.Choose(choices with { Assistant = null });
+        return true;
     }
 }

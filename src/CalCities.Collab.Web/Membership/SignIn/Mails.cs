@@ -1,12 +1,13 @@
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Briefings;
+using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.SignIn;
 
-/// <summary>The mails about coming in, in plain text.</summary>
+/// <summary>The mails about coming in.</summary>
 internal static class Mails
 {
     public const string SignInKind = MailKinds.SignIn, InvitationKind = MailKinds.Invitation, SignOnKind = "sign-on";
@@ -19,6 +20,8 @@ internal static class Mails
         SignOnKind => "A sign-on was linked",
         MailKinds.BriefingLink => "Link to a briefing",
         BriefingMails.Kind => "About a briefing",
+        AssistantMail.MailKind => "Invitation for an assistant",
+        AnswerMail.MailKind => "Answer to their email",
         _ => "News from their inbox",
     };
 
@@ -28,13 +31,13 @@ internal static class Mails
         We received a request to sign in to CalCities Collab with your email address.
 
         Open this link, then press the button to sign in:
-        {origin}/signin/link/{EntryToken.Of(member, issued.Secret)}{(returnUrl == "/" ? "" : $"?returnUrl={Uri.EscapeDataString(returnUrl)}")}
+        {SignInLink(member, origin, issued, returnUrl)}
 
         To sign in on another device, go to {origin}/signin/code and enter your email address and this code:
         {issued.Code[..4]} {issued.Code[4..]}
 
         The link and code work once and expire in 30 minutes. If you didn't request this, ignore it. No one can sign in without it.
-        """, issued.Ends);
+        """, issued.Ends, new("Sign in", SignInLink(member, origin, issued, returnUrl)));
 
     public static OutgoingMail SignOnLinked(MemberId member, string to, string origin, string signOnName) => new(
         member, SignOnKind, to, "A sign-on was linked to your CalCities Collab account",
@@ -55,6 +58,12 @@ internal static class Mails
 
         The link works once, until {California.Day(issued.Ends)}. After that, go to {origin}/signin and request a sign-in link for this address. No password is needed.
 
+        You will get emails from your groups whether or not you sign in. Each has a link that stops them.
+
         If you did not expect this, you can ignore it.
-        """, issued.Ends);
+        """, issued.Ends, new("Accept the invitation", $"{origin}/invitation/{EntryToken.Of(member, issued.Secret)}"));
+
+    private static string SignInLink(MemberId member, string origin, IssuedEntry issued, string returnUrl) =>
+        $"{origin}/signin/link/{EntryToken.Of(member, issued.Secret)}"
+        + (returnUrl == "/" ? "" : $"?returnUrl={Uri.EscapeDataString(returnUrl)}");
 }

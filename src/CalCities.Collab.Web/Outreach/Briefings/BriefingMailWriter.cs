@@ -1,6 +1,7 @@
 using CalCities.Collab.Feeds;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
+using CalCities.Collab.Meetings;
 using Microsoft.Extensions.Options;
 using MimeKit;
 
@@ -43,9 +44,9 @@ internal sealed class BriefingMailWriter(
             """;
         var changesCalendar = news < BriefingNews.DayBefore && own.Booking != Booking.Waiting;
         var (entry, from) = (BriefingWords.EntryOf(id, briefing, own, origin), MailboxAddress.Parse(settings.Value.From).Address);
-        return new(to, $"{subject}: {plan.Title}", text)
+        return MailLayout.OfText(to, $"{subject}: {plan.Title}", text, new("Open your page", link)) with
         {
-            Calendar = changesCalendar ? CalendarText.Invitation(entry, origin, from, to) : null,
+            Calendar = changesCalendar ? CalendarText.Invitation(entry, origin, from, to, Rsvp.Coming, asksForAnswer: false) : null,
         };
     }
 

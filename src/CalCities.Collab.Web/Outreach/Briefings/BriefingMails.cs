@@ -1,6 +1,4 @@
 using System.Globalization;
-using System.Security.Cryptography;
-using System.Text;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 
@@ -30,14 +28,12 @@ internal static class BriefingMails
         {link}
 
         The link is yours alone, so please don’t forward it. If you did not ask for it, ignore this email.
-        """, now.AddDays(1))
+        """, now.AddDays(1), new("Open your registration", link.ToString()))
     {
         Id = IdOf(pass.Attendee, FormattableString.Invariant($"{pass.Guest.Of}/{pass.Stamp}/{now.ToUnixTimeSeconds() / 600}")),
     };
 
     private static MemberId? MemberOf(AttendeeId attendee) => attendee.IsGuest() ? null : new MemberId(attendee.Value);
 
-    /// <summary>Outboxes remember these ids across upgrades. Changing the formula would send emails twice.</summary>
-    private static string IdOf(AttendeeId attendee, string what) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Kind}/{attendee}/{what}")))[..32];
+    private static string IdOf(AttendeeId attendee, string what) => OutgoingMail.IdOf($"{Kind}/{attendee}/{what}");
 }

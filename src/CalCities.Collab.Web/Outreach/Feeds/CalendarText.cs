@@ -71,7 +71,7 @@ internal sealed record CalendarEntry(string Id, int Changes, DateTimeOffset Chan
 /// <summary>Entries as calendars read them (RFC 5545).</summary>
 internal static class CalendarText
 {
-    private const string Product = "-//CalCities Collab//EN";
+    private const string Product = "-//CalCities Collab//EN", Domain = "calcities-collab";
 
     /// <summary>Origin: what addresses begin with ("https://hub.example").</summary>
     public static string Of(string? name, IEnumerable<CalendarEntry> entries, string origin)
@@ -90,18 +90,28 @@ internal static class CalendarText
     }
 
     /// <summary>For a mail. Mail programs replace or cancel an entry by themselves only if it names its organizer and its reader.</summary>
-    public static MailedEntry Invitation(CalendarEntry entry, string origin, string from, string to)
+    public static MailedEntry Invitation(CalendarEntry entry, string origin, string from, string to, Rsvp answer, bool asksForAnswer)
     {
         var (method, invited) = (entry.IsCancelled ? "CANCEL" : "REQUEST", EventOf(entry, origin));
         invited.Organizer = new($"mailto:{from}");
-        invited.Attendees.Add(new($"mailto:{to}") { Rsvp = false, ParticipationStatus = EventParticipationStatus.Accepted });
+        var status = answer switch
+        {
+            Rsvp.Coming => EventParticipationStatus.Accepted,
+            Rsvp.NotComing => EventParticipationStatus.Declined,
+            _ => EventParticipationStatus.NeedsAction,
+        };
+        invited.Attendees.Add(new($"mailto:{to}") { Rsvp = asksForAnswer, ParticipationStatus = status });
         var calendar = new Calendar { ProductId = Product, Method = method, Events = { invited } };
         return new(method, new CalendarSerializer().SerializeToString(calendar)!);
     }
 
+    /// <summary>The meeting that a calendar's id names; null for anything else.</summary>
+    public static MeetingId? MeetingOf(string? uid) =>
+        uid?.Split('@') is [var id, Domain] && id.Split('-', 2) is ["meeting", var meeting] ? new MeetingId(meeting) : null;
+
     private static CalendarEvent EventOf(CalendarEntry entry, string origin) => new()
     {
-        Uid = $"{entry.Id}@calcities-collab",
+        Uid = $"{entry.Id}@{Domain}",
         DtStamp = Utc(entry.Changed),
         LastModified = Utc(entry.Changed),
         Sequence = entry.Changes,

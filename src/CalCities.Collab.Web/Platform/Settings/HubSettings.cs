@@ -57,8 +57,16 @@ internal static class HubSettings
         new("Mail:PerMinute", "The most emails that the hub sends in a minute. A fifth is reserved for links that people ask for.", "120",
             "30 with smtp.office365.com, otherwise no limit.") { Form = Form.Number(1) },
         new("Mail:Links", "What links in emails begin with, if not Hub:Address.", "https://hub.example.org:8443", "Hub:Address."),
-        new("Mail:MentionWaitSeconds", "How long the email about a mention waits, so that a wrong name can be edited out.", "120", "60")
+        new("Mail:MentionWaitSeconds", "How long the email about a post waits, so that its author can correct it.", "120", "60")
         { Form = Form.Number(0) },
+        new("Mail:Inbox:Host", "The IMAP server of a mailbox that is the hub’s alone. The hub moves out every email that it has read.",
+            "outlook.office365.com", "Emails can’t be answered, and bounces aren’t read.") { Needs = ["Mail:From"] },
+        new("Mail:Inbox:Port", "Its port: 993 is encrypted from the start, others by STARTTLS.", "143", "993") { Form = Form.Port },
+        new("Mail:Inbox:Address", "That mailbox’s address. It must also take hub+anything@example.org.", "hub@example.org",
+            "The address in Mail:From.") { Form = Form.BareAddress, Needs = ["Mail:Inbox:Host"] },
+        new("Mail:Inbox:UserName", "The account at the IMAP server.", "hub", "Mail:Inbox:Address, or else as for sending."),
+        new("Mail:Inbox:Password", "Its password.", "secret", "Mail:OAuth, or else Mail:Password.") { IsSecret = true },
+        new("Mail:Inbox:UseTls", "Turn it off only for an IMAP server on this machine.", "false", "Encrypted.") { Form = Form.Switch },
 
         new("SignIn:Domain", "The name that passkeys are bound to. Never change it later.", "example.org",
             "The name that the browser asked for."),

@@ -42,6 +42,11 @@ internal sealed record Form(string Wanted, Func<string, bool> Fits)
     public static readonly Form Port = Number(1, 65_535);
     public static readonly Form IpAddress = new("an IP address", value => IPAddress.TryParse(value, out _));
     public static readonly Form Sender = new("an email address", value => MimeKit.MailboxAddress.TryParse(value, out _));
+    public static readonly Form BareAddress = new(
+        "an email address without a name or a plus sign",
+        value => MimeKit.MailboxAddress.TryParse(value, out var read) && read.Address == value && read.Domain.Length > 0
+            && !value.Contains('+', StringComparison.Ordinal));
+
     public static readonly Form Link = new("an address that begins with https://", value => LinkOf(value) is not null);
 
     public static readonly Form Site = new(

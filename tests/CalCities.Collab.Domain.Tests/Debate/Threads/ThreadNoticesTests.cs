@@ -23,18 +23,26 @@ public sealed class ThreadNoticesTests
         ], Actions(Opened).Lines());
 
     [Fact]
-    public void A_post_is_told_by_the_most_personal_reason_first_and_last_to_whoever_opened_the_thread() => Assert.Equal(
+    public void A_post_is_told_by_the_most_personal_reason_first_and_last_to_its_writers_and_subscribers() => Assert.Equal(
         [
             $"tell clerk: Council Member, Ojai mentioned you in {Title}.",
             $"tell eq-member-01: Council Member, Ojai replied to you in {Title}.",
             $"tell followers/thread/t1: Council Member, Ojai posted in {Title}.",
             $"tell opener/thread/t1: Council Member, Ojai posted in your discussion {Title}.",
+            "tell (wrote/thread/t1 and (subscribers/eq among seats/eq except muted/eq)) except stopped/thread/t1: "
+                + $"Council Member, Ojai posted in {Title}.",
+            "eq-member-02 join wrote/thread/t1",
             $"eq-member-02 join participants/{Sb54}",
         ], Actions(Answered).Lines());
 
     [Fact]
+    public void A_first_post_is_told_to_the_group_s_seats_in_place_of_the_thread_s_opening() => Assert.Equal(
+        ["retract opened from seats/eq except muted/eq", $"tell seats/eq except muted/eq: Mayor, Davis started the discussion {Title}."],
+        Actions(Opened.GivenBy(Chair, Says(Chair, First, "By Friday"))).Lines()[..2]);
+
+    [Fact]
     public void An_announcement_is_told_to_every_seat() => Assert.Equal(
-        [$"tell seats/eq: Mayor, Davis wrote to all of Environmental Quality: {Title}."],
+        ["retract post/first/started", $"tell seats/eq: Mayor, Davis wrote to all of Environmental Quality: {Title}."],
         Actions(Opened.GivenBy(Chair, Says(Chair, First, "By Friday"), new ThreadEvent.Announced(First, Line(Chair)))).Lines());
 
     [Fact]

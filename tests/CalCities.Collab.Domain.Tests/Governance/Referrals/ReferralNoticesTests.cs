@@ -25,9 +25,13 @@ public sealed class ReferralNoticesTests
     {
         const string Sentence = "The Latino Caucus sent its view on SB 54.";
 
-        Assert.Equal(["retract asked/latino", "retract view/latino", $"tell (staff and chairs/eq): {Sentence}"], Actions(Sent).Lines());
+        Assert.Equal(
+            [
+                "retract asked/latino", "retract view/latino", $"tell (staff and chairs/eq): {Sentence}",
+                "tell (seats/latino except muted/latino and chairs/latino): A view on SB 54 was sent in the name of the Latino Caucus.",
+            ], Actions(Sent).Lines());
         Assert.Equal($"tell ((staff and chairs/eq) and chairs/board): {Sentence}",
-            Actions(Referred.After(Recommends()).Do(Vice, View with { ForBoard = true })).Lines()[^1]);
+            Actions(Referred.After(Recommends()).Do(Vice, View with { ForBoard = true })).Lines()[^2]);
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
 using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Following;
@@ -19,6 +20,18 @@ public sealed class FollowingDeciderTests
             .Knowing(Ps.Stream, new GroupFact("Public Safety", GroupKind.PolicyCommittee) { HasEnded = true })
             .Knowing(new ThreadId("rates").Stream, new ThreadFact(Eq, null, "Rates", Readers.GroupOnly))
             .Knowing(new ThreadId("ports").Stream, new ThreadFact(Ps, null, "Ports", Readers.GroupOnly));
+
+    [Fact]
+    public void A_member_chooses_the_emails_of_a_group_that_they_sit_in_and_asking_for_any_unmutes_it()
+    {
+        var (muted, every) = (Own.GivenBy(Davis, new FollowingEvent.Muted(Eq)), new FollowingCommand.Subscribe(Eq, GroupMail.EveryPost));
+        var chosen = muted.When(every, Davis)
+            .ThenRecorded(new FollowingEvent.Unmuted(Eq), new FollowingEvent.Subscribed(Eq, GroupMail.EveryPost));
+        Assert.Equal(GroupMail.EveryPost, ((Subscriptions)FollowingDecider.Tell(chosen.State)!).For(Eq));
+        chosen.When(every, Davis).ThenNothing();
+        muted.When(every with { Mail = GroupMail.Nothing }, Davis).ThenRecorded(new FollowingEvent.Subscribed(Eq, GroupMail.Nothing));
+        Own.When(every with { Group = Ps }, Davis).ThenRefused(FollowingRefusals.NoSeatToSubscribe);
+    }
 
     public static TheoryData<string> WhatOneMayFollow => [Bill.Value, Group.Value, Rates.Value, Committee.Value];
 

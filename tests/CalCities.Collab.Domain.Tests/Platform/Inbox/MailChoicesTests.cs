@@ -36,13 +36,37 @@ public sealed class MailChoicesTests
     [InlineData("agenda-posted", false, MailWay.InDigest)]
     [InlineData("meeting-canceled", true, MailWay.AtOnce)]
     [InlineData("mentioned", false, MailWay.AtOnce)]
-    [InlineData("replied", true, MailWay.InDigest)]
+    [InlineData("replied", true, MailWay.AtOnce)]
     [InlineData("posted", true, MailWay.InDigest)]
     [InlineData("vote-result", true, MailWay.InDigest)]
     [InlineData("bill-changed", false, MailWay.InDigest)]
     [InlineData("seat-given", true, MailWay.InDigest)]
     public void At_once_goes_what_needs_the_member_now_and_the_rest_once_a_day(string news, bool sits, MailWay way) =>
         Assert.Equal(way, MailChoices.Usual.WayOf(Row(news), sits));
+
+    [Theory]
+    [InlineData("discussion-started", null, MailWay.AtOnce)]
+    [InlineData("meeting-decisions", null, MailWay.AtOnce)]
+    [InlineData("view-sent-in-your-name", null, MailWay.AtOnce)]
+    [InlineData("posted-for-subscribers", null, MailWay.InDigest)]
+    [InlineData("posted-for-subscribers", GroupMail.Highlights, MailWay.InDigest)]
+    [InlineData("posted-for-subscribers", GroupMail.EveryPost, MailWay.AtOnce)]
+    [InlineData("discussion-started", GroupMail.Digest, MailWay.InDigest)]
+    [InlineData("meeting-invitation", GroupMail.Digest, MailWay.AtOnce)]
+    [InlineData("meeting-invitation", GroupMail.Nothing, MailWay.Never)]
+    [InlineData("minutes-final", GroupMail.Nothing, MailWay.Never)]
+    [InlineData("posted", GroupMail.Nothing, MailWay.Never)]
+    [InlineData("replied", GroupMail.Nothing, MailWay.AtOnce)]
+    [InlineData("announced", GroupMail.Nothing, MailWay.AtOnce)]
+    public void A_seat_brings_what_the_member_chose_for_its_group(string news, GroupMail? chosen, MailWay way) =>
+        Assert.Equal(way, MailChoices.Usual.WayOf(Row(news), sits: true, chosen));
+
+    [Fact]
+    public void An_earlier_choice_for_discussions_holds_until_the_member_chooses_for_the_group()
+    {
+        var (choices, started) = (MailChoices.Usual.Without(InboxKind.Threads), Row("discussion-started"));
+        Assert.Equal((MailWay.Never, MailWay.AtOnce), (choices.WayOf(started, true), choices.WayOf(started, true, GroupMail.Highlights)));
+    }
 
     [Fact]
     public void One_click_stops_one_kind_and_no_other()

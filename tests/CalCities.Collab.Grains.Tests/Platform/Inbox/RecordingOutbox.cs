@@ -31,6 +31,8 @@ internal sealed class RecordingOutbox(IServiceProvider services) : INoticeOutbox
 
     public Task QueueDigest(MemberId member, string id, ImmutableArray<InboxRow> rows) => Queue(member, id, rows, isDigest: true);
 
+    public Task QueueForAssistant(MemberId member, string id, InboxRow row, string assistant) => QueueNotice(new(assistant), id, row);
+
     private Task Queue(MemberId member, string id, ImmutableArray<InboxRow> rows, bool isDigest)
     {
         Sent.Add((member, id, rows, isDigest));

@@ -103,12 +103,13 @@ public sealed class PreparingTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(ana);
         var page = Open(June);
-        await Shows(page, "[aria-labelledby=expected] b", "2 of 2 voting members");
-        await Press(page, "Send regrets");
-        await Shows(page, "[aria-labelledby=regrets] .btn", "I can attend after all");
+        await Shows(page, "[aria-labelledby=expected] b", "0 coming, 2 needed");
+        await Press(page, "Accept");
+        await Shows(page, "[aria-labelledby=expected] b", "1 coming, 2 needed");
+        await Press(page, "Decline");
+        await Shows(page, "[aria-labelledby=regrets] [aria-pressed=true]", "Decline");
         await Shows(page, "[aria-labelledby=expected] p",
-            "1 of 2 voting members expected. A quorum is 2. Members reply only if they can’t attend.",
-            "Can’t attend: Mayor, Arcata", "See the roster");
+            "0 coming, 2 needed. No answer from 1 of 2.", "Can’t attend: Mayor, Arcata", "See the roster");
         await DisposeComponentsAsync();
 
         await SignIn(chair);

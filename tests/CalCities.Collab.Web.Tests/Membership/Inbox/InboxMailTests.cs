@@ -57,9 +57,10 @@ public sealed class InboxMailTests : IAsyncLifetime
     {
         var mail = await Mentioned("one");
 
-        Assert.Equal(("Mayor, Davis mentioned you in “Rates”.", "mayor@arcata.example"),
+        Assert.Equal(("[Environmental Quality] Rates", "mayor@arcata.example"),
             (mail.Subject, mail.To.Mailboxes.Single().Address));
-        Assert.Contains("\nhttps://hub.example/threads/rates#post-one\n", mail.TextBody!.ReplaceLineEndings("\n"), StringComparison.Ordinal);
+        Assert.Contains("\nhttps://hub.example/go?to=/threads/rates%23post-one\n",
+            mail.TextBody!.ReplaceLineEndings("\n"), StringComparison.Ordinal);
         Assert.Contains("Ask @Mayor, Arcata (one)", mail.TextBody, StringComparison.Ordinal);
         var stop = StopOf(mail);
         Assert.Contains($"https://hub.example{stop}", mail.TextBody, StringComparison.Ordinal);
@@ -156,6 +157,10 @@ public sealed class InboxMailTests : IAsyncLifetime
         settings.MentionWaitSeconds = 0;
         Assert.Contains("(meant)", (await Mentioned("meant")).TextBody, StringComparison.Ordinal);
 
+        await host.Grains.GetGrain<IInboxGrain>(arcata.Value).Choose(MailChoices.Usual with
+        {
+            Ways = MailChoices.Usual.Ways.Add(InboxKind.Threads, MailWay.InDigest),
+        });
         await Do(new ThreadCommand.Edit(new("slip"), "Nothing here", []));
         Assert.Null(await Writer<NoticeMailWriter>().Write(new(arcata, NoticeKey.Of(slip), InboxKind.Mentions)));
     }
@@ -199,7 +204,7 @@ public sealed class InboxMailTests : IAsyncLifetime
 
         var ledger = await host.Services.GetRequiredService<LedgerReader>().For(PastViews.AnyMember, Cancel);
         var heads = ledger.Rows.SkipWhile(row => row.Kind != Ledger.EntryKind.VoteClosed).Select(row => row.Head).ToList();
-        Assert.All([single, digest], mail => Assert.Contains(TreeHead.FindIn(mail!.Text)!, heads));
+        Assert.All([single, digest], mail => Assert.Contains(TreeHead.FindIn(mail!.Attachment!.Text)!, heads));
     }
 
     private async Task<MimeMessage> Mentioned(string post)

@@ -26,8 +26,13 @@ public sealed class InboxWordsTests : BunitContext
     }
 
     [Fact]
-    public void Each_change_of_a_bill_stays_readable_in_a_digest() => Assert.Equal(
-        "AB 831: 2 updates\n- AB 831 passed.\n- The hearing on AB 831 was canceled.\n  May 1", InboxWords.Text(Changes));
+    public void Each_change_of_a_bill_stays_readable_in_a_digest()
+    {
+        var email = NoticeEmail.Of(new(By.Person("davis").Looking(), "", "", MailPurpose.Digest), [.. Changes.Rows.Reverse()]);
+
+        Assert.Equal(("AB 831: 2 updates", "- The hearing on AB 831 was canceled.\nMay 1\n- AB 831 passed."),
+            (email.Heading, email.Blocks.Single().Text));
+    }
 
     [Theory, InlineData(false, "2"), InlineData(true, "2+")]
     public void Posts_are_counted(bool hasEarlier, string count)
@@ -35,7 +40,7 @@ public sealed class InboxWordsTests : BunitContext
         var oldest = Row(ThreadNotices.Posted, 2) with { HasEarlier = hasEarlier };
         var posts = new InboxEntry([Row(ThreadNotices.PostedInOwnThread, 3), oldest], true);
 
-        Assert.Equal($"There are {count} new posts in “AB 831”.", InboxWords.Text(posts));
+        Assert.Equal($"There are {count} new posts in “AB 831”.", InboxWords.Title(posts));
     }
 
     private static InboxRow Row(NoticeType type, long position, string sentence = "", string excerpt = "") =>

@@ -17,8 +17,8 @@ public static class AbsenceRefusals
         "The minutes of this meeting are approved, so its attendance can't be changed.");
 
     public static readonly Refusal RegretsNeedASeat = new("RegretsNeedASeat",
-        "Only voting members of this group are expected at its meetings, so you don't need to send regrets.");
+        "Only voting members of this group are expected at its meetings, so you don't need to answer.");
 
     public static readonly Refusal TooLateForRegrets = new("TooLateForRegrets",
-        "The roll is already open. Ask the chair or the clerk to excuse you.");
+        "The roll is already open. Check in, or ask the chair or the clerk to excuse you.");
 }

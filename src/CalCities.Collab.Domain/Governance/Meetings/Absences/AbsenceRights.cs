@@ -13,9 +13,12 @@ public sealed class AbsenceRights : IRights
     { Never = MeetingRights.Keep.Never };
 
     public static readonly Right SendRegrets = new("planned, for one's own seat", ActorKinds.Oneself, AbsenceRefusals.RegretsNeedASeat,
-        "meetings.send-regrets", "meetings.take-back-regrets");
+        "meetings.send-regrets", "meetings.take-back-regrets", "meetings.answer-invitation");
 
-    public static ImmutableArray<Right> Rows { get; } = [Excuse, SendRegrets];
+    private static readonly Right RemindByRule =
+        new("planned, two days ahead", ActorKinds.Rule, MeetingRefusals.OnlyPeople, "meetings.send-reminder");
+
+    public static ImmutableArray<Right> Rows { get; } = [Excuse, SendRegrets, RemindByRule];
 
     public static bool MayExcuse(Standing standing, Meeting meeting) => AgainstExcusing(standing, meeting) is null;
 

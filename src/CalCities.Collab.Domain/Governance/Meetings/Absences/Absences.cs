@@ -13,12 +13,28 @@ public sealed record Absences(ImmutableArray<MemberId> Excused, ImmutableArray<M
 {
     public static Absences None { get; } = new([], []);
 
+    [Id(2)]
+    public ImmutableArray<Acceptance> Accepted { get; init; } = [];
+
+    /// <summary>When those who hadn't answered the invitation were last asked to.</summary>
+    [Id(3)]
+    public DateTimeOffset? RemindedAt { get; init; }
+
     internal Absences After(Recorded<MeetingEvent> recorded) => recorded.Event switch
     {
-        MeetingEvent.Excused e => this with { Excused = Excused.Add(e.Seat) },
+        MeetingEvent.Excused e => NotComing(e.Seat) with { Excused = Excused.Add(e.Seat) },
         MeetingEvent.ExcuseUndone e => this with { Excused = Excused.Remove(e.Seat) },
-        MeetingEvent.RegretsSent e => this with { Regrets = Regrets.Add(e.Seat) },
+        MeetingEvent.RegretsSent e => NotComing(e.Seat) with { Regrets = Regrets.Add(e.Seat) },
         MeetingEvent.RegretsTakenBack e => this with { Regrets = Regrets.Remove(e.Seat) },
+        MeetingEvent.InvitationAccepted e => this with { Accepted = NotComing(e.Seat).Accepted.Add(new(e.Seat, e.Starts)) },
+        MeetingEvent.AcceptanceTakenBack e => NotComing(e.Seat),
+        MeetingEvent.AnswersRequested => this with { RemindedAt = recorded.Time },
         _ => throw MeetingFold.CannotFollow(recorded),
     };
+
+    private Absences NotComing(MemberId seat) => this with { Accepted = Accepted.RemoveAll(one => one.Seat == seat) };
 }
+
+/// <summary>A seat's holder said that they will come to the meeting if it starts then.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.acceptance")]
+public sealed record Acceptance(MemberId Seat, DateTimeOffset Starts);

@@ -45,7 +45,7 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         Left e => Line($"{Name(e.Seat)} {(e.WasMistaken ? "had been checked in by mistake" : "left")}{Entry(e.Seat)}"),
         Excused e => Line($"{e.Name} was excused by {e.By.DisplayName}"),
         ExcuseUndone e => Line($"The excuse for {e.Name} was withdrawn by {e.By.DisplayName}"),
-        RegretsSent or RegretsTakenBack => [],
+        RegretsSent or RegretsTakenBack or InvitationAccepted or AcceptanceTakenBack or AnswersRequested or ReminderSent => [],
         Recused e => Line(Recusal(e)),
         RecusalTakenBack e => Line(NoRecusal(e)),
 

@@ -7,7 +7,8 @@ namespace CalCities.Collab.Meetings;
 /// <summary>Tells a body of files that come after its agenda was posted, once a day at most.</summary>
 public sealed class FileNotices : INoticeRules<MeetingEvent, MeetingView>
 {
-    public static readonly NoticeType FileAdded = new("packet-file-added", InboxKind.Meetings, MeetingNotices.Changed.MayRead);
+    public static readonly NoticeType FileAdded =
+        new("packet-file-added", InboxKind.Meetings, MeetingNotices.Changed.MayRead) { IsForCalendar = true };
 
     internal const string Key = "files";
 

@@ -40,6 +40,9 @@ public sealed record PostAnswer(
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PassageAnswer? Passage { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull), Description("True for a post that was sent by email.")]
+    public bool? IsByEmail { get; init; }
 }
 
 /// <summary>Words of another post: so many characters (UTF-16 units) from a start in one of its revisions.</summary>

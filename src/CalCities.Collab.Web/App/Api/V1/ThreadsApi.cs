@@ -91,6 +91,7 @@ internal static class ThreadsApi
         [.. post.Agreements.Select(agreement => new AgreementAnswer(agreement.Member.Value, agreement.By.DisplayName))])
     {
         Attachments = AttachmentAnswer.Of(thread, post),
+        IsByEmail = post.IsByEmail ? true : null,
         Passage = post.Passage is { } at ? new(at.Bill.Value, at.Version, at.Start, at.Length) : null,
     };
 

@@ -1,0 +1,15 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+public static class InvitationRefusals
+{
+    public static readonly Refusal MeetingWasMoved =
+        new("MeetingWasMoved", "The meeting was moved to another time. Check the new time, then try again.");
+
+    public static readonly Refusal RemindedLately =
+        new("RemindedLately", "They were reminded less than 12 hours ago. Give them some time, or send an announcement.");
+
+    public static readonly Refusal TooLateToRemind =
+        new("TooLateToRemind", "The meeting has begun or its time has passed. Send an announcement from the group’s page instead.");
+}

@@ -1,0 +1,59 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Members say whether they are coming, and are reminded. None of it touches the roll.</summary>
+public static class InvitationRules
+{
+    /// <summary>Two officers who both press the button send one email.</summary>
+    private static readonly TimeSpan BetweenReminders = TimeSpan.FromHours(12);
+
+    /// <summary>Someone who is excused is not coming, unless they have accepted since.</summary>
+    public static Rsvp AnswerOf(this MeetingPlan plan, MemberId seat)
+    {
+        if (plan.Absences.Accepted.Contains(new(seat, plan.Starts)))
+            return Rsvp.Coming;
+        return plan.Absences.Regrets.Contains(seat) || plan.Absences.Excused.Contains(seat) ? Rsvp.NotComing : Rsvp.Undecided;
+    }
+
+    internal static Decision<MeetingEvent> Answer(Turn turn, MeetingCommand.AnswerInvitation c)
+    {
+        if (AbsenceRights.AgainstRegrets(turn.By.Standing, turn.Meeting) is { } refusal)
+            return refusal;
+        if (!Enum.IsDefined(c.Answer))
+            return KernelRefusals.UnknownCommand;
+        if (c.Starts != turn.Plan.Starts)
+            return InvitationRefusals.MeetingWasMoved;
+        if (c.Answer == Rsvp.NotComing)
+            return AbsenceRules.SendRegrets(turn);
+        var seat = turn.By.Member;
+        ImmutableArray<MeetingEvent> events = turn.Plan.Absences.Regrets.Contains(seat) ? [new MeetingEvent.RegretsTakenBack(seat)] : [];
+        return Decision<MeetingEvent>.Accept((c.Answer, turn.Plan.AnswerOf(seat)) switch
+        {
+            (Rsvp.Coming, not Rsvp.Coming) => events.Add(new MeetingEvent.InvitationAccepted(seat, c.Starts)),
+            (Rsvp.Undecided, Rsvp.Coming) => events.Add(new MeetingEvent.AcceptanceTakenBack(seat)),
+            _ => events,
+        });
+    }
+
+    internal static Decision<MeetingEvent> RequestAnswers(Turn turn, MeetingCommand.SendReminder c)
+    {
+        if (turn.LacksInGroup(MeetingRights.Keep) is { } refusal)
+            return refusal;
+        if (turn.Meeting is not Meeting.Planned || turn.Plan.Starts <= turn.Time)
+            return InvitationRefusals.TooLateToRemind;
+        if (c.Starts != turn.Plan.Starts)
+            return InvitationRefusals.MeetingWasMoved;
+        if (turn.Time - turn.Plan.Absences.RemindedAt < BetweenReminders)
+            return InvitationRefusals.RemindedLately;
+        return new MeetingEvent.AnswersRequested();
+    }
+
+    /// <summary>A reminder that comes too late is no failure: there is nothing left to do.</summary>
+    internal static Decision<MeetingEvent> Remind(Meeting meeting, MeetingCommand.SendReminder c, DateTimeOffset now) =>
+        meeting is Meeting.Planned { Plan.Starts: var starts } && starts == c.Starts && starts > now
+            ? new MeetingEvent.ReminderSent()
+            : Decision<MeetingEvent>.Accept();
+}

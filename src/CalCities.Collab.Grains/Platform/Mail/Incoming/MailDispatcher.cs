@@ -1,0 +1,111 @@
+using CalCities.Collab.Kernel;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using MimeKit;
+
+namespace CalCities.Collab.Mail;
+
+/// <summary>What became of an incoming email.</summary>
+public abstract record MailOutcome
+{
+    private MailOutcome() { }
+
+    /// <summary>It had its effect, was answered, or needed neither.</summary>
+    public sealed record Done : MailOutcome;
+
+    /// <summary>It is listed for the admin with this reason.</summary>
+    public sealed record SetAside(string Why) : MailOutcome;
+
+    /// <summary>It stays in the mailbox, and is read again.</summary>
+    public sealed record Later : MailOutcome;
+
+    /// <summary>For a command that may pass when it is sent again.</summary>
+    public static bool IsWorthRepeating(Outcome outcome) => outcome is Outcome.Unknown
+        || (outcome is Outcome.Refused { Refusal: var refusal }
+            && (refusal == KernelRefusals.TooFast || refusal == KernelRefusals.DiskFull));
+}
+
+/// <summary>A slice that takes some emails. An email can come again after a crash, and must then have no second effect.</summary>
+public interface IMailHandler
+{
+    /// <summary>Null if the email is not for this slice.</summary>
+    Task<MailOutcome?> Handle(IncomingMail mail);
+}
+
+/// <summary>The one way in for email.</summary>
+public interface IMailDispatcher
+{
+    /// <param name="isTooLarge">The message has only its headers.</param>
+    Task<MailOutcome> Receive(MimeMessage message, bool isTooLarge = false);
+}
+
+/// <inheritdoc cref="IMailDispatcher"/>
+internal sealed class MailDispatcher(
+    IEnumerable<IMailHandler> handlers, Outbox outbox, IncomingLog log, IOptions<MailSettings> settings, ILogger<MailDispatcher> logger)
+    : IMailDispatcher
+{
+    public const string Unreadable = "It could not be read.";
+
+    private const int MaxWhy = 300, MaxSender = 254;
+
+    public async Task<MailOutcome> Receive(MimeMessage message, bool isTooLarge = false)
+    {
+        var outcome = await Attempt(message, isTooLarge);
+        if (outcome is MailOutcome.SetAside { Why: var why })
+        {
+            var sender = message.From.Mailboxes.FirstOrDefault()?.Address ?? "";
+            var id = OutgoingMail.IdOf(FormattableString.Invariant($"{sender}/{message.MessageId}/{message.Date:O}"));
+            await log.NoteSetAside(id, sender[..Math.Min(sender.Length, MaxSender)], why);
+        }
+
+        return outcome;
+    }
+
+    private async Task<MailOutcome> Attempt(MimeMessage message, bool isTooLarge)
+    {
+        try
+        {
+            if (message.BodyParts.OfType<MessageDeliveryStatus>().FirstOrDefault() is { } report)
+                return await Bounce(message, report);
+            return await Dispatch(IncomingMail.Of(message, settings.Value) with { IsTooLarge = isTooLarge });
+        }
+        catch (Exception failure)
+            when (!Door.IsTransient(failure) && failure is not (OperationCanceledException or ObjectDisposedException))
+        {
+            logger.LogError(failure, "An incoming email could not be read, and is set aside.");
+            return new MailOutcome.SetAside(Unreadable);
+        }
+    }
+
+    private async Task<MailOutcome> Dispatch(IncomingMail mail)
+    {
+        // Google marks a person's answer to an invitation as automatic.
+        if (mail is { IsAutomatic: true, CalendarReply: null })
+            return new MailOutcome.Done();
+        foreach (var handler in handlers)
+        {
+            if (await handler.Handle(mail) is { } outcome)
+                return outcome;
+        }
+
+        return new MailOutcome.SetAside("It is not addressed to a discussion or a group.");
+    }
+
+    /// <summary>Only a report that names an email of the hub counts, so that a stranger can't mark an address (RFC 3464).</summary>
+    private async Task<MailOutcome> Bounce(MimeMessage message, MessageDeliveryStatus report)
+    {
+        var failed = report.StatusGroups
+            .FirstOrDefault(one => one["Action"]?.Trim().Equals("failed", StringComparison.OrdinalIgnoreCase) == true);
+        if (failed is null)
+            return new MailOutcome.Done();
+        var why = PlainText.Line(failed["Diagnostic-Code"]?.Split(';', 2)[^1] ?? failed["Status"]);
+        var returned = message.BodyParts.OfType<MessagePart>().Select(part => part.Message?.MessageId).Append(message.InReplyTo);
+        foreach (var id in returned.OfType<string>())
+        {
+            if (await outbox.MarkBounced(id.Split('@')[0], PlainText.Line(why[..Math.Min(why.Length, MaxWhy)])))
+                return new MailOutcome.Done();
+        }
+
+        return new MailOutcome.SetAside("It is a bounce of an email that the hub doesn’t know.");
+    }
+}

@@ -1,0 +1,108 @@
+using MailKit;
+using MailKit.Net.Imap;
+using MailKit.Security;
+using MimeKit;
+
+namespace CalCities.Collab.Mail;
+
+/// <summary>An open connection to the hub's mailbox. What is in its inbox is still to be handled, whoever has looked at it.</summary>
+internal sealed class Mailbox : IDisposable
+{
+    public const string Handled = "Hub handled", SetAside = "Hub set aside";
+
+    private const int EncryptedPort = 993;
+
+    private readonly ImapClient client = new() { Timeout = 60_000 };
+    private readonly Dictionary<string, IMailFolder> folders = new(StringComparer.Ordinal);
+
+    private Mailbox() => client.ServerCertificateValidationCallback = (_, _, chain, errors) => PatientSmtpClient.IsTrusted(chain, errors);
+
+    private IMailFolder Inbox => client.Inbox!;
+
+    /// <exception cref="MailSetupException">It can't be opened.</exception>
+    public static async Task<Mailbox> Open(MailSettings mail, MailTokens tokens, CancellationToken cancel)
+    {
+        var mailbox = new Mailbox();
+        try
+        {
+            await mailbox.Connect(mail.Inbox, cancel);
+            await mailbox.SignIn(mail, tokens, cancel);
+            return mailbox;
+        }
+        catch
+        {
+            mailbox.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>The oldest first.</summary>
+    public async Task<IEnumerable<IMessageSummary>> Waiting(CancellationToken cancel)
+    {
+        const MessageSummaryItems Wanted = MessageSummaryItems.UniqueId | MessageSummaryItems.Size | MessageSummaryItems.Flags;
+        await client.NoOpAsync(cancel);
+        var all = Inbox.Count == 0 ? [] : await Inbox.FetchAsync(0, -1, Wanted, cancel);
+        return all.Where(one => one.Flags?.HasFlag(MessageFlags.Deleted) != true);
+    }
+
+    /// <exception cref="FormatException">It is no email.</exception>
+    public async Task<MimeMessage> Read(UniqueId id, bool headersOnly, CancellationToken cancel) =>
+        headersOnly ? new MimeMessage(await Inbox.GetHeadersAsync(id, cancel)) : await Inbox.GetMessageAsync(id, cancel);
+
+    public async Task Move(UniqueId id, string folder, CancellationToken cancel)
+    {
+        if (!folders.TryGetValue(folder, out var target))
+        {
+            var top = client.GetFolder(client.PersonalNamespaces[0]);
+            var existing = (await top.GetSubfoldersAsync(subscribedOnly: false, cancel)).FirstOrDefault(one => one.Name == folder);
+            folders[folder] = target = existing ?? (await top.CreateAsync(folder, isMessageFolder: true, cancel))!;
+        }
+
+        await Inbox.MoveToAsync(id, target, cancel);
+    }
+
+    public void Dispose() => client.Dispose();
+
+    private async Task Connect(MailboxSettings inbox, CancellationToken cancel)
+    {
+        var where = FormattableString.Invariant($"{inbox.Host}:{inbox.Port}");
+        var encryption = inbox.Port == EncryptedPort ? SecureSocketOptions.SslOnConnect : SecureSocketOptions.StartTls;
+        try
+        {
+            await client.ConnectAsync(inbox.Host, inbox.Port, inbox.UseTls ? encryption : SecureSocketOptions.None, cancel);
+        }
+        catch (Exception failure) when (failure is SslHandshakeException or NotSupportedException)
+        {
+            throw new MailSetupException(
+                $"The IMAP server {where} offers no encryption that this machine trusts. Check Mail:Inbox:Host and Mail:Inbox:Port.",
+                failure.InnerException?.Message ?? "");
+        }
+        catch (Exception failure) when (PatientSmtpClient.IsOfTheLine(failure) || failure is ArgumentException or FormatException)
+        {
+            throw new MailSetupException(
+                $"No IMAP server answers at {where}. Check Mail:Inbox:Host, Mail:Inbox:Port and the firewall.", failure.Message);
+        }
+    }
+
+    private async Task SignIn(MailSettings mail, MailTokens tokens, CancellationToken cancel)
+    {
+        var user = new[] { mail.Inbox.UserName, mail.Inbox.Address, mail.UserName, mail.Sender }
+            .FirstOrDefault(one => one is [_, ..]) ?? "";
+        var byToken = mail.OAuth.IsSet && mail.Inbox.Password.Length == 0;
+        try
+        {
+            if (byToken)
+                await client.AuthenticateAsync(new SaslMechanismOAuth2(user, await tokens.Get(mail.OAuth, cancel)), cancel);
+            else
+                await client.AuthenticateAsync(user, mail.Inbox.Password.Length > 0 ? mail.Inbox.Password : mail.Password, cancel);
+            await Inbox.OpenAsync(FolderAccess.ReadWrite, cancel);
+        }
+        catch (Exception failure)
+            when (failure is AuthenticationException or NotSupportedException || PatientSmtpClient.IsOfTheLine(failure))
+        {
+            tokens.Forget();
+            var check = byToken ? "that the application may read this mailbox by IMAP" : "Mail:Inbox:Password";
+            throw new MailSetupException($"The mailbox did not open for {user}. Check Mail:Inbox:UserName, and {check}.", failure.Message);
+        }
+    }
+}

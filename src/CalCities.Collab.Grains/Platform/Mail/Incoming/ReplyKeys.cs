@@ -1,0 +1,56 @@
+using System.Security.Cryptography;
+using System.Text.RegularExpressions;
+using CalCities.Collab.Kernel.Log;
+using CalCities.Collab.Members;
+using Dapper;
+
+namespace CalCities.Collab.Mail;
+
+/// <summary>Whose reply address it is, for what, and under which of their link stamps it was made.</summary>
+public sealed record ReplyKey(MemberId Member, string Subject, string Stamp);
+
+/// <summary>The secret tags of reply addresses. They are lowercase, since mail servers may change an address's case.</summary>
+public sealed partial class ReplyKeys(IHubDatabase database)
+{
+    private const string Prefix = "reply-";
+
+    /// <summary>120 random bits. With a mailbox name of up to 33 characters, the address stays within the 64 that servers take.</summary>
+    private const int Length = 24;
+
+    [GeneratedRegex(@"[\w.-]*\+reply-[a-z2-7]{24}@[\w.-]*\w|https?://[^\s<>]*inbox(/|%2F)stop[^\s<>]*",
+        RegexOptions.IgnoreCase | RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex Secret { get; }
+
+    public static bool IsKey(string tag) => tag.Length == Prefix.Length + Length && tag.StartsWith(Prefix, StringComparison.Ordinal);
+
+    /// <summary>A reply quotes its reply address and the link that unsubscribes. Neither may get into a post.</summary>
+    public static string WithoutSecrets(string text) => Secret.Replace(text, "(private link)");
+
+    /// <summary>The same each time, until it is revoked.</summary>
+    public async Task<string> TagFor(ReplyKey key)
+    {
+        const string Find = "select secret from reply_keys where member = @member and subject = @Subject and stamp = @Stamp";
+        var secret = Prefix + RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", Length);
+        var values = new { secret, member = key.Member.Value, key.Subject, key.Stamp };
+        if (await database.Read(connection => connection.ExecuteScalarAsync<string>(Find, values)) is { } known)
+            return known;
+        await database.Write(async (connection, transaction) =>
+        {
+            await connection.ExecuteAsync(
+                "insert into reply_keys values (@secret, @member, @Subject, @Stamp) on conflict (member, subject, stamp) do nothing",
+                values, transaction);
+            secret = await connection.QuerySingleAsync<string>(Find, values, transaction);
+        });
+        return secret;
+    }
+
+    public async Task<ReplyKey?> Find(string tag) =>
+        await database.Read(connection => connection.QuerySingleOrDefaultAsync<(string, string, string)?>(
+            "select member, subject, stamp from reply_keys where secret = @tag", new { tag })) is var (member, subject, stamp)
+            ? new(new(member), subject, stamp)
+            : null;
+
+    /// <summary>Later emails have new addresses.</summary>
+    public Task Revoke(MemberId member) => database.Write((connection, transaction) =>
+        connection.ExecuteAsync("delete from reply_keys where member = @Value", new { member.Value }, transaction));
+}

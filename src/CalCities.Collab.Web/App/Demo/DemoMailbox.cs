@@ -1,0 +1,92 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Mail;
+using CalCities.Collab.Members;
+using CalCities.Collab.Security;
+using MimeKit;
+
+namespace CalCities.Collab.Demo;
+
+/// <summary>An email in a demonstration's mailbox. Key names it in addresses.</summary>
+internal sealed record DemoEmail(string Key, WrittenMail Mail);
+
+/// <summary>
+/// Stands in for a mail server and for Outlook. It writes a persona's emails when they look, and hands what they send to the hub as the
+/// mailbox reader would.
+/// </summary>
+internal sealed class DemoMailbox(
+    InboxQueries inbox, MailedNotices notices, MailPreview preview, IMailDispatcher dispatcher, IAccountBook book,
+    TimeProvider clock) : IRights
+{
+    public const string HubAddress = "hub@league.example";
+
+    private const int MaxShown = 20;
+
+    public static ImmutableArray<Right> Rows { get; } =
+        [new("one's own, in a demonstration", Relations.SignedIn, WebRefusals.SignInFirst, "page /demo/mailbox")];
+
+    /// <summary>A persona gets an address when they first look.</summary>
+    public async Task<string> AddressOf(MemberId member)
+    {
+        if (!(await book.EmailsOf([member])).TryGetValue(member, out var address))
+            await book.Keep([(member, address = $"{member}@city.example")]);
+        return address;
+    }
+
+    /// <summary>The hub's answers, a digest, and what would be emailed right away, the newest first. Read notices are included.</summary>
+    public async Task<List<DemoEmail>> Of(MemberId member, string address)
+    {
+        var messages = (await preview.WaitingFor(member)).Reverse().ToList();
+        var rows = (await inbox.Latest(member, 10 * MaxShown)).Rows;
+        if (!rows.IsEmpty && await notices.Read(member, [.. rows.Select(NoticeKey.Of)], MailPurpose.Single) is { } to)
+        {
+            var ways = to.Rows.ToLookup(to.WayOf);
+            messages.AddRange(ways[MailWay.AtOnce].Reverse().Take(MaxShown).Select(row =>
+                (FormattableString.Invariant($"{row.Position}-{row.Item}"),
+                    (IMailMessage)new NoticeMail(member, NoticeKey.Of(row), row.Kind))));
+            if (ways.Contains(MailWay.InDigest))
+                messages.Add(("digest", new DigestMail(member, [.. ways[MailWay.InDigest].TakeLast(MaxShown).Select(NoticeKey.Of)])));
+        }
+
+        List<DemoEmail> emails = [];
+        foreach (var (key, message) in messages)
+        {
+            if (await preview.Write(address, message) is { } written)
+                emails.Add(new(key, written));
+        }
+
+        return emails;
+    }
+
+    /// <summary>As Outlook writes it: the words, then the earlier email below its headers.</summary>
+    public Task<MailOutcome> Reply(WrittenMail to, string id, string words) => Send(id, to.To, to.ReplyTo!, $"RE: {to.Subject}",
+        new TextPart("plain")
+        {
+            Text = $"{words}\n\nFrom: CalCities Collab <{HubAddress}>\nSent: {California.DateAndTime(clock.GetUtcNow())}\n"
+                + $"To: {to.To}\nSubject: {to.Subject}\n\n{to.Text}",
+        }, to.Conversation?.References ?? []);
+
+    public Task<MailOutcome> AnswerInvitation(WrittenMail invitation, string id, bool accepts)
+    {
+        var calendar = Ical.Net.Calendar.Load(invitation.Calendar!.Text)!;
+        (calendar.Method, calendar.Events.First().Attendees[0].ParticipationStatus) = ("REPLY", accepts ? "ACCEPTED" : "DECLINED");
+        var reply = new TextPart("calendar") { Text = new Ical.Net.Serialization.CalendarSerializer().SerializeToString(calendar)! };
+        reply.ContentType.Parameters["method"] = "REPLY";
+        return Send(id, invitation.To, HubAddress, invitation.Subject, reply, references: []);
+    }
+
+    /// <param name="id">The same for a form that is sent twice.</param>
+    public async Task<MailOutcome> Send(string id, string from, string to, string subject, MimeEntity body, IEnumerable<string> references)
+    {
+        // The date is part of what makes an email the same, so it is the day's.
+        var date = California.At(California.Day(clock.GetUtcNow()), TimeOnly.MinValue);
+        using var message = new MimeMessage { Subject = subject, Body = body, Date = date };
+        message.MessageId = $"{OutgoingMail.IdOf(id)}@city.example";
+        message.From.Add(MailboxAddress.Parse(from));
+        message.To.Add(MailboxAddress.Parse(to));
+        message.References.AddRange(references.Select(earlier => $"{earlier}@league.example"));
+        return await dispatcher.Receive(message);
+    }
+}

@@ -1,0 +1,114 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Feeds;
+using CalCities.Collab.Following;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.Mail;
+using Microsoft.Extensions.Options;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Writes a meeting's notices as an invitation with its agenda and packet, or as its decisions.</summary>
+internal sealed class MeetingEmails(
+    LiveTopics topics, MeetingQueries meetings, RsvpLinks rsvpLinks, IGrainFactory grains, IOptions<MailSettings> settings) : INoticeEmails
+{
+    public string SubjectType => SubjectId.Meeting;
+
+    public async Task<NoticeEmail?> Write(MailReader reader, ImmutableArray<InboxRow> rows)
+    {
+        if ((await topics.Read(new MeetingId(rows[0].Notice.Subject.Key), reader.Viewer)).View is not { Plan: { } plan } view)
+            return null;
+        var email = NoticeEmail.Of(reader, rows) with { Context = plan.GroupName };
+        if (rows[0].Type == MeetingNotices.Decided)
+        {
+            var decisions = MeetingNotices.DecisionsOf(view).ToList();
+            var minutes = reader.Link("Read the minutes", $"/meetings/{view.Meeting}/record");
+            return decisions.Count > 0 ? email with { Blocks = [MailBlock.Bullets(decisions)], Button = minutes } : null;
+        }
+
+        if (rows[0].Type == MeetingNotices.MinutesFinal)
+            return email with { Button = email.Button with { Label = "Read the minutes" } };
+        var answer = plan.AnswerOf(reader.Viewer.Member);
+        if (rows.All(row => row.Type == InvitationNotices.AskedToAnswer && answer != Rsvp.Undecided)
+            || (rows[0].Type == InvitationNotices.Reminded && answer == Rsvp.NotComing))
+            return null;
+        return rows is [{ Type.IsForCalendar: true } only] ? await Invitation(email, reader, view, only) : email;
+    }
+
+    private async Task<NoticeEmail> Invitation(NoticeEmail email, MailReader reader, MeetingView view, InboxRow row)
+    {
+        var (plan, (member, standing)) = (view.Plan!, reader.Viewer);
+        var (isCanceled, isAssistant) = (view.State is Meeting.Cancelled, reader.Purpose == MailPurpose.Assistant);
+        var mayAnswer = AbsenceRights.MaySendRegrets(standing, view.State);
+        var answer = reader.Link("Answer the invitation", await rsvpLinks.Of(member, view.Meeting, isAssistant ? reader.Address : null));
+        var asks = mayAnswer && plan.AnswerOf(member) == Rsvp.Undecided;
+        var heading = isCanceled ? $"“{plan.Title}” is canceled." : email.Heading;
+        email = email with
+        {
+            Heading = heading,
+            Subject = heading.Contains(plan.GroupName, StringComparison.OrdinalIgnoreCase) ? heading : $"[{plan.GroupName}] {heading}",
+            Blocks = isCanceled && !isAssistant
+                ? email.Blocks
+                : [.. Details(reader, view), .. Status(reader, view, hasAnswered: mayAnswer && !asks, answer)],
+            Button = (asks && reader.Purpose == MailPurpose.Single) || isAssistant
+                ? answer with { Label = mayAnswer ? answer.Label : "Open the invitation" }
+                : email.Button with { Label = "Open the meeting" },
+        };
+
+        // Whoever was seated late gets the invitation with the agenda or a reminder.
+        var changesCalendar = asks || row.Type == InvitationNotices.Invited || row.Type == MeetingNotices.Changed || isCanceled;
+        if (!changesCalendar || reader.Purpose == MailPurpose.Digest || standing.RoleIn(plan.Group) is null)
+            return email;
+        var entry = CalendarEntry.Of(await Listed(view.Meeting, row.Position), reader.Origin);
+        var mailbox = settings.Value.ReplyAddress;
+        var calendar = CalendarText.Invitation(entry, reader.Origin, mailbox ?? settings.Value.Sender!, reader.Address,
+            plan.AnswerOf(member), asksForAnswer: mayAnswer && mailbox is not null);
+        return email with { Finish = mail => mail with { Calendar = calendar } };
+    }
+
+    /// <summary>The list counts a meeting's changes, for the feeds too. An entry with an old count would be ignored by calendars.</summary>
+    private async Task<MeetingRow> Listed(MeetingId meeting, long position)
+    {
+        var reached = await grains.GetGrain<IFeedRunner>(IFeedRunner.Key).WaitForIndex(MeetingQueries.Index, position);
+        return (reached.Of(MeetingQueries.Index) >= position ? await meetings.Find(meeting) : null)
+            ?? throw new InvalidOperationException("The list of meetings is being rebuilt.");
+    }
+
+    /// <summary>Only what is public, or in the calendar entry: an assistant reads it too.</summary>
+    private static IEnumerable<MailBlock> Details(MailReader reader, MeetingView view)
+    {
+        var (plan, place) = (view.Plan!, view.Plan!.Place);
+        var telephone = place.Telephone.Length > 0 ? $"Telephone: {place.Telephone}" : "";
+        string[] lines = [California.Appointment(plan.Starts), place.Room, place.Address, telephone];
+        yield return MailBlock.Paragraph(string.Join('\n', lines.Where(line => line.Length > 0)));
+        if (view.State is Meeting.Cancelled)
+            yield break;
+        if (place.Video.Length > 0)
+            yield return MailBlock.Links(new MailLink("Join by video", place.Video));
+        if (plan.Revision == 0)
+        {
+            yield return MailBlock.Note("The agenda is not posted yet.");
+            yield break;
+        }
+
+        yield return MailBlock.Paragraph(string.Join('\n', plan.Published.Select(item => LineOf(plan, item)).Prepend("Agenda")));
+        var packet = PacketEndpoints.AddressOf(view.Meeting, isPublic: reader.Purpose == MailPurpose.Assistant);
+        yield return MailBlock.Links(reader.Link("Agenda packet (PDF)", packet));
+    }
+
+    private static IEnumerable<MailBlock> Status(MailReader reader, MeetingView view, bool hasAnswered, MailLink answer)
+    {
+        if (!hasAnswered || reader.Purpose != MailPurpose.Single)
+            return [];
+        var isComing = view.Plan!.AnswerOf(reader.Viewer.Member) == Rsvp.Coming;
+        return [MailBlock.Links(answer with { Label = $"You are {(isComing ? "coming" : "not coming")}. Change your answer" })];
+    }
+
+    private static string LineOf(MeetingPlan plan, AgendaItem item)
+    {
+        var title = item.Text.Title;
+        var bill = item.BillNumber is { } number && !title.Contains(number, StringComparison.OrdinalIgnoreCase) ? $"{number}: " : "";
+        return FormattableString.Invariant($"{plan.NumberOf(item.Item)}. {bill}{title}");
+    }
+}

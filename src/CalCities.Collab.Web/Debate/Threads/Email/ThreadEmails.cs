@@ -1,0 +1,126 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Following;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.Mail;
+using CalCities.Collab.Shell;
+using Microsoft.Extensions.Options;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>Writes a thread's notices as an email with whole posts, which its reader can answer.</summary>
+internal sealed class ThreadEmails(LiveTopics topics, IGrainFactory grains, ReplyKeys keys, IOptions<MailSettings> settings) : INoticeEmails
+{
+    /// <summary>A digest has many threads, and mail programs cut off a long email.</summary>
+    private const int MaxPostsInDigest = 10;
+
+    public string SubjectType => SubjectId.Thread;
+
+    /// <summary>The id by which an email's reply names the post that it answers.</summary>
+    public static string ReferenceTo(ThreadId thread, PostId post) => $"post.{post}.{thread}";
+
+    public async Task<NoticeEmail?> Write(MailReader reader, ImmutableArray<InboxRow> rows)
+    {
+        if ((await topics.Read(new ThreadId(rows[0].Notice.Subject.Key), reader.Viewer)).View is not { Head: { } head } view)
+            return null;
+        rows = rows.RemoveAll(row => ThreadNotices.PostOf(row.Notice) is { } post && view.Find(post) is not { State: PostState.Standing });
+        if (rows.IsEmpty || await grains.FactOf(head.Group) is not { } group)
+            return null;
+        var button = reader.Link("Open the discussion", rows[0].Notice.Address);
+        if (group.KeepsTextOutOfEmail)
+        {
+            var why = MailBlock.Paragraph("This group keeps the text of its discussions out of email.");
+            return new($"There is something new for you in {group.Name}.", [why], button);
+        }
+
+        var posts = rows.Select(row => ThreadNotices.PostOf(row.Notice)).OfType<PostId>().Distinct().Select(id => view.Find(id)!).ToList();
+        var heading = rows.Length == 1 || posts.Count == 1 ? rows[^1].Notice.Sentence
+            : posts.Count == rows.Length ? $"There are {posts.Count} new posts in “{head.Title}”."
+            : $"There is news in “{head.Title}”.";
+        var blocks = BlocksOf(reader, view, posts).Concat(rows.Where(row => ThreadNotices.PostOf(row.Notice) is null)
+            .SelectMany(row => Other(view, row, isHeading: row.Notice.Sentence == heading)));
+        var email = new NoticeEmail(heading, [.. blocks], button) { Context = await ContextOf(reader, head, group.Name) };
+        return reader.Purpose == MailPurpose.Single ? await AsConversation(email, reader, view, posts, group.Name) : email;
+    }
+
+    private async Task<NoticeEmail> AsConversation(
+        NoticeEmail email, MailReader reader, ThreadView view, List<PostView> posts, string group)
+    {
+        var (head, only) = (view.Head!, posts is [var one] ? one : null);
+        var replyTo = await ReplyAddress(reader, view);
+        var readers = head.Readers == Readers.AllMembers ? "All members of the league" : $"{group} and league staff";
+        string[] references = only is null ? [$"thread.{view.Id}"] : [$"thread.{view.Id}", ReferenceTo(view.Id, only.Id)];
+        return email with
+        {
+            Subject = $"{(posts is [{ Number: 1 }, ..] ? "" : "Re: ")}[{group}] {head.Title}",
+            Blocks = replyTo is null
+                ? email.Blocks
+                : email.Blocks.Add(MailBlock.Note($"Reply to this email to post in the discussion. {readers} can read your post.")),
+            Finish = mail => mail with
+            {
+                Author = only?.By.DisplayName,
+                ReplyTo = replyTo,
+                Conversation = new(group, head.Group.Value, references),
+            },
+        };
+    }
+
+    private async Task<string?> ReplyAddress(MailReader reader, ThreadView view)
+    {
+        var (member, standing) = reader.Viewer;
+        if (settings.Value.ReplyAddress is null || view.Closing is not null || !ThreadRights.MayWrite(standing, view.Head!.Group))
+            return null;
+        var stamp = await grains.GetGrain<IAccessGrain>(member.Value).LinkStamp();
+        return settings.Value.AddressFor(await keys.TagFor(new(member, view.Id.Value, stamp)));
+    }
+
+    private async Task<string> ContextOf(MailReader reader, ThreadHead head, string group) =>
+        head.Bill is { } id && (await topics.Read(id, reader.Viewer)).View is { Number: not null } bill
+            ? $"{group} · {BillNames.WithSubject(bill)}"
+            : group;
+
+    private static IEnumerable<MailBlock> BlocksOf(MailReader reader, ThreadView view, List<PostView> posts)
+    {
+        var shown = reader.Purpose == MailPurpose.Digest ? posts.Take(MaxPostsInDigest).ToList() : posts;
+        foreach (var post in shown)
+        {
+            var (_, body, mentions) = post.Text!;
+            yield return MailBlock.Quote(post.By.DisplayName, Details(view, post), body, PostText.Html(body, mentions));
+            if (post.Passage is not null)
+                yield return MailBlock.Note("It quotes a passage of the bill, which you can read in the hub.");
+            MailLink[] files =
+            [
+                .. post.Attachments.Where(file => !post.IsRemoved(file)).Select(file => reader.Link(
+                    $"{file.Name} ({FileFormats.Describe(file.Format, file.Length)})", AttachmentFiles.AddressOf(view.Id, post.Id, file))),
+            ];
+            if (files.Length > 0)
+                yield return MailBlock.Links(files);
+        }
+
+        if (posts.Count > shown.Count)
+            yield return MailBlock.Note($"And {Plural.Of(posts.Count - shown.Count, "more post")} in the hub.");
+    }
+
+    private static string Details(ThreadView view, PostView post)
+    {
+        var answered = (post.Quote?.Of ?? post.InReplyTo) is { } earlier ? view.Find(earlier) : null;
+        string?[] details =
+        [
+            California.DateAndTime(post.At), post.Stance == Stance.None ? null : StanceWords.Of(post.Stance),
+            answered is null ? null : $"{(post.InReplyTo is null ? "quoting" : "replying to")} {answered.By.DisplayName}",
+        ];
+        return string.Join(" · ", details.OfType<string>());
+    }
+
+    /// <summary>An outcome is given whole. The other notices' excerpts only name the group.</summary>
+    private static IEnumerable<MailBlock> Other(ThreadView view, InboxRow row, bool isHeading)
+    {
+        if (!isHeading)
+            yield return MailBlock.Paragraph(row.Notice.Sentence);
+        if (row.Type == ThreadNotices.Concluded && view.Closing is { Outcome.Length: > 0 } closing)
+            yield return MailBlock.Paragraph(closing.Outcome);
+    }
+}

@@ -1,0 +1,70 @@
+using System.Threading.RateLimiting;
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Mail;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Inbox;
+
+/// <summary>The hub's answer to a member's email.</summary>
+/// <param name="Reason">What happened, and what would work.</param>
+/// <param name="Text">What they wrote, if it is given back; otherwise empty.</param>
+/// <param name="Button">Its address is a path in the hub.</param>
+[MailType("inbox.answer.v1")]
+internal sealed record AnswerMail(MemberId Member, string Subject, string Reason, string Text, MailLink Button) : IMailMessage
+{
+    public const string MailKind = "answer";
+}
+
+/// <summary>Finds who sent an email, and answers them. An answer goes only to an account's own address, whatever the email names.</summary>
+internal sealed class MailAnswers(IAccountBook book, IOutbox outbox, TimeProvider clock) : IDisposable
+{
+    public const int UnprovenPerHour = 10;
+
+    private readonly PartitionedRateLimiter<MemberId> unproven = PartitionedRateLimiter.Create<MemberId, MemberId>(member =>
+        RateLimitPartition.GetFixedWindowLimiter(member, _ => new() { PermitLimit = UnprovenPerHour, Window = TimeSpan.FromHours(1) }));
+
+    public void Dispose() => unproven.Dispose();
+
+    /// <summary>An email without a key may be forged, and must not let a stranger flood a member. Null while it may be answered.</summary>
+    public MailOutcome? AgainstUnproven(MemberId member)
+    {
+        using var lease = unproven.AttemptAcquire(member);
+        return lease.IsAcquired
+            ? null
+            : new MailOutcome.SetAside($"More than {UnprovenPerHour} emails without a valid reply address came from it in an hour.");
+    }
+
+    /// <summary>Null unless it is from an account's address and its sender is not known to be forged.</summary>
+    public async Task<MemberId?> SenderOf(IncomingMail mail) =>
+        mail is { FailsDmarc: false, From.Length: > 0 } && (await book.MembersOf([mail.From])).Values.ToList() is [var member]
+            ? member
+            : null;
+
+    /// <summary>One answer for each email, however often that is read.</summary>
+    public Task Answer(IncomingMail mail, AnswerMail answer) => Send(answer, mail.Id);
+
+    /// <summary>For what others can cause at will, or a program that answers every answer.</summary>
+    public Task AnswerOnceADay(AnswerMail answer) =>
+        Send(answer, FormattableString.Invariant($"{answer.Member}/{answer.Subject}/{California.Day(clock.GetUtcNow()):o}"));
+
+    private async Task Send(AnswerMail answer, string key)
+    {
+        var id = OutgoingMail.IdOf($"answer/{key}");
+        if ((await book.EmailsOf([answer.Member])).TryGetValue(answer.Member, out var to))
+            await outbox.Send(new(answer.Member, AnswerMail.MailKind, to, answer, DateTimeOffset.MaxValue) { Id = id });
+    }
+}
+
+internal sealed class AnswerMailWriter(IAccountBook book, MailLinks links) : MailWriter<AnswerMail>
+{
+    public override async Task<WrittenMail?> Write(AnswerMail message)
+    {
+        if (!(await book.EmailsOf([message.Member])).TryGetValue(message.Member, out var to))
+            return null;
+        var button = MailBlock.Button(message.Button with { Address = links.RequiredOrigin + message.Button.Address });
+        MailBlock[] returned = message.Text.Length > 0 ? [MailBlock.Quote("You wrote", "by email", message.Text)] : [];
+        return MailLayout.Of(to, message.Subject, "", message.Subject, [MailBlock.Paragraph(message.Reason), button, .. returned],
+            MailBlock.Note("Nobody reads replies to this email."));
+    }
+}

@@ -1,0 +1,119 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Mail;
+using CalCities.Collab.Threads;
+
+namespace CalCities.Collab.Inbox;
+
+internal sealed class NoticeMailWriter(NoticeBatchWriter batches) : MailWriter<NoticeMail>
+{
+    public override Task<WrittenMail?> Write(NoticeMail message) => batches.Write(new NoticeBatch([message]));
+
+    public override IMailMessage? Upgrade(LegacyMail mail) =>
+        Enum.GetValues<InboxKind>().Where(kind => NoticeMail.MailKindOf(kind) == mail.Kind)
+            .Select(kind => new NoticeMail(new(mail.RecipientId), NoticeKey.Parse(mail.Arguments[0]), kind)).FirstOrDefault();
+}
+
+internal sealed class NoticeBatchWriter(MailedNotices notices, InboxReader inbox, StopLinks stopLinks, IGrainFactory grains)
+    : MailWriter<NoticeBatch>
+{
+    public override async Task<WrittenMail?> Write(NoticeBatch message)
+    {
+        var queued = message.Notices.DistinctBy(one => one.Notice).ToDictionary(one => one.Notice);
+        if (await notices.Read(message.Notices[0].Member, queued.Keys, MailPurpose.Single) is not { } to)
+            return null;
+        // When a mention is edited out, its notice may become a post, which the member may not want right away.
+        var rows = to.Rows.RemoveAll(row =>
+            to.WayOf(row) == MailWay.Never || (row.Kind != queued[NoticeKey.Of(row)].Kind && to.WayOf(row) != MailWay.AtOnce));
+        // Whoever has the discussion open reads its posts while their emails wait.
+        if (message.Notices[0].Batch is not null)
+        {
+            var read = (await inbox.Read(to.Member, new(rows))).Where(entry => !entry.IsUnread).SelectMany(entry => entry.Rows);
+            rows = rows.RemoveRange(read);
+        }
+
+        if (rows.IsEmpty || await notices.Write(to.Reader, rows) is not { } email)
+            return null;
+        var (head, (why, stop)) = (await notices.LedgerHead(rows), await Reason(to, rows));
+        var mail = MailLayout.Of(to.Reader.Address, email.Subject ?? email.Heading, email.Context, email.Heading,
+            [.. email.Blocks, MailBlock.Button(email.Button)], MailedNotices.Footer(to.Reader, why, stop, head));
+        return email.Finish(mail with { Unsubscribe = stop.Address, Attachment = head });
+    }
+
+    /// <summary>The link stops whichever setting brought the email.</summary>
+    private async Task<(string Why, MailLink Stop)> Reason(Addressee to, ImmutableArray<InboxRow> rows)
+    {
+        if (rows.FirstOrDefault(to.IsBySeat)?.Group is { } group)
+        {
+            var name = (await grains.FactOf(group))?.Name;
+            var link = to.Reader.Link($"No more emails from {name}", stopLinks.Of(new(to.Member) { Group = group }));
+            return ($"You get this because you have a seat in {name}.", link);
+        }
+
+        var stop = stopLinks.Of(new(to.Member) { Kind = rows[0].Kind });
+        return ("You get this because of your email settings, or because it is urgent.",
+            to.Reader.Link($"No more emails about “{InboxWords.Of(rows[0].Kind)}”", stop));
+    }
+}
+
+internal sealed class DigestMailWriter(MailedNotices notices, StopLinks stopLinks) : MailWriter<DigestMail>
+{
+    /// <summary>As many as someone reads in one sitting; the inbox shows the rest.</summary>
+    private const int MaxEntries = 40;
+
+    public override async Task<WrittenMail?> Write(DigestMail message)
+    {
+        if (await notices.Read(message.Member, message.Notices, MailPurpose.Digest) is not { Reader: var reader } to)
+            return null;
+        var rows = to.Rows.RemoveAll(row => to.WayOf(row) == MailWay.Never);
+        var entries = InboxEntry.Of(new([.. rows.Reverse()]), InboxMarks.None, ImmutableDictionary<ThreadId, Versions>.Empty);
+        List<NoticeEmail> parts = [];
+        foreach (var entry in entries.Take(MaxEntries))
+        {
+            if (await notices.Write(reader, [.. entry.Rows.Reverse()]) is { } part)
+                parts.Add(part);
+        }
+
+        if (parts.Count == 0)
+            return null;
+        var (blocks, more) = (parts.SelectMany(BlocksOf).ToList(), Math.Max(0, entries.Length - MaxEntries));
+        if (more > 0)
+            blocks.Add(MailBlock.Paragraph(FormattableString.Invariant($"And {more} more in your inbox.")));
+        var subject = parts is [var only] ? only.Heading : $"{Plural.Of(parts.Count + more, "update")} in CalCities Collab";
+        var (stop, head) = (reader.Link("No more digests", stopLinks.Of(new(message.Member))), await notices.LedgerHead(rows));
+        var mail = MailLayout.Of(reader.Address, subject, "", "Since your last digest",
+            [.. blocks, MailBlock.Button(reader.Link("Open your inbox", "/inbox"))],
+            MailedNotices.Footer(reader, "This is your daily digest.", stop, head));
+        return mail with { Unsubscribe = stop.Address, Attachment = head };
+    }
+
+    public override IMailMessage? Upgrade(LegacyMail mail) =>
+        mail.Kind == DigestMail.MailKind ? new DigestMail(new(mail.RecipientId), [.. mail.Arguments.Select(NoticeKey.Parse)]) : null;
+
+    private static IEnumerable<MailBlock> BlocksOf(NoticeEmail part) =>
+    [
+        MailBlock.Heading(part.Button with { Label = part.Heading }),
+        .. part.Context.Length > 0 ? [MailBlock.Note(part.Context)] : Array.Empty<MailBlock>(),
+        .. part.Blocks,
+    ];
+}
+
+internal sealed class AssistantMailWriter(MailedNotices notices, StopLinks stopLinks) : MailWriter<AssistantMail>
+{
+    public override async Task<WrittenMail?> Write(AssistantMail message)
+    {
+        if (await notices.Read(message.Member, [message.Notice], MailPurpose.Assistant) is not { Rows: [var row] } to)
+            return null;
+        if (to.Choices.Assistant != message.Assistant || !row.Type.IsForCalendar || !to.HasSeat(row))
+            return null;
+        var (reader, name) = (to.Reader with { Address = message.Assistant }, to.Reader.Viewer.Standing.DisplayName);
+        if (await notices.Write(reader, [row]) is not { } email)
+            return null;
+        var stop = reader.Link("No more of these emails", stopLinks.Of(new(message.Member) { Assistant = message.Assistant }));
+        var mail = MailLayout.Of(reader.Address, email.Subject ?? email.Heading, $"For {name}", email.Heading,
+            [.. email.Blocks, MailBlock.Button(email.Button)],
+            MailBlock.Note($"You get this because {name} named you as their assistant."), MailBlock.Links(stop));
+        return email.Finish(mail with { Unsubscribe = stop.Address });
+    }
+}

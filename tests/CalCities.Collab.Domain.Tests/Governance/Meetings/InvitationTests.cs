@@ -1,0 +1,89 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
+using static CalCities.Collab.Meetings.MeetingPast;
+
+namespace CalCities.Collab.Meetings;
+
+using FakeMeeting = FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent>;
+
+public sealed class InvitationTests
+{
+    private const string Seats = "seats/eq except muted/eq";
+
+    private static readonly MeetingCommand.SendReminder Remind = new(Starts);
+
+    private static readonly MeetingCommand.Rearrange Move = new("June meeting", Starts.AddDays(1), Hall);
+
+    public static TheoryData<Rsvp, Rsvp> Changes => new(Enum.GetValues<Rsvp>().SelectMany(_ => Enum.GetValues<Rsvp>(), (a, b) => (a, b)));
+
+    [Theory, MemberData(nameof(Changes))]
+    public void The_last_answer_counts_and_declining_sends_regrets(Rsvp first, Rsvp last)
+    {
+        var plan = Posted.When(Answer(first), Ana).After.When(Answer(last), Ana).After.Plan();
+
+        Assert.Equal((last, last == Rsvp.NotComing), (plan.AnswerOf(Ana.Member), plan.Absences.Regrets.Contains(Ana.Member)));
+        Assert.Equal(Rsvp.Undecided, plan.AnswerOf(Ben.Member));
+    }
+
+    [Fact]
+    public void An_acceptance_is_for_one_start_and_one_for_an_earlier_start_is_refused()
+    {
+        var moved = Posted.Do(Ana, Answer(Rsvp.Coming)).Do(Chair, Move);
+
+        Assert.Equal(Rsvp.Undecided, moved.Plan().AnswerOf(Ana.Member));
+        moved.When(Answer(Rsvp.Coming), Ana).ThenRefused(InvitationRefusals.MeetingWasMoved);
+    }
+
+    [Fact]
+    public void Only_voting_members_answer_and_only_until_the_roll_opens()
+    {
+        foreach (var person in Everyone.Except(Seated))
+            Posted.When(Answer(Rsvp.Coming), person).ThenRefused(AbsenceRefusals.RegretsNeedASeat);
+        RollOpen.When(Answer(Rsvp.Coming), Ana).ThenRefused(AbsenceRefusals.TooLateForRegrets);
+    }
+
+    [Fact]
+    public void The_chair_reminds_those_who_have_not_answered_at_most_twice_a_day()
+    {
+        var reminded = Posted.Do(Ana, Answer(Rsvp.Coming)).Do(Ben, Answer(Rsvp.NotComing)).Do(Chair, Remind);
+
+        Assert.Equal([$"tell {Seats} except m1, m2: Are you coming to “June meeting”? Let the chair know."], Told(reminded));
+        var at = reminded.Log[^1].Time;
+        reminded.At(at.AddHours(11)).When(Remind, Chair).ThenRefused(InvitationRefusals.RemindedLately);
+        reminded.At(at.AddHours(12)).When(Remind, Chair).ThenRecorded(new MeetingEvent.AnswersRequested());
+        Posted.When(Remind, Ana).ThenRefused(MeetingRefusals.NotYourMeeting);
+        RollOpen.When(Remind, Chair).ThenRefused(InvitationRefusals.TooLateToRemind);
+    }
+
+    [Fact]
+    public void The_hub_reminds_two_days_ahead_unless_the_meeting_was_moved_or_has_begun()
+    {
+        Assert.Equal(Starts.AddDays(-2), RemindWhenMeetingIsNear.When(Scheduled.Log[^1]).Single().At);
+        Posted.When(Remind, By.Rule).ThenRecorded(new MeetingEvent.ReminderSent());
+        Posted.Do(Chair, Move).When(Remind, By.Rule).ThenNothing();
+        RollOpen.When(Remind, By.Rule).ThenNothing();
+    }
+
+    [Fact]
+    public void Scheduling_invites_the_seats_and_a_change_reaches_the_calendar_of_whoever_made_it()
+    {
+        Assert.Equal([$"tell {Seats}: You are invited to “June meeting”."], Told(Scheduled));
+        Assert.Equal(["expire invitation", $"tell ({Chair.Member} among {Seats}): You are invited to “June meeting”."],
+            Told(Scheduled.Do(Chair, Move)));
+    }
+
+    [Fact]
+    public void The_decisions_that_are_emailed_after_a_meeting_leave_out_a_voided_vote()
+    {
+        var adopted = VoteOpen.AllVote(1, 1, [.. Seated.Select(person => (person, Choice.Yes))]).Do(Chair, new MeetingCommand.CloseVote(1));
+
+        Assert.StartsWith("Environmental Quality recommended “Support” on SB 54", MeetingNotices.DecisionsOf(adopted.View()).Single(),
+            StringComparison.Ordinal);
+        Assert.Empty(MeetingNotices.DecisionsOf(adopted.Do(Chair, new MeetingCommand.VoidVote(1, "Miscounted")).View()));
+    }
+
+    private static MeetingCommand.AnswerInvitation Answer(Rsvp answer) => new(answer, Starts);
+
+    private static string[] Told(FakeMeeting meeting) =>
+        NoticeLines.ActionsFor<InvitationNotices, MeetingEvent, MeetingView>(meeting.Log).Lines();
+}

@@ -1,0 +1,49 @@
+using MimeKit;
+
+namespace CalCities.Collab.Testing;
+
+/// <summary>Writes emails as a member's Outlook does.</summary>
+public static class MailProgram
+{
+    public static MimeMessage Write(string from, string to, string subject, string text)
+    {
+        var message = new MimeMessage { Subject = subject, Date = TestClock.Now, Body = new TextPart("plain") { Text = text } };
+        message.From.Add(MailboxAddress.Parse(from));
+        message.To.Add(MailboxAddress.Parse(to));
+        return message;
+    }
+
+    /// <summary>The words, then the earlier email below its headers.</summary>
+    public static MimeMessage Reply(this ReceivedMail mail, string words, string? from = null)
+    {
+        var to = mail.Message.ReplyTo.Mailboxes.Single().Address;
+        var history = $"From: CalCities Collab <{to}>\nSent: Monday, December 28, 2026 9:00 AM\nTo: {mail.To}\nSubject: {mail.Subject}";
+        var reply = Write(from ?? mail.To, to, $"RE: {mail.Subject}", $"{words}\n\n{history}\n\n{mail.Text}");
+        reply.References.AddRange(mail.Message.References.Append(mail.Message.MessageId!));
+        return reply;
+    }
+
+    /// <summary>The unfolded lines of its calendar entry; none if it has no entry.</summary>
+    public static string[] CalendarLines(this ReceivedMail mail) =>
+        mail.Message.BodyParts.OfType<TextPart>().FirstOrDefault(part => part.ContentType.IsMimeType("text", "calendar"))?.Text
+            .ReplaceLineEndings("\n").Replace("\n ", "", StringComparison.Ordinal).Split('\n') ?? [];
+
+    /// <summary>As Exchange answers, without an organizer.</summary>
+    /// <param name="status">"ACCEPTED", "DECLINED" or "TENTATIVE".</param>
+    public static MimeMessage Respond(this ReceivedMail invitation, string status, string? from = null)
+    {
+        string[] lines =
+        [
+            "BEGIN:VCALENDAR", "METHOD:REPLY", "PRODID:Microsoft Exchange Server 2010", "VERSION:2.0", "BEGIN:VEVENT",
+            $"ATTENDEE;PARTSTAT={status};CN=Mayor:mailto:{from ?? invitation.To}",
+            Line("UID:"), Line("SEQUENCE:"), Line("DTSTART"), Line("DTSTAMP"), "END:VEVENT", "END:VCALENDAR", "",
+        ];
+        var reply = Write(from ?? invitation.To, Line("ORGANIZER").Split(':')[^1], $"Accepted: {invitation.Subject}", "");
+        var entry = new TextPart("calendar") { Text = string.Join("\r\n", lines) };
+        entry.ContentType.Parameters["method"] = "REPLY";
+        reply.Body = new MultipartAlternative { reply.Body!, entry };
+        return reply;
+
+        string Line(string name) => invitation.CalendarLines().Single(line => line.StartsWith(name, StringComparison.Ordinal));
+    }
+}

@@ -1,0 +1,105 @@
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Mail;
+using CalCities.Collab.Members;
+using CalCities.Collab.Records;
+using CalCities.Collab.Security;
+using CalCities.Collab.Testing;
+using CalCities.Collab.Threads;
+using Microsoft.Extensions.DependencyInjection;
+using MimeKit;
+
+namespace CalCities.Collab.Inbox;
+
+/// <summary>A whole host that sends to a mail server and takes replies. Tests hand it their emails, as the mailbox reader would.</summary>
+public sealed class MailingHost : IAsyncLifetime
+{
+    public MailServer Server { get; } = new();
+
+    public WholeHost Host { get; private set; } = null!;
+
+    public static string AddressOf(MemberId member) => $"{member}@city.example";
+
+    public async ValueTask InitializeAsync()
+    {
+        Host = await WholeHost.StartWith(all => all.PostConfigure<MailSettings>(mail => mail.Inbox.Address = "hub@league.example"),
+        [
+            .. Server.Settings.Select(setting => $"--{setting.Key}={setting.Value}"), "--Mail:Links=https://hub.example",
+            "--Mail:MentionWaitSeconds=0", "--Limits:WritingPerMinute=100000",
+        ]);
+        await Host.Do(new GroupId("first"), new GroupCommand.Found("First", GroupKind.Caucus, ""));
+        await QueueDue();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await Host.DisposeAsync();
+        await Server.DisposeAsync();
+    }
+
+    public T Get<T>() where T : notnull => Host.Services.GetRequiredService<T>();
+
+    /// <summary>A committee whose three members were invited and have never signed in.</summary>
+    public async Task<MailedGroup> NewGroup()
+    {
+        var id = new GroupId($"g{Guid.NewGuid():N}"[..12]);
+        await Host.Do(id, new GroupCommand.Found("Water", GroupKind.PolicyCommittee, ""));
+        var group = new MailedGroup(id,
+            await Invite("Davis", Role.Chair), await Invite("Arcata", Role.Member), await Invite("Biggs", Role.Member));
+        await QueueDue();
+        return group;
+
+        async Task<MemberId> Invite(string city, Role role)
+        {
+            var member = await Host.Join($"{id}-{city.ToLowerInvariant()}", "Mayor", city, Duty.None, (id, role));
+            await Get<IAccountBook>().Keep([(member, AddressOf(member))]);
+            await Get<AccountDirectory>().NoteInvited(member, TestClock.Now);
+            return member;
+        }
+    }
+
+    public async Task Do<TCommand, TEvent>(MemberId by, IAggregateId<TCommand, TEvent> to, TCommand command)
+        where TCommand : class, ICommand =>
+        Assert.IsType<Outcome.Recorded>(await Host.Door.Execute(Caller.InProcess(by), to, new($"{Guid.NewGuid():N}"), command));
+
+    public async Task CaughtUp() => await Host.CaughtUp(await Get<RecordQueries>().Head(default));
+
+    /// <summary>The member's next email whose subject holds these words.</summary>
+    public async Task<ReceivedMail> Next(MemberId member, string subject = "") => await Next(AddressOf(member), subject);
+
+    public async Task<ReceivedMail> Next(string address, string subject = "")
+    {
+        await QueueDue();
+        return await Server.NextTo(address, subject);
+    }
+
+    /// <summary>It is read from its bytes, as from a mailbox.</summary>
+    public async Task<MailOutcome> Receive(MimeMessage message)
+    {
+        using var bytes = new MemoryStream();
+        await message.WriteToAsync(bytes);
+        bytes.Position = 0;
+        using var read = await MimeMessage.LoadAsync(bytes);
+        return await Get<IMailDispatcher>().Receive(read);
+    }
+
+    public async Task<TView> Seen<TSight, TView, TEvent>(MemberId by, IViewedId<TSight, TView, TEvent> id)
+        where TSight : ISight<TView, TEvent>
+        where TView : class, IView<TView, TEvent> =>
+        (await Get<Live.LiveTopics>().Read(id, new(by, (await Host.Grains.FactOf(by))!.Standing))).View!;
+
+    private async Task QueueDue()
+    {
+        await CaughtUp();
+        await Host.Grains.GetGrain<IInboxMailerGrain>(IInboxMailerGrain.Key).QueueDue();
+    }
+}
+
+public sealed record MailedGroup(GroupId Id, MemberId Chair, MemberId Ana, MemberId Ben)
+{
+    public ThreadId Thread => new(Id.Value);
+}
+
+[CollectionDefinition(nameof(MailingHost))]
+public sealed class SharesMailingHost : ICollectionFixture<MailingHost>;
