@@ -84,6 +84,7 @@ missing_packages() {
   [ $suite != default ] || [ -n "$area${arguments[*]}" ] || return 0
   has soffice || echo libreoffice-writer-nogui   # letters are opened with what their readers have
   has pdftotext || echo poppler-utils
+  has dovecot || echo dovecot-imapd
   [ $suite = long ] || return 0
   has go || echo golang-go
   [ -d /usr/share/gocode/src/golang.org/x/mod ] || echo golang-golang-x-mod-dev
@@ -105,7 +106,7 @@ install_packages() {
   apt-get install -q -y --no-install-recommends "$@" ||
     for package in "$@"; do apt-get install -q -y --no-install-recommends "$package"; done
   for package in "$@"; do
-    case $package in nginx | caddy | haproxy) systemctl disable "$package" 2>/dev/null ;; esac
+    case $package in nginx | caddy | haproxy | dovecot-imapd) systemctl disable "${package%-imapd}" 2>/dev/null ;; esac
   done
 }
 

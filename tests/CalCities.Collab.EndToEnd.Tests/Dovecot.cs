@@ -1,0 +1,145 @@
+using System.Diagnostics;
+using System.Net.Sockets;
+using MailKit;
+using MailKit.Net.Imap;
+using MailKit.Security;
+using MimeKit;
+
+namespace CalCities.Collab;
+
+/// <summary>Dovecot 2.3 on loopback, with one mailbox, run by an ordinary user.</summary>
+public sealed class Dovecot : IAsyncDisposable
+{
+    private const string User = "hub", Password = "secret";
+
+    // The tests' own temporary folder may be closed to that user.
+    private readonly DirectoryInfo folder = Directory.CreateDirectory($"/tmp/collab-dovecot-{Guid.NewGuid():N}");
+    private readonly int port = HostProcess.FreePort();
+    private readonly ImapClient client = new();
+    private Process? process;
+
+    /// <summary>The hub's settings for it, as on the command line.</summary>
+    public string[] Settings =>
+    [
+        "--Mail:Inbox:Host=127.0.0.1", $"--Mail:Inbox:Port={port}", "--Mail:Inbox:UseTls=false", $"--Mail:Inbox:UserName={User}",
+        $"--Mail:Inbox:Password={Password}",
+    ];
+
+    public static async Task<Dovecot> Start()
+    {
+        var program = Needs.Program("Dovecot (dovecot-imapd)", "dovecot");
+        Assert.SkipUnless((await Output(program, "--version")).StartsWith("2.3", StringComparison.Ordinal), "Install Dovecot 2.3.");
+        var dovecot = new Dovecot();
+        try
+        {
+            await dovecot.Run(program);
+            return dovecot;
+        }
+        catch
+        {
+            await dovecot.DisposeAsync();
+            throw;
+        }
+    }
+
+    public async Task Deliver(MimeMessage message)
+    {
+        using (message)
+            await client.Inbox!.AppendAsync(message);
+    }
+
+    /// <summary>How many emails are in a folder; none while the hub hasn't made it.</summary>
+    public async Task<int> Count(string name)
+    {
+        var all = await client.GetFolder(client.PersonalNamespaces[0]).GetSubfoldersAsync(StatusItems.Count);
+        return all.FirstOrDefault(one => one.Name == name)?.Count ?? 0;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        client.Dispose();
+        if (process is not null)
+        {
+            process.Kill(entireProcessTree: true);
+            await process.WaitForExitAsync();
+            process.Dispose();
+        }
+
+        folder.Delete(recursive: true);
+    }
+
+    private static async Task<string> Output(string program, params string[] arguments)
+    {
+        using var asked = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true })!;
+        return (await asked.StandardOutput.ReadToEndAsync()).Trim();
+    }
+
+    private async Task Run(string program)
+    {
+        var owner = Environment.IsPrivilegedProcess ? "nobody" : Environment.UserName;
+        var settings = Path.Combine(folder.FullName, "dovecot.conf");
+        await File.WriteAllTextAsync(settings, Configuration(owner, await Output("id", "-gn", owner)));
+        await Output("chown", owner, folder.FullName);
+        process = Process.Start(new ProcessStartInfo(program, ["-F", "-c", settings])
+        {
+            UserName = Environment.IsPrivilegedProcess ? owner : "",
+            WorkingDirectory = folder.FullName,
+        })!;
+        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
+        while (!await Connect())
+        {
+            Assert.False(process.HasExited, "Dovecot ended instead of starting.");
+            await poll.WaitForNextTickAsync();
+        }
+
+        await client.AuthenticateAsync(User, Password);
+    }
+
+    private async Task<bool> Connect()
+    {
+        try
+        {
+            await client.ConnectAsync("127.0.0.1", port, SecureSocketOptions.None);
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
+    }
+
+    private string Configuration(string owner, string group) =>
+        $$"""
+        base_dir = {{folder}}/run
+        state_dir = {{folder}}/state
+        log_path = {{folder}}/log
+        mail_location = maildir:{{folder}}/mail
+        mail_fsync = never
+        protocols = imap
+        listen = 127.0.0.1
+        ssl = no
+        disable_plaintext_auth = no
+        first_valid_uid = 1
+        default_login_user = {{owner}}
+        default_internal_user = {{owner}}
+        default_internal_group = {{group}}
+        passdb {
+          driver = static
+          args = password={{Password}}
+        }
+        userdb {
+          driver = static
+          args = uid={{owner}} gid={{group}} home={{folder}}
+        }
+        service anvil {
+          chroot =
+        }
+        service imap-login {
+          chroot =
+          inet_listener imap {
+            port = {{port}}
+          }
+        }
+
+        """;
+}
