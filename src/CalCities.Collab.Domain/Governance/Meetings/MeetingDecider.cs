@@ -145,7 +145,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
     {
         Scheduled or Cancelled or RollOpened or RollClosed => Parts.Whole,
         Adjourned => Parts.Business | Parts.Speakers | Parts.Whole,
-        Rearranged or ItemAdded or ItemChanged or ItemMoved or ItemRemoved or ItemTabled or ItemTakenOver or AgendaPosted => Parts.Agenda,
+        Rearranged => Parts.Agenda | Parts.Absences,
+        ItemAdded or ItemChanged or ItemMoved or ItemRemoved or ItemTabled or ItemTakenOver or AgendaPosted => Parts.Agenda,
         FileAttached or FileChanged or FileReplaced or FileMoved or FileWithdrawn or FileRemoved => Parts.Agenda,
         ItemPulled => Parts.Agenda | Parts.Business,
         Excused or ExcuseUndone or RegretsSent or RegretsTakenBack => Parts.Absences,

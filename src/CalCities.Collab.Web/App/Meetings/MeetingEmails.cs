@@ -56,6 +56,9 @@ internal sealed class MeetingEmails(
                 : email.Button with { Label = "Open the meeting" },
         };
 
+        if (asks && row.Type == MeetingNotices.Changed)
+            email = email with { Blocks = email.Blocks.Add(MailBlock.Paragraph("An answer for an earlier time no longer counts.")) };
+
         // Whoever was seated late gets the invitation with the agenda or a reminder.
         var changesCalendar = asks || row.Type == InvitationNotices.Invited || row.Type == MeetingNotices.Changed || isCanceled;
         if (!changesCalendar || reader.Purpose == MailPurpose.Digest || standing.RoleIn(plan.Group) is null)

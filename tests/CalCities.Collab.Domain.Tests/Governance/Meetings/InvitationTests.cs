@@ -26,11 +26,12 @@ public sealed class InvitationTests
     }
 
     [Fact]
-    public void An_acceptance_is_for_one_start_and_one_for_an_earlier_start_is_refused()
+    public void An_answer_is_for_one_start_and_one_for_an_earlier_start_is_refused()
     {
-        var moved = Posted.Do(Ana, Answer(Rsvp.Coming)).Do(Chair, Move);
+        var moved = Posted.Do(Ana, Answer(Rsvp.Coming)).Do(Ben, Answer(Rsvp.NotComing)).Do(Chair, Remind).Do(Chair, Move);
 
-        Assert.Equal(Rsvp.Undecided, moved.Plan().AnswerOf(Ana.Member));
+        Assert.Equal((Rsvp.Undecided, Rsvp.Undecided), (moved.Plan().AnswerOf(Ana.Member), moved.Plan().AnswerOf(Ben.Member)));
+        moved.When(Remind with { Starts = Move.Starts }, Chair).ThenRecorded(new MeetingEvent.AnswersRequested());
         moved.When(Answer(Rsvp.Coming), Ana).ThenRefused(InvitationRefusals.MeetingWasMoved);
     }
 

@@ -13,7 +13,7 @@ namespace CalCities.Collab.Meetings;
 public sealed class MeetingsByEmailTests(MailingHost hub) : IAsyncLifetime
 {
     private static readonly Place Hall = new("1400 K Street", "Room 3", "", "", true);
-    private static readonly DateTimeOffset Starts = TestClock.Start.AddDays(30);
+    private static readonly DateTimeOffset Starts = TestClock.Start.AddDays(30).AddTicks(1);
 
     private MailedGroup group = null!;
     private ReceivedMail invitation = null!;

@@ -16,7 +16,7 @@ public sealed record Absences(ImmutableArray<MemberId> Excused, ImmutableArray<M
     [Id(2)]
     public ImmutableArray<Acceptance> Accepted { get; init; } = [];
 
-    /// <summary>When those who hadn't answered the invitation were last asked to.</summary>
+    /// <summary>When those who hadn't answered the invitation were last asked to, since the meeting last changed.</summary>
     [Id(3)]
     public DateTimeOffset? RemindedAt { get; init; }
 
@@ -29,6 +29,7 @@ public sealed record Absences(ImmutableArray<MemberId> Excused, ImmutableArray<M
         MeetingEvent.InvitationAccepted e => this with { Accepted = NotComing(e.Seat).Accepted.Add(new(e.Seat, e.Starts)) },
         MeetingEvent.AcceptanceTakenBack e => NotComing(e.Seat),
         MeetingEvent.AnswersRequested => this with { RemindedAt = recorded.Time },
+        MeetingEvent.Rearranged => this with { RemindedAt = null },
         _ => throw MeetingFold.CannotFollow(recorded),
     };
 

@@ -41,7 +41,10 @@ internal static class ScheduleRules
             return MeetingRefusals.InThePast;
         if (keepsTitleAndStart && place == plan.Place)
             return Decision<MeetingEvent>.Accept();
-        return new MeetingEvent.Rearranged(title, c.Starts, place, turn.Byline) { Group = plan.Group };
+        var rearranged = new MeetingEvent.Rearranged(title, c.Starts, place, turn.Byline) { Group = plan.Group };
+        // Regrets were for the earlier time.
+        var outdated = plan.Absences.Regrets.Where(_ => c.Starts != plan.Starts).Select(seat => new MeetingEvent.RegretsTakenBack(seat));
+        return Decision<MeetingEvent>.Accept([rearranged, .. outdated]);
     }
 
     public static Decision<MeetingEvent> Cancel(Turn turn, MeetingCommand.Cancel c)

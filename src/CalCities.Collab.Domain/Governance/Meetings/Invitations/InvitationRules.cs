@@ -24,7 +24,8 @@ public static class InvitationRules
             return refusal;
         if (!Enum.IsDefined(c.Answer))
             return KernelRefusals.UnknownCommand;
-        if (c.Starts != turn.Plan.Starts)
+        // Lists and programs keep a time to the millisecond.
+        if (c.Starts.ToUnixTimeMilliseconds() != turn.Plan.Starts.ToUnixTimeMilliseconds())
             return InvitationRefusals.MeetingWasMoved;
         if (c.Answer == Rsvp.NotComing)
             return AbsenceRules.SendRegrets(turn);
@@ -32,7 +33,7 @@ public static class InvitationRules
         ImmutableArray<MeetingEvent> events = turn.Plan.Absences.Regrets.Contains(seat) ? [new MeetingEvent.RegretsTakenBack(seat)] : [];
         return Decision<MeetingEvent>.Accept((c.Answer, turn.Plan.AnswerOf(seat)) switch
         {
-            (Rsvp.Coming, not Rsvp.Coming) => events.Add(new MeetingEvent.InvitationAccepted(seat, c.Starts)),
+            (Rsvp.Coming, not Rsvp.Coming) => events.Add(new MeetingEvent.InvitationAccepted(seat, turn.Plan.Starts)),
             (Rsvp.Undecided, Rsvp.Coming) => events.Add(new MeetingEvent.AcceptanceTakenBack(seat)),
             _ => events,
         });
