@@ -71,7 +71,15 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
         from done in view.Session?.Results ?? []
         where done is { Stands: true, Why: not null }
         where Parliamentarian.Disposes(view.Session!, done.Motion.Kind) || done is { IsAdopted: true, Motion.To: not null }
-        select $"{Announcement.Of(view.Plan!, view.Session!, done)}. {DecisionWords.CountOf(done.Why!)}";
+        select $"{Announcement.Of(view.Plan!, view.Session!, done)}. {DecisionWords.CountOf(done.Why!)}{WordingOf(done.Motion)}";
+
+    /// <summary>The sentence has no room for a position's condition, or for long words.</summary>
+    private static string WordingOf(StatedMotion motion)
+    {
+        var (position, condition, text) = (motion.Words.Position, motion.Words.Condition, motion.Words.Text);
+        var isQuotedWhole = position is null ? text.Length <= Announcement.MaxQuoted : condition.Length + text.Length == 0;
+        return isQuotedWhole || !motion.Covers.IsEmpty ? "" : $"\nThe motion: {motion.Words.InWords()}";
+    }
 
     /// <summary>One email with all decisions takes the place of those that still wait for the digest.</summary>
     private static NoticeAction[] Summarize(MeetingView view)

@@ -91,7 +91,7 @@ public sealed partial record ReplyText(string Words, ImmutableArray<string> Pict
         var kept = answers is [var only] ? only.Own : answers.SelectMany(part => ContextOf(part.Quoted).Concat(part.Own).Append(""));
         var words = string.Join('\n', kept);
         ImmutableArray<string> pictures = [.. Picture.Matches(words).Select(found => found.Groups["id"].Value).Where(id => id.Length > 0)];
-        words = string.Join("\n\n", Paragraphs(Picture.Replace(words, "").Split('\n')).Select(paragraph => string.Join('\n', paragraph)));
+        words = string.Join("\n\n", Paragraphs(Picture.Replace(words, "").Split('\n')).Select(Unwrapped));
         return new(PlainText.Lines(words), pictures, history < lines.Count && PointsBelow.IsMatch(words));
     }
 
@@ -213,6 +213,16 @@ public sealed partial record ReplyText(string Words, ImmutableArray<string> Pict
         var lowercase = words.Count(word => char.IsLower(word[0]) && word.All(letter => char.IsLetter(letter) || letter is '.' or ','));
         return lowercase >= 3 || line.AsSpan().ContainsAny("?$%") && !line.Contains("://", StringComparison.Ordinal)
             || (lowercase >= 1 && line[^1] is '.' or '!') || words is ["-" or "*" or "•" or "P.S." or "PS" or "PS:", _, ..];
+    }
+
+    /// <summary>Gmail breaks lines where the next word would pass this column, which leaves them ragged on a phone.</summary>
+    private static string Unwrapped(List<string> paragraph)
+    {
+        const int Least = 74, Most = 78;
+        return string.Concat(paragraph.Select((line, i) => i == 0 ? line : (Continues(paragraph[i - 1], line) ? " " : "\n") + line));
+
+        static bool Continues(string before, string line) => before.Length <= Most && !IsQuoted(before) && char.IsLetter(line[0])
+            && before.Length + 1 + line.Split(' ')[0].Length > Least && !before.Contains('\t', StringComparison.Ordinal);
     }
 
     private static bool IsRule(string line) => line.Length >= 10 && line.All(sign => sign is '_' or '-' or '=' or '*');

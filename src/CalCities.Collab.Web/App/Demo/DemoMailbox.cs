@@ -48,6 +48,9 @@ internal sealed class DemoMailbox(
                     (IMailMessage)new NoticeMail(member, NoticeKey.Of(row), row.Kind))));
             if (ways.Contains(MailWay.InDigest))
                 messages.Add(("digest", new DigestMail(member, [.. ways[MailWay.InDigest].TakeLast(MaxShown).Select(NoticeKey.Of)])));
+            var last = to.Rows.LastOrDefault(row => row.Type.IsForCalendar && to.HasSeat(row));
+            if (to.Choices.Assistant is { } assistant && last is not null)
+                messages.Add(("assistant", new AssistantMail(member, NoticeKey.Of(last), assistant)));
         }
 
         List<DemoEmail> emails = [];
@@ -61,12 +64,13 @@ internal sealed class DemoMailbox(
     }
 
     /// <summary>As Outlook writes it: the words, then the earlier email below its headers.</summary>
-    public Task<MailOutcome> Reply(WrittenMail to, string id, string words) => Send(id, to.To, to.ReplyTo!, $"RE: {to.Subject}",
-        new TextPart("plain")
-        {
-            Text = $"{words}\n\nFrom: CalCities Collab <{HubAddress}>\nSent: {California.DateAndTime(clock.GetUtcNow())}\n"
-                + $"To: {to.To}\nSubject: {to.Subject}\n\n{to.Text}",
-        }, to.Conversation?.References ?? []);
+    public Task<MailOutcome> Reply(WrittenMail earlier, string to, string id, string words)
+    {
+        var text = $"{words}\n\nFrom: CalCities Collab <{HubAddress}>\nSent: {California.DateAndTime(clock.GetUtcNow())}\n"
+            + $"To: {earlier.To}\nSubject: {earlier.Subject}\n\n{earlier.Text}";
+        var references = earlier.Conversation?.References ?? [];
+        return Send(id, earlier.To, to, $"RE: {earlier.Subject}", new TextPart("plain") { Text = text }, references);
+    }
 
     public Task<MailOutcome> AnswerInvitation(WrittenMail invitation, string id, bool accepts)
     {

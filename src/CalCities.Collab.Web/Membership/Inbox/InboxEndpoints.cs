@@ -1,3 +1,4 @@
+using System.Text;
 using CalCities.Collab.Mail;
 using CalCities.Collab.SignIn;
 using Microsoft.Extensions.Options;
@@ -29,7 +30,8 @@ internal static class InboxEndpoints
                 Console.WriteLine(app.Services.GetRequiredService<MailLinks>().Sentence);
         });
 
-        app.MapGet("/go", (string? to) => Results.LocalRedirect(SignInEndpoints.Local(to)));
+        // A header holds only ASCII.
+        app.MapGet("/go", (string? to) => Results.LocalRedirect(Ascii.IsValid(to) ? SignInEndpoints.Local(to) : "/"));
 
         // One address for both: a person who opens it is asked on a page, since programs open links too.
         app.MapGet($"{StopLinks.Path}{{token}}", (string token) => Results.LocalRedirect($"{StopLinks.Page}{token}"));

@@ -14,6 +14,9 @@ namespace CalCities.Collab.Inbox;
 internal sealed record AnswerMail(MemberId Member, string Subject, string Reason, string Text, MailLink Button) : IMailMessage
 {
     public const string MailKind = "answer";
+
+    /// <summary>The subject of the email that it answers, or empty.</summary>
+    public string About { get; init; } = "";
 }
 
 /// <summary>Finds who sent an email, and answers them. An answer goes only to an account's own address, whatever the email names.</summary>
@@ -42,7 +45,7 @@ internal sealed class MailAnswers(IAccountBook book, IOutbox outbox, TimeProvide
             : null;
 
     /// <summary>One answer for each email, however often that is read.</summary>
-    public Task Answer(IncomingMail mail, AnswerMail answer) => Send(answer, mail.Id);
+    public Task Answer(IncomingMail mail, AnswerMail answer) => Send(answer with { About = mail.Subject }, mail.Id);
 
     /// <summary>For what others can cause at will, or a program that answers every answer.</summary>
     public Task AnswerOnceADay(AnswerMail answer) =>
@@ -64,7 +67,7 @@ internal sealed class AnswerMailWriter(IAccountBook book, MailLinks links) : Mai
             return null;
         var button = MailBlock.Button(message.Button with { Address = links.RequiredOrigin + message.Button.Address });
         MailBlock[] returned = message.Text.Length > 0 ? [MailBlock.Quote("You wrote", "by email", message.Text)] : [];
-        return MailLayout.Of(to, message.Subject, "", message.Subject, [MailBlock.Paragraph(message.Reason), button, .. returned],
-            MailBlock.Note("Nobody reads replies to this email."));
+        return MailLayout.Of(to, message.Subject, message.About, message.Subject,
+            [MailBlock.Paragraph(message.Reason), button, .. returned], MailBlock.Note("Nobody reads replies to this email."));
     }
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Threads;
@@ -44,16 +43,14 @@ internal sealed class NoticeBatchWriter(MailedNotices notices, InboxReader inbox
     /// <summary>The link stops whichever setting brought the email.</summary>
     private async Task<(string Why, MailLink Stop)> Reason(Addressee to, ImmutableArray<InboxRow> rows)
     {
-        if (rows.FirstOrDefault(to.IsBySeat)?.Group is { } group)
-        {
-            var name = (await grains.FactOf(group))?.Name;
-            var link = to.Reader.Link($"No more emails from {name}", stopLinks.Of(new(to.Member) { Group = group }));
-            return ($"You get this because you have a seat in {name}.", link);
-        }
-
+        var bySeat = rows.FirstOrDefault(to.IsBySeat);
+        var group = (bySeat ?? rows.FirstOrDefault(row => row.Type.IsForCalendar && to.HasSeat(row)))?.Group;
+        var name = group is { } id ? (await grains.FactOf(id))?.Name : null;
+        var why = name is null ? "You get this because of your email settings." : $"You get this because you have a seat in {name}.";
+        if (bySeat is not null)
+            return (why, to.Reader.Link($"No more emails from {name}", stopLinks.Of(new(to.Member) { Group = group })));
         var stop = stopLinks.Of(new(to.Member) { Kind = rows[0].Kind });
-        return ("You get this because of your email settings, or because it is urgent.",
-            to.Reader.Link($"No more emails about “{InboxWords.Of(rows[0].Kind)}”", stop));
+        return (why, to.Reader.Link($"No more emails about “{InboxWords.Of(rows[0].Kind)}”", stop));
     }
 }
 

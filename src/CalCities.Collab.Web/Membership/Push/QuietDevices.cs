@@ -32,7 +32,7 @@ internal sealed class QuietDevices(
         var queue = grains.GetGrain<IPushQueueGrain>(IPushQueueGrain.Key);
         if (California.Local(now).Hour is < 12 or >= 18 || !await queue.TakeDay(California.Day(now)))
             return;
-        foreach (var member in (await members.Everyone()).Keys)
+        foreach (var member in (await members.Everyone(cancel)).Keys)
             await Attempt(nameof(QuietDevices), stop => Warn(member, stop), cancel);
     }
 }

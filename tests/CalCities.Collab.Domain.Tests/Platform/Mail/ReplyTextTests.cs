@@ -57,6 +57,15 @@ public sealed class ReplyTextTests
         Assert.Equal(isReported, ReplyText.Of($"{words}\n\n{Outlook}", Sender).MayHaveAnswersInHistory);
 
     [Fact]
+    public void Lines_that_a_mail_program_broke_are_joined_and_the_writer_s_own_are_not()
+    {
+        const string First = "Our council took this up last night, and asked staff to find out what the new";
+
+        Assert.Equal($"{First} bins would cost.\nWe will know by Friday.",
+            ReplyText.Of($"{First}\nbins would cost.\nWe will know by Friday.", Sender).Words);
+    }
+
+    [Fact]
     public void Only_the_pictures_among_the_words_are_named()
     {
         var text = ReplyText.Of("Here is the chart.\n\n[cid:chart@1]\n\nThanks,\nDavis\n[cid:logo@1]", Sender);

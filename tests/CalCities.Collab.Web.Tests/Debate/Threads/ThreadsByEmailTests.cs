@@ -6,7 +6,6 @@ using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
 using CalCities.Collab.Testing;
 using MimeKit;
 
@@ -101,7 +100,7 @@ public sealed class ThreadsByEmailTests(MailingHost hub) : IAsyncLifetime
 
         var post = Assert.Single(await Replies());
         Assert.Equal(("See our report.", "Report.pdf"), (post.Text!.Body, post.Attachments.Single().Name));
-        var notice = await hub.Next(group.Ana, "not all of it");
+        var notice = await hub.Next(group.Ana, "what was left out");
         Assert.Contains("“tool.exe” was not attached.", notice.Text, StringComparison.Ordinal);
         using HttpClient author = await hub.Host.Browser(group.Ana), chair = await hub.Host.Browser(group.Chair);
         var address = notice.Link("/email/").PathAndQuery;

@@ -108,7 +108,7 @@ public sealed class PreparingTests : PagesOnAHub
         await Shows(page, "[aria-labelledby=expected] b", "1 coming, 2 needed");
         await Press(page, "Decline");
         await Shows(page, "[aria-labelledby=regrets] [aria-pressed=true]", "Decline");
-        await Shows(page, "[aria-labelledby=expected] p",
+        await Shows(page, "[aria-labelledby=expected] p:not([role])",
             "0 coming, 2 needed. No answer from 1 of 2.", "Can’t attend: Mayor, Arcata", "See the roster");
         await DisposeComponentsAsync();
 

@@ -7,7 +7,7 @@ namespace CalCities.Collab.Meetings;
 public static class Announcement
 {
     /// <summary>Longer words are not quoted, since a part of them could say the opposite.</summary>
-    private const int MaxQuoted = 100;
+    internal const int MaxQuoted = 100;
 
     /// <summary>Without a period. It says what the vote did when it was closed, whether or not that stands.</summary>
     public static string Of(MeetingPlan plan, Session session, VoteDone done)

@@ -56,6 +56,7 @@ internal sealed class MailboxReader(
     private static readonly TimeSpan Postponed = TimeSpan.FromSeconds(30);
 
     private readonly MailTokens tokens = new(clock);
+    private readonly HashSet<UniqueId> refusedOnce = [];
     private Dictionary<UniqueId, DateTimeOffset> notBefore = [];
     private Mailbox? mailbox;
     private DateTimeOffset pausedUntil;
@@ -98,9 +99,13 @@ internal sealed class MailboxReader(
     {
         var outcome = await Handle(open, waiting, cancel);
         if (outcome is MailOutcome.Later)
+        {
             notBefore[waiting.UniqueId] = clock.GetUtcNow() + Postponed;
-        else
-            await open.Move(waiting.UniqueId, outcome is MailOutcome.Done ? Mailbox.Handled : Mailbox.SetAside, cancel);
+            return;
+        }
+
+        await open.Move(waiting.UniqueId, outcome is MailOutcome.Done ? Mailbox.Handled : Mailbox.SetAside, cancel);
+        refusedOnce.Remove(waiting.UniqueId);
     }
 
     private async Task<MailOutcome> Handle(Mailbox open, IMessageSummary waiting, CancellationToken cancel)
@@ -110,6 +115,10 @@ internal sealed class MailboxReader(
         try
         {
             message = await open.Read(waiting.UniqueId, headersOnly: isTooLarge, cancel);
+        }
+        catch (CommandException) when (refusedOnce.Add(waiting.UniqueId)) // A busy server may hand it over the next time.
+        {
+            return new MailOutcome.Later();
         }
         catch (Exception failure) when (failure is FormatException or MessageNotFoundException or CommandException)
         {

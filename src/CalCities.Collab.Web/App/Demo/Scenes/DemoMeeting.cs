@@ -11,8 +11,8 @@ namespace CalCities.Collab.Demo;
 /// <summary>A meeting that its chair schedules, and holds if its time has passed.</summary>
 internal sealed record DemoMeeting(
     MeetingId Id, GroupId Group, MemberId? Chair, string Title, bool IsSpecial, DateTimeOffset Starts, DateTimeOffset? Scheduled,
-    DateTimeOffset? Posted, Meetings.Place Place, ImmutableArray<DemoItem> Items, ImmutableArray<ScriptedAct> Acts, int Every)
-    : IRecurringScene
+    DateTimeOffset? Posted, Meetings.Place Place, ImmutableArray<DemoItem> Items, ImmutableArray<ScriptedAct> Acts, int Every,
+    int Coming = 0) : IRecurringScene
 {
     public StreamId Stream => Id.Stream;
 
@@ -27,7 +27,8 @@ internal sealed record DemoMeeting(
         var isHeld = LastDay < content.FirstDay;
         var posted = isHeld ? Posted ?? DemoCalendar.Shift(Starts, -5, new(15, 0)) : Posted;
         var scheduled = Scheduled ?? DemoCalendar.Shift(isHeld ? Starts : California.At(content.FirstDay, default), -20, new(11, 0));
-        return [.. Planned(scheduled, posted), .. isHeld ? Held() : [], .. ScriptedAct.Play(Acts, Stream, scheduled)];
+        var attended = isHeld ? Held() : Accepted(posted ?? scheduled);
+        return [.. Planned(scheduled, posted), .. attended, .. ScriptedAct.Play(Acts, Stream, scheduled)];
     }
 
     public IEnumerable<DemoAct> Planned(DateTimeOffset scheduled, DateTimeOffset? posted)
@@ -51,6 +52,10 @@ internal sealed record DemoMeeting(
         .. present.Select(member => ByEach(Starts.AddMinutes(-6), member, new MeetingCommand.CheckIn(member, member, IsRemote: false))),
         ByChair(Starts.AddMinutes(2), new MeetingCommand.CallToOrder()),
     ];
+
+    /// <summary>The last on the roster accept, so that a visitor who takes one of the first can still answer.</summary>
+    private IEnumerable<DemoAct> Accepted(DateTimeOffset at) => Cast.Of(Group).TakeLast(Coming)
+        .Select(member => ByEach(at, member, new MeetingCommand.AnswerInvitation(Rsvp.Coming, Starts)));
 
     private IEnumerable<DemoAct> Held()
     {

@@ -99,7 +99,7 @@ internal sealed partial class EmailedDiscussions(
 
         var stamp = await grains.GetGrain<IAccessGrain>(member.Value).LinkStamp();
         await log.Keep(mail.Id, member, post with { Starts = new(group, title, stamp, clock.GetUtcNow() + Recent) });
-        var reason = $"Your email “{title}” becomes a discussion in {name} once you confirm it. If you didn’t send it, do nothing.";
+        var reason = $"Your email becomes a discussion in {name} once you confirm it. If you didn’t send it, do nothing.";
         var link = new MailLink("Check and confirm", $"/email/confirm/{protector.Protect($"{mail.Id} {member}")}");
         await answers.Answer(mail, new(member, "Confirm your new discussion", reason, "", link));
         return new MailOutcome.Done();

@@ -33,7 +33,7 @@ internal sealed record EmailedPost(
         List<Attachment> attached = [];
         List<string> problems = [];
         if (text.MayHaveAnswersInHistory)
-            problems.Add("The earlier email below your reply was left out, with any comments that you typed into it.");
+            problems.Add("If you typed comments into the earlier email below your reply, they were left out with it.");
         foreach (var file in files[false])
         {
             var (format, refusal) = FileFormats.Recognize(file.Content, file.Name);

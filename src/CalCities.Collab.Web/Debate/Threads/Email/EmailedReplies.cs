@@ -18,7 +18,7 @@ internal sealed class EmailedReplies(
 
     public const string NoText = "It has no text of your own. Write above the quoted or forwarded email, and send it again.";
 
-    private const string NotPosted = "Your reply was not posted";
+    private const string NotPosted = "Your reply was not posted", PostedInPart = "Your reply was posted: check what was left out";
 
     public async Task<MailOutcome?> Handle(IncomingMail mail)
     {
@@ -82,7 +82,7 @@ internal sealed class EmailedReplies(
         if (!post.Problems.IsEmpty)
         {
             var link = new MailLink("See what was trimmed", $"/threads/{thread}/email/{EmailedPost.IdOf(mail.Id)}");
-            await answers.Answer(mail, new(member, "Your reply was posted, but not all of it", string.Join('\n', post.Problems), "", link));
+            await answers.Answer(mail, new(member, PostedInPart, string.Join('\n', post.Problems), "", link));
         }
 
         return new MailOutcome.Done();

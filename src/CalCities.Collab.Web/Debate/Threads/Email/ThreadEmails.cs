@@ -37,13 +37,20 @@ internal sealed class ThreadEmails(LiveTopics topics, IGrainFactory grains, Repl
         }
 
         var posts = rows.Select(row => ThreadNotices.PostOf(row.Notice)).OfType<PostId>().Distinct().Select(id => view.Find(id)!).ToList();
-        var heading = rows.Length == 1 || posts.Count == 1 ? rows[^1].Notice.Sentence
-            : posts.Count == rows.Length ? $"There are {posts.Count} new posts in “{head.Title}”."
-            : $"There is news in “{head.Title}”.";
+        var heading = HeadingOf(rows, posts.Count, head.Title);
         var blocks = BlocksOf(reader, view, posts).Concat(rows.Where(row => ThreadNotices.PostOf(row.Notice) is null)
             .SelectMany(row => Other(view, row, isHeading: row.Notice.Sentence == heading)));
         var email = new NoticeEmail(heading, [.. blocks], button) { Context = await ContextOf(reader, head, group.Name) };
         return reader.Purpose == MailPurpose.Single ? await AsConversation(email, reader, view, posts, group.Name) : email;
+    }
+
+    private static string HeadingOf(ImmutableArray<InboxRow> rows, int posts, string title)
+    {
+        if (rows[0].Type == ThreadNotices.Started)
+            return $"New discussion: {title}";
+        if (rows.Length == 1 || posts == 1)
+            return rows[^1].Notice.Sentence;
+        return posts == rows.Length ? $"There are {posts} new posts in “{title}”." : $"There is news in “{title}”.";
     }
 
     private async Task<NoticeEmail> AsConversation(
@@ -109,7 +116,7 @@ internal sealed class ThreadEmails(LiveTopics topics, IGrainFactory grains, Repl
         var answered = (post.Quote?.Of ?? post.InReplyTo) is { } earlier ? view.Find(earlier) : null;
         string?[] details =
         [
-            California.DateAndTime(post.At), post.Stance == Stance.None ? null : StanceWords.Of(post.Stance),
+            California.DateAndTime(post.At), post.Stance == Stance.None ? null : StanceWords.Name(post.Stance),
             answered is null ? null : $"{(post.InReplyTo is null ? "quoting" : "replying to")} {answered.By.DisplayName}",
         ];
         return string.Join(" · ", details.OfType<string>());

@@ -6,6 +6,7 @@ meetings:
   scheduled: -15 11:00
   posted: -2 15:00
   every: 60
+  coming: 29
   place: &office { address: "1400 K Street, Sacramento", room: First floor meeting room, hasCaptions: true }
   items:
   - &welcome { kind: Informational, title: Welcome and introductions }
