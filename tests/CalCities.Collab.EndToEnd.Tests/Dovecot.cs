@@ -70,7 +70,8 @@ public sealed class Dovecot : IAsyncDisposable
 
     private static async Task<string> Output(string program, params string[] arguments)
     {
-        using var asked = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true })!;
+        var start = new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, UseShellExecute = false };
+        using var asked = Process.Start(start)!;
         return (await asked.StandardOutput.ReadToEndAsync()).Trim();
     }
 

@@ -41,7 +41,7 @@ public sealed class HostilePostTests(DemonstrationHub hub, Chromium chromium)
         }
 
         Assert.InRange(posted, 60, HostilePosts.All.Length);
-        await Assertions.Expect(reader.Page.Locator(".page-head").GetByText($"{posted} posts")).ToBeVisibleAsync();
+        await Assertions.Expect(reader.Page.GetByText($"{posted} posts", new() { Exact = true })).ToBeVisibleAsync();
         Assert.True(await Intact(reader, thread), "The reader's page broke.");
         await reader.Page.ReloadAsync();
         await Assertions.Expect(reader.Page.Locator(".composer textarea")).ToBeEnabledAsync();

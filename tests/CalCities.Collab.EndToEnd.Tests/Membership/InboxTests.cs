@@ -12,11 +12,14 @@ public sealed class InboxTests(DemonstrationHub hub, Chromium chromium)
         var thread = await DemonstrationHub.OpenThread(hub.Address, "A thread to follow");
         await using var follower = await chromium.VisitThread(hub.Address, "eq-member-21", thread);
         await using var writer = await chromium.VisitThread(hub.Address, "eq-member-22", thread);
+        await writer.WritingBox().FillAsync("What do haulers need?");
+        await writer.Page.GetByRole(AriaRole.Button, new() { Name = "Post", Exact = true }).ClickAsync();
+        await Assertions.Expect(writer.WritingBox()).ToHaveValueAsync("");
         await follower.Page.GetByRole(AriaRole.Button, new() { Name = "Follow A thread to follow" }).ClickAsync();
         await Assertions.Expect(follower.Page.GetByRole(AriaRole.Button, new() { Name = "Following A thread to follow" })).ToBeVisibleAsync();
         // What was there before is read.
         await follower.Page.GetByRole(AriaRole.Link, new() { Name = "Inbox" }).ClickAsync();
-        await Assertions.Expect(follower.Page.GetByRole(AriaRole.List, new() { Name = "Notifications" })).ToBeVisibleAsync();
+        await Assertions.Expect(follower.Page.Locator($"[aria-label=Notifications] a[href^='/threads/{thread}#']")).ToBeVisibleAsync();
         await follower.Page.GetByRole(AriaRole.Button, new() { Name = "Mark all read" }).ClickAsync();
         await follower.Page.GotoAsync("/bills");
         await Assertions.Expect(follower.Page.Locator("a.bell")).ToHaveAccessibleNameAsync("Inbox");

@@ -1,6 +1,5 @@
 using System.Runtime.Versioning;
 using System.Security.Cryptography;
-using System.Text;
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
@@ -78,17 +77,7 @@ public abstract class StoppedHub(string kind) : IAsyncLifetime
 
         await hub.Services.GetRequiredService<FileStore>().Save(FileKind, File);
 
-        // A file as earlier releases stored it, and what no slice writes yet.
-        var text = Encoding.UTF8.GetBytes("The people of the State of California do enact as follows:");
-        var anything = string.Concat(Enumerable.Range(1, 0x2000).Select(c => (char)c)) + "\\N \\. 🗳️";
-        await hub.Services.GetRequiredService<IHubDatabase>().Write(async (connection, transaction) =>
-        {
-            await connection.ExecuteAsync("insert into texts (hash, body) values (@hash, @text)", new { hash = Convert.ToHexStringLower(SHA256.HashData(text)), text }, transaction);
-            await connection.ExecuteAsync("insert into audit (at, actor, action, detail) values (1, 'clerk', 'signed-in', @anything), (2, 'clerk', '', '')", new { anything }, transaction);
-            await connection.ExecuteAsync("insert into data_protection_keys (name, xml) values ('key-1', '<key />')", transaction: transaction);
-            await connection.ExecuteAsync("insert into refused_policy_commands (command, policy, stream, code, sentence, at) values ('when:1', 'when', 'thread/bins', 'NotOpen', 'It is closed.', 3); insert into parked_steps values ('when', 1, 0, 'thread/bins', null, 'JsonException', 3)", transaction: transaction);
-        });
-
+        await RowsOfEveryTable.Add(hub.Services.GetRequiredService<IHubDatabase>());
         await hub.Services.GetRequiredService<IAccountBook>().Keep([(chair, "Mayor@davis.example"), (member, "council.member@arcata.example")]);
         await using var accounts = hub.Services.CreateAsyncScope();
         var manager = accounts.ServiceProvider.GetRequiredService<UserManager<Account>>();

@@ -150,7 +150,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Equal([ThreadNotices.Mentioned, ThreadNotices.Posted], (await Of(clerk)).Select(row => row.Type));
         Assert.Equal([ThreadNotices.Replied], (await Of(member)).Select(row => row.Type).Except([GroupNotices.SeatGiven]));
         Assert.Equal([ThreadNotices.Posted, ThreadNotices.Posted, GroupNotices.SeatGiven], (await Of(oakland)).Select(row => row.Type));
-        Assert.Equal([ThreadNotices.Posted, GroupNotices.SeatGiven], (await Of(chair)).Select(row => row.Type));
+        Assert.Equal([ThreadNotices.Started, GroupNotices.SeatGiven], (await Of(chair)).Select(row => row.Type));
         var first = (await Of(oakland))[1];
         var posted = new Notice(ThreadNotices.Posted, new("thread/rates"), "Rates",
             "Council Member, Arcata posted in “Rates”.", "/threads/rates#post-one");
@@ -594,7 +594,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         var before = await Rows();
         Assert.Equal(61, (await Of(clerk)).Length);
         Assert.Equal(6, (await Of(clerk)).Count(row => row.Type == ThreadNotices.Mentioned));
-        Assert.Equal(30 + 1, (await Of(member)).Count(row => row.Type == ThreadNotices.Posted));
+        Assert.Equal(30 + 1, (await Of(member)).Count(row => row.Notice.Address.Contains("#post-", StringComparison.Ordinal)));
 
         // A list of another version is made anew.
         await Database.Write((connection, transaction) => connection.ExecuteAsync("update checkpoints set version = version - 1 where name = 'index:inbox'", transaction: transaction));

@@ -32,6 +32,7 @@ public abstract partial class InboxMailerContract
 
         Assert.Equal(
             [
+                ("You are invited to “kept”.", On(starts)),
                 ("The agenda for “kept” is posted and ready to read.", $"{On(starts)}: 1 item"),
                 ("“canceled” is canceled.", $"{On(starts)}: No quorum"),
                 ("“moved” has changed. Check the time and place.", $"{On(starts.AddDays(2))}. The agenda is posted."),

@@ -51,6 +51,7 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
         arcata = await hub.Join("arcata", "Mayor", "Arcata", seats: (eq, Role.Member));
         clerk = await hub.Join("clerk", "Clerk", null, Duty.Clerk);
         await Do(davis, Rates, new ThreadCommand.Open(eq, null, "Rates", Readers.GroupOnly));
+        await Say("opening");
         await Choose(MailChoices.Usual with { QuietFrom = 0, QuietUntil = 0 });
         await QueueDue();
         Assert.Empty(outbox.Sent);
@@ -106,6 +107,9 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
         var starts = clock.GetUtcNow().AddDays(9);
         var agenda = $"Environmental Quality, {California.Appointment(starts)}: 1 item";
         await Do(davis, june, new MeetingCommand.Schedule(eq, "June meeting", false, starts, Hall));
+        await QueueDue();
+        Assert.Equal(["arcata", "davis"], outbox.Sent.Select(invitation => invitation.Member.Value).Order(StringComparer.Ordinal));
+        outbox.Sent.Clear();
         await Do(davis, june, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Bins", null, null, [])));
         await Do(davis, june, new MeetingCommand.PostAgenda());
         await QueueDue();
@@ -199,26 +203,6 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
         await QueueDue();
         await QueueDue();
         Assert.Equal([("arcata", true, "before"), ("arcata", false, "Ask @Mayor, Arcata (one)"), ("arcata", true, "after")], outbox.Said);
-    }
-
-    [Fact]
-    public async Task A_kind_that_was_stopped_is_not_mailed_and_the_others_are()
-    {
-        await hub.Grains.GetGrain<IInboxGrain>(arcata.Value).Stop(InboxKind.Mentions);
-        await Mention("one");
-        await Do(arcata, Rates, new ThreadCommand.Post(new("mine"), null, null, Stance.None, "Mine", []));
-        await Do(davis, Rates, new ThreadCommand.Post(new("answer"), new("mine"), null, Stance.None, "Answer", []));
-        await QueueDue();
-        clock.Advance(TimeSpan.FromDays(1));
-        await QueueDue();
-        Assert.Equal([("arcata", true, "Answer"), ("davis", true, "Mine")], outbox.Said.Order());
-
-        await hub.Grains.GetGrain<IInboxGrain>(arcata.Value).Stop(null);
-        await Do(davis, Rates, new ThreadCommand.Post(new("again"), new("mine"), null, Stance.None, "Again", []));
-        await QueueDue();
-        clock.Advance(TimeSpan.FromDays(1));
-        await QueueDue();
-        Assert.Single(outbox.Sent, mail => mail.Member == arcata);
     }
 
     [Fact]

@@ -232,7 +232,7 @@ public abstract class MailContract(string kind) : IAsyncLifetime
             clock.Advance(MailSender.FirstPause);
             await sender.SendDue();
             for (var left = 25; left > 0; left--)
-                Assert.Equal("Secret\n", (await server.Next(Ending)).Text);
+                Assert.Equal("Secret", (await server.Next(Ending)).Text);
         }
     }
 
@@ -294,7 +294,7 @@ public abstract class MailContract(string kind) : IAsyncLifetime
         await using var sending = await TestHub.Start(own.ConnectionString, settings: server.Settings);
         await sending.Services.GetRequiredService<IOutbox>().Send(new(new("m-1"), "sign-in", "clerk@davis.example", "Sign in", "Text", DateTimeOffset.MaxValue));
 
-        Assert.Equal("Text\n", (await server.Next(Ending)).Text);
+        Assert.Equal("Text", (await server.Next(Ending)).Text);
     }
 
     private Outbox Outbox => new(hub.Services.GetRequiredService<StateSource>(), hub.Grains, clock);

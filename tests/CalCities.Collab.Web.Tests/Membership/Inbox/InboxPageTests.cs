@@ -60,7 +60,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await form.InvokeAsync(() => form.Find("#announce-title").Change("Your numbers"));
         await form.InvokeAsync(() => form.Find("#announce-body").Change("By Friday, please."));
         await form.InvokeAsync(() => GoTo("tab=people"));
-        await Shows(form, "form");
+        await Shows(form, "section:not([hidden]) form");
         await form.InvokeAsync(() => GoTo("do=announce"));
         await Shows(form, "p b", "1 member");
         await form.InvokeAsync(() => Task.WhenAll(form.Find("form").SubmitAsync(), form.Find("form").SubmitAsync()));
@@ -91,6 +91,7 @@ public sealed class InboxPageTests : PagesOnAHub
     public async Task New_posts_of_a_thread_are_one_entry_that_leads_to_the_first_of_them_and_the_bell_counts_them()
     {
         await Send(arcata, FollowingId.Of(arcata), new FollowingCommand.Follow(SubjectId.Of(Rates.Stream)));
+        await Send(arcata, Rates, new ThreadCommand.Post(new("opening"), null, null, Stance.None, "Opening", []));
         await Post("one", "First");
         await Hub.CaughtUp();
         await SignIn(arcata);
@@ -110,7 +111,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await Shows(page, "h1", "Inbox: 4 new");
 
         // What was read in the thread is read here, once anything tells; and the bell hears of the page's marks at once.
-        await Hub.Grains.GetGrain<IDraftsAndMarksGrain>(arcata.Value).MarkRead(Rates, Versions.UpTo(3));
+        await Hub.Grains.GetGrain<IDraftsAndMarksGrain>(arcata.Value).MarkRead(Rates, Versions.UpTo(4));
         Services.GetRequiredService<InboxReader>().Tell(arcata);
         await Shows(bell, ".bell .count", "2");
         await page.InvokeAsync(() => page.Find("button[aria-label^='Mark as read: Mayor, Davis']").Click());

@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using CalCities.Collab.Notices;
@@ -60,7 +59,7 @@ public sealed class MailPrivacyTests(MailingHost hub)
     {
         var member = random.Next(2) == 0 ? group.Ana : group.Ben;
         var (isActive, place) = (!unseated.Contains(member) && !suspended.Contains(member), random.Next(Math.Max(1, posts.Count)));
-        switch (random.Next(posts.Count == 0 ? 1 : 12))
+        switch (keepsTextOut && random.Next(2) == 0 ? 11 : random.Next(posts.Count == 0 ? 1 : 12))
         {
             case < 5:
                 var (thread, author) = (random.Next(2) == 0 ? Open : group.Thread, isActive && random.Next(2) == 0 ? member : group.Chair);

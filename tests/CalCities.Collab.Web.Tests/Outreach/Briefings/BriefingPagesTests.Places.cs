@@ -18,7 +18,7 @@ public sealed partial class BriefingPagesTests
 
         Assert.Equal("multipart/alternative", mail.Body!.ContentType.MimeType);
         Assert.Equal(
-            [("text/plain", null, null), ("text/calendar", "REQUEST", null)],
+            [("text/plain", null, null), ("text/html", null, null), ("text/calendar", "REQUEST", null)],
             from part in mail.BodyParts.OfType<TextPart>()
             select (part.ContentType.MimeType, (string?)part.ContentType.Parameters["method"], (string?)part.FileName));
     }
