@@ -86,10 +86,18 @@ public sealed class AlertDecider : IDecider<AlertView, AlertCommand, AlertEvent>
             : c.Members.IsDefaultOrEmpty || c.Members.Length > MaxMembers || c.To.IsDefaultOrEmpty || c.Members.DistinctBy(member => member.Member).Count() < c.Members.Length ? AlertRefusals.Nobody
             : state.Alerts.Length >= MaxAlerts ? AlertRefusals.TooMany
             : CallRules.Against(c) is { } refusal ? refusal
+            : state.Open.Any(alert => IsDoublePress(alert, c, given.Time)) ? Decision<AlertEvent>.Accept()
             : new AlertEvent.Called(state.Alerts.Length + 1, bill!.Number, league!.Words, ask, c.Due, [.. c.To.Select(PlainText.Line)],
                 c.Members, Byline.Of(by.Standing, GroupId.Board))
             { Script = c.Script is { } script ? script with { Points = CallRules.Points(script.Points) } : null };
     }
+
+    /// <summary>A second press can arrive after the first is recorded. Later, the same alert is meant as a reminder.</summary>
+    private static bool IsDoublePress(Alert earlier, AlertCommand.Call c, DateTimeOffset now) =>
+        now - earlier.At < TimeSpan.FromMinutes(1) && (earlier.Ask, earlier.Due) == (PlainText.Line(c.Ask), c.Due)
+        && earlier.Script == (c.Script is { } script ? script with { Points = CallRules.Points(script.Points) } : null)
+        && earlier.Members.Select(asked => asked.Member).SequenceEqual(c.Members.Select(asked => asked.Member))
+        && c.Members.All(asked => earlier.TargetsOf(asked.Member).SequenceEqual(asked.Calls ?? []));
 
     public static AlertView Fold(AlertView state, Recorded<AlertEvent> recorded) => AlertView.Fold(state, recorded);
 }

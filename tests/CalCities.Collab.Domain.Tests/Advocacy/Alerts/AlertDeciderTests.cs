@@ -33,6 +33,15 @@ public sealed class AlertDeciderTests
         Assert.Equal([("Channel Counties", 1, 0), ("Sacramento Valley", 1, 1)], answered.State.Find(1)!.ByDivision.Select(division => (division.Division, division.Asked, division.Answered)));
     }
 
+    [Fact]
+    public void A_double_press_sends_one_alert_and_the_same_alert_can_go_again_later_or_to_others()
+    {
+        Called.At(By.Start.AddSeconds(59)).When(Ask, Staff).ThenNothing();
+        Assert.Single(Called.At(By.Start.AddMinutes(1)).When(Ask, Staff).Decision.Events);
+        Assert.Single(Called.When(Ask with { Members = [Asked[0]] }, Staff).Decision.Events);
+        Assert.Single(Called.When(Ask with { Ask = "Write to your senator." }, Staff).Decision.Events);
+    }
+
     public static TheoryData<string, Refusal> Refused => new()
     {
         { "none in force", AlertRefusals.NothingInForce },
@@ -68,7 +77,7 @@ public sealed class AlertDeciderTests
         Ready.When(Ask with { Due = By.Start.AddDays(400) }, Staff).ThenRefused(AlertRefusals.BadDue);
         Ready.When(Ask with { Members = [] }, Staff).ThenRefused(AlertRefusals.Nobody);
         Ready.When(Ask with { Members = [Asked[0], Asked[0]] }, Staff).ThenRefused(AlertRefusals.Nobody);
-        Enumerable.Range(0, AlertDecider.MaxAlerts).Aggregate(Ready, (alerts, _) => alerts.When(Ask, Staff).After).When(Ask, Staff).ThenRefused(AlertRefusals.TooMany);
+        Enumerable.Range(0, AlertDecider.MaxAlerts).Aggregate(Ready, (alerts, i) => alerts.When(Ask with { Ask = $"Ask {i}" }, Staff).After).When(Ask, Staff).ThenRefused(AlertRefusals.TooMany);
     }
 
     [Fact]
