@@ -53,6 +53,8 @@ internal sealed class DeadlineLoop(
         var now = clock.GetUtcNow().ToUnixTimeMilliseconds();
         foreach (var due in await database.Read(connection => connection.QueryAsync<Due>(NextDue, new { now }), ending))
         {
+            if (clock is IRewindableClock { IsInThePast: true })
+                break;
             try
             {
                 if (byName.TryGetValue(due.Rule, out var rule))

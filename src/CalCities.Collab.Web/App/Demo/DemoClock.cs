@@ -1,13 +1,17 @@
+using CalCities.Collab.Kernel;
+
 namespace CalCities.Collab.Demo;
 
 /// <summary>The hub's clock in a demonstration. While that is filled, it shows a time in the past. Timers run as usual.</summary>
-internal sealed class DemoClock(TimeProvider real) : TimeProvider
+internal sealed class DemoClock(TimeProvider real) : TimeProvider, IRewindableClock
 {
     private const long Present = 0;
 
     private long shownTicks = Present;
 
     public override long TimestampFrequency => real.TimestampFrequency;
+
+    public bool IsInThePast => Volatile.Read(ref shownTicks) != Present;
 
     /// <summary>Stands still at this time. One that has yet to come is the present.</summary>
     public void StepTo(DateTimeOffset time) => Volatile.Write(ref shownTicks, time < real.GetUtcNow() ? time.UtcTicks : Present);

@@ -53,16 +53,17 @@ public sealed class InvitationTests
         reminded.At(at.AddHours(11)).When(Remind, Chair).ThenRefused(InvitationRefusals.RemindedLately);
         reminded.At(at.AddHours(12)).When(Remind, Chair).ThenRecorded(new MeetingEvent.AnswersRequested());
         Posted.When(Remind, Ana).ThenRefused(MeetingRefusals.NotYourMeeting);
-        RollOpen.When(Remind, Chair).ThenRefused(InvitationRefusals.TooLateToRemind);
+        RollOpen.At(Starts.AddDays(-2)).When(Remind, Chair).ThenRefused(InvitationRefusals.TooLateToRemind);
     }
 
     [Fact]
     public void The_hub_reminds_two_days_ahead_unless_the_meeting_was_moved_or_has_begun()
     {
         Assert.Equal(Starts.AddDays(-2), RemindWhenMeetingIsNear.When(Scheduled.Log[^1]).Single().At);
-        Posted.When(Remind, By.Rule).ThenRecorded(new MeetingEvent.ReminderSent());
-        Posted.Do(Chair, Move).When(Remind, By.Rule).ThenNothing();
-        RollOpen.When(Remind, By.Rule).ThenNothing();
+        Posted.When(Remind, By.Rule).ThenNothing();
+        Posted.At(Starts.AddDays(-2)).When(Remind, By.Rule).ThenRecorded(new MeetingEvent.ReminderSent());
+        Posted.Do(Chair, Move).At(Starts.AddDays(-2)).When(Remind, By.Rule).ThenNothing();
+        RollOpen.At(Starts.AddDays(-2)).When(Remind, By.Rule).ThenNothing();
     }
 
     [Fact]

@@ -52,9 +52,10 @@ public static class InvitationRules
         return new MeetingEvent.AnswersRequested();
     }
 
-    /// <summary>A reminder that comes too late is no failure: there is nothing left to do.</summary>
+    /// <summary>A reminder that comes too early or too late is no failure: there is nothing to do.</summary>
     internal static Decision<MeetingEvent> Remind(Meeting meeting, MeetingCommand.SendReminder c, DateTimeOffset now) =>
         meeting is Meeting.Planned { Plan.Starts: var starts } && starts == c.Starts && starts > now
+        && starts - now <= RemindWhenMeetingIsNear.Ahead
             ? new MeetingEvent.ReminderSent()
             : Decision<MeetingEvent>.Accept();
 }

@@ -6,7 +6,7 @@ namespace CalCities.Collab.Meetings;
 /// <summary>Members are reminded two days ahead, when a regular meeting's agenda has been posted for a day.</summary>
 public sealed class RemindWhenMeetingIsNear : IDeadline<MeetingEvent, MeetingCommand>
 {
-    private static readonly TimeSpan Ahead = TimeSpan.FromHours(48);
+    internal static readonly TimeSpan Ahead = TimeSpan.FromHours(48);
 
     public static string Name => "remind-when-meeting-is-near";
 
