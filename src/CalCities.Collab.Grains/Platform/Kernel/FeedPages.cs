@@ -30,7 +30,9 @@ internal sealed class FeedPages(IEventStore store, Kinds kinds)
     /// <summary>A line that fell behind for the time of a write still finds its place; each page is a megabyte of text at most.</summary>
     private const int MaxKept = 4;
 
-    private readonly Queue<FeedPage> kept = [];
+    /// <summary>Replaced as a whole, so that a reading can end while a line looks through it.</summary>
+    private ImmutableArray<FeedPage> kept = [];
+
     private (long After, Task Wake, Task<FeedPage> Page)? reading;
 
     /// <summary>
@@ -56,12 +58,7 @@ internal sealed class FeedPages(IEventStore store, Kinds kinds)
         var page = new FeedPage(position, stored.IsEmpty ? position : stored[^1].Position,
             [.. stored.Where(one => !FeedPage.Withholds(one.Stream)).Select(one => one.Read<object>(kinds))]);
         // At the log's end the lines rest, and nothing is kept for them.
-        if (page.Length == 0)
-            kept.Clear();
-        else
-            kept.Enqueue(page);
-        if (kept.Count > MaxKept)
-            kept.Dequeue();
+        kept = page.Length == 0 ? [] : [.. kept.TakeLast(MaxKept - 1), page];
         return page;
     }
 }
