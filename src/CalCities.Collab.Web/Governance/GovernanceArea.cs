@@ -11,7 +11,7 @@ internal static class GovernanceArea
     public static void AddGovernance(this WebApplicationBuilder builder)
     {
         builder.AddLedger();
-        builder.Services.AddSingleton<PacketReader>().AddSingleton<PacketPress>().AddSingleton<Usher>();
+        builder.Services.AddSingleton<PacketReader>().AddSingleton<PacketPress>().AddSingleton<PublicMinutes>().AddSingleton<Usher>();
     }
 
     public static void MapGovernance(this WebApplication app)

@@ -30,7 +30,11 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             "/bills/202520260AB1018/analyses/1",
         ],
         ["eq-member-32"] = ["/elections/secret-president/inspect"],
-        ["clerk"] = ["/codes", "/meetings/eq-next/packet", "/meetings/new", "/meetings/eq-next/sheets", "/cities/davis/record"],
+        ["clerk"] =
+        [
+            "/codes", "/meetings/eq-next/packet", "/meetings/new", "/meetings/eq-next/sheets", "/cities/davis/record", "/admin/notices",
+            "/meetings/board-second/paper",
+        ],
         ["staff"] =
         [
             "/bills/new", $"/alerts/{Bill}", $"/letters/{Bill}/sample", "/groups/general-assembly?tab=people",
@@ -49,6 +53,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         [
             "/signin", "/signin/code", "/signin/sent", "/agendas/eq-next", "/access", "/welcome", "/league/hced", "/league/board",
             "/league?kind=divisions", "/league/coastal-cities-group", "/resolutions", "/resolutions/annual/1",
+            "/agendas/board-first/minutes", "/agendas/eq-next/packet",
             "/priorities", "/delivers", "/advocacy", "/library/policy", "/briefings/water-targets",
             .. Effort.Of<string[]>(gate: [], full:
             [

@@ -7,15 +7,15 @@ using static CalCities.Collab.SmallCommittee;
 
 namespace CalCities.Collab;
 
-/// <summary>The chair alone at a laptop.</summary>
+/// <summary>The console, at a laptop, on a tablet and beside a video call.</summary>
 [Collection(nameof(SecondLane))]
 public sealed class ConsoleTests(DemonstrationHub hub, Chromium chromium)
 {
-    /// <summary>Whole within the window and not covered, while neither the page nor any column has been scrolled.</summary>
+    /// <summary>Whole within the window and not covered, while nothing is scrolled but the agenda, which follows the item.</summary>
     private const string IsInView = """
         control => {
           const { left, top, right, bottom } = control.getBoundingClientRect(), x = (left + right) / 2;
-          return [...document.querySelectorAll('html, main *')].every(box => box.scrollTop === 0)
+          return [...document.querySelectorAll('html, main *:not(aside:has(.agenda))')].every(box => box.scrollTop === 0)
             && [top + 2, bottom - 2].every(y => control.contains(document.elementFromPoint(x, y)));
         }
         """;
@@ -33,23 +33,24 @@ public sealed class ConsoleTests(DemonstrationHub hub, Chromium chromium)
         HashSet<(float X, float Y)> places = [];
         await chair.Page.EvaluateAsync("window.presses = 0");
 
-        await Presses(Button(chair, "Call item 3"));
+        await PressInView(Button(chair, "Call item 3"));
         await Steps("Continue to the report", "Open public comment", "Close public comment");
 
-        await Presses(Part(chair, "Roll").GetByRole(AriaRole.Button, new() { Name = $"Recognize {Name(members[0])}" }));
+        await PressInView(Part(chair, "Roll").GetByRole(AriaRole.Button, new() { Name = $"Recognize {Name(members[0])}" }));
         await Assertions.Expect(Part(chair, "Speakers")).ToContainTextAsync($"{Name(members[0])} has the floor");
-        await Presses(Button(chair, "Done"));
+        await PressInView(Button(chair, "Done"));
 
-        await Presses(Offered("Choose the mover", 0), Offered("Choose the seconder", 1), Button(chair, "Approve it as presented"));
-        await Presses(Button(chair, "Motion to amend"));
+        await PressInView(Offered(floor, "Choose the mover", 0), Offered(floor, "Choose the seconder", 1));
+        await PressInView(Button(chair, "Approve it as presented"));
+        await PressInView(Button(chair, "Motion to amend"));
         await floor.GetByLabel("Exact words").FillAsync("Approve it for one year");
-        await Presses(Offered("Choose the mover", 1), Offered("Choose the seconder", 0), Button(chair, "Move it"));
+        await PressInView(Offered(floor, "Choose the mover", 1), Offered(floor, "Choose the seconder", 0), Button(chair, "Move it"));
         await Assertions.Expect(bar).ToContainTextAsync("Is there any discussion on the amendment?");
 
         foreach (var vote in new[] { 1, 2 })
         {
             await Steps("Open the roll call");
-            await Presses(Part(chair, "Vote").GetByRole(AriaRole.Button, new() { Name = "Yes", Exact = true }));
+            await PressInView(Part(chair, "Vote").GetByRole(AriaRole.Button, new() { Name = "Yes", Exact = true }));
             foreach (var member in members)
                 await committee.Do(new MeetingCommand.Cast(vote, member, Choice.Yes, Wording: vote), Clerk);
             await Assertions.Expect(bar).ToContainTextAsync("Everyone is accounted for.");
@@ -67,18 +68,6 @@ public sealed class ConsoleTests(DemonstrationHub hub, Chromium chromium)
         Assert.Equal(20, await chair.Page.EvaluateAsync<int>("presses"));
         await chair.Leave();
 
-        ILocator Offered(string picker, int place) => floor.GetByRole(AriaRole.Group, new() { Name = picker }).Locator(".seat").Nth(place);
-
-        async Task Presses(params ILocator[] controls)
-        {
-            foreach (var control in controls)
-            {
-                await control.WaitForAsync();
-                Assert.True(await control.EvaluateAsync<bool>(IsInView), $"{control} needs scrolling.");
-                await control.ClickAsync();
-            }
-        }
-
         async Task Steps(params string[] labels)
         {
             foreach (var label in labels)
@@ -86,8 +75,59 @@ public sealed class ConsoleTests(DemonstrationHub hub, Chromium chromium)
                 var button = bar.Locator(".primary").And(Button(chair, label));
                 var box = await button.BoundingBoxAsync();
                 places.Add((box!.X, box.Y));
-                await Presses(button);
+                await PressInView(button);
             }
+        }
+    }
+
+    [Theory]
+    [InlineData(1180, 820, true)]
+    [InlineData(700, 800, false)]
+    public async Task An_ordinary_item_needs_no_scrolling_and_one_person_enters_all_of_it(int width, int height, bool isClerk)
+    {
+        await using var committee = await Found(hub.Address);
+        await using var one = await chromium.Visit(hub.Address, new(width, height));
+        await one.SignIn(isClerk ? Clerk : Chair, "/meetings/none");
+        await committee.Meet(Moment.InSession, one);
+        var (bar, floor, speaker) = (Part(one, "Next step"), Part(one, "On the floor"), Name(SmallCommittee.Members[0]));
+        await committee.Do(new MeetingCommand.CallItem(3), Chair);
+
+        await PressInView(Button(one, "Continue to the report"), Button(one, "Open public comment"), Button(one, "Close public comment"));
+        await PressInView(Part(one, "Roll").GetByRole(AriaRole.Button, new() { Name = $"Recognize {speaker}" }), Button(one, "Done"));
+        await PressInView(Offered(floor, "Choose the mover", 0), Offered(floor, "Choose the seconder", 1));
+        await PressInView(Button(one, "Approve it as presented"));
+        await Assertions.Expect(bar).ToContainTextAsync("Is there any discussion");
+        Assert.Empty(await one.LayoutFaults());
+        Assert.Empty(await one.SeriousBarriers());
+        await PressInView(Button(one, "Open the roll call"));
+        if (!isClerk)
+            await PressInView(Button(one, "Enter spoken votes"));
+        foreach (var row in await Rows())
+            await PressInView(row);
+        await Assertions.Expect(bar).ToContainTextAsync("Everyone is accounted for.");
+        await PressInView(Button(one, "Close the vote"));
+        await Assertions.Expect(bar).ToContainTextAsync("The motion is adopted, 5 to 0.");
+        await PressInView(Button(one, "Finish the item"));
+        await one.Leave();
+
+        async Task<IReadOnlyList<ILocator>> Rows()
+        {
+            var ayes = one.Page.Locator(".calling-roll").GetByRole(AriaRole.Button, new() { NameRegex = new("^Yes") });
+            await Assertions.Expect(ayes).ToHaveCountAsync(5);
+            return await ayes.AllAsync();
+        }
+    }
+
+    private static ILocator Offered(ILocator floor, string picker, int place) =>
+        floor.GetByRole(AriaRole.Group, new() { Name = picker }).Locator(".seat").Nth(place);
+
+    private static async Task PressInView(params ILocator[] controls)
+    {
+        foreach (var control in controls)
+        {
+            await control.WaitForAsync();
+            Assert.True(await control.EvaluateAsync<bool>(IsInView), $"{control} needs scrolling.");
+            await control.ClickAsync();
         }
     }
 

@@ -16,7 +16,7 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
 
     public static DocketView Initial => DocketView.Nothing;
 
-    public static int FoldVersion => 4;
+    public static int FoldVersion => 5;
 
     public static Decision<DocketEvent> Decide(DocketView state, DocketCommand command, Circumstances given)
     {

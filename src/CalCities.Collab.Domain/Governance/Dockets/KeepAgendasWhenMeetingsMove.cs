@@ -28,9 +28,26 @@ public sealed class KeepAgendasWhenMeetingsMove : IPolicy<MeetingEvent, DocketCo
             {
                 Adopted = e.Adopted?.Select(one => new AdoptedWords(one.Bill, one.Words, one.At)).ToImmutableArray(),
             }),
+            MeetingEvent.LateRecordEnded e => Settle(e, meeting),
             _ => [],
         };
     }
+
+    /// <summary>What a record from paper shows as dealt with is not business for a later meeting after all.</summary>
+    private static ImmutableArray<PolicyCommand<DocketCommand>> Settle(MeetingEvent.LateRecordEnded e, MeetingId meeting) =>
+    [
+        .. e.Settled.SelectMany(item => To(e.Group, new DocketCommand.Withdraw(item.Source!, item.Text with
+        {
+            Title = $"{item.Text.Title}, dealt with at the earlier meeting",
+            Recommends = null,
+            Print = null,
+            Resolution = null,
+        }))),
+        .. To(e.Group, new DocketCommand.EndMeeting(meeting, IsCancelled: false, [])
+        {
+            Adopted = [.. e.Adopted.Select(one => new AdoptedWords(one.Bill, one.Words, one.At))],
+        }),
+    ];
 
     private static ImmutableArray<PolicyCommand<DocketCommand>> Move(GroupId group, AgendaItem item, MeetingId to) =>
         [.. item.Entries().SelectMany(entry => To(group, new DocketCommand.MoveItem(entry.Source!, to) { Item = entry.Text }))];

@@ -21,6 +21,9 @@ public abstract record Meeting
         _ => throw new UnreachableException("A meeting that nobody scheduled has no plan."),
     };
 
+    /// <summary>Null before the roll is opened.</summary>
+    internal Session? ItsSession => (this as Sitting)?.Session ?? (this as Adjourned)?.Session;
+
     /// <summary>Called to order, or over: until then the roll may be opened anew, and the meeting moved or canceled.</summary>
     internal bool HasBegun => this is not (Planned or Sitting { Session.Phase: Phase.RollOpen });
 
@@ -75,6 +78,10 @@ public sealed record Session(BodyRules Rules, GroupPower Power)
     /// <summary>An election's result or a credentials report was entered after the call to order.</summary>
     [Id(55)]
     public bool HasReport { get; init; }
+
+    /// <summary>The league's name when the roll was opened; null in older logs.</summary>
+    [Id(56)]
+    public string? League { get; init; }
 
     public Phase Phase => Business.Phase;
 

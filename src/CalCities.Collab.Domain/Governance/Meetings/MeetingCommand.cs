@@ -23,7 +23,12 @@ public abstract partial record MeetingCommand : ICommand
     ImmutableArray<StreamId> ICommand.Needs => this switch
     {
         Schedule c => [c.Group.Stream],
-        OpenRoll c => [c.Group.Stream],
+        OpenRoll c => [c.Group.Stream, LetterheadId.League.Stream],
+        PostAgenda c => [LetterheadId.League.Stream, .. (c.Officers ?? []).SelectMany(officer => NeedsOf(officer))],
+        CallToOrder { Officer: { } officer } => [.. NeedsOf(officer)],
+        TakeTheChair { Officer: { } officer } => [.. NeedsOf(officer)],
+        BeginLateRecord c => [.. NeedsOf(c.Officer)],
+        ListLateAttendance { Present.IsDefault: false } c => [.. c.Present.SelectMany(one => NeedsOf(one?.Occupant ?? default))],
         ReviseRoll c => [c.Group.Stream],
         AddItem c => [.. NeedsOf(c.Item)],
         AddItems c => [.. c.All().Take(MeetingLimits.MaxItems).SelectMany(NeedsOf).Distinct()],
@@ -36,6 +41,8 @@ public abstract partial record MeetingCommand : ICommand
         CheckIn c => [.. NeedsOf(c.Seat), .. NeedsOf(c.Occupant)],
         _ => [],
     };
+
+    bool ICommand.NeedsParents => this is ListLateAttendance or BeginLateRecord or EnterLateItem or SubmitLateRecord or ConfirmLateRecord;
 
     private static IEnumerable<StreamId> NeedsOf(ItemText item) =>
         new[] { item.Bill?.Stream, item.Recommends?.Approves is { IsAcceptable: true } minutes ? minutes.Stream : null }.OfType<StreamId>();
@@ -91,7 +98,12 @@ public abstract partial record MeetingCommand : ICommand
 
     /// <summary>Publishes the agenda as it stands; after a change, as the next revision.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.post-agenda")]
-    public sealed record PostAgenda : MeetingCommand;
+    public sealed record PostAgenda : MeetingCommand
+    {
+        /// <summary>The chair and vice chairs, for the agenda to name. Whoever holds neither office is left out.</summary>
+        [Id(30), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<MemberId>? Officers { get; init; }
+    }
 
     /// <summary>Any member takes an item out of the consent calendar; it comes up right after it.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.pull-item")]
@@ -106,9 +118,6 @@ public abstract partial record MeetingCommand : ICommand
     /// <summary>Opens the roll with the seats and rules of the group (the meeting's own) as they are now: members may check in.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.open-roll")]
     public sealed record OpenRoll(GroupId Group) : MeetingCommand;
-
-    [GenerateSerializer, Immutable, Alias("meetings.call-to-order")]
-    public sealed record CallToOrder : MeetingCommand;
 
     [GenerateSerializer, Immutable, Alias("meetings.recess")]
     public sealed record Recess : MeetingCommand;
@@ -126,10 +135,6 @@ public abstract partial record MeetingCommand : ICommand
     /// <summary>It came too early: the roll is open again, with all who checked in. Only until business was done.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.undo-call-to-order")]
     public sealed record UndoCallToOrder : MeetingCommand;
-
-    /// <summary>The chair or vice chair presides from now on.</summary>
-    [GenerateSerializer, Immutable, Alias("meetings.take-the-chair")]
-    public sealed record TakeTheChair : MeetingCommand;
 
     /// <summary>
     /// Neither chair nor vice chair being able to preside, the body has named one of its members who are present to preside.

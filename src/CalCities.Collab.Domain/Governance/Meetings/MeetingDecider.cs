@@ -8,7 +8,7 @@ namespace CalCities.Collab.Meetings;
 public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEvent>
 {
     public static Meeting Initial => new Meeting.Unscheduled();
-    public static int FoldVersion => 21;
+    public static int FoldVersion => 22;
 
     public static Fact? Tell(Meeting state) => state is Meeting.Unscheduled ? null : MeetingFact.Of(state);
 
@@ -35,6 +35,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
 
     private static Decision<MeetingEvent> Decide(Turn turn, MeetingCommand command) => command switch
     {
+        _ when Scene.WasJustTaken(turn, command) => Decision<MeetingEvent>.Accept(),
         _ when Scene.Against(turn, command) is { } movedOn => movedOn,
         MeetingCommand.Schedule c => ScheduleRules.Schedule(turn, c),
 
@@ -54,6 +55,17 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.AddParagraph c => ParagraphRules.AddParagraph(turn, c),
         MeetingCommand.EditParagraph c => ParagraphRules.EditParagraph(turn, c),
         MeetingCommand.RemoveParagraph c => ParagraphRules.RemoveParagraph(turn, c),
+        MeetingCommand.ListStaff c => MinutesRules.ListStaff(turn, c),
+        MeetingCommand.PublishMinutes c => PublicationRules.Publish(turn, c),
+        MeetingCommand.WithdrawMinutes => PublicationRules.Withdraw(turn),
+
+        MeetingCommand.BeginLateRecord c => LateRecordRules.Begin(turn, c),
+        MeetingCommand.ListLateAttendance c => LateRecordRules.ListAttendance(turn, c),
+        MeetingCommand.EnterLateItem c => LateRecordRules.EnterItem(turn, c),
+        MeetingCommand.RemoveLateItem c => LateRecordRules.RemoveItem(turn, c),
+        MeetingCommand.DiscardLateRecord c => LateRecordRules.Discard(turn, c),
+        MeetingCommand.SubmitLateRecord c => LateRecordRules.Submit(turn, c),
+        MeetingCommand.ConfirmLateRecord c => LateRecordRules.Confirm(turn, c),
 
         _ when turn.Meeting.HasEnded => MeetingRefusals.HasEnded,
         MeetingCommand.Rearrange c => ScheduleRules.Rearrange(turn, c),
@@ -69,7 +81,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.ReplaceFile c => FileRules.Replace(turn, c),
         MeetingCommand.MoveFile c => FileRules.Move(turn, c),
         MeetingCommand.MakeFilePublic c => FileRules.MakePublic(turn, c),
-        MeetingCommand.PostAgenda => AgendaRules.PostAgenda(turn),
+        MeetingCommand.PostAgenda c => AgendaRules.PostAgenda(turn, c),
         MeetingCommand.TableItem c => TablingRules.TableItem(turn, c),
         MeetingCommand.OpenRoll c => RollRules.OpenRoll(turn, c),
 
@@ -82,9 +94,9 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.Leave c => AttendanceRules.Leave(turn, c),
         MeetingCommand.Recuse c => RecusalRules.Recuse(turn, c),
         MeetingCommand.TakeBackRecusal c => RecusalRules.TakeBackRecusal(turn, c),
-        MeetingCommand.TakeTheChair => ChairRules.TakeTheChair(turn),
+        MeetingCommand.TakeTheChair c => ChairRules.TakeTheChair(turn, c),
         MeetingCommand.NameProTem c => ChairRules.NameProTem(turn, c),
-        MeetingCommand.CallToOrder => ChairRules.CallToOrder(turn),
+        MeetingCommand.CallToOrder c => ChairRules.CallToOrder(turn, c),
         MeetingCommand.UndoCallToOrder => ChairRules.UndoCallToOrder(turn),
         MeetingCommand.Recess => ChairRules.Recess(turn),
         MeetingCommand.Resume => ChairRules.Resume(turn),
@@ -169,7 +181,11 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         BallotCorrected => Parts.Votes,
         BusinessReopened => Parts.Business,
         LineCorrected or MinutesApproved or CorrectionsFinished or ApprovalUndone => Parts.Minutes,
-        ParagraphAdded or ParagraphEdited or ParagraphRemoved => Parts.Minutes,
+        ParagraphAdded or ParagraphEdited or ParagraphRemoved or StaffListed or MinutesPublished or MinutesWithdrawn => Parts.Minutes,
+        LateRecordBegun or LateAttendanceListed or LateItemEntered or LateItemRemoved => Parts.LateRecord,
+        LateRecordDiscarded or LateRecordSubmitted => Parts.LateRecord,
+        LateRecordConfirmed => Parts.LateRecord | Parts.Whole,
+        LateRecordEnded => Parts.Whole,
         Reported or ResolutionDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
         Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,   // news for other streams
         _ => throw new UnreachableException($"No part for {happened.GetType().Name}."),

@@ -83,6 +83,12 @@ public abstract partial record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.agenda-posted.v1")]
     public sealed record AgendaPosted(int Revision, ImmutableArray<AgendaItem> Items, bool InTime, Byline By) : MeetingEvent
     {
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Letterhead? Letterhead { get; init; }
+
+        [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<Byline>? Officers { get; init; }
+
         /// <inheritdoc cref="Rearranged.Group" />
         [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public GroupId? Group { get; init; }
@@ -104,6 +110,10 @@ public abstract partial record MeetingEvent
 
         [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public MinutesForm MinutesForm { get; init; }
+
+        /// <summary>The league's name, for the minutes.</summary>
+        [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? League { get; init; }
     }
 
     /// <summary>
@@ -114,10 +124,6 @@ public abstract partial record MeetingEvent
     public sealed record RollRevised(
         ImmutableArray<MemberId> Vacated, ImmutableArray<RollSeat> Seats, ImmutableArray<MemberId> Emptied,
         ImmutableArray<MemberId> Alternates, int Vacancies) : MeetingEvent;
-
-    /// <summary>Who presides, from then on.</summary>
-    [GenerateSerializer, Immutable, Alias("meetings.called-to-order.v1")]
-    public sealed record CalledToOrder(Byline By) : MeetingEvent;
 
     [GenerateSerializer, Immutable, Alias("meetings.recessed.v1")]
     public sealed record Recessed(Byline By) : MeetingEvent;
@@ -140,9 +146,6 @@ public abstract partial record MeetingEvent
         [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<BillDecision>? Adopted { get; init; }
     }
-
-    [GenerateSerializer, Immutable, Alias("meetings.chair-taken.v1")]
-    public sealed record ChairTaken(Byline By) : MeetingEvent;
 
     /// <summary>It was opened by mistake: nobody has attended, and the meeting is planned again.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.roll-closed.v1")]

@@ -62,6 +62,15 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
     [Id(84)]
     public bool IsNotBegun { get; init; }
 
+    [Id(85)]
+    public bool IsSpecial { get; init; }
+
+    /// <summary>Anyone may read its minutes.</summary>
+    [Id(86)]
+    public bool HasPublicMinutes { get; init; }
+
+    public override ImmutableArray<StreamId> Parents() => [Group.Stream, LetterheadId.League.Stream];
+
     internal static MeetingFact Of(Meeting meeting)
     {
         var (plan, session) = (meeting.ItsPlan, (meeting as Meeting.Sitting)?.Session);
@@ -75,6 +84,8 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
             GroupName = plan.GroupName,
             HasMinutes = meeting is Meeting.Adjourned,
             HasApprovedMinutes = plan.Minutes.Approved is not null,
+            IsSpecial = plan.IsSpecial,
+            HasPublicMinutes = plan.Minutes.ArePublic,
             Postings = plan.Postings,
             NoticeHours = plan.NoticeHours,
             OnTheFloor = up?.Resolution,

@@ -18,6 +18,7 @@ internal enum Parts
     /// <summary>The meeting as a whole is planned, sits or ends.</summary>
     Whole = 64,
     Absences = 128,
+    LateRecord = 256,
 }
 
 /// <summary>
@@ -31,6 +32,8 @@ internal static class MeetingFold
             meeting = With(meeting, AgendaFold.After(meeting.ItsPlan, recorded));
         if (parts.HasFlag(Parts.Absences))
             meeting = With(meeting, meeting.ItsPlan with { Absences = meeting.ItsPlan.Absences.After(recorded) });
+        if (parts.HasFlag(Parts.LateRecord))
+            meeting = With(meeting, meeting.ItsPlan with { LateRecord = LateRecordFold.After(meeting, recorded) });
         if ((parts & (Parts.Roll | Parts.Business | Parts.Speakers | Parts.Votes)) != Parts.None)
             meeting = InSession(meeting, recorded, parts);
         if (recorded.Event is MeetingEvent.Reported && meeting is Meeting.Sitting { Session.Phase: not Phase.RollOpen } sitting)
@@ -64,13 +67,16 @@ internal static class MeetingFold
         (Meeting.Planned(var plan), MeetingEvent.RollOpened e) => Opened(plan, new(), e),
         (Meeting.Sitting(var plan, var session), MeetingEvent.RollOpened e) => Opened(plan, session.Roll, e),
         (Meeting.Sitting(var plan, _), MeetingEvent.RollClosed) => new Meeting.Planned(plan),
-        (Meeting.Sitting(var plan, var session), MeetingEvent.Adjourned) => new Meeting.Adjourned(plan, session),
+        (Meeting.Sitting(var plan, var session), MeetingEvent.Adjourned or MeetingEvent.LateRecordEnded) =>
+            new Meeting.Adjourned(plan, session),
+        ({ ItsSession: { } session }, MeetingEvent.LateRecordConfirmed) =>
+            new Meeting.Sitting(meeting.ItsPlan, LateRecordFold.Opened(session)),
         (_, MeetingEvent.Cancelled) => new Meeting.Cancelled(meeting.ItsPlan),
         _ => throw CannotFollow(recorded),
     };
 
     private static Meeting.Sitting Opened(MeetingPlan plan, Roll before, MeetingEvent.RollOpened e) =>
-        new(plan, new(e.Rules, e.Power) { Roll = RollFold.Opened(before, e), MinutesForm = e.MinutesForm });
+        new(plan, new(e.Rules, e.Power) { Roll = RollFold.Opened(before, e), MinutesForm = e.MinutesForm, League = e.League });
 
     private static Meeting With(Meeting meeting, MeetingPlan plan) => meeting switch
     {

@@ -12,6 +12,11 @@ public static class MeetingLimits
     /// <summary>A motion as a clerk reads it aloud.</summary>
     public const int MaxWordsLength = 1_000;
 
+    /// <summary>The law asks for a brief general description. More belongs in a staff report.</summary>
+    public const int MaxDescriptionLength = 1_500;
+
+    public const int MaxTimeLength = 40;
+
     /// <summary>Three times the longest agenda of a policy committee; an assembly's consent calendar.</summary>
     public const int MaxItems = 200;
 

@@ -11,7 +11,8 @@ public static class MeetingRefusals
     public static readonly Refusal NoSuchGroup = new("NoSuchGroup", "That group wasn’t found or has ended. Choose one from the list.");
     public static readonly Refusal NotYourMeeting = new("NotYourMeeting",
         "A meeting and its agenda are managed by the group's chair, vice chair and clerk, and league staff. Ask one of them.");
-    public static readonly Refusal OnlyTheChairPresides = new("OnlyTheChairPresides", "Only the chair or vice chair can do this.");
+    public static readonly Refusal OnlyTheChairPresides = new("OnlyTheChairPresides",
+        "Only the chair, or the clerk for the chair, can do this.");
     public static readonly Refusal ProTemByClerk = new("ProTemByClerk",
         "When neither chair nor vice chair is there, the body chooses who presides. The clerk or league staff record it.");
     public static readonly Refusal ChairIsHere = new("ChairIsHere",
@@ -157,7 +158,7 @@ public static class MeetingRefusals
     public static readonly Refusal PaperIsARollCall = new("PaperIsARollCall",
         "A vote taken on paper is recorded by name. Enter it as a roll call.");
     public static readonly Refusal BadPaperTime = new("BadPaperTime",
-        $"Enter when the paper vote was taken. It must be within the past {MeetingLimits.MaxPaperDays} days.");
+        "Enter when the paper vote was taken. That is the day of the meeting, at a time that has passed.");
     public static readonly Refusal OnlyTheClerkCorrects = new("OnlyTheClerkCorrects",
         "The clerk corrects the minutes. Tell the clerk what to change.");
     public static readonly Refusal OnlyTheHub = new("OnlyTheHub",

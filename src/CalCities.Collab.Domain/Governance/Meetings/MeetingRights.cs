@@ -42,6 +42,9 @@ public sealed class MeetingRights : IRights
         "meetings.recognize-member", "meetings.declare-voice-vote", "meetings.order-roll-call")
     { Never = Apart | ActorKinds.Staff };
 
+    /// <summary>In most rooms the chair speaks and the clerk presses.</summary>
+    public static readonly Right PresideForOfficer = Preside with { State = "for whoever presides", May = ActorKinds.CommitteeClerk };
+
     /// <summary>They only enter whom the body named.</summary>
     public static readonly Right NameProTem = new("neither chair nor vice chair can preside", ActorKinds.CommitteeClerk | ActorKinds.Staff,
         MeetingRefusals.ProTemByClerk, "meetings.name-pro-tem")
@@ -65,6 +68,12 @@ public sealed class MeetingRights : IRights
         "meetings.pull-item", "meetings.except", "meetings.raise-point", "meetings.enter-ballot")
     { Never = Apart | ActorKinds.Staff | ActorKinds.Recused };
 
+    /// <summary>A chair who has no clerk. Unlike the clerk, they never replace a ballot that was cast on a device.</summary>
+    public static readonly Right EnterAloud = new("presiding, for a member who said it aloud", Chairs, MeetingRefusals.NotYourSeat,
+        "meetings.pull-item", "meetings.except", "meetings.raise-point", "meetings.object", "meetings.enter-ballot",
+        "meetings.take-out-ballot")
+    { Never = TakePart.Never };
+
     /// <summary>What a member says aloud, chair and clerk may enter with the member's name.</summary>
     public static readonly Right Move = new("a seat that is present and not recused", Sits | ActorKinds.CommitteeClerk | Chairs,
         MeetingRefusals.NotYourSeat,
@@ -86,6 +95,14 @@ public sealed class MeetingRights : IRights
         "meetings.correct-line", "meetings.finish-corrections")
     { Never = Apart | ActorKinds.Staff };
 
+    public static readonly Right ListStaff = KeepRoll with { State = "minutes not yet final", Acts = ["meetings.list-staff"] };
+
+    public static readonly Right Publish = Keep with
+    {
+        State = "adjourned",
+        Acts = ["meetings.publish-minutes", "meetings.withdraw-minutes"],
+    };
+
     public static readonly Right Approve = new("any", ActorKinds.Rule, MeetingRefusals.OnlyTheHub, "meetings.approve-minutes",
         "meetings.undo-approval");
 
@@ -105,8 +122,11 @@ public sealed class MeetingRights : IRights
 
     public static readonly Right FollowRoster = new("under way", ActorKinds.Rule, MeetingRefusals.OnlyByRoster, "meetings.revise-roll");
 
-    public static ImmutableArray<Right> Rows { get; } = [See, Keep, PlaceByRule, Revise, FollowRoster, ComeOver, Preside, NameProTem,
-        KeepRoll, EnterPaper, CorrectBallot, Attend, TakePart, Move, TakeBack, Correct, Approve];
+    public static ImmutableArray<Right> Rows { get; } =
+    [
+        See, Keep, PlaceByRule, Revise, FollowRoster, ComeOver, Preside, PresideForOfficer, NameProTem, KeepRoll, EnterPaper, CorrectBallot,
+        Attend, TakePart, Move, TakeBack, Correct, Approve, EnterAloud, ListStaff, Publish,
+    ];
 
     public static bool MayKeep(Standing standing, GroupId group) => Keep.Allows(standing.To(group));
 

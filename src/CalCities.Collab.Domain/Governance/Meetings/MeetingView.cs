@@ -13,7 +13,7 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     public MeetingPlan? Plan => State is Meeting.Unscheduled ? null : State.ItsPlan;
 
     /// <summary>Null before the roll is opened.</summary>
-    public Session? Session => (State as Meeting.Sitting)?.Session ?? (State as Meeting.Adjourned)?.Session;
+    public Session? Session => State.ItsSession;
 
     /// <summary>In session or about to be.</summary>
     public bool IsSitting => State is Meeting.Sitting;

@@ -23,6 +23,7 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
         Speaker = 32,
         Wording = 64,
         Hands = 128,
+        Clock = 256,
     }
 
     private static readonly Scene Blank = new(null, null, null, null, null, null);
@@ -35,6 +36,10 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
     [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public CountedHands? Hands { get; init; }
 
+    /// <summary>When the speaker's time or a roll call's reminder runs out; null where it was not looked at.</summary>
+    [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? RunsOut { get; init; }
+
     /// <summary>A seat is called in a roll call, and has given no answer yet.</summary>
     public static Scene Calling(MemberId seat) => Blank with { Called = seat };
 
@@ -46,7 +51,32 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
             return null;
         var speaker = session.Speakers.Speech?.Speaker.Speaker;
         var whole = new Scene(session.Item, session.Business.Stage, session.Top?.Motion, session.Votes.LastVote, null, speaker);
-        return (whole with { Wording = session.Top?.Wording, Hands = session.Vote?.Hands }).Only(matters);
+        var runsOut = command is MeetingCommand.RemindIn
+            ? session.Vote?.RemindAt ?? session.Vote?.Opened
+            : session.Speakers.Speech?.Since.AddSeconds(session.Speakers.Speech.Seconds);
+        return (whole with { Wording = session.Top?.Wording, Hands = session.Vote?.Hands, RunsOut = runsOut }).Only(matters);
+    }
+
+    /// <summary>Chair and clerk pressed the same step, and the other was first. It is taken once, and neither is refused.</summary>
+    internal static bool WasJustTaken(Turn turn, MeetingCommand command)
+    {
+        if (command.On is not { } seen || turn.Meeting is not Meeting.Sitting { Session: var now } || turn.NotPresiding() is not null)
+            return false;
+        return command switch
+        {
+            MeetingCommand.CallToOrder c => now.Phase == Phase.InSession && (c.Officer ?? turn.By.Member) == now.Roll.Presiding,
+            MeetingCommand.Resume => now.Phase == Phase.InSession,
+            MeetingCommand.Recess => now.Phase == Phase.InRecess,
+            MeetingCommand.CallItem c => now.Item == c.Item,
+            MeetingCommand.OpenStage c => seen.Item == now.Item && now.Business is { AsksRecusals: false } && now.Business.Stage == c.Stage,
+            MeetingCommand.FinishItem { Item: { } item } =>
+                now.Item is null && now.Business.IsFinished(item) && seen.Vote == now.Votes.LastVote,
+            MeetingCommand.Recognise c => now.Speakers.Speech?.Speaker.Speaker == c.Speaker,
+            MeetingCommand.EndSpeech => seen.Speaker is not null && now.Speakers.Speech is null,
+            MeetingCommand.OpenVote { TakenOnPaper: null, Needs: null } c => now.Vote is { TakenOnPaper: null } vote
+                && (vote.Vote - 1, vote.Motion, vote.Wording, vote.Method) == (seen.Vote, c.Motion, seen.Wording, c.Method),
+            _ => false,
+        };
     }
 
     /// <summary>What has moved on since the command was pressed. Whether a seat has answered, only who keeps the roll may learn.</summary>
@@ -70,6 +100,8 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
             return MeetingRefusals.MovedOn("The item has moved to another stage");
         if (seen.Speaker != now.Speaker)
             return MeetingRefusals.MovedOn("The speaker has changed");
+        if (seen.RunsOut is not null && seen.RunsOut != now.RunsOut)
+            return MeetingRefusals.MovedOn("The time was just changed");
         if (seen.Called is { } called && turn.KeepsRoll && session.Vote?.HasAnswered(called) == true)
             return MeetingRefusals.MovedOn($"{session.Roll.FindEver(called)!.Called} is already accounted for");
         return null;
@@ -86,7 +118,10 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
             Shown.Item | Shown.Motion | Shown.Vote,
         MeetingCommand.SecondMotion or MeetingCommand.AmendFriendly => Shown.Wording,
         MeetingCommand.CloseVote => Shown.Hands,
-        MeetingCommand.Recognise or MeetingCommand.ExtendTime or MeetingCommand.EndSpeech => Shown.Speaker,
+        MeetingCommand.CallToOrder or MeetingCommand.Resume => Shown.Item,
+        MeetingCommand.Recognise or MeetingCommand.EndSpeech => Shown.Speaker,
+        MeetingCommand.ExtendTime => Shown.Speaker | Shown.Clock,
+        MeetingCommand.RemindIn => Shown.Clock,
         MeetingCommand.RecognizeMember => Shown.Item | Shown.Speaker,
         MeetingCommand.Cast or MeetingCommand.CallAgain or MeetingCommand.MarkSilent => Shown.Called,
         _ => Shown.Nothing,
@@ -102,5 +137,6 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
     {
         Wording = kept.HasFlag(Shown.Wording) ? Wording : null,
         Hands = kept.HasFlag(Shown.Hands) ? Hands : null,
+        RunsOut = kept.HasFlag(Shown.Clock) ? RunsOut : null,
     };
 }

@@ -25,10 +25,15 @@ internal sealed record Turn(Meeting Meeting, Actor.Person By, Circumstances Give
 
     public Byline Byline => Byline.Of(By.Standing, Plan.Group);
 
-    public bool KeepsRoll => Lacks(MeetingRights.KeepRoll) is null;
+    /// <summary>Who presides, whoever presses.</summary>
+    public MemberId Officer => Roll.Presiding ?? By.Member;
 
-    /// <summary>Holds a seat here and is not in one. Who leads a body without a seat in it presides without a vote.</summary>
-    public bool IsAway => Roll.SeatOf(By.Member) is { } seat ? !seat.IsPresent : Roll.Find(By.Member) is not null;
+    /// <summary>In whose name the chair's acts are recorded.</summary>
+    public Byline OfficersByline => Officer == By.Member ? Byline : Roll.PresidingAs ?? Byline;
+
+    public bool IsClerk => Lacks(MeetingRights.PresideForOfficer) is null;
+
+    public bool KeepsRoll => Lacks(MeetingRights.KeepRoll) is null;
 
     private ActorKinds InTheRoom => MeetingRights.ToChair(By.Member, By.Standing, Plan.Group, Session);
 
@@ -46,19 +51,33 @@ internal sealed record Turn(Meeting Meeting, Actor.Person By, Circumstances Give
 
     public Refusal? LacksForSeat(Right right, MeetingSeat? seat) => right.Against(MeetingRights.To(By, Plan.Group, seat, Session));
 
+    /// <summary>They neither preside nor are the clerk, or whoever presides is away.</summary>
     public Refusal? NotPresiding()
     {
+        if (IsClerk && Roll.Presiding != By.Member)
+            return Roll.Presiding is { } officer && Roll.IsAway(officer) ? ChairRefusals.OfficerAway : null;
         if (Lacks(MeetingRights.Preside) is { } refusal)
             return refusal;
         if (Roll.Presiding is null)
             return null;
         if (Roll.Presiding != By.Member)
             return MeetingRefusals.AnotherPresides;
-        return IsAway ? MeetingRefusals.NotPresent : null;
+        return Roll.IsAway(By.Member) ? MeetingRefusals.NotPresent : null;
     }
 
     /// <summary>They don't preside, or the act is not in order.</summary>
-    public Refusal? ChairMayNot(Act act) => NotPresiding() ?? OutOfOrder(Roll.SeatOf(By.Member), Move.Of(act));
+    public Refusal? ChairMayNot(Act act) =>
+        NotPresiding() ?? Parliamentarian.Against(Session, Officer, Roll.SeatOf(Officer), Move.Of(act))?.Refusal;
+
+    /// <summary>The right by which they do this for a seat: whoever presides may enter what its member said aloud.</summary>
+    public Right ToEnterFor(MemberId seat) =>
+        Roll.Presiding == By.Member && Roll.Find(seat)?.Occupant != By.Member && !IsClerk
+            ? MeetingRights.EnterAloud
+            : MeetingRights.TakePart;
+
+    /// <summary>One person may not both void a hidden vote and end its motion, which shows the ballots.</summary>
+    public bool VoidedHiddenVoteOn(StatedMotion motion) => MeetingSight.HiddenIn(Session)
+        .Any(hidden => hidden.Motion == motion.Motion && Session.Votes.ResultOf(hidden.Vote)?.VoidedBy == By.Member);
 
     /// <summary>The seat must be theirs (or they enter for it), present and not recused.</summary>
     public Refusal? NotTakingPart(MemberId at, Right right)

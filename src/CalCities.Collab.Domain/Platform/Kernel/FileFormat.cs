@@ -14,3 +14,14 @@ public enum FileFormat
     PowerPoint = 7,
     Csv = 8,
 }
+
+/// <summary>How well a screen reader can read a PDF.</summary>
+[GenerateSerializer, Alias("kernel.pdf-readability")]
+public enum PdfReadability
+{
+    Tagged = 0,
+    Untagged = 1,
+
+    /// <summary>Pictures of pages, without text.</summary>
+    Scan = 2,
+}

@@ -29,7 +29,7 @@ internal sealed class AttendanceIndex(IEventStore store, Kinds kinds) : IIndex
                         new { key, begun = recorded.Position, name = e.Name });
                     batch.Touch(key);
                     break;
-                case MeetingEvent.Adjourned:
+                case MeetingEvent.Adjourned or MeetingEvent.LateRecordEnded:
                     var (view, opened) = await ReadUpTo(recorded, cancel);
                     Count(view, opened, batch);
                     break;
@@ -46,6 +46,10 @@ internal sealed class AttendanceIndex(IEventStore store, Kinds kinds) : IIndex
     private static void Count(MeetingView view, long opened, IndexBatch batch)
     {
         var (meeting, slug) = (view.Meeting.Value, view.Plan!.Group.Value);
+
+        // A record from paper can add to a meeting that was counted already.
+        batch.Run("delete from attendance_seats where meeting = @meeting", new { meeting });
+        batch.Run("delete from attendance_meetings where meeting = @meeting", new { meeting });
         batch.Run(
             """
             insert into attendance_meetings (meeting, group_slug, term)

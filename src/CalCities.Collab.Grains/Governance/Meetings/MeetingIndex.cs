@@ -7,7 +7,7 @@ internal sealed class MeetingIndex : IIndex
 {
     public string Name => MeetingQueries.Index;
 
-    public int Version => 7;
+    public int Version => 8;
 
     public IReadOnlyList<string> Tables => ["meetings_list", "meeting_present"];
 
@@ -63,8 +63,8 @@ internal sealed class MeetingIndex : IIndex
             case MeetingEvent.VoteOpened or MeetingEvent.VoteClosed or MeetingEvent.VoteVoided:
                 batch.Run("update meetings_list set voting = @voting where id = @id", new { id, voting = happened is MeetingEvent.VoteOpened { TakenOnPaper: null } ? 1 : 0 });
                 break;
-            case MeetingEvent.Adjourned or MeetingEvent.Cancelled:
-                Move(happened is MeetingEvent.Adjourned ? MeetingStage.Adjourned : MeetingStage.Cancelled);
+            case MeetingEvent.Adjourned or MeetingEvent.Cancelled or MeetingEvent.LateRecordEnded:
+                Move(happened is MeetingEvent.Cancelled ? MeetingStage.Cancelled : MeetingStage.Adjourned);
                 if (happened is MeetingEvent.Cancelled)
                     batch.Run("update meetings_list set changes = changes + 1, changed = @changed where id = @id", new { id, changed });
                 batch.Run("delete from meeting_present where meeting = @id", new { id });
@@ -84,8 +84,27 @@ internal sealed class MeetingIndex : IIndex
                     Gone(seat.Value);
                 return;
             case MeetingEvent.MinutesApproved or MeetingEvent.CorrectionsFinished or MeetingEvent.ApprovalUndone:
-                batch.Run("update meetings_list set awaits_corrections = @awaits where id = @id",
-                    new { id, awaits = happened is MeetingEvent.MinutesApproved { AsCorrected: true } ? 1 : 0 });
+                batch.Run("update meetings_list set awaits_corrections = @awaits, approved = @approved where id = @id", new
+                {
+                    id,
+                    awaits = happened is MeetingEvent.MinutesApproved { AsCorrected: true } ? 1 : 0,
+                    approved = happened is MeetingEvent.ApprovalUndone ? 0 : 1,
+                });
+                break;
+            case MeetingEvent.MinutesPublished e:
+                Publish(e.IncludesDraft ? Publication.AlsoAsDraft : Publication.OnceFinal);
+                break;
+            case MeetingEvent.MinutesWithdrawn:
+                Publish(Publication.Never);
+                break;
+            case MeetingEvent.LateRecordBegun e:
+                batch.Run("update meetings_list set awaits_confirmation = 0, late_officer = @officer where id = @id",
+                    new { id, officer = e.Officer.Value });
+                break;
+            case MeetingEvent.LateAttendanceListed or MeetingEvent.LateItemEntered or MeetingEvent.LateItemRemoved:
+            case MeetingEvent.LateRecordSubmitted or MeetingEvent.LateRecordDiscarded or MeetingEvent.LateRecordConfirmed:
+                batch.Run("update meetings_list set awaits_confirmation = @awaits where id = @id",
+                    new { id, awaits = happened is MeetingEvent.LateRecordSubmitted ? 1 : 0 });
                 break;
             // No row changes, but a resolution's trail names the meeting whose agenda has it.
             case MeetingEvent.ItemAdded { Item.Text.Resolution: not null } or MeetingEvent.ItemTakenOver { Item.Text.Resolution: not null }:
@@ -100,6 +119,9 @@ internal sealed class MeetingIndex : IIndex
 
         void JoinedBy(Place place) => batch.Run(
             "update meetings_list set video = @Video, telephone = @Telephone where id = @id", new { id, place.Video, place.Telephone });
+
+        void Publish(Publication when) =>
+            batch.Run("update meetings_list set publication = @publication where id = @id", new { id, publication = (int)when });
 
         void Gone(string seat) => batch.Run("delete from meeting_present where meeting = @id and seat = @seat", new { id, seat });
 

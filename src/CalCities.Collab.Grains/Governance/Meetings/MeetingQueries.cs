@@ -31,6 +31,12 @@ public sealed record MeetingRow(
     /// <summary>The number to dial; empty where there is none.</summary>
     public string Telephone { get; init; } = "";
 
+    /// <summary>Anyone may read its minutes.</summary>
+    public bool HasPublicMinutes { get; init; }
+
+    /// <summary>Whom a record from paper named last as presiding; empty if there never was one.</summary>
+    public string LateOfficer { get; init; } = "";
+
     /// <summary>A vote is open.</summary>
     public bool IsVoting { get; init; }
 
@@ -84,6 +90,10 @@ public sealed class MeetingQueries(IHubDatabase database) : IAttendance
     /// <summary>The meetings whose minutes were approved as corrected, and are not final yet.</summary>
     public Task<MeetingList> AwaitingCorrections(CancellationToken cancel = default) => List("where awaits_corrections = 1", "", cancel);
 
+    /// <summary>The meetings whose record from paper waits for the chair.</summary>
+    public Task<MeetingList> AwaitingConfirmation(CancellationToken cancel = default) =>
+        List("where awaits_confirmation = 1 and approved = 0", "", cancel);
+
     /// <inheritdoc />
     public Task<bool> IsCheckedIn(MemberId member, CancellationToken cancel = default) => database.Read(async connection =>
         await connection.ExecuteScalarAsync<long>(new CommandDefinition("select count(*) from meeting_present where member = @member", new { member = member.Value }, cancellationToken: cancel)) > 0, cancel);
@@ -94,7 +104,8 @@ public sealed class MeetingQueries(IHubDatabase database) : IAttendance
             $"""
             select id as Id, group_slug as GroupSlug, group_name as GroupName, title as Title, special as Special, starts as Starts, place as Place, stage as Stage,
                 revision as Revision, case when noticed <= starts then 1 else 0 end as InTime, changes as Changes, changed as Changed,
-                voting as Voting, video as Video, telephone as Telephone
+                voting as Voting, video as Video, telephone as Telephone, late_officer as LateOfficer,
+                case when publication = 2 or (publication = 1 and approved = 1 and awaits_corrections = 0) then 1 else 0 end as Published
             from meetings_list {where}
             order by case when stage in (1, 2, 3) then 0 when stage = 0 then 1 else 2 end, case when stage < 4 then starts else -starts end, id limit @limit
             """, new { key, limit = MaxRows }, cancellationToken: cancel));
@@ -119,10 +130,15 @@ public sealed class MeetingQueries(IHubDatabase database) : IAttendance
         public string Video { get; init; } = "";
         public string Telephone { get; init; } = "";
 
+        public string LateOfficer { get; init; } = "";
+        public int Published { get; init; }
+
         public MeetingRow ToMeetingRow() => new(new(Id), new(GroupSlug), GroupName, Title, Special == 1, DateTimeOffset.FromUnixTimeMilliseconds(Starts), Place, (MeetingStage)Stage, Revision, InTime == 1)
         {
             Changes = (Changes, DateTimeOffset.FromUnixTimeMilliseconds(Changed)),
             IsVoting = Voting == 1,
+            HasPublicMinutes = Published == 1,
+            LateOfficer = LateOfficer,
             Video = Video,
             Telephone = Telephone,
         };

@@ -62,6 +62,7 @@ internal sealed class MeetingSearchSource : SearchSource<MeetingView, MeetingEve
     private static string Line(AgendaItem item)
     {
         var title = item.Text.Title.TrimEnd('.');
-        return item.BillNumber is { } number && !title.Contains(number, StringComparison.Ordinal) ? $"{number}: {title}." : $"{title}.";
+        var line = item.BillNumber is { } number && !title.Contains(number, StringComparison.Ordinal) ? $"{number}: {title}." : $"{title}.";
+        return $"{line} {item.Text.Description}".TrimEnd();
     }
 }

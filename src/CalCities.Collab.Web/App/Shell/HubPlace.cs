@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Accounts;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Shell;
@@ -65,6 +67,10 @@ internal sealed record HubPlace(PlaceKind Kind, string Name, string Path, string
         new(PlaceKind.Staff, "Positions", "/admin/positions", "Every bill the league tracks") { IsInSideBar = true, IsFor = RunsHub },
         new(PlaceKind.Staff, "Rosters", "/admin/rosters", "People and seats") { IsInSideBar = true, IsFor = RunsHub },
         new(PlaceKind.Staff, "Public pages and applications", "/admin/front", "News, library and filings") { IsFor = IsStaff },
+        new(PlaceKind.Staff, "Standing notices", "/admin/notices", "What every agenda prints")
+        {
+            IsFor = standing => LetterheadRights.Edit.Allows(Relations.Of(standing)),
+        },
         new(PlaceKind.Staff, "Administration", "/admin", "Accounts, imports and status") { IsInSideBar = true, IsFor = RunsHub },
     ];
 

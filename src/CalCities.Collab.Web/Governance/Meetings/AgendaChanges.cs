@@ -15,6 +15,7 @@ internal sealed record AgendaChange(string What, ImmutableArray<PaperRun> Before
         return
         [
             .. Line("Title", before.Title, now.Title), .. Line("Time and place", WhenAndWhere(before.Starts, before.Place), WhenAndWhere(now.Starts, now.Place)),
+            .. before.Letterhead is null ? [] : Line("Notices", NoticesOf(before), NoticesOf(now)),
             .. before.Items.Index().Where(at => now.Items.All(item => item.Item != at.Item.Item))
                 .Select(at => new AgendaChange("Removed", [new PaperRun(WordsOf(at.Index, at.Item), PaperLook.Struck)], [])),
             .. now.Items.Index().Select(at => Of(before, at.Index, at.Item, stayed.Contains(at.Item.Item))).OfType<AgendaChange>(),
@@ -105,6 +106,9 @@ internal sealed record AgendaChange(string What, ImmutableArray<PaperRun> Before
         return stayed.ToImmutable();
     }
 
+    private static string NoticesOf(PostedAgenda posted) =>
+        posted.Letterhead is { } text ? $"{text.League}. {text.OpenMeetings} {text.Comment} {text.Accommodations}" : "";
+
     private static string NumberOf(int place) => string.Create(CultureInfo.InvariantCulture, $"{place + 1}. ");
 
     private static string WordsOf(int place, AgendaItem item) => NumberOf(place) + TextOf(item);
@@ -115,6 +119,7 @@ internal sealed record AgendaChange(string What, ImmutableArray<PaperRun> Before
         string[] parts =
         [
             MeetingWords.TitleOf(item), MeetingWords.Of(item.Text.Kind), MeetingWords.Recommended(item) ?? "",
+            MeetingWords.PresenterAndTime(item.Text), .. MeetingWords.Paragraphs(item.Text.Description),
             .. item.Text.Motions().Select(MeetingWords.Of),
             .. item.Text.Attachments.Select(paper => $"{paper.Name} ({paper.Address})"),
         ];

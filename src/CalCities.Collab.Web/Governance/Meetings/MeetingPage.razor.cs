@@ -9,38 +9,6 @@ using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>How the people of a group's roster are named; shared by all who look.</summary>
-internal sealed record SeatNames(FrozenDictionary<string, string> ByMember, FrozenDictionary<string, string> Divisions)
-{
-    /// <summary>Where each stands on the body's roster, which is the order of its roll: chair, vice chair, then by city.</summary>
-    public FrozenDictionary<string, int> Order { get; private init; } = FrozenDictionary<string, int>.Empty;
-
-    public static FrozenDictionary<string, string> None => FrozenDictionary<string, string>.Empty;
-
-    /// <summary>With the names that people had at a past meeting in place of today's.</summary>
-    public SeatNames With(IReadOnlyDictionary<string, string> then) => this with
-    {
-        ByMember = then.Concat(ByMember).DistinctBy(name => name.Key, StringComparer.Ordinal).ToFrozenDictionary(StringComparer.Ordinal),
-    };
-
-    /// <summary>As <see cref="MeetingSeat.Called"/> on the roll: where cities vote, the city first.</summary>
-    private static string NameOf(RosterRow row) => row is { By.IsCity: true, City: { } city } ? $"{city} ({row.Name ?? row.Office})" : row.DisplayName;
-
-    /// <summary>Divisions: those of the cities that the roster's people come from.</summary>
-    public static SeatNames Of(IReadOnlyCollection<RosterRow> rows, IEnumerable<CityRow> cities, IEnumerable<GroupRow> groups)
-    {
-        var names = groups.ToDictionary(row => row.Group, row => row.Name);
-        var divisions = cities.Where(city => names.ContainsKey(city.Division))
-            .ToDictionary(city => city.City, city => names[city.Division]);
-        return new(rows.ToFrozenDictionary(row => row.Member.Value, NameOf, StringComparer.Ordinal),
-            rows.Where(row => row.Home is { } city && divisions.ContainsKey(city))
-                .ToFrozenDictionary(row => row.Member.Value, row => divisions[row.Home!.Value], StringComparer.Ordinal))
-        {
-            Order = rows.Index().ToFrozenDictionary(row => row.Item.Member.Value, row => row.Index, StringComparer.Ordinal),
-        };
-    }
-}
-
 /// <summary>The room of one meeting: before it the agenda, in it floor, vote, speakers and roll, after it the record.</summary>
 public sealed partial class MeetingPage : LiveComponent
 {
@@ -48,7 +16,8 @@ public sealed partial class MeetingPage : LiveComponent
     private IndexWatch<SeatNames>? roster;
     private IndexWatch<MeetingList>? meetings;
     private Room? room;
-    private bool looked;
+    private PrivateNotes? notes;
+    private bool looked, callsRoll;
     private string actsFor = "";
     private int lastVote;
     private ImmutableArray<Passing> passing;
@@ -81,11 +50,12 @@ public sealed partial class MeetingPage : LiveComponent
     [Inject] private GroupQueries Groups { get; set; } = null!;
     [Inject] private MeetingQueries Meetings { get; set; } = null!;
     [Inject] private CityQueries Cities { get; set; } = null!;
+    [Inject] private IGrainFactory NoteGrains { get; set; } = null!;
     [Inject] private LiveTopics Streams { get; set; } = null!;
 
     private async Task<SeatNames> ReadNames(GroupId group, MeetingView? past, CancellationToken cancel)
     {
-        var names = SeatNames.Of(await Named(group), await Cities.All(cancel), await Groups.All());
+        var names = await SeatNames.Read(Groups, group, await Cities.All(cancel));
         return past is null ? names : names.With(await MinutesPaper.NamesOf(past, Streams, cancel));
     }
 
@@ -108,15 +78,12 @@ public sealed partial class MeetingPage : LiveComponent
             var past = shown.State is Meeting.Adjourned ? shown : null;
             roster = await WatchIndex($"groups/{plan.Group}", past is null ? "roster" : $"roster of {id}",
                 cancel => ReadNames(plan.Group, past, cancel), (_, found) => found);
+            notes = id.IsPractice ? null : await PrivateNotes.Read(NoteGrains, Me, id, StateHasChanged);
         }
 
         if (watch is { View.Plan.Group: var group, Viewer.Standing: var standing } && MeetingRights.MayKeep(standing, group))
             meetings = await WatchIndex(MeetingQueries.TopicOf(group), "later", cancel => Meetings.Of(group, cancel), (_, found) => found);
     }
-
-    /// <summary>The body's roster, and who leads it from outside.</summary>
-    private async Task<List<RosterRow>> Named(GroupId group) =>
-        [.. (await Groups.Roster(group)).Concat(group == GroupId.Assembly ? await Groups.Leaders() : []).DistinctBy(row => row.Member)];
 
     protected override bool ShouldRender()
     {
@@ -134,6 +101,12 @@ public sealed partial class MeetingPage : LiveComponent
         var outcome = await Execute(meeting, id, command);
         StateHasChanged();
         return outcome;
+    }
+
+    private void SetCallsRoll(bool isOn)
+    {
+        callsRoll = isOn;
+        StateHasChanged();
     }
 
     private void Say(string sentence)
@@ -171,7 +144,7 @@ public sealed partial class MeetingPage : LiveComponent
             isHere = watch.Passing.Contains(new(Me, Passing.Here));
         (passing, version) = (watch.Passing, watch.Version);
         var now = (view.Meeting, view.LastPublic, view.Hidden.Length, viewer, watch.State, isHere,
-            roster?.Result, meetings?.Result, actsFor);
+            roster?.Result, meetings?.Result, actsFor, notes?.ByItem, callsRoll);
         if (!now.Equals(setting))
             setting = now;
         var connected = view.Session is { } session ? SharedRoll.Connected(session.Roll, passing) : FrozenSet<string>.Empty;
@@ -181,6 +154,10 @@ public sealed partial class MeetingPage : LiveComponent
             Divisions = roster?.Result?.Divisions ?? SeatNames.None,
             Order = roster?.Result?.Order ?? FrozenDictionary<string, int>.Empty,
             GroupMeetings = meetings?.Result?.Rows ?? [],
+            Officers = roster?.Result?.Officers ?? [],
+            Notes = notes,
+            CallsRoll = callsRoll,
+            SetCallsRoll = SetCallsRoll,
             Needs = needs,
             Say = Say,
             ActsFor = actsFor.Length > 0 ? new MemberId(actsFor) : null,

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -52,7 +53,24 @@ internal static class MeetingWords
 
     /// <summary>"Staff: Support"; of what the docket brought, "Recommended: Support", for its title names who recommends it.</summary>
     public static string? Recommended(AgendaItem item) =>
-        item.Text.Recommends is { } words ? $"{(item.IsWrittenByStaff() ? "Staff" : "Recommended")}: {MotionText.Of(words)}" : null;
+        item.Text.Recommends is { } words ? $"{WhoRecommends(item)}: {MotionText.Of(words)}" : null;
+
+    public static string WhoRecommends(AgendaItem item, string staff = "Staff") =>
+        item.Text.Recommends is { Position: null } ? "Recommended action" : item.IsWrittenByStaff() ? staff : "Recommended";
+
+    /// <summary>"Presenter: Legislative Advocate · Time: 20 minutes"; empty if the item has neither.</summary>
+    public static string PresenterAndTime(ItemText text) => string.Join(" · ",
+        new[] { (Label: "Presenter", Words: text.Presenter), (Label: "Time", Words: text.Time) }
+            .Where(part => part.Words is not null).Select(part => $"{part.Label}: {part.Words}"));
+
+    public static string[] Paragraphs(string? text) =>
+        text?.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
+
+    /// <summary>"Mayor, Davis (Chair); Mayor, Ojai (Vice Chair)"; empty if the agenda names none.</summary>
+    public static string Officers(PostedAgenda posted) => string.Join("; ", posted.Officers.Select(officer =>
+        officer.DisplayName + officer.Role switch { Role.Chair => " (Chair)", Role.ViceChair => " (Vice Chair)", _ => "" }));
+
+    public static string KindOfMeeting(bool isSpecial) => isSpecial ? "Special meeting" : "Regular meeting";
 
     public static string Of(ItemKind kind) => kind switch
     {
@@ -126,6 +144,7 @@ internal static class MeetingWords
     public static string EntryOf(Ballot? ballot) => (ballot?.Before is { } before ? $", in place of {Of(before)}" : "") + ballot switch
     {
         { IsOnPaper: true } => ", taken on paper",
+        { IsEnteredByChair: true } => ", entered by the chair",
         { IsEntered: true } => ", entered by the clerk",
         _ => "",
     } + (ballot?.CorrectedFrom is { } announced ? $", corrected from {Of(announced)}" : "")

@@ -68,17 +68,40 @@ public sealed record Room(
     public MeetingSeat? Offered => Mine is not null || !IsSitting ? null
         : Session!.Roll.Find(Me) ?? Session.Roll.SeatsOfAlternate(Me).FirstOrDefault(seat => !Session.TakesPart(seat));
 
-    /// <summary>What the rules of order say against an act of the one who presides, for this person; null when it is in order.</summary>
-    public string? Against(Voting.Act act) => Parliamentarian.Against(Session!, Me, Mine, Voting.Move.Of(act))?.Sentence;
+    /// <summary>What the rules of order say against an act of whoever presides; null when it is in order.</summary>
+    public Voting.Reason? Against(Voting.Act act) =>
+        Parliamentarian.Against(Session!, Officer, Session!.Roll.SeatOf(Officer), Voting.Move.Of(act));
+
+    /// <summary>The body's chair, then its vice chairs.</summary>
+    public System.Collections.Immutable.ImmutableArray<MemberId> Officers { get; init; } = [];
+
+    /// <summary>Who presides; this person until somebody does.</summary>
+    public MemberId Officer => Session?.Roll.Presiding ?? Me;
+
+    /// <summary>Who is here and could take the chair, if the clerk enters it.</summary>
+    public IEnumerable<MemberId> CouldPreside => Officers.Concat(Session!.Roll.ProTem is { } named ? [named] : [])
+        .Where(member => member != Session.Roll.Presiding && !Session.Roll.IsAway(member)
+            && !(Session.Roll.SeatOf(member) is { } seat && Session.IsOut(seat)));
+
+    /// <summary>Takes the chair's steps: whoever presides, and the clerk for them.</summary>
+    public bool Operates => Presides || (IsClerk && Session?.Roll.Presiding is not null);
+
+    /// <summary>The chair has asked for the clerk's grid, to enter votes that are called out.</summary>
+    public bool CallsRoll { get; init; }
+
+    public Action<bool> SetCallsRoll { get; init; } = _ => { };
+
+    /// <summary>Null on a page that has none.</summary>
+    public PrivateNotes? Notes { get; init; }
 
     public bool Presides => Session?.Roll.Presiding == Me && MayPreside;
     public bool MayPreside => MeetingRights.MayPreside(Me, Standing, Plan.Group, Session);
 
-    /// <summary>Presides, or may call the meeting to order: this person has the bar with the next step.</summary>
+    /// <summary>Presides, may call the meeting to order, or is the clerk: this person has the bar with the next step.</summary>
     public bool RunsMeeting =>
-        MayPreside && View.State is not Meeting.Cancelled && (Session is null or { Phase: Phase.RollOpen } || Presides);
+        View.State is not Meeting.Cancelled && (IsClerk || Presides || (MayPreside && Session is null or { Phase: Phase.RollOpen }));
 
-    /// <summary>The page is laid out as the chair's console.</summary>
+    /// <summary>The page is laid out as a console.</summary>
     public bool HasConsole => IsSitting && RunsMeeting;
 
     /// <summary>The last vote's result, until its item is finished. One that itself ended the item stays until other business.</summary>
@@ -88,8 +111,8 @@ public sealed record Room(
     public bool KeepsRoll => MeetingRights.MayKeepRoll(Me, Standing, Plan.Group, Session);
     public bool Keeps => MeetingRights.MayKeep(Standing, Plan.Group);
 
-    /// <summary>Enters what others say: the clerk for every seat, the chair motions and seconds.</summary>
-    public bool IsClerk => Standing.To(Plan.Group).HasFlag(ActorKinds.CommitteeClerk);
+    /// <summary>Enters what any member says, and takes the steps of whoever presides.</summary>
+    public bool IsClerk => MeetingRights.PresideForOfficer.Allows(Standing.To(Plan.Group));
 
     public AgendaItem? Item => Session?.Item is { } item ? Plan.Find(item) : null;
 

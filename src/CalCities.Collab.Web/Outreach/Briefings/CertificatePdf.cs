@@ -1,6 +1,5 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Papers;
-using SkiaSharp;
 
 namespace CalCities.Collab.Briefings;
 
@@ -9,44 +8,37 @@ internal static class CertificatePdf
 {
     private const float Width = 792, Height = 612, Margin = 72, LineHeight = 1.35f;
 
-    private static readonly SKColor Navy = new(0x10, 0x30, 0x4f), Gold = new(0xc9, 0x8a, 0x00), Brown = new(0x7a, 0x4b, 0x00);
-    private static readonly SKColor Ink = new(0x1b, 0x27, 0x33);
+    private const int Navy = 0x10304f, Brown = 0x7a4b00, Ink = 0x1b2733;
+
+    /// <summary>A wide navy line, and a thin gold one inside it.</summary>
+    private const string Frame = "0.063 0.188 0.31 RG 8 w 30 30 732 552 re S 0.788 0.541 0 RG 1.5 w 42 42 708 528 re S";
 
     /// <param name="host">Where its number can be checked.</param>
     public static byte[] Of(Certificate certificate, string host, bool isDemonstration, PaperFonts fonts)
     {
-        using var type = new Typesetter(fonts);
+        var type = new Typesetter(fonts);
         List<Line> text = [.. TextOf(certificate, host, isDemonstration)];
         var lines = Wrapped(text, type, scale: 1);
         for (var scale = 0.9f; HeightOf(lines) > Height - (2 * Margin); scale *= 0.9f)
             lines = Wrapped(text, type, scale);
-        type.Prepare(lines.Select(line => (line.Text, line.IsBold)));
 
-        using var bytes = new MemoryStream();
-        var about = new SKDocumentPdfMetadata { Title = Certificate.Title, Producer = "CalCities Collab", RasterDpi = 72 };
-        using (var document = SKDocument.CreatePdf(bytes, about))
+        var (texts, y) = (new List<PdfText>(), (Height - HeightOf(lines)) / 2);
+        foreach (var line in lines)
         {
-            using var page = document.BeginPage(Width, Height);
-            using var ink = new SKPaint { IsAntialias = true };
-            Frame(page, Navy, inset: 30, thickness: 8);
-            Frame(page, Gold, inset: 42, thickness: 1.5f);
-            var y = (Height - HeightOf(lines)) / 2;
-            foreach (var line in lines)
-            {
-                (y, ink.Color) = (y + line.Above + (line.Size * LineHeight), line.Color);
-                var left = (Width - (line.Size * type.WidthOf(line.Text, line.IsBold))) / 2;
-                type.Draw(page, ink, line.Text, line.IsBold, line.Size, new(left, y - (line.Size * (LineHeight - 1))));
-            }
-            document.EndPage();
-            document.Close();
+            y += line.Above + (line.Size * LineHeight);
+            var left = (Width - (line.Size * type.WidthOf(line.Text, line.IsBold))) / 2;
+            var look = line.IsBold ? PaperLook.Bold : PaperLook.Plain;
+            var baseline = y - (line.Size * (LineHeight - 1));
+            texts.Add(new(left, baseline, $"{line.Text} ", line.Size, look) { Tag = line.Tag, Color = line.Color });
         }
-        return bytes.ToArray();
+
+        return PdfBinder.Write(Certificate.Title, [new([.. texts]) { IsLandscape = true, Decoration = Frame }], [], type);
     }
 
     private static IEnumerable<Line> TextOf(Certificate certificate, string host, bool isDemonstration)
     {
         yield return new(Certificate.Provider.ToUpperInvariant(), 13, Brown, IsBold: true);
-        yield return new(Certificate.Title, 34, Navy, Above: 4);
+        yield return new(Certificate.Title, 34, Navy, Above: 4) { Tag = new("H1") };
         yield return new("This certifies that", 12, Ink, Above: 20);
         yield return new(certificate.Name, 26, Navy, IsBold: true, Above: 4);
         yield return new(certificate.Affiliation, 12, Ink);
@@ -87,12 +79,10 @@ internal static class CertificatePdf
 
     private static float HeightOf(List<Line> lines) => lines.Sum(line => line.Above + (line.Size * LineHeight));
 
-    private static void Frame(SKCanvas page, SKColor color, float inset, float thickness)
-    {
-        using var pen = new SKPaint { Color = color, IsAntialias = true, IsStroke = true, StrokeWidth = thickness };
-        page.DrawRect(inset, inset, Width - (2 * inset), Height - (2 * inset), pen);
-    }
-
     /// <summary>Above: the space before it, in points.</summary>
-    private sealed record Line(string Text, float Size, SKColor Color, bool IsBold = false, float Above = 0);
+    private sealed record Line(string Text, float Size, int Color, bool IsBold = false, float Above = 0)
+    {
+        /// <summary>The lines that one is broken into share it.</summary>
+        public PdfTag Tag { get; init; } = new("P");
+    }
 }

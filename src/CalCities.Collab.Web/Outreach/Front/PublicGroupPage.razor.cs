@@ -22,6 +22,7 @@ public sealed partial class PublicGroupPage
     private GroupFact known = null!;
     private ArticleText text = null!;
     private PublicMeeting? next;
+    private ImmutableArray<PublicMeeting> held = [];
     private ImmutableArray<RoundRow> rounds;
     private RosterRow[] leaders = [];
     private PublicBill[] adopted = [];
@@ -95,7 +96,8 @@ public sealed partial class PublicGroupPage
                 instead = (await JoinOffer.OpenTo(Grains, groups.Where(row => row.Kind == known.Kind), Viewer)).FirstOrDefault();
         }
 
-        next = PublicMeeting.Coming(await Meetings.Of(id, Http.RequestAborted), Now).FirstOrDefault();
+        var meetings = await Meetings.Of(id, Http.RequestAborted);
+        (next, held) = (PublicMeeting.Coming(meetings, Now).FirstOrDefault(), PublicMeeting.Held(meetings));
         var open = (await Rounds.Ahead(Now)).Where(one => one.Plan.IsOpenAt(Now));
         rounds = [.. open.Where(one => one.Plan.Groups.Contains(id) && !one.Plan.IsMetBy(Seat))];
 

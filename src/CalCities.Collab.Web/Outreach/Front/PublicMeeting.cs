@@ -8,6 +8,21 @@ namespace CalCities.Collab.Front;
 /// <summary>What the public is told of a meeting: whose it is and when. All else is on its agenda, once that is posted.</summary>
 public sealed record PublicMeeting(GroupId Group, string GroupName, DateTimeOffset Starts, string? Agenda)
 {
+    /// <summary>Null unless they are public.</summary>
+    public string? Minutes { get; init; }
+
+    /// <summary>Those that have ended and have a posted agenda or public minutes, the last first.</summary>
+    public static ImmutableArray<PublicMeeting> Held(MeetingList meetings) =>
+    [
+        .. from row in meetings.Rows
+           where row.Stage == MeetingStage.Adjourned && (row.Revision > 0 || row.HasPublicMinutes)
+           orderby row.Starts descending
+           select new PublicMeeting(row.Group, row.GroupName, row.Starts, row.Revision > 0 ? $"/agendas/{row.Meeting}" : null)
+           {
+               Minutes = row.HasPublicMinutes ? $"/agendas/{row.Meeting}/minutes" : null,
+           },
+    ];
+
     /// <summary>Today's and later ones, the next first.</summary>
     public static ImmutableArray<PublicMeeting> Coming(MeetingList meetings, DateTimeOffset now) =>
     [

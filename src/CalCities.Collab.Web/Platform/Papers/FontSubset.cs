@@ -1,13 +1,9 @@
 using System.Runtime.InteropServices;
 using HarfBuzzSharp;
-using SkiaSharp;
 
 namespace CalCities.Collab.Papers;
 
-/// <summary>
-/// Cuts a font down to the glyphs of one paper, since SkiaSharp puts the whole file into a PDF. HarfBuzzSharp's native library can,
-/// and its C# side does not offer it.
-/// </summary>
+/// <summary>Cuts a font down to the glyphs of one paper. HarfBuzzSharp's native library can, and its C# side does not offer it.</summary>
 internal static class FontSubset
 {
     private const string Library = "libHarfBuzzSharp";
@@ -16,7 +12,7 @@ internal static class FontSubset
     private const uint Flags = 0x1 | 0x2 | 0x40 | 0x200;
 
     /// <exception cref="InvalidDataException">The font is damaged.</exception>
-    public static SKTypeface Of(Face face, IEnumerable<ushort> glyphs)
+    public static byte[] Of(Face face, IEnumerable<ushort> glyphs)
     {
         var asked = hb_subset_input_create_or_fail();
         hb_subset_input_set_flags(asked, Flags);
@@ -28,10 +24,12 @@ internal static class FontSubset
             throw new InvalidDataException("A font for PDF files is damaged. Install it again.");
 
         var file = hb_face_reference_blob(cut);
-        using var bytes = SKData.CreateCopy(hb_blob_get_data(file, out var length), length);
+        var data = hb_blob_get_data(file, out var length);
+        var bytes = new byte[length];
+        Marshal.Copy(data, bytes, 0, length);
         hb_blob_destroy(file);
         hb_face_destroy(cut);
-        return SKTypeface.FromData(bytes);
+        return bytes;
     }
 
     [DllImport(Library)] private static extern nint hb_subset_input_create_or_fail();

@@ -14,7 +14,7 @@ public abstract record PaperPart
 {
     private PaperPart() { }
 
-    /// <summary>Level 1 begins a chapter, 2 a part of one; never the last line of a page.</summary>
+    /// <summary>Level 1 begins a chapter, 2 and 3 its parts; never the last line of a page.</summary>
     public sealed record Heading(int Level, string Text) : PaperPart;
 
     public sealed record Paragraph(ImmutableArray<PaperRun> Runs) : PaperPart;
@@ -38,10 +38,19 @@ public abstract record PaperPart
     public sealed record NewPage : PaperPart;
 
     public static Paragraph Plain(string text) => new([new PaperRun(text)]);
+
+    public static Paragraph Bold(string text) => new([new PaperRun(text, PaperLook.Bold)]);
+
+    public static Paragraph Labeled(string label, string text, string? address = null) =>
+        new([new($"{label}: ", PaperLook.Bold), new(text) { Address = address }]);
 }
 
 /// <summary>Some words in one look.</summary>
-public sealed record PaperRun(string Text, PaperLook Look = PaperLook.Plain);
+public sealed record PaperRun(string Text, PaperLook Look = PaperLook.Plain)
+{
+    /// <summary>Where they link to; null for plain words.</summary>
+    public string? Address { get; init; }
+}
 
 public enum PaperLook
 {

@@ -1,11 +1,11 @@
 using System.Globalization;
+using System.Numerics;
 using System.Text;
 using HarfBuzzSharp;
-using SkiaSharp;
 
 namespace CalCities.Collab.Papers;
 
-/// <summary>One font file, kept open for the life of the process: HarfBuzz chooses and places its glyphs, Skia draws them.</summary>
+/// <summary>One font file, kept open for the life of the process. HarfBuzz chooses and places its glyphs.</summary>
 internal sealed class PaperFace
 {
     /// <summary>Noto's collection has Japanese, Korean, Simplified and Traditional forms of the same characters, in that order.</summary>
@@ -18,11 +18,15 @@ internal sealed class PaperFace
     private readonly Font shaper;
     private readonly float unit;
 
-    private PaperFace(Face face)
+    private PaperFace(Face face, string name)
     {
+        Name = name;
         (this.face, shaper, unit) = (face, new Font(face), 1f / face.UnitsPerEm);
         shaper.SetScale(face.UnitsPerEm, face.UnitsPerEm);
     }
+
+    /// <summary>The letters and digits of its file's name.</summary>
+    public string Name { get; }
 
     /// <summary>Null where there is no such file, or it is no font.</summary>
     public static PaperFace? Open(string path)
@@ -31,11 +35,15 @@ internal sealed class PaperFace
             return null;
         using var file = Blob.FromFile(path);
         var face = new Face(file, file.FaceCount > SimplifiedChinese ? SimplifiedChinese : 0);
-        return face.GlyphCount > 0 ? new(face) : null;
+        var name = string.Concat(Path.GetFileNameWithoutExtension(path).Where(char.IsAsciiLetterOrDigit));
+        return face.GlyphCount > 0 ? new(face, name) : null;
     }
 
-    /// <summary>The font to draw with, holding these glyphs alone.</summary>
-    public SKTypeface CutTo(IEnumerable<ushort> glyphs) => FontSubset.Of(face, glyphs);
+    /// <summary>A font file with these glyphs alone, under the same numbers.</summary>
+    public byte[] CutTo(IEnumerable<ushort> glyphs) => FontSubset.Of(face, glyphs);
+
+    /// <summary>At size 1.</summary>
+    public float WidthOf(ushort glyph) => shaper.GetHorizontalGlyphAdvance(glyph) * unit;
 
     public bool Has(string letters) => letters.EnumerateRunes().All(letter => IsUnseen(letter) || shaper.TryGetGlyph(letter.Value, out _));
 
@@ -50,10 +58,10 @@ internal sealed class PaperFace
         shaper.Shape(buffer, Plainly);
 
         var (chosen, placed) = (buffer.GlyphInfos, buffer.GlyphPositions);
-        var (places, x) = (new SKPoint[placed.Length], 0f);
+        var (places, x) = (new Vector2[placed.Length], 0f);
         foreach (var (number, glyph) in placed.Index())
         {
-            places[number] = new(x + glyph.XOffset * unit, -glyph.YOffset * unit);
+            places[number] = new(x + glyph.XOffset * unit, glyph.YOffset * unit);
             x += glyph.XAdvance * unit;
         }
 
@@ -69,4 +77,4 @@ internal sealed class PaperFace
 }
 
 /// <summary>Glyphs from left to right. Text: what they stand for, in UTF-8; Starts: where in it each one's letter begins.</summary>
-internal sealed record Glyphs(PaperFace Face, ushort[] Ids, SKPoint[] Places, float Width, byte[] Text, uint[] Starts);
+internal sealed record Glyphs(PaperFace Face, ushort[] Ids, Vector2[] Places, float Width, byte[] Text, uint[] Starts);

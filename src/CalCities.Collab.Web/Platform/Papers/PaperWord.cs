@@ -10,9 +10,6 @@ namespace CalCities.Collab.Papers;
 /// <summary>A paper as a Word document to edit, whose headings are headings.</summary>
 internal static class PaperWord
 {
-    /// <summary>Said beside each PDF that has a Word file: the PDF has no tags.</summary>
-    public const string IsTheAccessibleOne = "Word is the accessible version: use it with a screen reader. The PDF is for printing.";
-
     /// <summary>Between paragraphs: 8 points, in twentieths.</summary>
     private const string Apart = "160";
 

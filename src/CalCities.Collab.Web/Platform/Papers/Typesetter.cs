@@ -1,50 +1,17 @@
 using HarfBuzzSharp;
-using SkiaSharp;
 
 namespace CalCities.Collab.Papers;
 
-/// <summary>Measures and draws the lines of one paper in any script: each word in the first font that has it, joined and turned.</summary>
-internal sealed class Typesetter(PaperFonts fonts) : IDisposable
+/// <summary>Measures and shapes the lines of one paper in any script: each word in the first font that has it, joined and turned.</summary>
+internal sealed class Typesetter(PaperFonts fonts)
 {
     private readonly Dictionary<(string, bool), Glyphs[]> known = [];
-    private readonly Dictionary<PaperFace, SKTypeface> cut = [];
 
     /// <summary>At size 1.</summary>
     public float WidthOf(string line, bool bold) => Set(line, bold).Sum(glyphs => glyphs.Width);
 
-    /// <summary>Before drawing: cuts the fonts down to all lines that will be drawn.</summary>
-    public void Prepare(IEnumerable<(string Line, bool Bold)> lines)
-    {
-        foreach (var used in lines.SelectMany(one => Set(one.Line, one.Bold)).GroupBy(glyphs => glyphs.Face))
-            cut.Add(used.Key, used.Key.CutTo(used.SelectMany(glyphs => glyphs.Ids).Distinct()));
-    }
-
-    public void Dispose()
-    {
-        foreach (var font in cut.Values)
-            font.Dispose();
-    }
-
-    /// <summary>With the letters beside their glyphs, so that joined forms are copied and found as they were typed.</summary>
-    public void Draw(SKCanvas page, SKPaint ink, string line, bool bold, float size, SKPoint at)
-    {
-        foreach (var glyphs in Set(line, bold))
-        {
-            using var font = new SKFont(cut[glyphs.Face], size) { Subpixel = true, LinearMetrics = true, Hinting = SKFontHinting.None };
-            using var builder = new SKTextBlobBuilder();
-            var run = builder.AllocatePositionedTextRun(font, glyphs.Ids.Length, glyphs.Text.Length);
-            run.SetGlyphs(glyphs.Ids);
-            run.SetPositions([.. glyphs.Places.Select(place => new SKPoint(place.X * size, place.Y * size))]);
-            run.SetText(glyphs.Text);
-            run.SetClusters(glyphs.Starts);
-            using var blob = builder.Build();
-            page.DrawText(blob, at.X, at.Y, ink);
-            at.X += glyphs.Width * size;
-        }
-    }
-
     /// <summary>The line's glyphs, from left to right.</summary>
-    internal Glyphs[] Set(string line, bool bold)
+    public Glyphs[] Set(string line, bool bold)
     {
         if (known.TryGetValue((line, bold), out var set))
             return set;

@@ -14,7 +14,7 @@ internal static class FormBinder
         JsonNamingPolicy.KebabCaseLower.ConvertName(property) + (key is null ? "" : $"-{key}");
 
     /// <summary>
-    /// Reads strings, checkboxes, numbers, dates, times, enums, files, string arrays and dictionaries with string keys.
+    /// Reads strings, checkboxes, numbers, dates, times, enums, files, arrays of files or strings and dictionaries with string keys.
     /// A value type that isn't nullable is required.
     /// </summary>
     /// <param name="errors">Gets a sentence, by field name, for each field that can't be read. The model has a default value there.</param>
@@ -31,6 +31,8 @@ internal static class FormBinder
                 return form.ContainsKey(name);
             if (type == typeof(IFormFile))
                 return form.Files[name];
+            if (type == typeof(IFormFile[]))
+                return form.Files.GetFiles(name).Where(file => file.FileName.Length > 0).ToArray();
             if (type == typeof(string[]))
                 return form[name].Select(value => value ?? "").ToArray();
             if (type.GenericTypeArguments is [_, var entryType])
@@ -60,6 +62,7 @@ internal static class FormBinder
     /// <summary>A value as an input holds it. A date that isn't set yet is empty.</summary>
     public static string Format(object? value) => value switch
     {
+        IFormFile[] => "",
         DateOnly day => day == default ? "" : day.ToString("o", Invariant),
         TimeOnly time => time.ToString("HH:mm", Invariant),
         _ => Convert.ToString(value, Invariant) ?? "",

@@ -25,12 +25,16 @@ function unsay(field) {
   if (noted === field) note.remove();
 }
 
-// A file that is too large is taken out of the form again.
+// Files that are too large, each or together, are taken out of the form again.
 addEventListener('change', ({ target: field }) => {
-  const file = field.files?.[0], { maxBytes, limit } = field.dataset ?? {};
-  if (!file || !maxBytes) return;
-  if (file.size <= Number(maxBytes)) return unsay(field);
-  say(field, `“${file.name}” has ${count(Math.ceil(file.size / megabyte))} MB, and the limit is ${limit}. Choose a smaller file.`);
+  const files = [...field.files ?? []], { maxBytes, maxTotal, limit } = field.dataset ?? {};
+  if (!files.length || !maxBytes) return;
+  const file = files.find(one => one.size > Number(maxBytes));
+  if (file)
+    say(field, `“${file.name}” has ${count(Math.ceil(file.size / megabyte))} MB, and the limit is ${limit}. Choose a smaller file.`);
+  else if (files.reduce((sum, one) => sum + one.size, megabyte) > Number(maxTotal))
+    say(field, `Together these files have more than ${count(Number(maxTotal) / megabyte - 1)} MB. Upload a few at a time.`);
+  else return unsay(field);
   field.value = '';
 }, true);
 

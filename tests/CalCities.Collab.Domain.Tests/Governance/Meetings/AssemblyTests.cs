@@ -38,6 +38,19 @@ public sealed class AssemblyTests
     }
 
     [Fact]
+    public void The_minutes_name_absent_cities_once_and_give_an_election_its_own_heading()
+    {
+        var meeting = Put(InSession).AllVote(1, 1, (Davis, Choice.Yes), (Ojai, Choice.Yes), (Arcata, Choice.Yes))
+            .Do(By.Rule, new MeetingCommand.ReportElection("The Mayor of Ojai is elected President"))
+            .Do(President, new MeetingCommand.CloseVote(1)).Do(President, new MeetingCommand.Adjourn());
+
+        var minutes = ActionMinutesTests.Read(meeting);
+
+        Assert.Equal(["# Election", "The Mayor of Ojai is elected President.", "# Adjournment"], minutes[^4..^1]);
+        Assert.EndsWith("Absent (2): The cities that did not attend.", minutes[^5], StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Who_was_seated_before_cities_had_votes_is_not_on_the_roll_beside_them() =>
         Assert.Equal((null, 3), (InSession.Now().Roll.Find(SeatedBefore), InSession.Now().Roll.Seats.Count));
 

@@ -200,6 +200,19 @@ public sealed class ItemFileTests
     }
 
     [Fact]
+    public void A_file_goes_to_the_end_in_one_move()
+    {
+        ItemFile[] files = [FileOf(1), FileOf(2), FileOf(3)];
+        var attached = files.Aggregate(Posted, (meeting, file) => meeting.Do(Clerk, new MeetingCommand.AttachFile(4, file)));
+        var last = new MeetingCommand.MoveFile(4, files[0].Hash, Before: "");
+
+        var moved = attached.Do(Clerk, last);
+
+        Assert.Equal([files[1], files[2], files[0]], moved.Plan().Find(4)!.Text.AllFiles().AsEnumerable());
+        moved.When(last, Clerk).ThenNothing();
+    }
+
+    [Fact]
     public void Members_are_told_of_a_file_that_comes_after_the_posting()
     {
         Assert.Empty(Notices(Scheduled.Do(Clerk, new MeetingCommand.AddItem(Item(ItemKind.Action, "Air"))).Do(Staff, Attach(Memo, 1))));

@@ -334,7 +334,7 @@ public sealed class ItemTests
         skipped.When(new MeetingCommand.SkipSpeaker(1), Chair).ThenNothing();
         skipped.When(new MeetingCommand.SkipSpeaker(3), Chair).ThenNothing();   // the only point of order
         skipped.When(new MeetingCommand.SkipSpeaker(9), Chair).ThenRefused(MeetingRefusals.NoSuchSpeaker);
-        skipped.When(new MeetingCommand.SkipSpeaker(2), Clerk).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
+        skipped.When(new MeetingCommand.SkipSpeaker(2), Staff).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
     }
 
     [Fact]
@@ -343,7 +343,7 @@ public sealed class ItemTests
         OnSb54.When(new MeetingCommand.LimitSpeeches(120), Chair).ThenRecorded(new MeetingEvent.SpeechesLimited(120));
         OnSb54.When(new MeetingCommand.LimitSpeeches(180), Chair).ThenNothing();
         OnSb54.When(new MeetingCommand.LimitSpeeches(MeetingLimits.MinSpeechSeconds - 1), Chair).ThenRefused(MeetingRefusals.BadSeconds);
-        OnSb54.When(new MeetingCommand.LimitSpeeches(120), Clerk).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
+        OnSb54.When(new MeetingCommand.LimitSpeeches(120), Staff).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
         Assert.Equal(120, OnSb54.Do(Chair, new MeetingCommand.LimitSpeeches(120)).Do(Chair, new MeetingCommand.CallItem(1)).Now().Speakers.SpeechSeconds);
         var added = OnSb54.Do(Clerk, new MeetingCommand.AddSpeaker("A presenter", "Water Board") { Seconds = 600 });
         Assert.Equal(600, Assert.Single(added.Now().Speakers.Waiting).Seconds);

@@ -322,7 +322,7 @@ public sealed class MeetingDeciderTests
         RollOpen.When(new MeetingCommand.TakeTheChair(), ViceChair).ThenRefused(MeetingRefusals.NotPresent);
         InSession.When(new MeetingCommand.CallItem(1), ViceChair).ThenRefused(MeetingRefusals.AnotherPresides);
         InSession.When(new MeetingCommand.CallItem(1), Staff).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
-        InSession.When(new MeetingCommand.CallItem(1), Clerk).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
+        InSession.When(new MeetingCommand.CallItem(1), Staff).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
         var taken = InSession.Do(ViceChair, new MeetingCommand.TakeTheChair());
         taken.Do(ViceChair, new MeetingCommand.CallItem(1));
         taken.When(new MeetingCommand.TakeTheChair(), ViceChair).ThenNothing();
@@ -848,7 +848,7 @@ public sealed class MeetingDeciderTests
         var open = VoteOpen.Do(Ana, Votes(Ana, Choice.Yes));
         open.When(new MeetingCommand.VoidVote(1, ""), Chair).ThenRefused(MeetingRefusals.BadReason);
         open.When(new MeetingCommand.VoidVote(2, "Wrong words"), Chair).ThenRefused(MeetingRefusals.NoSuchVote);
-        open.When(new MeetingCommand.VoidVote(1, "Wrong words"), Clerk).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
+        open.When(new MeetingCommand.VoidVote(1, "Wrong words"), Staff).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
         var voided = open.Do(Chair, new MeetingCommand.VoidVote(1, "The screen was dark"));
         voided.When(new MeetingCommand.VoidVote(1, "The screen was dark"), Chair).ThenNothing();
         Assert.Equal(["m1"], voided.Now().Results[^1].Vote.Ballots.Keys);
@@ -915,7 +915,7 @@ public sealed class MeetingDeciderTests
     [Fact]
     public void A_command_reads_the_group_the_bill_and_the_people_it_names()
     {
-        Assert.Equal([Eq.Stream], ((ICommand)new MeetingCommand.OpenRoll(Eq)).Needs);
+        Assert.Equal([Eq.Stream, LetterheadId.League.Stream], ((ICommand)new MeetingCommand.OpenRoll(Eq)).Needs);
         Assert.Equal([Sb54.Stream], ((ICommand)new MeetingCommand.AddItem(Item(ItemKind.Action, "x", Sb54))).Needs);
         Assert.Equal([Ana.Member.Stream, Alternate.Member.Stream], ((ICommand)new MeetingCommand.CheckIn(Ana.Member, Alternate.Member, false)).Needs);
         Assert.Empty(((ICommand)Votes(Ana, Choice.Yes)).Needs);

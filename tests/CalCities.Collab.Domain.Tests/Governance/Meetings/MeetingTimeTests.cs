@@ -89,7 +89,7 @@ public sealed class MeetingTimeTests
         set.At(now).When(new MeetingCommand.RemindIn(1, MeetingLimits.MaxSpeechSeconds), Chair).ThenRefused(MeetingRefusals.BadReminder);
         VoteOpen.When(new MeetingCommand.RemindIn(2, 60), Chair).ThenRefused(MeetingRefusals.NoSuchVote);
         Asked.When(new MeetingCommand.RemindIn(1, 60), Chair).ThenRefused(MeetingRefusals.NoSuchVote);
-        VoteOpen.When(new MeetingCommand.RemindIn(1, 60), Clerk).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
+        VoteOpen.When(new MeetingCommand.RemindIn(1, 60), Staff).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
     }
 
     [Fact]

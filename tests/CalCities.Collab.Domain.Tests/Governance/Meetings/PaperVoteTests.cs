@@ -56,8 +56,6 @@ public sealed class PaperVoteTests
         var open = Debated.Do(Clerk, Sheet).Do(Clerk, Votes(Ana, Choice.Yes));
         Assert.Equal("Unaccounted", open.RefusalOf(Clerk, new MeetingCommand.CloseVote(1))?.Code);
         open.When(new MeetingCommand.CloseVote(1), Ana).ThenRefused(MeetingRefusals.PaperByClerk);
-        // A vote of the room stays the chair's.
-        Enter(VoteOpen).When(new MeetingCommand.CloseVote(1), Clerk).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
         VoteOpen.When(Votes(Ana, Choice.Yes), Chair).ThenRefused(MeetingRefusals.NotYourSeat);
     }
 
@@ -75,14 +73,14 @@ public sealed class PaperVoteTests
     }
 
     [Fact]
-    public void It_is_a_roll_call_of_the_motion_at_hand_within_the_last_days()
+    public void It_is_a_roll_call_of_the_motion_at_hand_from_about_the_meetings_day()
     {
         Debated.When(Sheet with { Method = VoteMethod.HandCount }, Clerk).ThenRefused(MeetingRefusals.PaperIsARollCall);
         Debated.When(Sheet with { Motion = 2 }, Clerk).ThenRefused(MeetingRefusals.NotLastMotion);
         var now = By.Start.AddDays(30);
         Debated.At(now).When(Sheet with { TakenOnPaper = now.AddSeconds(1) }, Clerk).ThenRefused(MeetingRefusals.BadPaperTime);
-        Debated.At(now).When(Sheet with { TakenOnPaper = now.AddDays(-MeetingLimits.MaxPaperDays).AddSeconds(-1) }, Clerk).ThenRefused(MeetingRefusals.BadPaperTime);
-        Assert.Null(Debated.At(now).When(Sheet with { TakenOnPaper = now.AddDays(-MeetingLimits.MaxPaperDays) }, Clerk).Decision.Refusal);
+        Debated.At(now).When(Sheet with { TakenOnPaper = Starts.AddDays(-8) }, Clerk).ThenRefused(MeetingRefusals.BadPaperTime);
+        Assert.Null(Debated.At(now).RefusalOf(Clerk, Sheet with { TakenOnPaper = Starts }));
     }
 
     [Fact]

@@ -35,7 +35,7 @@ public sealed class RaisedHandTests
     [Fact]
     public void Only_the_chair_gives_the_floor_and_only_to_a_member_who_takes_part()
     {
-        OnSb54.When(Hand, Clerk).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
+        OnSb54.When(Hand, Staff).ThenRefused(MeetingRefusals.OnlyTheChairPresides);
         OnSb54.When(Hand, ViceChair).ThenRefused(MeetingRefusals.AnotherPresides);
         OnSb54.When(new MeetingCommand.RecognizeMember(Outsider.Member), Chair).ThenRefused(MeetingRefusals.NoSuchSeat);
         OnSb54.Do(Ana, new MeetingCommand.StepOut(Ana.Member)).When(Hand, Chair)

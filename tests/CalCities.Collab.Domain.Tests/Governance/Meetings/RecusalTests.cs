@@ -252,7 +252,7 @@ public sealed class RecusalTests
         {
             foreach (var command in commands)
             {
-                var row = RightsTable.OfTheDomain.Of(Kinds.OfTheHub.NameOf(command)).Single();
+                var row = RightsTable.OfTheDomain.Of(Kinds.OfTheHub.NameOf(command)).Single(one => one != MeetingRights.EnterAloud);
                 var refused = meeting.RefusalOf(person, command);
                 Assert.True(row.Allows(kinds) ? refused != row.Otherwise : refused == row.Otherwise || (kinds.HasFlag(ActorKinds.Recused) && refused == MeetingRefusals.SeatRecused), $"{command} by {kinds}: {refused}");
             }

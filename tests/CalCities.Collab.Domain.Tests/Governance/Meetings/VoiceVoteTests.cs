@@ -62,7 +62,7 @@ public sealed class VoiceVoteTests
         foreach (var command in new MeetingCommand[] { Ayes, new MeetingCommand.OrderRollCall(1) })
         {
             Open.When(command, ViceChair).ThenRefused(MeetingRefusals.AnotherPresides);
-            Assert.All([Ana, Clerk, Staff], person => Open.When(command, person).ThenRefused(MeetingRefusals.OnlyTheChairPresides));
+            Assert.All([Ana, Staff], person => Open.When(command, person).ThenRefused(MeetingRefusals.OnlyTheChairPresides));
         }
     }
 

@@ -48,6 +48,8 @@ public sealed class LetterFilesTests : IAsyncLifetime
         var read = ReadPdf.Words(await (await Get(ojai, "letter.pdf")).Content.ReadAsByteArrayAsync(Cancel));
         Assert.Contains("Keep it local.", read, StringComparison.Ordinal);
         Assert.DoesNotContain("Draft", read, StringComparison.Ordinal);
+        var tags = await PdfTags.Of(await (await Get(ojai, "letter.pdf")).Content.ReadAsByteArrayAsync(Cancel));
+        Assert.Matches("^Document H1 City of Davis P .* P To.*Keep it local.* P Respectfully,", string.Join(' ', tags));
     }
 
     [Fact]

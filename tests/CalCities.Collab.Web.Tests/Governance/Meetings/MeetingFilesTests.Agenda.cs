@@ -18,12 +18,14 @@ public sealed partial class MeetingFilesTests
 
         var (posted, draft) = (WordsOf(await Bytes(anyone, postedFile)).Split('\n'), WordsOf(await Bytes(keeper, draftFile)).Split('\n'));
 
-        Assert.Equal(["Agenda: June <script>alert(1)</script>", "Environmental Quality"], posted[..2]);
-        Assert.Equal(["1. The air", "Action"], posted[^2..]);
-        Assert.Equal(["This is a working copy, not the posted agenda.", "1. The air", "Action", "2. Not yet posted", "Action",
-            "Staff recommends: To write"], draft[^6..]);
+        Assert.Equal(["Agenda: June <script>alert(1)</script>", "League of California Cities", "Environmental Quality"], posted[..3]);
+        Assert.Equal(["1. The air", "Action"], Items(posted));
+        Assert.Equal(["1. The air", "Action", "2. Not yet posted", "Action", "Recommended action: To write"], Items(draft));
+        Assert.Contains("This is a working copy, not the posted agenda.", draft);
         Assert.Equal(HttpStatusCode.Forbidden, await StatusOf(member, draftFile));
         Assert.NotEqual(HttpStatusCode.OK, await StatusOf(anyone, draftFile));
+
+        static string[] Items(string[] lines) => lines[(lines.IndexOf("Call to order and roll call") + 1)..lines.IndexOf("Adjournment")];
 
         static async Task<HttpStatusCode> StatusOf(HttpClient browser, string address)
         {

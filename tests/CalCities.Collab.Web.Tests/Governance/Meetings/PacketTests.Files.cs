@@ -24,7 +24,7 @@ public sealed partial class PacketTests
         Assert.Single(refused.QuerySelectorAll("main details[open] [aria-invalid=true]"));
         var replaced = await chairs.Press(refused, "Replace: A.pdf", ("file", SomePdfs.Saying("A corrected")));
         Assert.Equal(["file.pdf", "B.pdf", "C.pdf", "A.pdf"], replaced.Says(".file a"));   // The last is still public.
-        await chairs.Press(await chairs.Press(replaced, "Move down: B.pdf"), "Post the changed agenda");
+        await chairs.Press(await chairs.Press(replaced, "Move: B.pdf", ("before", "")), "Post the changed agenda");
 
         Assert.Matches("A corrected.*Exhibit C.*Exhibit B", string.Concat(Pages(await Bytes(anyone, $"{PacketPage}.pdf"))));
         Assert.Equal(["File added", "File removed", "Files reordered"], (await anyone.Read($"/agendas/{June}")).Says(".changes tbody th"));
@@ -49,14 +49,30 @@ public sealed partial class PacketTests
         var text = string.Concat(Pages(packet));
         Assert.Matches(@"Claim\.pdf \(PDF, 1 KB\) is not in this packet.*2 pages\. Its comments", text);
         Assert.DoesNotMatch("12345678|a box", text);
-        Assert.Equal(["Contents 1", "Agenda 2", "2. The air 3", "Study.pdf 4", "Fiscal impact 5"], Bookmarks(packet),
+        Assert.Equal(["Contents 1", "Agenda 2", "2. The air 4", "Study.pdf 5", "Fiscal impact 6"], Bookmarks(packet),
             StringComparer.Ordinal);
         using var document = PdfDocument.Open(packet);
-        var link = Assert.IsType<UglyToad.PdfPig.Actions.GoToAction>(Assert.Single(document.GetPage(4).GetAnnotations()).Action);
-        Assert.Equal(5, link.Destination.PageNumber);
+        var link = Assert.IsType<UglyToad.PdfPig.Actions.GoToAction>(Assert.Single(document.GetPage(5).GetAnnotations()).Action);
+        Assert.Equal(6, link.Destination.PageNumber);
         Assert.EndsWith(PdfRefusals.Covered(1).Sentence, (await chairs.Read(PacketPage)).Says(".left-out")[0], StringComparison.Ordinal);
         Assert.Empty((await members.Read(PacketPage)).Says(".left-out"));
         Assert.DoesNotMatch(SomePhotos.Place, Encoding.Latin1.GetString(await Bytes(anyone, AddressOf(SomePhotos.Jpeg()))));
+    }
+
+    [Fact]
+    public async Task Several_files_upload_at_once_a_bad_one_is_named_and_the_clerk_is_told_of_scans_and_missing_tags()
+    {
+        var tagged = PaperPdf.Of(new Paper("Report", []), PaperFonts.Shipped);
+
+        var page = await Send(Report, "Public", item: 2, ("file", "<html>"u8.ToArray()), ("file", SomePdfs.Scanned()), ("file", tagged));
+
+        Assert.EndsWith($"{FileFormatRefusals.OtherFormat.Sentence} The other files were uploaded.", Assert.Single(page.Errors()),
+            StringComparison.Ordinal);
+        Assert.Equal(3, page.Says(".file a").Length);
+        Assert.Equal(["Not tagged", "Scan"], page.Says("main p.small > .chip"));
+        await Act(chair, June, new MeetingCommand.PostAgenda());
+        var original = (await anyone.Read($"/agendas/{June}/packet")).QuerySelectorAll(".record a")[0].GetAttribute("href")!;
+        Assert.Equal(Report, await Bytes(anyone, original));
     }
 
     [Fact]

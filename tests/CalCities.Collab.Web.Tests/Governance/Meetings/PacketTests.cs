@@ -191,7 +191,7 @@ public sealed partial class PacketTests(OneHost one) : IClassFixture<OneHost>, I
         await Act(chair, thread, new ThreadCommand.Propose(null, new(Position.Support, "", "")));
         await Act(chair, thread, new ThreadCommand.SendToAgenda(1, 1, "Trees", "Most want more trees.", [new("p1")]));
         await Upload(Report, "Members", item: 3, ("is-report", "on"));
-        await Recommend(item: 3);
+        await Recommend(item: 3, new(Position.Support, "", ""));
         await Act(staff, board, new MeetingCommand.PostAgenda());
 
         var whole = string.Concat(Pages(await Bytes(members, "/meetings/board-july/packet.pdf")));
@@ -243,14 +243,14 @@ public sealed partial class PacketTests(OneHost one) : IClassFixture<OneHost>, I
         return body.RootElement.GetProperty("agenda")[0].Clone();
     }
 
-    private async Task Recommend(int item)
+    private async Task Recommend(int item, MotionWords words)
     {
         (MemberId By, MeetingCommand Command)[] acts =
         [
             (chair, new MeetingCommand.PostAgenda()), (chair, new MeetingCommand.OpenRoll(Group)),
             (chair, new MeetingCommand.CheckIn(chair, chair, false)), (member, new MeetingCommand.CheckIn(member, member, false)),
             (chair, new MeetingCommand.CallToOrder()), (chair, new MeetingCommand.CallItem(item)),
-            (member, new MeetingCommand.MakeMotion(member, MotionKind.Main, new(Position.Support, "", ""))),
+            (member, new MeetingCommand.MakeMotion(member, MotionKind.Main, words)),
             (chair, new MeetingCommand.SecondMotion(1, chair)), (chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall)),
             (member, new MeetingCommand.Cast(1, member, Choice.Yes, 1)), (chair, new MeetingCommand.Cast(1, chair, Choice.Yes, 1)),
             (chair, new MeetingCommand.CloseVote(1)),

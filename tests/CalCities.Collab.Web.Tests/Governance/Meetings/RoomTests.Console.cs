@@ -147,7 +147,30 @@ public sealed partial class RoomTests
 
     [Fact]
     public void Only_whoever_runs_the_meeting_has_a_next_step() =>
-        Assert.All([Ana, Clerk], person => Assert.Null(ChairScript.For(RoomOf(Called, person))));
+        Assert.All([Ana, Ben], person => Assert.Null(ChairScript.For(RoomOf(Called, person))));
+
+    [Fact]
+    public void The_clerk_has_the_chairs_step_once_somebody_is_there_to_preside()
+    {
+        var roll = Do(Opened, Chair, new UndoCallToOrder());
+        NextStep For(FakeMeeting meeting) => ChairScript.For(RoomOf(meeting, Clerk) with { Officers = [Chair.Member] })!;
+
+        Assert.Equal(new CallToOrder { Officer = Chair.Member }, For(roll).Next!.Command);
+        Assert.Equal(ChairScript.For(RoomOf(Called, Chair))!.Next!.Command, For(Called).Next!.Command);
+        Assert.All([roll, Called], meeting =>
+            Assert.Equal(new Return(Chair.Member), For(Do(meeting, Clerk, new StepOut(Chair.Member))).Next!.Command));
+    }
+
+    [Fact]
+    public void The_bar_says_who_demanded_a_roll_call_and_that_a_vote_was_voided()
+    {
+        var asked = Do(Debated(TallyPolicy.Live), Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent));
+        var demanded = Do(asked, Ben, new MeetingCommand.Object(1, Ben.Member));
+
+        Assert.StartsWith("Mayor, Biggs demanded a roll call.", Words(Bar(demanded).Find("#step-note")), StringComparison.Ordinal);
+        Assert.StartsWith("Vote 1 was voided: Misread. The motion is pending again.",
+            Words(Bar(Do(demanded, Clerk, new MeetingCommand.VoidVote(1, "Misread"))).Find("#step-note")), StringComparison.Ordinal);
+    }
 
     [Fact]
     public void What_the_bar_does_not_offer_is_in_the_chairs_card_and_nothing_is_in_both()
@@ -197,7 +220,7 @@ public sealed partial class RoomTests
         await Button(Hand(Called, Chair), "Recognize Mayor, Arcata").ClickAsync(new());
 
         Assert.Equal([new RecognizeMember(Ana.Member)], sent.Select(one => one.Command));
-        Assert.All([Hand(Called, Ben), Hand(Called, Clerk), Hand(VoteOpen(TallyPolicy.Live), Chair)],
+        Assert.All([Hand(Called, Ben), Hand(VoteOpen(TallyPolicy.Live), Chair)],
             hand => Assert.Empty(hand.FindAll("button")));
     }
 

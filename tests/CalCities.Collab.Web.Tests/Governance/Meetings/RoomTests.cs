@@ -208,7 +208,7 @@ public sealed partial class RoomTests : BunitContext
         var over = draft.GivenBy(By.Rule, new MeetingEvent.MinutesApproved(new("july"), 2, "July", By.Start, 0) { AsCorrected = true });
         Assert.Empty(Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(over, Chair))).FindAll("button:not(.show-all)"));
         var card = Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(over, Clerk)));
-        Assert.Empty(Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(draft, Clerk))).FindAll("button:not(.show-all)"));
+        Assert.DoesNotMatch("Correct", Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(draft, Clerk))).Markup);
         Assert.Equal("Correct the minutes", card.Find("button").TextContent);
 
         card.Find("button").Click();
@@ -550,8 +550,8 @@ public sealed partial class RoomTests : BunitContext
     {
         Assert.StartsWith("Chair", Words(Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Chair))).Find("h2")), StringComparison.Ordinal);
         var clerk = Render<ChairCard>(p => p.Add(c => c.Room, RoomOf(VoteOpen(TallyPolicy.Live), Clerk)));
-        Assert.StartsWith("Clerk", Words(clerk.Find("h2")), StringComparison.Ordinal);
-        Assert.Equal("Clerk", clerk.Find("section").GetAttribute("aria-label"));
+        Assert.StartsWith("For the chair", Words(clerk.Find("h2")), StringComparison.Ordinal);
+        Assert.Equal("For the chair", clerk.Find("section").GetAttribute("aria-label"));
     }
 
     [Fact]

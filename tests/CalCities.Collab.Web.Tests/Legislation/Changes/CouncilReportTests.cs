@@ -47,6 +47,9 @@ public sealed class CouncilReportTests(OneHost one) : IClassFixture<OneHost>
         using var browser = await Host.Browser(analyst);
 
         var lines = await Lines(browser, $"?list={list}{April}&notes=on");
+        var tags = await Papers.PdfTags.Of(await browser.GetByteArrayAsync(Address($".pdf?list={list}{April}&notes=on"), Cancel));
+        Assert.Equal(lines, tags.Select(tag => tag.Split(' ', 2)).Where(tag => tag is ["H2" or "H3" or "P" or "LBody" or "TD", _])
+            .Select(tag => tag[1]));
 
         string[] expected =
         [

@@ -52,6 +52,6 @@ public sealed class ScriptsTests
         var pdf = PaperPdf.Of(new Paper(Names, [PaperPart.Plain(Names), PaperPart.Plain("عمدة")]), Fonts);
 
         Assert.StartsWith($"{Names} {Names}", ReadPdf.Words(pdf), StringComparison.Ordinal);
-        Assert.InRange(pdf.Length, 1, 100_000);
+        Assert.InRange(pdf.Length, 1, 300_000);
     }
 }

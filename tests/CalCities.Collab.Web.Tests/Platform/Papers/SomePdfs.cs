@@ -78,9 +78,19 @@ internal static class SomePdfs
         var binder = new PdfBinder(bytes);
         var (copy, refusal) = binder.Take(upload);
         Assert.Null(refusal);
-        binder.Finish("A title", [.. copy!.Sheets.Select(sheet => new BoundPage(sheet, "The foot", keepsSize))], [], []);
+        var type = new Typesetter(PaperFonts.Shipped);
+        var pages = copy!.Sheets.Select((sheet, index) =>
+            PdfPage.Of(new(sheet, new("Div"), keepsSize)).WithFoot("The foot", index + 1, copy.Sheets.Length, type));
+        binder.Finish("A title", [.. pages], [], type);
         return bytes.ToArray();
     }
+
+    /// <summary>One page that is only a picture.</summary>
+    public static byte[] Scanned() => Of(pdf =>
+    {
+        var picture = StreamOf(pdf, "x", "/Subtype /Image /Width 1 /Height 1 /BitsPerComponent 8 /ColorSpace /DeviceGray");
+        return [$"/Resources <</XObject <</Scan {picture}>>>> /Contents {StreamOf(pdf, "612 0 0 792 0 0 cm /Scan Do")}"];
+    });
 
     /// <summary>Its list of names is a reference to itself. Never open it in the tests' own process.</summary>
     public static byte[] Circular() => Of(pdf => [$"/Beside {PdfOutput.Reference(pdf.Write("2 0 R"))}"], catalog: "/Names 2 0 R");

@@ -43,7 +43,12 @@ internal static class AgendaFold
         var kept = plan.Postings;
         if (kept.Length >= MeetingLimits.MaxPostings)
             kept = kept.Remove(kept.FirstOrDefault(posted => !posted.InTime) ?? kept[0]);
-        var posting = new PostedAgenda(e.Revision, e.Items, at, e.InTime, plan.Title, plan.Starts, plan.Place);
+        var posting = new PostedAgenda(e.Revision, e.Items, at, e.InTime, plan.Title, plan.Starts, plan.Place)
+        {
+            Letterhead = e.Letterhead,
+            By = e.By.DisplayName,
+            Officers = e.Officers ?? [],
+        };
         return plan with { Revision = e.Revision, Published = e.Items, Postings = kept.Add(posting), IsChanged = false };
     }
 

@@ -38,6 +38,18 @@ public sealed record ItemText(ItemKind Kind, string Title, BillId? Bill, MotionW
     [Id(111), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ResolutionText? Resolution { get; init; }
 
+    /// <summary>What the body will discuss or decide. In a change, null leaves it as it is, and empty removes it.</summary>
+    [Id(112), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Description { get; init; }
+
+    /// <summary>Who presents it. Changed like <see cref="Description"/>.</summary>
+    [Id(113), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Presenter { get; init; }
+
+    /// <summary>When it is expected, or for how long: "10:15 a.m.", "20 minutes". Changed like <see cref="Description"/>.</summary>
+    [Id(114), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Time { get; init; }
+
     /// <inheritdoc cref="Proposed" />
     public ImmutableArray<DebatedMotion> Motions() => Proposed ?? [];
 

@@ -4,6 +4,12 @@ namespace CalCities.Collab.Meetings;
 
 public static class AgendaRefusals
 {
+    public static readonly Refusal BadDescription = new("BadDescription", FormattableString.Invariant(
+        $"Shorten the description to {MeetingLimits.MaxDescriptionLength:N0} characters, and put the rest in a staff report."));
+
+    public static readonly Refusal BadPresenterOrTime = new("BadPresenterOrTime",
+        $"Shorten the presenter to {MeetingLimits.MaxNameLength} characters, and the time to {MeetingLimits.MaxTimeLength}.");
+
     public static readonly Refusal OneItemAtATime = new("OneItemAtATime",
         "The meeting has been called to order. Add items one at a time, under “Add an item”.");
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -46,6 +47,9 @@ internal static class AgendaRules
             Proposed = was.Text.Proposed,
             Files = was.Text.Files,
             Resolution = was.Text.Resolution,
+            Description = c.To.Description is null ? was.Text.Description : now.Text.Description,
+            Presenter = c.To.Presenter is null ? was.Text.Presenter : now.Text.Presenter,
+            Time = c.To.Time is null ? was.Text.Time : now.Text.Time,
         };
         return new MeetingEvent.ItemChanged(now with { Source = was.Source, Text = text }, turn.Byline);
     }
@@ -76,17 +80,30 @@ internal static class AgendaRules
         return Decision<MeetingEvent>.Accept(removed, new MeetingEvent.ItemDeferred(item.Source, turn.Plan.Group));
     }
 
-    public static Decision<MeetingEvent> PostAgenda(Turn turn)
+    public static Decision<MeetingEvent> PostAgenda(Turn turn, MeetingCommand.PostAgenda c)
     {
         var plan = turn.Plan;
         if (turn.LacksInGroup(MeetingRights.Keep) is { } refusal)
             return refusal;
         if (plan.Items.IsEmpty)
             return MeetingRefusals.NothingToPost;
-        if (plan is { Revision: > 0, IsChanged: false })
+        var letterhead = LetterheadFact.In(turn.Given);
+        if (plan is { Revision: > 0, IsChanged: false } && (plan.Postings[^1].Letterhead ?? letterhead) == letterhead)
             return Decision<MeetingEvent>.Accept();
         var isInTime = turn.Time <= plan.Starts.AddHours(-plan.NoticeHours);
-        return new MeetingEvent.AgendaPosted(plan.Revision + 1, plan.Items, isInTime, turn.Byline) { Group = plan.Group };
+        ImmutableArray<Byline> officers =
+        [
+            .. from officer in (c.Officers ?? []).Where(one => one.Value is not null).Distinct()
+               let standing = turn.Given.Fact<MemberFact>(officer.Stream)?.Standing
+               where standing is not null && MeetingRights.MayPreside(officer, standing, plan.Group, null)
+               select Byline.Of(standing, plan.Group),
+        ];
+        return new MeetingEvent.AgendaPosted(plan.Revision + 1, plan.Items, isInTime, turn.Byline)
+        {
+            Group = plan.Group,
+            Letterhead = letterhead,
+            Officers = officers.IsEmpty ? null : officers,
+        };
     }
 
     /// <summary>One more item, from a person or from the docket.</summary>
@@ -111,6 +128,11 @@ internal static class AgendaRules
         var papers = PapersOf(item);
         if (Cleaned.Title(item.Title) is null)
             return MeetingRefusals.BadTitle;
+        if (PlainText.Lines(item.Description).Length > MeetingLimits.MaxDescriptionLength)
+            return AgendaRefusals.BadDescription;
+        if (PlainText.Line(item.Presenter).Length > MeetingLimits.MaxNameLength
+            || PlainText.Line(item.Time).Length > MeetingLimits.MaxTimeLength)
+            return AgendaRefusals.BadPresenterOrTime;
         if (item.Bill is { } bill && given.Fact<BillFact>(bill.Stream) is null)
             return MeetingRefusals.NoSuchBill;
         if (item.Recommends is { } words && Cleaned.Words(words) is null)
@@ -127,6 +149,9 @@ internal static class AgendaRules
         var clean = text with
         {
             Title = PlainText.Line(text.Title),
+            Description = PlainText.IsBlank(PlainText.Lines(text.Description)) ? null : PlainText.Lines(text.Description),
+            Presenter = Cleaned.Name(text.Presenter),
+            Time = Cleaned.Line(text.Time, MeetingLimits.MaxTimeLength),
             Recommends = Cleaned.Words(text.Recommends),
             Attachments = [.. PapersOf(text).Select(paper => paper with { Name = PlainText.Line(paper.Name) })],
         };

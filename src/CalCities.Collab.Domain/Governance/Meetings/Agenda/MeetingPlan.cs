@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -37,6 +38,10 @@ public sealed record MeetingPlan(
 
     [Id(120)]
     public Absences Absences { get; init; } = Absences.None;
+
+    /// <summary>What the clerk is entering from paper, until the chair confirms it.</summary>
+    [Id(121)]
+    public LateRecord? LateRecord { get; init; }
 
     /// <summary>
     /// What comes up next, as the agenda has it: the first item that is not done; but right after the consent calendar what was pulled
@@ -85,6 +90,18 @@ public sealed record MeetingPlan(
 public sealed record PostedAgenda(int Revision, ImmutableArray<AgendaItem> Items, DateTimeOffset At, bool InTime, string Title,
     DateTimeOffset Starts, Place Place)
 {
+    /// <summary>The league's name and standing notices as they read then; null in older logs.</summary>
+    [Id(7)]
+    public Letterhead? Letterhead { get; init; }
+
+    /// <summary>Who posted it.</summary>
+    [Id(8)]
+    public string By { get; init; } = "";
+
+    /// <summary>The body's chair and vice chairs then.</summary>
+    [Id(9)]
+    public ImmutableArray<Byline> Officers { get; init; } = [];
+
     /// <summary>Whole hours from the posting to the start; none for one that came after it.</summary>
     public int HoursBefore => (int)Math.Max(0, (Starts - At).Ticks / TimeSpan.TicksPerHour);
 

@@ -44,7 +44,7 @@ public static class RecurringItems
 
             var reason = WhyNotCopied(last, item);
             if (reason is null)
-                items.Add(new(item.Text.Kind, item.Text.Title, item.Text.Bill, item.Text.Recommends, []));
+                items.Add(item.Text with { Attachments = [], Files = null, Print = null });
             else
                 leftOut.Add($"“{item.Text.Title}” {reason}.");
             if (reason is not null || item.Text.Bill is not null)

@@ -9,7 +9,7 @@ internal static class CalendarRules
 {
     public static Decision<MeetingEvent> PullItem(Turn turn, MeetingCommand.PullItem c)
     {
-        if (turn.NotTakingPart(c.Seat, MeetingRights.TakePart) is { } refusal)
+        if (turn.NotTakingPart(c.Seat, turn.ToEnterFor(c.Seat)) is { } refusal)
             return refusal;
         if (turn.Plan.Find(c.Item) is not { } item)
             return MeetingRefusals.NoSuchItem;
@@ -30,7 +30,7 @@ internal static class CalendarRules
     public static Decision<MeetingEvent> Except(Turn turn, MeetingCommand.Except c)
     {
         var session = turn.Session;
-        if (turn.NotTakingPart(c.Seat, MeetingRights.TakePart) is { } refusal)
+        if (turn.NotTakingPart(c.Seat, turn.ToEnterFor(c.Seat)) is { } refusal)
             return refusal;
         if (turn.Plan.Find(c.Item) is not { } item)
             return MeetingRefusals.NoSuchItem;
@@ -56,6 +56,8 @@ internal static class CalendarRules
             return MeetingRefusals.NotConsent;
         if (turn.Roll.Presiding == turn.By.Member && MeetingSight.HidesBallots(turn.Session, calendar))
             return MeetingRefusals.LastOfHiddenVote;
+        if (turn.VoidedHiddenVoteOn(calendar) && turn.Roll.Find(pulled.Seat)?.Occupant != turn.By.Member)
+            return ChairRefusals.VoidedItYourself;
         return Decision<MeetingEvent>.Accept(pulled, new MeetingEvent.MotionWithdrawn(calendar.Motion));
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
@@ -7,15 +8,14 @@ namespace CalCities.Collab.Meetings;
 /// <summary>Who presides, and how they begin, pause and end the meeting.</summary>
 internal static class ChairRules
 {
-    public static Decision<MeetingEvent> TakeTheChair(Turn turn)
+    public static Decision<MeetingEvent> TakeTheChair(Turn turn, MeetingCommand.TakeTheChair c)
     {
-        if (turn.Lacks(MeetingRights.Preside) is { } refusal)
-            return refusal;
-        if (turn.IsAway)
-            return MeetingRefusals.NotPresent;
-        if (turn.Roll.Presiding == turn.By.Member)
+        var (officer, refusal) = OfficerOf(turn, c.Officer);
+        if (officer is null)
+            return refusal!;
+        if (turn.Roll.Presiding == officer.Member)
             return Decision<MeetingEvent>.Accept();
-        return new MeetingEvent.ChairTaken(turn.Byline);
+        return new MeetingEvent.ChairTaken(officer.Name) { Entered = officer.Entered };
     }
 
     /// <summary>So that a committee whose chair and vice chair are both away, or recused, can go on (RONR 12th ed., 47:11).</summary>
@@ -37,15 +37,14 @@ internal static class ChairRules
     }
 
     /// <summary>Whoever of chair and vice chair does it first presides.</summary>
-    public static Decision<MeetingEvent> CallToOrder(Turn turn)
+    public static Decision<MeetingEvent> CallToOrder(Turn turn, MeetingCommand.CallToOrder c)
     {
-        if (turn.Lacks(MeetingRights.Preside) is { } refusal)
-            return refusal;
-        if (turn.IsAway)
-            return MeetingRefusals.NotPresent;
+        var (officer, refusal) = OfficerOf(turn, c.Officer);
+        if (officer is null)
+            return refusal!;
         if (Parliamentarian.Against(turn.Session, Move.Of(Act.CallToOrder)) is { } reason)
             return reason.Refusal;
-        return new MeetingEvent.CalledToOrder(turn.Byline);
+        return new MeetingEvent.CalledToOrder(officer.Name) { Entered = officer.Entered };
     }
 
     public static Decision<MeetingEvent> UndoCallToOrder(Turn turn)
@@ -56,21 +55,21 @@ internal static class ChairRules
             return MeetingRefusals.BusinessDone;
         if (turn.Session.Phase == Phase.RollOpen)
             return Decision<MeetingEvent>.Accept();
-        return new MeetingEvent.CallToOrderUndone(turn.Byline);
+        return new MeetingEvent.CallToOrderUndone(turn.OfficersByline);
     }
 
     public static Decision<MeetingEvent> Recess(Turn turn)
     {
         if (turn.ChairMayNot(Act.Recess) is { } refusal)
             return refusal;
-        return new MeetingEvent.Recessed(turn.Byline);
+        return new MeetingEvent.Recessed(turn.OfficersByline);
     }
 
     public static Decision<MeetingEvent> Resume(Turn turn)
     {
         if (turn.ChairMayNot(Act.Resume) is { } refusal)
             return refusal;
-        return new MeetingEvent.Resumed(turn.Byline);
+        return new MeetingEvent.Resumed(turn.OfficersByline);
     }
 
     public static Decision<MeetingEvent> Adjourn(Turn turn)
@@ -85,7 +84,7 @@ internal static class ChairRules
     {
         var (plan, session) = (turn.Plan, turn.Session);
         var adopted = BillDecision.AllOf(plan, session);
-        var adjourned = new MeetingEvent.Adjourned(turn.Byline)
+        var adjourned = new MeetingEvent.Adjourned(turn.OfficersByline)
         {
             Group = plan.Group,
             Unfinished = DocketItemRules.Unfinished(MeetingId.Of(turn.Given.To), plan, session),
@@ -93,4 +92,29 @@ internal static class ChairRules
         };
         return [.. Resolutions.Lapsed(plan, session), .. ResolutionMotionRules.PutOff(plan, session), adjourned];
     }
+
+    /// <summary>Who is to preside: whoever asks, or the officer whom the clerk names.</summary>
+    private static (Presider? Officer, Refusal? Refusal) OfficerOf(Turn turn, MemberId? named)
+    {
+        var (roll, self) = (turn.Roll, turn.By.Member);
+        if ((named ?? self) == self && turn.Lacks(MeetingRights.Preside) is null)
+            return roll.IsAway(self) ? (null, MeetingRefusals.NotPresent) : (new(self, turn.Byline, null), null);
+        if (turn.Lacks(MeetingRights.PresideForOfficer) is { } refusal)
+            return (null, refusal);
+        if (named is not { } officer)
+        {
+            var first = turn.Session.Taking.Where(seat => roll.HoldsOffice(seat) || seat.Occupant == roll.ProTem)
+                .MinBy(seat => seat.Seat.Role switch { Role.Chair => 0, Role.ViceChair => 1, _ => 2 });
+            return first is { Occupant: { } sits, Name: { } name } ? (ByClerk(sits, name), null) : (null, ChairRefusals.NoOfficer);
+        }
+
+        if (turn.Given.Fact<MemberFact>(officer.Stream) is not { Standing: var standing } || roll.IsAway(officer)
+            || !MeetingRights.MayPreside(officer, standing, turn.Plan.Group, turn.Session))
+            return (null, ChairRefusals.NoOfficer);
+        return (ByClerk(officer, Byline.Of(standing, turn.Plan.Group)), null);
+
+        Presider ByClerk(MemberId member, Byline name) => new(member, name, new(member, turn.Byline));
+    }
+
+    private sealed record Presider(MemberId Member, Byline Name, ForOfficer? Entered);
 }

@@ -8,7 +8,7 @@ internal static class PointOfOrderRules
 {
     public static Decision<MeetingEvent> RaisePoint(Turn turn, MeetingCommand.RaisePoint c)
     {
-        if (turn.SeatMayNot(c.Seat, MeetingRights.TakePart, Move.Of(Act.RaisePointOfOrder)) is { } refusal)
+        if (turn.SeatMayNot(c.Seat, turn.ToEnterFor(c.Seat), Move.Of(Act.RaisePointOfOrder)) is { } refusal)
             return refusal;
         if (Cleaned.Reason(c.Words) is not { } words)
             return MeetingRefusals.BadReason;
@@ -21,7 +21,7 @@ internal static class PointOfOrderRules
             return refusal;
         if (Cleaned.Reason(c.Reason) is not { } reason)
             return MeetingRefusals.BadReason;
-        return new MeetingEvent.PointRuledOn(c.IsWellTaken, reason, turn.Byline);
+        return new MeetingEvent.PointRuledOn(c.IsWellTaken, reason, turn.OfficersByline);
     }
 
     /// <summary>
@@ -42,7 +42,7 @@ internal static class PointOfOrderRules
         if (Cleaned.Reason(c.Reason) is not { } reason)
             return MeetingRefusals.BadReason;
         if (c.Move.Motion is { } kind)
-            return new MeetingEvent.RuledInOrder(kind, reason, turn.Byline);
-        return new MeetingEvent.ActRuledInOrder(c.Move.Act, reason, turn.Byline);
+            return new MeetingEvent.RuledInOrder(kind, reason, turn.OfficersByline);
+        return new MeetingEvent.ActRuledInOrder(c.Move.Act, reason, turn.OfficersByline);
     }
 }

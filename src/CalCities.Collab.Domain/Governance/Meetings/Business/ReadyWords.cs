@@ -22,6 +22,10 @@ public static class ReadyWords
         All(plan, session, waiting)
             .Where(ready => Parliamentarian.AgainstPosition(session, Move.Make(MotionKind.Main), ready.Words) is null);
 
+    /// <summary>Those for an item that is not up, as when a vote is entered from paper.</summary>
+    public static IEnumerable<ReadyMotion> Of(MeetingPlan plan, AgendaItem item, bool takesPositions) =>
+        item.Text.Resolution is { } resolution ? On(resolution, plan.Group) : On(item, takesPositions, [], []);
+
     /// <summary>The proposed motions that compete with the pending ones.</summary>
     public static IEnumerable<ReadyMotion> Substitutes(MeetingPlan plan, Session session, params IEnumerable<MotionWords> waiting) =>
         from ready in All(plan, session, waiting)
@@ -36,29 +40,30 @@ public static class ReadyWords
         if (item.Text.Resolution is { } resolution)
             return On(resolution, plan.Group);
         if (!session.Business.IsOnCalendar)
-            return On(item, session, waiting);
+            return On(item, Parliamentarian.TakesPositions(session), session.Business.Nominees, waiting);
         return plan.OnCalendar(session).Any() ? [Said(OperativeWords.AdoptCalendar.Text)] : [];
     }
 
-    private static List<ReadyMotion> On(AgendaItem item, Session session, IEnumerable<MotionWords> waiting)
+    private static List<ReadyMotion> On(
+        AgendaItem item, bool takesPositions, ImmutableArray<string> nominees, IEnumerable<MotionWords> waiting)
     {
         List<ReadyMotion> ready =
         [
             .. from words in item.Text.Motions().Select(motion => motion.Words).Concat(waiting).Distinct()
-               where words.Position is null || Parliamentarian.TakesPositions(session)
+               where words.Position is null || takesPositions
                select new ReadyMotion($"Move the proposed motion: {MotionText.Of(words)}", words) { IsProposed = true },
         ];
         var (recommended, whose) = (item.Text.Recommends, item.IsWrittenByStaff() ? "staff " : "");
-        if (recommended is not null && (recommended.Position is null || Parliamentarian.TakesPositions(session)))
+        if (recommended is not null && (recommended.Position is null || takesPositions))
             ready.Add(new($"Move the {whose}recommendation: {MotionText.Of(recommended)}", recommended));
         if (recommended is { Approves: not null, Position: null, AsCorrected: false })
         {
             ready.Add(new("Approve the minutes as corrected", OperativeWords.Of(item.Text, recommended with { AsCorrected = true })));
         }
 
-        ready.AddRange(session.Business.Nominees.Select(name => Said($"Elect {name}")));
+        ready.AddRange(nominees.Select(name => Said($"Elect {name}")));
         var others = Plain.Where(position => recommended is not { Condition: "" } || recommended.Position != position);
-        if (item.Text.Bill is not null && Parliamentarian.TakesPositions(session))
+        if (item.Text.Bill is not null && takesPositions)
             ready.AddRange(others.Select(position => new ReadyMotion(MotionText.Of(position), new(position, "", ""))));
         return ready.Count > 0 ? ready : [Said("Approve it as presented")];
     }

@@ -51,7 +51,7 @@ internal static class ReferralRules
             item = item with { Source = null, Text = Referred(item.Text, plan.Group, referral) };
         if (done.Voided is not null)
             return [new MeetingEvent.ItemRecalled(done.Vote.Vote, item, to, plan.Group)];
-        return [new MeetingEvent.ItemSent(done.Vote.Vote, item, to, plan.Group, turn.Byline)];
+        return [new MeetingEvent.ItemSent(done.Vote.Vote, item, to, plan.Group, turn.OfficersByline)];
     }
 
     /// <summary>What was recommended or proposed to this body is not put to the other.</summary>

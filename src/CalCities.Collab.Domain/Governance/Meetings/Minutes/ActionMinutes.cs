@@ -38,6 +38,22 @@ public static class ActionMinutes
     /// <summary>When it was called to order, or else when it is to start.</summary>
     public static DateTimeOffset Began(MeetingView view) => CallToOrder(view)?.At ?? view.Plan!.Starts;
 
+    /// <summary>Whoever presided last, and the clerk if the record shows one: the two who sign.</summary>
+    public static (Byline? Officer, Byline? Clerk) Signers(MeetingView view) =>
+        (view.Session?.Roll.PresidingAs, LastLateRecord(view)?.Clerk ?? ClerkInTheRoom(view));
+
+    /// <summary>The clerk who entered the call to order, or a change of the chair, as it happened.</summary>
+    public static Byline? ClerkInTheRoom(MeetingView view) => view.Proceedings.Where(step => !step.IsLate)
+        .Select(step => ((step.Event as CalledToOrder)?.Entered ?? (step.Event as ChairTaken)?.Entered)?.Clerk)
+        .OfType<Byline>().LastOrDefault();
+
+    /// <summary>When it was adjourned, as the clerk's paper has it if there is one. Null until then.</summary>
+    public static DateTimeOffset? Ended(MeetingView view) =>
+        LastLateRecord(view)?.Ended ?? view.Proceedings.FindLast(step => step.Event is Adjourned)?.At;
+
+    internal static LateRecordConfirmed? LastLateRecord(MeetingView view) =>
+        view.Proceedings.FindLast(step => step.Event is LateRecordConfirmed)?.Event as LateRecordConfirmed;
+
     /// <summary>Null before it, and when it was undone.</summary>
     internal static Proceeding? CallToOrder(MeetingView view) =>
         view.Proceedings.FindLast(step => step.Event is CalledToOrder or CallToOrderUndone or RollClosed) is { Event: CalledToOrder } call

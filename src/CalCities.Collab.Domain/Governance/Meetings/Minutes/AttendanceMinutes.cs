@@ -27,15 +27,18 @@ internal sealed class AttendanceMinutes(MeetingView view, MinutesNames names)
         if (absent.Contains(true))
             yield return List(3, "Excused", [.. absent[true]]);
         yield return List(4, "Absent", [.. absent[false]]);
+        if ((view.Plan!.Minutes.Staff is { Length: > 0 } listed ? listed : ActionMinutes.ClerkInTheRoom(view)?.DisplayName) is { } staff)
+            yield return new(new(line, 6), MinutesBlockKind.Paragraph, Labeled("Staff present:", Ended(staff)));
 
-        MinutesBlock List(int part, string label, List<string> listed) => new(new(line, part), MinutesBlockKind.Paragraph,
-            listed.Count == 0 ? Labeled($"{label}:", "None.") : Labeled($"{label} ({listed.Count}):", Ended(MinutesNames.List(listed))));
+        MinutesBlock List(int part, string label, List<string> people) => new(new(line, part), MinutesBlockKind.Paragraph,
+            people.Count == 0 ? Labeled($"{label}:", "None.") : Labeled($"{label} ({people.Count}):", Ended(MinutesNames.List(people))));
     }
 
     /// <summary>A sentence for each person, or null where nobody came late or left.</summary>
     public string? ComingAndGoing(Proceeding call)
     {
-        var moves = view.Proceedings.Where(step => step.Version > call.Version).SelectMany(step => Moves(step, Time(step.At, call.At)));
+        var moves = view.Proceedings.Where(step => step.Version > call.Version && !step.IsLate)
+            .SelectMany(step => Moves(step, Time(step.At, call.At)));
         var sentences = moves.GroupBy(move => move.Seat.Occupant)
             .Select(own => Ended($"{MinutesNames.AsSubject(own.First().Seat.Called!)} {And([.. own.Select(move => move.Words)])}"));
         return string.Join(' ', sentences) is { Length: > 0 } text ? text : null;

@@ -16,4 +16,16 @@ public abstract partial record MeetingCommand
     /// <summary>The clerk takes a paragraph out. Its words stay in the list of changes.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.remove-paragraph")]
     public sealed record RemoveParagraph(long Line, int Part, int Revision, string Reason) : MeetingCommand;
+
+    /// <summary>Names the staff who attend, as the minutes are to list them. Empty removes the list.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.list-staff")]
+    public sealed record ListStaff(string Names) : MeetingCommand;
+
+    /// <summary>Lets anyone read the minutes once they are final, or already as a draft.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.publish-minutes")]
+    public sealed record PublishMinutes(bool IncludesDraft) : MeetingCommand;
+
+    /// <summary>The minutes are for members only again.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.withdraw-minutes")]
+    public sealed record WithdrawMinutes : MeetingCommand;
 }

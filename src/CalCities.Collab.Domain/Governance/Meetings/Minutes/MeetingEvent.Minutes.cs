@@ -26,4 +26,14 @@ public abstract partial record MeetingEvent
 
     [GenerateSerializer, Immutable, Alias("meetings.paragraph-removed.v1")]
     public sealed record ParagraphRemoved(long Line, int Part, string Reason, Byline By) : MeetingEvent;
+
+    [GenerateSerializer, Immutable, Alias("meetings.staff-listed.v1")]
+    public sealed record StaffListed(string Names, Byline By) : MeetingEvent;
+
+    /// <summary>Without the draft, they are public only while they are final.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.minutes-published.v1")]
+    public sealed record MinutesPublished(bool IncludesDraft, Byline By) : MeetingEvent;
+
+    [GenerateSerializer, Immutable, Alias("meetings.minutes-withdrawn.v1")]
+    public sealed record MinutesWithdrawn(Byline By) : MeetingEvent;
 }

@@ -45,6 +45,8 @@ public readonly record struct ParagraphKey(long Line, int Part = 0)
     /// <summary>Above the items of the longest consent calendar.</summary>
     internal const int SpeakersPart = 990;
 
+    internal const int QuorumPart = 998;
+
     internal const int CorrectionPart = 999;
 
     /// <summary>This part and those above it are headings and lists of results.</summary>

@@ -16,6 +16,7 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
     private readonly List<MinutesBlock> blocks = [];
     private readonly MotionMinutes motions = new(view);
     private readonly VoteMinutes votes = new(view, names);
+    private readonly StepSentences sentences = new(view);
     private readonly Proceeding? call = ActionMinutes.CallToOrder(view);
     private readonly ILookup<long, RecordLine> log = view.Record.Where(line => !line.IsTally).ToLookup(line => line.Version);
 
@@ -26,6 +27,12 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
     private readonly Dictionary<string, (int Place, List<string> Names)> speakers = new(StringComparer.Ordinal);
 
     private readonly HashSet<int> takenUp = [];
+
+    /// <summary>The reports of elections wait here until the section in which the last one came is over.</summary>
+    private readonly List<MinutesBlock> elections = [];
+
+    private readonly long lastElection = view.Proceedings.FindLast(IsElection)?.Version ?? 0;
+
     private ImmutableArray<int> sectionItems = [];
     private long section;
     private bool isCalendar, hasMotion, isAdjourning;
@@ -45,14 +52,23 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
         if (view.Session is not null)
             WriteDecisions(first);
         WriteOpening(first);
-        foreach (var step in view.Proceedings)
+        var quorum = QuorumMinutes.Changes(view, call);
+
+        // What was entered later happened before the adjournment, whenever it was entered.
+        var lastLate = view.Proceedings.FindLast(step => step.Event is LateRecordEnded)?.Version ?? 0;
+        var inOrder = view.Proceedings.OrderBy(step => step.Event is Adjourned ? Math.Max(step.Version, lastLate + 1) : step.Version);
+        foreach (var step in inOrder)
         {
-            if (step.Version > call?.Version || step.Event is Adjourned or Cancelled or Recused or RecusalTakenBack or RollClosed)
+            if (step.Version > call?.Version
+                || step.Event is Adjourned or Cancelled or Recused or RecusalTakenBack or RollClosed or LateRecordConfirmed)
                 Write(step);
+            if (quorum.TryGetValue(step.Version, out var change))
+                blocks.Add(new(new(step.Version, ParagraphKey.QuorumPart), MinutesBlockKind.Result, [new(change)]));
             foreach (var line in log[step.Version].Where(line => !line.Corrections.IsEmpty))
                 WriteCorrection(line);
         }
 
+        WriteElections();
         return blocks;
     }
 
@@ -136,6 +152,10 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
             case Adjourned:
                 WriteAdjournment(step);
                 break;
+            case Reported e when IsElection(step) && Session.MinutesForm >= MinutesForm.Fifth:
+                elections.Add(new(new(step.Version), MinutesBlockKind.Result, [new(Ended(e.Words))]));
+                hasMotion = true;
+                break;
             default:
                 WriteSentence(step);
                 break;
@@ -144,48 +164,13 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
 
     private void WriteSentence(Proceeding step)
     {
-        if (SentenceOf(step) is not { } sentence)
+        if (sentences.Of(step, justMoved, log[step.Version].FirstOrDefault()) is not { } sentence)
             return;
         var kind = MinutesFold.IsCorrectable(step.Event) ? MinutesBlockKind.Paragraph : MinutesBlockKind.Result;
         blocks.Add(new(new(step.Version), kind, [new(Ended(sentence))]));
         if (step.Event is not (Objected or RollCallDemanded))
             justMoved = null;
     }
-
-    /// <summary>Null for what other paragraphs tell, or only the log. An event without words here is told as the log tells it.</summary>
-    private string? SentenceOf(Proceeding step) => step.Event switch
-    {
-        CheckedIn or SteppedOut or Returned or Left or Excused or ExcuseUndone => null,
-        Seconded or TakenUpWithoutSecond or VoteOpened or VoteVoided or MoreTimeAsked or Excepted => null,
-        Recognised or SpeechesLimited or ListClosed or ListOpened or Rearranged or AgendaPosted or ItemTakenOver => null,
-        ItemSent or ItemRecalled or MinutesAdopted or AdoptionUndone or MinutesApproved or CorrectionsFinished or ApprovalUndone => null,
-        ParagraphAdded or ParagraphEdited or ParagraphRemoved or BallotCorrected => null,
-
-        Cancelled e => $"The meeting was canceled: {e.Reason}",
-        Recessed => $"The meeting recessed at {TimeOf(step)}",
-        Resumed => $"The meeting reconvened at {TimeOf(step)}",
-        ChairTaken e => $"{AsSubject(e.By.DisplayName)} took the chair at {TimeOf(step)}",
-        ProTemNamed => $"As neither the chair nor the vice chair could preside, the members named {AsSubject(step.Who)} to do so",
-        ItemPulled e => $"{AsSubject(step.Who)} pulled {ItemOf(Plan, e.Item)} from the consent calendar",
-        ItemTabled e => $"“{TitleOf(Plan, e.Item.Item)}” was continued to {Quoted(e.ToTitle)}",
-        DiedForWantOfSecond => $"The {MotionMinutes.NameOf(step.Pending!.Kind)} died for lack of a second",
-        MotionWithdrawn e when IsFourthForm && justMoved?.Motion != e.Motion =>
-            $"The {MotionMinutes.NameOf(step.Pending!.Kind)} “{MotionText.Of(step.Pending.Words).TrimEnd('.')}” was withdrawn",
-        BusinessReopened when IsFourthForm && step.Undecided.IsEmpty => "A corrected ballot voided an earlier vote",
-        BusinessReopened when IsFourthForm =>
-            $"A corrected ballot voided an earlier vote, and left {And([.. step.Undecided.Select(item => ItemOf(Plan, item))])} undecided",
-        MotionWithdrawn => $"The {MotionMinutes.NameOf(step.Pending!.Kind)} was withdrawn",
-        AmendedByConsent e => $"The mover{(step.Pending!.Second is null ? "" : " and the seconder")} accepted a friendly amendment "
-            + AmendmentWords.Of(step.Pending.Words, e.Words),
-        NominationsOpened => "The chair opened nominations",
-        Nominated e => $"{AsSubject(step.Who)} nominated {e.Name}",
-        NominationsClosed => "The chair closed nominations",
-        PointRaised e => $"{AsSubject(step.Who)} raised a point of order: {Quoted(e.Words)}",
-        PointRuledOn e => $"The chair ruled the point {(e.IsWellTaken ? "" : "not ")}well taken: {Quoted(e.Reason)}",
-        Objected => $"{AsSubject(step.Who)} objected to unanimous consent, so the roll was called",
-        RollCallDemanded => $"{(step.Seat is null ? "The chair" : AsSubject(step.Who))} asked for a roll call",
-        _ => log[step.Version].FirstOrDefault()?.Text,
-    };
 
     private void WriteItem(Proceeding step, int number)
     {
@@ -218,6 +203,8 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
     {
         if (Plan.Subject(number) is not { } item)
             yield break;
+        if (item.Text.Description is { } description)
+            yield return Ended(PlainText.Line(description));
         if (item.Text.Referral is { } referral)
             yield return $"Referred by {referral.By}: {Quoted(referral.Motion)}";
         if (item.Text.Referral?.Pending is { } pending)
@@ -332,14 +319,15 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
         var left = Plan.Items.Where(item => !takenUp.Contains(item.Item)).Select(item => ItemOf(Plan, item.Item)).ToList();
         if (left.Count > 0)
             Paragraph(new ParagraphKey(step.Version, 1), Labeled("Not taken up:", Ended(string.Join("; ", left))));
-        var undecided = ((Adjourned)step.Event).Unfinished?.Select(item => item.Item).Intersect(takenUp).ToList();
+        var undecided = ((Adjourned)step.Event).Unfinished?.Select(item => item.Item).Intersect(takenUp)
+            .Except(view.Proceedings.SelectMany(one => (one.Event as LateRecordEnded)?.Settled ?? []).Select(item => item.Item)).ToList();
         if (IsFourthForm && undecided?.Count > 0)
         {
             var items = string.Join("; ", undecided.Select(item => ItemOf(Plan, item)));
             Paragraph(new ParagraphKey(step.Version, 2), Labeled("Left undecided:", Ended(items)));
         }
 
-        Paragraph(step, Ended($"The meeting was adjourned at {TimeOf(step)}"));
+        Paragraph(step, Ended($"The meeting was adjourned at {Time(ActionMinutes.Ended(view)!.Value, call?.At ?? Plan.Starts)}"));
     }
 
     private void WriteAdjournmentHeading(Proceeding step)
@@ -356,11 +344,24 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
             Repeats = line,
         });
 
+    private static bool IsElection(Proceeding step) => step.Event is Reported { Subject: CredentialRules.Election };
+
+    private void WriteElections()
+    {
+        if (elections is [var first, ..])
+            blocks.Add(new(first.Key with { Part = ParagraphKey.HeadingPart }, MinutesBlockKind.Heading, [new("Election")]));
+        blocks.AddRange(elections);
+        elections.Clear();
+    }
+
     private void Heading(long line, string text)
     {
+        if (line > lastElection)
+            WriteElections();
         blocks.Add(new(new(line, ParagraphKey.HeadingPart), MinutesBlockKind.Heading, [new(text)]));
         speakers.Clear();
         (section, sectionItems, isCalendar, hasMotion, justMoved) = (line, [], false, false, null);
+        isAdjourning = false;
     }
 
     private void Paragraph(Proceeding step, string text) => Paragraph(new ParagraphKey(step.Version), [new(text)]);

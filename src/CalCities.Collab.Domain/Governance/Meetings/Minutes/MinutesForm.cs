@@ -24,4 +24,10 @@ public enum MinutesForm
     /// undecided, a consent calendar is called adopted only if all its items are, and officers are those of the call to order.
     /// </summary>
     Fourth = 3,
+
+    /// <summary>
+    /// Only a roll is opened in this form. The log says which of the chair's steps the clerk entered. The minutes tell a quorum that is
+    /// lost and regained, give elections a heading, name who signs, and list the Assembly's absent cities only once.
+    /// </summary>
+    Fifth = 4,
 }

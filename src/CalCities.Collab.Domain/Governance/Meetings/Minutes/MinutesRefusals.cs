@@ -17,4 +17,10 @@ public static class MinutesRefusals
         "Someone just changed this paragraph. Read the new text, then save again.");
     public static readonly Refusal ApprovedAsTheLog = new("ApprovedAsTheLog",
         "These minutes were approved as a log, line by line. Correct a line on the meeting's page, under Record.");
+
+    public static readonly Refusal TooManyStaff = new("TooManyStaff", FormattableString.Invariant(
+        $"List the staff in up to {MeetingLimits.MaxWordsLength:N0} characters, and add a paragraph for more."));
+
+    public static readonly Refusal LogIsForMembers = new("LogIsForMembers",
+        "These minutes were approved as a log, with every ballot's receipt, so the hub doesn't publish them. Download the PDF instead.");
 }

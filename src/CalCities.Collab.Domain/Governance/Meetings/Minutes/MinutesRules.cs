@@ -36,6 +36,23 @@ internal static class MinutesRules
         return new MeetingEvent.LineCorrected(c.Line, was, words, reason, turn.Byline);
     }
 
+    public static Decision<MeetingEvent> ListStaff(Turn turn, MeetingCommand.ListStaff c)
+    {
+        var (minutes, names) = (turn.Plan.Minutes, PlainText.Line(c.Names));
+        var asker = MeetingRights.ToChair(turn.By.Member, turn.By.Standing, turn.Plan.Group, turn.Meeting.ItsSession);
+        if (MeetingRights.ListStaff.Against(asker) is { } refusal)
+            return refusal;
+        if (turn.Meeting.ItsSession is null)
+            return MeetingRefusals.NoMinutesYet;
+        if (minutes.AreFinal)
+            return MeetingRefusals.MinutesApproved;
+        if (minutes.AreTheLog)
+            return MinutesRefusals.ApprovedAsTheLog;
+        if (names.Length > MeetingLimits.MaxWordsLength)
+            return MinutesRefusals.TooManyStaff;
+        return names == minutes.Staff ? Decision<MeetingEvent>.Accept() : new MeetingEvent.StaffListed(names, turn.Byline);
+    }
+
     public static Decision<MeetingEvent> ApproveMinutes(Meeting meeting, MeetingCommand.ApproveMinutes c, Circumstances given)
     {
         if (NotToSettle(meeting, given) is { } refusal)

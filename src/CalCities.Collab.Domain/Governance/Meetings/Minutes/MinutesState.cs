@@ -17,6 +17,15 @@ public sealed record MinutesState(ImmutableSortedSet<long> Lines, ImmutableSorte
     public ImmutableSortedDictionary<string, int> Revisions { get; init; } =
         ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
 
+    /// <summary>The staff who attended, as the clerk typed them.</summary>
+    [Id(101)]
+    public string Staff { get; init; } = "";
+
+    [Id(102)]
+    public Publication Publication { get; init; }
+
+    public bool ArePublic => Publication == Publication.AlsoAsDraft || (Publication == Publication.OnceFinal && AreFinal);
+
     /// <summary>The body approved the log, line by line, before there were action minutes. That text stays its minutes.</summary>
     public bool AreTheLog => Approved is { Form: < MinutesForm.Third };
 
@@ -44,4 +53,13 @@ public sealed record Approval(MeetingId In, int Vote, string Title, DateTimeOffs
 
     [Id(100)]
     public MinutesForm Form { get; init; }
+}
+
+/// <summary>When anyone may read a meeting's minutes.</summary>
+[GenerateSerializer, Alias("meetings.state.publication")]
+public enum Publication
+{
+    Never = 0,
+    OnceFinal = 1,
+    AlsoAsDraft = 2,
 }

@@ -119,6 +119,14 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         ParagraphEdited e => Line($"{e.By.DisplayName} edited a paragraph of the minutes"),
         ParagraphRemoved e => Line($"{e.By.DisplayName} removed a paragraph from the minutes"),
         CorrectionsFinished e => Line($"{e.By.DisplayName} finished entering the corrections"),
+        StaffListed e => Line($"{e.By.DisplayName} listed the staff present: {(e.Names.Length == 0 ? "none" : e.Names)}"),
+        MinutesPublished e =>
+            Line($"{e.By.DisplayName} published the minutes, {(e.IncludesDraft ? "also as a draft" : "once they are final")}"),
+        MinutesWithdrawn e => Line($"{e.By.DisplayName} withdrew the minutes from the public"),
+        LateRecordBegun or LateAttendanceListed or LateItemEntered or LateItemRemoved or LateRecordDiscarded or LateRecordEnded => [],
+        LateRecordSubmitted e => Line($"{e.By.DisplayName} asked the chair to confirm a record from paper"),
+        LateRecordConfirmed e => Line($"{e.By.DisplayName} confirmed the record that {e.Clerk.DisplayName} entered from paper. "
+            + $"The meeting ended on {California.DateAndTime(e.Ended)}"),
         ApprovalUndone => Line("The vote that approved the minutes stands no more: they are a draft again"),
         _ => throw new UnreachableException($"{recorded.Event.GetType().Name} is written nowhere."),
     };
@@ -127,8 +135,25 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
     {
         var (item, isTally) = (view.Session?.Item ?? before?.Item, MeetingSight.IsOfTheTally(recorded.Event));
         var isCorrectable = MinutesFold.IsCorrectable(recorded.Event);
-        return [new(recorded.Version, recorded.Time, item, vote, isTally, text) { IsCorrectable = isCorrectable }];
+        return [new(recorded.Version, recorded.Time, item, vote, isTally, text + WhoPressed()) { IsCorrectable = isCorrectable }];
     }
+
+    /// <summary>Follows a step of the chair's that someone else entered.</summary>
+    private string WhoPressed() => recorded.Event switch
+    {
+        CalledToOrder or ChairTaken or Resumed or Adjourned or ItemCalled or ItemFinished when Session.Roll.IsEnteredLater =>
+            EnteredBy.Later.Suffix(),
+        CalledToOrder { Entered: { } entered } => $" (entered by the clerk, {entered.Clerk.DisplayName})",
+        ChairTaken { Entered: { } entered } => $" (entered by the clerk, {entered.Clerk.DisplayName})",
+        CallToOrderUndone or Recessed or Resumed or Adjourned or ItemCalled or ItemFinished or SpeechesLimited or ListClosed or ListOpened
+            or TakenUpWithoutSecond or DiedForWantOfSecond or NominationsOpened or NominationsClosed or PointRuledOn or RuledInOrder
+            or ActRuledInOrder or RollCallDemanded { Seat: null } or VoteOpened { TakenOnPaper: null }
+            when before is { MinutesForm: >= MinutesForm.Fifth, Roll.Presiding: { } officer } && recorded.Actor.Member != officer =>
+            EnteredBy.Clerk.Suffix(),
+        VoteVoided e when before is { MinutesForm: >= MinutesForm.Fifth, Roll: var roll }
+            && e.By == roll.PresidingAs && recorded.Actor.Member != roll.Presiding => EnteredBy.Clerk.Suffix(),
+        _ => "",
+    };
 
     private bool IsCalendar(Session session) => session.MinutesForm != MinutesForm.First && !Plan.CalendarUp(session).IsEmpty;
 

@@ -21,6 +21,12 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
 
     public Stage? Stage { get; private init; }
 
+    /// <summary>It was entered from paper after the meeting, so its time is not known.</summary>
+    public bool IsLate { get; private init; }
+
+    /// <summary>Who is present after it, recused or not, and how many must be. Null unless the meeting is in session.</summary>
+    public (int Present, int Needed)? Quorum { get; private init; }
+
     /// <summary>Of a call to order.</summary>
     public (int Present, int Members, int Quorum, int Seats) Count { get; private init; }
 
@@ -55,6 +61,10 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
             Seat = SeatOf(recorded.Event) is { } seat ? before.Roll.Find(seat) : null,
             Pending = before.Top,
             Stage = before.Business.Stage,
+            IsLate = session.Roll.IsEnteredLater,
+            Quorum = session is { Phase: Phase.InSession, MinutesForm: >= MinutesForm.Fifth }
+                ? (session.Roll.Occupancy.Present, session.QuorumNeeded)
+                : null,
         };
         return recorded.Event switch
         {
@@ -62,6 +72,7 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
             {
                 Count = (session.Attending, session.Roll.Filled, session.QuorumNeeded, session.Roll.AllSeats),
                 Roll = session.Roll,
+                At = step.IsLate ? ActionMinutes.LastLateRecord(after)!.Began : step.At,
             },
             ItemCalled => step with { Calendar = [.. after.Plan!.CalendarUp(session).Select(item => item.Item)] },
             ItemFinished e => step with { LackedQuorum = session.Business.WithoutQuorum.Contains(e.Item) },

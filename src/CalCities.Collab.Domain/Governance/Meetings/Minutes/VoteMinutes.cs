@@ -94,11 +94,25 @@ internal sealed class VoteMinutes(MeetingView view, MinutesNames names)
             return isRollCall && (isBallot || vote == SeatVote.Absent) ? [new(" "), .. Labeled($"{label}:", "None.")] : [];
         if (!isRollCall && (vote == SeatVote.Yes || (isBallot && portion.Names.IsEmpty)))
             return [];
+        if (vote == SeatVote.Absent && view.Session is { Roll.IsByCity: true, MinutesForm: >= MinutesForm.Fifth })
+            return [new(" "), .. Labeled($"{label} ({portion.Seats}):", AbsentCities(portion, unfilled))];
         var listed = portion.Names.Select(names.InVote).Concat(vote == SeatVote.Absent ? unfilled.Select(names.InVote) : [])
             .Order(SearchText.Alphabetical).ToList();
         return listed.Count == portion.Seats
             ? [new(" "), .. Labeled($"{label} ({portion.Seats}):", Ended(MinutesNames.List(listed)))]
             : [new(" "), .. Labeled($"{label}:", $"{portion.Seats}.")];
+    }
+
+    /// <summary>Cities that never came are listed once, under attendance. A vote names only those that came late or stepped out.</summary>
+    private string AbsentCities(Portion absent, ImmutableArray<MemberId> unfilled)
+    {
+        var cameLater = unfilled.Where(seat => view.Session!.Roll.FindEver(seat)?.Name is not null).Select(names.InVote);
+        var named = absent.Names.Select(names.InVote).Concat(cameLater).Order(SearchText.Alphabetical).ToList();
+        if (named.Count == absent.Seats)
+            return Ended(MinutesNames.List(named));
+        return named.Count == 0
+            ? "The cities that did not attend."
+            : $"{MinutesNames.List(named)}, and {absent.Seats - named.Count} that did not attend.";
     }
 
     private static bool IsCounted(VoteDone done) => done.Vote.Method is VoteMethod.RollCall or VoteMethod.HandCount;

@@ -46,9 +46,17 @@ public static class FileRules
     {
         if (turn.LacksInGroup(FileRights.Attach) is { } refusal)
             return refusal;
-        if (Find(turn, c.Item, c.Hash) is not { } file || Find(turn, c.Item, c.Before) is not { } next)
+        if (Find(turn, c.Item, c.Hash) is not { } file)
             return FileRefusals.NoSuchFile;
         var files = turn.Plan.Find(c.Item)!.Text.AllFiles();
+        if (c.Before is "")
+        {
+            var isLast = files.Last(other => other.IsReport == file.IsReport) == file;
+            return isLast ? Decision<MeetingEvent>.Accept() : new MeetingEvent.FileMoved(c.Item, c.Hash, "", turn.Byline);
+        }
+
+        if (Find(turn, c.Item, c.Before) is not { } next)
+            return FileRefusals.NoSuchFile;
         if (files.IndexOf(next) - files.IndexOf(file) is 0 or 1)
             return Decision<MeetingEvent>.Accept();
         if (file.IsReport != next.IsReport)

@@ -23,5 +23,9 @@ public sealed record ItemFile(MeetingId StoredIn, string Hash, string Name, File
     [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? Withdrawn { get; init; }
 
+    /// <summary>Null for anything but a PDF, and for one that was uploaded before the hub looked.</summary>
+    [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PdfReadability? Readability { get; init; }
+
     public bool Has(string? hash) => string.Equals(Hash, hash, StringComparison.Ordinal);
 }

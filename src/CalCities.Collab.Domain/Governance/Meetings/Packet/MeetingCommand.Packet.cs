@@ -17,7 +17,7 @@ public abstract partial record MeetingCommand
     [GenerateSerializer, Immutable, Alias("meetings.replace-file")]
     public sealed record ReplaceFile(int Item, string Hash, ItemFile File) : MeetingCommand;
 
-    /// <summary>Moves a file to just before the one whose hash is Before. Staff reports stay ahead of attachments.</summary>
+    /// <summary>Moves a file to just before the one whose hash is Before, or last if that is empty. Staff reports stay first.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.move-file")]
     public sealed record MoveFile(int Item, string Hash, string Before) : MeetingCommand;
 

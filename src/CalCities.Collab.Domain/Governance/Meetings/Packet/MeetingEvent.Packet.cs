@@ -17,7 +17,7 @@ public abstract partial record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.file-replaced.v1")]
     public sealed record FileReplaced(int Item, string Hash, ItemFile File, Byline By) : MeetingEvent;
 
-    /// <summary>Before is the hash of the file that now follows it.</summary>
+    /// <summary>Before is the hash of the file that now follows it; empty if none does.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.file-moved.v1")]
     public sealed record FileMoved(int Item, string Hash, string Before, Byline By) : MeetingEvent;
 

@@ -61,6 +61,8 @@ public sealed class PracticeDecider : IDecider<PracticeMeeting, MeetingCommand, 
             return Begin(start.Group, chair, given);
         if (meeting is Meeting.Unscheduled)
             return MeetingRefusals.NoSuchMeeting;
+        if (command is MeetingCommand.PublishMinutes)
+            return MeetingRefusals.NoMinutesYet with { Sentence = "A practice meeting’s minutes can’t be published." };
         if (command is MeetingCommand.Rearrange)
             return PracticeRefusals.PracticeKeepsItsTitle;
         if (command is MeetingCommand.Recuse recusal && recusal.Seat == chair.Member)

@@ -8,6 +8,9 @@ namespace CalCities.Collab.Meetings;
 /// <summary>The credentials desk: who holds each seat's vote, and the report on that.</summary>
 public static class CredentialRules
 {
+    /// <summary>The subject under which an election is reported.</summary>
+    internal const string Election = "Election";
+
     public static readonly Refusal OnlyTheDesk = new("OnlyTheDesk", "Only the chair and the clerk keep credentials. Ask at the desk.");
     public static readonly Refusal Frozen = new("CredentialsFrozen", "No vote changes hands while one is open. Wait for the close.");
     public static readonly Refusal ChangedHands = new("ChangedHands", "This vote has just changed hands. Look again.");
@@ -53,7 +56,7 @@ public static class CredentialRules
         if (CredentialRights.ReportElection.Against(Relations.Of(actor)) is { } refusal)
             return refusal;
         return meeting is Meeting.Sitting or Meeting.Adjourned && meeting.ItsPlan.Minutes.Approved is null
-            ? new MeetingEvent.Reported("Election", PlainText.Line(c.Words))
+            ? new MeetingEvent.Reported(Election, PlainText.Line(c.Words))
             : Decision<MeetingEvent>.Accept();
     }
 }

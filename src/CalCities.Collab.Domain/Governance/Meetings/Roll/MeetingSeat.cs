@@ -50,6 +50,9 @@ public enum EnteredBy
     Themselves = 0,
     Clerk = 1,
     Chair = 2,
+
+    /// <summary>The clerk, from paper, after the meeting.</summary>
+    Later = 3,
 }
 
 /// <summary>A person's recusal from an item: how they were called then, and how many votes had ended.</summary>
@@ -68,6 +71,7 @@ public static class EnteredByText
         EnteredBy.Themselves => "",
         EnteredBy.Clerk => " (entered by the clerk)",
         EnteredBy.Chair => " (entered by the chair)",
+        EnteredBy.Later => " (entered later)",
         _ => throw new System.Diagnostics.UnreachableException($"No words for {by}."),
     };
 }

@@ -41,6 +41,14 @@ public sealed record Roll
     [Id(7)]
     public ImmutableArray<LateRecusal> Late { get; init; } = [];
 
+    /// <summary>How whoever presides is named.</summary>
+    [Id(8)]
+    public Byline? PresidingAs { get; init; }
+
+    /// <summary>From now on the meeting is entered from paper, after it was held.</summary>
+    [Id(9)]
+    public bool IsEnteredLater { get; init; }
+
     /// <summary>Cities vote here, one vote each: one whose council has named no delegate is absent, and a member all the same.</summary>
     public bool IsByCity => Occupancy.IsByCity;
 
@@ -60,6 +68,9 @@ public sealed record Roll
     /// <summary>The seat that someone occupies now, checked in or stepped out.</summary>
     public MeetingSeat? SeatOf(MemberId member) => Occupancy.SeatOf(member);
 
+    /// <summary>Holds a seat here and is not in one. Who leads a body without a seat in it presides without a vote.</summary>
+    public bool IsAway(MemberId member) => SeatOf(member) is { } seat ? !seat.IsPresent : Find(member) is not null;
+
     /// <summary>The seats for which someone is named as an alternate, by their holders.</summary>
     public IEnumerable<MeetingSeat> SeatsOfAlternate(MemberId member) => Occupancy.SeatsOfAlternate(member);
 
@@ -69,6 +80,8 @@ public sealed record Roll
     /// <inheritdoc cref="EntryOf" />
     public EnteredBy EntryFor(MemberId member, ActorName by)
     {
+        if (IsEnteredLater)
+            return EnteredBy.Later;
         if (by.Member == member)
             return EnteredBy.Themselves;
         return by.Member == Presiding ? EnteredBy.Chair : EnteredBy.Clerk;

@@ -24,9 +24,11 @@ internal static class RollFold
                 Late = roll.Late.RemoveAll(late => late.Member == e.Member && late.Item == e.Item),
             },
             MeetingEvent.ItemCalled or MeetingEvent.ItemFinished => roll with { Late = [] },
-            MeetingEvent.CalledToOrder or MeetingEvent.ChairTaken => PresidedBy(roll, recorded.Actor.Member),
+            MeetingEvent.CalledToOrder e => PresidedBy(roll, e.Entered?.Officer ?? recorded.Actor.Member, e.By),
+            MeetingEvent.ChairTaken e => PresidedBy(roll, e.Entered?.Officer ?? recorded.Actor.Member, e.By),
             MeetingEvent.CallToOrderUndone => roll with { Presiding = null },
-            MeetingEvent.ProTemNamed e => roll with { ProTem = e.Member, Presiding = hasBegun ? e.Member : null },
+            MeetingEvent.ProTemNamed e =>
+                roll with { ProTem = e.Member, Presiding = hasBegun ? e.Member : null, PresidingAs = roll.Find(e.Seat)!.Name },
             _ => throw MeetingFold.CannotFollow(recorded),
         };
     }
@@ -72,8 +74,8 @@ internal static class RollFold
     }
 
     /// <summary>With chair or vice chair in the chair, whom the body named meanwhile is a member like the others.</summary>
-    private static Roll PresidedBy(Roll roll, MemberId? member) =>
-        roll with { Presiding = member, ProTem = roll.ProTem == member ? member : null };
+    private static Roll PresidedBy(Roll roll, MemberId? member, Byline name) =>
+        roll with { Presiding = member, PresidingAs = name, ProTem = roll.ProTem == member ? member : null };
 
     private static Roll Marked(Roll roll, MemberId seat, Attendance now) => With(roll, roll.Find(seat)! with { Attendance = now });
 

@@ -21,7 +21,8 @@ internal static class RollRules
         return new MeetingEvent.RollOpened(seats, alternates, group.Vacancies, group.Rules, group.Power, turn.Byline)
         {
             Group = c.Group,
-            MinutesForm = MinutesForm.Fourth,
+            MinutesForm = MinutesForm.Fifth,
+            League = LetterheadFact.In(turn.Given)?.League,
         };
     }
 

@@ -48,6 +48,10 @@ public sealed record BallotBox(
     [Id(38)]
     public ImmutableDictionary<MemberId, MemberId> Successors { get; init; } = ImmutableDictionary<MemberId, MemberId>.Empty;
 
+    /// <summary>Null unless it began as a voice vote or unanimous consent, and became a roll call.</summary>
+    [Id(39)]
+    public RollCallDemand? Demand { get; init; }
+
     /// <summary>It has a ballot, or a word why not.</summary>
     public bool HasAnswered(MemberId seat) => HasBallot(seat) || Silent.ContainsKey(seat.Value);
 
@@ -63,6 +67,10 @@ public sealed record BallotBox(
     /// <summary>When objections to unanimous consent can no more be made, if the window does not wait.</summary>
     public DateTimeOffset WindowEnds(int seconds) => Opened.AddSeconds(seconds) + Waited;
 }
+
+/// <summary>Seat: who asked for the roll call; null where the chair ordered it.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.state.roll-call-demand")]
+public sealed record RollCallDemand(MemberId? Seat);
 
 [GenerateSerializer, Immutable, Alias("meetings.state.hands")]
 public sealed record CountedHands(int Yes, int No, int Abstain)

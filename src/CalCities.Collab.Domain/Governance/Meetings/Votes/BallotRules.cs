@@ -7,12 +7,14 @@ namespace CalCities.Collab.Meetings;
 /// <summary>One ballot a seat, changed until the chair closes; or the hands, as the clerk counted them.</summary>
 internal static class BallotRules
 {
-    public static Decision<MeetingEvent> Cast(Turn turn, MeetingCommand.Cast c)
+    public static Decision<MeetingEvent> Cast(Turn turn, MeetingCommand.Cast c) => Cast(turn, c, MeetingRights.TakePart);
+
+    private static Decision<MeetingEvent> Cast(Turn turn, MeetingCommand.Cast c, Right right)
     {
         var session = turn.Session;
         if (session.Votes.OpenAs(c.Vote) is not { } vote)
-            return NotOpen(turn, c.Seat);
-        if (MayNotVote(turn, vote, c.Seat) is { } refusal)
+            return NotOpen(turn, c.Seat, right);
+        if (MayNotVote(turn, vote, c.Seat, right) is { } refusal)
             return refusal;
         if (vote.Successors.ContainsKey(c.Seat))
             return MeetingRefusals.SeatHasVoted;
@@ -31,23 +33,23 @@ internal static class BallotRules
     public static Decision<MeetingEvent> EnterBallot(Turn turn, MeetingCommand.EnterBallot c)
     {
         if (turn.Session.Votes.OpenAs(c.Vote) is not { } vote)
-            return NotOpen(turn, c.Seat);
-        if (MayNotVote(turn, vote, c.Seat) is { } refusal)
+            return NotOpen(turn, c.Seat, turn.ToEnterFor(c.Seat));
+        if (MayNotVote(turn, vote, c.Seat, turn.ToEnterFor(c.Seat)) is { } refusal)
             return refusal;
         // Whatever the ballot says: the answer must not tell a hidden choice.
         if (vote.HasBallot(c.Seat) && !vote.Entered.Contains(c.Seat))
             return EntryRefusals.VotedOnDevice;
         if (vote.HasBallot(c.Seat) && !c.Replaces)
             return EntryRefusals.EnteredAlready;
-        return Cast(turn, new(c.Vote, c.Seat, c.Choice, c.Wording));
+        return Cast(turn, new(c.Vote, c.Seat, c.Choice, c.Wording), turn.ToEnterFor(c.Seat));
     }
 
     /// <summary>A ballot that was entered anew meanwhile stands; so does the member's own, and the answer tells nothing of it.</summary>
     public static Decision<MeetingEvent> TakeOutBallot(Turn turn, MeetingCommand.TakeOutBallot c)
     {
         if (turn.Session.Votes.OpenAs(c.Vote) is not { } vote)
-            return NotOpen(turn, c.Seat);
-        if (MayNotVote(turn, vote, c.Seat) is { } refusal)
+            return NotOpen(turn, c.Seat, turn.ToEnterFor(c.Seat));
+        if (MayNotVote(turn, vote, c.Seat, turn.ToEnterFor(c.Seat)) is { } refusal)
             return refusal;
         if (!vote.Entered.Contains(c.Seat))
             return Decision<MeetingEvent>.Accept();
@@ -83,11 +85,11 @@ internal static class BallotRules
     }
 
     /// <summary>Of a vote that is not open, who may not act for the seat learns no more than that.</summary>
-    public static Refusal NotOpen(Turn turn, MemberId seat) =>
-        turn.LacksForSeat(MeetingRights.TakePart, turn.Roll.Find(seat)) ?? MeetingRefusals.NoSuchVote;
+    public static Refusal NotOpen(Turn turn, MemberId seat, Right right) =>
+        turn.LacksForSeat(right, turn.Roll.Find(seat)) ?? MeetingRefusals.NoSuchVote;
 
-    private static Refusal? MayNotVote(Turn turn, BallotBox vote, MemberId seat) =>
-        turn.SeatMayNot(seat, vote.TakenOnPaper is null ? MeetingRights.TakePart : MeetingRights.EnterPaper, Move.Of(Act.Vote));
+    private static Refusal? MayNotVote(Turn turn, BallotBox vote, MemberId seat, Right right) =>
+        turn.SeatMayNot(seat, vote.TakenOnPaper is null ? right : MeetingRights.EnterPaper, Move.Of(Act.Vote));
 
     /// <summary>The member votes as it was entered for them: from then on nobody takes it out.</summary>
     private static bool MakesItTheirOwn(Turn turn, BallotBox vote, MemberId seat) =>

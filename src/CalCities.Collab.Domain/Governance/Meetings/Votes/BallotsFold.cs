@@ -8,7 +8,7 @@ namespace CalCities.Collab.Meetings;
 using BallotsByVote = ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, Ballot>>;
 
 /// <summary>
-/// A ballot: its receipt is found again under the published roll. IsEntered: by the clerk, in the member's name. Before: the choice whose
+/// A ballot: its receipt is found again under the published roll. IsEntered: by another, in the member's name. Before: the choice whose
 /// place it took, if it changed one.
 /// </summary>
 public sealed record Ballot(Choice Choice, string Receipt, bool IsEntered, Choice? Before)
@@ -20,6 +20,9 @@ public sealed record Ballot(Choice Choice, string Receipt, bool IsEntered, Choic
     public required MeetingSeat CastBy { get; init; }
 
     public string Name => CastBy.Called!;
+
+    /// <summary>Whoever presides entered it, and not the clerk.</summary>
+    public bool IsEnteredByChair { get; init; }
 
     /// <summary>It was cast on paper and entered from the sheet.</summary>
     public bool IsOnPaper { get; init; }
@@ -63,6 +66,7 @@ internal static class BallotsFold
         return new(e.Choice, Receipts.Of(recorded), isEntered, before.BallotOf(e.Vote, e.Seat)?.Choice)
         {
             CastBy = roll.Find(e.Seat)!,
+            IsEnteredByChair = isEntered && roll.EntryOf(e.Seat, recorded.Actor) == EnteredBy.Chair,
             IsOnPaper = open.TakenOnPaper is not null,
             Version = recorded.Version,
         };

@@ -3,7 +3,7 @@ using CalCities.Collab.Bills;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>Words that a body adopted on a bill. At: when their vote was opened.</summary>
+/// <summary>Words that a body adopted on a bill. At: when their vote was taken.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.bill-decision")]
 public sealed record BillDecision(int Item, BillId Bill, MotionWords Words, DateTimeOffset At)
 {
@@ -13,6 +13,6 @@ public sealed record BillDecision(int Item, BillId Bill, MotionWords Words, Date
            where item.Text.Bill is not null
            from result in ItemResults.Of(session, item)
            where result.Kind == ItemResultKind.Adopted
-           select new BillDecision(item.Item, item.Text.Bill!.Value, result.Words, session.Votes.ResultOf(result.Vote)!.Vote.Opened),
+           select new BillDecision(item.Item, item.Text.Bill!.Value, result.Words, result.At),
     ];
 }

@@ -9,7 +9,7 @@ internal static class ObjectionRules
 {
     public static Decision<MeetingEvent> Object(Turn turn, MeetingCommand.Object c)
     {
-        if (MayNotObject(turn, c.Vote, c.Seat) is { } refusal)
+        if (MayNotObject(turn, c.Vote, c.Seat, turn.ToEnterFor(c.Seat)) is { } refusal)
             return refusal;
         if (turn.Session.Vote!.Method == VoteMethod.Voice)
             return new MeetingEvent.RollCallDemanded(c.Vote, c.Seat);
@@ -19,7 +19,7 @@ internal static class ObjectionRules
     /// <summary>Once a seat and vote, so that nobody holds a vote up for ever.</summary>
     public static Decision<MeetingEvent> AskMoreTime(Turn turn, MeetingCommand.AskMoreTime c)
     {
-        if (MayNotObject(turn, c.Vote, c.Seat) is { } refusal)
+        if (MayNotObject(turn, c.Vote, c.Seat, MeetingRights.TakePart) is { } refusal)
             return refusal;
         if (turn.Session.Vote!.Method != VoteMethod.UnanimousConsent)
             return MeetingRefusals.NoSuchVote;
@@ -49,10 +49,10 @@ internal static class ObjectionRules
         return left > TimeSpan.Zero ? MeetingRefusals.ConsentStillOpen(secondsBegun) : null;
     }
 
-    private static Refusal? MayNotObject(Turn turn, int vote, MemberId seat)
+    private static Refusal? MayNotObject(Turn turn, int vote, MemberId seat, Right right)
     {
         if (turn.Session.Votes.OpenAs(vote) is null)
-            return BallotRules.NotOpen(turn, seat);
-        return turn.SeatMayNot(seat, MeetingRights.TakePart, Move.Of(Act.ObjectToConsent));
+            return BallotRules.NotOpen(turn, seat, right);
+        return turn.SeatMayNot(seat, right, Move.Of(Act.ObjectToConsent));
     }
 }

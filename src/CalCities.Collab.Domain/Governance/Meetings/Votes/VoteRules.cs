@@ -21,7 +21,7 @@ internal static class VoteRules
             return outOfOrder;
         if (isOnPaper && c.Method != VoteMethod.RollCall)
             return MeetingRefusals.PaperIsARollCall;
-        if (c.TakenOnPaper > turn.Time || c.TakenOnPaper < turn.Time.AddDays(-MeetingLimits.MaxPaperDays))
+        if (c.TakenOnPaper > turn.Time || c.TakenOnPaper < EarliestOnPaper(turn))
             return MeetingRefusals.BadPaperTime;
         if (session.Top is not { } motion || motion.Motion != c.Motion)
             return MeetingRefusals.NotLastMotion;
@@ -85,7 +85,7 @@ internal static class VoteRules
             return changedSince;
         if (Cleaned.Reason(c.Reason) is not { } reason)
             return MeetingRefusals.BadReason;
-        return Decision<MeetingEvent>.Accept(Voided(turn, reason));
+        return Decision<MeetingEvent>.Accept(Voided(turn, reason, turn.OfficersByline));
     }
 
     public static Decision<MeetingEvent> AbandonVote(Turn turn, MeetingCommand.AbandonVote c)
@@ -96,8 +96,8 @@ internal static class VoteRules
             return MeetingRefusals.NoSuchVote;
         if (!turn.Session.HasLostQuorumInVote)
             return MeetingRefusals.QuorumIsBack;
-        var ended = c.Adjourns ? ChairRules.Adjourned(turn) : [new MeetingEvent.Recessed(turn.Byline)];
-        return Decision<MeetingEvent>.Accept([.. Voided(turn, "The quorum was lost"), .. ended]);
+        var ended = c.Adjourns ? ChairRules.Adjourned(turn) : [new MeetingEvent.Recessed(turn.OfficersByline)];
+        return Decision<MeetingEvent>.Accept([.. Voided(turn, "The quorum was lost", turn.OfficersByline), .. ended]);
     }
 
     /// <summary>Why the motions of the last vote can't be pending again as they were.</summary>
@@ -107,6 +107,10 @@ internal static class VoteRules
             return MeetingRefusals.PulledSince;
         return done.PutsOff is { } item && turn.Plan.Find(item) is null ? MeetingRefusals.GoneSince : null;
     }
+
+    /// <summary>A meeting may be held some days before its posted time, and entered long after it.</summary>
+    public static DateTimeOffset EarliestOnPaper(Turn turn) =>
+        (turn.Time < turn.Plan.Starts ? turn.Time : turn.Plan.Starts).AddDays(-MeetingLimits.MaxPaperDays);
 
     private static Refusal? NotConducting(Turn turn, bool isOnPaper) =>
         isOnPaper ? turn.Lacks(MeetingRights.EnterPaper) : turn.NotPresiding();
@@ -148,7 +152,7 @@ internal static class VoteRules
     private static ImmutableArray<MeetingEvent> CarriedOut(Turn turn) => turn.Session.Top!.Kind switch
     {
         MotionKind.Adjourn => ChairRules.Adjourned(turn),
-        MotionKind.Recess => [new MeetingEvent.Recessed(turn.Byline)],
+        MotionKind.Recess => [new MeetingEvent.Recessed(turn.OfficersByline)],
         _ when turn.Session.Top.EndsItem && turn.Session.Item is { } item => [new MeetingEvent.ItemFinished(item)],
         _ => [],
     };
@@ -157,9 +161,9 @@ internal static class VoteRules
     private static ImmutableArray<StatedMotion> BroughtBack(Session session, VoteDone done) =>
         Decisions.ReopenedBy(session, done) is { } again ? done.Motions.Add(again.Motion) : done.Motions;
 
-    public static ImmutableArray<MeetingEvent> Voided(Turn turn, string reason) =>
+    public static ImmutableArray<MeetingEvent> Voided(Turn turn, string reason, Byline by) =>
     [
-        new MeetingEvent.VoteVoided(turn.Session.Votes.LastVote, reason, turn.Byline),
+        new MeetingEvent.VoteVoided(turn.Session.Votes.LastVote, reason, by),
         .. Consequences(turn, VotesFold.Voided(turn.Session, reason), turn.Session.Votes.LastVote),
     ];
 

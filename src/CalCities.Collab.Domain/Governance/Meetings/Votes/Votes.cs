@@ -58,6 +58,10 @@ public sealed record VoteDone(BallotBox Vote, StatedMotion Motion, Derivation? W
     [Id(153)]
     public bool IsVoidedLate { get; init; }
 
+    /// <summary>Who pressed, if it was voided while open.</summary>
+    [Id(154)]
+    public MemberId? VoidedBy { get; init; }
+
     /// <summary>Seats whose ballots were entered for them, in a vote that was closed.</summary>
     public ImmutableHashSet<MemberId> Correctable => RollAtClose is null ? [] : Vote.Entered;
 

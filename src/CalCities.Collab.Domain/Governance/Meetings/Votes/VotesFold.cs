@@ -11,7 +11,7 @@ internal static class VotesFold
     {
         MeetingEvent.VoteOpened e => before.Votes with { Open = Opened(e, before.Top!.Wording, recorded.Time) },
         MeetingEvent.VoteClosed e => Closed(before, e),
-        MeetingEvent.VoteVoided e => e.IsLate ? VoidedLate(before, e) : Voided(before, e.Reason),
+        MeetingEvent.VoteVoided e => e.IsLate ? VoidedLate(before, e) : Voided(before, e.Reason, recorded.Actor.Member),
         MeetingEvent.BallotCorrected e => CorrectionFold.Corrected(before, e, recorded.Time),
         _ when before.Vote is { } open => before.Votes with { Open = WhileOpen(open, before, recorded) },
         MeetingEvent.CheckedIn or MeetingEvent.RollRevised or MeetingEvent.Recused or MeetingEvent.RecusalTakenBack
@@ -29,10 +29,14 @@ internal static class VotesFold
     }
 
     /// <summary>The open vote, or else the last one; a decision that it had taken up again stands as before.</summary>
-    public static Votes Voided(Session before, string reason)
+    public static Votes Voided(Session before, string reason, MemberId? by = null)
     {
         if (before.Vote is { } open)
-            return new() { Results = before.Results.Add(new(open, before.Top!, null, reason, false, before.Business.Motions)) };
+        {
+            var voided = new VoteDone(open, before.Top!, null, reason, false, before.Business.Motions) { VoidedBy = by };
+            return new() { Results = before.Results.Add(voided) };
+        }
+
         return WithVoid(before, before.Results[^1] with { Voided = reason });
     }
 
@@ -64,7 +68,8 @@ internal static class VotesFold
             vote with { Silent = vote.Silent.Remove(e.Seat.Value) },
         MeetingEvent.SilenceTakenBack e => vote with { Unanswered = vote.Unanswered.Remove(e.Seat) },
 
-        MeetingEvent.Objected or MeetingEvent.RollCallDemanded => vote with { Method = VoteMethod.RollCall, WaitsSince = null },
+        MeetingEvent.Objected e => vote with { Method = VoteMethod.RollCall, WaitsSince = null, Demand = new(e.Seat) },
+        MeetingEvent.RollCallDemanded e => vote with { Method = VoteMethod.RollCall, WaitsSince = null, Demand = new(e.Seat) },
         MeetingEvent.MoreTimeAsked e =>
             vote with { WaitsSince = vote.WaitsSince ?? recorded.Time, AskedForTime = vote.AskedForTime.Add(e.Seat) },
         MeetingEvent.WindowRanOn => vote with { Waited = vote.Waited + (recorded.Time - vote.WaitsSince!.Value), WaitsSince = null },

@@ -41,8 +41,9 @@ internal sealed record DemoMeeting(
                 yield return new(scheduled, Cast.Staff, Stream, player => Attach(index + 1, file, player));
         }
 
+        var post = new MeetingCommand.PostAgenda { Officers = [Presides, .. Cast.Of(Group, Role.ViceChair)] };
         if (posted is { } at)
-            yield return ByChair(at, new MeetingCommand.PostAgenda()) with { WaitsForRules = true };
+            yield return ByChair(at, post) with { WaitsForRules = true };
     }
 
     /// <summary>From the roll to the call to order.</summary>
@@ -77,7 +78,14 @@ internal sealed record DemoMeeting(
                 acts.AddRange(Decided(item, ++motions, at.AddMinutes(-1), present));
         }
 
-        return [.. acts, ByChair(at, new MeetingCommand.FinishItem()), ByChair(at, new MeetingCommand.Adjourn())];
+        acts.AddRange([ByChair(at, new MeetingCommand.FinishItem()), ByChair(at, new MeetingCommand.Adjourn())]);
+        if (Group == GroupId.Board)
+        {
+            acts.Add(ByChair(at, new MeetingCommand.ListStaff("Legislative Advocate; Committee Clerk")));
+            acts.Add(ByChair(at, new MeetingCommand.PublishMinutes(IncludesDraft: false)));
+        }
+
+        return acts;
     }
 
     private IEnumerable<DemoAct> Decided(DemoItem item, int motion, DateTimeOffset at, ImmutableArray<MemberId> present)
@@ -119,9 +127,9 @@ internal sealed record DemoMeeting(
 /// <summary>An agenda item, and how the vote on it went. Docket: the hub's own rule puts it on the agenda.</summary>
 internal sealed record DemoItem(
     ItemKind Kind, string Title, BillId? Bill, MotionWords? Recommends, MeetingId? Approves, ImmutableArray<DemoFile> Files, bool Docket,
-    MotionWords? Moved, int No, int Abstain, bool RollCall)
+    MotionWords? Moved, int No, int Abstain, bool RollCall, string? Description = null, string? Presenter = null, string? Time = null)
 {
-    public ItemText Text => new(Kind, Title, Bill, Recommended, []);
+    public ItemText Text => new(Kind, Title, Bill, Recommended, []) { Description = Description, Presenter = Presenter, Time = Time };
 
     /// <summary>What is moved; null for an item without a vote.</summary>
     public MotionWords? Words => Moved ?? Recommended;

@@ -5,36 +5,41 @@ using CalCities.Collab.SignIn;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>The agenda as a Word file: the posted one for anyone, and the draft for those who write it.</summary>
+/// <summary>As PDF and Word: the posted agenda and published minutes for anyone, and the draft agenda for those who write it.</summary>
 public static class AgendaFiles
 {
     private const string Word = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
 
     public static void MapAgendas(this WebApplication app)
     {
-        app.MapGet("/agendas/{id}/agenda.docx", Posted);
-        app.MapGet("/meetings/{id}/agenda.docx", Draft);
+        foreach (var ending in (string[])["docx", "pdf"])
+        {
+            app.MapGet($"/agendas/{{id}}/agenda.{ending}", async (HttpContext http, IGrainFactory grains, string id) =>
+                await PublicAgenda.Read(grains, new(id)) is { } posted
+                    ? File(http, AgendaPaper.Posted(posted), $"agenda-{id}", ending)
+                    : NotFound("Agenda not found. The link may be wrong, or the agenda is not posted yet."));
+            app.MapGet($"/agendas/{{id}}/minutes.{ending}", async (HttpContext http, PublicMinutes minutes, string id) =>
+                await minutes.Read(new(id), http.RequestAborted) is { } paper
+                    ? File(http, paper, $"minutes-{id}", ending)
+                    : NotFound(PublicMinutes.NotFound));
+            app.MapGet($"/meetings/{{id}}/agenda.{ending}",
+                (HttpContext http, LiveTopics topics, IGrainFactory grains, string id) => Draft(http, topics, grains, id, ending));
+        }
     }
 
-    private static async Task<IResult> Posted(IGrainFactory grains, string id)
-    {
-        var meeting = new MeetingId(id);
-        if (!meeting.IsAcceptable || meeting.IsPractice || await grains.FactOf(meeting) is not { Revision: > 0 } posted)
-            return NotFound("Agenda not found. The link may be wrong, or the agenda is not posted yet.");
-        return AsWord(AgendaPaper.Posted(posted), $"agenda-{meeting}");
-    }
-
-    private static async Task<IResult> Draft(HttpContext http, LiveTopics topics, string id)
+    private static async Task<IResult> Draft(HttpContext http, LiveTopics topics, IGrainFactory grains, string id, string ending)
     {
         if (await MeetingFiles.Look(topics, http, id) is not { Plan: { } plan } view)
             return NotFound(MeetingRefusals.NoSuchMeeting.Sentence);
         if (await http.Viewer() is not { } viewer || !MeetingRights.MayKeep(viewer.Standing, plan.Group))
             return Results.Text(MeetingRefusals.NotYourMeeting.Sentence, statusCode: StatusCodes.Status403Forbidden);
-        return AsWord(AgendaPaper.Draft(plan), $"draft-agenda-{view.Meeting}");
+        var letterhead = (await grains.FactOf(LetterheadId.League))?.Text;
+        return File(http, AgendaPaper.Draft(plan, letterhead), $"draft-agenda-{view.Meeting}", ending);
     }
 
-    private static IResult AsWord(Paper paper, string name) =>
-        Results.File(PaperWord.Of(paper, hasPageNumbers: true), Word, $"{name}.docx");
+    private static IResult File(HttpContext http, Paper paper, string name, string ending) => ending == "pdf"
+        ? Results.File(http.RequestServices.GetRequiredService<PaperPress>().Print(paper), "application/pdf", $"{name}.pdf")
+        : Results.File(PaperWord.Of(paper, hasPageNumbers: true), Word, $"{name}.docx");
 
     private static IResult NotFound(string sentence) => Results.Text(sentence, statusCode: StatusCodes.Status404NotFound);
 }

@@ -1,72 +1,104 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Papers;
+using CalCities.Collab.Voting;
+using static CalCities.Collab.Papers.PaperPart;
 
 namespace CalCities.Collab.Meetings;
 
 /// <summary>An agenda as a paper: the group, the time and place, and each item under its number.</summary>
 internal static class AgendaPaper
 {
+    public const string OnConsent = "Consent items are adopted in one motion, unless a member pulls one.";
+
     /// <summary>The last posted agenda, with the time and place as they are now. It holds nothing that the public may not read.</summary>
     public static Paper Posted(MeetingFact meeting)
     {
         var posted = meeting.Postings[^1];
         var revision = meeting.Revision > 1 ? FormattableString.Invariant($"Revision {meeting.Revision}. ") : "";
         var announced = AgendaChange.WhenAndWhere(posted.Starts, posted.Place);
-        List<PaperPart> parts = [.. Opening(meeting.GroupName, meeting.Starts, meeting.Place ?? posted.Place)];
+        List<PaperPart> parts =
+            [.. Opening(posted.Letterhead, meeting.GroupName, meeting.IsSpecial, meeting.Starts, meeting.Place ?? posted.Place)];
+        if (MeetingWords.Officers(posted) is { Length: > 0 } officers)
+            parts.Add(Labeled("Officers", officers));
         if (meeting.IsCancelled)
             parts.Add(Bold("This meeting is canceled."));
         else if (posted.Starts != meeting.Starts || posted.Place != meeting.Place)
             parts.Add(Bold($"The time or place has changed. The posted agenda said: {announced}."));
-        parts.Add(PaperPart.Plain($"{revision}Agenda {MeetingWords.Notice(meeting.Postings, meeting.Starts, meeting.NoticeHours)}"));
-        return new($"Agenda: {meeting.Title}", [.. parts, .. Items(meeting.Published)]);
+        parts.Add(Plain($"{revision}Agenda {MeetingWords.Notice(meeting.Postings, meeting.Starts, meeting.NoticeHours)}"));
+        return new($"Agenda: {meeting.Title}", [.. parts, .. Business(meeting.Published, posted.Letterhead), .. Certificate(posted)]);
     }
 
     /// <summary>The agenda as it is being written, numbered as the next posting will be.</summary>
-    public static Paper Draft(MeetingPlan plan) => new($"Draft agenda: {plan.Title}",
+    public static Paper Draft(MeetingPlan plan, Letterhead? letterhead) => new($"Draft agenda: {plan.Title}",
     [
-        .. Opening(plan.GroupName, plan.Starts, plan.Place),
+        .. Opening(letterhead, plan.GroupName, plan.IsSpecial, plan.Starts, plan.Place),
         Bold(plan.Revision == 0 ? "This agenda has not been posted." : "This is a working copy, not the posted agenda."),
-        .. Items(plan.Items),
+        .. Business(plan.Items, letterhead),
     ]);
 
-    private static IEnumerable<PaperPart> Opening(string group, DateTimeOffset starts, Place place)
+    /// <summary>The standing notices, each under its heading.</summary>
+    public static IEnumerable<PaperPart> Notices(Letterhead? text) =>
+    [
+        .. Notice("Open meetings", text?.OpenMeetings),
+        .. Notice("How to comment", text?.Comment),
+        .. Notice("Accommodations", text?.Accommodations),
+    ];
+
+    /// <summary>Who posted it and when. An agenda of an earlier release never said so.</summary>
+    public static IEnumerable<PaperPart> Certificate(PostedAgenda posted) => posted.Letterhead is null
+        ? []
+        : [new Heading(1, "Posting"), Plain($"Posted on the league’s website on {California.DateAndTime(posted.At)} by {posted.By}.")];
+
+    private static IEnumerable<PaperPart> Notice(string heading, string? words) =>
+        string.IsNullOrEmpty(words) ? [] : [new Heading(1, heading), .. MeetingWords.Paragraphs(words).Select(Plain)];
+
+    private static IEnumerable<PaperPart> Opening(Letterhead? letterhead, string group, bool isSpecial, DateTimeOffset starts, Place place)
     {
+        if (letterhead is not null)
+            yield return Bold(letterhead.League);
         yield return Bold(group);
+        yield return Plain(MeetingWords.KindOfMeeting(isSpecial));
         yield return Labeled("When", $"{California.Day(starts).DayOfWeek}, {California.Appointment(starts)}");
         if (string.Join(", ", new[] { place.Room, place.Address }.Where(part => part.Length > 0)) is { Length: > 0 } where)
             yield return Labeled("Where", where);
         if (place.Video.Length > 0)
-            yield return Labeled("Video", place.Video);
+            yield return Labeled("Video", place.Video, place.Video);
         if (place.Telephone.Length > 0)
             yield return Labeled("Telephone", place.Telephone);
         if (place.HasCaptions)
-            yield return PaperPart.Plain("Captions are provided.");
+            yield return Plain("Captions are provided.");
     }
 
-    private static IEnumerable<PaperPart> Items(ImmutableArray<AgendaItem> items) =>
-        items.IsEmpty ? [PaperPart.Plain("No items yet.")] : items.SelectMany((item, index) => Item(item, index + 1));
+    private static IEnumerable<PaperPart> Business(ImmutableArray<AgendaItem> items, Letterhead? letterhead) => letterhead is null
+        ? Items(items)
+        : [new Heading(1, "Call to order and roll call"), .. Items(items), new Heading(1, "Adjournment"), .. Notices(letterhead)];
 
-    private static IEnumerable<PaperPart> Item(AgendaItem item, int number)
+    private static IEnumerable<PaperPart> Items(ImmutableArray<AgendaItem> items) =>
+        items.IsEmpty ? [Plain("No items yet.")] : items.SelectMany((item, index) =>
+            Item(item, index + 1, isFirstOnConsent: item == items.FirstOrDefault(first => first.Text.Kind == ItemKind.Consent)));
+
+    private static IEnumerable<PaperPart> Item(AgendaItem item, int number, bool isFirstOnConsent)
     {
         var bill = item.Text.Bill?.Number is { } of ? $" · {of} ({of.SessionName()})" : "";
-        yield return new PaperPart.Heading(1, FormattableString.Invariant($"{number}. {item.Text.Title}"));
-        yield return PaperPart.Plain(MeetingWords.Of(item.Text.Kind) + bill);
+        yield return new Heading(1, FormattableString.Invariant($"{number}. {item.Text.Title}"));
+        if (MeetingWords.Of(item.Text.Kind) + bill is var kind && kind != item.Text.Title)
+            yield return Plain(kind + (isFirstOnConsent ? $". {OnConsent}" : ""));
+        if (MeetingWords.PresenterAndTime(item.Text) is { Length: > 0 } presented)
+            yield return Plain(presented);
+        foreach (var paragraph in MeetingWords.Paragraphs(item.Text.Description))
+            yield return Plain(paragraph);
         if (item.Text.Referral is { } referral)
-            yield return PaperPart.Plain(MeetingWords.Of(referral));
+            yield return Plain(MeetingWords.Of(referral));
         if (item.Text.Recommends is { } words)
-            yield return Labeled(item.IsWrittenByStaff() ? "Staff recommends" : "Recommended", words.InWords());
+            yield return Labeled(MeetingWords.WhoRecommends(item, staff: "Staff recommends"), words.InWords());
         foreach (var motion in item.Text.Motions())
             yield return Labeled("Proposed motion", motion.Words.InWords());
         foreach (var file in item.Text.PublicFiles())
             yield return Labeled(file.IsReport ? "Staff report" : "Attachment", file.Name);
         foreach (var note in ItemFiles.WithdrawnFrom(item))
-            yield return PaperPart.Plain(note);
+            yield return Plain(note);
         foreach (var attachment in item.Text.Attachments)
-            yield return Labeled(attachment.Name, attachment.Address);
+            yield return Labeled(attachment.Name, attachment.Address, attachment.Address);
     }
-
-    private static PaperPart.Paragraph Bold(string text) => new([new(text, PaperLook.Bold)]);
-
-    private static PaperPart.Paragraph Labeled(string label, string text) => new([new($"{label}: ", PaperLook.Bold), new(text)]);
 }

@@ -17,8 +17,8 @@ internal static class ChairScript
             return BeforeTheRoll(room);
         if (!room.IsSitting)
             return new("", null) { Note = "The meeting is adjourned, and the draft minutes are ready." };
-        if (CheckIn(room, session) is { } checkIn)
-            return checkIn;
+        if ((room.IsClerk && !room.MayPreside ? WithoutOfficer(room, session) : CheckIn(room, session)) is { } first)
+            return first;
         return session.Phase switch
         {
             Phase.RollOpen => CallToOrder(room, session),
@@ -32,6 +32,27 @@ internal static class ChairScript
 
     /// <summary>The bar has the chair's own check-in, so the page shows no card for it.</summary>
     public static bool OffersCheckIn(Room room) => room.HasConsole && CheckIn(room, room.Session!) is not null;
+
+    /// <summary>The clerk enters who takes the chair.</summary>
+    public static IEnumerable<Offer> Handovers(Room room) => room.CouldPreside.Select(member =>
+        new Offer($"{room.NameOfMember(member)} takes the chair", new MeetingCommand.TakeTheChair { Officer = member }));
+
+    /// <summary>The clerk's step while nobody is there to preside; null once somebody is.</summary>
+    private static NextStep? WithoutOfficer(Room room, Session session)
+    {
+        var (roll, hasBegun) = (session.Roll, session.Phase != Phase.RollOpen);
+        if (hasBegun ? !roll.IsAway(room.Officer) : room.CouldPreside.Any())
+            return null;
+        var expected = hasBegun ? room.Officer : room.Officers.FirstOrDefault();
+        var step = new NextStep("", null) { Note = "Nobody is here to preside. Check in the chair, or enter who presides below." };
+        if (roll.SeatOf(expected) is { } away)
+            step = step with { Next = new($"{room.NameOf(away)} is back", new MeetingCommand.Return(away.Holder)) };
+        else if (roll.Find(expected) is { IsOccupied: false } seat)
+            step = step with { Next = new($"{room.NameOf(seat)} is in the room", new MeetingCommand.CheckIn(expected, expected, false)) };
+        if (step.Next?.Command is MeetingCommand.CheckIn inTheRoom)
+            step = step.Or(new Offer($"{room.NameOf(expected)} is remote", inTheRoom with { IsRemote = true }));
+        return hasBegun ? step.Or(Handovers(room)) with { Note = "The presiding officer is away. Enter who presides now." } : step;
+    }
 
     private static NextStep BeforeTheRoll(Room room)
     {
@@ -68,8 +89,21 @@ internal static class ChairScript
             Question = TooEarly.ForOrder(room.Plan.Starts, room.Now),
             Yes = "Yes, call to order now",
         };
+        var (others, presides) = (Enumerable.Empty<Offer>(), "");
+        if (!room.MayPreside && room.CouldPreside.ToList() is [var first, .. var rest])
+        {
+            call = call with { Command = new MeetingCommand.CallToOrder { Officer = first } };
+            presides = $" {room.NameOfMember(first)} presides.";
+            others = rest.Select(other => call with
+            {
+                Label = $"{room.NameOfMember(other)} calls to order",
+                Command = new MeetingCommand.CallToOrder { Officer = other },
+            });
+        }
+
+        var begin = new NextStep("We have a quorum, and the meeting will come to order.", call) { Note = $"There is a quorum.{presides}" };
         if (session.HasQuorum)
-            return new("We have a quorum, and the meeting will come to order.", call) { Note = "There is a quorum." };
+            return begin.Or(others);
         var missing = Plural.Of(session.QuorumNeeded - session.Attending, "more member");
         return new NextStep("Please check in on your device or with the clerk.", null) { Note = $"A quorum needs {missing}." }.Or(call);
     }
@@ -80,12 +114,14 @@ internal static class ChairScript
             return new("A point of order has been raised. The chair will rule on it.", null) { Note = "Enter your ruling below." };
         if (session.Vote is { } vote)
             return VoteScript.While(room, session, vote);
-        if (room.IsRecused)
+        if (session.Roll.SeatOf(room.Officer) is { } officer && session.IsOut(officer))
         {
             return new NextStep("I am recused from this item, and ask the vice chair to preside.", null)
             {
-                Note = "The vice chair presses “Take the chair”. If there is none, members choose someone and the clerk enters the name.",
-            }.Or(Offer.Of(Act.FinishItem, room));
+                Note = room.Presides
+                    ? "The vice chair presses “Take the chair”. If there is none, members choose someone and the clerk enters the name."
+                    : "Enter who takes the chair. If there is no vice chair, members choose someone.",
+            }.Or(room.IsClerk ? Handovers(room) : []).Or(Offer.Of(Act.FinishItem, room));
         }
 
         if (session.LacksOnlyRecused)
@@ -107,7 +143,7 @@ internal static class ChairScript
         var step = session.Top is { } motion ? VoteScript.Before(room, session, motion)
             : room.Item is { } item ? ItemScript.For(room, session, item)
             : BetweenItems(room, session);
-        return AfterResult(room, session, WithSpeaker(room, session, step));
+        return AfterVoid(room, session, AfterResult(room, session, WithSpeaker(room, session, step)));
     }
 
     private static NextStep BetweenItems(Room room, Session session)
@@ -129,7 +165,7 @@ internal static class ChairScript
     private static NextStep WithSpeaker(Room room, Session session, NextStep step)
     {
         var speakers = session.Speakers;
-        if (speakers.Waiting is not [var first, ..] || Parliamentarian.Against(session, room.Me, first) is not null)
+        if (speakers.Waiting is not [var first, ..] || Parliamentarian.Against(session, room.Officer, first) is not null)
             return step;
         var seconds = first.Seconds ?? speakers.SpeechSeconds;
         var recognize = new Offer($"Next speaker: {first.Name}", new MeetingCommand.Recognise(first.Speaker, seconds));
@@ -149,5 +185,16 @@ internal static class ChairScript
         if (session.Business.BeforeVote is null || room.CurrentResult is not { Voided: null } done)
             return step;
         return step with { Say = $"{VoteScript.Announcement(session, done)} {step.Say}".TrimEnd() };
+    }
+
+    /// <summary>A void vote is named for as long as its motion or item waits to be voted on again.</summary>
+    private static NextStep AfterVoid(Room room, Session session, NextStep step)
+    {
+        var again = session.Results.LastOrDefault(done => done.Motion.Motion == session.Top?.Motion);
+        if (again is { Voided: { } reason, Vote.Vote: var vote })
+            return step with { Note = $"Vote {vote} was voided: {reason.TrimEnd('.')}. The motion is pending again. {step.Note}" };
+        var waiting = session.Business.Reopened.OrderBy(item => item.Value)
+            .Select(item => $"Vote {item.Value} was voided, so item {room.Plan.NumberOf(item.Key)} must be called again.");
+        return step with { Note = string.Join(' ', waiting.Append(step.Note)).TrimEnd() };
     }
 }

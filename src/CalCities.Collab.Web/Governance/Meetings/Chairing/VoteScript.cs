@@ -34,11 +34,11 @@ internal static class VoteScript
     {
         if (session.HasLostQuorumInVote)
             return new("We have lost our quorum, so the vote is paused.", null) { Note = "Wait for members to return, or void the vote." };
-        var (name, against) = (NameOf(session, session.Top!), room.Against(Act.CloseVote));
+        var (name, against) = (NameOf(session, session.Top!), room.Against(Act.CloseVote)?.Sentence);
         var close = new Offer("Close the vote", new MeetingCommand.CloseVote(vote.Vote)) { IsWaiting = against is not null };
         var step = vote.Method switch
         {
-            VoteMethod.RollCall => RollCall(room, Question(session), close),
+            VoteMethod.RollCall => WithDemand(room, vote, RollCall(room, Question(session), close)),
             VoteMethod.HandCount => Hands(vote, close),
             VoteMethod.UnanimousConsent => Consent(room, name, vote, close),
             _ => new($"All in favor of the {name}, say aye. All opposed, say no.", null),
@@ -69,6 +69,14 @@ internal static class VoteScript
             _ => $"The vote is tied{count}, so we will vote again.",
         };
     }
+
+    /// <summary>The bar says why a voice vote or unanimous consent has become a roll call.</summary>
+    private static NextStep WithDemand(Room room, BallotBox vote, NextStep step) => vote.Demand switch
+    {
+        null => step,
+        { Seat: { } seat } => step with { Note = $"{room.NameOf(seat)} demanded a roll call. {step.Note}" },
+        _ => step with { Note = $"The chair ordered a roll call. {step.Note}" },
+    };
 
     private static int NotAdopted(VoteDone done) => done.Apart.Count(apart => apart.Why.Outcome != VoteOutcome.Adopted);
 

@@ -17,10 +17,11 @@ internal sealed class MinutesPaper
 
     private readonly ImmutableArray<MinutesBlock> changed;
 
-    public MinutesPaper(MeetingView view, IReadOnlyDictionary<MemberId, Byline> holders)
+    /// <param name="isClean">Without the list of changes, which holds words that the clerk took out.</param>
+    public MinutesPaper(MeetingView view, IReadOnlyDictionary<MemberId, Byline> holders, bool isClean = false)
     {
         var blocks = ActionMinutes.Of(view, holders);
-        changed = blocks.RemoveAll(block => block.Changes.IsEmpty && block.Repeats is null);
+        changed = blocks.RemoveAll(block => isClean || (block.Changes.IsEmpty && block.Repeats is null));
         Head = [.. HeadOf(view)];
         Body = [.. BodyOf(blocks)];
         End = [.. SignaturesOf(view), .. Changes()];
@@ -41,6 +42,9 @@ internal sealed class MinutesPaper
 
     public static async Task<MinutesPaper> Of(MeetingView view, LiveTopics topics, Viewer? viewer, CancellationToken cancel) =>
         new(view, await HoldersOf(view, topics, viewer, cancel));
+
+    public static async Task<Paper> Clean(MeetingView view, LiveTopics topics, CancellationToken cancel) =>
+        new MinutesPaper(view, await HoldersOf(view, topics, PastViews.AnyMember, cancel), isClean: true).Paper;
 
     /// <summary>How the log and the roll call those who never checked in, by member.</summary>
     public static async Task<IReadOnlyDictionary<string, string>> NamesOf(MeetingView view, LiveTopics topics, CancellationToken cancel)
@@ -75,6 +79,8 @@ internal sealed class MinutesPaper
         var day = FormattableString.Invariant($"{California.Day(ActionMinutes.Began(view)):dddd, MMMM d, yyyy}");
         string[] where =
             [place.Room, place.Address, place.Video.Length > 0 ? "by video" : "", place.Telephone.Length > 0 ? "by phone" : ""];
+        if (view.Session?.League is { } league)
+            yield return PaperPart.Bold(league);
         yield return PaperPart.Plain(plan.Title);
         yield return PaperPart.Plain($"{(plan.IsSpecial ? "Special" : "Regular")} meeting · {day}");
         yield return PaperPart.Plain(string.Join(" · ", where.Where(part => part.Length > 0)));
@@ -114,12 +120,18 @@ internal sealed class MinutesPaper
         return changed.IndexOf(block) is >= 0 and var note ? runs.Add(new($" [{note + 1}]")) : runs;
     }
 
-    private static PaperPart[] SignaturesOf(MeetingView view) => view.State is not Meeting.Adjourned ? [] :
-    [
-        new PaperPart.Heading(2, "Attest"),
-        PaperPart.Plain($"Chair: {Blank}"),
-        PaperPart.Plain($"Clerk: {Blank}"),
-    ];
+    private static PaperPart[] SignaturesOf(MeetingView view)
+    {
+        if (view.State is not Meeting.Adjourned(_, var session))
+            return [];
+        var (officer, clerk) = session.MinutesForm >= MinutesForm.Fifth ? ActionMinutes.Signers(view) : default;
+        return
+        [
+            new PaperPart.Heading(2, "Attest"),
+            PaperPart.Plain(officer is null ? $"Chair: {Blank}" : $"{officer.DisplayName}, presiding: {Blank}"),
+            PaperPart.Plain($"{clerk?.DisplayName ?? "Clerk"}: {Blank}"),
+        ];
+    }
 
     private IEnumerable<PaperPart> Changes()
     {

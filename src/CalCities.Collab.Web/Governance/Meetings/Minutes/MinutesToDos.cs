@@ -3,7 +3,7 @@ using CalCities.Collab.Today;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>Minutes that a body approved as corrected, until the clerk has entered the corrections.</summary>
+/// <summary>Corrections that the clerk has yet to enter in minutes, and records from paper that wait for the chair.</summary>
 internal sealed class MinutesToDos(MeetingQueries meetings) : IToDoSource
 {
     public async IAsyncEnumerable<ToDo> For(Viewer viewer, IWatching page)
@@ -14,6 +14,15 @@ internal sealed class MinutesToDos(MeetingQueries meetings) : IToDoSource
         {
             yield return new($"minutes/{row.Meeting}", $"Minutes of {row.Title}, {California.Date(row.Starts)}",
                 "Approved as corrected. Enter the corrections.", "Finish", $"/meetings/{row.Meeting}/record?edit=on");
+        }
+
+        var waiting = await page.List(MeetingQueries.TopicOfAll, "awaiting-confirmation", meetings.AwaitingConfirmation,
+            static (chair, all) => new(all.Rows.RemoveAll(row =>
+                row.LateOfficer != chair.Member.Value && !LateRecordRights.Confirm.Allows(chair.Standing.To(row.Group)))));
+        foreach (var row in waiting?.Rows ?? [])
+        {
+            yield return new($"paper/{row.Meeting}", $"{row.Title}, {California.Date(row.Starts)}",
+                "The clerk entered it from paper. Read the record and confirm it.", "Read", $"/meetings/{row.Meeting}/paper");
         }
     }
 }

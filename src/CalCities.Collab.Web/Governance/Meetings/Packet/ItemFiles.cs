@@ -13,6 +13,14 @@ internal static class ItemFiles
     public static string Describe(ItemFile file) =>
         (file.IsReport ? "Staff report, " : "") + FileFormats.Describe(file.Format, file.Length);
 
+    /// <summary>What the clerk should know of a PDF that a screen reader can't read well; null for any other file.</summary>
+    public static (string Kind, string Advice)? Unreadable(ItemFile file) => file.Readability switch
+    {
+        PdfReadability.Scan => ("Scan", "A screen reader finds no text in it. Ask for the original, or run text recognition on it."),
+        PdfReadability.Untagged => ("Not tagged", "A screen reader can’t tell its headings or tables. Export it again with tags."),
+        _ => null,
+    };
+
     /// <summary>What a posted agenda says in place of its withdrawn files. It names none, since a name alone can say too much.</summary>
     public static IEnumerable<string> WithdrawnFrom(AgendaItem item) =>
         from file in item.Text.AllFiles()

@@ -16,13 +16,18 @@ internal sealed record Packet(
 {
     /// <summary>The same for two packets exactly if they would read the same.</summary>
     public string Fingerprint() => Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(
-        new { Title, Foot, Opening, Agenda = Agenda.Title, Parts = Agenda.Parts.Cast<object>(), Items, Origin })));
+        new { Title, Foot, Opening, Agenda = Agenda.Title, Parts = Agenda.Parts.Cast<object>(), Items, Origin,
+            Minutes = Items.Select(item => item.Minutes?.Parts.Cast<object>()) })));
 }
 
 /// <summary>Lines stand right below the title, before the sections.</summary>
 internal sealed record PacketItem(
     int Number, string Title, ImmutableArray<string> Lines, ImmutableArray<PacketSection> Sections, ImmutableArray<PacketFile> Files,
-    ImmutableArray<Attachment> Links);
+    ImmutableArray<Attachment> Links)
+{
+    /// <summary>Those that the item is to approve.</summary>
+    public Paper? Minutes { get; init; }
+}
 
 internal sealed record PacketSection(string Heading, ImmutableArray<string> Paragraphs);
 

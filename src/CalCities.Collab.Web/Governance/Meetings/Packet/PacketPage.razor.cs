@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Papers;
@@ -45,6 +46,8 @@ public sealed partial class PacketPage
 
     [Inject] private FileStore Files { get; set; } = null!;
 
+    [Inject] private GroupQueries Groups { get; set; } = null!;
+
     [Inject] private PacketPress Press { get; set; } = null!;
 
     private MeetingId MeetingId => new(Id);
@@ -72,7 +75,7 @@ public sealed partial class PacketPage
 
     private string? Done => Asked("done") switch
     {
-        "uploaded" => "The file is uploaded.",
+        "uploaded" => Number(Asked("files")) is > 1 and var count ? $"{Plural.Of(count, "file")} are uploaded." : "The file is uploaded.",
         "saved" => "The file’s details are saved.",
         "replaced" => "The file is replaced.",
         "moved" => "The file is moved.",
@@ -104,7 +107,7 @@ public sealed partial class PacketPage
         if (Plan.IsChanged && form.Seen != Fingerprint)
             Refuse("The agenda has changed since you opened this page. Check the files, then post it again.");
         else
-            await Send(new MeetingCommand.PostAgenda(), "posted");
+            await Send(new MeetingCommand.PostAgenda { Officers = (await SeatNames.Read(Groups, Plan.Group, [])).Officers }, "posted");
     }
 
     /// <summary>Nothing is read or stored for someone whose command would be refused.</summary>
@@ -116,12 +119,45 @@ public sealed partial class PacketPage
             Refuse(full);
         else if (form.Readers is null)
             RefuseField(nameof(form.Readers), "Choose who can read the file.");
-        else if (await Store(form.File) is { } stored)
-        {
-            var file = stored with { IsReport = form.IsReport, IsPublic = form.Readers == FileReaders.Public };
-            await Send(new MeetingCommand.AttachFile(form.Item!.Value, file), FormattableString.Invariant($"uploaded&item={form.Item}"));
-        }
+        else if (form.File is not { Length: > 0 } chosen)
+            RefuseField(nameof(form.File), "Choose a file.");
+        else if (chosen.Length > ItemFile.MaxPerItem)
+            Refuse(FileRefusals.TooManyOnItem);
+        else
+            await Attach(form, chosen);
     }
+
+    /// <summary>One that is refused doesn't hold up the others. The page names each of those, and lists the rest.</summary>
+    private async Task Attach(UploadInput form, IFormFile[] chosen)
+    {
+        List<string> refusals = [];
+        foreach (var upload in chosen)
+        {
+            var (stored, refusal) = await Store(upload);
+            if (stored is not null)
+            {
+                var file = stored with { IsReport = form.IsReport, IsPublic = form.Readers == FileReaders.Public };
+                refusal = await Send(MeetingId, new MeetingCommand.AttachFile(form.Item!.Value, file));
+            }
+
+            if (refusal is not null)
+                refusals.Add(NotUploaded(upload, refusal));
+        }
+
+        if (refusals.Count == 0)
+        {
+            var many = chosen.Length > 1 ? FormattableString.Invariant($"&files={chosen.Length}") : "";
+            Navigation.NavigateTo(FormattableString.Invariant($"/meetings/{Id}/packet?done=uploaded&item={form.Item}{many}"));
+            return;
+        }
+
+        var others = refusals.Count < chosen.Length ? " The other files were uploaded." : "";
+        Submission!.Refusal = null;
+        RefuseField(nameof(form.File), string.Join(' ', refusals) + others);
+        await Load();
+    }
+
+    private static string NotUploaded(IFormFile file, Refusal why) => $"“{PlainText.Line(file.FileName)}” was not uploaded. {why.Sentence}";
 
     private async Task Replace(FileForms.ReplaceInput form)
     {
@@ -129,32 +165,30 @@ public sealed partial class PacketPage
             Refuse(MayWithdraw ? MeetingRefusals.HasEnded : MeetingRefusals.NotYourMeeting);
         else if (Plan.Find(form.Item)?.Text.AllFiles().Any(file => file.Has(form.Hash)) != true)
             Refuse(FileRefusals.NoSuchFile);
-        else if (await Store(form.File) is { } stored)
-            await Send(new MeetingCommand.ReplaceFile(form.Item, form.Hash, stored with { IsPublic = form.IsPublic }), "replaced");
+        else if (form.File is not { FileName.Length: > 0 } chosen)
+            RefuseField(nameof(form.File), "Choose a file.");
+        else if (await Store(chosen) is var (stored, refusal) && stored is null)
+            RefuseField(nameof(form.File), NotUploaded(chosen, refusal!));
+        else
+            await Send(new MeetingCommand.ReplaceFile(form.Item, form.Hash, stored! with { IsPublic = form.IsPublic }), "replaced");
     }
 
-    /// <summary>Null if it is refused, which the form then says at its field. A PDF is taken only if it can go into a packet.</summary>
-    private async Task<ItemFile?> Store(IFormFile? chosen)
+    /// <summary>The stored file, or else why it is refused. A PDF is taken only if it can go into a packet.</summary>
+    private async Task<(ItemFile? Stored, Refusal? Refusal)> Store(IFormFile chosen)
     {
-        if (chosen is not { FileName.Length: > 0 })
-        {
-            RefuseField(nameof(UploadInput.File), "Choose a file.");
-            return null;
-        }
-
         var content = await Uploads.Read(chosen, Http.RequestAborted) ?? [];
         var (format, refusal) = chosen.Length > ItemFile.MaxBytes
             ? (null, FileFormatRefusals.TooLarge(chosen.Length, ItemFile.MaxBytes))
             : FileFormats.Recognize(content, chosen.FileName);
         if (format == FileFormat.Pdf)
             refusal = await Press.Against(content, Http.RequestAborted);
-        if (format is not null && refusal is null)
-            return await Files.SaveItemFile(MeetingId, chosen.FileName, format.Value, content, Http.RequestAborted);
-        RefuseField(nameof(UploadInput.File), $"“{PlainText.Line(chosen.FileName)}” was not uploaded. {refusal!.Sentence}");
-        return null;
+        if (format is null || refusal is not null)
+            return (null, refusal);
+        var stored = await Files.SaveItemFile(MeetingId, chosen.FileName, format.Value, content, Http.RequestAborted);
+        return (stored with { Readability = format == FileFormat.Pdf ? PdfAccessibility.Of(content) : null }, null);
     }
 
-    private sealed record UploadInput(int? Item = null, IFormFile? File = null, bool IsReport = false, FileReaders? Readers = null);
+    private sealed record UploadInput(int? Item = null, IFormFile[]? File = null, bool IsReport = false, FileReaders? Readers = null);
 
     /// <summary>Seen: the agenda as the page showed it.</summary>
     private sealed record PostingInput(string Seen);

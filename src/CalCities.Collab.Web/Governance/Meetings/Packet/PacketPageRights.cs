@@ -10,7 +10,7 @@ internal sealed class PacketPageRights : IRights
     public static ImmutableArray<Right> Rows { get; } =
     [
         new("public parts of a posted agenda; all of it when signed in", Relations.Anyone, WebRefusals.NotFound,
-            "GET /meetings/{id}/packet.pdf", "GET /meetings/{id}/files/{hash}"),
+            "GET /meetings/{id}/packet.pdf", "GET /meetings/{id}/files/{hash}", "page /agendas/{Id}/packet"),
         new("any", Relations.SignedIn, WebRefusals.SignInFirst, "page /meetings/{Id}/packet"),
     ];
 }

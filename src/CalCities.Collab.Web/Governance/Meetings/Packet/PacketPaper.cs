@@ -13,7 +13,6 @@ internal sealed class PacketPaper
 {
     private readonly List<PaperPart> parts = [];
     private readonly List<Entry> entries = [];
-    private readonly List<(int Part, string Address)> addresses = [];
     private readonly Packet packet;
     private readonly IReadOnlyDictionary<string, PdfCopy> copiesByHash;
     private readonly IReadOnlySet<string> refused;
@@ -29,52 +28,79 @@ internal sealed class PacketPaper
         contents = Add(new PaperPart.NewPage());   // Stands in for the table, which needs the entries.
         Add(new PaperPart.NewPage());
         entries.Add(new("Agenda", Item: null, Add(new PaperPart.Heading(1, packet.Agenda.Title))));
-        parts.AddRange(packet.Agenda.Parts);
+        parts.AddRange(packet.Agenda.Parts.Select(part => Below(part, levels: 1)));
         foreach (var item in packet.Items)
             AddItem(item);
     }
 
+    /// <summary>The same text for a web page, where each file is a link to its original.</summary>
+    public static Paper ForTheWeb(Packet packet) => new(packet.Title,
+    [
+        .. packet.Opening.Select(PaperPart.Plain),
+        new PaperPart.Heading(1, packet.Agenda.Title),
+        .. packet.Agenda.Parts.Select(part => Below(part, levels: 1)),
+        .. packet.Items.SelectMany(item => PartsOf(item, file => PaperPart.Labeled(file.Label, NameOf(file.File), file.Address))),
+    ]);
+
     /// <summary>Lays the pages out twice: the contents take the same room whatever their page numbers are.</summary>
     public void Bind(PdfBinder binder, PaperFonts fonts)
     {
-        var places = PaperPdf.PlacesIn(WithContents(_ => 0), fonts);
-        var pdf = PaperPdf.WithoutFeet(WithContents(entry => Start(entry).Page + 1), fonts);
-        var (own, refusal) = binder.Take(pdf, maxPages: 10 * PacketPress.MaxPages);
-        if (own is null)
-            throw new InvalidOperationException($"The packet's own pages could not be bound: {refusal!.Sentence}");
+        var type = new Typesetter(fonts);
+        var places = new PaperPdf(WithContents(_ => 0), type).Places;
+        var own = new PaperPdf(
+            WithContents(entry => Start(entry).Page + 1), type, place => place.Part == contents ? Start(entries[place.Row]) : null);
 
-        List<BoundPage> pages = [];
+        List<(PdfPage Page, string Foot)> pages = [];
         var filesAfter = entries.Where(entry => entry.IsFile).ToLookup(entry => places[(entry.Part, 0)].Page);
-        foreach (var (page, sheet) in own.Sheets.Index())
+        foreach (var (number, page) in own.Pages.Index())
         {
-            pages.Add(new(sheet, packet.Foot, IsOwn: true));
-            pages.AddRange(filesAfter[page].SelectMany(file => file.Sheets.Select(one =>
-                new BoundPage(one, FormattableString.Invariant($"{packet.Foot} · Item {file.Item}"), IsOwn: false))));
+            pages.Add((page, packet.Foot));
+            foreach (var file in filesAfter[number])
+                pages.AddRange(PagesOf(file).Select(one => (one, FormattableString.Invariant($"{packet.Foot} · Item {file.Item}"))));
         }
 
-        var links = entries.Select((entry, row) => new PdfLink(Bound(places[(contents, row)]), Start(entry), null))
-            .Concat(addresses.Select(link => new PdfLink(Bound(places[(link.Part, 0)]), null, link.Address)));
         var ofFiles = entries.Where(entry => entry.IsFile).ToLookup(file => file.Item, file =>
             new PdfBookmark(file.Name, Start(file), [.. file.Copy!.Bookmarks.Select(below => below.MovedBy(Start(file).Page))]));
         var bookmarks = from entry in entries
                         where !entry.IsFile
                         select new PdfBookmark(entry.Title, Start(entry), [.. ofFiles[entry.Item]]);
-        binder.Finish(packet.Title, pages, links, [new("Contents", new(0, 0, 0), []), .. bookmarks]);
+        binder.Finish(packet.Title, [.. pages.Select((one, index) => one.Page.WithFoot(one.Foot, index + 1, pages.Count, type))],
+            [new("Contents", new(0), []), .. bookmarks], type);
 
-        // A place among our own pages, once the files before it are bound in.
-        PaperPlace Bound(PaperPlace place) => place with
-        {
-            Page = place.Page + entries.Where(entry => places[(entry.Part, 0)].Page < place.Page).Sum(entry => entry.Sheets.Length),
-        };
-
+        // A file begins after the page of its part. Any place moves back by the files that are bound in before it.
         PaperPlace Start(Entry entry)
         {
             var place = places[(entry.Part, 0)];
-            if (!entry.IsFile)
-                return Bound(place);
-            return new(place.Page + 1 + entries.TakeWhile(other => !ReferenceEquals(other, entry)).Sum(other => other.Sheets.Length), 0, 0);
+            var before = entries.TakeWhile(other => !ReferenceEquals(other, entry)).Sum(other => other.Sheets.Length);
+            return entry.IsFile ? new(place.Page + 1 + before) : place with { Page = place.Page + before };
         }
     }
+
+    /// <summary>An upload loses its own tags. Each page is read in the order of its drawing, and a scan says what it is.</summary>
+    private static IEnumerable<PdfPage> PagesOf(Entry file)
+    {
+        var whole = new PdfTag("Part");
+        return file.Sheets.Select((sheet, index) => PdfPage.Of(new(sheet, file.Copy!.Readability == PdfReadability.Scan
+            ? new("Figure", whole) { Alt = FormattableString.Invariant($"Scanned page {index + 1} of {file.Name}") }
+            : new("Div", whole))));
+    }
+
+    private static PaperPart Below(PaperPart part, int levels) =>
+        part is PaperPart.Heading heading ? heading with { Level = Math.Min(heading.Level + levels, 3) } : part;
+
+    private static string NameOf(ItemFile file) => $"{file.Name} ({FileFormats.Describe(file.Format, file.Length)})";
+
+    private static IEnumerable<PaperPart> PartsOf(PacketItem item, Func<PacketFile, PaperPart> lineOf) =>
+    [
+        new PaperPart.Heading(1, FormattableString.Invariant($"{item.Number}. {item.Title}")),
+        .. item.Lines.Select(PaperPart.Plain),
+        .. item.Sections.SelectMany(section => section.Paragraphs.SelectMany(MeetingWords.Paragraphs).Select(PaperPart.Plain)
+            .Prepend<PaperPart>(new PaperPart.Heading(2, section.Heading))),
+        .. item.Minutes?.Parts.Select(part => Below(part, levels: 2)).Prepend(new PaperPart.Heading(2, item.Minutes.Title)) ?? [],
+        .. item.Files.IsEmpty && item.Links.IsEmpty ? Array.Empty<PaperPart>() : [new PaperPart.Heading(2, "Files")],
+        .. item.Files.Select(lineOf),
+        .. item.Links.Select(link => PaperPart.Labeled(link.Name, link.Address, link.Address)),
+    ];
 
     private Paper WithContents(Func<Entry, int> pageOf)
     {
@@ -90,22 +116,7 @@ internal sealed class PacketPaper
         if (entries[^1] is { IsFile: true } or { Item: null })
             Add(new PaperPart.NewPage());
         entries.Add(new(item.Title, item.Number, parts.Count));
-        Add(new PaperPart.Heading(1, entries[^1].Title));
-        parts.AddRange(item.Lines.Select(PaperPart.Plain));
-        foreach (var section in item.Sections)
-        {
-            Add(new PaperPart.Heading(2, section.Heading));
-            var lines = section.Paragraphs.SelectMany(text => text.Split('\n', StringSplitOptions.TrimEntries));
-            parts.AddRange(lines.Where(line => line.Length > 0).Select(PaperPart.Plain));
-        }
-
-        if (item.Files.IsEmpty && item.Links.IsEmpty)
-            return;
-        Add(new PaperPart.Heading(2, "Files"));
-        foreach (var file in item.Files)
-            AddFile(file);
-        foreach (var link in item.Links)
-            addresses.Add((Add(Labeled(link.Name, link.Address)), link.Address));
+        parts.AddRange(PartsOf(item, LineOf));
 
         // The last paragraph is a line long, so that the page which it begins on is the item's last.
         var bound = item.Files.Where(file => copiesByHash.ContainsKey(file.File.Hash)).ToArray();
@@ -115,21 +126,19 @@ internal sealed class PacketPaper
         entries.AddRange(bound.Select(file => new Entry(file.File.Name, item.Number, last, copiesByHash[file.File.Hash])));
     }
 
-    private void AddFile(PacketFile listed)
+    private PaperPart.Paragraph LineOf(PacketFile listed)
     {
         var (file, address) = (listed.File, packet.Origin + listed.Address);
-        var words = $"{file.Name} ({FileFormats.Describe(file.Format, file.Length)})";
         var isTooLong = file.Format == FileFormat.Pdf && !refused.Contains(file.Hash);
-        if (!copiesByHash.TryGetValue(file.Hash, out var copy))
-            words += $" {(isTooLong ? "could not be fitted into" : "is not in")} this packet. Download it: {address}";
-        else if (copy.LacksEnclosures)
-            words += $", {Plural.Of(copy.Sheets.Length, "page")}. Its comments or attached files are only in the original: {address}";
-        else
-            words += $", {Plural.Of(copy.Sheets.Length, "page")}";
-        addresses.Add((Add(Labeled(listed.Label, words)), address));
+        var more = copiesByHash.GetValueOrDefault(file.Hash) switch
+        {
+            null => $" {(isTooLong ? "could not be fitted into" : "is not in")} this packet. Download it: {address}",
+            { LacksEnclosures: true } copy =>
+                $", {Plural.Of(copy.Sheets.Length, "page")}. Its comments or attached files are only in the original: {address}",
+            var copy => $", {Plural.Of(copy.Sheets.Length, "page")}",
+        };
+        return new([.. PaperPart.Labeled(listed.Label, NameOf(file), address).Runs, new(more)]);
     }
-
-    private static PaperPart.Paragraph Labeled(string label, string text) => new([new($"{label}: ", PaperLook.Bold), new(text)]);
 
     private int Add(PaperPart part)
     {

@@ -4,13 +4,14 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.Mail;
+using CalCities.Collab.Papers;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Referrals;
 
 namespace CalCities.Collab.Meetings;
 
 /// <summary>Gathers what a packet holds. Every view is read through its sight, as the public or as the member who asks.</summary>
-internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, FileStore files, MailLinks links)
+internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, FileStore files, MailLinks links, PublicMinutes published)
 {
     /// <summary>More bills than a session's agendas have. A digest is short, and the text that it is read from is not.</summary>
     private const int MaxDigests = 2_000;
@@ -51,11 +52,13 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         ];
         if (posted is not null && plan.IsChanged)
             opening = opening.Add("The agenda has changed since it was posted. The pages after it show the items as they are now.");
+        var letterhead = (await topics.Read(LetterheadId.League, viewer, cancel)).View;
         return new(view.Meeting, IsPublic: false, $"Members’ packet: {plan.Title}", $"For members · {FootOf(plan.GroupName, plan.Starts)}",
-            opening, posted is null ? AgendaPaper.Draft(plan) : AgendaPaper.Posted(posted), [.. items], links.Origin ?? "");
+            opening, posted is null ? AgendaPaper.Draft(plan, letterhead) : AgendaPaper.Posted(posted), [.. items], links.Origin ?? "");
     }
 
-    private static bool HasMore(PacketItem item) => !item.Sections.IsEmpty || !item.Files.IsEmpty || !item.Links.IsEmpty;
+    private static bool HasMore(PacketItem item) =>
+        !item.Sections.IsEmpty || !item.Files.IsEmpty || !item.Links.IsEmpty || item.Minutes is not null;
 
     private static string FootOf(string group, DateTimeOffset starts)
     {
@@ -89,6 +92,8 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
         List<PacketSection> sections = [];
         if (item.Text.Bill is { } bill && await Summary(bill, item.BillNumber, sources.Viewer, cancel) is { } summary)
             sections.Add(summary);
+        if (item.Text.Bill is { } analyzed && await Analysis(analyzed, sources.Viewer, cancel) is { } analysis)
+            sections.Add(analysis);
         sections.AddRange(reports.Select(report => new PacketSection($"Report of {report.GroupName}", [report.Action, report.Tally])));
         sections.AddRange(Debates(item, sources.Debates));
         if (item.Text.Bill is { } referred && await Views(referred, sources.Viewer, cancel) is { } views)
@@ -100,7 +105,34 @@ internal sealed class PacketReader(LiveTopics topics, DebateQueries queries, Fil
             new PacketFile(file, $"Staff report to {report.GroupName}", ItemFiles.AddressOf(report.Meeting!.Value, file))));
         string?[] lines = [MeetingWords.Of(item.Text.Kind), MeetingWords.Recommended(item), .. ItemFiles.WithdrawnFrom(item)];
         return new(number, MeetingWords.TitleOf(item), [.. lines.OfType<string>()], [.. sections],
-            [.. own.Concat(ofCommittees).DistinctBy(file => file.File.Hash, StringComparer.Ordinal)], item.Text.Attachments);
+            [.. own.Concat(ofCommittees).DistinctBy(file => file.File.Hash, StringComparer.Ordinal)], item.Text.Attachments)
+        {
+            Minutes = item.Text.Recommends?.Approves is { } held ? await Minutes(held, sources.Viewer, cancel) : null,
+        };
+    }
+
+    /// <summary>The public gets them only if the body has published them.</summary>
+    private async Task<Paper?> Minutes(MeetingId held, Viewer? viewer, CancellationToken cancel)
+    {
+        if (viewer is null)
+            return await published.Read(held, cancel);
+        if ((await topics.Read(held, viewer, cancel)).View is not { Plan.Minutes.AreTheLog: false } view)
+            return null;
+        return (await MinutesPaper.Of(view, topics, viewer, cancel)).Paper;
+    }
+
+    /// <summary>Staff's latest advice on the bill, which only members read.</summary>
+    private async Task<PacketSection?> Analysis(BillId id, Viewer? viewer, CancellationToken cancel)
+    {
+        if (viewer is null || (await topics.Read(PositionId.Of(id), viewer, cancel)).View?.Advice is not { Note.Length: > 0 } advice)
+            return null;
+        var isCurrent = FreshnessOf.Print(advice.Print, (await topics.ReadAs(id, who: null, cancel)).Prints) == Freshness.Fresh;
+        return new("Staff analysis",
+        [
+            $"Staff recommended “{advice.Words.InWords().TrimEnd('.')}” on {California.Date(advice.At)}."
+            + (isCurrent ? "" : " The bill has been amended since."),
+            advice.Note,
+        ]);
     }
 
     /// <summary>In staff's words for members, while those are about this bill; otherwise in the Legislature's.</summary>

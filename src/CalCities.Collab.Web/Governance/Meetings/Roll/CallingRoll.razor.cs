@@ -28,9 +28,10 @@ public sealed partial class CallingRoll : ScriptComponent
 
     [Parameter, EditorRequired] public required Room Room { get; set; }
 
-    /// <summary>The open roll call, if this viewer enters it: the clerk, or from paper the chair too.</summary>
+    /// <summary>The open roll call, if this viewer enters it: the clerk, or a chair who asks to, or enters a sheet.</summary>
     private BallotBox? Called =>
-        Room.Session?.Vote is { Method: VoteMethod.RollCall } vote && (Room.IsClerk || (vote.TakenOnPaper is not null && Room.KeepsRoll))
+        Room.Session?.Vote is { Method: VoteMethod.RollCall } vote
+        && (Room.IsClerk || (Room.CallsRoll && Room.Presides) || (vote.TakenOnPaper is not null && Room.KeepsRoll))
             ? vote
             : null;
 
@@ -64,7 +65,7 @@ public sealed partial class CallingRoll : ScriptComponent
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (!Room.IsClerk && Called is null)
+        if (!Room.IsClerk && !Room.CallsRoll && Called is null)
             return;
         try
         {

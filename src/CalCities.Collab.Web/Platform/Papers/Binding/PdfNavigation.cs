@@ -69,7 +69,7 @@ internal sealed class PdfNavigation
             var below = BookmarksBelow(entry, depth + 1, seen);
             var title = PlainText.Line(source.TextOf(PdfSource.Raw(entry, "Title")));
             if ((PageOf(entry) ?? below.FirstOrDefault()?.To.Page) is { } page)
-                level.Add(new(title[..Math.Min(title.Length, MaxTitle)], new(page, 0, 0), below) { IsFolded = true });
+                level.Add(new(title[..Math.Min(title.Length, MaxTitle)], new(page), below) { IsFolded = true });
             next = PdfSource.Raw(entry, "Next");
         }
 

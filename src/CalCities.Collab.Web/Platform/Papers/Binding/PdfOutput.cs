@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.IO.Compression;
 using System.Text;
 
 namespace CalCities.Collab.Papers;
@@ -53,6 +54,19 @@ internal sealed class PdfOutput
         Length += data.Length;
         Put("\nendstream\nendobj\n");
         return number;
+    }
+
+    /// <inheritdoc cref="WriteStream" />
+    public int WritePacked(string entries, ReadOnlySpan<byte> data)
+    {
+        using var packed = new MemoryStream();
+        using (var packer = new ZLibStream(packed, CompressionLevel.Optimal, leaveOpen: true))
+        {
+            packer.Write(data);
+            packer.Write(data.IsEmpty ? "\n"u8 : []);
+        }
+
+        return WriteStream($"{entries} /Filter /FlateDecode", packed.ToArray());
     }
 
     public void Finish(int catalog, int information)

@@ -38,7 +38,7 @@ internal static class CorrectionRules
         // Voiding comes first, because it takes back what the announced result did.
         var isJustClosed = c.Vote == session.Votes.LastVote && session.Business.BeforeVote is not null;
         if (isJustClosed && VoteRules.AgainstGoingBack(turn, done) is null)
-            return Decision<MeetingEvent>.Accept([.. VoteRules.Voided(turn, ChangesTheResult), corrected]);
+            return Decision<MeetingEvent>.Accept([.. VoteRules.Voided(turn, ChangesTheResult, turn.Byline), corrected]);
         return VoidLate(turn, done, recount, corrected);
     }
 

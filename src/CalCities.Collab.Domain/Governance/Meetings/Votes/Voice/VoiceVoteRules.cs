@@ -23,7 +23,7 @@ internal static class VoiceVoteRules
             return VoiceVoteRefusals.NotByVoice;
         if (turn.ChairMayNot(Act.CloseVote) is { } outOfOrder)
             return outOfOrder;
-        if (turn.Roll.SeatOf(turn.By.Member) is { } seat && session.IsOut(seat))
+        if (turn.Roll.SeatOf(turn.Officer) is { } seat && session.IsOut(seat))
             return VoiceVoteRefusals.RecusedChair;
         if (session.HasLostQuorumInVote)
             return MeetingRefusals.QuorumGone;

@@ -15,6 +15,9 @@ meetings:
   - { kind: Consent, title: "AB 306: building standards", bill: AB 306, recommends: { position: Oppose } }
   - kind: Action
     title: "SB 594: public hearings on new landfills"
+    description: The committee hears the staff report and decides which position to recommend to the Board of Directors.
+    presenter: Legislative Advocate
+    time: 30 minutes
     bill: SB 594
     recommends: { position: SupportIfAmended, condition: the state defines which communities count as overburdened }
     files:

@@ -93,7 +93,11 @@ meetings:
   - { kind: Informational, title: Welcome and introductions }
   - { kind: PublicComment, title: Public comment }
   - { kind: Action, title: Approval of the minutes, approves: board-second }
-  - { kind: Informational, title: "Advocacy priorities: progress report" }
+  - kind: Informational
+    title: "Advocacy priorities: progress report"
+    description: Staff report where this year’s priority bills stand, and which of them need calls from cities before the next deadline.
+    presenter: Legislative Advocate
+    time: 20 minutes
   - kind: Action
     title: "AB 66: CEQA exemption for evacuation roads"
     bill: AB 66

@@ -1,0 +1,16 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>What stands against the clerk's acting for whoever presides.</summary>
+public static class ChairRefusals
+{
+    public static readonly Refusal NoOfficer = new("NoOfficer",
+        "Check in the chair or vice chair on the roll first. If neither is here, enter whom the members named to preside.");
+
+    public static readonly Refusal OfficerAway = new("OfficerAway",
+        "The presiding officer is not marked present. Mark them as back, or enter who takes the chair.");
+
+    public static readonly Refusal VoidedItYourself = new("VoidedItYourself",
+        "You voided a vote on this motion, and ending the motion would show its hidden ballots. Vote again, or let the member do it.");
+}

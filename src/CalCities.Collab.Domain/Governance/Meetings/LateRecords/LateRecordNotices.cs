@@ -1,0 +1,34 @@
+using CalCities.Collab.Following;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Asks the chair to confirm a record from paper, for as long as it waits.</summary>
+public sealed class LateRecordNotices : INoticeRules<MeetingEvent, MeetingView>
+{
+    public static readonly NoticeType ToConfirm =
+        new("late-record-to-confirm", InboxKind.Meetings, MeetingNotices.Changed.MayRead) { StandsAlone = true };
+
+    private const string Key = "late-record";
+
+    public static int Version => 1;
+
+    public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view) => recorded.Event switch
+    {
+        MeetingEvent.LateRecordSubmitted => [Ask(view.Meeting, view.Plan!)],
+        MeetingEvent.LateRecordBegun or MeetingEvent.LateAttendanceListed or MeetingEvent.LateItemEntered or MeetingEvent.LateItemRemoved
+            or MeetingEvent.LateRecordDiscarded or MeetingEvent.LateRecordConfirmed =>
+            [new NoticeAction.Retract(SubjectId.Of(view.Meeting.Stream), Key)],
+        _ => [],
+    };
+
+    private static NoticeAction.Tell Ask(MeetingId meeting, MeetingPlan plan)
+    {
+        var sentence = $"The clerk entered “{plan.Title}” from paper. Read the record and confirm it.";
+        var notice = new Notice(ToConfirm, SubjectId.Of(meeting.Stream), plan.Title, sentence, $"/meetings/{meeting}/paper");
+        var officers = Audiences.ChairsOf(plan.Group).Plus(Audience.Of(plan.LateRecord!.Officer));
+        return new(officers, notice with { Key = Key, Group = plan.Group });
+    }
+}

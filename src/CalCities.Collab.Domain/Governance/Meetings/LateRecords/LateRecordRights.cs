@@ -1,0 +1,24 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>It takes two people to add a vote after the meeting.</summary>
+public sealed class LateRecordRights : IRights
+{
+    public static readonly Right Enter = new("held, and its minutes not approved", ActorKinds.CommitteeClerk,
+        LateRecordRefusals.OnlyTheClerkEnters, "meetings.begin-late-record", "meetings.list-late-attendance", "meetings.enter-late-item",
+        "meetings.remove-late-item", "meetings.discard-late-record", "meetings.submit-late-record")
+    { Never = MeetingRights.Correct.Never };
+
+    /// <summary>Oneself: whom the record names as presiding.</summary>
+    public static readonly Right Confirm = new("submitted by the clerk", ActorKinds.Chair | ActorKinds.ViceChair | ActorKinds.Oneself,
+        LateRecordRefusals.OnlyTheChairConfirms, "meetings.confirm-late-record")
+    { Never = Enter.Never | ActorKinds.CommitteeClerk };
+
+    public static ImmutableArray<Right> Rows { get; } = [Enter, Confirm];
+
+    public static bool MayConfirm(MemberId member, Standing standing, MeetingPlan plan) =>
+        Confirm.Allows(standing.To(plan.Group) | (plan.LateRecord?.Officer == member ? ActorKinds.Oneself : ActorKinds.Nobody));
+}

@@ -1,0 +1,132 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>After an outage or a meeting held on paper, the clerk enters what happened, and the chair confirms it.</summary>
+public static class LateRecordRules
+{
+    /// <summary>Why nothing can be entered for this meeting; null if it can.</summary>
+    public static Refusal? Against(Meeting meeting, DateTimeOffset now)
+    {
+        if (meeting is Meeting.Cancelled || (meeting is Meeting.Planned { Plan.Starts: var starts } && starts > now))
+            return LateRecordRefusals.NotHeld;
+        return meeting.ItsPlan.Minutes.Approved is null ? null : MeetingRefusals.MinutesApproved;
+    }
+
+    /// <summary>The roll's seats, or the group's of today if the roll was never opened.</summary>
+    public static ImmutableArray<RollSeat> SeatsOf(Meeting meeting, GroupFact? group)
+    {
+        if (meeting.ItsSession is { } session)
+            return [.. session.Roll.Seats.Values.Select(seat => seat.Seat)];
+        return group is null ? [] : GroupSeats.Of(group).Seats;
+    }
+
+    /// <summary>How each vote of the record comes out, in order, or why the record can't be confirmed as it is.</summary>
+    public static (ImmutableArray<Voting.Derivation> Results, Refusal? Refusal) Preview(
+        MeetingView view, GroupFact? group, Actor.Person reader, DateTimeOffset now)
+    {
+        var given = new Circumstances(reader, now, [new(view.Plan!.Group.Stream, 0, group)]) { To = view.Meeting.Stream };
+        var decision = LateReplay.Of(new(view.State, reader, given), view.Plan.LateRecord!);
+        return ([.. decision.Events.OfType<MeetingEvent.VoteClosed>().Select(closed => closed.Why)], decision.Refusal);
+    }
+
+    internal static Decision<MeetingEvent> Begin(Turn turn, MeetingCommand.BeginLateRecord c)
+    {
+        if ((turn.LacksInGroup(LateRecordRights.Enter) ?? Against(turn.Meeting, turn.Time)) is { } refusal)
+            return refusal;
+        if (c.Began < VoteRules.EarliestOnPaper(turn) || c.Ended < c.Began || c.Ended > turn.Time)
+            return LateRecordRefusals.BadTimes;
+        if (c.Officer.Value is null || turn.Given.Fact<MemberFact>(c.Officer.Stream) is not { Standing: var standing })
+            return LateRecordRefusals.NoSuchOfficer;
+        if (!MeetingRights.MayPreside(c.Officer, standing, turn.Plan.Group, null) && Seats(turn).All(seat => seat.Holder != c.Officer))
+            return LateRecordRefusals.NoSuchOfficer;
+        if (turn.Plan.LateRecord is { } record && (record.Began, record.Ended, record.Officer) == (c.Began, c.Ended, c.Officer))
+            return Decision<MeetingEvent>.Accept();
+        return new MeetingEvent.LateRecordBegun(c.Began, c.Ended, c.Officer, Byline.Of(standing, turn.Plan.Group), turn.Byline);
+    }
+
+    internal static Decision<MeetingEvent> ListAttendance(Turn turn, MeetingCommand.ListLateAttendance c)
+    {
+        if (AgainstChanging(turn) is { } refusal)
+            return refusal;
+        var (seats, listed) = (Seats(turn).ToDictionary(seat => seat.Holder), turn.Plan.LateRecord!.Present);
+        List<NamedAttendee> present = [];
+        foreach (var one in c.Present.IsDefault ? [] : c.Present)
+        {
+            if (one is null || !seats.TryGetValue(one.Seat, out var seat))
+                return MeetingRefusals.NoSuchSeat;
+            if ((one.Occupant != one.Seat && !seat.Alternates.Contains(one.Occupant))
+                || turn.Given.Fact<MemberFact>(one.Occupant.Stream) is not { } occupant)
+                return MeetingRefusals.NotItsAlternate;
+            present.Add(new(one.Seat, one.Occupant, one.IsRemote, Byline.Of(occupant.Standing, turn.Plan.Group)));
+        }
+
+        ImmutableArray<NamedAttendee> changed = [.. present.Where(one => listed.GetValueOrDefault(one.Seat.Value) != one)];
+        ImmutableArray<MemberId> absent = [.. listed.Values.Select(one => one.Seat).Intersect(c.Absent.IsDefault ? [] : c.Absent)];
+        return changed.IsEmpty && absent.IsEmpty ? Decision<MeetingEvent>.Accept() : new MeetingEvent.LateAttendanceListed(changed, absent);
+    }
+
+    internal static Decision<MeetingEvent> EnterItem(Turn turn, MeetingCommand.EnterLateItem c)
+    {
+        if (AgainstChanging(turn) is { } refusal)
+            return refusal;
+        var record = turn.Plan.LateRecord!;
+        if (c.Entry is null || turn.Plan.Find(c.Entry.Item) is null)
+            return MeetingRefusals.NoSuchItem;
+        if (record.Items.Count >= MeetingLimits.MaxItems)
+            return LateRecordRefusals.TooManyEntries;
+        if (c.Entry.Vote is { } vote && (vote.Words is null || vote.Ballots.IsDefault || vote.Ballots.Any(ballot => ballot is null)))
+            return LateRecordRefusals.BallotsDontFit;
+        var tried = LateReplay.Of(turn, record with { Items = record.Items.Add(long.MaxValue, c.Entry) });
+        return tried.Refusal is { } against ? against : new MeetingEvent.LateItemEntered(c.Entry);
+    }
+
+    internal static Decision<MeetingEvent> RemoveItem(Turn turn, MeetingCommand.RemoveLateItem c)
+    {
+        if (AgainstChanging(turn) is { } refusal)
+            return refusal;
+        var isThere = turn.Plan.LateRecord!.Items.ContainsKey(c.Entry);
+        return isThere ? new MeetingEvent.LateItemRemoved(c.Entry) : Decision<MeetingEvent>.Accept();
+    }
+
+    /// <summary>Also once the minutes are approved, when it can't be confirmed anymore.</summary>
+    internal static Decision<MeetingEvent> Discard(Turn turn, MeetingCommand.DiscardLateRecord c)
+    {
+        if (turn.LacksInGroup(LateRecordRights.Enter) is { } refusal)
+            return refusal;
+        if (turn.Plan.LateRecord is not { } record)
+            return Decision<MeetingEvent>.Accept();
+        return record.Version == c.Seen ? new MeetingEvent.LateRecordDiscarded() : LateRecordRefusals.Changed;
+    }
+
+    internal static Decision<MeetingEvent> Submit(Turn turn, MeetingCommand.SubmitLateRecord c)
+    {
+        if (AgainstChanging(turn) is { } refusal)
+            return refusal;
+        var record = turn.Plan.LateRecord!;
+        if (record.Version != c.Seen)
+            return LateRecordRefusals.Changed;
+        if (LateReplay.Of(turn, record).Refusal is { } against)
+            return against;
+        return record.IsSubmitted ? Decision<MeetingEvent>.Accept() : new MeetingEvent.LateRecordSubmitted(turn.Byline);
+    }
+
+    internal static Decision<MeetingEvent> Confirm(Turn turn, MeetingCommand.ConfirmLateRecord c)
+    {
+        if (!LateRecordRights.MayConfirm(turn.By.Member, turn.By.Standing, turn.Plan))
+            return LateRecordRefusals.OnlyTheChairConfirms;
+        if (Against(turn.Meeting, turn.Time) is { } refusal)
+            return refusal;
+        if (turn.Plan.LateRecord is not { IsSubmitted: true } record)
+            return LateRecordRefusals.NotSubmitted;
+        return record.Version == c.Seen ? LateReplay.Of(turn, record) : LateRecordRefusals.Changed;
+    }
+
+    private static Refusal? AgainstChanging(Turn turn) => turn.LacksInGroup(LateRecordRights.Enter) ?? Against(turn.Meeting, turn.Time)
+        ?? (turn.Plan.LateRecord is null ? LateRecordRefusals.NotBegun : null);
+
+    private static ImmutableArray<RollSeat> Seats(Turn turn) => SeatsOf(turn.Meeting, turn.Given.Fact<GroupFact>(turn.Plan.Group.Stream));
+}

@@ -1,0 +1,162 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+using static CalCities.Collab.Meetings.MeetingCommand;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Plays a record from paper through the meeting's own rules, as if its clerk pressed each step in the room.</summary>
+internal sealed class LateReplay
+{
+    private readonly Turn turn;
+    private readonly LateRecord record;
+    private readonly Circumstances asClerk;
+    private readonly List<MeetingEvent> events = [];
+    private Meeting meeting;
+
+    /// <summary>The first refusal. No step is taken after it.</summary>
+    private Refusal? refusal;
+
+    private LateReplay(Turn turn, LateRecord record)
+    {
+        var (name, seat) = (record.Clerk, new Seat(turn.Plan.Group, Role.Clerk));
+        var clerk = new Standing(name.Office, name.City, name.Duty, name.Role is null ? [] : [seat]) { Name = name.Name };
+        var standing = clerk.Duty == Duty.Clerk ? clerk : clerk with { Seats = [seat] };
+        asClerk = turn.Given with { Actor = new Actor.Person(new("(clerk)"), standing) };
+        (this.turn, this.record, meeting) = (turn, record, turn.Meeting);
+    }
+
+    private Session Session => meeting.ItsSession!;
+
+    /// <summary>All that happens if this person confirms the record now, or why it can't be confirmed.</summary>
+    public static Decision<MeetingEvent> Of(Turn turn, LateRecord record)
+    {
+        if (turn.Meeting is Meeting.Sitting { Session.Top: not null })
+            return LateRecordRefusals.MotionPending;
+        var replay = new LateReplay(turn, record);
+        replay.Open();
+        foreach (var entry in record.Items.Values.Where(entry => entry.PulledBy is not null))
+            replay.Under(entry, () => replay.Do(new PullItem(entry.Item, entry.PulledBy!.Value)));
+        foreach (var entry in record.Items.Values)
+            replay.Under(entry, () => replay.TakeUp(entry));
+        replay.End();
+        return replay.refusal is { } refusal ? refusal : Decision<MeetingEvent>.Accept([.. replay.events]);
+    }
+
+    private void Open()
+    {
+        if (meeting is Meeting.Planned)
+            Do(new OpenRoll(turn.Plan.Group));
+        if (refusal is not null)
+            return;
+        Add(new MeetingEvent.LateRecordConfirmed(record.Began, record.Ended, record.Clerk, turn.Byline));
+        TakeAttendance();
+        if (Session.Roll.IsAway(record.Officer))
+            refusal ??= LateRecordRefusals.OfficerNotListed;
+        var entered = new ForOfficer(record.Officer, record.Clerk);
+        if (Session.Phase == Phase.RollOpen)
+            Add(new MeetingEvent.CalledToOrder(record.OfficersName) { Entered = entered });
+        else if (Session.Roll.Presiding != record.Officer)
+            Add(new MeetingEvent.ChairTaken(record.OfficersName) { Entered = entered });
+        if (Session.Phase == Phase.InRecess)
+            Do(new Resume());
+    }
+
+    private void TakeAttendance()
+    {
+        foreach (var gone in Session.Roll.Seats.Values.Where(seat => seat.IsOccupied && !record.Present.ContainsKey(seat.Holder.Value)))
+            Add(new MeetingEvent.Left(gone.Holder));
+        if (record.Present.Values.DistinctBy(one => one.Occupant).Count() < record.Present.Count)
+            refusal ??= MeetingRefusals.SeatedElsewhere;
+        foreach (var one in record.Present.Values)
+        {
+            if (Session.Roll.Find(one.Seat) is not { } seat)
+                refusal ??= LateRecordRefusals.SeatGone(one.Name.DisplayName);
+            else if ((seat.IsPresent, seat.Occupant, seat.IsRemote) != (true, one.Occupant, one.IsRemote))
+                Add(new MeetingEvent.CheckedIn(one.Seat, one.Occupant, one.Name, one.IsRemote));
+        }
+    }
+
+    /// <summary>A refusal says which item it is about.</summary>
+    private void Under(LateItem entry, Action steps)
+    {
+        if (refusal is not null)
+            return;
+        steps();
+        if (refusal is { } found)
+            refusal = found with { Sentence = FormattableString.Invariant($"Item {turn.Plan.NumberOf(entry.Item)}: {found.Sentence}") };
+    }
+
+    private void TakeUp(LateItem entry)
+    {
+        Do(new CallItem(entry.Item));
+        if (entry.Vote is not { } vote || refusal is not null)
+            return;
+        var voters = vote.Ballots.Select(ballot => ballot.Seat.Value).Order(StringComparer.Ordinal);
+        if (vote.At < record.Began || vote.At > record.Ended)
+            refusal = LateRecordRefusals.VoteOutsideMeeting;
+        else if (!voters.SequenceEqual(record.Present.Keys, StringComparer.Ordinal))
+            refusal = LateRecordRefusals.BallotsDontFit;
+
+        var seats = vote.Ballots.ToLookup(ballot => ballot.Vote, ballot => ballot.Seat);
+        DoAll(seats[SeatVote.Recused].Select(seat => new Recuse(seat, entry.Item, vote.Interest)));
+        DoAll(seats[SeatVote.Absent].Select(seat => new StepOut(seat)));
+        Do(new MakeMotion(vote.Mover, MotionKind.Main, vote.Words) { SecondedBy = vote.Seconder });
+        var number = Session.Votes.LastVote + 1;
+        Do(new OpenVote(Session.Business.LastMotion, VoteMethod.RollCall) { TakenOnPaper = vote.At });
+
+        // Whoever presides votes last, since they may vote only to break a tie.
+        var cast = vote.Ballots.Where(ballot => ballot.Vote is not (SeatVote.Recused or SeatVote.Absent));
+        DoAll(cast.OrderBy(ballot => ballot.Seat == record.Officer).Select(ballot => Answer(number, ballot)));
+        Do(new CloseVote(number));
+        DoAll(seats[SeatVote.Absent].Select(seat => new Return(seat)));
+    }
+
+    private static MeetingCommand Answer(int vote, LateBallot ballot) => ballot.Vote switch
+    {
+        SeatVote.Yes => new Cast(vote, ballot.Seat, Choice.Yes, Wording: 1),
+        SeatVote.No => new Cast(vote, ballot.Seat, Choice.No, Wording: 1),
+        SeatVote.Abstain => new Cast(vote, ballot.Seat, Choice.Abstain, Wording: 1),
+        _ => new MarkSilent(vote, ballot.Seat, ballot.Vote == SeatVote.Unreachable ? Silence.Unreachable : Silence.NotVoting),
+    };
+
+    private void End()
+    {
+        if (refusal is null && Session.Item is not null && !record.Items.IsEmpty)
+            Do(new FinishItem());
+        if (turn.Meeting is not Meeting.Adjourned(var plan, var before))
+        {
+            Do(new Adjourn());
+            return;
+        }
+
+        if (refusal is not null)
+            return;
+        var settled = (DocketItemRules.Unfinished(MeetingId.Of(turn.Given.To), plan, before) ?? [])
+            .Where(entry => DocketItemRules.IsSettled(plan, Session, plan.Find(entry.Item)!));
+        var adopted = BillDecision.AllOf(plan, Session).Except(BillDecision.AllOf(plan, before));
+        Add(new MeetingEvent.LateRecordEnded(plan.Group, [.. adopted], [.. settled]));
+    }
+
+    private void DoAll(IEnumerable<MeetingCommand> commands)
+    {
+        foreach (var command in commands)
+            Do(command);
+    }
+
+    private void Do(MeetingCommand command)
+    {
+        if (refusal is not null)
+            return;
+        var decision = MeetingDecider.Decide(meeting, command, asClerk);
+        refusal = decision.Refusal;
+        foreach (var happened in decision.Events)
+            Add(happened);
+    }
+
+    private void Add(MeetingEvent happened)
+    {
+        events.Add(happened);
+        meeting = MeetingDecider.Fold(meeting, new(turn.Given.To, 0, 0, default, 0, turn.By.NameInLog, turn.Time, happened));
+    }
+}

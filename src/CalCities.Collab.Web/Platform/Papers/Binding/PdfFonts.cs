@@ -1,0 +1,103 @@
+using System.Globalization;
+using System.Text;
+using static CalCities.Collab.Papers.PdfOutput;
+
+namespace CalCities.Collab.Papers;
+
+/// <summary>Draws glyphs by number, and embeds the fonts with the letters that each glyph stands for (ISO 32000-1, 9.7, 9.10).</summary>
+internal sealed class PdfFonts(PdfOutput output)
+{
+    private const float Tolerance = 0.001f;
+
+    /// <summary>A CMap allows this many entries in one list.</summary>
+    private const int MaxInList = 100;
+
+    private readonly Dictionary<PaperFace, Used> fonts = [];
+
+    /// <summary>The instructions that draw these glyphs. X and y are their baseline's start, from the bottom left.</summary>
+    public string Draw(Glyphs glyphs, float size, float x, float y)
+    {
+        if (!fonts.TryGetValue(glyphs.Face, out var font))
+            font = fonts[glyphs.Face] = new(fonts.Count, []);
+        var (drawing, run) = (new StringBuilder($"BT /F{Numbers(font.Number)} {Points(size)} Tf\n"), new StringBuilder());
+        float? pen = null;
+        var bounds = glyphs.Starts.Select(start => (int)start).Append(glyphs.Text.Length).Distinct().Order().ToList();
+        for (int first = 0, end; first < glyphs.Ids.Length; first = end)
+        {
+            end = first + glyphs.Starts.Skip(first).TakeWhile(start => start == glyphs.Starts[first]).Count();
+            var from = (int)glyphs.Starts[first];
+            var letters = Encoding.UTF8.GetString(glyphs.Text.AsSpan(from..bounds[bounds.BinarySearch(from) + 1]));
+
+            // Several glyphs for one letter, or a glyph that stands for two different letters, need the text spelled out.
+            var isSpelled = end - first > 1 || font.Letters.GetValueOrDefault(glyphs.Ids[first], letters) != letters;
+            if (isSpelled)
+                Put($"/Span <</ActualText {Text(letters)}>> BDC");
+            for (var at = first; at < end; at++)
+            {
+                var (id, place) = (glyphs.Ids[at], glyphs.Places[at]);
+                if (pen is null || Math.Abs(place.X - pen.Value) > Tolerance || place.Y != 0)
+                    Put($"1 0 0 1 {Points(x + place.X * size)} {Points(y + place.Y * size)} Tm");
+                font.Letters.TryAdd(id, letters);
+                run.Append(Hex(id));
+                pen = place.Y == 0 ? place.X + glyphs.Face.WidthOf(id) : null;
+            }
+
+            if (isSpelled)
+                Put("EMC");
+        }
+
+        Put("ET");
+        return drawing.ToString();
+
+        void Put(string instruction)
+        {
+            drawing.Append(run.Length > 0 ? $"<{run}> Tj " : "").Append(instruction).Append('\n');
+            run.Clear();
+        }
+    }
+
+    /// <summary>Writes the fonts that were drawn with, and their list under this number.</summary>
+    public void Finish(int list) => output.Write(
+        $"<<{string.Join(' ', fonts.Select(font => $"/F{Numbers(font.Value.Number)} {Reference(Write(font.Key, font.Value))}"))}>>", list);
+
+    private static string Points(float value) => Numbers(Math.Round(value, 3));
+
+    private static string Hex(ushort glyph) => glyph.ToString("X4", CultureInfo.InvariantCulture);
+
+    private static string LettersOf(Used font)
+    {
+        var lists = font.Letters.Chunk(MaxInList).Select(some =>
+            $"{Numbers(some.Length)} beginbfchar\n"
+            + string.Concat(some.Select(one => $"<{Hex(one.Key)}> {Bytes(Encoding.BigEndianUnicode.GetBytes(one.Value))}\n"))
+            + "endbfchar\n");
+        return "/CIDInit /ProcSet findresource begin 12 dict begin begincmap\n"
+            + "/CIDSystemInfo <</Registry (Adobe) /Ordering (UCS) /Supplement 0>> def /CMapName /Adobe-Identity-UCS def /CMapType 2 def\n"
+            + $"1 begincodespacerange <0000> <FFFF> endcodespacerange\n{string.Concat(lists)}"
+            + "endcmap CMapName currentdict /CMap defineresource pop end end";
+    }
+
+    private int Write(PaperFace face, Used font)
+    {
+        // A cut font's name begins with six capitals of its own.
+        var name = $"/CUTS{(char)('A' + font.Number / 26 % 26)}{(char)('A' + font.Number % 26)}+{face.Name}";
+        var file = face.CutTo(font.Letters.Keys);
+        var isTrueType = !file.AsSpan().StartsWith("OTTO"u8);
+        var embedded = isTrueType
+            ? $"/FontFile2 {Reference(output.WritePacked($"/Length1 {Numbers(file.Length)}", file))}"
+            : $"/FontFile3 {Reference(output.WritePacked("/Subtype /OpenType", file))}";
+
+        // Readers need these measures only to replace a font that isn't embedded.
+        var about = output.Write($"<</Type /FontDescriptor /FontName {name} /Flags 4 /FontBBox [-1000 -500 2000 1250] /ItalicAngle 0 "
+            + $"/Ascent 928 /Descent -236 /CapHeight 729 /StemV 80 {embedded}>>");
+        var widths = font.Letters.Keys.Select(glyph => $"{Numbers(glyph)} [{Points(1000 * face.WidthOf(glyph))}]");
+        var byNumber = output.Write($"<</Type /Font /Subtype {(isTrueType ? "/CIDFontType2 /CIDToGIDMap /Identity" : "/CIDFontType0")} "
+            + $"/BaseFont {name} /CIDSystemInfo <</Registry (Adobe) /Ordering (Identity) /Supplement 0>> "
+            + $"/FontDescriptor {Reference(about)} /W [{string.Join(' ', widths)}]>>");
+        return output.Write($"<</Type /Font /Subtype /Type0 /BaseFont {name} /Encoding /Identity-H "
+            + $"/DescendantFonts [{Reference(byNumber)}] "
+            + $"/ToUnicode {Reference(output.WritePacked("", Encoding.ASCII.GetBytes(LettersOf(font))))}>>");
+    }
+
+    /// <summary>Letters: what each glyph stood for when it was first drawn.</summary>
+    private sealed record Used(int Number, SortedDictionary<ushort, string> Letters);
+}

@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+
+namespace CalCities.Collab.Papers;
+
+/// <summary>A page to write: the hub's own text, or an upload's page above a foot. Sizes are in points.</summary>
+internal sealed record PdfPage(ImmutableArray<PdfText> Texts)
+{
+    public const float ShortSide = 612, LongSide = 792, Margin = 64;
+
+    public bool IsLandscape { get; init; }
+
+    /// <summary>Drawing instructions for frames and rules, which a screen reader skips.</summary>
+    public string Decoration { get; init; } = "";
+
+    public PdfInsert? Insert { get; init; }
+
+    public float Width => IsLandscape ? LongSide : ShortSide;
+
+    public float Height => IsLandscape ? ShortSide : LongSide;
+
+    public static PdfPage Of(PdfInsert insert) => new([]) { Insert = insert, IsLandscape = insert.Sheet.Width > insert.Sheet.Height };
+
+    /// <summary>With these words at the bottom left, cut to fit, and the page's number at the bottom right.</summary>
+    public PdfPage WithFoot(string words, int number, int count, Typesetter type)
+    {
+        const float Size = 8.5f, Gap = 14;
+        var (place, line) = (FormattableString.Invariant($"Page {number} of {count}"), Height - (Insert is null ? 44 : 22));
+        var right = Width - Margin - Size * type.WidthOf(place, bold: false);
+        var room = (right - Gap - Margin) / Size;
+        if (type.WidthOf(words, bold: false) > room)
+            words = $"{PaperLines.Letters(text => type.WidthOf($"{text}…", bold: false), words, room).First()}…";
+        return this with { Texts = [.. Texts, new(Margin, line, words, Size), new(right, line, place, Size)] };
+    }
+}
+
+/// <summary>Words in one look on one line. X is from the left, and Y is their baseline, from the top.</summary>
+internal sealed record PdfText(float X, float Y, string Text, float Size, PaperLook Look = PaperLook.Plain)
+{
+    /// <summary>What they are part of. Null for what a screen reader skips: a foot, or a table's head on a later page.</summary>
+    public PdfTag? Tag { get; init; }
+
+    public PdfLink? Link { get; init; }
+
+    /// <summary>As in CSS: 0xRRGGBB.</summary>
+    public int Color { get; init; }
+}
+
+/// <summary>An upload's page. It is fitted onto US letter above the foot, unless it keeps its size.</summary>
+internal sealed record PdfInsert(PdfSheet Sheet, PdfTag Tag, bool KeepsSize = false);
+
+/// <summary>Leads to a place in the PDF, or else to an address.</summary>
+internal sealed record PdfLink(PaperPlace? To, string? Address);

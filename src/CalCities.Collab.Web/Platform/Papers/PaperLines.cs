@@ -1,0 +1,105 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Papers;
+
+/// <summary>Breaks a paper's text into lines. Each word's X counts from its line's start.</summary>
+internal sealed partial class PaperLines(Typesetter type)
+{
+    /// <summary>A web address, without the punctuation that follows it in a sentence.</summary>
+    [GeneratedRegex("""https?://[^\s<>"“”]*[^\s<>"“”.,;:!?)'’]""", RegexOptions.NonBacktracking)]
+    private static partial Regex Address { get; }
+
+    /// <summary>A word in parts that are each as long as they may be.</summary>
+    public static IEnumerable<string> Letters(Func<string, float> widthOf, string word, float most)
+    {
+        var part = "";
+        foreach (var letter in Stretch.LettersOf(word))
+        {
+            if (part.Length > 0 && widthOf(part + letter) > most)
+            {
+                yield return part;
+                part = "";
+            }
+
+            part += letter;
+        }
+
+        if (part.Length > 0)
+            yield return part;
+    }
+
+    /// <summary>Broken between words, and a word that is wider than a line between its letters. There is always one line.</summary>
+    public List<ImmutableArray<PdfText>> Of(IEnumerable<PaperRun> runs, PdfTag? tag, float size, float most)
+    {
+        var (lines, words, x) = (new List<ImmutableArray<PdfText>>(), ImmutableArray.CreateBuilder<PdfText>(), 0f);
+        foreach (var run in runs.SelectMany(WithLinks))
+        {
+            var blank = new PdfText(0, 0, "", size, run.Look) { Tag = tag };
+            if (run.Address is not null && tag is not null)
+                blank = blank with { Tag = new("Link", tag), Link = new(null, run.Address) };
+            var parts = Pieces(run.Text).SelectMany(piece => WidthOf(piece.TrimEnd()) > most ? Letters(WidthOf, piece, most) : [piece]);
+            foreach (var part in parts)
+            {
+                if (x > 0 && x + WidthOf(part.TrimEnd()) > most)
+                    EndLine();
+                Add(blank with { X = x, Text = x == 0 ? part.TrimStart() : part });
+                x += WidthOf(x == 0 ? part.TrimStart() : part);
+            }
+
+            float WidthOf(string text) => size * type.WidthOf(text, run.Look == PaperLook.Bold);
+        }
+
+        // An empty cell keeps its tag, so that the cells after it stay under their heads.
+        if (words.Count == 0 && lines.Count == 0)
+            words.Add(new(0, 0, "", size) { Tag = tag });
+        if (words.Count > 0)
+            EndLine();
+        return lines;
+
+        // Words of one look that follow each other are one: a reader then finds the sentence, not its pieces.
+        void Add(PdfText word)
+        {
+            if (words is [.., { } last] && (last.Look, last.Tag) == (word.Look, word.Tag))
+                words[^1] = last with { Text = last.Text + word.Text };
+            else if (word.Text.Length > 0)
+                words.Add(word);
+        }
+
+        void EndLine()
+        {
+            lines.Add(words.DrainToImmutable());
+            x = 0;
+        }
+    }
+
+    /// <summary>A web address that is written out is a link too.</summary>
+    private static IEnumerable<PaperRun> WithLinks(PaperRun run)
+    {
+        var (text, from) = (PlainText.ForXml(run.Text), 0);
+        foreach (var found in run is { Address: null, Look: not PaperLook.Struck } ? Address.Matches(text).AsEnumerable() : [])
+        {
+            yield return run with { Text = text[from..found.Index] };
+            yield return run with { Text = found.Value, Address = found.Value };
+            from = found.Index + found.Length;
+        }
+
+        yield return run with { Text = text[from..] };
+    }
+
+    /// <summary>Each word with the spaces after it.</summary>
+    private static IEnumerable<string> Pieces(string text)
+    {
+        for (var from = 0; from < text.Length;)
+        {
+            var to = from;
+            while (to < text.Length && text[to] != ' ')
+                to++;
+            while (to < text.Length && text[to] == ' ')
+                to++;
+            yield return text[from..to];
+            from = to;
+        }
+    }
+}
