@@ -66,6 +66,8 @@ internal sealed class RandomMeeting
         var (actor, command) = OneIn(2) ? Onward() : Anything();
         if (OneIn(12))
             actor = Pick<Actor>([.. Everyone, By.Rule]);
+        else if (OneIn(6) && (actor == Chair || actor == Clerk))
+            actor = Pick(Chair, Clerk);
         if (!OneIn(8) && prepared.TryDequeue(out var first))
             (actor, command) = first;
         time = time.AddSeconds(OneIn(400) ? 400_000 : random.Next(8));
@@ -111,7 +113,7 @@ internal sealed class RandomMeeting
         _ => (Chair, new MeetingCommand.CallItem(ItemNumber)),
     };
 
-    private (Actor, MeetingCommand) Anything() => random.Next(64) switch
+    private (Actor, MeetingCommand) Anything() => random.Next(66) switch
     {
         0 => (Clerk,
             new MeetingCommand.Rearrange(Pick("June meeting", Text), Starts.AddDays(Pick(0, 0, 1, -9)), Hall with { Room = Text })),
@@ -174,8 +176,26 @@ internal sealed class RandomMeeting
         61 => (By.Rule,
             OneIn(2) ? new MeetingCommand.ApproveMinutes(Later, 1, Eq, "July", time) : new MeetingCommand.UndoApproval(Later, 1)),
         62 => ChangeASeat(),
+        63 => FromPaper(),
+        64 => (Clerk, Pick<MeetingCommand>(
+            new MeetingCommand.ListStaff(Text), new MeetingCommand.PublishMinutes(OneIn(2)), new MeetingCommand.WithdrawMinutes(),
+            new MeetingCommand.TakeTheChair { Officer = Seat })),
         _ => Makes(Any<MotionKind>()),
     };
+
+    private (Actor, MeetingCommand) FromPaper()
+    {
+        if (View.Plan?.LateRecord is not { } record)
+            return (Clerk, new MeetingCommand.BeginLateRecord(time, time, Pick(Chair.Member, Seat)));
+        if (record.IsSubmitted)
+            return (Chair, new MeetingCommand.ConfirmLateRecord(record.Version));
+        var ballots = record.Present.Values.Select(one => new LateBallot(one.Seat, OneIn(5) ? Any<SeatVote>() : SeatVote.Yes));
+        var entry = new MeetingCommand.EnterLateItem(new(ItemNumber, new(record.Began, AnyWords(), Seat, Seat, [.. ballots], Text)));
+        return (Clerk, Pick<MeetingCommand>(
+            entry, entry, new MeetingCommand.ListLateAttendance([new(Ana.Member, Pick(Ana, Alternate).Member, OneIn(4))], [Seat]),
+            new MeetingCommand.RemoveLateItem(record.Version), new MeetingCommand.DiscardLateRecord(record.Version),
+            new MeetingCommand.SubmitLateRecord(record.Version)));
+    }
 
     private (Actor, MeetingCommand) ChangeASeat()
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Voting;
 
@@ -14,6 +15,9 @@ public sealed partial class League
     private MeetingView Room => Sitting!;
 
     private Session Floor => Room.Session!;
+
+    /// <summary>In every other meeting the clerk presses for the chair.</summary>
+    private Actor Operator => meetings.IndexOf(Room.Meeting) % 2 == 0 ? Chair : Clerk;
 
     /// <summary>The items for action that a meeting still has before it.</summary>
     public IEnumerable<AgendaItem> Business(MeetingView meeting) => meeting.State is Meeting.Planned or Meeting.Sitting
@@ -47,6 +51,16 @@ public sealed partial class League
     {
         if (Sitting?.Plan!.Group == body)
             return;
+        var meeting = WaitForNextMeeting(body, writesAnItem);
+        Must(meeting.Stream, new MeetingCommand.OpenRoll(body), Clerk);
+        foreach (var mayor in SeatedIn(body))
+            Must(meeting.Stream, new MeetingCommand.CheckIn(mayor, mayor, IsRemote: false), Clerk);
+        Must(meeting.Stream, new MeetingCommand.CallToOrder { Officer = Mayors[0] }, Operator);
+        Tell($"{meeting} begins.");
+    }
+
+    private MeetingId WaitForNextMeeting(GroupId body, bool writesAnItem)
+    {
         Adjourn();
         var meeting = Coming(body, 0);
         if (View(meeting).Plan!.Starts < Hub.Now.AddDays(4))
@@ -55,14 +69,10 @@ public sealed partial class League
             WriteItem(meeting, which: 0, how: 0);
         Try(meeting.Stream, new MeetingCommand.PostAgenda(), Clerk);
         Hub.WaitUntil(View(meeting).Plan!.Starts);
-        Must(meeting.Stream, new MeetingCommand.OpenRoll(body), Clerk);
-        foreach (var mayor in SeatedIn(body))
-            Must(meeting.Stream, new MeetingCommand.CheckIn(mayor, mayor, IsRemote: false), Clerk);
-        Must(meeting.Stream, new MeetingCommand.CallToOrder(), Chair);
-        Tell($"{meeting} begins.");
+        return meeting;
     }
 
-    private bool Preside(MeetingCommand command) => Try(Room.Meeting.Stream, command, Chair);
+    private bool Preside(MeetingCommand command) => Try(Room.Meeting.Stream, command, Operator);
 
     /// <summary>Stays on an item that is still open, and otherwise calls one. False if none is left.</summary>
     private bool CallNext(int which)
@@ -147,7 +157,7 @@ public sealed partial class League
             Seen.Add(new("A reconsidered motion is not back on the floor", $"Nothing is pending after {decided} was reconsidered."));
     }
 
-    /// <summary>Calls the roll on the pending motion. The clerk enters every ballot, so each can be corrected.</summary>
+    /// <summary>Calls the roll on the pending motion. Every ballot is spoken and entered, so each can be corrected.</summary>
     private TakenVote? Vote(int how)
     {
         var (meeting, motion, number) = (Room, Floor.Top!, Floor.Votes.LastVote + 1);
@@ -165,10 +175,10 @@ public sealed partial class League
         {
             vote.Ballots[mayor] = place < Ayes[how % Ayes.Length];
             var ballot = new MeetingCommand.EnterBallot(number, mayor, vote.Ballots[mayor] ? Choice.Yes : Choice.No, motion.Wording, false);
-            Must(meeting.Meeting.Stream, ballot, Clerk);
+            Must(meeting.Meeting.Stream, ballot, mayor == Mayors[0] ? Clerk : Operator);
         }
 
-        Must(meeting.Meeting.Stream, new MeetingCommand.CloseVote(number), Chair);
+        Must(meeting.Meeting.Stream, new MeetingCommand.CloseVote(number), Operator);
         Model.Votes.Add(vote);
         Tell($"Vote {number}: {vote.Yes}–{vote.No}.");
         return vote;
@@ -213,7 +223,7 @@ public sealed partial class League
         if (!Model.Votes.Any(vote => vote.Meeting == meeting.Meeting && vote.Decides && vote.IsOn(item) && !Model.Stands(vote)))
             return;
         Must(meeting.Meeting.Stream, new MeetingCommand.WithdrawMotion(motion.Motion), Clerk);
-        Must(meeting.Meeting.Stream, new MeetingCommand.FinishItem(), Chair);
+        Must(meeting.Meeting.Stream, new MeetingCommand.FinishItem(), Operator);
         Tell($"The motion is withdrawn, and the chair finishes the item.");
     }
 
@@ -223,7 +233,7 @@ public sealed partial class League
         if (!CallNext(which) || !Preside(new MeetingCommand.OpenStage(Stage.PublicComment)))
             return;
         Must(Room.Meeting.Stream, new MeetingCommand.AddSpeaker("A resident", ""), Clerk);
-        Must(Room.Meeting.Stream, new MeetingCommand.Recognise(Floor.Speakers.LastSpeaker, 60), Chair);
+        Must(Room.Meeting.Stream, new MeetingCommand.Recognise(Floor.Speakers.LastSpeaker, 60), Operator);
         Tell($"A resident speaks in public comment.");
         if (which % 2 == 0 && Preside(new MeetingCommand.OpenStage(Stage.Motion)))
             Tell($"The chair closes public comment.");
@@ -240,7 +250,7 @@ public sealed partial class League
         if (Floor.Top is not null && Make(MotionKind.Adjourn, new(null, "", "")))
             Vote(how: 0);
         else
-            Must(meeting.Meeting.Stream, new MeetingCommand.Adjourn(), Chair);
+            Must(meeting.Meeting.Stream, new MeetingCommand.Adjourn(), Operator);
         Tell($"{meeting.Meeting} adjourns.");
     }
 }

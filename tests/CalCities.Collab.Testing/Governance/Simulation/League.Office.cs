@@ -4,7 +4,6 @@ using CalCities.Collab.Dockets;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
-using CalCities.Collab.Members;
 using CalCities.Collab.Referrals;
 using CalCities.Collab.Threads;
 using CalCities.Collab.Voting;
@@ -101,9 +100,6 @@ public sealed partial class League
         Tell($"In {body}, {comes} takes the seat of {leaves}.");
         foreach (var (meeting, minutes) in past.Where(one => one.Value != MinutesOf(View(one.Key))))
             Seen.Add(new("The roster changed a past record", $"The minutes of {meeting} were: {minutes}"));
-
-        static string MinutesOf(MeetingView meeting) =>
-            string.Join('\n', ActionMinutes.Of(meeting, new Dictionary<MemberId, Byline>()).Select(block => block.Text));
     }
 
     private void SendMotion(GroupId body, int which, int how)

@@ -114,6 +114,8 @@ public sealed partial class League
             Deed.Correct => () => Correct(which, how),
             Deed.MoveOn => MoveOn,
             Deed.HearPublic => () => HearPublic(body, which),
+            Deed.EnterFromPaper => () => EnterFromPaper(body, which, how),
+            Deed.Publish => () => Publish(which, how),
             _ => Adjourn,
         };
         play();

@@ -6,7 +6,7 @@ namespace CalCities.Collab.Simulation;
 public enum Deed
 {
     Schedule, WriteItem, Post, Cancel, Table, Remove, ReviseAgenda, ChangeRoster, SendMotion, SubmitResolution, WithdrawResolution,
-    SendView, Decide, Move, Amend, Refer, Postpone, Reconsider, Void, Correct, HearPublic, MoveOn, Adjourn,
+    SendView, Decide, Move, Amend, Refer, Postpone, Reconsider, Void, Correct, HearPublic, MoveOn, Adjourn, EnterFromPaper, Publish,
 }
 
 /// <summary>Body is a place in <see cref="League.Bodies"/>. Which and How choose among whatever is possible at that moment.</summary>
