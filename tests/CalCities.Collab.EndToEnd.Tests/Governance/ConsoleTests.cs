@@ -102,7 +102,9 @@ public sealed class ConsoleTests(DemonstrationHub hub, Chromium chromium)
         await PressInView(Button(one, "Open the roll call"));
         if (!isClerk)
             await PressInView(Button(one, "Enter spoken votes"));
-        foreach (var row in await Rows())
+        await Assertions.Expect(one.Page.Locator(".calling-roll li[aria-current]")).ToBeFocusedAsync();
+        await one.Page.Keyboard.PressAsync("y");
+        foreach (var row in (await Rows()).Skip(1))
             await PressInView(row);
         await Assertions.Expect(bar).ToContainTextAsync("Everyone is accounted for.");
         await PressInView(Button(one, "Close the vote"));

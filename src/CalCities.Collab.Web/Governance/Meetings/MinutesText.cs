@@ -107,7 +107,8 @@ internal static class MinutesText
         if (done.Vote.TakenOnPaper is { } taken)
             yield return PaperPart.Plain($"Taken on paper, {California.DateAndTime(taken)}, and entered from the sheet.");
         if (done.Voided is { } reason)
-            yield return PaperPart.Plain($"Voided: {reason} Its ballots count nowhere.");
+            yield return PaperPart.Plain($"Voided: {(session.MinutesForm < MinutesForm.Fifth ? reason : $"{reason.TrimEnd('.')}.")} "
+                + "Its ballots count nowhere.");
         if (done.Voided is null)
             yield return PaperPart.Plain(MotionEffects.Meaning(plan, session, done));
         foreach (var sentence in ResultWords.WhyOf(session, done))

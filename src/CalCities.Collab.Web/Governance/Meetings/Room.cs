@@ -89,6 +89,12 @@ public sealed record Room(
     /// <summary>The chair has asked for the clerk's grid, to enter votes that are called out.</summary>
     public bool CallsRoll { get; init; }
 
+    /// <summary>The open roll call, if this viewer enters it: the clerk, or a chair who asks to, or enters a sheet.</summary>
+    public BallotBox? RollCallToEnter => Session?.Vote is { Method: Voting.VoteMethod.RollCall } vote
+        && (IsClerk || (CallsRoll && Presides) || (vote.TakenOnPaper is not null && KeepsRoll))
+            ? vote
+            : null;
+
     public Action<bool> SetCallsRoll { get; init; } = _ => { };
 
     /// <summary>Null on a page that has none.</summary>

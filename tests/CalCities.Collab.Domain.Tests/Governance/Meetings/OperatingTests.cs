@@ -124,6 +124,49 @@ public sealed class OperatingTests
     }
 
     [Fact]
+    public void A_chair_changes_her_own_vote_in_the_grid_and_her_check_ins_are_not_the_clerks()
+    {
+        var own = new EnterBallot(1, Chair.Member, Choice.No, 1, Replaces: false);
+
+        var changed = VoteOpen.Do(Chair, own).Do(Chair, own with { Choice = Choice.Yes });
+
+        Assert.Equal(Choice.Yes, changed.View().BallotOf(1, Chair.Member)!.Choice);
+        Assert.Contains("(entered by the chair)", RollOpen.Do(Chair, new CheckIn(Ana.Member, Ana.Member, false)).View().Record[^1].Text,
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_member_who_could_not_be_reached_is_called_again_on_coming_back()
+    {
+        var gone = VoteOpen.Do(Clerk, new MarkSilent(1, Ana.Member, Silence.Unreachable)).Do(Clerk, new StepOut(Ana.Member));
+
+        Assert.All<MeetingCommand>([new Return(Ana.Member), new CheckIn(Ana.Member, Ana.Member, IsRemote: true)],
+            back => Assert.Contains(Ana.Member, gone.Do(Clerk, back).View().Awaited));
+    }
+
+    [Fact]
+    public void A_recusal_that_was_entered_for_the_wrong_member_names_nobody_in_the_minutes()
+    {
+        var (recuse, back) = (new Recuse(Cal.Member, 4, "Owns a hauler"), new TakeBackRecusal(Cal.Member, 4));
+
+        Assert.Equal(["Recusal. A recusal from item 4 was entered and taken back before any vote."],
+            Recusals(OnSb54.Do(Clerk, recuse).Do(Clerk, back)));
+        Assert.Equal(2, Recusals(OnSb54.Do(Cal, recuse).Do(Cal, back)).Count(text => text.Contains("Colusa", StringComparison.Ordinal)));
+
+        static IEnumerable<string> Recusals(FakeMeeting meeting) =>
+            ActionMinutesTests.Read(meeting).Where(text => text.StartsWith("Recusal.", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_body_that_takes_no_positions_is_offered_the_recommendation_in_words()
+    {
+        var plan = Scheduled.Do(Staff, new AddItem(new(ItemKind.Action, "Solid waste", Sb54, new(Position.Oppose, "", ""), []))).Plan();
+
+        Assert.Equal(new MotionWords(null, "", "Agree with the staff recommendation: Oppose"),
+            Assert.Single(ReadyWords.Of(plan, plan.Items[0], takesPositions: false)).Words);
+    }
+
+    [Fact]
     public void The_clerk_cannot_show_hidden_ballots_by_voiding_a_vote_and_withdrawing_its_motion()
     {
         var voided = Opened(RollOf(EqGroup with { Rules = EqGroup.Rules with { Tally = TallyPolicy.AfterClose } }))

@@ -106,7 +106,7 @@ public sealed class PublishedPapersTests
     [Fact]
     public void The_minutes_name_the_staff_until_they_are_final()
     {
-        var staff = new ListStaff("Executive Director; Legislative Advocate");
+        var staff = new ListStaff("Executive Director,\r\n\r\nLegislative Advocate");
 
         Assert.Contains("Staff present: Executive Director; Legislative Advocate.", ActionMinutesTests.Read(Adjourned.Do(Clerk, staff)));
         Adjourned.Do(By.Rule, Approval).When(staff, Clerk).ThenRefused(MeetingRefusals.MinutesApproved);

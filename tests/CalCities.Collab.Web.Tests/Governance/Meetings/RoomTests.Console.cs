@@ -173,6 +173,15 @@ public sealed partial class RoomTests
     }
 
     [Fact]
+    public void The_bar_warns_before_a_vote_is_closed_without_a_quorum_that_can_be_reached()
+    {
+        var unreached = new[] { Ana, Ben }.Aggregate(Do(VoteOpen(TallyPolicy.Live), Chair, new Cast(1, Chair.Member, Choice.Yes, 1)),
+            (meeting, person) => Do(meeting, Chair, new MarkSilent(1, person.Member, Silence.Unreachable)));
+
+        Assert.Equal("We can’t reach enough members for a quorum. → Close the vote", StepOf(unreached));
+    }
+
+    [Fact]
     public void What_the_bar_does_not_offer_is_in_the_chairs_card_and_nothing_is_in_both()
     {
         var welcome = Up(ItemKind.Informational, "Welcome");

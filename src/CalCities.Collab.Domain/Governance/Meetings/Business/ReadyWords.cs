@@ -56,6 +56,8 @@ public static class ReadyWords
         var (recommended, whose) = (item.Text.Recommends, item.IsWrittenByStaff() ? "staff " : "");
         if (recommended is not null && (recommended.Position is null || takesPositions))
             ready.Add(new($"Move the {whose}recommendation: {MotionText.Of(recommended)}", recommended));
+        else if (recommended is not null)
+            ready.Add(Said($"Agree with the {whose}recommendation: {MotionText.Of(recommended)}"));
         if (recommended is { Approves: not null, Position: null, AsCorrected: false })
         {
             ready.Add(new("Approve the minutes as corrected", OperativeWords.Of(item.Text, recommended with { AsCorrected = true })));

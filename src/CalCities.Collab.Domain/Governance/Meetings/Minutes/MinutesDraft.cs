@@ -23,6 +23,8 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
     /// <summary>Recusals wait here until their item is called.</summary>
     private readonly List<(int Item, MinutesBlock Block)> recusals = [];
 
+    private readonly Dictionary<long, long> unused = UnusedRecusals.Of(view);
+
     /// <summary>The section's paragraphs of speakers, by their labels.</summary>
     private readonly Dictionary<string, (int Place, List<string> Names)> speakers = new(StringComparer.Ordinal);
 
@@ -205,6 +207,8 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
             yield break;
         if (item.Text.Description is { } description)
             yield return Ended(PlainText.Line(description));
+        if (item.Text.Presenter is { } presenter)
+            yield return Ended($"Presenter: {presenter}");
         if (item.Text.Referral is { } referral)
             yield return $"Referred by {referral.By}: {Quoted(referral.Motion)}";
         if (item.Text.Referral?.Pending is { } pending)
@@ -254,7 +258,13 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
 
     private void WriteRecusal(Proceeding step)
     {
-        if (step.Event is Recused e)
+        if (unused.ContainsValue(step.Version))
+            return;
+        if (step.Event is Recused undone && unused.ContainsKey(step.Version))
+        {
+            Wait(undone.Item, $"A recusal from item {Plan.NumberOf(undone.Item)} was entered and taken back before any vote.");
+        }
+        else if (step.Event is Recused e)
         {
             var late = e.IsLate ? ", after it was under way" : "";
             Wait(e.Item, $"{AsSubject(step.Who)} was recused from item {Plan.NumberOf(e.Item)}{late}: {Quoted(e.Interest)}");

@@ -38,7 +38,7 @@ internal static class MinutesRules
 
     public static Decision<MeetingEvent> ListStaff(Turn turn, MeetingCommand.ListStaff c)
     {
-        var (minutes, names) = (turn.Plan.Minutes, PlainText.Line(c.Names));
+        var (minutes, names) = (turn.Plan.Minutes, OnOneLine(c.Names));
         var asker = MeetingRights.ToChair(turn.By.Member, turn.By.Standing, turn.Plan.Group, turn.Meeting.ItsSession);
         if (MeetingRights.ListStaff.Against(asker) is { } refusal)
             return refusal;
@@ -52,6 +52,9 @@ internal static class MinutesRules
             return MinutesRefusals.TooManyStaff;
         return names == minutes.Staff ? Decision<MeetingEvent>.Accept() : new MeetingEvent.StaffListed(names, turn.Byline);
     }
+
+    private static string OnOneLine(string? names) => string.Join("; ", PlainText.Lines(names).Split('\n')
+        .Select(name => PlainText.Line(name).TrimEnd(';', ',')).Where(name => name.Length > 0));
 
     public static Decision<MeetingEvent> ApproveMinutes(Meeting meeting, MeetingCommand.ApproveMinutes c, Circumstances given)
     {

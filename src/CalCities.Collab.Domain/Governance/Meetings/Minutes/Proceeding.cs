@@ -76,6 +76,7 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
             },
             ItemCalled => step with { Calendar = [.. after.Plan!.CalendarUp(session).Select(item => item.Item)] },
             ItemFinished e => step with { LackedQuorum = session.Business.WithoutQuorum.Contains(e.Item) },
+            Recused e => step with { IsEntered = before.Roll.EntryOf(e.Seat, recorded.Actor) != EnteredBy.Themselves },
             Excepted e => step with { IsEntered = before.Roll.EntryOf(e.Seat, recorded.Actor) != EnteredBy.Themselves },
             BusinessReopened e => step with { Undecided = e.Items.RemoveAll(item => DocketItemRules.IsDealtWith(session, item)) },
             Recognised e => step with { Speaker = before.Speakers.Find(e.Speaker) },

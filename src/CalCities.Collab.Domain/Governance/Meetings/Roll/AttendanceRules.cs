@@ -27,7 +27,8 @@ internal static class AttendanceRules
             return MeetingRefusals.RecusedMeanwhile;
         if (seat.IsPresent && seat.Occupant == c.Occupant && seat.IsRemote == c.IsRemote)
             return Decision<MeetingEvent>.Accept();
-        return new MeetingEvent.CheckedIn(c.Seat, c.Occupant, Byline.Of(occupant.Standing, turn.Plan.Group), c.IsRemote);
+        var name = Byline.Of(occupant.Standing, turn.Plan.Group);
+        return ToBeCalledAgain(turn, c.Seat, new MeetingEvent.CheckedIn(c.Seat, c.Occupant, name, c.IsRemote));
     }
 
     public static Decision<MeetingEvent> StepOut(Turn turn, MeetingCommand.StepOut c)
@@ -45,7 +46,7 @@ internal static class AttendanceRules
             return refusal;
         if (turn.Roll.Find(c.Seat)!.Attendance != Attendance.SteppedOut)
             return MeetingRefusals.NotSteppedOut;
-        return new MeetingEvent.Returned(c.Seat);
+        return ToBeCalledAgain(turn, c.Seat, new MeetingEvent.Returned(c.Seat));
     }
 
     public static Decision<MeetingEvent> Leave(Turn turn, MeetingCommand.Leave c)
@@ -89,4 +90,10 @@ internal static class AttendanceRules
         var hasConsented = seat.Occupant is { } occupant && session.Results.Any(done => done.Consenting.Contains(occupant));
         return hasVoted || hasMoved || hasConsented;
     }
+
+    /// <summary>Whoever comes back during a vote can be reached again, and counts for its quorum.</summary>
+    private static Decision<MeetingEvent> ToBeCalledAgain(Turn turn, MemberId seat, MeetingEvent came) =>
+        turn.Session.Vote is { } vote && vote.Silent.TryGetValue(seat.Value, out var silence) && silence == Silence.Unreachable
+            ? Decision<MeetingEvent>.Accept(new MeetingEvent.SilenceTakenBack(vote.Vote, seat), came)
+            : came;
 }

@@ -53,6 +53,9 @@ public enum EnteredBy
 
     /// <summary>The clerk, from paper, after the meeting.</summary>
     Later = 3,
+
+    /// <summary>The clerk or the league's president, before the General Assembly is called to order. The log can't tell which.</summary>
+    Desk = 4,
 }
 
 /// <summary>A person's recusal from an item: how they were called then, and how many votes had ended.</summary>
@@ -71,6 +74,7 @@ public static class EnteredByText
         EnteredBy.Themselves => "",
         EnteredBy.Clerk => " (entered by the clerk)",
         EnteredBy.Chair => " (entered by the chair)",
+        EnteredBy.Desk => " (entered at the desk)",
         EnteredBy.Later => " (entered later)",
         _ => throw new System.Diagnostics.UnreachableException($"No words for {by}."),
     };

@@ -49,6 +49,10 @@ public sealed record Roll
     [Id(9)]
     public bool IsEnteredLater { get; init; }
 
+    /// <summary>An officer's entry is told from the clerk's even while that officer doesn't preside. Older logs keep their words.</summary>
+    [Id(10)]
+    public bool TellsOfficers { get; init; }
+
     /// <summary>Cities vote here, one vote each: one whose council has named no delegate is absent, and a member all the same.</summary>
     public bool IsByCity => Occupancy.IsByCity;
 
@@ -84,7 +88,9 @@ public sealed record Roll
             return EnteredBy.Later;
         if (by.Member == member)
             return EnteredBy.Themselves;
-        return by.Member == Presiding ? EnteredBy.Chair : EnteredBy.Clerk;
+        if (by.Member == Presiding || (TellsOfficers && by.Member is { } who && Find(who)?.Seat.Role is Role.Chair or Role.ViceChair))
+            return EnteredBy.Chair;
+        return TellsOfficers && IsByCity && Presiding is null ? EnteredBy.Desk : EnteredBy.Clerk;
     }
 
     public Recusal? RecusalOf(MemberId member, int item) =>

@@ -37,7 +37,14 @@ internal static class RollFold
     public static Roll Opened(Roll before, MeetingEvent.RollOpened e)
     {
         var seats = e.Seats.ToImmutableSortedDictionary(seat => seat.Holder.Value, TakenOver, StringComparer.Ordinal);
-        return new() { Seats = seats, Alternates = e.Alternates, Vacancies = e.Vacancies, Recusals = before.Recusals };
+        return new()
+        {
+            Seats = seats,
+            Alternates = e.Alternates,
+            Vacancies = e.Vacancies,
+            Recusals = before.Recusals,
+            TellsOfficers = e.MinutesForm >= MinutesForm.Fifth,
+        };
 
         MeetingSeat TakenOver(RollSeat seat) =>
             before.Find(seat.Holder) is { Occupant: { } sits } known && (sits == seat.Holder || seat.Alternates.Contains(sits))

@@ -36,6 +36,9 @@ internal static class BallotRules
             return NotOpen(turn, c.Seat, turn.ToEnterFor(c.Seat));
         if (MayNotVote(turn, vote, c.Seat, turn.ToEnterFor(c.Seat)) is { } refusal)
             return refusal;
+        if (vote.TakenOnPaper is null && turn.Roll.Find(c.Seat)!.Occupant == turn.By.Member)
+            return Cast(turn, new(c.Vote, c.Seat, c.Choice, c.Wording));
+
         // Whatever the ballot says: the answer must not tell a hidden choice.
         if (vote.HasBallot(c.Seat) && !vote.Entered.Contains(c.Seat))
             return EntryRefusals.VotedOnDevice;

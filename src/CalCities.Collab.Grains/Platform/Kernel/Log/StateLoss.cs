@@ -6,7 +6,7 @@ public sealed record StateLoss(DateTimeOffset? Found)
     /// <summary>What only the state file holds.</summary>
     public const string Gone =
         "sessions, unused invitations and sign-in links, programs' tokens, feed and calendar addresses, email choices, " +
-        "unsent emails, private notes on hearings, drafts, read marks, and the email addresses of briefing guests";
+        "unsent emails, private notes, drafts, read marks, and the email addresses of briefing guests";
 
     /// <summary>What helps.</summary>
     public const string Remedy = "If you have the file, stop the hub and put it back.";

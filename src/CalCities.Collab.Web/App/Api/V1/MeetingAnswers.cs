@@ -23,7 +23,8 @@ public sealed record AgendaItemAnswer(int Item, string Kind, string Title, strin
     string? Recommended, bool IsPosted, bool IsUp, bool IsDone,
     [property: Description("Its proposed motions and, on the Board's agenda, those that committees debated on its bill.")]
     IReadOnlyList<ItemDebateAnswer> Debates, IReadOnlyList<ItemFileAnswer> Files,
-    [property: Description("On the Board's agenda, what committees did with its bill.")] IReadOnlyList<CommitteeReportAnswer> Committees);
+    [property: Description("On the Board's agenda, what committees did with its bill.")] IReadOnlyList<CommitteeReportAnswer> Committees,
+    string? Description, string? Presenter, string? Time);
 
 /// <summary>A motion that was sent to an agenda from a thread.</summary>
 public sealed record ItemDebateAnswer(

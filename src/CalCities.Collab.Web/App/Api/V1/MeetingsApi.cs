@@ -56,7 +56,8 @@ internal static class MeetingsApi
                 .. item.Text.Motions().Select(motion => Debated(view.Plan.Group, motion.Words, debates.Of(motion))),
                 .. debates.OfCommittees(item).Select(debate => Debated(debate.Group, debate.Words, debate)),
             ],
-            ItemFileAnswer.Of(view.Meeting, item.Text.AllFiles()), [.. debates.ReportsOn(item).Select(CommitteeReportAnswer.Of)]);
+            ItemFileAnswer.Of(view.Meeting, item.Text.AllFiles()), [.. debates.ReportsOn(item).Select(CommitteeReportAnswer.Of)],
+            item.Text.Description, item.Text.Presenter, item.Text.Time);
 
         ItemDebateAnswer Debated(GroupId group, MotionWords words, AgendaDebate? debate)
         {

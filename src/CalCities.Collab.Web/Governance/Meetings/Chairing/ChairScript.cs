@@ -165,6 +165,8 @@ internal static class ChairScript
     private static NextStep WithSpeaker(Room room, Session session, NextStep step)
     {
         var speakers = session.Speakers;
+        if (speakers.Speech is { } speech)
+            step = step with { Note = $"{speech.Speaker.Name} has the floor. {step.Note}".TrimEnd() };
         if (speakers.Waiting is not [var first, ..] || Parliamentarian.Against(session, room.Officer, first) is not null)
             return step;
         var seconds = first.Seconds ?? speakers.SpeechSeconds;

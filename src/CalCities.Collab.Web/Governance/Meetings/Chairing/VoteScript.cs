@@ -83,6 +83,14 @@ internal static class VoteScript
     private static NextStep RollCall(Room room, string question, Offer close)
     {
         var awaited = SharedTally.Of(room.View).Awaited;
+        if (awaited == 0 && SharedTally.Of(room.View).Why is { Outcome: VoteOutcome.NoQuorum, Count.Unreachable: > 0 })
+        {
+            return new("We can’t reach enough members for a quorum.", close)
+            {
+                Note = "Closing the vote now decides nothing. Wait for them, and enter their votes.",
+            };
+        }
+
         if (awaited == 0)
             return new("Does anyone wish to change their vote?", close) { Note = "Everyone is accounted for." };
         return new($"The question is on the {question}. Please vote yes, no or abstain.", close with { IsWaiting = true })

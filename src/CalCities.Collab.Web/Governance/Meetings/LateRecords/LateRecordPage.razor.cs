@@ -127,6 +127,12 @@ public sealed partial class LateRecordPage
             return;
         }
 
+        if (form.Time is not { } time)
+        {
+            RefuseField(nameof(form.Time), "Enter the time of the vote.");
+            return;
+        }
+
         var isTyped = form.Position is not null || PlainText.Line(form.Words).Length > 0;
         var words = ReadyFor(item).FirstOrDefault(ready => ready.Name == form.Motion)?.Words;
         var ballots = record.Present.Values
@@ -138,7 +144,7 @@ public sealed partial class LateRecordPage
         }
 
         var vote = new LateVote(
-            California.At(California.Day(record.Began), form.Time), words ?? new(form.Position, form.Condition, form.Words),
+            California.At(California.Day(record.Began), time), words ?? new(form.Position, form.Condition, form.Words),
             new(form.Mover), form.Seconder == "" ? null : new(form.Seconder), [.. ballots], form.Interest);
         var entry = new LateItem(form.Item, vote) { PulledBy = form.PulledBy == "" ? null : new(form.PulledBy) };
         await Send(new MeetingCommand.EnterLateItem(entry), "entered");

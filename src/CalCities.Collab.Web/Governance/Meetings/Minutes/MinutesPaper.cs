@@ -84,6 +84,8 @@ internal sealed class MinutesPaper
         yield return PaperPart.Plain(plan.Title);
         yield return PaperPart.Plain($"{(plan.IsSpecial ? "Special" : "Regular")} meeting · {day}");
         yield return PaperPart.Plain(string.Join(" · ", where.Where(part => part.Length > 0)));
+        if (view.Session?.League is not null && plan.Postings is [var first, ..])
+            yield return PaperPart.Plain($"Agenda posted {California.DateAndTime(first.At)}");
         var state = MinutesText.StateOf(view) + (view.IsSitting ? ". The meeting is still under way." : ".");
         yield return new PaperPart.Paragraph([new(state, PaperLook.Bold)]);
     }

@@ -51,7 +51,7 @@ internal sealed record CallRow(MemberId Seat, string Name, CallState State, Choi
         if (ballot is { IsEntered: true })
             return row with { State = CallState.Entered, Choice = ballot.Choice };
         if (ballot is not null)
-            return row with { Choice = ballot.Choice, Note = "own device" };
+            return row with { Choice = ballot.Choice, Note = seat.Occupant == room.Me ? "your vote" : "own device" };
         if (vote.Silent.TryGetValue(holder.Value, out var silence))
             return row with { Note = silence == Silence.NotVoting ? "not voting" : "unreachable" };
         if (room.View.IsCut && entered is not null)

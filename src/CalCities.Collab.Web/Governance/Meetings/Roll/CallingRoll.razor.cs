@@ -16,6 +16,8 @@ public sealed partial class CallingRoll : ScriptComponent
     /// <summary>Three columns of names on a laptop. A longer roll scrolls, and has a search.</summary>
     private const int InSight = 45;
 
+    private static readonly Refusal OwnVoteStays = new("OwnVoteStays", "Your own vote can only be changed. Enter the right one.");
+
     /// <summary>Whether each answered entry was recorded. A batch whose answer was lost comes again, and is not decided twice.</summary>
     private readonly Dictionary<string, bool> answered = new(StringComparer.Ordinal);
 
@@ -28,12 +30,7 @@ public sealed partial class CallingRoll : ScriptComponent
 
     [Parameter, EditorRequired] public required Room Room { get; set; }
 
-    /// <summary>The open roll call, if this viewer enters it: the clerk, or a chair who asks to, or enters a sheet.</summary>
-    private BallotBox? Called =>
-        Room.Session?.Vote is { Method: VoteMethod.RollCall } vote
-        && (Room.IsClerk || (Room.CallsRoll && Room.Presides) || (vote.TakenOnPaper is not null && Room.KeepsRoll))
-            ? vote
-            : null;
+    private BallotBox? Called => Room.RollCallToEnter;
 
     /// <summary>How many of the first entries are answered, with yes or no. The browser sends the rest again.</summary>
     [JSInvokable]
@@ -86,7 +83,9 @@ public sealed partial class CallingRoll : ScriptComponent
         if (answered.ContainsKey(entry.Id))
             return true;
         var undoesNothing = entry.Undoes is { } undone && !answered.GetValueOrDefault(undone, true);
-        var outcome = undoesNothing ? null : await Room.Execute(new(entry.Id), entry.ToCommand());
+        var outcome = undoesNothing ? null
+            : TakesOutOwn(entry) ? new Outcome.Refused(OwnVoteStays)
+            : await Room.Execute(new(entry.Id), entry.ToCommand());
         var refusal = (outcome as Outcome.Refused)?.Refusal;
         if (outcome is Outcome.Unknown || refusal == KernelRefusals.TooFast)
             return false;
@@ -101,6 +100,10 @@ public sealed partial class CallingRoll : ScriptComponent
         StateHasChanged();
         return true;
     }
+
+    private bool TakesOutOwn(RollEntry entry) =>
+        entry is { Removes: true, Ballot: not null } && Called is { TakenOnPaper: null }
+        && Room.Session!.Roll.SeatOf(Room.Me)?.Holder == entry.Holder;
 
     /// <summary>Nothing is missed where the member's own ballot says the same.</summary>
     private void Refuse(RollEntry entry, Refusal refusal)

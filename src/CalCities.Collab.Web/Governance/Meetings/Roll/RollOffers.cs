@@ -47,7 +47,7 @@ internal sealed class RollOffers(Room room, MeetingSeat seat)
     {
         var holder = seat.Holder;
         if (!seat.IsOccupied)
-            yield return CheckIn("On the telephone", isRemote: true);
+            yield return CheckIn("Remote (video or phone)", isRemote: true);
         var holderTakesPart = seat.Occupant == holder && Session.TakesPart(seat);
         foreach (var alternate in seat.Seat.Alternates.Where(alternate => !holderTakesPart && CouldSit(alternate)))
             yield return new($"Seat {room.Names.GetValueOrDefault(alternate.Value, "the alternate")}", Sits(alternate));
