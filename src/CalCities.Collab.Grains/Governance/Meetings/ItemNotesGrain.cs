@@ -30,7 +30,8 @@ internal sealed class ItemNotesGrain([PersistentState("item-notes", GrainLog.Sto
 
     public async Task<ImmutableDictionary<int, string>> Save(int item, string note)
     {
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(note.Length, IItemNotesGrain.MaxLength);
+        if (note.Length > IItemNotesGrain.MaxLength)
+            throw new ArgumentException("The note is too long.", nameof(note));
         stored.State = new(note.Length == 0 ? stored.State.ByItem.Remove(item) : stored.State.ByItem.SetItem(item, note));
         await stored.WriteStateAsync();
         return stored.State.ByItem;

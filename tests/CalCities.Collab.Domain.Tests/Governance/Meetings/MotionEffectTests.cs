@@ -120,7 +120,8 @@ public sealed class MotionEffectTests
     {
         var called = Division(ItemKind.Action);
 
-        Assert.Equal(["Agree with the staff recommendation: Support"], ReadyWords.Of(called.Plan(), called.Now()).Select(ready => ready.Name));
+        Assert.Equal(["Agree with the staff recommendation: Support"],
+            ReadyWords.Of(called.Plan(), called.Now()).Select(ready => ready.Name));
         called.WithMotion(Moves(Ana, MotionKind.Main)).When(new MeetingCommand.AmendFriendly(1, SupportIt), Clerk)
             .ThenRefused(MeetingRefusals.TakesNoPositions);
     }

@@ -8,7 +8,6 @@ using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Papers;
 using CalCities.Collab.Positions;
-using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;

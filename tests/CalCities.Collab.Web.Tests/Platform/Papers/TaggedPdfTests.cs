@@ -42,7 +42,8 @@ public sealed class TaggedPdfTests
         var tags = await PdfTags.Of(PaperPdf.Of(new Paper("Long", [PaperPart.Plain(words), table]), PaperFonts.Shipped));
 
         Assert.Contains($"P {words}", tags);
-        Assert.Equal([1, 1, 120], new[] { "Table", "TH City", "TD Davis" }.Select(name => tags.Count(tag => tag == name)));
+        string[] names = ["Table", "TH City", "TD Davis"];
+        Assert.Equal([1, 1, 120], names.Select(name => tags.Count(tag => tag == name)));
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
 using static CalCities.Collab.Meetings.MinutesNames;
 using static CalCities.Collab.Meetings.MinutesWords;

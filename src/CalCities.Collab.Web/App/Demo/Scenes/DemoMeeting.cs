@@ -58,7 +58,7 @@ internal sealed record DemoMeeting(
     private IEnumerable<DemoAct> Accepted(DateTimeOffset at) => Cast.Of(Group).TakeLast(Coming)
         .Select(member => ByEach(at, member, new MeetingCommand.AnswerInvitation(Rsvp.Coming, Starts)));
 
-    private IEnumerable<DemoAct> Held()
+    private List<DemoAct> Held()
     {
         var members = Cast.Of(Group, Role.Member);
         ImmutableArray<MemberId> absent = [.. members.Where((_, place) => (place + LastDay.Day) % 4 == 0)];

@@ -16,8 +16,17 @@ internal sealed record Packet(
 {
     /// <summary>The same for two packets exactly if they would read the same.</summary>
     public string Fingerprint() => Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(
-        new { Title, Foot, Opening, Agenda = Agenda.Title, Parts = Agenda.Parts.Cast<object>(), Items, Origin,
-            Minutes = Items.Select(item => item.Minutes?.Parts.Cast<object>()) })));
+        new
+        {
+            Title,
+            Foot,
+            Opening,
+            Agenda = Agenda.Title,
+            Parts = Agenda.Parts.Cast<object>(),
+            Items,
+            Origin,
+            Minutes = Items.Select(item => item.Minutes?.Parts.Cast<object>())
+        })));
 }
 
 /// <summary>Lines stand right below the title, before the sections.</summary>

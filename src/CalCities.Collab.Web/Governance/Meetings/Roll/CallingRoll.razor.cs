@@ -1,7 +1,6 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
-using CalCities.Collab.Voting;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

@@ -72,7 +72,8 @@ internal sealed class PdfPageWriter(PdfOutput output, int[] numbers, Typesetter?
     private void Draw(PdfText text, float y, int page)
     {
         var (isBold, x) = (text.Look == PaperLook.Bold, text.X);
-        var color = Numbers([.. new[] { 16, 8, 0 }.Select(shift => Math.Round((text.Color >> shift & 0xFF) / 255d, 3))]);
+        int[] parts = [text.Color >> 16, text.Color >> 8 & 0xFF, text.Color & 0xFF];
+        var color = Numbers([.. parts.Select(part => Math.Round(part / 255d, 3))]);
         drawing.Append(structure.Begin(text.Tag, page)).Append(color).Append(" rg\n");
         foreach (var glyphs in type!.Set(text.Text, isBold))
         {
