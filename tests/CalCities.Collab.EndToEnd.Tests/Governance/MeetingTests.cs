@@ -88,7 +88,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
         await Press(chair, "Next: 4. AB 306: building standards");
         await Move(clerk, WithoutDevice, OnPhone, "Move the staff recommendation: Oppose");
         await Press(chair, "Show of hands");
-        await Part(clerk, "Clerk").GetByLabel("Yes", new() { Exact = true }).FillAsync("5");
+        await Part(clerk, "For the chair").GetByLabel("Yes", new() { Exact = true }).FillAsync("5");
         await Press(clerk, "Enter the count");
         await Press(chair, "Close the vote: 5 yes, 0 no, 0 abstaining");
         await Results(keyboard, "Vote 2: adopted");
