@@ -33,7 +33,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         ["clerk"] =
         [
             "/codes", "/meetings/eq-next/packet", "/meetings/new", "/meetings/eq-next/sheets", "/cities/davis/record", "/admin/notices",
-            "/meetings/board-second/paper",
+            "/meetings/rt-last/paper",
         ],
         ["staff"] =
         [
@@ -53,7 +53,7 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         [
             "/signin", "/signin/code", "/signin/sent", "/agendas/eq-next", "/access", "/welcome", "/league/hced", "/league/board",
             "/league?kind=divisions", "/league/coastal-cities-group", "/resolutions", "/resolutions/annual/1",
-            "/agendas/board-first/minutes", "/agendas/eq-next/packet",
+            "/agendas/rt-last/minutes", "/agendas/eq-next/packet",
             "/priorities", "/delivers", "/advocacy", "/library/policy", "/briefings/water-targets",
             .. Effort.Of<string[]>(gate: [], full:
             [

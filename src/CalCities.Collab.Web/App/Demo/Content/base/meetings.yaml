@@ -79,6 +79,7 @@ meetings:
     by: clerk
     do: meetings.add-paragraph
     with: { line: 1, part: 4, words: "Staff present: the legislative staff and the clerk." }
+  - { by: clerk, do: meetings.publish-minutes, with: { includesDraft: true } }
 
 # Its agenda is empty, and can be copied from the last.
 - id: rt-next
