@@ -174,6 +174,9 @@ public sealed record RollCall(
     [JsonIgnore]
     public RollCallKind Kind => RollCallMotions.KindOf(Motion ?? Display);
 
+    /// <summary>A Senate committee's totals leave out members whom its list of names has as absent.</summary>
+    public int AllNotVoting() => Math.Max(NotVoting, Votes?.Count(vote => vote.Ballot == Ballot.NotVoting) ?? 0);
+
     public bool IsSameAs(RollCall other) =>
         (Location, Date, Sequence, MotionId) == (other.Location, other.Date, other.Sequence, other.MotionId);
 }

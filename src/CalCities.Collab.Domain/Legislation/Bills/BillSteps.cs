@@ -76,6 +76,7 @@ public static partial class BillSteps
         private readonly HashSet<Stage> seen = [Stage.Introduced];
         private Stage at = Stage.Introduced;
         private bool reachedSecond;
+        private bool isAmendedInSecond;
         private bool hasLeftHouses;
         private (string How, DateOnly Date)? stopped;
 
@@ -91,6 +92,7 @@ public static partial class BillSteps
             var (before, stage) = (at, StageOf(action));
             var vote = Ayes().Match(action.Text) is { Success: true } match ? $"{match.Groups[1].Value}–{match.Groups[2].Value}" : null;
             reachedSecond |= action.House == Second;
+            isAmendedInSecond |= action.House == Second && action.Text.Contains("and amended", StringComparison.Ordinal);
             hasLeftHouses |= stage >= Stage.Governor;
 
             // "From committee: Do pass (Ayes 9. Noes 0.)" tells the vote of the place it leaves.
@@ -191,6 +193,7 @@ public static partial class BillSteps
         private bool IsFiscal(BillAction action) =>
             action.Location is { } code && bill.Committees.TryGetValue(code, out var committee)
                 ? committee.Name.Contains("Appropriations", StringComparison.Ordinal)
+                    || committee.Name.StartsWith("Budget", StringComparison.Ordinal)
                 : IsFiscalName(action.Text);
 
         private static bool IsFiscalName(string text) => text.Contains("APPR", StringComparison.OrdinalIgnoreCase);
@@ -213,7 +216,7 @@ public static partial class BillSteps
                 Add(Stage.SecondPolicy, $"{Second} policy");
                 Add(Stage.SecondFiscal, $"{Second} fiscal");
                 Add(Stage.SecondFloor, $"{Second} floor");
-                if (seen.Contains(Stage.Concurrence))
+                if (seen.Contains(Stage.Concurrence) || (isAmendedInSecond && at < Stage.Concurrence))
                     Add(Stage.Concurrence, $"{First} concurrence");
             }
 
@@ -234,11 +237,15 @@ public static partial class BillSteps
                     StepState.Done => new(name, state, date, vote, stage == Stage.Governor ? note : null),
                     StepState.Now => new(name, state, date, null,
                         note ?? (seen.Contains(stage) || !IsCommittee(stage) ? null : "Not referred yet")),
+                    StepState.Stopped when stopped is { How: "Died" } died && !seen.Contains(stage) && IsPolicyStep(stage) =>
+                        new(name, state, died.Date, null, "Died before referral"),
                     StepState.Stopped => new(name, state, stopped!.Value.Date, null, stopped.Value.How),
                     _ => new(name, state, null, null, null),
                 });
             }
         }
+
+        private static bool IsPolicyStep(Stage stage) => stage is Stage.FirstPolicy or Stage.SecondPolicy;
 
         private static bool IsFiscalStep(Stage stage) => stage is Stage.FirstFiscal or Stage.SecondFiscal;
     }

@@ -162,6 +162,30 @@ public sealed class BillStepsTests
         Assert.Equal("Assembly policy: Now (Local Government)", Lines(Bill("AB", []))[1]);
 
     [Fact]
+    public void A_bill_that_the_second_house_has_amended_has_concurrence_to_come()
+    {
+        BillAction[] unamended = [Introduced, Referred, ToAppropriations, ToFloor, Passed, InSenate, InSenateCommittee];
+
+        Assert.Equal(["Senate floor: ToCome", "Governor: ToCome"], Way(unamended)[^2..]);
+        Assert.Equal(["Senate floor: ToCome", "Assembly concurrence: ToCome", "Governor: ToCome"],
+            Way([.. unamended, SenateAmends, SenateToAppropriations])[^3..]);
+    }
+
+    [Fact]
+    public void A_bill_that_died_at_the_second_house_s_desk_did_not_die_in_a_committee() => Assert.Contains(
+        "Senate policy: Stopped 2026-02-05 (Died before referral)",
+        Way(Introduced, Referred, ToFloor, Passed, InSenate, Action(2026, 2, 5, 7, "Died at Desk.", "Senate", "Desk", null, "Died")));
+
+    [Fact]
+    public void A_budget_committee_is_a_fiscal_one()
+    {
+        var bill = Bill("AB", [Introduced, Referred]);
+        bill = bill with { Committees = bill.Committees.SetItem("CX15", new("CX15", "Assembly", "Budget")) };
+
+        Assert.Contains("Assembly fiscal: Now 2025-03-03 (Budget)", Lines(bill));
+    }
+
+    [Fact]
     public void An_unknown_bill_has_no_way() => Assert.Empty(BillSteps.Of(BillView.Unknown));
 
     private static BillAction[] ThroughTheSenate =>

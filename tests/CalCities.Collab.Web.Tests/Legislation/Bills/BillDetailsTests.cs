@@ -39,7 +39,8 @@ public sealed class BillDetailsTests : BunitContext
 
         Assert.Equal(
         [
-            "Introduced Feb 19 , done", "Assembly policy Feb 2, 2026 , done", "Assembly fiscal not needed", "Assembly floor Died Feb 2, 2026 , stopped here",
+            "Introduced Feb 19, 2025 , done", "Assembly policy Feb 2, 2026 , done", "Assembly fiscal skipped",
+            "Assembly floor Died Feb 2, 2026 , stopped here",
             "Senate policy , not reached", "Senate fiscal , not reached", "Senate floor , not reached", "Governor , not reached",
         ], page.FindAll("ol.steps li").Select(Text));
     }
@@ -54,6 +55,17 @@ public sealed class BillDetailsTests : BunitContext
         Assert.Equal("Primero and Compañero", Authors(Bill, isWhole: false));
         Assert.Equal("Primero and 3 others", Authors(many, isWhole: false));
         Assert.Equal("Authors Primero, Compañero, Cuarta and Quinto Coauthors (1) Tercero", Authors(many, isWhole: true));
+    }
+
+    [Fact]
+    public void A_roll_call_counts_those_listed_as_not_voting_and_says_when_the_motion_was_not_on_the_bill()
+    {
+        var call = Bill.RollCalls[0];
+        call = call with { Motion = "Lay on the table.", Votes = [.. call.Votes!.Value, new("Cuarta", Ballot.NotVoting)] };
+
+        Assert.EndsWith("Ayes 2, noes 1, not voting 1 · motion passed Lay on the table.",
+            Text(Render<BillRollCalls>(p => p.Add(c => c.Bill, Bill with { RollCalls = [call] })).Find("summary")),
+            StringComparison.Ordinal);
     }
 
     [Fact]
