@@ -231,6 +231,15 @@ setInterval(async () => {
     if (now) part.replaceWith(now);
 }, 2000);
 
+// "Saved." is not true of what is typed afterward. It goes until the form has something new to say.
+document.addEventListener('input', ({ target }) => {
+  const said = target.closest('form')?.querySelector('.done:not([hidden])');
+  if (!said?.textContent) return;
+  said.hidden = true;
+  new MutationObserver((_, watch) => { said.hidden = false; watch.disconnect(); })
+    .observe(said, { childList: true, characterData: true, subtree: true });
+});
+
 // A text in a form that comes back to its page (PostForm) is nowhere else until it is recorded: the browser asks before leaving it.
 document.addEventListener('input', ({ target }) => target.closest('.posts-back')?.toggleAttribute('data-unsent', true));
 document.addEventListener('submit', ({ target }) => target.removeAttribute('data-unsent'));

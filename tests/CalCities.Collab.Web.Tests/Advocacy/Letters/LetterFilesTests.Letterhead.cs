@@ -17,14 +17,14 @@ public sealed partial class LetterFilesTests
     public async Task An_uploaded_letterhead_is_on_the_letter_and_a_sent_letter_keeps_it_when_it_is_removed()
     {
         using var browser = await host.Browser(davis);
-        Assert.Equal([$"picture: {Pictures.Wanted}"], (await Press("Upload the letterhead", ("picture", "%PDF-1.7"u8.ToArray()))).Errors());
-        Assert.Equal([$"picture: {LetterheadFiles.WholePage}"], (await Press("Upload the letterhead", ("picture", Png(85, 110)))).Errors());
-        await Press("Upload the letterhead", ("picture", Png(300, 100)));
-        var shown = (await Press("Replace the letterhead", ("picture", Png(600, 100)))).QuerySelector("main img")!.GetAttribute("src")!;
-        await Press("Save the address", ("address", "23 Russell Boulevard"));
+        Assert.Equal([$"picture: {Pictures.Wanted}"], (await Press("Save the letterhead", ("picture", "%PDF-1.7"u8.ToArray()))).Errors());
+        Assert.Equal([$"picture: {LetterheadFiles.WholePage}"], (await Press("Save the letterhead", ("picture", Png(85, 110)))).Errors());
+        await Press("Save the letterhead", ("picture", Png(300, 100)));
+        var shown = (await Press("Save the letterhead", ("picture", Png(600, 100)))).QuerySelector("main img")!.GetAttribute("src")!;
+        await Press("Save the letterhead", ("address", "23 Russell Boulevard"));
         await Finish();
 
-        Assert.Null((await Press("Remove the letterhead")).QuerySelector("main img"));
+        Assert.Null((await Press("Remove the picture")).QuerySelector("main img"));
 
         var file = await (await Get(ojai, "letter.pdf")).Content.ReadAsByteArrayAsync(Cancel);
         using var pdf = PdfDocument.Open(file);
@@ -44,7 +44,7 @@ public sealed partial class LetterFilesTests
     public async Task The_league_s_letter_is_on_its_own_letterhead_names_no_council_and_counts_as_no_city_s()
     {
         using var browser = await host.Browser(staff);
-        await browser.Press(await browser.Read("/letterhead"), "Upload the letterhead", ("picture", Png(500, 100)));
+        await browser.Press(await browser.Read("/letterhead"), "Save the letterhead", ("picture", Png(500, 100)));
         LetterCommand[] commands =
         [
             new LetterCommand.Begin(LetterWay.Governor, "League of California Cities"),
