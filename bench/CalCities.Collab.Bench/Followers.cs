@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace CalCities.Collab.Bench;
 
-/// <summary>A post to all who follow: /hubs/live, a bare SignalR hub and Socket.IO take turns, with the same clients.</summary>
+/// <summary>A post to all who follow: /hubs/live and its peers take turns, with the same clients.</summary>
 internal static class Followers
 {
     public const int Usual = 1_000;
@@ -22,24 +22,21 @@ internal static class Followers
 
     public static async Task Measure(int followers)
     {
-        using var socketIo = await Peer.OfSocketIo();
-        using var bare = await Peer.OfThisProgram("bare-hub");
+        using Peer socketIo = await Peer.OfSocketIo(), storingIo = await Peer.OfSocketIo("storing");
+        using Peer bare = await Peer.OfThisProgram("bare-hub"), storing = await Peer.OfThisProgram("storing-hub");
         await using var hall = await Hall.Open(followers, 1);
         var thread = Hall.ThreadOf(1);
-        await using Audience ofOurs = new(followers), ofBare = new(followers), ofSocketIo = new(followers);
+        await using Audience ofOurs = new(followers), ofBare = new(followers), ofStoring = new(followers);
+        await using Audience ofSocketIo = new(followers), ofStoringIo = new(followers);
         var follow = $$"""{"type":4,"invocationId":"0","target":"Follow","arguments":["{{thread.Stream}}",2]}{{End}}""";
         await ofOurs.Gather(i => Line.Open(hall.Host.Address, "/hubs/live", hall.Cookies[i]), Greeting + follow, "\"current\"");
-        await ofBare.Gather(_ => Line.Open(bare.Address, "/hub", null), Greeting, "{}");
-        await ofSocketIo.Gather(
-            _ => Line.Open(socketIo.Address, "/socket.io/?EIO=4&transport=websocket", null), "40", "40{", cue: "pingInterval");
-
         Server[] servers =
         [
             new("`/hubs/live`", ofOurs, _ => hall.Post(thread), () => hall.Host.ProcessorTime),
-            new("bare SignalR hub", ofBare,
-                number => ofBare.Say($$"""{"type":1,"target":"Post","arguments":[{{Json(number, ofOurs)}}]}{{End}}"""),
-                () => bare.ProcessorTime),
-            new("Socket.IO", ofSocketIo, number => ofSocketIo.Say($"""42["post",{Json(number, ofOurs)}]"""), () => socketIo.ProcessorTime),
+            await SignalR("SignalR that stores", storing, ofStoring, ofOurs),
+            await SocketIo("Socket.IO that stores", storingIo, ofStoringIo, ofOurs),
+            await SignalR("bare SignalR hub", bare, ofBare, ofOurs),
+            await SocketIo("bare Socket.IO", socketIo, ofSocketIo, ofOurs),
         ];
         for (var turn = 0; turn < Turns; turn++)
         {
@@ -55,6 +52,20 @@ internal static class Followers
 
             string Each(Func<Figures, string> figure) => string.Join(", ", server.Turns.Select(figure));
         }
+    }
+
+    private static async Task<Server> SignalR(string name, Peer peer, Audience audience, Audience ours)
+    {
+        await audience.Gather(_ => Line.Open(peer.Address, "/hub", null), Greeting, "{}");
+        return new(name, audience, number => audience.Say($$"""{"type":1,"target":"Post","arguments":[{{Json(number, ours)}}]}{{End}}"""),
+            () => peer.ProcessorTime);
+    }
+
+    private static async Task<Server> SocketIo(string name, Peer peer, Audience audience, Audience ours)
+    {
+        await audience.Gather(
+            _ => Line.Open(peer.Address, "/socket.io/?EIO=4&transport=websocket", null), "40", "40{", cue: "pingInterval");
+        return new(name, audience, number => audience.Say($"""42["post",{Json(number, ours)}]"""), () => peer.ProcessorTime);
     }
 
     /// <summary>The post, filled up to the length of the hub's message, which also holds its plain text, author and time.</summary>

@@ -5,7 +5,7 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Bench;
 
-/// <summary>Another server, in a process of its own on loopback.</summary>
+/// <summary>Another server, in a process and a folder of its own, on loopback.</summary>
 internal sealed class Peer(Process process, Uri address) : IDisposable
 {
     public Uri Address => address;
@@ -24,19 +24,21 @@ internal sealed class Peer(Process process, Uri address) : IDisposable
         Start(new("dotnet", [typeof(BareHub).Assembly.Location, server]) { Environment = { ["DOTNET_gcServer"] = "1" } });
 
     /// <summary>Installed below artifacts, by npm.</summary>
-    public static async Task<Peer> OfSocketIo()
+    public static async Task<Peer> OfSocketIo(params string[] arguments)
     {
         var folder = Directory.CreateDirectory(Path.Combine(Repository.Root, "artifacts", "peers")).FullName;
         foreach (var file in new DirectoryInfo(Path.Combine(Repository.Root, "bench", "socket-io")).GetFiles())
             file.CopyTo(Path.Combine(folder, file.Name), overwrite: true);
         using var install = Process.Start(new ProcessStartInfo("npm", "install --silent --no-audit") { WorkingDirectory = folder })!;
         await install.WaitForExitAsync();
-        return await Start(new("node", [Path.Combine(folder, "server.js")]));
+        return await Start(new("node", [Path.Combine(folder, "server.js"), .. arguments]));
     }
 
     public void Dispose()
     {
         process.Kill();
+        process.WaitForExit();
+        Directory.Delete(process.StartInfo.WorkingDirectory, recursive: true);
         process.Dispose();
     }
 
@@ -44,6 +46,7 @@ internal sealed class Peer(Process process, Uri address) : IDisposable
     {
         var port = Ports.Reserve();
         program.ArgumentList.Add(port.ToString(CultureInfo.InvariantCulture));
+        program.WorkingDirectory = Directory.CreateTempSubdirectory("collab-peer-").FullName;
         var process = Process.Start(program)!;
         for (; !process.HasExited; await Task.Delay(100))
         {
@@ -59,6 +62,6 @@ internal sealed class Peer(Process process, Uri address) : IDisposable
             }
         }
 
-        throw new InvalidOperationException($"{program.ArgumentList[0]} did not start.");
+        throw new InvalidOperationException($"{program.ArgumentList[^2]} did not start.");
     }
 }
