@@ -13,6 +13,7 @@ return args switch
     ["followers", var followers] when Number(followers, Followers.Fewest, Followers.Most) is { } many =>
         await Printed(() => Followers.Measure(many)),
     ["bare-hub", var port] => await BareHub.Serve(port),
+    ["storing-hub", var port] => await StoringHub.Serve(port),
     ["bare-stream", var port] => await BareStream.Serve(port),
     ["watchers", var watchers] when Number(watchers, 1, Watchers.Most) is { } many => await Printed(() => Watchers.Measure(many)),
     ["ballots"] => await Printed(() => Ballots.Measure(Ballots.Usual, Ballots.UsualFollowers)),
@@ -22,6 +23,7 @@ return args switch
     ["roll-call", var electors, var guests]
         when Number(electors, RollCall.Fewest, Ballots.Most) is { } many && Number(guests, 1, Ballots.Most) is { } looking =>
         await Printed(() => RollCall.Measure(many, looking, 0)),
+    ["years", var store and ("SQLite" or "PostgreSQL")] => await Printed(() => Years.Measure(store)),
     ["votes"] => await Printed(VotePages.Measure),
     ["ranked"] => await Printed(RankedBallots.Measure),
     ["secret"] => await Printed(EncryptedBallots.Measure),
@@ -49,11 +51,12 @@ static int Usage()
         bench append                        commands a second beside raw appends
         bench pages [PAGES POSTS]           live pages of one thread: up to {Pages.Most} pages and {Pages.MostPosts} posts
         bench browsers                      five people in Chromium among {Browsers.Usual} driven pages
-        bench followers [FOLLOWERS]         /hubs/live beside a bare SignalR hub and Socket.IO: up to {Followers.Most} followers
+        bench followers [FOLLOWERS]         /hubs/live beside SignalR and Socket.IO, bare and storing: up to {Followers.Most} followers
         bench ballots [ELECTORS FOLLOWERS]  one vote through the hub: up to {Ballots.Most} electors, and programs that follow the tally
         bench roll-call [ELECTORS GUESTS]   one vote before live meeting pages
         bench watchers WATCHERS             one vote before a gallery, beside a bare event stream and Socket.IO: up to {Watchers.Most}
         bench extract [BILLS [DATABASE]]    imports of a made session: up to {Extracts.Usual} bills, on SQLite or an empty PostgreSQL
+        bench years STORE                   the main pages after one year and after ten, on SQLite or PostgreSQL
         bench votes                         the pages of legislators and counts, with 800,000 votes
         bench ranked                        476 delegates rank eight candidates at once, beside a roll call
         bench secret                        476 secret ballots in a minute, beside a roll call; and one on a slow phone

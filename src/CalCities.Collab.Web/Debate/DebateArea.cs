@@ -9,7 +9,7 @@ internal static class DebateArea
 {
     public static void AddDebate(this WebApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<PassageReader>().AddSingleton<DiscussedPassages>();
+        builder.Services.AddSingleton<PassageReader>().AddSingleton<DiscussedPassages>().AddSingleton<DownloadAudit>();
         builder.Services.AddSingleton<INoticeEmails, ThreadEmails>().AddSingleton<EmailedDiscussions>();
         builder.Services.AddSingleton<IMailHandler, EmailedReplies>();
         builder.Services.AddSingleton<IMailHandler>(all => all.GetRequiredService<EmailedDiscussions>());

@@ -1,8 +1,13 @@
 using System.Globalization;
 using System.Text.Json;
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Admin;
 using CalCities.Collab.Api;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Threads;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab;
 
@@ -18,6 +23,42 @@ public sealed class KeepingTests : IDisposable
     private static CancellationToken Ending => TestContext.Current.CancellationToken;
 
     public void Dispose() => Directory.Delete(folder, recursive: true);
+
+    [Fact]
+    public async Task A_command_on_the_server_names_an_admin_whose_link_signs_in_and_the_audit_records_it()
+    {
+        await using var own = await HubDatabase.On("SQLite");
+        var there = $"--ConnectionStrings:Hub={own.ConnectionString}";
+
+        var named = await HostProcess.RunToEnd(folder, "admin", "it@league.example", there, "--Hub:Address=https://hub.example.org");
+
+        Assert.Equal((0, ""), (named.Code, named.Errors));
+        var link = new Uri(named.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)[^1]);
+        Assert.Equal("hub.example.org", link.Host);
+        await using var hub = await TestHub.Start(own.ConnectionString);
+        Assert.True(EntryToken.TryRead(link.Segments[^1], out var member, out var secret));
+        Assert.Equal(EntryState.Good, (await hub.Grains.GetGrain<IEntryGrain>(member.Value).Use(secret)).State);
+        Assert.False(await hub.Services.GetRequiredService<AccountDirectory>().NeedsFirstAdmin(Ending));
+        var audit = await hub.Services.GetRequiredService<AuditQueries>().Before(null, action: AuditActions.AdminNamed);
+        Assert.StartsWith(member.Value, Assert.Single(audit).Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task That_command_leaves_a_suspended_account_alone()
+    {
+        await using var own = await HubDatabase.On("SQLite");
+        await using (var hub = await TestHub.Start(own.ConnectionString))
+        {
+            var member = await hub.Join("former", "Hub administrator", null, Duty.Admin);
+            await hub.Services.GetRequiredService<IAccountBook>().Keep([(member, "former@league.example")], Ending);
+            MemberCommand suspend = new MemberCommand.Suspend("Left");
+            await hub.Door.Execute(new Actor.Program("test"), member, new("suspend"), suspend, Ending);
+        }
+
+        var named = await HostProcess.RunToEnd(folder, "admin", "former@league.example", $"--ConnectionStrings:Hub={own.ConnectionString}");
+
+        Assert.Equal((1, AdminRefusals.SuspendedAccount.Sentence), (named.Code, named.Errors.Trim()));
+    }
 
     [Fact]
     public async Task A_hub_that_was_killed_is_backed_up_and_goes_on_with_every_post_from_its_archive_on_either_database()

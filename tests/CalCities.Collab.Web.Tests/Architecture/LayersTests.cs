@@ -35,9 +35,9 @@ public sealed class LayersTests
         "FrontLayout → DemoBanner", "FrontLayout → MainLayout", "WelcomePage → Tours",
     ];
 
-    /// <summary>Pure rules that combine the views of several slices for pages. They record nothing.</summary>
+    /// <summary>Pure rules that combine the views of several slices for pages, and the index of one. They record nothing.</summary>
     private static readonly string[] Readers =
-        ["CityEffort", "CountRow", "LetterWay", "RecordedVote", "Venue", "VoteCount", "VotingRecord"];
+        ["CityEffort", "CountRow", "LetterWay", "PublicBill", "PublicBillIndex", "RecordedVote", "Venue", "VoteCount", "VotingRecord"];
 
     /// <summary>Ids are everyone's, and an id names its own commands, events and views wherever they are.</summary>
     [Fact]

@@ -49,6 +49,16 @@ public sealed record ThreadBook(ThreadFact About, ImmutableDictionary<string, En
     [Id(6)]
     public ImmutableArray<Submission> Submissions { get; init; } = [];
 
+    [Id(7)]
+    public MemberId OpenedBy { get; init; }
+
+    /// <summary>It was limited to its group, and nothing has happened in it since.</summary>
+    [Id(8)]
+    public bool MayWiden { get; init; }
+
+    [Id(9)]
+    public WithholdingState Withholding { get; init; } = WithholdingState.None;
+
     public Entry? this[PostId id] => id.Value is { } key && Posts.TryGetValue(key, out var entry) ? entry : null;
 }
 
@@ -77,6 +87,10 @@ public sealed record Entry(MemberId Author, bool IsReply, ImmutableArray<int> Le
 
     [Id(10)]
     public bool IsAnnounced { get; init; }
+
+    /// <summary>The hashes of all files that it came with.</summary>
+    [Id(11)]
+    public ImmutableArray<string> AllAttachments { get; init; } = [];
 }
 
 [GenerateSerializer, Alias("threads.state.post")]

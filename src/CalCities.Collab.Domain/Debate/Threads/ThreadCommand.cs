@@ -92,6 +92,13 @@ public abstract record ThreadCommand : ICommand
     [GenerateSerializer, Immutable, Alias("threads.reopen")]
     public sealed record Reopen : ThreadCommand;
 
+    [GenerateSerializer, Immutable, Alias("threads.retitle")]
+    public sealed record Retitle(string Title) : ThreadCommand;
+
+    /// <summary>Limits a thread to its group. That can be undone only until something else happens in the thread.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.set-readers")]
+    public sealed record SetReaders(Readers Readers) : ThreadCommand;
+
     [GenerateSerializer, Immutable, Alias("threads.pin")]
     public sealed record Pin(PostId Id) : ThreadCommand;
 
@@ -107,6 +114,17 @@ public abstract record ThreadCommand : ICommand
 
     [GenerateSerializer, Immutable, Alias("threads.unhide")]
     public sealed record Unhide(PostId Id) : ThreadCommand;
+
+    /// <summary>
+    /// Asks to withhold or release a post's text, and to erase the files with these hashes. The text and the files are hidden at once;
+    /// the rest waits for a second person.
+    /// </summary>
+    [GenerateSerializer, Immutable, Alias("threads.request-withholding")]
+    public sealed record RequestWithholding(PostId Id, TextAction Text, ImmutableArray<string> Files, string Reason) : ThreadCommand;
+
+    /// <summary>A second person confirms a request, or anyone who could make it cancels it. Requests count from 1.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.decide-withholding")]
+    public sealed record DecideWithholding(int Request, bool IsConfirmed) : ThreadCommand;
 
     /// <summary>
     /// Writes the summary, which cites a post as "#141"; an empty text removes it. Replaces is the revision that its writer started from

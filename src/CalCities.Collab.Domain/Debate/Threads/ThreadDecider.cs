@@ -41,7 +41,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     public const int MaxOutcomeLength = 600;
 
     public static DiscussionThread Initial => new DiscussionThread.Unopened();
-    public static int FoldVersion => 6;
+    public static int FoldVersion => 7;
 
     public static Decision<ThreadEvent> Decide(DiscussionThread state, ThreadCommand command, Circumstances given) =>
         given.Actor is Actor.Person person ? Decide(state, command, person, given) : ThreadRefusals.OnlyPeople;
@@ -77,6 +77,10 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (_, ThreadCommand.WithdrawChange c) => SuggestionRules.Withdraw(BookOf(state), c, by),
             (_, ThreadCommand.RemovePoll c) => StrawPollRules.Remove(BookOf(state), c, by),
             (_, ThreadCommand.RemoveAttachment c) => AttachmentRules.Remove(BookOf(state), c, by),
+            (_, ThreadCommand.Retitle c) => HeadRules.Retitle(BookOf(state), c, by),
+            (_, ThreadCommand.SetReaders c) => HeadRules.SetReaders(BookOf(state), c, by),
+            (_, ThreadCommand.RequestWithholding c) => WithholdingRules.Request(BookOf(state), c, by),
+            (_, ThreadCommand.DecideWithholding c) => WithholdingRules.Decide(BookOf(state), c, by),
 
             (DiscussionThread.Closed, _) => ThreadRefusals.NotOpen,
 
@@ -100,12 +104,20 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             _ => throw new UnreachableException($"No rule for {command.GetType().Name} in {state.GetType().Name}."),
         };
 
-    public static DiscussionThread Fold(DiscussionThread state, Recorded<ThreadEvent> recorded) =>
+    public static DiscussionThread Fold(DiscussionThread state, Recorded<ThreadEvent> recorded)
+    {
+        var next = After(state, recorded);
+        var endsUndo = BookOf(next).MayWiden && recorded.Event is not (ThreadEvent.ReadersSet or ThreadEvent.Retitled);
+        return endsUndo ? WithBook(next, BookOf(next) with { MayWiden = false }) : next;
+    }
+
+    private static DiscussionThread After(DiscussionThread state, Recorded<ThreadEvent> recorded) =>
         (state, recorded.Event) switch
         {
             (DiscussionThread.Unopened, ThreadEvent.Opened e) => new DiscussionThread.Open(new ThreadBook(
                 new ThreadFact(e.Group, e.Bill, e.Title, e.Readers),
-                ImmutableDictionary.Create<string, Entry>(StringComparer.Ordinal), ImmutableHashSet.Create<string>(StringComparer.Ordinal))),
+                ImmutableDictionary.Create<string, Entry>(StringComparer.Ordinal), ImmutableHashSet.Create<string>(StringComparer.Ordinal))
+            { OpenedBy = AuthorOf(recorded) }),
 
             (DiscussionThread.Open t, ThreadEvent.Posted e) => t with
             {
@@ -118,6 +130,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
                         Number = t.Book.Posts.Count + 1,
                         IsQuestion = e.Stance == Stance.Question,
                         Attachments = e.Attachments is { } files ? [.. files.Select(file => file.Hash)] : [],
+                        AllAttachments = e.Attachments is { } all ? [.. all.Select(file => file.Hash)] : [],
                     }),
                 },
             },
@@ -142,6 +155,12 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
                 With(state, e.Post, entry => entry with { Attachments = entry.Attachments.Remove(e.Hash, StringComparer.Ordinal) }),
             (not DiscussionThread.Unopened, ThreadEvent.Summarized) =>
                 WithBook(state, BookOf(state) with { SummaryRevision = BookOf(state).SummaryRevision + 1 }),
+            (not DiscussionThread.Unopened, ThreadEvent.Retitled e) =>
+                WithBook(state, BookOf(state) with { About = BookOf(state).About with { Title = e.Title } }),
+            (not DiscussionThread.Unopened, ThreadEvent.ReadersSet { Readers: var to }) => WithBook(state,
+                BookOf(state) with { About = BookOf(state).About with { Readers = to }, MayWiden = to == Readers.GroupOnly }),
+            (not DiscussionThread.Unopened, IAboutWithholding) =>
+                WithBook(state, BookOf(state) with { Withholding = BookOf(state).Withholding.After(recorded) }),
             (not DiscussionThread.Unopened, IAboutProposal) =>
                 WithBook(state, BookOf(state) with { Proposals = Proposal.Fold(BookOf(state).Proposals, recorded) }),
             (not DiscussionThread.Unopened, IAboutPoll) =>
@@ -194,6 +213,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             return noStance;
         var against = Unacceptable(book, body, c.Mentions, given)
             ?? AttachmentRules.Against(c.Attachments)
+            ?? WithholdingRules.AgainstAttaching(book, c.Attachments)
             ?? PassageRules.Against(book, c.Passage, given)
             ?? AnswersFellow(given, [.. Authors(book, c.InReplyTo, c.Quote?.Of), .. c.Mentions.IsDefault ? [] : c.Mentions]);
         if (against is not null)
@@ -287,6 +307,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         book[c.Id] switch
         {
             null => ThreadRefusals.NoSuchPost,
+            _ when WithholdingRules.AgainstShowing(book, c.Id) is { } refusal => refusal,
             { State: PostState.Hidden } => new ThreadEvent.Unhidden(c.Id, Line(book, by)),
             _ => Decision<ThreadEvent>.Accept(),
         };

@@ -68,6 +68,12 @@ public abstract record ThreadEvent
     [GenerateSerializer, Immutable, Alias("threads.reopened.v1")]
     public sealed record Reopened(Byline By) : ThreadEvent, ISigned;
 
+    [GenerateSerializer, Immutable, Alias("threads.retitled.v1")]
+    public sealed record Retitled(Byline By, string Title) : ThreadEvent, ISigned;
+
+    [GenerateSerializer, Immutable, Alias("threads.readers-set.v1")]
+    public sealed record ReadersSet(Byline By, Readers Readers) : ThreadEvent, ISigned;
+
     [GenerateSerializer, Immutable, Alias("threads.pinned.v1")]
     public sealed record Pinned(PostId Post, Byline By) : ThreadEvent, ISigned;
 
@@ -82,6 +88,28 @@ public abstract record ThreadEvent
 
     [GenerateSerializer, Immutable, Alias("threads.unhidden.v1")]
     public sealed record Unhidden(PostId Post, Byline By) : ThreadEvent, ISigned;
+
+    [GenerateSerializer, Immutable, Alias("threads.withholding-requested.v1")]
+    public sealed record WithholdingRequested(
+        int Request, PostId Post, Byline By, TextAction Text, ImmutableArray<string> Files, string Reason)
+        : ThreadEvent, ISigned, IAboutWithholding;
+
+    /// <summary>What a confirmed request does follows in events of its own.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.withholding-decided.v1")]
+    public sealed record WithholdingDecided(int Request, PostId Post, Byline By, bool IsConfirmed)
+        : ThreadEvent, ISigned, IAboutWithholding;
+
+    [GenerateSerializer, Immutable, Alias("threads.text-withheld.v1")]
+    public sealed record TextWithheld(PostId Post, Byline By, Byline RequestedBy, string Reason) : ThreadEvent, ISigned, IAboutWithholding;
+
+    /// <summary>The post stays hidden or withdrawn.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.text-released.v1")]
+    public sealed record TextReleased(PostId Post, Byline By, Byline RequestedBy, string Reason) : ThreadEvent, ISigned, IAboutWithholding;
+
+    /// <summary>One for each post of the thread that carried the file.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.file-erased.v1")]
+    public sealed record FileErased(PostId Post, string Hash, Byline By, Byline RequestedBy, string Reason)
+        : ThreadEvent, ISigned, IAboutWithholding;
 
     /// <summary>Covers is the number of posts that its writer had before them. An empty text removes the summary.</summary>
     [GenerateSerializer, Immutable, Alias("threads.summarized.v1")]

@@ -54,6 +54,10 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
         ThreadEvent.Withdrawn e => [new Retract(SubjectOf(view), KeyOf(e.Post))],
         ThreadEvent.Hidden e => [new Retract(SubjectOf(view), KeyOf(e.Post))],
         ThreadEvent.Unhidden e => [new Restore(SubjectOf(view), KeyOf(e.Post))],
+        ThreadEvent.TextWithheld e => [new Revise(SubjectOf(view), KeyOf(e.Post), "")],
+        ThreadEvent.TextReleased e => [new Revise(SubjectOf(view), KeyOf(e.Post), ExcerptOf(view.Find(e.Post)!))],
+        ThreadEvent.Retitled or ThreadEvent.ReadersSet =>
+            [new Relabel(SubjectOf(view), view.Head!.Title, IsForGroupOnly: view.Head.Readers != Readers.AllMembers)],
         ThreadEvent.AnswerMarked e => [new Expire(SubjectOf(view), $"answer/{e.Question}"), .. Answer(view, view.Find(e.Question)!)],
         ThreadEvent.Reopened => [new Expire(SubjectOf(view), "outcome")],
         ThreadEvent.OutcomeStated e => Conclude(view, e),

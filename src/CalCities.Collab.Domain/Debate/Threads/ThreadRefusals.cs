@@ -53,6 +53,10 @@ public static class ThreadRefusals
         "This replies to a member of your own council or commission. The open-meeting law (Gov. Code 54952.2) bars a majority from deliberating by messages. "
         + "Say it to the whole discussion instead, or acknowledge this and continue.");
 
+    public static readonly Refusal MayNotEditHead = new("MayNotEditHead",
+        "Whoever started a discussion, the chair, the vice chair or league staff can change its title and readers. Ask one of them.");
+    public static readonly Refusal StaysInGroup = new("StaysInGroup",
+        "People wrote here for this group alone, so it can’t be opened to all members. Start another discussion for them.");
     public static readonly Refusal OutcomeTooLong =
         new("OutcomeTooLong", $"Describe the outcome in up to {ThreadDecider.MaxOutcomeLength} characters.");
     public static readonly Refusal OnlyChairOrStaffAnnounce = new("OnlyChairOrStaffAnnounce",

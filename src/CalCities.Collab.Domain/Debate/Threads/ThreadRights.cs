@@ -81,13 +81,28 @@ public sealed class ThreadRights : IRights
         "threads.send-to-agenda", "threads.take-off-agenda", "threads.approve-brief")
     { Never = Apart };
 
+    public static readonly Right EditHead = new("open or closed", ActorKinds.Oneself | Chairs | ActorKinds.Staff | ActorKinds.ApiToken,
+        ThreadRefusals.MayNotEditHead, "threads.retitle", "threads.set-readers")
+    { Never = Apart };
+
+    /// <summary>It takes two people, so never a program.</summary>
+    public static readonly Right RequestWithholding = new("to request or cancel",
+        ActorKinds.Oneself | Chairs | ActorKinds.CommitteeClerk | ActorKinds.Staff, WithholdingRefusals.MayNotRequest,
+        "threads.request-withholding", "threads.decide-withholding")
+    { Never = Apart };
+
+    /// <summary>Asked by duty alone: the clerk is the league's, not a group's.</summary>
+    public static readonly Right ConfirmWithholding = new("to confirm another's request, by duty",
+        ActorKinds.CommitteeClerk | ActorKinds.Staff, WithholdingRefusals.MayNotConfirm, "threads.decide-withholding")
+    { Never = Apart };
+
     /// <summary>Reads what is hidden or withdrawn, beside its author.</summary>
     private static readonly Right ReadRemoved = new("a hidden or withdrawn post", ActorKinds.CommitteeClerk | ActorKinds.Oneself | ActorKinds.ApiToken, ThreadRefusals.NoSuchPost, "see thread") { Never = Apart };
 
     public static ImmutableArray<Right> Rows { get; } =
     [
         ReadGroupOnly, ReadOpen, ReadRemoved, Write, TakeStance, ChangePost, RemoveAttachment, Chair, Hide, Announce,
-        Summarize, MarkAnswer, Propose, Reword, Retract, Sound, PickDates, SendToAgenda,
+        Summarize, MarkAnswer, Propose, Reword, Retract, Sound, PickDates, SendToAgenda, EditHead, RequestWithholding, ConfirmWithholding,
     ];
 
     /// <summary>Who someone is to a thing in a group's thread that the owner wrote: the kinds to ask a row with.</summary>

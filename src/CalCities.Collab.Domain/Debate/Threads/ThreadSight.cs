@@ -6,7 +6,7 @@ namespace CalCities.Collab.Threads;
 /// <summary>
 /// What a viewer may see of a thread: all of it or nothing by its readers; the words of a hidden or withdrawn post (every revision of it)
 /// only its author and the clerk, who keeps the record. A summary, proposed motion or brief that rests on such a post goes only to those
-/// who can put it right: the chairs and staff.
+/// who can put it right: the chairs and staff. What two people have withheld goes to nobody.
 /// </summary>
 public sealed class ThreadSight : IActorSight<ThreadView, ThreadEvent>
 {
@@ -17,9 +17,9 @@ public sealed class ThreadSight : IActorSight<ThreadView, ThreadEvent>
         if (!MayRead(viewer, view))
             return null;
         if (KeepsRecord(viewer, view))
-            return view;
+            return view.WithoutRepeats();
         var cut = view.CutFor(viewer.Member);
-        return Moderates(viewer, view) ? cut : cut.WithoutWithheld(viewer.Member);
+        return (Moderates(viewer, view) ? cut : cut.WithoutWithheld(viewer.Member).WithOwnRequests(viewer)).WithoutRepeats();
     }
 
     /// <summary>The hub's own programs, which put briefs on agendas, get no withdrawn brief or removed post. Others get nothing.</summary>
@@ -29,7 +29,7 @@ public sealed class ThreadSight : IActorSight<ThreadView, ThreadEvent>
     /// <summary>Judged by any view that has folded the event: what was hidden since then travels empty as well.</summary>
     public static Recorded<ThreadEvent>? For(Viewer viewer, ThreadView view, Recorded<ThreadEvent> recorded)
     {
-        if (!MayRead(viewer, view))
+        if (!MayRead(viewer, view) || view.Covering(recorded.Event) is not null)
             return null;
         var isOwn = recorded.Actor.Member == viewer.Member;
         return isOwn || KeepsRecord(viewer, view) || IsShown(viewer, view, recorded) ? recorded : null;
@@ -40,7 +40,7 @@ public sealed class ThreadSight : IActorSight<ThreadView, ThreadEvent>
     /// author and the clerk still read it.
     /// </summary>
     public static bool MayDownload(Viewer viewer, ThreadView seen, PostView post, Attachment file) =>
-        !post.IsRemoved(file) || post.Author == viewer.Member || KeepsRecord(viewer, seen);
+        !post.IsGone(file) && (!post.IsRemoved(file) || post.Author == viewer.Member || KeepsRecord(viewer, seen));
 
     private static bool IsShown(Viewer viewer, ThreadView view, Recorded<ThreadEvent> recorded) => recorded.Event switch
     {

@@ -11,7 +11,7 @@ namespace CalCities.Collab.Threads;
 /// What pages show of a thread. Posts stand in order of writing; a post's number is its place from 1. For pages it comes through
 /// <see cref="ThreadSight"/>, which puts posts without their words where a viewer may not read them.
 /// </summary>
-public sealed record ThreadView : IView<ThreadView, ThreadEvent>
+public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
 {
     private ThreadView(ThreadId id) => Id = id;
 
@@ -75,7 +75,7 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
 
     /// <summary>Whether all readers see a proposed motion: it is not withdrawn, and not made from a post that is hidden now.</summary>
     public bool IsShown(Proposal proposal) =>
-        proposal.WithdrawnBy is null && (proposal.From is not { } from || Find(from)!.State != PostState.Hidden);
+        proposal.WithdrawnBy is null && (proposal.From is not { } from || Find(from) is { State: not PostState.Hidden, Withheld: null });
 
     /// <summary>The words a quote names; null when the quoted post is hidden or withdrawn now (from this viewer).</summary>
     public string? Excerpt(Quote quote)
@@ -116,6 +116,8 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
             ThreadEvent.Closed e => view with { Closing = new ThreadClosing(e.By, recorded.Time) },
             ThreadEvent.Reopened => view with { Closing = null },
             ThreadEvent.OutcomeStated e => view with { Closing = view.Closing! with { Outcome = e.Text } },
+            ThreadEvent.Retitled e => view with { Head = view.Head! with { Title = e.Title } },
+            ThreadEvent.ReadersSet e => view with { Head = view.Head! with { Readers = e.Readers, WasNarrowed = true } },
             ThreadEvent.Announced e => view.With(e.Post, post => post with { IsAnnounced = true }),
             ThreadEvent.Pinned e => view with { Pins = view.Pins.Add(e.Post) },
             ThreadEvent.Unpinned e => view with { Pins = view.Pins.Remove(e.Post) },
@@ -127,12 +129,14 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
                 SummaryRevision = view.SummaryRevision + 1,
             },
             ThreadEvent.AnswerMarked e => AnswerMarked(view, e),
+            IAboutWithholding e => view.AfterWithholding(e.Post, recorded),
             IAboutProposal => view with { Proposals = Proposal.Fold(view.Proposals, recorded) },
             IAboutPoll => view with { Polls = StrawPoll.Fold(view.Polls, recorded) },
             IAboutSubmission => view with { Submissions = Submission.Fold(view.Submissions, recorded) },
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} is shown nowhere."),
         };
-        if (recorded.Event is ThreadEvent.Hidden or ThreadEvent.Unhidden or ThreadEvent.Withdrawn or IAboutProposal or IAboutSubmission)
+        if (recorded.Event is ThreadEvent.Hidden or ThreadEvent.Unhidden or ThreadEvent.Withdrawn
+            or IAboutProposal or IAboutSubmission or IAboutWithholding)
             next = next.Reviewed();
         var isRoutine = recorded.Event is ThreadEvent.Posted or ThreadEvent.Agreed or ThreadEvent.AgreementTakenBack;
         return next with { Version = recorded.Version, LastOtherChange = isRoutine ? view.LastOtherChange : recorded.Version };
@@ -257,7 +261,12 @@ public sealed record ThreadView : IView<ThreadView, ThreadEvent>
 
 /// <summary>What a thread is about, and who opened it.</summary>
 public sealed record ThreadHead(
-    string Title, GroupId Group, string GroupName, BillId? Bill, string? BillNumber, Readers Readers, MemberId OpenedBy, Byline By, DateTimeOffset At);
+    string Title, GroupId Group, string GroupName, BillId? Bill, string? BillNumber, Readers Readers, MemberId OpenedBy, Byline By,
+    DateTimeOffset At)
+{
+    /// <summary>It began open to all members, and was limited to its group at some time.</summary>
+    public bool WasNarrowed { get; init; }
+}
 
 public sealed record ThreadClosing(Byline By, DateTimeOffset At)
 {
@@ -290,13 +299,27 @@ public sealed record PostView(
     /// <summary>The hashes of the files that its author has removed.</summary>
     public ImmutableArray<string> RemovedAttachments { get; init; } = [];
 
+    /// <summary>The hashes of the files that a waiting request asks to erase.</summary>
+    public ImmutableArray<string> HeldAttachments { get; init; } = [];
+
+    /// <summary>The files whose bytes are gone, by hash.</summary>
+    public ImmutableDictionary<string, Withheld> ErasedAttachments { get; init; } = [];
+
+    /// <summary>Set while its text is withheld from everyone.</summary>
+    public Withheld? Withheld { get; init; }
+
     /// <summary>The passage of the bill that it quotes; null too when this viewer may not read its words.</summary>
     public Passage? Passage { get; init; }
 
     /// <summary>The present text; null when this viewer may not read it.</summary>
     public Revision? Text => Revisions.IsEmpty ? null : Revisions[^1];
 
-    public bool IsRemoved(Attachment file) => RemovedAttachments.Contains(file.Hash, StringComparer.Ordinal);
+    /// <summary>Readers don't get it: its author removed it, or it is erased or about to be.</summary>
+    public bool IsRemoved(Attachment file) => IsGone(file) || RemovedAttachments.Contains(file.Hash, StringComparer.Ordinal)
+        || HeldAttachments.Contains(file.Hash, StringComparer.Ordinal);
+
+    /// <summary>Not even its author or the clerk gets it.</summary>
+    public bool IsGone(Attachment file) => Withheld is not null || ErasedAttachments.ContainsKey(file.Hash);
 
     internal PostView WithoutWords() =>
         this with { Revisions = [], Quote = null, Attachments = [], RemovedAttachments = [], Passage = null };

@@ -43,4 +43,12 @@ public abstract record FollowingCommand : ICommand
     /// <summary>Chooses the emails of a group that they sit in. Asking for any also unmutes it.</summary>
     [GenerateSerializer, Immutable, Alias("following.subscribe")]
     public sealed record Subscribe(GroupId Group, GroupMail Mail) : FollowingCommand;
+
+    /// <summary>Adds what a person's second account followed and chose. What this account chose for a group stays.</summary>
+    [GenerateSerializer, Immutable, Alias("following.take-over")]
+    public sealed record TakeOver(ImmutableArray<SubjectId> Subjects, ImmutableArray<GroupChoice> Groups) : FollowingCommand;
 }
+
+/// <summary>What a member chose for a group that they sit in. Mail is null if they never chose.</summary>
+[GenerateSerializer, Immutable, Alias("following.group-choice")]
+public sealed record GroupChoice(GroupId Group, bool IsMuted, GroupMail? Mail);

@@ -33,6 +33,7 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
         command switch
         {
             FollowingCommand.FollowBills c when FollowingRights.ByRule.Allows(Relations.Of(given.Actor)) => FollowBills(state, c, given),
+            FollowingCommand.TakeOver c => FollowingRights.TakeOver.Against(Relations.Of(given.Actor)) ?? TakeOver(state, c),
             _ when FollowingRights.Choose.Against(FollowingRights.To(given.Actor, new(given.To.Key))) is { } refusal => refusal,
 
             FollowingCommand.Follow c when state.Subjects.Contains(c.Subject.Value) => Decision<FollowingEvent>.Accept(),
@@ -62,6 +63,21 @@ public sealed class FollowingDecider : IDecider<Followed, FollowingCommand, Foll
             FollowingEvent.Subscribed e => state with { Subscriptions = new(state.Subscriptions.ByGroup.SetItem(e.Group.Value, e.Mail)) },
             _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
         };
+
+    /// <summary>The limit on subjects doesn't apply, so that nothing is dropped.</summary>
+    private static Decision<FollowingEvent> TakeOver(Followed state, FollowingCommand.TakeOver c)
+    {
+        var groups = c.Groups.DistinctBy(one => one.Group)
+            .Where(one => !state.Muted.Contains(one.Group.Value) && !state.Subscriptions.ByGroup.ContainsKey(one.Group.Value)).ToList();
+        return Decision<FollowingEvent>.Accept(
+        [
+            .. from subject in c.Subjects.Distinct()
+               where !state.Subjects.Contains(subject.Value)
+               select new FollowingEvent.Followed(subject),
+            .. from one in groups where one.IsMuted select new FollowingEvent.Muted(one.Group),
+            .. from one in groups where one.Mail is not null select new FollowingEvent.Subscribed(one.Group, one.Mail!.Value),
+        ]);
+    }
 
     private static Decision<FollowingEvent> Subscribe(Followed state, FollowingCommand.Subscribe c, Circumstances given)
     {

@@ -13,9 +13,12 @@ public sealed class FollowingRights : IRights
     public static readonly Right ByRule =
         new("a bill that one listed or was assigned", ActorKinds.Rule, FollowingRefusals.NotYours, "following.follow-bills");
 
+    public static readonly Right TakeOver =
+        new("when accounts are merged", ActorKinds.Program, FollowingRefusals.NotYours, "following.take-over");
+
     public static readonly Right See = new("one's own", ActorKinds.Oneself, FollowingRefusals.NotYours, "see following");
 
-    public static ImmutableArray<Right> Rows { get; } = [Choose, ByRule, See];
+    public static ImmutableArray<Right> Rows { get; } = [Choose, ByRule, TakeOver, See];
 
     internal static ActorKinds To(Actor actor, FollowingId following) =>
         actor is Actor.Person person && FollowingId.Of(person.Member) == following ? ActorKinds.Oneself : ActorKinds.Nobody;

@@ -67,6 +67,10 @@ public abstract record GroupCommand : ICommand
     [GenerateSerializer, Immutable, Alias("groups.vacate-seat")]
     public sealed record VacateSeat(MemberId Member) : GroupCommand;
 
+    /// <summary>Gives the seat of a person's second account to their first, in this term and the next.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.move-seat")]
+    public sealed record MoveSeat(MemberId From, MemberId To) : GroupCommand;
+
     /// <summary>Says whether officials may join by themselves, and so read the group's own threads.</summary>
     [GenerateSerializer, Immutable, Alias("groups.set-open")]
     public sealed record SetOpen(bool IsOpen) : GroupCommand;

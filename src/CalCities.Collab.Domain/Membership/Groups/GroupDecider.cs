@@ -177,6 +177,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
 
             (Body.Founded g, GroupCommand.SeatDelegation c) => SeatDelegation(g, c),
             (Body.Founded g, GroupCommand.SeatElected c) => ElectedOfficers.Seat(g, c),
+            (Body.Founded g, GroupCommand.MoveSeat c) => SeatMoves.Move(g, c),
 
             (Body.Founded { Next: null }, GroupCommand.Appoint { NextTerm: true } or GroupCommand.VacateNext) => GroupRefusals.NoTermPlanned,
             (Body.Founded g, GroupCommand.Appoint c) => Appoint(g, c, given.Actor),
@@ -224,6 +225,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded g, GroupEvent.MeetingNoted e) => g with { Sitting = g.Sitting.Remove(e.Meeting) },
             (Body.Founded g, GroupEvent.TermBegun) => g with { Next = null },
             (Body.Founded g, GroupEvent.OfficersSeated e) => g with { Officers = e.Officers },
+            (Body.Founded g, GroupEvent.TitlesMoved e) => g with { Officers = SeatMoves.TitlesAfter(g.Officers, e) },
             (Body.Founded g, GroupEvent.Merged or GroupEvent.Retired) => new Body.Ended(g.Known with { HasEnded = true }),
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };

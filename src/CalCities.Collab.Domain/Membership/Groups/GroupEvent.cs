@@ -63,6 +63,10 @@ public abstract record GroupEvent
     public sealed record OfficersSeated(ElectionId Election, ImmutableArray<ElectedOfficer> Officers, ImmutableArray<ElectedOfficer> Missed)
         : GroupEvent;
 
+    /// <summary>An officer's titles go to their other account.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.titles-moved.v1")]
+    public sealed record TitlesMoved(MemberId From, MemberId To) : GroupEvent;
+
     [GenerateSerializer, Immutable, Alias("groups.term-planned.v1")]
     public sealed record TermPlanned(string Name, DateTimeOffset Begins) : GroupEvent;
 

@@ -46,4 +46,7 @@ public static class GroupRefusals
         $"List up to {Eligibility.MaxTitles} job titles, such as City Clerk, each of up to {Eligibility.MaxTitleLength} characters.");
     public static readonly Refusal OfficeFilled = new("OfficeFilled", "That office is filled. Vacate it on the group’s page first.");
     public static readonly Refusal AskToLeave = new("AskToLeave", "To give up this seat, ask whoever appointed you, or league staff.");
+
+    public static readonly Refusal MeetingUnderWay = new("MeetingUnderWay",
+        "A meeting of one of this person’s groups is under way. Try again once it has adjourned.");
 }

@@ -9,7 +9,7 @@ public sealed class GroupRights : IRights
 {
     public static readonly Right Keep = new("any", ActorKinds.Program | ActorKinds.Admin | ActorKinds.Staff, GroupRefusals.OnlyTheHub,
         "groups.found", "groups.rename", "groups.empower", "groups.set-guard", "groups.set-rules", "groups.allot",
-        "groups.set-open", "groups.set-eligibility", "groups.plan-term", "groups.merge", "groups.retire");
+        "groups.set-open", "groups.set-eligibility", "groups.plan-term", "groups.merge", "groups.retire", "groups.move-seat");
 
     public static readonly Right AllowSoundings = new("any",
         ActorKinds.Program | ActorKinds.Admin | ActorKinds.Staff | ActorKinds.Chair | ActorKinds.ViceChair, GroupRefusals.OnlyChairOrStaff,

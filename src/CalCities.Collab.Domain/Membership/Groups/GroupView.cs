@@ -125,6 +125,7 @@ public sealed record GroupView(
                 History = view.Past(recorded, "Elected officers took office"
                     + string.Concat(e.Missed.Select(one => $"; the winner for {one.Title} had left the group"))),
             },
+            GroupEvent.TitlesMoved e => view with { Elected = SeatMoves.TitlesAfter(view.Elected, e) },
             GroupEvent.Merged e => view with { End = new GroupEnd(e.Into, null), History = view.Past(recorded, "Merged into another group") },
             GroupEvent.Retired e => view with { End = new GroupEnd(null, e.Reason), History = view.Past(recorded, $"Retired: {e.Reason}") },
             _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),

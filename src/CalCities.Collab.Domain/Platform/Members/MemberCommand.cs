@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
@@ -9,6 +10,8 @@ namespace CalCities.Collab.Members;
 public abstract record MemberCommand : ICommand
 {
     private MemberCommand() { }
+
+    ImmutableArray<StreamId> ICommand.Needs => this is MergeInto { Into.Stream: var into } && into.IsWellFormed() ? [into] : [];
 
     [GenerateSerializer, Immutable, Alias("members.join")]
     public sealed record Join(string Office, string? City, Duty Duty) : MemberCommand
@@ -41,6 +44,10 @@ public abstract record MemberCommand : ICommand
 
     [GenerateSerializer, Immutable, Alias("members.reinstate")]
     public sealed record Reinstate : MemberCommand;
+
+    /// <summary>Suspends a person's second account, whose address then leads to the other. Reinstating it undoes that.</summary>
+    [GenerateSerializer, Immutable, Alias("members.merge-into")]
+    public sealed record MergeInto(MemberId Into) : MemberCommand;
 
     /// <summary>Takes note of a seat that a group has filled; only the policy that follows the group's log may say so.</summary>
     [GenerateSerializer, Immutable, Alias("members.take-seat")]

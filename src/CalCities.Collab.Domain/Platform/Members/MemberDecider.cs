@@ -51,6 +51,7 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
             (Member.Joined m, MemberCommand.LeaveSeat c) => LeaveSeat(m.Standing, c),
             (Member.Suspended m, MemberCommand.LeaveSeat c) => LeaveSeat(m.Standing, c),
 
+            (_, MemberCommand.MergeInto c) => Merge(state, c, given),
             (Member.Suspended, MemberCommand.Reinstate) => new MemberEvent.Reinstated(),
             (Member.Joined, MemberCommand.Reinstate) => Decision<MemberEvent>.Accept(),
             (Member.Joined, MemberCommand.Suspend c) => Suspend(c),
@@ -73,10 +74,34 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
             (Member.Suspended m, MemberEvent.Reinstated) => new Member.Joined(m.Self, m.Standing),
             (Member.Joined m, _) => m with { Standing = After(m.Standing, recorded.Event) },
             (Member.Suspended m, MemberEvent.Seated or MemberEvent.Unseated) => m with { Standing = After(m.Standing, recorded.Event) },
+            (Member.Suspended, MemberEvent.Merged) => state,
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
 
     public static Fact? Tell(Member state) => state is Member.Joined m ? new MemberFact(m.Standing) : null;
+
+    /// <summary>The address that moves will sign in to the account that stays, so an admin's takes an admin.</summary>
+    /// <param name="kept">The standing of the account that stays; null if it has none.</param>
+    public static Refusal? AgainstMerge(Actor actor, MemberId from, Duty duty, MemberId into, Standing? kept)
+    {
+        if (MemberRights.Keep.Against(Relations.Of(actor)) is { } refusal)
+            return refusal;
+        if (kept is null || from == into)
+            return MemberRefusals.BadMerge;
+        if (actor is Actor.Person person && (person.Member == from || person.Member == into))
+            return MemberRefusals.MergesOwn;
+        return duty == Duty.Admin || kept.Duty == Duty.Admin ? MemberRights.KeepAdmin.Against(Relations.Of(actor)) : null;
+    }
+
+    private static Decision<MemberEvent> Merge(Member state, MemberCommand.MergeInto c, Circumstances given)
+    {
+        var kept = given.Fact<MemberFact>(c.Into.Stream)?.Standing;
+        var duty = (state is Member.Joined joined ? joined.Standing : ((Member.Suspended)state).Standing).Duty;
+        if (AgainstMerge(given.Actor, new(given.To.Key), duty, c.Into, kept) is { } refusal)
+            return refusal;
+        MemberEvent[] suspension = state is Member.Joined ? [new MemberEvent.Suspended("Merged into another account.")] : [];
+        return Decision<MemberEvent>.Accept([.. suspension, new MemberEvent.Merged(c.Into)]);
+    }
 
     private static Standing After(Standing standing, MemberEvent happened) => happened switch
     {

@@ -37,6 +37,9 @@ public abstract record MemberEvent
     [GenerateSerializer, Immutable, Alias("members.reinstated.v1")]
     public sealed record Reinstated : MemberEvent;
 
+    [GenerateSerializer, Immutable, Alias("members.merged.v1")]
+    public sealed record Merged(MemberId Into) : MemberEvent;
+
     [GenerateSerializer, Immutable, Alias("members.seated.v1")]
     public sealed record Seated(GroupId Group, Role Role) : MemberEvent;
 

@@ -9,6 +9,8 @@ public static class MemberRefusals
     public static readonly Refusal OnlyTheHub = new("OnlyTheHub", "League staff create accounts, and each group fills its own seats.");
     public static readonly Refusal OnlyAnAdmin = new("OnlyAnAdmin", "Only an admin can add or change an admin.");
     public static readonly Refusal NotOneself = new("NotOneself", "You can't change your own duty or suspend yourself. Ask a colleague.");
+    public static readonly Refusal BadMerge = new("BadMerge", "Choose another account to keep, and one that isn’t suspended.");
+    public static readonly Refusal MergesOwn = new("MergesOwn", "You can’t merge your own account. Ask a colleague.");
     public static readonly Refusal IsSuspended = new("IsSuspended", "This account is suspended. Reinstate it first.");
     public static readonly Refusal NameTooLong = new("NameTooLong",
         $"A name can have up to {MemberDecider.MaxNameLength} characters. Leave it blank if only the office is known.");

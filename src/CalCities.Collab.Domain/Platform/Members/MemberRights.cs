@@ -7,11 +7,11 @@ namespace CalCities.Collab.Members;
 public sealed class MemberRights : IRights
 {
     public static readonly Right Keep = new("another's", ActorKinds.Program | ActorKinds.Admin | ActorKinds.Staff, MemberRefusals.OnlyTheHub,
-        "members.join", "members.describe", "members.sit", "members.rise", "members.suspend", "members.reinstate");
+        "members.join", "members.describe", "members.sit", "members.rise", "members.suspend", "members.reinstate", "members.merge-into");
 
     /// <summary>Beside the right to keep accounts: where an admin is made, unmade or touched.</summary>
     public static readonly Right KeepAdmin = new("an admin's, or to make one", ActorKinds.Program | ActorKinds.Admin, MemberRefusals.OnlyAnAdmin,
-        "members.join", "members.describe", "members.suspend", "members.reinstate");
+        "members.join", "members.describe", "members.suspend", "members.reinstate", "members.merge-into");
 
     /// <summary>Beside the right to keep accounts: nobody does these to themselves.</summary>
     public static readonly Right KeepOwn = new("one's own", ActorKinds.Nobody, MemberRefusals.NotOneself, "members.describe", "members.suspend", "members.reinstate");

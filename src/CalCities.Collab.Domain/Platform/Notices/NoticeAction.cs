@@ -29,6 +29,9 @@ public abstract record NoticeAction
     /// <summary>Replaces the excerpt of the notices under a key.</summary>
     public sealed record Revise(SubjectId Subject, string Key, string Excerpt) : NoticeAction;
 
+    /// <summary>Gives all of a subject's notices its new title, also where their sentences quote it, and its new readers.</summary>
+    public sealed record Relabel(SubjectId Subject, string Title, bool IsForGroupOnly) : NoticeAction;
+
     /// <summary>Takes back the notices under a key: from some members, or from all, and then the same news can be told again.</summary>
     public sealed record Retract(SubjectId Subject, string Key, Audience? From = null) : NoticeAction;
 

@@ -34,9 +34,6 @@ public sealed class LetterQueries(IHubDatabase database)
     /// <summary>Told when staff have written a sample.</summary>
     public const string TopicOfSamples = "letters/samples";
 
-    /// <summary>Every member city to every committee on its way, twice over.</summary>
-    private const int MaxRows = 10_000;
-
     /// <summary>Told when a letter on this measure was sent, or was not after all.</summary>
     public static string TopicOf(BillId bill) => $"letters/bill/{bill}";
 
@@ -54,22 +51,31 @@ public sealed class LetterQueries(IHubDatabase database)
     /// <summary>All that a city has begun or sent: for its own officials.</summary>
     public Task<LetterList> Of(CityId city, CancellationToken cancel = default) => List("l.city = @key", city.Value, cancel);
 
-    public Task<SampleList> Samples(CancellationToken cancel = default) => database.Read(async connection =>
+    /// <summary>Those of them that are of a session.</summary>
+    public Task<LetterList> Of(CityId city, string years, CancellationToken cancel = default) =>
+        List($"l.city = @key and {BillQueries.IsOfSession}", city.Value, cancel, years);
+
+    /// <summary>The samples of a session; with empty years, of all, the latest session first.</summary>
+    public Task<SampleList> Samples(string years, CancellationToken cancel = default) => database.Read(async connection =>
     {
         var rows = await connection.QueryAsync<(string Bill, string Number, long Position)>(new CommandDefinition(
-            "select bill, number, cast(position as bigint) from letter_samples order by bill limit @limit", new { limit = MaxRows }, cancellationToken: cancel));
+            $"""
+            select bill, number, cast(position as bigint) from letter_samples where {BillQueries.IsOfSession}
+            order by substr(bill, 1, 8) desc, bill
+            """, new { years, BillQueries.UnderWay }, cancellationToken: cancel));
         return new SampleList([.. rows.Select(row => new SampleRow(new(row.Bill), row.Number, (Position)row.Position))]);
     }, cancel);
 
-    private Task<LetterList> List(string where, string key, CancellationToken cancel) => database.Read(async connection =>
+    private Task<LetterList> List(
+        string where, string key, CancellationToken cancel, string years = "") => database.Read(async connection =>
     {
         var rows = await connection.QueryAsync<Row>(new CommandDefinition(
             $"""
             select l.city as City, coalesce(c.name, l.city) as CityName, coalesce(c.county, '') as County, coalesce(c.division, '') as Division, l.bill as Bill, l.number as Number, l.letter as Letter,
                 l.position as Position, l.condition as Condition, l.own as Own, l.to_kind as ToKind, l.to_name as ToName, l.stage as Stage, l.sent_on as SentOn, l.sent_by as SentBy
             from letters_list l left join cities_list c on c.city = l.city
-            where {where} order by l.sent_on desc, l.bill, l.city, l.letter limit @limit
-            """, new { key, league = CityLettersId.League.Value, limit = MaxRows }, cancellationToken: cancel));
+            where {where} order by l.sent_on desc, l.bill, l.city, l.letter
+            """, new { key, years, BillQueries.UnderWay, league = CityLettersId.League.Value }, cancellationToken: cancel));
         return new LetterList([.. rows.Select(row => row.ToLetterRow())]);
     }, cancel);
 

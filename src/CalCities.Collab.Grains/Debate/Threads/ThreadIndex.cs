@@ -91,6 +91,22 @@ internal sealed class ThreadIndex : IIndex
                 Remove(e.Post, 0);
                 break;
 
+            case ThreadEvent.TextWithheld e:
+                var withheld = new { thread, post = e.Post.Value };
+                batch.Run("update threads_list set last_excerpt = null where thread = @thread and last_post = @post", withheld);
+                batch.Run("update thread_mentions set excerpt = '' where thread = @thread and post = @post", withheld);
+                StoredCopies.DeleteEmail(batch, e.Post);
+                break;
+            case ThreadEvent.FileErased e:
+                StoredCopies.DeleteFile(batch, new(thread), e.Hash);
+                return;
+
+            case ThreadEvent.Retitled e:
+                batch.Run("update threads_list set title = @Title where thread = @thread", new { thread, e.Title });
+                break;
+            case ThreadEvent.ReadersSet e:
+                batch.Run("update threads_list set readers = @readers where thread = @thread", new { thread, readers = (int)e.Readers });
+                break;
             case ThreadEvent.Closed:
                 batch.Run("update threads_list set closed = 1 where thread = @thread", new { thread });
                 break;

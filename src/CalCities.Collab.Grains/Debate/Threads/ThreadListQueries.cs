@@ -49,7 +49,8 @@ public sealed class ThreadListQueries(IHubDatabase database)
     }
 
     /// <summary>For people, by place in the list: a position in the log must not show in an address.</summary>
-    public Task<ImmutableArray<ThreadRow>> Page(Viewer viewer, ThreadScope scope, int skip, int size, CancellationToken cancel) =>
+    public Task<ImmutableArray<ThreadRow>> Page(
+        Viewer viewer, ThreadScope scope, int skip, int size, CancellationToken cancel, GroupId? group = null) =>
         database.Read(async connection =>
         {
             const string IsMine = "exists (select 1 from thread_people p where p.thread = t.thread and p.member = @member)";
@@ -59,7 +60,7 @@ public sealed class ThreadListQueries(IHubDatabase database)
                 ThreadScope.MyGroups => inMyGroups,
                 ThreadScope.Mine => IsMine,
                 ThreadScope.MineOrMyGroups => $"({IsMine} or {inMyGroups})",
-                _ => "1 = 1",
+                _ => group is null ? "1 = 1" : "t.group_slug = @slug",
             };
             var groups = await connection.QueryAsync<string>(
                 new CommandDefinition("select distinct group_slug from threads_list", cancellationToken: cancel));
@@ -67,7 +68,8 @@ public sealed class ThreadListQueries(IHubDatabase database)
             {
                 member = viewer.Member.Value,
                 seats = viewer.Standing.Seats.Select(seat => seat.Group.Value).ToArray(),
-                inside = groups.Where(group => ThreadRights.MayRead(viewer.Standing, new(group), Readers.GroupOnly)).ToArray(),
+                inside = groups.Where(slug => ThreadRights.MayRead(viewer.Standing, new(slug), Readers.GroupOnly)).ToArray(),
+                slug = group?.Value,
                 everyone = (int)Readers.AllMembers,
                 skip,
                 size,

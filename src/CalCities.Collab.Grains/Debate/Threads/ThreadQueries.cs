@@ -16,7 +16,7 @@ public sealed record ThreadRow(
     ThreadId Thread, GroupId Group, string GroupName, BillId? Bill, string? BillNumber, string Title, Readers Readers, bool IsClosed,
     string OpenedBy, int Posts, string? LastBy, string? LastExcerpt, long LastVersion, DateTimeOffset MovedAt);
 
-/// <summary>Threads of one list, the one last written in first; at most <see cref="ThreadQueries.MaxRows"/>.</summary>
+/// <summary>Threads of one list, the one last written in first.</summary>
 public sealed record ThreadList(ImmutableArray<ThreadRow> Rows)
 {
     /// <summary>Set by <see cref="ForBill"/>: groups with threads that the viewer may not read, and whether one is open.</summary>
@@ -58,8 +58,8 @@ public sealed record Mentionable(MemberId Member, string Name);
 /// <summary>Lists of threads, from the Threads index. They are uncut: pages watch them through <see cref="ThreadList.For"/>.</summary>
 public sealed class ThreadQueries(IHubDatabase database)
 {
-    /// <summary>What one looks through; older threads are found by their bill or group.</summary>
-    public const int MaxRows = 200;
+    /// <summary>A page of a list. <see cref="ThreadListQueries"/> has the older pages.</summary>
+    public const int PageSize = 25;
 
     /// <summary>A list that one chooses a name from while writing.</summary>
     public const int MaxMentionable = 8;
@@ -79,22 +79,35 @@ public sealed class ThreadQueries(IHubDatabase database)
     /// <summary>Told when any thread has moved.</summary>
     public const string TopicOfAll = "threads/all";
 
+    private static readonly string IsOpenToAll = $"t.readers = {(int)Readers.AllMembers}";
+
     public static string TopicOf(BillId bill) => $"threads/bill/{bill}";
     public static string TopicOf(GroupId group) => $"threads/group/{group}";
     public static string TopicOf(MemberId member) => $"threads/member/{member}";
 
     public Task<ThreadList> On(BillId bill, CancellationToken cancel = default) =>
-        List("where t.bill = @key", bill.Value, cancel);
+        List("t.bill = @key", bill.Value, int.MaxValue, cancel);
 
-    public Task<ThreadList> Of(GroupId group, CancellationToken cancel = default) =>
-        List("where t.group_slug = @key", group.Value, cancel);
+    /// <summary>A group's latest threads: a page and one more, both for its own people and for those who read only the open ones.</summary>
+    public async Task<ThreadList> Of(GroupId group, CancellationToken cancel = default)
+    {
+        var all = await List("t.group_slug = @key", group.Value, PageSize + 1, cancel);
+        if (all.Rows.Length <= PageSize)
+            return all;
+        var open = await List($"t.group_slug = @key and {IsOpenToAll}", group.Value, PageSize + 1, cancel);
+        return new([.. all.Rows.UnionBy(open.Rows, row => row.Thread)]);
+    }
 
-    /// <summary>Threads that a member opened, wrote in or was mentioned in.</summary>
+    /// <summary>All of a group's threads on bills.</summary>
+    public Task<ThreadList> OnBills(GroupId group, CancellationToken cancel = default) =>
+        List("t.group_slug = @key and t.bill is not null", group.Value, int.MaxValue, cancel);
+
+    /// <summary>The latest threads that a member opened, wrote in or was mentioned in.</summary>
     public Task<ThreadList> Of(MemberId member, CancellationToken cancel = default) =>
-        List("where exists (select 1 from thread_people p where p.thread = t.thread and p.member = @key)", member.Value, cancel);
+        List("t.thread in (select thread from thread_people where member = @key)", member.Value, PageSize, cancel);
 
-    /// <summary>The threads that all members read, of all groups.</summary>
-    public Task<ThreadList> OpenToAll(CancellationToken cancel = default) => List($"where t.readers = {(int)Readers.AllMembers}", "", cancel);
+    /// <summary>The latest threads that all members read, of all groups.</summary>
+    public Task<ThreadList> OpenToAll(CancellationToken cancel = default) => List(IsOpenToAll, "", PageSize, cancel);
 
     /// <summary>Posts that mention a member, newest first.</summary>
     public Task<MentionList> MentionsOf(MemberId member, CancellationToken cancel = default) => database.Read(async connection =>
@@ -187,12 +200,12 @@ public sealed class ThreadQueries(IHubDatabase database)
             return rows.ToImmutableDictionary(row => new MemberId(row.Member), row => NameOf(row.Name, row.Office, row.City));
         }, cancel);
 
-    private Task<ThreadList> List(string where, string key, CancellationToken cancel) => database.Read(async connection =>
+    private Task<ThreadList> List(string where, string key, int limit, CancellationToken cancel) => database.Read(async connection =>
     {
         var rows = await connection.QueryAsync<ThreadListed>(new CommandDefinition(
             $"""
-            select {ThreadListed.Columns} from threads_list t {where} order by t.moved desc limit @limit
-            """, new { key, limit = MaxRows }, cancellationToken: cancel));
+            select {ThreadListed.Columns} from threads_list t where {where} order by t.moved desc limit @limit
+            """, new { key, limit }, cancellationToken: cancel));
         return new ThreadList([.. rows.Select(row => row.ToThreadRow())]);
     }, cancel);
 

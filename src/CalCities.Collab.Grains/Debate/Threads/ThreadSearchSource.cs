@@ -17,6 +17,7 @@ internal sealed class ThreadSearchSource : SearchSource<ThreadView, ThreadEvent>
     [
         "threads.hidden.v1", "threads.withdrawn.v1", "threads.edited.v1", "threads.attachment-removed.v1",
         "threads.proposal-withdrawn.v1", "threads.reworded.v1", "threads.change-accepted.v1",
+        "threads.retitled.v1", "threads.readers-set.v1", "threads.withholding-requested.v1", "threads.text-withheld.v1",
     ];
 
     public override bool MayRead(Standing reader, string audience) =>
@@ -24,11 +25,13 @@ internal sealed class ThreadSearchSource : SearchSource<ThreadView, ThreadEvent>
 
     protected override string? PartOf(ThreadEvent happened) => happened switch
     {
-        ThreadEvent.Opened => Whole,
+        ThreadEvent.Opened or ThreadEvent.Retitled or ThreadEvent.ReadersSet => Whole,
         ThreadEvent.Proposed or ThreadEvent.Reworded or ThreadEvent.ChangeAccepted or ThreadEvent.ProposalWithdrawn
             or ThreadEvent.ProposalRestored => FormattableString.Invariant($"motion {((IAboutProposal)happened).Proposal}"),
         _ => PostOf(happened)?.Value,
     };
+
+    protected override bool Relabels(ThreadEvent happened) => happened is ThreadEvent.Retitled or ThreadEvent.ReadersSet;
 
     /// <summary>A motion that was made from a post is stored with it, because hiding the post hides both.</summary>
     protected override string? Holder(ThreadView view, ThreadEvent happened) => ProposalOf(view, happened)?.From?.Value;
@@ -78,6 +81,7 @@ internal sealed class ThreadSearchSource : SearchSource<ThreadView, ThreadEvent>
         ThreadEvent.Hidden e => e.Post,
         ThreadEvent.Unhidden e => e.Post,
         ThreadEvent.AttachmentRemoved e => e.Post,
+        IAboutWithholding e => e.Post,
         _ => null,
     };
 }

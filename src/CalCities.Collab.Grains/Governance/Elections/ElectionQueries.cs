@@ -26,20 +26,20 @@ public sealed class ElectionQueries(IHubDatabase database)
 
     public static string TopicOf(GroupId group) => $"elections/{group}";
 
-    /// <summary>The latest fifty, the latest first.</summary>
-    public Task<ElectionList> Of(GroupId group, CancellationToken cancel = default) => List("group_id = @key", group.Value, 50, cancel);
+    /// <summary>The latest first.</summary>
+    public Task<ElectionList> Of(GroupId group, CancellationToken cancel = default) => List("group_id = @key", group.Value, cancel);
 
-    /// <summary>Of all groups. The limit is several for each group.</summary>
+    /// <summary>Of all groups.</summary>
     public Task<ElectionList> Unfinished(CancellationToken cancel = default) =>
-        List($"stage <> {(int)ElectionStage.Ended}", "", 300, cancel);
+        List($"stage <> {(int)ElectionStage.Ended}", "", cancel);
 
-    private Task<ElectionList> List(string where, string key, int limit, CancellationToken cancel) => database.Read(async db =>
+    private Task<ElectionList> List(string where, string key, CancellationToken cancel) => database.Read(async db =>
     {
         var rows = await db.QueryAsync<(string Election, string Group, string Title, long Stage, string Meeting)>(new CommandDefinition(
             $"""
             select election, group_id, title, cast(stage as bigint), meeting from elections
-            where {where} order by place desc limit @limit
-            """, new { key, limit }, cancellationToken: cancel));
+            where {where} order by place desc
+            """, new { key }, cancellationToken: cancel));
         return new ElectionList(
             [.. rows.Select(row => new ElectionRow(new(row.Election), new(row.Group), row.Title, (ElectionStage)row.Stage, row.Meeting))]);
     }, cancel);

@@ -62,7 +62,7 @@ internal sealed class DebateIndex : IIndex
                 batch.Run("delete from debate_motions where source = @source", new { source = DebatedMotion.SourceOf(thread, e.Proposal) });
                 Touch(DebateQueries.SubjectOf(e.Bill, thread), batch);
                 break;
-            case ThreadEvent.BriefApproved or ThreadEvent.BriefWithdrawn:
+            case ThreadEvent.BriefApproved or ThreadEvent.BriefWithdrawn or ThreadEvent.ReadersSet:
                 batch.TouchFound($"{MeetingsOn} in (select subject from debate_motions where thread = @key)", thread.Value);
                 break;
         }

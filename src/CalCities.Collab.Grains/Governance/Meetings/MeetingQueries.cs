@@ -60,7 +60,7 @@ public sealed record MeetingList(ImmutableArray<MeetingRow> Rows)
 }
 
 /// <summary>Lists of meetings, from the Meetings index; every signed-in person may read them.</summary>
-public sealed class MeetingQueries(IHubDatabase database) : IAttendance
+public sealed class MeetingQueries(IHubDatabase database, TimeProvider clock) : IAttendance
 {
     /// <summary>The name of the index that these queries read.</summary>
     public const string Index = "meetings";
@@ -68,13 +68,44 @@ public sealed class MeetingQueries(IHubDatabase database) : IAttendance
     /// <summary>Told when any meeting is scheduled, moved, posted, called to order or ended, and when a vote opens or closes in it.</summary>
     public const string TopicOfAll = "meetings/all";
 
-    /// <summary>Every group's meetings for a year ahead, and those of the last year or two.</summary>
-    private const int MaxRows = 1_200;
+    /// <summary>Those under way, those to come by their start, then the past ones, the last first.</summary>
+    private const string CurrentFirst =
+        "case when stage in (1, 2, 3) then 0 when stage = 0 then 1 else 2 end, case when stage < 4 then starts else -starts end, id";
 
     /// <summary>Told when a meeting of this group is.</summary>
     public static string TopicOf(GroupId group) => $"meetings/group/{group.Value}";
 
-    public Task<MeetingList> All(CancellationToken cancel = default) => List("", "", cancel);
+    /// <summary>All that have not ended, and those that ended or were canceled but don't lie before yesterday.</summary>
+    public Task<MeetingList> Current(CancellationToken cancel = default) => Since(TimeSpan.FromDays(2), cancel);
+
+    /// <summary>All that have not ended, and the others back to some time ago.</summary>
+    public Task<MeetingList> Since(TimeSpan ago, CancellationToken cancel = default) => List(
+        "where id in (select id from meetings_list where stage < 4 union select id from meetings_list where starts >= @since) "
+        + $"order by {CurrentFirst}", new { since = (clock.GetUtcNow() - ago).ToUnixTimeMilliseconds() }, cancel);
+
+    /// <summary>A stretch of all meetings that there ever were, or of one group's.</summary>
+    public Task<MeetingList> Page(GroupId? group, int skip, int take, CancellationToken cancel = default) => List(
+        $"{(group is null ? "" : "where group_slug = @slug")} order by {CurrentFirst} limit @take offset @skip",
+        new { slug = group?.Value, skip, take }, cancel);
+
+    /// <summary>A stretch of the past meetings of these groups, or of all others, the last first.</summary>
+    public Task<MeetingList> Past(
+        IEnumerable<GroupId> groups, bool ofOthers, DateOnly today, int skip, int take, CancellationToken cancel) => List(
+        $"""
+        where (stage = 4 or (stage = 5 and starts < @today))
+            and {(ofOthers ? "not" : "")} ({Dialect.Among(database.IsPostgres, "group_slug", "@slugs")})
+        order by starts desc, id limit @take offset @skip
+        """, new { slugs = groups.Select(group => group.Value).ToArray(), today = StartOf(today), skip, take }, cancel);
+
+    /// <summary>A stretch of the meetings that were or are being held, in these groups or with these ids, the last first.</summary>
+    public Task<MeetingList> Held(
+        IEnumerable<GroupId> groups, IEnumerable<MeetingId> meetings, int skip, int take, CancellationToken cancel) => List(
+        $"""
+        where stage between 1 and 4
+            and ({Dialect.Among(database.IsPostgres, "group_slug", "@slugs")} or {Dialect.Among(database.IsPostgres, "id", "@ids")})
+        order by starts desc, id limit @take offset @skip
+        """,
+        new { slugs = groups.Select(one => one.Value).ToArray(), ids = meetings.Select(one => one.Value).ToArray(), skip, take }, cancel);
 
     public Task<MeetingList> Of(GroupId group, CancellationToken cancel = default) => List("where group_slug = @key", group.Value, cancel);
 
@@ -98,7 +129,12 @@ public sealed class MeetingQueries(IHubDatabase database) : IAttendance
     public Task<bool> IsCheckedIn(MemberId member, CancellationToken cancel = default) => database.Read(async connection =>
         await connection.ExecuteScalarAsync<long>(new CommandDefinition("select count(*) from meeting_present where member = @member", new { member = member.Value }, cancellationToken: cancel)) > 0, cancel);
 
-    private Task<MeetingList> List(string where, string key, CancellationToken cancel) => database.Read(async connection =>
+    private static long StartOf(DateOnly day) => California.EndOf(day.AddDays(-1)).ToUnixTimeMilliseconds();
+
+    private Task<MeetingList> List(string where, string key, CancellationToken cancel) =>
+        List($"{where} order by {CurrentFirst}", new { key }, cancel);
+
+    private Task<MeetingList> List(string clauses, object values, CancellationToken cancel) => database.Read(async connection =>
     {
         var rows = await connection.QueryAsync<Row>(new CommandDefinition(
             $"""
@@ -106,9 +142,8 @@ public sealed class MeetingQueries(IHubDatabase database) : IAttendance
                 revision as Revision, case when noticed <= starts then 1 else 0 end as InTime, changes as Changes, changed as Changed,
                 voting as Voting, video as Video, telephone as Telephone, late_officer as LateOfficer,
                 case when publication = 2 or (publication = 1 and approved = 1 and awaits_corrections = 0) then 1 else 0 end as Published
-            from meetings_list {where}
-            order by case when stage in (1, 2, 3) then 0 when stage = 0 then 1 else 2 end, case when stage < 4 then starts else -starts end, id limit @limit
-            """, new { key, limit = MaxRows }, cancellationToken: cancel));
+            from meetings_list {clauses}
+            """, values, cancellationToken: cancel));
         return new MeetingList([.. rows.Select(row => row.ToMeetingRow())]);
     }, cancel);
 

@@ -13,9 +13,6 @@ public sealed record ReferralList(ImmutableArray<BillId> Bills);
 /// <summary>Lists from the Referrals index; every signed-in person may read them.</summary>
 public sealed class ReferralQueries(IHubDatabase database)
 {
-    /// <summary>More than a committee takes up in a session.</summary>
-    private const int MaxRows = 200;
-
     public static string TopicOf(GroupId group) => $"referrals/group/{group}";
 
     /// <summary>Told when a group's motion on the bill is adopted, voided or reconsidered.</summary>
@@ -35,8 +32,8 @@ public sealed class ReferralQueries(IHubDatabase database)
     /// <summary>The meetings in which groups adopted a motion on the bill, whether or not it still stands.</summary>
     public Task<ImmutableArray<MeetingId>> MeetingsOn(BillId bill, CancellationToken cancel = default) => database.Read(async connection =>
         (await connection.QueryAsync<string>(new CommandDefinition(
-            "select meeting from referral_meetings where bill = @bill order by meeting limit @limit",
-            new { bill = bill.Value, limit = MaxRows }, cancellationToken: cancel)))
+            "select meeting from referral_meetings where bill = @bill order by meeting",
+            new { bill = bill.Value }, cancellationToken: cancel)))
         .Select(meeting => new MeetingId(meeting)).ToImmutableArray(), cancel);
 
     /// <summary>A view is mostly sent before it is due, so the earlier time of a bill is its view's, if it has one.</summary>
@@ -46,8 +43,8 @@ public sealed class ReferralQueries(IHubDatabase database)
         var bills = await db.QueryAsync<string>(new CommandDefinition(
             """
             select bill from referral_groups where group_slug = @slug and part between @first and @last and at > @after
-            group by bill order by min(at) desc, bill limit @limit
-            """, new { slug = group.Value, first, last, after, limit = MaxRows }, cancellationToken: cancel));
+            group by bill order by min(at) desc, bill
+            """, new { slug = group.Value, first, last, after }, cancellationToken: cancel));
         return new ReferralList([.. bills.Select(bill => new BillId(bill))]);
     }, cancel);
 }

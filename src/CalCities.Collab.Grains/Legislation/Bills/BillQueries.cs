@@ -108,6 +108,13 @@ public sealed class BillQueries(IHubDatabase database)
     /// <summary>A bill with this state or a higher one has ended.</summary>
     internal const int FirstEndedState = (int)BillState.Law;
 
+    /// <summary>The state of a measure that staff entered, until it ends.</summary>
+    internal const int UnderWay = (int)BillState.UnderWay;
+
+    /// <summary>A condition on a column "bill": it is of the session @years, or in the state @UnderWay.</summary>
+    internal const string IsOfSession =
+        "((bill >= @years and bill < @years || 'A') or bill in (select bill from bills where state = @UnderWay))";
+
     /// <summary>Parameters of one statement.</summary>
     private const int AtOnce = 900;
 
@@ -199,8 +206,11 @@ public sealed class BillQueries(IHubDatabase database)
     [
         .. await database.Read(connection => connection.QueryAsync<string>(new CommandDefinition(
             """
-            select years from bills group by years
-            order by max(case when measure in ('AB', 'SB') then 1 else 0 end) desc, years desc
+            with recursive sessions (years) as (
+                select max(years) from bills
+                union all select (select max(years) from bills where years < s.years) from sessions s where s.years is not null)
+            select years from sessions s where years is not null
+            order by exists (select 1 from bills where years = s.years and measure in ('AB', 'SB')) desc, years desc
             """, cancellationToken: cancel)), cancel),
     ];
 

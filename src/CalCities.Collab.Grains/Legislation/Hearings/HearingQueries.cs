@@ -58,17 +58,10 @@ public sealed class HearingQueries(IHubDatabase database)
     public async Task<ImmutableArray<BillId>> TrackedByLeague(CancellationToken cancel = default) => [.. (await database.Read(connection =>
         connection.QueryAsync<string>(new CommandDefinition("select bill from hearing_minded where by = @by order by bill", new { by = HearingIndex.League }, cancellationToken: cancel)), cancel)).Select(bill => new BillId(bill))];
 
-    /// <summary>The same bills, each with a number that grows whenever the bill or its position changes.</summary>
-    public async Task<ImmutableArray<(BillId Bill, long Changes)>> ChangesOfMinded()
-    {
-        var rows = await database.Read(connection => connection.QueryAsync<(string Bill, long Changes)>(
-            """
-            select bill, (select coalesce(max(version), 0) from events where stream = 'bill/' || m.bill)
-                + (select coalesce(max(version), 0) from events where stream = 'position/' || m.bill)
-            from hearing_minded m where by = @by
-            """, new { by = HearingIndex.League }));
-        return [.. rows.Select(row => (new BillId(row.Bill), row.Changes))];
-    }
+    /// <summary>Those of them that are of a session.</summary>
+    public Task<ImmutableArray<BillId>> TrackedByLeague(string years, CancellationToken cancel = default) => Bills(
+        $"select bill from hearing_minded where by = @by and {BillQueries.IsOfSession} order by bill",
+        new { by = HearingIndex.League, years, BillQueries.UnderWay }, cancel);
 
     /// <summary>How committees take letters.</summary>
     public Task<LetterRules> LetterRules(CancellationToken cancel = default) => database.Read(connection => RulesIn(connection, cancel), cancel);

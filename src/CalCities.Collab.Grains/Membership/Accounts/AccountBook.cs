@@ -17,12 +17,12 @@ internal sealed class AccountBook(IHubDatabase database) : IAccountBook
 
     public async Task<ImmutableDictionary<string, MemberId>> MembersOf(IReadOnlyCollection<string> emails, CancellationToken cancel = default)
     {
-        var found = ImmutableDictionary.CreateBuilder<string, MemberId>(StringComparer.OrdinalIgnoreCase);
-        foreach (var some in emails.Select(Normalized).Distinct(StringComparer.Ordinal).Chunk(AtOnce))
-            foreach (var (id, email) in await With("normalized_email", some, cancel))
-                found[email] = new MemberId(id);
-        return found.ToImmutable();
+        var merges = await Merges(cancel);
+        return (await HoldersOf(emails, cancel)).ToImmutableDictionary(
+            held => held.Key, held => Successor(held.Value, merges), StringComparer.OrdinalIgnoreCase);
     }
+
+    public async Task<MemberId> Successor(MemberId member, CancellationToken cancel = default) => Successor(member, await Merges(cancel));
 
     public async Task<ImmutableDictionary<string, MemberId>> NewMembersOf(IReadOnlyCollection<string> emails, CancellationToken cancel = default)
     {
@@ -49,6 +49,7 @@ internal sealed class AccountBook(IHubDatabase database) : IAccountBook
 
     public async Task Keep(IReadOnlyCollection<(MemberId Member, string Email)> accounts, CancellationToken cancel = default)
     {
+        accounts = [.. accounts, .. await Exchanges(accounts, cancel)];
         try
         {
             await database.Write((connection, transaction) => Keep(connection, transaction, accounts), cancel);
@@ -66,6 +67,49 @@ internal sealed class AccountBook(IHubDatabase database) : IAccountBook
     {
         await Delete("account_passkeys", "user_id", members, cancel);
         await Delete("account_logins", "user_id", members, cancel);
+    }
+
+    private static MemberId Successor(MemberId member, Dictionary<MemberId, MemberId> merges)
+    {
+        // Two accounts that were merged into each other at the same moment would make a circle.
+        for (var steps = 0; steps < merges.Count && merges.TryGetValue(member, out var next); steps++)
+            member = next;
+        return member;
+    }
+
+    private async Task<Dictionary<MemberId, MemberId>> Merges(CancellationToken cancel) =>
+        (await database.Read(connection => connection.QueryAsync<(string From, string Into)>(
+            "select member, merged_into from members_list where merged_into is not null"), cancel))
+        .ToDictionary(row => new MemberId(row.From), row => new MemberId(row.Into));
+
+    private async Task<Dictionary<string, MemberId>> HoldersOf(IEnumerable<string> emails, CancellationToken cancel)
+    {
+        Dictionary<string, MemberId> found = new(StringComparer.OrdinalIgnoreCase);
+        foreach (var some in emails.Select(Normalized).Distinct(StringComparer.Ordinal).Chunk(AtOnce))
+            foreach (var (id, email) in await With("normalized_email", some, cancel))
+                found[email] = new MemberId(id);
+        return found;
+    }
+
+    /// <summary>Where someone is given the address of their own merged account, that one takes their former address, or has none.</summary>
+    private async Task<List<(MemberId, string)>> Exchanges(
+        IReadOnlyCollection<(MemberId Member, string Email)> accounts, CancellationToken cancel)
+    {
+        List<(MemberId, string)> exchanges = [];
+        if (await Merges(cancel) is not { Count: > 0 } merges)
+            return exchanges;
+        var holders = await HoldersOf(accounts.Select(account => account.Email), cancel);
+        foreach (var (member, email) in accounts)
+        {
+            if (!holders.TryGetValue(email.Trim(), out var holder) || holder == member || Successor(holder, merges) != member)
+                continue;
+            if ((await EmailsOf([member], cancel)).TryGetValue(member, out var former))
+                exchanges.Add((holder, former));
+            else
+                await Forget([holder], cancel);
+        }
+
+        return exchanges;
     }
 
     private async Task Delete(string table, string column, IReadOnlyCollection<MemberId> members, CancellationToken cancel)

@@ -7,7 +7,11 @@ using Dapper;
 namespace CalCities.Collab.Accounts;
 
 /// <summary>A person as the keepers of accounts see them; Email is null for who has no account.</summary>
-public sealed record AccountRow(MemberId Member, string DisplayName, Duty Duty, string? Email, DateTimeOffset? Invited, DateTimeOffset? SignedIn);
+public sealed record AccountRow(
+    MemberId Member, string DisplayName, Duty Duty, string? Email, DateTimeOffset? Invited, DateTimeOffset? SignedIn)
+{
+    public MemberId? MergedInto { get; init; }
+}
 
 /// <summary>Lists of people with their accounts, for those who run accounts alone.</summary>
 public sealed class AccountDirectory
@@ -97,8 +101,12 @@ public sealed class AccountDirectory
         var accounts = (await database.Read(connection => connection.QueryAsync<(string Id, string? Email, long? Invited, long? SignedIn)>(
             $"select id, email, invited, signed_in from accounts where {Dialect.Among(database.IsPostgres, "id", "@ids")}", new { ids }), cancel))
             .ToDictionary(account => account.Id, StringComparer.Ordinal);
-        var people = (await database.Read(names => names.QueryAsync<(string Member, string? Name, string Office, string? City, long Duty)>(
-            $"select member, name, office, city, cast(duty as bigint) from members_list where {Dialect.Among(database.IsPostgres, "member", "@ids")}", new { ids }), cancel)).ToDictionary(person => person.Member, StringComparer.Ordinal);
+        var named = "select member, name, office, city, cast(duty as bigint), merged_into from members_list where "
+            + Dialect.Among(database.IsPostgres, "member", "@ids");
+        var people = (await database.Read(names =>
+                names.QueryAsync<(string Member, string? Name, string Office, string? City, long Duty, string? Into)>(
+                    named, new { ids }), cancel))
+            .ToDictionary(person => person.Member, StringComparer.Ordinal);
         return
         [
             .. from id in ids
@@ -106,7 +114,8 @@ public sealed class AccountDirectory
                let person = people.GetValueOrDefault(id)
                where account.Id is not null || person.Member is not null
                select new AccountRow(new MemberId(id), person.Member is null ? id : string.Join(", ", new[] { person.Name, person.Office, person.City }.OfType<string>()), (Duty)person.Duty,
-                   account.Email, Time(account.Invited), Time(account.SignedIn)),
+                   account.Email, Time(account.Invited), Time(account.SignedIn))
+               { MergedInto = person.Into is null ? null : new MemberId(person.Into) },
         ];
     }
 

@@ -6,7 +6,10 @@ namespace CalCities.Collab.Accounts;
 /// <summary>Which e-mail address belongs to which member. Addresses are compared without regard to case, and never leave the accounts: no event holds one.</summary>
 public interface IAccountBook
 {
-    /// <summary>The members of these addresses; addresses without an account are missing.</summary>
+    /// <summary>The account into which this one was merged, or else itself.</summary>
+    Task<MemberId> Successor(MemberId member, CancellationToken cancel = default);
+
+    /// <summary>The members of those addresses that have an account. A merged account's address leads to its successor.</summary>
     Task<ImmutableDictionary<string, MemberId>> MembersOf(IReadOnlyCollection<string> emails, CancellationToken cancel = default);
 
     /// <summary>Who joins by each of these addresses, which are nobody's now: never someone who joined by it before and has another.</summary>

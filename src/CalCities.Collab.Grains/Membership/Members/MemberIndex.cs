@@ -42,8 +42,14 @@ internal sealed class MemberIndex : IIndex
                 Touch(null);
                 break;
 
+            case MemberEvent.Merged e:
+                batch.Run("update members_list set merged_into = @into where member = @member", new { member, into = e.Into.Value });
+                Touch(null);
+                break;
+
             case MemberEvent.Suspended or MemberEvent.Reinstated:
-                batch.Run("update members_list set suspended = @suspended where member = @member", new { member, suspended = recorded.Event is MemberEvent.Suspended ? 1 : 0 });
+                batch.Run("update members_list set suspended = @suspended, merged_into = null where member = @member",
+                    new { member, suspended = recorded.Event is MemberEvent.Suspended ? 1 : 0 });
                 batch.TouchFound("select coalesce(city_slug, 'all') from members_list where member = @key", member);
                 Touch(null);
                 break;

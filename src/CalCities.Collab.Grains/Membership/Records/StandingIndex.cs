@@ -39,6 +39,7 @@ internal sealed class StandingIndex : IIndex
             MemberEvent.Sits e => (key, $"Sits on the {e.Body.Name} of {e.Body.City}."),
             MemberEvent.Rose => (key, "Sits on no council or commission now."),
             MemberEvent.Suspended e => (key, $"Suspended: {e.Reason}"),
+            MemberEvent.Merged e => (key, $"Merged into {e.Into}."),
             MemberEvent.Reinstated => (key, "Reinstated."),
             GroupEvent.SeatFilled e => (e.Member.Value, $"Given a seat in {key} as {e.Role}."),
             GroupEvent.Appointed e => (e.Member.Value, $"Appointed to {key} as {e.Role} by {e.Appointer.Value}."),

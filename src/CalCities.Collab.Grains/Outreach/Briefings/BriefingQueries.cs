@@ -42,10 +42,14 @@ public sealed class BriefingQueries(IHubDatabase database)
     /// <summary>Told when one is announced, changed, ended or called off.</summary>
     public const string Topic = "briefings/all";
 
-    /// <summary>Some three years of them.</summary>
-    private const int MaxRows = 300;
+    /// <summary>Those that have not ended by a time.</summary>
+    public Task<BriefingList> Unended(DateTimeOffset now) =>
+        List(FormattableString.Invariant($"where ends > {now.ToUnixTimeMilliseconds()}"), "");
 
-    public Task<BriefingList> All() => List("", "");
+    /// <summary>A stretch of those that were held before a time.</summary>
+    public Task<BriefingList> Held(DateTimeOffset now, int skip, int take) => List(
+        FormattableString.Invariant($"where ends <= {now.ToUnixTimeMilliseconds()} and called_off = 0"), "",
+        FormattableString.Invariant($"limit {take} offset {skip}"));
 
     /// <summary>Those about this bill or rulemaking.</summary>
     public Task<BriefingList> On(BillId bill) => List("where (bill = @key or rulemaking = @key) and called_off = 0", bill.Value);
@@ -58,7 +62,7 @@ public sealed class BriefingQueries(IHubDatabase database)
     public async Task<ImmutableArray<(BillId Id, string Subject)>> Rulemakings()
     {
         var rows = await database.Read(connection => connection.QueryAsync<(string Bill, string Subject)>(
-            "select bill, subject from bills where measure = 'RULE' order by years desc, number desc limit @MaxRows", new { MaxRows }));
+            "select bill, subject from bills where measure = 'RULE' order by years desc, number desc"));
         return [.. rows.Select(row => (new BillId(row.Bill), row.Subject))];
     }
 
@@ -92,9 +96,9 @@ public sealed class BriefingQueries(IHubDatabase database)
         return [.. rows.Select(row => (new BriefingId(row.Briefing), new MemberId(row.Member)))];
     }
 
-    private async Task<BriefingList> List(string where, string key)
+    private async Task<BriefingList> List(string where, string key, string stretch = "")
     {
-        var sql = $"select id, title, starts, ends, called_off, cover from briefings {where} order by starts desc, id limit {MaxRows}";
+        var sql = $"select id, title, starts, ends, called_off, cover from briefings {where} order by starts desc, id {stretch}";
         var rows = await database.Read(connection =>
             connection.QueryAsync<(string Id, string Title, long Starts, long Ends, int Off, string Cover)>(sql, new { key }));
         return new(

@@ -76,10 +76,12 @@ internal sealed class Archive : IDisposable
     /// <summary>
     /// Fills a database with every part, checked once more on its way. A later table stays empty; a later column gets its default.
     /// </summary>
-    public async Task CopyTo(WholeDatabase database, CancellationToken cancel)
+    /// <param name="progress">Gets the bytes that are done, and those of all parts.</param>
+    public async Task CopyTo(WholeDatabase database, Action<long, long> progress, CancellationToken cancel)
     {
+        var (done, all) = (0L, Manifest.Parts.Sum(part => part.Bytes));
         foreach (var table in Tables())
-            await Pass(table, part => database.CopyIn(table, part, cancel), cancel);
+            await Pass(table, part => database.CopyIn(table, part, cancel), cancel, bytes => progress(done += bytes, all));
     }
 
     public void Dispose() => zip.Dispose();
@@ -148,10 +150,11 @@ internal sealed class Archive : IDisposable
     }
 
     /// <summary>Reads a part, no more than the manifest says there is, and compares what came with what it says.</summary>
-    private async Task Pass(ArchivedTable table, Func<Stream, Task> take, CancellationToken cancel)
+    private async Task Pass(ArchivedTable table, Func<Stream, Task> take, CancellationToken cancel, Action<int>? passed = null)
     {
         var told = Manifest.Parts.Single(part => part.Name == table.Part);
         await using var part = new MeasuredStream(await zip.GetEntry(table.Part)!.OpenAsync(cancel), table.Part, told.Bytes, limits.MaxLineBytes);
+        part.Passed = passed;
         await take(part);
         if ((part.Bytes, part.Lines, part.Hash()) != (told.Bytes, told.Rows, told.Sha256))
             throw new ArchiveException($"{table.Part} in {file} is not what was written there. The archive is damaged or was changed: use another.");

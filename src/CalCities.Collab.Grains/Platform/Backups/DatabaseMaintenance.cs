@@ -38,11 +38,14 @@ public sealed class DatabaseMaintenance
 
     internal DatabaseMaintenance(HubDatabaseSetting database, TimeProvider clock, ArchiveLimits limits) => (this.database, this.clock, this.limits) = (database, clock, limits);
 
+    /// <summary>Told what a check or a restore is doing, how much of it is done, and how much there is.</summary>
+    public Action<string, long, long> Progress { get; init; } = (_, _, _) => { };
+
     /// <summary>Reads the whole log once and changes nothing; beside running hosts on PostgreSQL.</summary>
     public Task<LogFindings> Verify(CancellationToken cancel = default) => Kept(async since =>
     {
         await using var whole = await WholeDatabase.Read(database, cancel);
-        var check = new LogCheck(whole);
+        var check = new LogCheck(whole, Progress);
         await check.Run(cancel);
         return new LogFindings(check.Events, check.Streams, check.Head, check.Lists, check.Faults.Count, check.Faults.First, Seconds(since))
         {
@@ -89,7 +92,7 @@ public sealed class DatabaseMaintenance
         if (await whole.Positions() is not (0, true))
             throw new HubDatabaseException($"The database ({database}) has a log already, and it stays as it is: give an empty one with ConnectionStrings:Hub.");
         await whole.Clear();
-        await archive.CopyTo(whole, cancel);
+        await archive.CopyTo(whole, (done, all) => Progress("Restoring", done, all), cancel);
         await whole.SetHead(archive.Manifest.Head);
         if (!(await whole.Positions()).IsWhole)
             throw new ArchiveException($"The events in {file} don't run from position 1 to {archive.Manifest.Head}. The archive is damaged or was changed: use another.");

@@ -10,7 +10,7 @@ namespace CalCities.Collab.Backups;
 /// Reads a whole log once, in its global order, and looks for all that no append can have written; then at the lists that were made of it
 /// and the files beside it. Holds one state a stream; of a stream with a fault only the order is looked at from there on.
 /// </summary>
-internal sealed class LogCheck(WholeDatabase database)
+internal sealed class LogCheck(WholeDatabase database, Action<string, long, long> progress)
 {
     /// <summary>A command's SHA-256.</summary>
     private const int FingerprintBytes = 32;
@@ -35,14 +35,17 @@ internal sealed class LogCheck(WholeDatabase database)
         try
         {
             using var lists = await IndexRebuild.Begin(database.Log, Faults);
-            await TakeEvents(lists, cancel);
             Head = await database.Log.ExecuteScalarAsync<long?>("select position from head") ?? 0;
+            await TakeEvents(lists, cancel);
             if (Head != last)
                 Faults.Add($"The head stands at position {Head}, but the last event at {last}.");
             foreach (var fault in await database.OwnFaults(cancel))
                 Faults.Add(fault);
+            progress("Files, lists", 0, 2);
             await FileCheck.Run(database, Faults, cancel);
+            progress("Files, lists", 1, 2);
             Lists = await lists.Compare(cancel);
+            progress("Files, lists", 2, 2);
         }
         catch (Exception failure) when (failure is SqliteException or InvalidCastException or FormatException or OverflowException)
         {
@@ -60,6 +63,7 @@ internal sealed class LogCheck(WholeDatabase database)
             before = Events;
             foreach (var recorded in await CheckPage(after: Events == 0 ? long.MinValue : last, cancel))
                 await lists.Take(recorded, cancel);
+            progress("Events", Events, Head);
         }
         while (Events > before);
     }

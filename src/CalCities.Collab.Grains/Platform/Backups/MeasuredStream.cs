@@ -20,6 +20,9 @@ internal sealed class MeasuredStream(Stream inner, string name, long maxBytes, i
 
     public long Lines { get; private set; }
 
+    /// <summary>Told the length of each piece that goes through.</summary>
+    public Action<int>? Passed { get; set; }
+
     /// <summary>In hexadecimal, once all went through.</summary>
     public string Hash() => Convert.ToHexStringLower(hash.GetHashAndReset());
 
@@ -89,6 +92,7 @@ internal sealed class MeasuredStream(Stream inner, string name, long maxBytes, i
     {
         hash.AppendData(passing);
         Bytes += passing.Length;
+        Passed?.Invoke(passing.Length);
         var ends = passing.Count((byte)'\n');
         Lines += ends;
         // The longest line of a piece is judged by the piece's own size, which is a buffer's.

@@ -32,6 +32,9 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
             case NoticeAction.Revise revise:
                 Change(revise.Subject, revise.Key, "excerpt = @excerpt", revise.Excerpt);
                 break;
+            case NoticeAction.Relabel relabel:
+                Relabel(relabel);
+                break;
             case NoticeAction.Retract { From: { } members } retract:
                 RetractFrom(members, PathOf(retract.Subject, retract.Key));
                 break;
@@ -164,6 +167,16 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
         var path = PathOf(subject, key);
         batch.Run($"update inbox_notices set {assignment} where {IsAtPath}", new { path, excerpt });
         TouchRecipientsOf(path);
+    }
+
+    private void Relabel(NoticeAction.Relabel to)
+    {
+        batch.Run(
+            $"""
+            update inbox_notices set sentence = replace(sentence, '“' || title || '”', @quoted), title = @Title, group_only = @groupOnly
+            where {IsAtPath}
+            """, new { path = to.Subject.Value, to.Title, quoted = $"“{to.Title}”", groupOnly = to.IsForGroupOnly ? 1 : 0 });
+        TouchRecipientsOf(to.Subject.Value);
     }
 
     private void RetractFrom(Audience members, string path)

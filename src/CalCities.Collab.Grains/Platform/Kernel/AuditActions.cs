@@ -18,6 +18,15 @@ public static class AuditActions
     /// <summary>Someone downloaded a record.</summary>
     public const string Exported = "record-exported";
 
+    /// <summary>Someone got a file of a group-only thread.</summary>
+    public const string FileDownloaded = "file-downloaded";
+
+    /// <summary>An admin was named on the server's command line.</summary>
+    public const string AdminNamed = "admin-named";
+
+    /// <summary>One account was merged into another.</summary>
+    public const string AccountsMerged = "accounts-merged";
+
     /// <summary>An admin had the parked steps of a rule sent again.</summary>
     public const string StepsRetried = "steps-retried";
 

@@ -34,7 +34,11 @@ internal abstract class SearchSource
 }
 
 /// <summary>The documents that replace those of a part of a stream, as of a position in the log.</summary>
-internal sealed record SearchPart(string Name, long Position, ImmutableArray<SearchDocument> Documents);
+internal sealed record SearchPart(string Name, long Position, ImmutableArray<SearchDocument> Documents)
+{
+    /// <summary>All other parts of the stream take the title and audience of its first document.</summary>
+    public bool Relabels { get; init; }
+}
 
 /// <inheritdoc />
 internal abstract class SearchSource<TView, TEvent> : SearchSource
@@ -56,8 +60,10 @@ internal abstract class SearchSource<TView, TEvent> : SearchSource
         foreach (var recorded in own.TakeWhile(_ => parts.Count < lastOf.Count))
         {
             var view = await views.After<TView, TEvent>(recorded, cancel);
-            if (lastOf.TryGetValue(recorded.Version, out var part))
-                parts.Add(new(Holder(view, recorded.Event) ?? part, recorded.Position, [.. await Describe(view, recorded, files, cancel)]));
+            if (!lastOf.TryGetValue(recorded.Version, out var part))
+                continue;
+            ImmutableArray<SearchDocument> documents = [.. await Describe(view, recorded, files, cancel)];
+            parts.Add(new(Holder(view, recorded.Event) ?? part, recorded.Position, documents) { Relabels = Relabels(recorded.Event) });
         }
 
         return parts;
@@ -65,6 +71,9 @@ internal abstract class SearchSource<TView, TEvent> : SearchSource
 
     /// <summary>The part of its stream that an event changes, such as a post's id; null if it changes nothing that is searched.</summary>
     protected abstract string? PartOf(TEvent happened);
+
+    /// <inheritdoc cref="SearchPart.Relabels"/>
+    protected virtual bool Relabels(TEvent happened) => false;
 
     /// <summary>Another part that holds the event's part and is described with it; null if it stands alone.</summary>
     protected virtual string? Holder(TView view, TEvent happened) => null;

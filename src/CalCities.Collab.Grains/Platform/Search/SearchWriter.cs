@@ -28,6 +28,12 @@ internal sealed class SearchWriter(IndexBatch batch, bool isPostgres)
             lastBill = Math.Max(lastBill, part.Position);
         var key = stream.ToString();
         batch.Run("delete from search_passages where stream = @key and part = @Name", new { key, part.Name });
+        if (part is { Relabels: true, Documents: [var first, ..] })
+        {
+            batch.Run("update search_passages set title = @title, audience = @Audience where stream = @key",
+                new { key, title = Storable(first.Title), first.Audience });
+        }
+
         var pieces = from document in part.Documents
                      from passage in document.Passages
                      from piece in passage.Pieces()

@@ -8,7 +8,7 @@ namespace CalCities.Collab.Admin;
 /// </summary>
 internal static class Arguments
 {
-    private static readonly string[] TakeAPath = ["import", "backup", "restore"];
+    private static readonly string[] TakeAPath = ["import", "backup", "restore", "admin"];
 
     private static readonly string[] OwnWords =
         [.. TakeAPath, "serve", "check", "settings", "verify", "help", "version", "mail-to", "head", "key", "lot"];

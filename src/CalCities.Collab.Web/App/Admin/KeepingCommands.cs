@@ -56,7 +56,8 @@ internal static class KeepingCommands
         using var ended = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         try
         {
-            return await work(new DatabaseMaintenance(HubDatabaseSetting.From(builder.Configuration), TimeProvider.System), stop.Token);
+            var database = HubDatabaseSetting.From(builder.Configuration);
+            return await work(new DatabaseMaintenance(database, TimeProvider.System) { Progress = new ProgressBar().Show }, stop.Token);
         }
         catch (OperationCanceledException)
         {

@@ -79,6 +79,7 @@ internal static class ProgramCommands
                     parsed.GetRequiredValue(receipt), parsed.GetRequiredValue(key), Console.Out, Console.Error)),
             Takes("backup", "Write the whole database to a new file.", "new-file", KeepingCommands.BackUp),
             Takes("restore", "Put a backup into an empty database.", "backup-file", KeepingCommands.Restore),
+            Takes("admin", "Make the account with this address an admin, or create one.", "email", AdminCommand.Run),
             Does(new("count", "Count ranked ballots by Scottish STV.") { ballots, lots },
                 parsed => Elections.Recount.Run(parsed.GetRequiredValue(ballots), parsed.GetValue(lots) ?? [], Console.Out, Console.Error)),
         };

@@ -1,4 +1,5 @@
 using CalCities.Collab.Kernel;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace CalCities.Collab.Demo;
 
@@ -7,11 +8,26 @@ internal sealed class DemoClock(TimeProvider real) : TimeProvider, IRewindableCl
 {
     private const long Present = 0;
 
+    /// <summary>Orleans times its own work by the real clock, also while the hub's is in the past.</summary>
+    private static readonly string[] OrleansClocks =
+    [
+        TimeProviderNames.Grains, TimeProviderNames.Messaging, TimeProviderNames.SystemTimers, TimeProviderNames.Membership,
+        TimeProviderNames.GrainDirectory,
+    ];
+
     private long shownTicks = Present;
 
     public override long TimestampFrequency => real.TimestampFrequency;
 
     public bool IsInThePast => Volatile.Read(ref shownTicks) != Present;
+
+    /// <summary>Makes it a host's clock.</summary>
+    public void AddTo(IServiceCollection services)
+    {
+        services.RemoveAll<TimeProvider>().AddSingleton<TimeProvider>(this).AddSingleton(this);
+        foreach (var name in OrleansClocks)
+            services.AddKeyedSingleton(name, System);
+    }
 
     /// <summary>Stands still at this time. One that has yet to come is the present.</summary>
     public void StepTo(DateTimeOffset time) => Volatile.Write(ref shownTicks, time < real.GetUtcNow() ? time.UtcTicks : Present);

@@ -56,7 +56,7 @@ internal sealed class DemoUpcoming(DemoPlayer player, MeetingQueries meetings, T
 
     /// <summary>Cancels the demonstration's own meetings whose day went by. Their items from a docket wait for the next.</summary>
     private async Task<IEnumerable<DemoAct>> NeverHeld(DemoContent content, DateOnly today, CancellationToken cancel) =>
-        from row in (await meetings.All(cancel)).Rows
+        from row in (await meetings.Current(cancel)).Rows
         where row.Stage == MeetingStage.Planned && California.Day(row.Starts) < today
         let scene = content.Meetings.FirstOrDefault(one => row.Meeting.Value.StartsWith(one.Id.Value, StringComparison.Ordinal))
         where scene is not null

@@ -1,18 +1,10 @@
 using CalCities.Collab.Mail;
 using CalCities.Collab.Security;
-using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace CalCities.Collab.Demo;
 
 internal static class DemonstrationHosting
 {
-    /// <summary>Orleans times its own work by the real clock, also while the hub's is in the past.</summary>
-    private static readonly string[] OrleansClocks =
-    [
-        TimeProviderNames.Grains, TimeProviderNames.Messaging, TimeProviderNames.SystemTimers, TimeProviderNames.Membership,
-        TimeProviderNames.GrainDirectory,
-    ];
-
     /// <summary>Fills the hub before it answers, where settings ask for a demonstration. After AddCluster.</summary>
     /// <exception cref="StartRefusedException">Actors are asked for in a real hub.</exception>
     public static void AddDemonstration(this IHostApplicationBuilder builder)
@@ -27,10 +19,7 @@ internal static class DemonstrationHosting
 
         var real = services.Last(service => service.ServiceType == typeof(TimeProvider) && !service.IsKeyedService)
             .ImplementationInstance as TimeProvider ?? TimeProvider.System;
-        var clock = new DemoClock(real);
-        services.RemoveAll<TimeProvider>().AddSingleton<TimeProvider>(clock).AddSingleton(clock);
-        foreach (var name in OrleansClocks)
-            services.AddKeyedSingleton(name, TimeProvider.System);
+        new DemoClock(real).AddTo(services);
         var files = new DemoFiles(DemoFiles.BesideTheProgram, Demonstration.Switch(builder.Configuration, "Demo:Small") is true);
         files.ReadAhead(real.GetUtcNow());
         services.AddSingleton(files);

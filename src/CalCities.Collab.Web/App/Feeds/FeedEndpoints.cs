@@ -22,6 +22,9 @@ internal static class FeedEndpoints
     /// <summary>Committees announce their hearings some days ahead, a few some weeks.</summary>
     private const int DaysOfHearings = 45;
 
+    /// <summary>How far back a member's calendar goes.</summary>
+    private static readonly TimeSpan PastMeetings = TimeSpan.FromDays(2 * 366);
+
     /// <summary>So often a quiet stream says that it lives, and its key is asked again.</summary>
     private static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(20);
 
@@ -33,7 +36,7 @@ internal static class FeedEndpoints
                 return Results.NotFound();
             var following = (await topics.Read(
                 FollowingId.Of(viewer.Member), viewer, http.RequestAborted)).View;
-            var mine = (await meetings.All(http.RequestAborted)).Rows.Where(row =>
+            var mine = (await meetings.Since(PastMeetings, http.RequestAborted)).Rows.Where(row =>
                 MeetingFact.MayBeSeenBy(viewer.Standing, row.Group)
                 && (following?.Follows(SubjectId.Of(row.Group.Stream)) == true || (viewer.Standing.RoleIn(row.Group) is not null && following?.Mutes(row.Group) != true)));
             List<CalendarEntry> entries = [.. mine.Select(row => CalendarEntry.Of(row, OriginOf(http)))];

@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using CalCities.Collab.Bills;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Design;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Meetings;
-using CalCities.Collab.Referrals;
 using CalCities.Collab.Threads;
 using Microsoft.AspNetCore.Components;
 
@@ -32,12 +30,10 @@ public sealed partial class GroupPage : LiveComponent
     private IndexWatch<ThreadList>? threads;
     private IndexWatch<MeetingList>? meetings;
     private IndexWatch<Roster>? roster;
-    private IndexWatch<ReferralList>? referred;
     private IndexWatch<GroupNames>? groups;
     private bool looked;
-    private (ThreadList? Threads, ReferralList? Referred) counted;
+    private ThreadList? counted;
     private ImmutableDictionary<ThreadId, int> unread = ImmutableDictionary<ThreadId, int>.Empty;
-    private ImmutableArray<BillRow> bills = [];
     private ImmutableArray<CityRow> cities = [];
 
     [Parameter, EditorRequired] public required string Slug { get; set; }
@@ -48,8 +44,6 @@ public sealed partial class GroupPage : LiveComponent
     [Inject] private CityQueries Cities { get; set; } = null!;
     [Inject] private ThreadQueries Threads { get; set; } = null!;
     [Inject] private MeetingQueries Meetings { get; set; } = null!;
-    [Inject] private ReferralQueries Referrals { get; set; } = null!;
-    [Inject] private BillQueries Bills { get; set; } = null!;
     [Inject] private IGrainFactory Grains { get; set; } = null!;
 
     protected override bool FollowsEveryChange => true;
@@ -96,11 +90,13 @@ public sealed partial class GroupPage : LiveComponent
             cities = await Cities.All(Gone);
         threads = await WatchIndex(ThreadQueries.TopicOf(id), "rows", cancel => Threads.Of(id, cancel), ThreadList.For);
         meetings = await WatchIndex(MeetingQueries.TopicOf(id), "rows", cancel => Meetings.Of(id, cancel), (_, all) => all);
-        referred = await WatchIndex(ReferralQueries.TopicOf(id), "referred", cancel => Referrals.ReferredTo(id, cancel), (_, all) => all);
         roster = await WatchIndex($"groups/{id}", "roster", async _ => new Roster(await Groups.Roster(id)), (_, found) => found);
         groups = await WatchIndex(GroupQueries.TopicOfAll, "names", async _ => new GroupNames((await Groups.All(withEnded: true)).ToDictionary(row => row.Group.Value, StringComparer.Ordinal)), (_, all) => all);
-        if (threads.Result is { } list && !(ReferenceEquals(counted.Threads, list) && ReferenceEquals(counted.Referred, referred.Result)))
-            await Count(list);
+        if (threads.Result is { } list && !ReferenceEquals(counted, list))
+        {
+            counted = list;
+            unread = await Threads.CountUnread(Grains, Me, LatestThreads!.Value, Gone);
+        }
     }
 
     private PageTab[] OfferedTabs() => MayChange ? [.. AllTabs, Settings] : AllTabs;
@@ -117,13 +113,7 @@ public sealed partial class GroupPage : LiveComponent
     private IReadOnlyList<MeetingRow>? MeetingsByDay =>
         meetings?.Result is { } all ? [.. all.Coming(Clock.GetUtcNow()), .. all.Past(Clock.GetUtcNow())] : null;
 
-    private async Task Count(ThreadList list)
-    {
-        counted = (list, referred?.Result);
-        unread = await Threads.CountUnread(Grains, Me, list.Rows, Gone);
-        var discussed = list.Rows.Select(row => row.Bill).OfType<BillId>();
-        bills = await Bills.Named([.. (counted.Referred?.Bills ?? []).Union(discussed)], Gone);
-    }
+    private ImmutableArray<ThreadRow>? LatestThreads => threads?.Result is { } list ? [.. list.Rows.Take(ThreadQueries.PageSize)] : null;
 
     private sealed record Roster(ImmutableArray<RosterRow> Rows);
 

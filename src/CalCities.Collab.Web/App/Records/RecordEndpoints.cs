@@ -23,7 +23,7 @@ public static class RecordEndpoints
         {
             var member = http.User.Caller().Member;
             return await Presence.StandingOf(grains, member) is { } standing
-                ? await Download(http, RecordOf.Person(new Viewer(member, standing)), "my-record", "own record")
+                ? await Download(http, form, RecordOf.Person(new Viewer(member, standing)), "my-record", "own record")
                 : Refused(KernelRefusals.NoStanding, StatusCodes.Status403Forbidden);
         });
         app.MapPost("/cities/{slug}/record/download", async (HttpContext http, IFormCollection form, IGrainFactory grains, RecordQueries records, string slug) =>
@@ -32,18 +32,22 @@ public static class RecordEndpoints
             var city = names.Find(slug);
             if (await Presence.StandingOf(grains, http.User.Caller().Member) is not { } standing)
                 return Refused(KernelRefusals.NoStanding, StatusCodes.Status403Forbidden);
-            return RecordRights.AgainstCity(standing, OwnOf(standing, names), city) is { } refusal
-                ? Refused(refusal, StatusCodes.Status403Forbidden)
-                : await Download(http, RecordOf.City(city, names, await records.PeopleOf(city, http.RequestAborted), RecordRights.MayReadDrafts(standing, OwnOf(standing, names), city)), $"record-{city}", $"record of {city}");
+            if (RecordRights.AgainstCity(standing, OwnOf(standing, names), city) is { } refusal)
+                return Refused(refusal, StatusCodes.Status403Forbidden);
+            var people = await records.PeopleOf(city, http.RequestAborted);
+            var whose = RecordOf.City(city, names, people, RecordRights.MayReadDrafts(standing, OwnOf(standing, names), city));
+            return await Download(http, form, whose, $"record-{city}", $"record of {city}");
         });
     }
 
     /// <summary>The city that someone is of, whatever it was called when that was noted; found by its name where no city has that id.</summary>
     internal static CityId? OwnOf(Standing standing, CityNames names) => standing.Home is { } home ? names.Find(home.Value) : null;
 
-    private static async Task<IResult> Download(HttpContext http, RecordOf whose, string name, string noted)
+    private static async Task<IResult> Download(HttpContext http, IFormCollection form, RecordOf whose, string name, string noted)
     {
         var services = http.RequestServices;
+        if (RecordLimits.Read(form["from"], form["to"], form["subject"]) is not { } limits)
+            return Refused(RecordRefusals.BadLimits, StatusCodes.Status400BadRequest);
         // The lists tell in which meetings a vote is open whose ballots are hidden: they must know the log as far as it is read.
         var head = await services.GetRequiredService<RecordQueries>().Head(http.RequestAborted);
         var feed = services.GetRequiredService<IGrainFactory>().GetGrain<IFeedRunner>(IFeedRunner.Key);
@@ -57,13 +61,14 @@ public static class RecordEndpoints
 
         try
         {
-            await services.GetRequiredService<IAudit>().Note(http.User.Caller().Member.Value, AuditActions.Exported, $"Downloaded the {noted}.");
+            await services.GetRequiredService<IAudit>().Note(
+                http.User.Caller().Member.Value, AuditActions.Exported, $"Downloaded the {noted}. {limits.InWords()}".TrimEnd());
             var day = California.Day(services.GetRequiredService<TimeProvider>().GetUtcNow());
             http.Response.ContentType = "application/zip";
             http.Response.Headers.ContentDisposition = string.Create(CultureInfo.InvariantCulture, $"attachment; filename=\"{name}-{day:yyyy-MM-dd}.zip\"");
             // It is as long as it is; a client that falls asleep is the server's usual limit to end.
             http.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
-            await services.GetRequiredService<RecordExport>().Write(http.Response.Body, whose, head, http.RequestAborted);
+            await services.GetRequiredService<RecordExport>().Write(http.Response.Body, whose, limits, head, http.RequestAborted);
             return Results.Empty;
         }
         finally

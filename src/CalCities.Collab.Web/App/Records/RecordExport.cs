@@ -15,30 +15,33 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
 {
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
 
-    public async Task Write(Stream to, RecordOf whose, long head, CancellationToken cancel)
+    public async Task Write(Stream to, RecordOf whose, RecordLimits limits, long head, CancellationToken cancel)
     {
         await using var held = new HeldBack(to);
-        await WriteZip(held, whose, head, cancel);
+        await WriteZip(held, whose, limits, head, cancel);
         await held.FlushAsync(cancel);
     }
 
-    private async Task WriteZip(Stream to, RecordOf whose, long head, CancellationToken cancel)
+    private async Task WriteZip(Stream to, RecordOf whose, RecordLimits limits, long head, CancellationToken cancel)
     {
         var made = clock.GetUtcNow();
         var (told, hiding) = await Untold(head, cancel);
-        var streams = await whose.Streams(records, cancel);
         await using var zip = await ZipArchive.CreateAsync(to, ZipArchiveMode.Create, leaveOpen: true, entryNameEncoding: null, cancel);
 
-        var threads = 0;
-        foreach (var stream in streams.Where(stream => stream.Type == "thread"))
+        List<(StreamId Stream, ThreadRecord? Thread)> chosen = [];
+        foreach (var stream in await whose.Streams(records, cancel))
         {
-            var thread = new ThreadRecord(new(stream.Key), files);
-            if (!await thread.Survey(records.Events(stream, head, cancel), whose.Begin()))
+            var thread = stream.Type == "thread" ? new ThreadRecord(new(stream.Key), files) : null;
+            if (thread is not null)
+                await thread.Survey(records.Events(stream, head, cancel), whose.Begin());
+            if (!await Theirs(stream).AnyAsync(cancel) || !await IsOnSubject(stream, thread))
                 continue;
-            threads++;
+            chosen.Add((stream, thread));
+            if (thread is null)
+                continue;
             await using var file = await Entry(zip, $"threads/{thread.FileName(stream)}", made, cancel);
             await using var text = new StreamWriter(file, Utf8) { NewLine = "\n" };
-            await thread.Write(text, records.Events(stream, head, cancel), whose.Begin(), told);
+            await thread.Write(text, Theirs(stream), told);
         }
 
         var events = 0L;
@@ -46,15 +49,12 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
         {
             await using var json = new Utf8JsonWriter(file, new JsonWriterOptions { Indented = true, Encoder = Kinds.Json.Encoder });
             json.WriteStartArray();
-            foreach (var stream in streams)
+            foreach (var (stream, thread) in chosen)
             {
-                var judge = whose.Begin();
-                await foreach (var kept in records.Events(stream, head, cancel))
+                await foreach (var kept in Theirs(stream))
                 {
-                    if (!judge.IsTheirs(kept.Recorded) || (kept.Recorded.Position > told && hiding.Contains(stream)))
-                        continue;
                     events++;
-                    WriteEvent(json, kept, told);
+                    WriteEvent(json, kept, told, thread?.Covering(kept.Recorded.Event));
                     await json.FlushAsync(cancel);
                 }
             }
@@ -65,8 +65,26 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
         await using (var file = await Entry(zip, "README.txt", made, cancel))
         {
             await using var text = new StreamWriter(file, Utf8) { NewLine = "\r\n" };
-            await text.WriteAsync(Note(whose.Name, made, told, threads, events).ReplaceLineEndings("\r\n").AsMemory(), cancel);
+            var note = Note(whose.Name, limits, made, told, chosen.Count(one => one.Thread is not null), events);
+            await text.WriteAsync(note.ReplaceLineEndings("\r\n").AsMemory(), cancel);
         }
+
+        IAsyncEnumerable<KeptEvent> Theirs(StreamId stream) => TheirsOfAnyDay(stream).Where(kept => limits.Includes(kept.Recorded.Time));
+
+        IAsyncEnumerable<KeptEvent> TheirsOfAnyDay(StreamId stream)
+        {
+            var judge = whose.Begin();
+            return records.Events(stream, head, cancel)
+                .Where(kept => judge.IsTheirs(kept.Recorded) && (kept.Recorded.Position <= told || !hiding.Contains(stream)));
+        }
+
+        // Only words that the reader may know are searched, or trying subjects would reveal the others. An agenda is every member's.
+        async Task<bool> IsOnSubject(StreamId stream, ThreadRecord? thread) => limits.Subject.Length == 0
+            || limits.IsNamedIn(thread?.Subject ?? stream.Key)
+            || await TheirsOfAnyDay(stream).AnyAsync(
+                kept => thread?.Covering(kept.Recorded.Event) is null && limits.IsNamedInEvent(kept.Body), cancel)
+            || (stream.Type == "meeting" && await records.Events(stream, head, cancel)
+                .AnyAsync(kept => IsOfAgenda(kept.Recorded.Event) && limits.IsNamedInEvent(kept.Body), cancel));
     }
 
     /// <summary>
@@ -76,7 +94,7 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
     private async Task<(long Told, ImmutableHashSet<StreamId> Hiding)> Untold(long head, CancellationToken cancel)
     {
         var (told, hiding) = (head, ImmutableHashSet<StreamId>.Empty);
-        foreach (var stream in (await meetings.All(cancel)).Rows.Where(row => row.IsLive).Select(row => row.Meeting.Stream))
+        foreach (var stream in (await meetings.Current(cancel)).Rows.Where(row => row.IsLive).Select(row => row.Meeting.Stream))
         {
             var (meeting, opened) = (MeetingDecider.Initial, 0L);
             await foreach (var (e, _, _) in records.Events(stream, head, cancel))
@@ -93,7 +111,10 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
         return (told, hiding);
     }
 
-    private static void WriteEvent(Utf8JsonWriter json, KeptEvent kept, long told)
+    private static bool IsOfAgenda(object happened) => happened
+        is MeetingEvent.Scheduled or MeetingEvent.ItemAdded or MeetingEvent.ItemChanged or MeetingEvent.ItemTakenOver;
+
+    private static void WriteEvent(Utf8JsonWriter json, KeptEvent kept, long told, Withheld? withheld)
     {
         json.WriteStartObject();
         if (kept.Recorded.Position <= told)
@@ -104,14 +125,17 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
         json.WriteString("kind", kept.Kind);
         json.WriteString("member", kept.Recorded.Actor.Member!.Value.Value);
         json.WritePropertyName("body");
-        json.WriteRawValue(kept.Body);
+        json.WriteRawValue(withheld is null ? kept.Body : "null");
+        if (withheld is not null)
+            json.WriteString("withheld", withheld.InWords());
         json.WriteEndObject();
     }
 
-    private static string Note(string name, DateTimeOffset made, long told, int threads, long events) => string.Create(CultureInfo.InvariantCulture,
-        $"""
+    private static string Note(string name, RecordLimits limits, DateTimeOffset made, long told, int threads, long events) =>
+        string.Create(CultureInfo.InvariantCulture, $"""
         The record of {name}
         Made on {California.DateAndTime(made)} (Pacific), with log positions up to position {told} of the hub's log.
+        {limits.InWords() ?? "It is not limited by dates or subject."}
 
         What is here
         threads/      {threads} threads, one readable file each, with what the people in this record wrote and did there.
@@ -128,7 +152,8 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
 
         How long it is kept
         Posts are never deleted. An edited post keeps every version. A withdrawn or hidden post stays in the record, with its text,
-        and is labeled as such. The hub has no messages that delete themselves.
+        and is labeled as such. Where two people have withheld a text or erased a file, their reason stands in its place.
+        The hub has no messages that delete themselves.
 
         How to check that it is complete
         Every action has a position in the hub's log. Positions start at 1, have no gaps and are never reused; the same is true of

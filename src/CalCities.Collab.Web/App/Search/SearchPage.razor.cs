@@ -24,8 +24,6 @@ public sealed partial class SearchPage
     private SearchKind? Kind => SearchWords.KindOf(Asked("kind"));
     private string Period => Array.Find(Periods, period => period.Key == Asked("since")).Key ?? "";
     private bool IsExact => Asked("exact").Length > 0;
-    private int PageNumber => Math.Max(1, Number(Asked("page")) ?? 1);
-
     private IEnumerable<(string, string, bool)> KindChoices =>
     [
         ("All", Address(kind: null, Period, IsExact), Kind is null),

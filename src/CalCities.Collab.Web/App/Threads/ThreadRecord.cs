@@ -10,14 +10,24 @@ namespace CalCities.Collab.Threads;
 
 /// <summary>
 /// A thread as the record has it: what these people did in it, in order, with every text that they wrote, the withdrawn and hidden ones too.
+/// What two people have withheld is listed with their reason.
 /// Of others' posts only the office and the date stand in it. The stream is read twice, so that no more than a page of it is held.
 /// </summary>
 internal sealed class ThreadRecord(ThreadId thread, FileStore files)
 {
     private readonly Dictionary<string, Written> posts = new(StringComparer.Ordinal);
+    private readonly Dictionary<int, PostId?> motionSources = [];
+    private WithholdingState withholding = WithholdingState.None;
     private ThreadEvent.Opened? about;
+    private bool knowsTitle;
     private DateTimeOffset opened;
     private string title = "";
+
+    /// <summary>All that the record's reader may know of what the thread is about.</summary>
+    public string Subject => $"{(knowsTitle ? title : "")}\n{about?.BillNumber}";
+
+    /// <summary>Why an event's words are left out, if they are.</summary>
+    public Withheld? Covering(object happened) => withholding.Covering(happened, motionSources.GetValueOrDefault);
 
     /// <summary>"2026-11-23 What we recommend (ab12).md": letters and digits alone, whatever the title holds.</summary>
     public string FileName(StreamId stream)
@@ -36,18 +46,29 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
         return string.Create(CultureInfo.InvariantCulture, $"{California.Day(opened):yyyy-MM-dd} {$"{named}".Trim()} ({stream.Key}).md");
     }
 
-    /// <summary>First reading: who wrote which post when, and what became of it. Whether the thread has anything of theirs.</summary>
-    public async Task<bool> Survey(IAsyncEnumerable<KeptEvent> events, RecordOf.Judge judge)
+    /// <summary>First reading: who wrote which post when, and what became of it.</summary>
+    public async Task Survey(IAsyncEnumerable<KeptEvent> events, RecordOf.Judge judge)
     {
-        var any = false;
         await foreach (var kept in events)
         {
             var recorded = kept.Recorded;
-            any |= judge.IsTheirs(recorded);
             switch (recorded.Event)
             {
                 case ThreadEvent.Opened e:
-                    (about, opened, title) = (e, recorded.Time, judge.KnowsTitle(recorded) ? e.Title : "Thread");
+                    knowsTitle = judge.KnowsTitle(recorded);
+                    (about, opened, title) = (e, recorded.Time, knowsTitle ? e.Title : "Thread");
+                    break;
+                case ThreadEvent.Retitled e when knowsTitle:
+                    title = e.Title;
+                    break;
+                case ThreadEvent.ReadersSet e:
+                    about = about! with { Readers = e.Readers };
+                    break;
+                case ThreadEvent.Proposed e:
+                    motionSources[e.Proposal] = e.From;
+                    break;
+                case IAboutWithholding:
+                    withholding = withholding.After(recorded.With((ThreadEvent)recorded.Event));
                     break;
                 case ThreadEvent.Posted e:
                     posts[e.Post.Value] = new Written(posts.Count + 1, e.By.DisplayName, recorded.Time, null)
@@ -64,12 +85,10 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
                     break;
             }
         }
-
-        return any;
     }
 
     /// <summary>Second reading: their acts, in order, with their places in the log as far as those are told now.</summary>
-    public async Task Write(TextWriter to, IAsyncEnumerable<KeptEvent> events, RecordOf.Judge judge, long told)
+    public async Task Write(TextWriter to, IAsyncEnumerable<KeptEvent> theirs, long told)
     {
         await to.WriteLineAsync($"# {Line(title)}");
         await to.WriteLineAsync();
@@ -81,9 +100,9 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
             await to.WriteLineAsync($"- Read by {(about.Readers == Readers.AllMembers ? "all members" : "the group only")}");
         }
 
-        await foreach (var kept in events)
+        await foreach (var kept in theirs)
         {
-            if (!judge.IsTheirs(kept.Recorded) || kept.Recorded.Event is not ThreadEvent happened)
+            if (kept.Recorded.Event is not ThreadEvent happened)
                 continue;
             await to.WriteLineAsync();
             await to.WriteLineAsync($"## {Heading(happened)}");
@@ -91,7 +110,9 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
             await to.WriteLineAsync($"- {Source(kept.Recorded, told)}");
             foreach (var line in Details(happened))
                 await to.WriteLineAsync($"- {line}");
-            if (Words(happened) is { } words)
+            if (Covering(happened) is { } withheld)
+                await to.WriteLineAsync($"- Text withheld {Line(withheld.InWords())}");
+            else if (Words(happened) is { } words)
                 await to.WriteLineAsync($"\n{Fenced(words)}");
             if (happened is ThreadEvent.Posted { Passage: { } passage })
                 await to.WriteLineAsync($"\nIt quotes version {Line(passage.Version)} of the bill:\n\n{Fenced(await WordsOf(passage))}");
@@ -132,6 +153,13 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
         ThreadEvent.Unpinned e => $"Unpinned {OfAnother(e.Post)}",
         ThreadEvent.Hidden e => $"Hid {OfAnother(e.Post)}",
         ThreadEvent.Unhidden e => $"Showed {OfAnother(e.Post)} again",
+        ThreadEvent.Retitled => "Corrected the title",
+        ThreadEvent.ReadersSet e => e.Readers == Readers.GroupOnly ? "Limited the thread to its group" : "Opened the thread to all members",
+        ThreadEvent.WithholdingRequested e => $"Asked to withhold, release or erase something of {OfAnother(e.Post)}",
+        ThreadEvent.WithholdingDecided e => $"{(e.IsConfirmed ? "Confirmed" : "Canceled")} the request on {OfAnother(e.Post)}",
+        ThreadEvent.TextWithheld e => $"Withheld the text of {OfAnother(e.Post)}",
+        ThreadEvent.TextReleased e => $"Released the text of {OfAnother(e.Post)}",
+        ThreadEvent.FileErased e => $"Erased a file of {OfAnother(e.Post)}",
         ThreadEvent.OutcomeStated => "Said what came of the thread",
         ThreadEvent.Summarized e => e.Text.Length == 0 ? "Removed the summary" : "Wrote the summary",
         ThreadEvent.AnswerMarked { Answer: { } answer } e => $"Marked {OfAnother(answer)} as the answer to {OfAnother(e.Question)}",
@@ -152,8 +180,10 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
                 yield return string.Create(CultureInfo.InvariantCulture, $"Quotes {quote.Length} characters of {OfAnother(quote.Of)}");
             foreach (var file in posted.Attachments ?? [])
             {
-                var address = AttachmentFiles.AddressOf(thread, posted.Post, file);
-                yield return $"Attached {Line(file.Name)} ({FileFormats.Describe(file.Format, file.Length)}), in the hub at {address}";
+                var where = withholding.Files.GetValueOrDefault(file.Hash) is { } erased ? $"erased {Line(erased.InWords())}"
+                    : Covering(posted) is not null ? "withheld with the post"
+                    : $"in the hub at {AttachmentFiles.AddressOf(thread, posted.Post, file)}";
+                yield return $"Attached {Line(file.Name)} ({FileFormats.Describe(file.Format, file.Length)}), {where}";
             }
 
             if (posted.Stance is not Stance.None)
@@ -169,6 +199,8 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
         ThreadEvent.Posted e => e.Body,
         ThreadEvent.Edited e => e.Body,
         ThreadEvent.Hidden e => e.Reason,
+        ThreadEvent.Retitled e => e.Title,
+        ThreadEvent.WithholdingRequested e => e.Reason,
         ThreadEvent.OutcomeStated e => e.Text,
         ThreadEvent.Summarized e => e.Text,
         _ => ProposalRecord.Words(happened),

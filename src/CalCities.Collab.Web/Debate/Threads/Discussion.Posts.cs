@@ -99,6 +99,7 @@ public sealed partial class Discussion
         {
             Lines = linesByPost,
             MayMarkAnswers = ThreadRights.MarkAnswer.Allows(Standing.To(group)),
+            MayWithhold = ThreadRights.RequestWithholding.Allows(Standing.To(group)),
             MayPropose = IsPage && view.Closing is null && ThreadRights.Propose.Allows(Standing.To(group)),
         };
     }

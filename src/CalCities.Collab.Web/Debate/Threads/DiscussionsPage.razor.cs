@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
@@ -10,7 +11,7 @@ namespace CalCities.Collab.Threads;
 /// <summary>Every discussion that a member may read. It is read when it opens, so that no row moves away under a finger.</summary>
 public sealed partial class DiscussionsPage : LiveComponent
 {
-    internal const int PageSize = 25;
+    internal const int PageSize = ThreadQueries.PageSize;
 
     private const int LastPage = 10_000;
 
@@ -29,6 +30,7 @@ public sealed partial class DiscussionsPage : LiveComponent
 
     [SupplyParameterFromQuery(Name = "show")] private string? Show { get; set; }
     [SupplyParameterFromQuery(Name = "page")] private string? Page { get; set; }
+    [SupplyParameterFromQuery(Name = "group")] private string? Group { get; set; }
 
     [Inject] private ThreadListQueries Lists { get; set; } = null!;
     [Inject] private ThreadQueries Threads { get; set; } = null!;
@@ -37,6 +39,9 @@ public sealed partial class DiscussionsPage : LiveComponent
     protected override bool FollowsEveryChange => true;
 
     private Viewer? Viewer => me?.Viewer;
+
+    /// <summary>A group's page leads here for its older discussions.</summary>
+    private GroupId? OneGroup => Shown == AllTab && new GroupId(Group ?? "") is var group && group.Stream.IsWellFormed() ? group : null;
 
     private Tab Shown => Array.Find(AllTabs, tab => tab.Key == Show) ?? (Viewer is { Standing.Seats.IsEmpty: true } ? AllTab : GroupsTab);
 
@@ -57,7 +62,7 @@ public sealed partial class DiscussionsPage : LiveComponent
         if (Viewer is not { } viewer)
             return;
         var (tab, size) = (Shown, Shown == UnreadTab ? UnreadThreads.MostCounted : PageSize);
-        var found = await Lists.Page(viewer, tab.Scope, (Number - 1) * size, size + 1, Gone);
+        var found = await Lists.Page(viewer, tab.Scope, (Number - 1) * size, size + 1, Gone, OneGroup);
         var rows = found.Take(size).ToImmutableArray();
         var own = tab == AllTab ? rows.RemoveAll(row => viewer.Standing.RoleIn(row.Group) is null) : rows;
         var counts = await Threads.CountUnread(Grains, Me, own, Gone);
@@ -65,8 +70,10 @@ public sealed partial class DiscussionsPage : LiveComponent
         list = new(tab == UnreadTab ? rows.RemoveAll(row => !counts.ContainsKey(row.Thread)) : rows);
     }
 
-    private static string AddressOf(Tab tab, int page) =>
-        FormattableString.Invariant($"/threads?show={tab.Key}{(page > 1 ? $"&page={page}" : "")}");
+    internal static string AddressOf(GroupId group, int page) => AddressOf(AllTab, page, group);
+
+    private static string AddressOf(Tab tab, int page, GroupId? group = null) => FormattableString.Invariant(
+        $"/threads?show={tab.Key}{(group is null ? "" : $"&group={group}")}{(page > 1 ? $"&page={page}" : "")}");
 
     /// <param name="Key">Its value in the address.</param>
     private sealed record Tab(string Key, string Text, ThreadScope Scope, string Empty);

@@ -21,6 +21,9 @@ public sealed record PostReader(
 
     public bool MayPropose { get; init; }
 
+    /// <summary>Asks to withhold anyone's post, not only their own.</summary>
+    public bool MayWithhold { get; init; }
+
     /// <summary>What happened after each post; null while nothing has.</summary>
     public ILookup<PostId, ThreadLine>? Lines { get; init; }
 

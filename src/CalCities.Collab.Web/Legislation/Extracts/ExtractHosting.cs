@@ -49,6 +49,9 @@ internal static class ExtractHosting
             .PostConfigure<HubDatabaseSetting>((options, database) =>
                 options.Folder ??= Path.GetFullPath(ExtractOptions.FolderFor(database)))
             .ValidateOnStart();
+        // Some public servers refuse a client that doesn't say what it is.
+        builder.Services.ConfigureHttpClientDefaults(all =>
+            all.ConfigureHttpClient(client => client.DefaultRequestHeaders.UserAgent.ParseAdd("CalCities-Collab")));
         builder.Services.AddHttpClient<ExtractDownload>(client => client.Timeout = Timeout.InfiniteTimeSpan)
             .SetHandlerLifetime(Timeout.InfiniteTimeSpan)   // its one client lives as long as the host; a timer would outlive both
             .AddResilienceHandler("extract", pipeline => pipeline

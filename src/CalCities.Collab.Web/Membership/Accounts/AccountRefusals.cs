@@ -14,5 +14,7 @@ internal static class AccountRefusals
     public static readonly Refusal TooManyMails = new("TooManyMails", "This address has reached its hourly email limit. Try again later.");
     public static readonly Refusal NotDone = new("NotDone", "That may not have been saved. Check the list, and try again if it isn’t there.");
     public static readonly Refusal NotTheirClerk = new("NotTheirClerk", "A group’s clerk can give codes only to its members. Staff, clerks and admins sign in by email or passkey.");
+    public static readonly Refusal VoteUnderWay = new("VoteUnderWay",
+        "One of this person’s groups is voting in an election or by written vote. Try again once that has closed.");
     public static readonly Refusal NoCodes = new("NoCodes", "Only clerks can give out codes. Ask the clerk of the meeting.");
 }

@@ -19,7 +19,7 @@ internal sealed class AccountRights : IRights
         GiveCode, GiveCodeTo,
         new("any", Relations.SignedIn, WebRefusals.SignInFirst,
             "page /me", "POST /me/passkeys/options", "POST /me/passkeys", "page /codes"),
-        new("any", ActorKinds.Admin | ActorKinds.Staff, WebRefusals.NotFound, "page /admin/accounts"),
+        new("any", ActorKinds.Admin | ActorKinds.Staff, WebRefusals.NotFound, "page /admin/accounts", "page /admin/accounts/merge"),
     ];
 
     /// <summary>What stands against a clerk's handing someone a code.</summary>

@@ -133,7 +133,8 @@ internal static class SignOnHosting
             await services.GetRequiredService<IAudit>().Note("", "sign-in refused", "by the league's sign-on: no account has this address");
             Turn(context, SignInRefusals.SignOnUnknown);
         }
-        else if (await services.GetRequiredService<Entrance>().Ticket(context.HttpContext, new MemberId(account.Id), "sign-on") is { } ticket)
+        else if (await services.GetRequiredService<Entrance>().Ticket(context.HttpContext,
+            await services.GetRequiredService<IAccountBook>().Successor(new MemberId(account.Id)), "sign-on") is { } ticket)
         {
             context.Principal = ticket.Principal;
             context.Properties!.IsPersistent = true;

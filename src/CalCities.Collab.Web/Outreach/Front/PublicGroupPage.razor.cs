@@ -18,6 +18,8 @@ public sealed partial class PublicGroupPage
     /// <summary>About one meeting's.</summary>
     private const int MaxPositions = 12;
 
+    private const int MeetingsInPage = 8;
+
     private GroupRow? group;
     private GroupFact known = null!;
     private ArticleText text = null!;
@@ -47,7 +49,7 @@ public sealed partial class PublicGroupPage
 
     [Inject] private LibraryQueries Library { get; set; } = null!;
 
-    [Inject] private PublicRecord Record { get; set; } = null!;
+    [Inject] private PublicBillQueries Record { get; set; } = null!;
 
     protected override bool IsThere => group is not null;
 
@@ -106,13 +108,12 @@ public sealed partial class PublicGroupPage
         leaders = [.. roster.Where(row => row.Role is Role.Chair or Role.ViceChair)];
         directors = id == GroupId.Board ? [.. roster.Where(RosterPart.Counts).Select(row => row.DisplayName)] : [];
 
-        var said = from bill in await Record.All()
-                   from word in bill.Adopted
-                   where word.Group == id
-                   orderby word.At descending
-                   let status = $"Voted {California.Date(word.At)} · {bill.Status}"
-                   select new PublicBill(bill.Id, bill.Subject, status) { Position = word.Position };
-        adopted = [.. said.Take(MaxPositions)];
+        adopted =
+        [
+            .. from vote in await Record.AdoptedBy(id, MaxPositions)
+               let status = $"Voted {California.Date(vote.At)} · {vote.Status}"
+               select new PublicBill(vote.Bill, vote.Subject, status) { Position = vote.Position },
+        ];
         policies = known.Kind == GroupKind.PolicyCommittee ? await ChaptersOf(view) : [];
     }
 

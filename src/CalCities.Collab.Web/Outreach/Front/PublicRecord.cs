@@ -1,53 +1,47 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Articles;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Hearings;
-using CalCities.Collab.Live;
-using CalCities.Collab.Positions;
+using CalCities.Collab.Letters;
 
 namespace CalCities.Collab.Front;
 
-/// <summary>The bills on which the league has spoken in public. Each is worked out once a host, and again when it has changed.</summary>
-public sealed class PublicRecord(LiveTopics topics, HearingQueries hearings, BillQueries bills) : IDisposable
+/// <summary>The league's public record, a year at a time.</summary>
+public sealed class PublicRecord(PublicBillQueries told, BillQueries bills)
 {
-    private const int AtOnce = 32;
-
-    private readonly SemaphoreSlim turn = new(1);
-    private readonly Dictionary<BillId, (long Changes, PublicBill? Told)> known = [];
-
-    /// <summary>In the order of their numbers.</summary>
-    public async Task<ImmutableArray<PublicBill>> All()
-    {
-        var minded = await hearings.ChangesOfMinded();
-        await turn.WaitAsync();
-        try
-        {
-            foreach (var changed in minded.Where(one => known.GetValueOrDefault(one.Bill).Changes < one.Changes).Chunk(AtOnce))
-            {
-                foreach (var (one, told) in changed.Zip(await Task.WhenAll(changed.Select(one => Read(one.Bill)))))
-                    known[one.Bill] = (one.Changes, told);
-            }
-            return [.. known.Values.Select(one => one.Told).OfType<PublicBill>().OrderBy(Order)];
-        }
-        finally
-        {
-            turn.Release();
-        }
-    }
-
     /// <summary>These bills, also where the league has no position.</summary>
     public async Task<ImmutableArray<PublicBill>> Of(IReadOnlyCollection<BillId> ids)
     {
-        var told = (await All()).ToDictionary(bill => bill.Id);
-        return [.. (await bills.Named(ids)).Select(row => told.GetValueOrDefault(row.Id) ?? new(row.Id, row.Subject, row.Whereabouts))];
+        var known = (await told.Named(ids)).ToDictionary(bill => bill.Id);
+        return [.. (await bills.Named(ids)).Select(row => known.GetValueOrDefault(row.Id) ?? new(row.Id, row.Subject, row.Whereabouts))];
     }
 
-    public void Dispose() => turn.Dispose();
+    /// <summary>The years with a win that staff wrote up or a bill that counts, the latest first.</summary>
+    public async Task<int[]> Years(IEnumerable<ArticleRow> written) =>
+    [
+        .. (await told.Years()).Where(year => year.Any(position => LetterDecider.AsksToSign(position) is not null)).Select(year => year.Key)
+            .Union(written.Select(row => row.Text.Win!.Year)).OrderDescending(),
+    ];
 
-    private static (string, int) Order(PublicBill bill) => bill.Id.Number is { } number ? (number.Measure, number.Number) : default;
-
-    private async Task<PublicBill?> Read(BillId id)
+    /// <summary>A year's wins, and its bills that count in the order of their numbers.</summary>
+    public async Task<YearOfResults> Of(int year, ImmutableArray<ArticleRow> written)
     {
-        var bill = await topics.ReadAs(id, who: null);
-        return PublicBill.Of(bill, await topics.ReadAs(PositionId.Of(id), who: null));
+        var counted = (await told.OfYear(year)).Where(bill => Score.IsSupported(bill) is not null)
+            .OrderBy(bill => (bill.Id.Number?.Measure, bill.Id.Number?.Number)).ToArray();
+        var named = await told.Named(written.Select(row => row.Text.Win!).Where(win => win.Year == year).SelectMany(win => win.Bills));
+        return new(year, [.. Won.ByYear(written, [.. counted.UnionBy(named, bill => bill.Id)])[year]], counted);
+    }
+
+    /// <summary>The latest of these years that has a win: one with only losses so far doesn't hide the year before.</summary>
+    public async Task<YearOfResults?> LatestWithWins(IEnumerable<int> years, ImmutableArray<ArticleRow> written)
+    {
+        foreach (var year in years)
+        {
+            if (await Of(year, written) is { Wins.Length: > 0 } results)
+                return results;
+        }
+
+        return null;
     }
 }
+
+public sealed record YearOfResults(int Year, Won[] Wins, PublicBill[] Bills);

@@ -11,11 +11,6 @@ public sealed record Score(int Law, int Vetoed, int WithGovernor, int Died)
 
     public static Score OfOpposed(IEnumerable<PublicBill> bills) => Of(bills.Where(bill => IsSupported(bill) is false));
 
-    /// <summary>The bills that count, by year, the latest first.</summary>
-    public static IEnumerable<IGrouping<int, PublicBill>> ByYear(IEnumerable<PublicBill> bills) =>
-        bills.Where(bill => bill.Fate != Fate.Open && IsSupported(bill) is not null)
-            .GroupBy(bill => bill.Year).OrderByDescending(year => year.Key);
-
     /// <summary>False where the league opposed it, and null where it took neither side.</summary>
     public static bool? IsSupported(PublicBill bill) => bill.Position is { } position ? LetterDecider.AsksToSign(position) : null;
 

@@ -81,6 +81,9 @@ public abstract class StaticPage : ComponentBase
     /// <summary>A part of the address's query; empty where it has none.</summary>
     protected string Asked(string name) => Http.Request.Query[name].ToString();
 
+    /// <summary>Which page of a long list is asked for, from 1.</summary>
+    protected int PageNumber => Math.Clamp(Number(Asked("page")) ?? 1, 1, 10_000);
+
     /// <summary>The handler is called only if every field could be read.</summary>
     protected FormHandler On<TModel>(Func<TModel, Task> handle) where TModel : class => new(typeof(TModel).Name, () =>
     {

@@ -35,7 +35,10 @@ public abstract class LetterIndexContract(string database)
         var draft = new LetterRow(new("davis"), "Davis", "Yolo", new("sacramento-valley"), Bill, "AB 9001", 1, Position.OpposeUnlessAmended, "fees stay", false, AddresseeKind.Committee, Committee.Name, LetterProgress.Draft, null, "");
         Assert.Equal([draft], (await queries.Of(new CityId("davis"), Cancel)).Rows);
         Assert.Empty((await queries.SentOn(Bill, Cancel)).Rows);
-        Assert.Equal([new(Bill, "AB 9001", Position.OpposeUnlessAmended)], (await queries.Samples(Cancel)).Rows);
+        Assert.Equal([new(Bill, "AB 9001", Position.OpposeUnlessAmended)], (await queries.Samples("", Cancel)).Rows);
+        Assert.Equal([draft], (await queries.Of(new CityId("davis"), "20252026", Cancel)).Rows);
+        Assert.Empty((await queries.Of(new CityId("davis"), "20232024", Cancel)).Rows);
+        Assert.Empty((await queries.Samples("20272028", Cancel)).Rows);
 
         var today = California.Day(TestClock.Now);
         foreach (var command in new LetterCommand[] { new LetterCommand.Fill(1, LetterText.Signer, "Mayor"), new LetterCommand.Authorise(1, new(AuthorityKind.Council, new(2025, 3, 4))), new LetterCommand.Finish(1), new LetterCommand.MarkSent(1, today) })

@@ -51,7 +51,7 @@ public sealed class WholeDemonstrationTests : IDisposable
 
         clock.Later += TimeSpan.FromDays(31);
         await using var later = await Start();
-        var meetings = (await Get<MeetingQueries>().All(Cancel)).Coming(clock.GetUtcNow());
+        var meetings = (await Get<MeetingQueries>().Current(Cancel)).Coming(clock.GetUtcNow());
         Assert.DoesNotContain(meetings, row => California.Day(row.Starts) < California.Day(clock.GetUtcNow()));
         var groups = Personas.All.SelectMany(persona => persona.Seats).Select(seat => seat.Group);
         Assert.Empty(groups.Except(meetings.Where(row => row.Stage == MeetingStage.Planned).Select(row => row.Group)));
@@ -106,7 +106,7 @@ public sealed class WholeDemonstrationTests : IDisposable
 
     private async Task TheVoteWaitsForTheVisitor()
     {
-        var meeting = Assert.Single((await Get<MeetingQueries>().All(Cancel)).Rows, row => row.IsLive).Meeting;
+        var meeting = Assert.Single((await Get<MeetingQueries>().Current(Cancel)).Rows, row => row.IsLive).Meeting;
         Assert.Equal(0, (await Session()).Votes.LastVote);
 
         page = $"/meetings/{meeting}";

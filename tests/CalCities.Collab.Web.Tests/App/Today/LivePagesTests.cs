@@ -74,7 +74,7 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
     public async Task A_quiet_groups_talk_stands_on_Today_however_much_others_talk()
     {
         await Send(pacifica, Rates, new ThreadCommand.Open(eq, null, "Rate adjustments", Readers.GroupOnly));
-        for (var i = 0; i <= ThreadQueries.MaxRows; i++)
+        for (var i = 0; i <= 2 * ThreadQueries.PageSize; i++)
             await Send(oakland, new ThreadId($"ports-{i}"), new ThreadCommand.Open(ps, null, $"Ports {i}", i % 2 == 0 ? Readers.AllMembers : Readers.GroupOnly));
         await hub.CaughtUp();
         SignIn(davis, "Mayor, Davis");

@@ -118,6 +118,13 @@ public sealed class ExtractDownloadTests : IAsyncLifetime
         if (asked.Count == 1)
             secondAsk.TrySetResult();
         asked.Add(range is null ? "" : $"{http.Request.Headers.Range} if {http.Request.Headers.IfRange}");
+        if (http.Request.Headers.UserAgent.Count == 0)
+        {
+            // As some public servers do.
+            http.Response.StatusCode = StatusCodes.Status403Forbidden;
+            return;
+        }
+
         if (failures-- > 0)
         {
             http.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;

@@ -117,6 +117,7 @@ public abstract partial class FrontDoorContract(SmallLeague league)
             AsOf = SomeBills.Observed.AsOf.AddDays(200),
             History = SomeBills.Observed.History!.Value.Add(SomeBills.Action(2025, 10, 2, 5, "Chaptered.", null, null, null, "Chaptered")),
         }));
+        await league.CaughtUp();
         var results = await Anyone.Read("/delivers?year=2025");
         Assert.Equal(["New law:"], results.Says(".figure"));
         Assert.Equal(

@@ -53,7 +53,7 @@ public class SmallLeague : IAsyncLifetime
         await CaughtUp();
     }
 
-    private async Task CaughtUp() => await Host.CaughtUp(await Host.Services.GetRequiredService<RecordQueries>().Head());
+    public async Task CaughtUp() => await Host.CaughtUp(await Host.Services.GetRequiredService<RecordQueries>().Head());
 
     public virtual async ValueTask DisposeAsync()
     {

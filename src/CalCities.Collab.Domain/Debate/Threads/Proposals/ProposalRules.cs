@@ -126,5 +126,6 @@ internal static class ProposalRules
         OverviewRules.Unreadable(post) ?? ThreadDecider.AnswersFellow(given, [post!.Author]);
 
     private static bool IsShown(ThreadBook book, Proposal proposal) =>
-        proposal.WithdrawnBy is null && (proposal.From is not { } from || book[from]!.State != PostState.Hidden);
+        proposal.WithdrawnBy is null && (proposal.From is not { } from || book[from]!.State != PostState.Hidden)
+        && book.Withholding.TextOf(proposal.From) is null;
 }

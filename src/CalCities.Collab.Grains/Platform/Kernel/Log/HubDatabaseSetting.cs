@@ -40,7 +40,7 @@ public sealed record HubDatabaseSetting
             if (given.ContainsKey("Data Source") || given.ContainsKey("DataSource") || given.ContainsKey("Filename"))
                 return Sqlite(connectionString);
             if (given.ContainsKey("Host") || given.ContainsKey("Server"))
-                return new(null, new NpgsqlConnectionStringBuilder(connectionString).ConnectionString);
+                return Postgres(connectionString);
         }
         catch (ArgumentException wrong)
         {
@@ -48,6 +48,15 @@ public sealed record HubDatabaseSetting
         }
 
         throw new HubDatabaseException("The setting ConnectionStrings:Hub names no database: give 'Data Source=<file>' for SQLite or 'Host=…;Database=…;Username=…' for PostgreSQL.");
+    }
+
+    /// <summary>Npgsql tries GSS encryption unless told otherwise, and complains where Kerberos' library is missing.</summary>
+    private static HubDatabaseSetting Postgres(string connectionString)
+    {
+        var given = new NpgsqlConnectionStringBuilder(connectionString);
+        if (!given.ShouldSerialize("GSS Encryption Mode") && Environment.GetEnvironmentVariable("PGGSSENCMODE") is null)
+            given.GssEncryptionMode = GssEncryptionMode.Disable;
+        return new(null, given.ConnectionString);
     }
 
     private static HubDatabaseSetting Sqlite(string connectionString)

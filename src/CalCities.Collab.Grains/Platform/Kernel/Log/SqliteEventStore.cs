@@ -14,7 +14,8 @@ internal sealed class SqliteEventStore : IEventStore, IHubDatabase, IDisposable
     private const int MaxReaders = 8;
 
     /// <summary>A commit is on disk before it is answered; after a burst the write-ahead log shrinks to this again.</summary>
-    private const string WriterPragmas = "pragma synchronous = full; pragma foreign_keys = on; pragma journal_size_limit = 67108864;";
+    private const string WriterPragmas = "pragma synchronous = full; pragma foreign_keys = on; pragma journal_size_limit = 67108864;"
+        + " pragma secure_delete = on;";   // an erased file must not stay in the file's free pages
 
     private const string ReaderPragmas = "pragma query_only = on;";
 

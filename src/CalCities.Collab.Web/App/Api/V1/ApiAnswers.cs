@@ -43,6 +43,9 @@ public sealed record PostAnswer(
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull), Description("True for a post that was sent by email.")]
     public bool? IsByEmail { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull), Description("When, by whom and why its text was withheld from everyone.")]
+    public string? Withheld { get; init; }
 }
 
 /// <summary>Words of another post: so many characters (UTF-16 units) from a start in one of its revisions.</summary>

@@ -42,7 +42,8 @@ internal static class BillsApi
             [.. view.History.Select(action => new BillActionAnswer(action.Date, action.Text))],
             [.. view.Versions.Select(print => new BillVersionAnswer(print.Id, print.Date, print.Action, print.Subject))],
             [.. view.RollCalls.Select(call => new RollCallAnswer(
-                call.Date, view.NameOf(call.Location), call.Motion, call.Ayes, call.Noes, call.NotVoting, call.Passed, HouseOf(call)))],
+                call.Date, view.NameOf(call.Location), call.Motion, call.Ayes, call.Noes, call.AllNotVoting(), call.Passed,
+                HouseOf(call)))],
             [.. view.Rescinded.Select(action => new BillActionAnswer(action.Date, action.Text))],
             [.. view.Analyses.Select(analysis => new AnalysisAnswer(analysis.Id, analysis.Date, analysis.House, analysis.WrittenFor(),
                 analysis.VersionDate, analysis.File is null ? null : AnalysisReader.PageOf(view, analysis)))])));

@@ -1,3 +1,5 @@
+using System.ComponentModel;
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
 using CalCities.Collab.Groups;
@@ -12,15 +14,31 @@ internal static class MeetingsApi
 {
     public static void MapMeetingsOfApi(this RouteGroupBuilder v1)
     {
-        v1.MapGet("/meetings", async (HttpContext http, MeetingQueries meetings, string? group) => TypedResults.Ok(new PageAnswer<MeetingRowAnswer>(
-                [.. (group is null ? await meetings.All(http.RequestAborted) : await meetings.Of(new GroupId(group), http.RequestAborted)).Rows.Select(row => new MeetingRowAnswer(
-                    row.Meeting.Value, row.Title, row.Group.Value, row.GroupName, row.IsSpecial, row.Starts, row.Place, row.Stage.ToString(), row.Revision, row.InTime))], null)))
-            .Produces<PageAnswer<MeetingRowAnswer>>().WithTags("Meetings")
-            .WithSummary("Meetings").WithDescription("Those under way first, then those to come, then the past ones, the last first; narrow them to a group by its id. All on one page.");
+        v1.MapGet("/meetings", List).Produces<PageAnswer<MeetingRowAnswer>>().ProducesProblem(StatusCodes.Status400BadRequest)
+            .WithTags("Meetings").WithSummary("Meetings").WithDescription(
+                "Those under way first, then those to come, then the past ones, the last first; narrow them to a group by its id.");
         v1.MapGet("/meetings/{id}", One).Produces<MeetingAnswer>().Produces(StatusCodes.Status304NotModified).ProducesProblem(StatusCodes.Status404NotFound).WithTags("Meetings")
             .WithSummary("A meeting").WithDescription("Its agenda, roll and what is pending, with an ETag.");
         v1.MapGet("/meetings/{id}/votes", Votes).Produces<PageAnswer<MeetingVoteAnswer>>().Produces(StatusCodes.Status304NotModified).ProducesProblem(StatusCodes.Status404NotFound).WithTags("Meetings")
             .WithSummary("A meeting's votes").WithDescription("In the order in which they were put, the open one last. How an open roll call stands is told when the body's rule lets you see it. All on one page.");
+    }
+
+    private static async Task<IResult> List(
+        HttpContext http, MeetingQueries meetings, string? group, string? cursor,
+        [Description("How many at most: 1 to 100. Without it, all are on one page.")] int? limit)
+    {
+        if ((limit is null ? int.MaxValue - 1 : ApiHosting.LimitOf(limit)) is not { } size)
+            return ApiProblem.Of(ApiRefusals.BadLimit, StatusCodes.Status400BadRequest);
+        if (!ThreadsApi.TryPlace(cursor, out var place) || place > int.MaxValue)
+            return ApiProblem.Of(ApiRefusals.BadCursor, StatusCodes.Status400BadRequest);
+        var skip = (int)(place ?? 0);
+        var rows = (await meetings.Page(group is null ? null : new GroupId(group), skip, size + 1, http.RequestAborted)).Rows;
+        return TypedResults.Ok(new PageAnswer<MeetingRowAnswer>(
+            [
+                .. rows.Take(size).Select(row => new MeetingRowAnswer(row.Meeting.Value, row.Title, row.Group.Value, row.GroupName,
+                    row.IsSpecial, row.Starts, row.Place, row.Stage.ToString(), row.Revision, row.InTime)),
+            ],
+            rows.Length > size ? (skip + size).ToString(CultureInfo.InvariantCulture) : null));
     }
 
     private static async Task<IResult> One(HttpContext http, LiveTopics topics, DebateQueries queries, string id)

@@ -92,6 +92,7 @@ internal static class ThreadsApi
     {
         Attachments = AttachmentAnswer.Of(thread, post),
         IsByEmail = post.IsByEmail ? true : null,
+        Withheld = post.Withheld?.InWords(),
         Passage = post.Passage is { } at ? new(at.Bill.Value, at.Version, at.Start, at.Length) : null,
     };
 

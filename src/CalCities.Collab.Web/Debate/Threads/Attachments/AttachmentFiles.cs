@@ -42,10 +42,10 @@ internal static class AttachmentFiles
     /// uploaded to that thread, and only as what it is.
     /// </summary>
     private static FileKind KindOf(ThreadId thread, MemberId author, FileFormat format) =>
-        new($"attachment/{thread}/{author}/{FileNames.ExtensionsOf(format)[0][1..]}", Attachment.MaxBytes);
+        new($"{StoredCopies.KindPrefix(thread.Value)}/{author}/{FileNames.ExtensionsOf(format)[0][1..]}", Attachment.MaxBytes);
 
     private static async Task<IResult> Download(
-        HttpContext http, string thread, string post, string hash, LiveTopics topics, FileStore files)
+        HttpContext http, string thread, string post, string hash, LiveTopics topics, FileStore files, DownloadAudit audit)
     {
         var (id, viewer) = (new ThreadId(thread), await http.Viewer());
         var seen = await topics.Read(id, viewer, http.RequestAborted);
@@ -56,6 +56,8 @@ internal static class AttachmentFiles
         var stored = await files.Open(KindOf(id, found.Author, named.Format), named.Hash, http.RequestAborted);
         if (stored is null || stored.Length != named.Length)
             return Results.NotFound();
+        if (seen.View.Head!.Readers == Readers.GroupOnly)
+            await audit.Note(viewer!.Member, seen.View.Head.Group, AddressOf(id, found.Id, named));
         return await stored.AsDownload(http, named.Format, named.Name);
     }
 }

@@ -23,7 +23,7 @@ internal sealed record EmailedPost(
     /// <summary>Set for the first post of a discussion that waits for its sender to confirm.</summary>
     public ProposedDiscussion? Starts { get; init; }
 
-    public static PostId IdOf(string mailId) => new($"email-{mailId}");
+    public static PostId IdOf(string mailId) => new(StoredCopies.EmailPrefix + mailId);
 
     /// <summary>Stores its files for this author and thread. Reading the same email again stores the same files.</summary>
     public static async Task<EmailedPost> Of(IncomingMail mail, ThreadId thread, MemberId author, FileStore store)

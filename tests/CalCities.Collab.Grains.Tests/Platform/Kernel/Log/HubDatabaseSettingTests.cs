@@ -27,6 +27,13 @@ public sealed class HubDatabaseSettingTests
     }
 
     [Theory]
+    [InlineData("Host=db", Npgsql.GssEncryptionMode.Disable)]
+    [InlineData("Host=db;gss encryption mode=Prefer", Npgsql.GssEncryptionMode.Prefer)]
+    [InlineData("Host=db;GssEncryptionMode=Require", Npgsql.GssEncryptionMode.Require)]
+    public void GSS_is_off_unless_it_is_asked_for(string given, Npgsql.GssEncryptionMode mode) =>
+        Assert.Equal(mode, new Npgsql.NpgsqlConnectionStringBuilder(HubDatabaseSetting.Parse(given).ConnectionString).GssEncryptionMode);
+
+    [Theory]
     [InlineData("collab.db")]
     [InlineData("Database=collab")]
     [InlineData("Host=db;Colour=red")]

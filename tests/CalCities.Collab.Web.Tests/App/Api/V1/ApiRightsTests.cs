@@ -159,7 +159,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
     /// <summary>Their samples need not fit the thread. A conflict then shows that the right was there.</summary>
     private static bool MayMisfit(ICommand command) =>
         command is IAboutProposal or IAboutPoll or ThreadCommand.Summarize or ThreadCommand.MarkAnswer or ThreadCommand.Propose
-            or ThreadCommand.OpenPoll;
+            or ThreadCommand.OpenPoll or ThreadCommand.SetReaders;
 
     /// <summary>What stands against someone whatever they ask; null for who has standing.</summary>
     private static string? Closed(ActorKinds kinds) => kinds switch

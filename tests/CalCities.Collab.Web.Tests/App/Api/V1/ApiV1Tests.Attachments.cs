@@ -33,7 +33,7 @@ public sealed partial class ApiV1Tests
         var whose = RecordOf.Person(new Viewer(new(author), new Standing("Mayor", "Davis", Duty.None, [])));
         var head = await hub.Services.GetRequiredService<RecordQueries>().Head(cancel);
         using var written = new MemoryStream();
-        await hub.Services.GetRequiredService<RecordExport>().Write(written, whose, head, cancel);
+        await hub.Services.GetRequiredService<RecordExport>().Write(written, whose, new RecordLimits(null, null, ""), head, cancel);
 
         await using var zip = new ZipArchive(new MemoryStream(written.ToArray()));
         var thread = zip.Entries.Single(entry => entry.Name.Contains(WithPassages, StringComparison.Ordinal));

@@ -1,0 +1,32 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>The rules of correcting a thread's title and who reads it.</summary>
+internal static class HeadRules
+{
+    public static Decision<ThreadEvent> Retitle(ThreadBook book, ThreadCommand.Retitle c, Actor.Person by)
+    {
+        if (Forbidden(book, by) is { } refusal)
+            return refusal;
+        var title = PlainText.Line(c.Title);
+        if (!PlainText.Fits(title, ThreadDecider.MaxTitleLength))
+            return ThreadRefusals.BadTitle;
+        return title == book.About.Title ? Decision<ThreadEvent>.Accept() : new ThreadEvent.Retitled(ThreadDecider.Line(book, by), title);
+    }
+
+    /// <summary>What people wrote for their group alone never reaches more readers.</summary>
+    public static Decision<ThreadEvent> SetReaders(ThreadBook book, ThreadCommand.SetReaders c, Actor.Person by)
+    {
+        if (Forbidden(book, by) is { } refusal)
+            return refusal;
+        if (c.Readers == book.About.Readers)
+            return Decision<ThreadEvent>.Accept();
+        if (c.Readers != Readers.GroupOnly && !(c.Readers == Readers.AllMembers && book.MayWiden))
+            return ThreadRefusals.StaysInGroup;
+        return new ThreadEvent.ReadersSet(ThreadDecider.Line(book, by), c.Readers);
+    }
+
+    private static Refusal? Forbidden(ThreadBook book, Actor.Person by) =>
+        ThreadRights.EditHead.Against(ThreadRights.To(by.Member, by.Standing, book.About.Group, book.OpenedBy));
+}

@@ -1,0 +1,48 @@
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
+using static CalCities.Collab.Notices.NoticeAction;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>League staff hear of a request, and the post's author of what two people did.</summary>
+public sealed class WithholdingNotices : INoticeRules<ThreadEvent, ThreadView>
+{
+    public static readonly NoticeType Withholding = new("withholding", InboxKind.Mentions, ThreadNotices.MayRead) { StandsAlone = true };
+
+    /// <summary>No earlier event is affected, so no inbox needs rebuilding.</summary>
+    public static int Version => 0;
+
+    public static IEnumerable<NoticeAction> When(Recorded<ThreadEvent> recorded, ThreadView view)
+    {
+        if (recorded.Event is not IAboutWithholding about)
+            return [];
+        var (post, title) = (view.Find(about.Post)!, view.Head!.Title);
+        return recorded.Event switch
+        {
+            ThreadEvent.WithholdingRequested e =>
+            [
+                Say(Audiences.Staff, KeyOf(e.Request),
+                    $"{e.By.DisplayName} asks to {Describe(e)} post #{post.Number} in “{title}”. A second person must confirm it."),
+            ],
+            ThreadEvent.WithholdingDecided e => [new Retract(ThreadNotices.SubjectOf(view), KeyOf(e.Request))],
+            ThreadEvent.TextWithheld => [TellAuthor($"The text of your post in “{title}” was withheld.")],
+            ThreadEvent.TextReleased => [TellAuthor($"The text of your post in “{title}” is no longer withheld.")],
+            _ => [TellAuthor($"A file of your post in “{title}” was erased.")],
+        };
+
+        Tell TellAuthor(string sentence) => Say(Audience.Of(post.Author), $"withheld/{recorded.Version}", sentence);
+
+        Tell Say(Audience to, string key, string sentence) => new(to,
+            ThreadNotices.About(view, Withholding, sentence) with { Address = $"/threads/{view.Id}/posts/{post.Id}/withhold", Key = key });
+    }
+
+    private static string KeyOf(int request) => $"withholding/{request}";
+
+    private static string Describe(ThreadEvent.WithholdingRequested e) => e.Text switch
+    {
+        TextAction.Withhold => "withhold",
+        TextAction.Release => "release",
+        _ => "erase a file of",
+    };
+}

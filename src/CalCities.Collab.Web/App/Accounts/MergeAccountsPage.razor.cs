@@ -1,0 +1,132 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Elections;
+using CalCities.Collab.Following;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.SignIn;
+using Microsoft.AspNetCore.Components;
+
+namespace CalCities.Collab.Accounts;
+
+/// <summary>Closing the account comes last, and every earlier step can be repeated, so a press finishes a merge that was cut off.</summary>
+public sealed partial class MergeAccountsPage
+{
+    private static readonly Actor.Program Merging = new("merge-accounts");
+
+    private AccountRow? source, target;
+    private ImmutableArray<AccountRow> found = [];
+    private List<GroupView> seats = [];
+
+    [Inject] private AccountDirectory Accounts { get; set; } = null!;
+    [Inject] private IAccountBook Book { get; set; } = null!;
+    [Inject] private GroupQueries Groups { get; set; } = null!;
+    [Inject] private MeetingQueries Meetings { get; set; } = null!;
+    [Inject] private ElectionQueries Elections { get; set; } = null!;
+    [Inject] private IAudit Audit { get; set; } = null!;
+
+    protected override bool IsThere => Viewer is not null;
+
+    protected override FormHandler[] Handlers => [On<MergeInput>(_ => Merge())];
+
+    private string Query => Asked("q") is { Length: > 0 } typed ? typed : source!.DisplayName.Split(',')[0];
+
+    protected override async Task Load()
+    {
+        if ((source = await Find(Asked("from"))) is null)
+            return;
+        target = await Find(source.MergedInto?.Value ?? Asked("into"));
+        if (target is null)
+        {
+            found = (await Accounts.Find(Query)).RemoveAll(row => row.Member == source.Member || row.MergedInto is not null);
+            return;
+        }
+
+        var groups = await Task.WhenAll((await Groups.All()).Select(async row => (await Topics.Read(row.Group, Viewer)).View));
+        var key = source.Member.Value;
+        seats = [.. groups.OfType<GroupView>().Where(group => group.Seats.ContainsKey(key) || group.Next?.Seats.ContainsKey(key) == true)];
+    }
+
+    private static string AddressOf(MemberId from, MemberId into) => $"/admin/accounts/merge?from={from}&into={into}";
+
+    private static string Named(AccountRow row) => $"{row.DisplayName} ({row.Email ?? "no address"})";
+
+    private async Task<AccountRow?> Find(string id) => new MemberId(id).Stream.IsWellFormed() ? await Accounts.Of(new MemberId(id)) : null;
+
+    private IEnumerable<string> SeatLines(GroupView group)
+    {
+        foreach (var (roster, term) in new[] { (group.Seats, ""), (group.Next?.Seats, " next term") })
+        {
+            if (roster?.GetValueOrDefault(source!.Member.Value) is not { } moved)
+                continue;
+            yield return roster.GetValueOrDefault(target!.Member.Value) is { } own
+                ? $"Both have a seat in {group.Name}{term}. One stays: {GroupWords.Of(SeatMoves.Higher(moved, own).Role)}."
+                : $"Its seat in {group.Name}{term} moves: {GroupWords.Of(moved.Role)}.";
+        }
+    }
+
+    private async Task Merge()
+    {
+        if (source is not { MergedInto: null, Member: var from } || target is not { Member: var into })
+            return;
+        var kept = await Presence.StandingOf(Grains, into);
+        var refusal = MemberDecider.AgainstMerge(new Actor.Person(Viewer!.Member, Viewer.Standing), from, source.Duty, into, kept);
+        if ((refusal ?? await AgainstNow()) is { } against)
+        {
+            Refuse(against);
+            return;
+        }
+
+        foreach (var group in seats)
+        {
+            if (await Send(group.Group, new GroupCommand.MoveSeat(from, into)) is not null)
+                return;
+        }
+
+        if (await MoveFollows(from, into, kept!) is not null || await MoveCouncilSeat(from, into, kept!) is not null
+            || await Send(from, new MemberCommand.MergeInto(into)) is not null)
+            return;
+        await Grains.GetGrain<IAccessGrain>(from.Value).EndOthers(null);
+        if (target.Email is null && source.Email is { } email)
+            await Book.Keep([(into, email)]);
+        await Audit.Note(Viewer.Member.Value, AuditActions.AccountsMerged, $"{from} into {into}");
+        Navigation.NavigateTo(AddressOf(from, into));
+    }
+
+    /// <summary>An open roll or ballot names the old account. Closing it then could lose the person's vote, or give them two.</summary>
+    private async Task<Refusal?> AgainstNow()
+    {
+        var groups = seats.Select(group => group.Group).ToHashSet();
+        if ((await Meetings.Current()).Rows.Any(row => row.IsLive && groups.Contains(row.Group)))
+            return GroupRefusals.MeetingUnderWay;
+        var isVoting = (await Elections.Unfinished()).Rows.Any(row => row.Stage == ElectionStage.Voting && groups.Contains(row.Group));
+        return isVoting ? AccountRefusals.VoteUnderWay : null;
+    }
+
+    /// <summary>Nobody is shown what is read here.</summary>
+    private async Task<Refusal?> MoveFollows(MemberId from, MemberId into, Standing standing)
+    {
+        if ((await Topics.Read(FollowingId.Of(from), new Viewer(from, standing))).View?.Followed is not { } followed)
+            return null;
+        var mail = followed.Subscriptions.ByGroup;
+        FollowingCommand command = new FollowingCommand.TakeOver(
+            [.. followed.Subjects.Select(subject => new SubjectId(subject))],
+            [
+                .. from slug in followed.Muted.Union(mail.Keys)
+                   select new GroupChoice(new(slug), followed.Muted.Contains(slug), mail.TryGetValue(slug, out var one) ? one : null),
+            ]);
+        return await Await(Door.Execute(Merging, FollowingId.Of(into), IdOf(command), command));
+    }
+
+    /// <summary>The open-meeting guard must go on counting the person.</summary>
+    private async Task<Refusal?> MoveCouncilSeat(MemberId from, MemberId into, Standing kept)
+    {
+        var old = (await Topics.Read(from, Viewer)).View;
+        if (kept.Body is not null || (old?.Standing ?? old?.Kept)?.Body is not { } body)
+            return null;
+        return await Send(into, new MemberCommand.Sit(body));
+    }
+
+    private sealed record MergeInput;
+}

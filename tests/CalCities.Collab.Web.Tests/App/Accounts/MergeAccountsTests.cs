@@ -1,0 +1,104 @@
+using CalCities.Collab.Elections;
+using CalCities.Collab.Following;
+using CalCities.Collab.Front;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
+using CalCities.Collab.Members;
+using CalCities.Collab.Rosters;
+using CalCities.Collab.Shell;
+using CalCities.Collab.SignIn;
+using CalCities.Collab.Testing;
+using CalCities.Collab.Voting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace CalCities.Collab.Accounts;
+
+/// <summary>One person has two accounts, and staff merge them.</summary>
+public sealed class MergeAccountsTests(RosterLeague league) : IClassFixture<RosterLeague>
+{
+    private static readonly GroupId Eq = new("eq");
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private IAccountBook Book => league.Host.Services.GetRequiredService<IAccountBook>();
+
+    [Fact]
+    public async Task Seats_follows_and_the_address_move_and_reinstating_the_account_takes_its_address_back()
+    {
+        var (old, kept) = (await Has("old@lodi.example"), await Has("kept@lodi.example"));
+        await league.Host.Do(Eq, new GroupCommand.FillSeat(old, Role.Partner));
+        await league.Host.Do(old, new MemberCommand.Sit(new(new("lodi"), LocalBody.Council)));
+        FollowingCommand follow = new FollowingCommand.Follow(SubjectId.Of(Eq.Stream));
+        await league.Host.Door.Execute(old, FollowingId.Of(old), new("follow"), follow, Cancel);
+
+        Assert.Contains("is merged into", await Merge(old, kept), StringComparison.Ordinal);
+
+        await league.CaughtUp();
+        var standing = (await Presence.StandingOf(league.Host.Grains, kept))!;
+        var following = await league.Host.Services.GetRequiredService<LiveTopics>().Read(FollowingId.Of(kept), new(kept, standing), Cancel);
+        Assert.Equal((Role.Partner, LocalBody.Council, true),
+            (standing.RoleIn(Eq), standing.Body?.Name, following.View!.Follows(SubjectId.Of(Eq.Stream))));
+        Assert.Null(await Presence.StandingOf(league.Host.Grains, old));
+        Assert.Equal([kept, kept], (await Book.MembersOf(["old@lodi.example", "kept@lodi.example"], Cancel)).Values);
+
+        await league.Host.Do(old, new MemberCommand.Reinstate());
+        await league.CaughtUp();
+        Assert.Equal([old], (await Book.MembersOf(["old@lodi.example"], Cancel)).Values);
+    }
+
+    [Fact]
+    public async Task A_roster_that_lists_the_merged_address_makes_it_the_main_one_and_keeps_the_other()
+    {
+        var (old, kept) = (await Has("first@lodi.example"), await Has("second@lodi.example"));
+        await Merge(old, kept);
+
+        await Book.Keep([(kept, "first@lodi.example")], Cancel);
+
+        Assert.Equal(["first@lodi.example"], (await Book.EmailsOf([kept], Cancel)).Values);
+        Assert.Equal([kept], (await Book.MembersOf(["second@lodi.example"], Cancel)).Values);
+    }
+
+    [Fact]
+    public async Task Staff_merge_nothing_into_an_admin_s_account_their_own_or_the_same_one()
+    {
+        var (old, admin) = (await Has("third@lodi.example"), await league.Host.Join("second-admin", "Administrator", null, Duty.Admin));
+        await league.Host.Do(Eq, new GroupCommand.FillSeat(old, Role.Partner));
+
+        Assert.Contains(MemberRefusals.OnlyAnAdmin.Sentence, await Merge(old, admin), StringComparison.Ordinal);
+        Assert.Contains(MemberRefusals.MergesOwn.Sentence, await Merge(old, RosterLeague.Staff.Member), StringComparison.Ordinal);
+        Assert.Contains(MemberRefusals.BadMerge.Sentence, await Merge(old, old), StringComparison.Ordinal);
+        Assert.Contains(old.Value, (await league.ReadGroup(Eq)).Seats.Keys);
+    }
+
+    [Fact]
+    public async Task A_merge_waits_while_a_group_of_the_account_votes()
+    {
+        var (old, kept, chair) = (await Has("voter@lodi.example"), await Has("other@lodi.example"), await Has("chair@lodi.example"));
+        var (caucus, election) = (new GroupId("womens"), new ElectionId("officers"));
+        await league.Host.Do(caucus, new GroupCommand.FillSeat(old, Role.Member));
+        await league.Host.Do(caucus, new GroupCommand.FillSeat(chair, Role.Chair));
+        await league.CaughtUp();
+        await Do(chair, new ElectionCommand.Plan(new(caucus, "Officers", [new("President", 1, Role.Chair)], null, false,
+            ElectionMethod.InstantRunoff, TieBreak.Lot, false, 1, false, null, null, [])));
+        foreach (var candidate in new[] { old, chair })
+            await Do(candidate, new ElectionCommand.Nominate(0, candidate, false));
+        await Do(RosterLeague.Staff.Member, new ElectionCommand.Open(1, null, []));
+
+        Assert.Contains(AccountRefusals.VoteUnderWay.Sentence, await Merge(old, kept), StringComparison.Ordinal);
+        Assert.Contains(old.Value, (await league.ReadGroup(caucus)).Seats.Keys);
+
+        async Task Do(MemberId by, ElectionCommand command) =>
+            Assert.IsType<Outcome.Recorded>(await league.Host.Door.Execute(by, election, new($"{Guid.NewGuid()}"), command, Cancel));
+    }
+
+    private Task<MemberId> Has(string email) => league.Has(email, email[..email.IndexOf('@', StringComparison.Ordinal)], "Mayor", "Lodi");
+
+    private async Task<string> Merge(MemberId from, MemberId into)
+    {
+        await league.CaughtUp();
+        using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
+        var preview = await staff.Read($"/admin/accounts/merge?from={from}&into={into}");
+        return (await staff.Press(preview, "Merge the accounts")).Body!.TextContent;
+    }
+}
