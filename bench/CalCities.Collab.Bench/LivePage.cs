@@ -41,7 +41,7 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
     /// <summary>Renderings so far.</summary>
     public long Batches { get; private set; }
 
-    /// <summary>Bytes of renderings so far, before compression.</summary>
+    /// <summary>Bytes of renderings and rows so far, before compression.</summary>
     public long Bytes { get; private set; }
 
     /// <summary>Loads a page and starts its circuit; returns when a rendering held the text.</summary>
@@ -73,7 +73,7 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
         }
     }
 
-    /// <summary>The moment (<see cref="Stopwatch"/>) at which a rendering holds this text.</summary>
+    /// <summary>The moment (<see cref="Stopwatch"/>) at which a rendering or a row holds this text.</summary>
     public Task<long> Sees(string text)
     {
         var wait = new Wanted(Encoding.UTF8.GetBytes(text));
@@ -138,10 +138,12 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
                 started.TrySetResult(completion.Result);
                 break;
             case InvocationMessage { Target: "JS.RenderBatch", Arguments: [int batch, byte[] content] }:
-                (Batches, Bytes) = (Batches + 1, Bytes + content.Length);
-                if (wanted is { } wait && content.AsSpan().IndexOf(wait.Text) >= 0)
-                    wait.Seen.TrySetResult(Stopwatch.GetTimestamp());
+                Batches++;
+                Show(content);
                 _ = Send("OnRenderCompleted", (long)batch, null);
+                break;
+            case InvocationMessage { Target: "JS.BeginInvokeJS", Arguments: [0L, "patchRows", string rows, ..] }:
+                Show(Encoding.UTF8.GetBytes(rows));
                 break;
             case InvocationMessage { Target: "JS.BeginInvokeJS", Arguments: [long call and not 0, var name, var given, int result, _, _] }:
                 if (name is "follow")
@@ -154,6 +156,13 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
                 Fail(new InvalidOperationException($"The circuit failed: {message}"));
                 break;
         }
+    }
+
+    private void Show(byte[] content)
+    {
+        Bytes += content.Length;
+        if (wanted is { } wait && content.AsSpan().IndexOf(wait.Text) >= 0)
+            wait.Seen.TrySetResult(Stopwatch.GetTimestamp());
     }
 
     private Task Send(string method, params object?[] arguments) => Send(new InvocationMessage(method, arguments));

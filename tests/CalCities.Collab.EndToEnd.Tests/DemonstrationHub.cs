@@ -25,6 +25,8 @@ public sealed class DemonstrationHub : IAsyncLifetime
 
     public Uri Address => host!.Address;
 
+    public IGrainFactory Grains => host!.Grains;
+
     public async ValueTask InitializeAsync()
     {
         database = await HubDatabase.ForDemonstration();

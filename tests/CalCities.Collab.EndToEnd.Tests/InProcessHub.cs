@@ -24,6 +24,8 @@ public sealed class InProcessHub : IAsyncDisposable
 
     public Uri Address => new(app.Urls.Single());
 
+    public IGrainFactory Grains => app.Services.GetRequiredService<IGrainFactory>();
+
     public static async Task<InProcessHub> Start(HubDatabase database, Action<IServiceCollection>? exchange = null)
     {
         var app = Program.Build(

@@ -7,12 +7,12 @@ public sealed partial class SourcesTests
 {
     /// <summary>
     /// What people wrote becomes markup in one place, which sanitises it (PostText). The others write the palette, which is the program's own, into a
-    /// style element (ThemeStyles), and what the framework has rendered to HTML, encoded as it always is (SharedPost). Nothing else may even name these.
+    /// style element (ThemeStyles), and what the framework has rendered to HTML, encoded as it always is (SharedHtml). Nothing else may even name these.
     /// </summary>
     [Fact]
     public void Markup_is_made_in_three_places_and_from_peoples_text_in_one() =>
         Assert.Equal(
-            ["PostText.cs", "SharedPost.cs", "ThemeStyles.cs"],
+            ["PostText.cs", "SharedHtml.cs", "ThemeStyles.cs"],
             from file in Repository.Sources("src", ".cs", ".razor")
             where RawMarkup().IsMatch(file.Text)
             orderby Path.GetFileName(file.Path)

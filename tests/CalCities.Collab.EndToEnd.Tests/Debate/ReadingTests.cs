@@ -43,7 +43,7 @@ public sealed class ReadingTests(DemonstrationHub hub, Chromium chromium)
                 const marks = markReading({ dataset: { here: '1000' } }, document.body.appendChild(posts), owner, () => innerHeight);
                 window.setTimeout = (act, after) => after < 1000 ? looks.push(act) : -1;
                 for (const number of [1, 2, 3]) {
-                    posts.append(Object.assign(document.createElement('li'), { innerHTML: `<a data-number="${number}">Words</a>` }));
+                    posts.insertAdjacentHTML('beforeend', `<li data-row="${number}">Words</li>`);
                     marks.look();
                     while (looks.length) looks.shift()();
                 }

@@ -8,7 +8,7 @@ namespace CalCities.Collab;
 
 /// <summary>A long thread and its writing box in a real browser.</summary>
 [Collection(nameof(SecondLane))]
-public sealed class ThreadPageTests(DemonstrationHub hub, Chromium chromium)
+public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chromium)
 {
     [Fact]
     public async Task A_thread_of_five_hundred_posts_keeps_the_place_while_older_ones_come_and_leads_to_any_post()

@@ -35,8 +35,16 @@ public sealed record InboxRow(long Position, int Item, long Version, DateTimeOff
 }
 
 /// <summary>Some of a member's notices.</summary>
-public sealed record InboxList(ImmutableArray<InboxRow> Rows)
+public sealed record InboxList(ImmutableArray<InboxRow> Rows) : ICostlyList
 {
+    /// <summary>From here on the bell says "99+".</summary>
+    private const int BusyDebate = 100;
+
+    /// <summary>Each post changes the inbox of all who follow its debate, and each inbox holds all of its posts.</summary>
+    public TimeSpan Rest => Rows.Length >= BusyDebate && Rows.Take(BusyDebate).All(row => row.Notice.Subject == Rows[0].Notice.Subject)
+        ? TimeSpan.FromSeconds(15)
+        : TimeSpan.Zero;
+
     /// <summary>The next page has older entries.</summary>
     public bool HasOlder { get; init; }
 

@@ -6,7 +6,7 @@ namespace CalCities.Collab.Threads;
 
 /// <summary>
 /// What one member has begun and how far they have read, for nobody but them; its key is the member's id. Of all this only the latest
-/// matters, so it is Orleans grain storage and no log. What is kept is stored before the answer.
+/// matters, so it is Orleans grain storage and no log. A draft is stored before the answer.
 /// </summary>
 [Alias("threads.IDeskGrain")]
 public interface IDraftsAndMarksGrain : IGrainWithStringKey
@@ -38,7 +38,7 @@ public interface IDraftsAndMarksGrain : IGrainWithStringKey
     [Alias("ReadIn")]
     Task<ImmutableDictionary<ThreadId, Versions>> ReadIn(ImmutableArray<ThreadId> threads);
 
-    /// <summary>The member has read these versions too.</summary>
+    /// <summary>The member has read these versions too. A host that is killed may lose the last minute's marks.</summary>
     [Alias("MarkSeen")]
     Task MarkRead(ThreadId thread, Versions seen);
 }
@@ -77,7 +77,11 @@ internal sealed class DraftsAndMarksGrain(
 
     private static readonly TimeSpan UploadWindow = TimeSpan.FromMinutes(10);
 
+    private static readonly TimeSpan StoreMarksEvery = TimeSpan.FromMinutes(1);
+
     private readonly Queue<long> uploads = new();
+    private long? marksStoredAt;
+    private IGrainTimer? storingMarks;
 
     public Task<Draft?> Draft(string place) => Task.FromResult(drafts.State.Drafts.Find(draft => string.Equals(draft.Place, place, StringComparison.Ordinal)));
 
@@ -128,7 +132,20 @@ internal sealed class DraftsAndMarksGrain(
             return;
         var kept = marks.State.Marks.RemoveAll(mark => mark.Thread == thread).Add(new DeskMark(thread, 0) { Read = read });
         marks.State = new DeskMarks(kept.Count > MaxMarks ? kept.RemoveAt(0) : kept);
+        if (marksStoredAt is { } last && StoreMarksEvery - clock.GetElapsedTime(last) is { Ticks: > 0 } wait)
+            storingMarks ??= this.RegisterGrainTimer(StoreMarks, wait, StoreMarksEvery);
+        else
+            await StoreMarks();
+    }
+
+    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) =>
+        storingMarks is null ? Task.CompletedTask : StoreMarks();
+
+    private async Task StoreMarks()
+    {
         await marks.WriteStateAsync();
+        storingMarks?.Dispose();
+        (marksStoredAt, storingMarks) = (clock.GetTimestamp(), null);
     }
 
     private Task Store(Draft draft)

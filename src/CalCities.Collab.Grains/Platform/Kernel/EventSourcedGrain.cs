@@ -134,9 +134,9 @@ internal abstract class EventSourcedGrain<TDecider, TState, TCommand, TEvent>(Gr
         return Task.CompletedTask;
     }
 
-    public Task Signal(Passing signal)
+    public Task Signal(params ImmutableArray<Passing> signals)
     {
-        followers.Notify(follower => follower.Signalled(stream, signal));
+        followers.Notify(follower => follower.Signalled(stream, signals));
         return Task.CompletedTask;
     }
 

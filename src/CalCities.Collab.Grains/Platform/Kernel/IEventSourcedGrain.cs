@@ -28,7 +28,7 @@ public interface IStreamGrain<TEvent> : IGrainWithStringKey
 
     /// <summary>Tells the followers something that passes (someone is here, is writing); never in the log, may be lost.</summary>
     [OneWay, AlwaysInterleave, Alias("Signal")]
-    Task Signal(Passing signal);
+    Task Signal(params ImmutableArray<Passing> signals);
 }
 
 /// <summary>An aggregate that takes commands.</summary>
@@ -85,7 +85,7 @@ public interface IFollower<TEvent> : IGrainObserver
     Task Advanced(StreamId stream, ImmutableArray<Recorded<TEvent>> events);
 
     [OneWay, Alias("Signalled")]
-    Task Signalled(StreamId stream, Passing signal);
+    Task Signalled(StreamId stream, ImmutableArray<Passing> signals);
 
     /// <summary>This activation ends: follow again.</summary>
     [OneWay, Alias("Left")]

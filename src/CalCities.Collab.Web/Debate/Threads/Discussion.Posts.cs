@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using Microsoft.JSInterop;
 
@@ -8,6 +9,8 @@ namespace CalCities.Collab.Threads;
 // Which posts are on the page: a window on all of them, or on those that a filter lets through.
 public sealed partial class Discussion
 {
+    private readonly ShownPosts rows = new();
+    private RowFeed? feed;
     private PostWindow? window;
     private PostFilter filter = PostFilter.None;
     private FilteredPosts? filtered;
@@ -74,7 +77,7 @@ public sealed partial class Discussion
 
     private void Progressed(ThreadProgress now) => progress = now;
 
-    /// <summary>New lines redraw every post, so a sounding, which changes a motion but no line, must not make any.</summary>
+    /// <summary>New lines redraw their posts, so a sounding, which changes a motion but no line, must not make any.</summary>
     private void PlaceLines()
     {
         var given = (view!.Proposals, view.Proposals.Count(view.IsShown), progress);
@@ -89,44 +92,45 @@ public sealed partial class Discussion
     /// <summary>Works out what the rows offer, but only when something has changed that decides it.</summary>
     private void Authorize()
     {
-        var given = (thread!.Viewer, view!.Closing, reading, opened, linesByPost);
+        var given = (thread!.Viewer, view!.Closing, reading, opened, linesByPost, editing ?? hiding ?? answering, RefusedPost);
         if (given.Equals(authorized))
             return;
         authorized = given;
         var group = view.Head!.Group;
-        var (mayChair, mayHide) = (ThreadRights.MayChair(Standing, group), ThreadRights.MayHide(Standing, group));
-        Reader = new(Me, ThreadRights.MayWrite(Standing, group), mayChair, mayHide, reading?.FirstNew, opened)
+        var rights = If(ThreadRights.MayWrite(Standing, group), RowRights.Write)
+            | If(ThreadRights.MayChair(Standing, group), RowRights.Chair)
+            | If(ThreadRights.MayHide(Standing, group), RowRights.Hide)
+            | If(ThreadRights.MarkAnswer.Allows(Standing.To(group)), RowRights.MarkAnswers)
+            | If(ThreadRights.RequestWithholding.Allows(Standing.To(group)), RowRights.Withhold)
+            | If(IsPage && view.Closing is null && ThreadRights.Propose.Allows(Standing.To(group)), RowRights.Propose);
+        Reader = new(Me, rights, reading?.FirstNew, opened)
         {
             Lines = linesByPost,
-            MayMarkAnswers = ThreadRights.MarkAnswer.Allows(Standing.To(group)),
-            MayWithhold = ThreadRights.RequestWithholding.Allows(Standing.To(group)),
-            MayPropose = IsPage && view.Closing is null && ThreadRights.Propose.Allows(Standing.To(group)),
+            WithForm = editing ?? hiding ?? answering,
+            WithRefusal = RefusedPost,
         };
+
+        static RowRights If(bool isAllowed, RowRights right) => isAllowed ? right : RowRights.None;
     }
 
-    /// <summary>The blocks that the window touches, with their places in the thread. Under a filter each shows one post.</summary>
-    private IEnumerable<(int First, ShownBlock Block)> Blocks()
+    /// <summary>Moves the window with the posts, and sends the rows that have changed.</summary>
+    private void ShowRows()
     {
-        if (filtered is not null)
+        window!.Follow(view!.Posts.Count, atEnd && filtered is null);
+        filtered?.Follow(view, atEnd);
+        rows.Show(filtered?.Shown.Select(PostAt) ?? PostsInWindow(), Reader, feed);
+    }
+
+    private SharedPost PostAt(int place) => SharedBlock.Of(view!, place / SharedBlock.Length, today).Posts[place % SharedBlock.Length];
+
+    private IEnumerable<SharedPost> PostsInWindow()
+    {
+        for (var place = window!.From; place < window.To;)
         {
-            foreach (var place in filtered.Shown)
-                yield return (place, Block(place, place + 1));
-            yield break;
+            var (index, start) = Math.DivRem(place, SharedBlock.Length);
+            var block = SharedBlock.Of(view!, index, today).Posts;
+            for (var i = start; i < block.Length && place < window.To; i++, place++)
+                yield return block[i];
         }
-
-        for (var first = window!.From - (window.From % SharedBlock.Length); first < window.To; first += SharedBlock.Length)
-            yield return (first, Block(Math.Max(first, window.From), window.To));
     }
-
-    /// <summary>The posts from a place up to another, or to the end of the first one's block.</summary>
-    private ShownBlock Block(int from, int to)
-    {
-        var (index, start) = Math.DivRem(from, SharedBlock.Length);
-        var shared = SharedBlock.Of(view!, index, today);
-        var hasBelow = (editing ?? hiding ?? answering ?? RefusedPost) is not null && shared.Posts.Any(one => HasSomethingBelow(one.Post));
-        return new(shared, start..Math.Min(start + to - from, shared.Posts.Length), Reader) { Below = hasBelow ? Below : null };
-    }
-
-    private bool HasSomethingBelow(PostView post) =>
-        post.Id == editing || post.Id == hiding || post.Id == answering || post.Id == RefusedPost;
 }

@@ -24,7 +24,6 @@ public sealed partial class Discussion : LiveComponent
     private Watch<ThreadView>? thread;
     private ThreadView? view;
     private Composer? composer;
-    private OverviewPace? pace;
     private ElementReference room;
     private ThreadId shown;
     private Versions? read;
@@ -53,7 +52,7 @@ public sealed partial class Discussion : LiveComponent
     private Standing Standing => thread!.Viewer!.Standing;
     private bool CanPost => Reader.MayWrite && view!.Closing is null;
     private int Unread => reading?.Left ?? 0;
-    private IDraftsAndMarksGrain Desk => Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
+    private IDraftsAndMarksGrain Desk => field ??= Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
 
     /// <summary>A post changes none of this, except on a bill's page, where the header counts posts and stances.</summary>
     private object HeaderShows =>
@@ -87,15 +86,20 @@ public sealed partial class Discussion : LiveComponent
         view = thread?.View;
         today = California.Day(Clock.GetUtcNow());
         if (view?.Head is null)
+        {
+            // The list leaves the page, and its rows with it.
+            feed = null;
+            rows.SendAllAgain();
             return;
+        }
+
+        feed ??= NewRowFeed();
         if (window is null)
         {
             (window, heardUpTo) = (PostWindow.AtEnd(view.Posts.Count, Latest), view.Version);
             hasWritten = view.Posts.Exists(post => post.Author == Me);
         }
 
-        window.Follow(view.Posts.Count, atEnd && filtered is null);
-        filtered?.Follow(view, atEnd);
         if (read is not null && reading is null)
         {
             reading = new(view, read, Me, window.From);
@@ -105,12 +109,17 @@ public sealed partial class Discussion : LiveComponent
 
         PlaceLines();
         Authorize();
+        ShowRows();
         Hear();
         Present();
+        Drawn();
     }
 
-    private ThreadView OverviewOf(ThreadView latest) =>
-        (pace ??= new(Clock, () => _ = InvokeAsync(StateHasChanged))).Follow(latest, thread!.Viewer!, here);
+    protected override void Reconnected()
+    {
+        rows.SendAllAgain();
+        StateHasChanged();
+    }
 
     private void Writes() => thread?.Signal(Kernel.Passing.Writing);
 
@@ -129,7 +138,8 @@ public sealed partial class Discussion : LiveComponent
 
     public override async ValueTask DisposeAsync()
     {
-        pace?.Dispose();
+        if (redrawing is not null)
+            await redrawing.DisposeAsync();
         if (announcing is not null)
             await announcing.DisposeAsync();
         await base.DisposeAsync();

@@ -5,18 +5,14 @@ using CalCities.Collab.Kernel;
 namespace CalCities.Collab.Threads;
 
 /// <summary>
-/// Ten posts in a row, as all who may read the same see them. It stays the same object for as long as none of them changes, so a page
-/// passes over it by one comparison.
+/// Ten posts in a row, as all who may read the same see them. A long thread's posts are worked out only where a page shows them.
 /// </summary>
 public sealed class SharedBlock
 {
-    /// <summary>Ten rows fit the 256 frames of one of Blazor's arrays.</summary>
     public const int Length = 10;
 
     /// <summary>Viewers who may read other words have another list of posts.</summary>
     private static readonly Memo<(ImmutableArray<PostId> Pins, DateOnly Today), ConcurrentDictionary<int, SharedBlock>> ByList = new(1);
-
-    private static readonly Memo<ImmutableArray<SharedPost>, SharedBlock> ByFirstPost = new(1);
 
     private SharedBlock(ImmutableArray<SharedPost> posts) => Posts = posts;
 
@@ -38,7 +34,6 @@ public sealed class SharedBlock
                let post = view.Posts[place]
                select SharedPost.Of(view.Id, post, PostSurroundings.Of(view, post, today)),
         ];
-        return ByFirstPost.GetOrReuse(
-            posts[0].Post, posts, static (posts, block) => block is not null && block.Posts.SequenceEqual(posts) ? block : new(posts));
+        return new(posts);
     }
 }

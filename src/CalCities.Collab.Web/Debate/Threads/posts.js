@@ -156,9 +156,11 @@ export async function follow(room, owner) {
     for (const name of ['focusin', 'pointerdown']) on(document, name, ({ target }) => { if (!posts.contains(target)) focused = null; });
 
     function refocus() {
-        if (!focused || focused.element.isConnected || !focused.row.isConnected || document.activeElement !== document.body) return;
-        const button = act => focused.row.querySelector(`[data-act="${act}"]`);
-        (button(pressed) ?? button('more') ?? focused.row).focus({ preventScroll: true });
+        if (!focused || focused.element.isConnected || document.activeElement !== document.body) return;
+        // A row is replaced when a form opens in it.
+        const row = document.getElementById(focused.row.id);
+        const button = act => row?.querySelector(`[data-act="${act}"]`);
+        (button(focused.element.dataset.act) ?? button(pressed) ?? button('more') ?? row)?.focus({ preventScroll: true });
     }
     on(window, 'hashchange', hash);
 

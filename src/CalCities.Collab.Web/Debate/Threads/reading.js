@@ -6,7 +6,7 @@ const lookEvery = 600;
 // Each telling is a write. In a crowd it waits this long for each who is here, which is ten seconds at most, or until the page goes.
 const waitForEachHere = 10;
 
-const numberOf = post => Number(post.querySelector('[data-number]').dataset.number);
+const numberOf = post => Number(post.dataset.row);
 
 export function markReading(room, posts, owner, lowerEdge) {
     const read = new Set(), untold = [];

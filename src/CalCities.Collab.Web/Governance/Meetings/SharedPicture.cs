@@ -1,15 +1,15 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using CalCities.Collab.Kernel;
-using Microsoft.AspNetCore.Components;
+using CalCities.Collab.Live;
 
 namespace CalCities.Collab.Meetings;
 
 /// <summary>
-/// Seats next to each other. They have the first one's color unless they name their own, so that they are passed over while Pattern
-/// stays equal, even where all of them change.
+/// Seats next to each other. They have the first one's color unless they name their own, so their HTML often stays the same
+/// even where all of them change.
 /// </summary>
-internal sealed record Wedge(string Color, object Pattern, RenderFragment Seats);
+internal sealed record Wedge(string Color, SharedHtml Seats);
 
 /// <summary>What the picture of a vote shows, worked out once a host. A choice of null is that of who has not voted yet.</summary>
 internal sealed class SharedPicture
@@ -65,13 +65,13 @@ internal sealed class SharedPicture
 
     private Wedge WedgeOf(int first, Choice?[] choices)
     {
-        var seats = new Block<SeatMark>(first,
+        ImmutableArray<SeatMark> seats =
         [
             .. choices.Select((choice, at) => new SeatMark(
                 Seating.Places[first + at].X, Seating.Places[first + at].Y, Seating.Radius, choice == choices[0] ? null : ColorOf(choice),
                 choice is { } cast && Seating.Radius > 4 ? MeetingWords.SignOf(cast) : null)),
-        ]);
-        return new(ColorOf(choices[0]), seats, Hemicycle.Seats(seats.Rows));
+        ];
+        return new(ColorOf(choices[0]), SharedHtml.Of(Hemicycle.Seats(seats)));
     }
 }
 

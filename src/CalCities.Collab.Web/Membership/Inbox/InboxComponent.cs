@@ -77,13 +77,21 @@ public abstract class InboxComponent : LiveComponent
         return true;
     }
 
-    private void Moved() => _ = InvokeAsync(() =>
+    private void Moved() => _ = InvokeAsync(async () =>
     {
         // Marks only move on: where all is read, all stays so.
-        if (Unread == 0 && !isCounting)
+        if ((Unread == 0 && !isCounting) || Gone.IsCancellationRequested)
             return;
         hasMoved = true;
-        if (!Gone.IsCancellationRequested)
-            StateHasChanged();
+        try
+        {
+            var (list, unread) = (counted, Unread);
+            if (await Count() && (hasMoved || !ReferenceEquals(counted, list) || Unread != unread))
+                StateHasChanged();
+        }
+        catch (Exception failure) when (!Gone.IsCancellationRequested) // Nothing awaits this, so the page's error boundary gets it.
+        {
+            await DispatchExceptionAsync(failure);
+        }
     });
 }

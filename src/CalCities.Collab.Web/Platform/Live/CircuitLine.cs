@@ -10,7 +10,16 @@ internal sealed class CircuitLine : CircuitHandler
 {
     public bool IsUp { get; private set; } = true;
 
+    /// <summary>False where a page is rendered without a circuit.</summary>
+    public bool IsOpen { get; private set; }
+
     public event EventHandler? Changed;
+
+    public override Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
+    {
+        IsOpen = true;
+        return Task.CompletedTask;
+    }
 
     public override Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken) => Turn(true);
 

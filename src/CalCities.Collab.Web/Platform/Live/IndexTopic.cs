@@ -140,6 +140,8 @@ internal sealed class IndexTopic<T>(LiveTopics topics, (string Topic, string Nam
     private TaskCompletionSource queried = NewSource();
     private int due = 1;
     private long lastQuery = -1;
+    private TimeSpan rest;
+    private ITimer? putOff;
 
     string IIndexList.Topic => key.Topic;
 
@@ -151,10 +153,37 @@ internal sealed class IndexTopic<T>(LiveTopics topics, (string Topic, string Nam
     /// <summary>The feed's own state has changed: the pages show it with theirs.</summary>
     public void Changed() => Tell();
 
+    /// <summary>The feed follows for it.</summary>
+    public override void Renew()
+    {
+    }
+
     public void Query()
     {
-        Interlocked.Exchange(ref due, 1);
-        Wake();
+        lock (Gate)
+        {
+            if (rest > TimeSpan.Zero && rest - Clock.GetElapsedTime(lastQuery) is { Ticks: > 0 } left)
+            {
+                putOff ??= Clock.CreateTimer(_ => EndRest(), null, left, Timeout.InfiniteTimeSpan);
+                return;
+            }
+        }
+
+        QueryNow();
+    }
+
+    /// <summary>Runs a query that was put off: its time has come, or someone opens the list.</summary>
+    public void EndRest()
+    {
+        lock (Gate)
+        {
+            if (putOff is null)
+                return;
+            putOff.Dispose();
+            putOff = null;
+        }
+
+        QueryNow();
     }
 
     /// <summary>Waits until the result holds a position; false when that took too long.</summary>
@@ -176,7 +205,7 @@ internal sealed class IndexTopic<T>(LiveTopics topics, (string Topic, string Nam
             var left = atMost - Clock.GetElapsedTime(since);
             if (left <= TimeSpan.Zero)
                 return false;
-            Query();
+            QueryNow();
             try
             {
                 await next.WaitAsync(left, Clock, cancel);
@@ -213,8 +242,15 @@ internal sealed class IndexTopic<T>(LiveTopics topics, (string Topic, string Nam
 
     protected override Task End()
     {
+        EndRest();
         Feed.Leave(this);
         return Task.CompletedTask;
+    }
+
+    private void QueryNow()
+    {
+        Interlocked.Exchange(ref due, 1);
+        Wake();
     }
 
     private void Show(IndexNow<T> now)
@@ -222,7 +258,7 @@ internal sealed class IndexTopic<T>(LiveTopics topics, (string Topic, string Nam
         TaskCompletionSource done;
         lock (Gate)
         {
-            Now = now;
+            (Now, rest) = (now, (now.Result as ICostlyList)?.Rest ?? TimeSpan.Zero);
             done = queried;
             queried = NewSource();
         }
@@ -298,6 +334,7 @@ internal sealed class ListWatch<T> : IndexWatch<T>, IWatcher, IWatchOfList where
     /// <summary>Waits for the first result and the viewer's standing, ten seconds at most.</summary>
     public async Task Begin(CancellationToken cancel)
     {
+        topic.EndRest();
         try
         {
             await Task.WhenAll(standing.Ready, topic.Ready).WaitAsync(TimeSpan.FromSeconds(10), topics.Clock, cancel);

@@ -3,6 +3,7 @@ using CalCities.Collab.Members;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Authorization;
+using Microsoft.JSInterop;
 
 namespace CalCities.Collab.Live;
 
@@ -47,6 +48,17 @@ public abstract class LiveComponent : ScriptComponent
 
     /// <summary>Watches what the parameters ask for; called again when they change. What isn't asked for again is let go.</summary>
     protected abstract Task Follow();
+
+    /// <summary>Called when something that is watched has changed.</summary>
+    protected virtual void ShowChange() => StateHasChanged();
+
+    /// <summary>Called when the browser is back on the line. Blazor repeats the renderings that it missed, and nothing else.</summary>
+    protected virtual void Reconnected()
+    {
+    }
+
+    /// <summary>Null without a circuit.</summary>
+    private protected RowFeed? NewRowFeed() => Line.IsOpen ? new((JSRuntime)Runtime) : null;
 
     /// <summary>Calls <see cref="Follow"/> again and renders: what it rests on beside the parameters (who looks, say) has come only now.</summary>
     protected async Task FollowAgain()
@@ -184,6 +196,8 @@ public abstract class LiveComponent : ScriptComponent
     {
         foreach (var watch in followed.Values.Concat(before.Values).OfType<IWatchOfStream>())
             watch.SeenBy(Line.IsUp);
+        if (Line.IsUp && !end.IsCancellationRequested)
+            Reconnected();
     });
 
     private Task Step(Action step) => IsFirstLook ? Task.CompletedTask : InvokeAsync(() =>
@@ -194,7 +208,7 @@ public abstract class LiveComponent : ScriptComponent
         if (FollowsEveryChange)
             _ = FollowAfterChange();
         else
-            StateHasChanged();
+            ShowChange();
     });
 
     /// <summary>Nothing awaits it, so a failure is handed to the page's error boundary.</summary>

@@ -35,8 +35,14 @@ public sealed partial class LiveTopics
     private readonly ConcurrentDictionary<object, Topic> topics = new();
     private readonly List<Topic> resting = [];
 
-    internal LiveTopics(ILiveSource source, TimeProvider clock, ILogger<LiveTopics> logger) =>
+    /// <summary>One for all topics: each member's standing is one, and thousands of timers cost more than what they start.</summary>
+    private readonly ITimer renewal;
+
+    internal LiveTopics(ILiveSource source, TimeProvider clock, ILogger<LiveTopics> logger)
+    {
         (Source, Clock, Logger) = (source, clock, logger);
+        renewal = clock.CreateTimer(_ => FollowAgain(), null, Topic.RenewEvery, Topic.RenewEvery);
+    }
 
     internal ILiveSource Source { get; }
     internal TimeProvider Clock { get; }
@@ -89,6 +95,7 @@ public sealed partial class LiveTopics
     /// <summary>Stops following everything, so that grains on other hosts don't call this one any more; takes five seconds at most.</summary>
     internal async Task Stop()
     {
+        await renewal.DisposeAsync();
         var ended = Task.WhenAll(topics.Values.Select(topic => topic.Stop()));
         await Task.WhenAny(ended, Task.Delay(StopWithin, Clock));
     }

@@ -19,7 +19,7 @@ public abstract class ScriptComponent : ReadingComponent, IAsyncDisposable
     private DotNetObjectReference<ScriptComponent>? self;
     private bool isDisposed;
 
-    [Inject] private IJSRuntime Runtime { get; set; } = null!;
+    [Inject] private protected IJSRuntime Runtime { get; set; } = null!;
 
     protected bool IsScriptStarted => started is not null;
 

@@ -74,9 +74,9 @@ internal sealed class StreamTopic<TView, TEvent> : Topic, IFollower<TEvent>
         return Task.CompletedTask;
     }
 
-    Task IFollower<TEvent>.Signalled(StreamId told, Passing signal)
+    Task IFollower<TEvent>.Signalled(StreamId told, ImmutableArray<Passing> signals)
     {
-        if (told == stream)
+        foreach (var signal in told == stream ? signals : [])
             Note(signal);
         return Task.CompletedTask;
     }
@@ -142,7 +142,7 @@ internal sealed class StreamTopic<TView, TEvent> : Topic, IFollower<TEvent>
         base.Leave(watcher);
     }
 
-    public void Signal(Passing signal) => _ = Send(signal);
+    public void Signal(Passing signal) => _ = Send([signal]);
 
     /// <summary>Says that a member has a page open, now and every few seconds, until the last of their pages is closed.</summary>
     public void Arrive(MemberId member)
@@ -372,18 +372,17 @@ internal sealed class StreamTopic<TView, TEvent> : Topic, IFollower<TEvent>
 
     private void SayHere()
     {
-        Passing[] signals;
+        ImmutableArray<Passing> signals;
         lock (Gate)
             signals = [.. present.Keys.Select(member => new Passing(member, Passing.Here)).Where(HasRoomFor)];
-        foreach (var signal in signals)
-            Signal(signal);
+        _ = Send(signals);
     }
 
-    private async Task Send(Passing signal)
+    private async Task Send(ImmutableArray<Passing> signals)
     {
         try
         {
-            await grain.Signal(signal);
+            await grain.Signal(signals);
         }
         catch (Exception failure) // It may be lost; it is said again.
         {

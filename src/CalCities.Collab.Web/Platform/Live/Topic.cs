@@ -65,7 +65,6 @@ internal abstract class Topic
     private readonly TaskCompletionSource ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly HashSet<IWatcher> watchers = [];
     private readonly object key;
-    private readonly ITimer renewal;
     private readonly ITimer idle;
     private readonly Telling telling;
     private bool started;
@@ -76,7 +75,6 @@ internal abstract class Topic
     protected Topic(LiveTopics topics, object key)
     {
         (Topics, this.key) = (topics, key);
-        renewal = Clock.CreateTimer(_ => Renew(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         idle = Clock.CreateTimer(_ => Drop(evenIfWatched: false), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         telling = new(Clock, Watchers);
     }
@@ -114,7 +112,6 @@ internal abstract class Topic
             {
                 started = true;
                 Start();
-                renewal.Change(RenewEvery, RenewEvery);
                 wake.Writer.TryWrite(true);
                 _ = Task.Run(Run, CancellationToken.None);
             }
@@ -149,7 +146,7 @@ internal abstract class Topic
     }
 
     /// <summary>Follows again now: a host has come or gone, or the grain has moved.</summary>
-    public void Renew()
+    public virtual void Renew()
     {
         Interlocked.Exchange(ref renewalDue, 1);
         Wake();
@@ -204,7 +201,6 @@ internal abstract class Topic
         }
 
         Topics.Forget(key, this);
-        renewal.Dispose();
         idle.Dispose();
         telling.Dispose();
         stop.Cancel();

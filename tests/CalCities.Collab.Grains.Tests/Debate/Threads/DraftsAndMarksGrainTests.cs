@@ -25,6 +25,7 @@ public sealed class DraftsAndMarksGrainTests : IAsyncLifetime
     {
         var draft = Of("bins", 1, "Half a post") with { Stance = Stance.IfAmended, InReplyTo = new("p1"), Quote = new(new("p1"), 0, 2, 5), Mentions = [new MemberId("eq-member-01")] };
         Assert.True(await Desk.Keep(draft));
+        await Desk.MarkRead(new("bins"), Versions.UpTo(7));
         await Desk.MarkRead(new("bins"), Versions.UpTo(12));
         await hub.DisposeAsync();
         hub = await Start();

@@ -163,7 +163,7 @@ public abstract class BallotRaceContract(string database)
             return Task.CompletedTask;
         }
 
-        public Task Signalled(StreamId stream, Passing signal) => Task.CompletedTask;
+        public Task Signalled(StreamId stream, ImmutableArray<Passing> signals) => Task.CompletedTask;
 
         public Task Left(StreamId stream) => Task.CompletedTask;
 

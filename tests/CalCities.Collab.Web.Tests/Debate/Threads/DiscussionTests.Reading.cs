@@ -20,7 +20,7 @@ public sealed partial class DiscussionTests
         await Choose(page, "New 2");
         await page.InvokeAsync(() => page.FindComponent<Discussion>().Instance.Read([12]));
         Assert.Equal(Numbers(11, 12), Shown(page));
-        Assert.Equal(["11", "12"], page.FindAll("li.post [data-number]").Select(link => link.GetAttribute("data-number")));
+        Assert.Equal(["11", "12"], page.FindAll("li.post").Select(row => row.GetAttribute("data-row")));
         await Choose(page, "New 1");
         Assert.Equal(["post-p11"], Shown(page));
         await Choose(page, "Most agreed");

@@ -56,6 +56,25 @@ public sealed class IndexTopicTests
     }
 
     [Fact]
+    public async Task A_costly_list_rests_until_its_time_is_up_or_someone_opens_it()
+    {
+        var (watch, since) = (await WatchCostly(), log.Clock.GetTimestamp());
+
+        Change("one", 5, Threads);
+        await Told(() => watch.Result!.Content == "one");
+        Assert.True(log.Clock.GetElapsedTime(since) >= watch.Result!.Rest);
+
+        Change("two", 6, Threads);
+        log.Clock.Advance(IndexTopic<Costly>.QueryEvery);
+        var second = await WatchCostly();
+        await MemoryLog.Until(() => Volatile.Read(ref queries) == 3);
+        await Told(() => second.Result!.Content == "two");
+
+        Task<IndexWatch<Costly>> WatchCostly() => log.Topics.WatchIndex(Threads, "", async cancel => new Costly(await Query(cancel)),
+            (_, all) => all, me, Take, TestContext.Current.CancellationToken);
+    }
+
+    [Fact]
     public async Task A_lost_notice_shows_in_the_next_one_or_in_the_renewal()
     {
         var watch = await Watch();
@@ -190,4 +209,9 @@ public sealed class IndexTopicTests
         log.Clock.Advance(Telling.Every);
         return reached();
     });
+
+    private sealed record Costly(string Content) : ICostlyList
+    {
+        public TimeSpan Rest => TimeSpan.FromSeconds(5);
+    }
 }

@@ -187,14 +187,15 @@ internal sealed class MemoryStream<TEvent>(MemoryLog log, StreamId stream) : ISt
         return Task.CompletedTask;
     }
 
-    public Task Signal(Passing signal)
+    public Task Signal(params ImmutableArray<Passing> signals)
     {
-        Signals.Enqueue(signal);
+        foreach (var signal in signals)
+            Signals.Enqueue(signal);
         IFollower<TEvent>[] told;
         lock (gate)
             told = [.. followers];
         foreach (var follower in told)
-            log.OnNotice(() => follower.Signalled(stream, signal));
+            log.OnNotice(() => follower.Signalled(stream, signals));
         return Task.CompletedTask;
     }
 }

@@ -88,7 +88,7 @@ internal sealed class DemoActors(
         typingSince.TryAdd(thread, moment.Now);
         if (isWatched && cue.Acts is [(var writer, ThreadCommand.Post)] && moment.Now - typingSince[thread] < Typing)
         {
-            await grains.GetGrain<IThreadGrain>(thread.Value).Signal(new(writer, Passing.Writing));
+            await grains.GetGrain<IThreadGrain>(thread.Value).Signal(new Passing(writer, Passing.Writing));
             return;
         }
 

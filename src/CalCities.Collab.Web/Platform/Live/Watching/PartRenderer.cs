@@ -1,8 +1,3 @@
-using Microsoft.AspNetCore.Components;
-using Microsoft.AspNetCore.Components.Rendering;
-using Microsoft.AspNetCore.Components.Web;
-using Microsoft.Extensions.Logging.Abstractions;
-
 namespace CalCities.Collab.Live;
 
 /// <summary>Renders a broadcast's parts, each once for all audiences that have it and for as long as it shows the same.</summary>
@@ -25,18 +20,5 @@ internal sealed class PartRenderer(IServiceProvider services)
         return new(html);
     }
 
-    public async Task<string> Render(Part part)
-    {
-        await using var renderer = new HtmlRenderer(services, NullLoggerFactory.Instance);
-        var parameters = new Dictionary<string, object?>(StringComparer.Ordinal) { [nameof(Root.Content)] = part.Content };
-        return await renderer.Dispatcher.InvokeAsync(
-            () => renderer.BeginRenderingComponent<Root>(ParameterView.FromDictionary(parameters)).ToHtmlString());
-    }
-
-    private sealed class Root : ComponentBase
-    {
-        [Parameter] public RenderFragment? Content { get; set; }
-
-        protected override void BuildRenderTree(RenderTreeBuilder builder) => builder.AddContent(0, Content);
-    }
+    public Task<string> Render(Part part) => SharedHtml.Render(part.Content, services);
 }

@@ -3,6 +3,8 @@
 //   data-says="words"   on a part: announced when the words change
 //   data-copy-of="id"   on a personal element: it repeats the text of that shared one
 //   data-while-live     on words that are true only while the page is connected
+import { parse, update } from './patch.js';
+
 const watch = document.getElementById('watch'), problem = watch.firstElementChild, said = document.getElementById('said');
 const longestSilence = 12_000;
 const problems = {
@@ -25,40 +27,15 @@ function setState(state) {
   for (const claim of document.querySelectorAll('.chip.live, [data-while-live]')) claim.toggleAttribute('hidden', !!words);
 }
 
-const isAlike = (one, other) => one.nodeName === other.nodeName && one.id === other.id;
-
-// Changes a part in place, so that the focus, a selection, typed text, what is unfolded and one's own marks stay.
-function update(shown, sent) {
-  if (shown.nodeType !== Node.ELEMENT_NODE) {
-    if (shown.data !== sent.data) shown.data = sent.data;
-    return;
-  }
-  for (const name of new Set([...shown.getAttributeNames(), ...sent.getAttributeNames()])) {
-    if (name === 'open' || name === 'aria-pressed' || shown.getAttribute(name) === sent.getAttribute(name)) continue;
-    if (sent.hasAttribute(name)) shown.setAttribute(name, sent.getAttribute(name));
-    else shown.removeAttribute(name);
-  }
-  if (shown.localName === 'count-down') return;
-  const before = [...shown.childNodes], wanted = [...sent.childNodes];
-  while (wanted.length) {
-    const child = wanted.shift();
-    const isWantedLater = node => node.nodeType === Node.ELEMENT_NODE && wanted.some(later => isAlike(node, later));
-    while (before.length && !isAlike(before[0], child) && !isWantedLater(before[0])) before.shift().remove();
-    if (before.length && isAlike(before[0], child)) update(before.shift(), child);
-    else shown.insertBefore(child, before[0] ?? null);
-  }
-  for (const gone of before) gone.remove();
-}
-
 // A shared part may have been rendered long before it is sent, so its clocks are set by the hub's present time.
 let hubIsAheadBy = 0;
 function show(id, html) {
   const shown = document.getElementById(id);
   if (html === null) return shown?.remove();
-  const sent = Object.assign(document.createElement('template'), { innerHTML: html }).content.firstElementChild;
+  const sent = parse(html);
   for (const clock of sent.querySelectorAll('count-down')) clock.setAttribute('now', new Date(Date.now() + hubIsAheadBy).toISOString());
   if (sent.dataset.says && sent.dataset.says !== shown?.dataset.says) say(sent.dataset.says);
-  if (shown) update(shown, sent);
+  if (shown) update(shown, sent, ['open', 'aria-pressed']);
   else document.getElementById(sent.dataset.into)?.append(sent);
 }
 

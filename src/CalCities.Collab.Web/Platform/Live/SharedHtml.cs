@@ -1,0 +1,45 @@
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Rendering;
+using Microsoft.AspNetCore.Components.Web;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace CalCities.Collab.Live;
+
+/// <summary>
+/// What many pages show alike, rendered once. A circuit holds a reference to it instead of its elements' frames. The framework renders
+/// it, so people's text is encoded as anywhere else.
+/// </summary>
+public sealed class SharedHtml
+{
+    private static readonly IServiceProvider NoServices = new ServiceCollection().BuildServiceProvider();
+
+    /// <summary>It goes to a script in a message, never into a document.</summary>
+    private static readonly JsonSerializerOptions Unescaped = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    private SharedHtml(string html) => Markup = new(html);
+
+    /// <summary>Blazor replaces it whole when it changes. What can have the focus goes through <see cref="RowFeed"/> instead.</summary>
+    public MarkupString Markup { get; }
+
+    internal string Json => field ??= JsonSerializer.Serialize(Markup.Value, Unescaped);
+
+    /// <param name="content">Has no handlers, needs no services and waits for nothing.</param>
+    public static SharedHtml Of(RenderFragment content) => new(Render(content, NoServices).GetAwaiter().GetResult());
+
+    internal static async Task<string> Render(RenderFragment content, IServiceProvider services)
+    {
+        await using var renderer = new HtmlRenderer(services, NullLoggerFactory.Instance);
+        var parameters = new Dictionary<string, object?>(StringComparer.Ordinal) { [nameof(Root.Content)] = content };
+        return await renderer.Dispatcher.InvokeAsync(
+            () => renderer.BeginRenderingComponent<Root>(ParameterView.FromDictionary(parameters)).ToHtmlString());
+    }
+
+    private sealed class Root : ComponentBase
+    {
+        [Parameter] public RenderFragment? Content { get; set; }
+
+        protected override void BuildRenderTree(RenderTreeBuilder builder) => builder.AddContent(0, Content);
+    }
+}

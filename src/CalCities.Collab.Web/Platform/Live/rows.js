@@ -1,0 +1,87 @@
+// Keeps a list whose rows come as shared HTML (RowFeed.cs). Every row has its number in data-row. A row that holds a form or a live part
+// is drawn by Blazor into the same list, and then stands in for the one that was sent.
+import { parse, update } from './patch.js';
+
+/** @param {Element} row */
+const numberOf = row => Number(row.getAttribute('data-row'));
+
+/** @param {Node} one @param {Node} other */
+const precedes = (one, other) => !!(one.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING);
+
+class Rows {
+  /** @type {Map<number, Element>} */
+  sent = new Map();
+  /** @type {number[]} */
+  order = [];
+  /** @type {Element | null} */
+  list = null;
+  /** Moving a row takes the focus from it, so one that stands in its place stays. @type {WeakSet<Element>} */
+  placed = new WeakSet();
+
+  /** @param {[number, number][]} runs @param {string[]} changed */
+  take(runs, changed) {
+    this.order = runs.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, step) => first + step));
+    for (const row of changed.map(parse)) {
+      const shown = this.sent.get(numberOf(row));
+      if (shown) update(shown, row, ['open']);
+      else this.sent.set(numberOf(row), row);
+    }
+    const wanted = new Set(this.order);
+    for (const number of this.sent.keys()) if (!wanted.has(number)) this.drop(number);
+    this.arrange();
+  }
+
+  /** @param {number} number */
+  drop(number) {
+    this.sent.get(number)?.remove();
+    this.sent.delete(number);
+  }
+
+  arrange() {
+    if (!this.list) return;
+    const drawn = new Map([...this.list.children].filter(row => this.sent.get(numberOf(row)) !== row).map(row => [numberOf(row), row]));
+    /** @type {Element | null} */
+    let next = null;
+    for (const number of [...this.order].reverse()) {
+      if (drawn.has(number)) this.sent.get(number)?.remove();
+      const row = drawn.get(number) ?? this.sent.get(number);
+      if (!row) continue;
+      if (row.parentNode !== this.list || !this.placed.has(row) || (next && !precedes(row, next))) this.list.insertBefore(row, next);
+      this.placed.add(row);
+      next = row;
+    }
+  }
+}
+
+/** The first rows come just before their list. @type {Map<string, Rows>} */
+const feeds = new Map();
+
+/** @param {string} feed */
+function rowsOf(feed) {
+  const rows = feeds.get(feed) ?? new Rows();
+  feeds.set(feed, rows);
+  return rows;
+}
+
+/** @param {string} feed @param {[number, number][]} runs @param {string[]} changed */
+const patchRows = (feed, runs, changed) => rowsOf(feed).take(runs, changed);
+Object.assign(window, { patchRows });
+
+// It stands right after its list, so the rows are there before anything is painted.
+customElements.define('row-feed', class extends HTMLElement {
+  watching = new MutationObserver(() => rowsOf(this.feed).arrange());
+
+  get feed() { return this.getAttribute('feed') ?? ''; }
+
+  connectedCallback() {
+    const rows = rowsOf(this.feed);
+    rows.list = /** @type {Element} */ (this.previousElementSibling);
+    rows.arrange();
+    this.watching.observe(rows.list, { childList: true });
+  }
+
+  disconnectedCallback() {
+    this.watching.disconnect();
+    feeds.delete(this.feed);
+  }
+});
