@@ -30,13 +30,19 @@ internal static class RollCall
                 all = await Electorate.Assemble(hub, electors, guests);
             await using var host = await Electorate.Host(database);
             var clients = await Electorate.Open(host, all.Electors, session => session.Connect());
+            var before = await host.Memory();
             var pages = await Electorate.Open(host, [.. all.Guests, .. all.Electors.Take(seated)], async session =>
             {
                 using var http = new HttpClient(new HttpClientHandler { CookieContainer = session.Cookies });
                 return await LivePage.Open(host.Address, session, http, $"/meetings/{all.Room.Meeting}", Tally(0, 0));
             });
+            var opened = await host.Memory();
             await Vote(new Sitting(host, all, clients, pages));
+            var voted = await host.Memory();
+            Console.WriteLine($"\nHeap for each page: {PerPage(opened.Heap)} KiB when it opens, {PerPage(voted.Heap)} after the votes.");
             await Electorate.Close([.. pages, .. clients]);
+
+            string PerPage(long heap) => ((heap - before.Heap) / 1024.0 / pages.Length).Whole();
         }
         finally
         {
@@ -65,7 +71,6 @@ internal static class RollCall
         }
 
         Row(electors, rounds);
-        Console.WriteLine($"\nThe host holds {((await sitting.Host.Memory()).Heap / 1048576.0).Whole()} MiB of managed heap.");
 
         void Row(double atOnce, List<Cost> costs)
         {

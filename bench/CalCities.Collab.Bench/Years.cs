@@ -68,13 +68,16 @@ internal static class Years
         /// <summary>Starts the host, and asks for each page once.</summary>
         public async Task Open()
         {
-            host = await MeasuredHost.Start($"--ConnectionStrings:Hub={database}", "--Live:WarmUp=false");
-            foreach (var page in AgedLeague.Pages)
+            // A real hub enters its results in the ledger as they come. This one does at its first start, and the page waits for that.
+            await using (host = await StartHost())
             {
-                var since = Stopwatch.GetTimestamp();
-                await Get(page);
-                First[page] = Stopwatch.GetElapsedTime(since).TotalMilliseconds;
+                while (await Timed((AgedLeague.Member, "/ledger")) > 1_000)
+                    await Console.Error.WriteLineAsync("The ledger is being filled.");
             }
+
+            host = await StartHost();
+            foreach (var page in AgedLeague.Pages)
+                First[page] = await Timed(page);
         }
 
         public async Task<int> Get((MemberId? Who, string Address) page) =>
@@ -96,6 +99,15 @@ internal static class Years
                 await host.DisposeAsync();
             if (postgres is not null)
                 await postgres.DisposeAsync();
+        }
+
+        private Task<MeasuredHost> StartHost() => MeasuredHost.Start($"--ConnectionStrings:Hub={database}", "--Live:WarmUp=false");
+
+        private async Task<double> Timed((MemberId?, string) page)
+        {
+            var since = Stopwatch.GetTimestamp();
+            await Get(page);
+            return Stopwatch.GetElapsedTime(since).TotalMilliseconds;
         }
 
         private async Task SignIn(int years)

@@ -7,7 +7,8 @@ public sealed partial class SourcesTests
 {
     /// <summary>
     /// What people wrote becomes markup in one place, which sanitises it (PostText). The others write the palette, which is the program's own, into a
-    /// style element (ThemeStyles), and what the framework has rendered to HTML, encoded as it always is (SharedHtml). Nothing else may even name these.
+    /// style element (ThemeStyles), and what the framework has rendered to HTML, encoded as it always is (SharedHtml).
+    /// Nothing else may even name these.
     /// </summary>
     [Fact]
     public void Markup_is_made_in_three_places_and_from_peoples_text_in_one() =>

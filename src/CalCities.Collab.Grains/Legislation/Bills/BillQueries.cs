@@ -159,12 +159,19 @@ public sealed class BillQueries(IHubDatabase database)
     /// <summary>Where no bill of the current session matches, it gives those of the others.</summary>
     public async Task<FoundBills> FindInCurrentSession(BillSearch search, CancellationToken cancel = default)
     {
-        var all = await Find(search, cancel);
         if (await Sessions(cancel) is not [var current, _, ..])
-            return all;
+            return await Find(search, cancel);
         var own = await Find(search with { Session = current }, cancel);
-        return own.Total == 0 ? all with { InOtherSessions = all.Total, IsOfOtherSessions = true }
-            : own with { InOtherSessions = all.Total - own.Total };
+        if (own.Total == 0)
+        {
+            var all = await Find(search, cancel);
+            return all with { InOtherSessions = all.Total, IsOfOtherSessions = true };
+        }
+
+        var (where, parameters) = Where(search, own.Matches);
+        var total = await database.Read(connection => connection.ExecuteScalarAsync<int>(
+            new CommandDefinition($"select count(*) from bills {where}", parameters, cancellationToken: cancel)), cancel);
+        return own with { InOtherSessions = total - own.Total };
     }
 
     /// <summary>The bills that a number in any spelling can mean, the latest session's first; none for words of a subject.</summary>
@@ -230,7 +237,12 @@ public sealed class BillQueries(IHubDatabase database)
     /// <summary>The states that bills are in now.</summary>
     public async Task<ImmutableArray<BillState>> States(CancellationToken cancel = default) =>
         [.. await database.Read(connection => connection.QueryAsync<BillState>(new CommandDefinition(
-            "select distinct state from bills where state <> 0 order by state", cancellationToken: cancel)), cancel)];
+            """
+            with recursive states (state) as (
+                select min(state) from bills where state > 0
+                union all select (select min(state) from bills where state > s.state) from states s where s.state is not null)
+            select state from states where state is not null order by state
+            """, cancellationToken: cancel)), cancel)];
 
     /// <summary>For each session whose end no extract confirms, what an admin should do about it; the latest first.</summary>
     public async Task<ImmutableArray<string>> UnconfirmedSessions(CancellationToken cancel = default)

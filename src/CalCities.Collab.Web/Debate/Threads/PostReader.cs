@@ -30,7 +30,7 @@ public sealed record PostReader(MemberId Me, RowRights Rights, PostId? FirstUnre
         MayReopen = shared.Around.Answer is not null && MayMarkAnswerFor(shared.Post.Author),
     };
 
-    /// <summary>Whether a row holds what only this page can draw: a form, a part that is live itself, or lines that others may not see.</summary>
+    /// <summary>Whether only this page can draw a row: it has a form, a live part, or lines that others may not see.</summary>
     public bool NeedsCircuit(SharedPost shared) =>
         shared.HasLivePart || (!shared.Post.Attachments.IsEmpty && shared.Post.Author == Me)
         || HasSomethingBelow(shared.Post.Id) || Lines?.Contains(shared.Post.Id) == true;

@@ -105,13 +105,14 @@ public sealed partial class BillsPage : LiveComponent
         choices = await WatchIndex(BillQueries.Topic, "choices", async cancel => new Choices(
             await Queries.CommitteesWithBills(cancel), await Queries.States(cancel), await Queries.Sessions(cancel), await Groups.Areas()),
             (_, all) => all);
-        minded = await WatchIndex(HearingQueries.TopicOfAll, "minded",
-            async cancel => (await Hearings.TrackedByLeague(cancel)).ToImmutableHashSet(), (_, all) => all);
         // Search's index follows the list of bills, and also hears of positions.
         var topic = HasText || !string.IsNullOrEmpty(PositionName + Priority) ? SearchQueries.Topic : BillQueries.Topic;
         var isCurrent = string.IsNullOrEmpty(Session);
         rows = await WatchIndex(search.Area is null || HasText ? topic : PolicyAreaQueries.Topic, $"{isCurrent} {search}",
             cancel => isCurrent ? Queries.FindInCurrentSession(search, cancel) : Queries.Find(search, cancel), (_, page) => page);
+        var years = isCurrent && rows.Result is { IsOfOtherSessions: false } ? choices.Result?.Sessions.FirstOrDefault() : search.Session;
+        minded = await WatchIndex(HearingQueries.TopicOfAll, $"minded {years}",
+            async cancel => (await Hearings.TrackedByLeague(years ?? "", cancel)).ToImmutableHashSet(), (_, all) => all);
     }
 
     private static string NameOf(string years) => new BillNumber(years, 0, "AB", 1).SessionName();

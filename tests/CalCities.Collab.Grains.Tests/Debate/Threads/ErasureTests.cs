@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using System.Text;
 using CalCities.Collab.Backups;
-using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Kernel.Log;

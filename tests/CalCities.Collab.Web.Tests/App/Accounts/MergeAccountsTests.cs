@@ -6,7 +6,6 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
 using CalCities.Collab.Rosters;
-using CalCities.Collab.Shell;
 using CalCities.Collab.SignIn;
 using CalCities.Collab.Testing;
 using CalCities.Collab.Voting;

@@ -31,3 +31,5 @@ create table public_votes (
     primary key (bill, number)
 ) {strict, without rowid};
 create index public_votes_by_group on public_votes (group_slug, at);
+create index bills_by_place on bills (secondary, location);
+create index bills_by_session_result on bills (session_result);
