@@ -34,7 +34,7 @@ internal static class RollCall
             var pages = await Electorate.Open(host, [.. all.Guests, .. all.Electors.Take(seated)], async session =>
             {
                 using var http = new HttpClient(new HttpClientHandler { CookieContainer = session.Cookies });
-                return await LivePage.Open(host.Address, session, http, $"/meetings/{all.Room.Meeting}", Tally(0, 0));
+                return await LivePage.Open(host.Address, session, http, $"/meetings/{all.Room.Meeting}?view=full", Tally(0, 0));
             });
             var opened = await host.Memory();
             await Vote(new Sitting(host, all, clients, pages));
