@@ -72,6 +72,8 @@ public sealed class MeetingQueries(IHubDatabase database, TimeProvider clock) : 
     private const string CurrentFirst =
         "case when stage in (1, 2, 3) then 0 when stage = 0 then 1 else 2 end, case when stage < 4 then starts else -starts end, id";
 
+    private const string IsPublished = "(publication = 2 or (publication = 1 and approved = 1 and awaits_corrections = 0))";
+
     /// <summary>Told when a meeting of this group is.</summary>
     public static string TopicOf(GroupId group) => $"meetings/group/{group.Value}";
 
@@ -107,6 +109,11 @@ public sealed class MeetingQueries(IHubDatabase database, TimeProvider clock) : 
         """,
         new { slugs = groups.Select(one => one.Value).ToArray(), ids = meetings.Select(one => one.Value).ToArray(), skip, take }, cancel);
 
+    /// <summary>A stretch of a group's meetings that have ended and have a posted agenda or public minutes, the last first.</summary>
+    public Task<MeetingList> HeldInPublic(GroupId group, int skip, int take, CancellationToken cancel) => List(
+        $"where group_slug = @Value and stage = 4 and (revision > 0 or {IsPublished}) order by starts desc, id limit @take offset @skip",
+        new { group.Value, skip, take }, cancel);
+
     public Task<MeetingList> Of(GroupId group, CancellationToken cancel = default) => List("where group_slug = @key", group.Value, cancel);
 
     public async Task<MeetingRow?> Find(MeetingId meeting, CancellationToken cancel = default) =>
@@ -141,7 +148,7 @@ public sealed class MeetingQueries(IHubDatabase database, TimeProvider clock) : 
             select id as Id, group_slug as GroupSlug, group_name as GroupName, title as Title, special as Special, starts as Starts, place as Place, stage as Stage,
                 revision as Revision, case when noticed <= starts then 1 else 0 end as InTime, changes as Changes, changed as Changed,
                 voting as Voting, video as Video, telephone as Telephone, late_officer as LateOfficer,
-                case when publication = 2 or (publication = 1 and approved = 1 and awaits_corrections = 0) then 1 else 0 end as Published
+                case when {IsPublished} then 1 else 0 end as Published
             from meetings_list {clauses}
             """, values, cancellationToken: cancel));
         return new MeetingList([.. rows.Select(row => row.ToMeetingRow())]);

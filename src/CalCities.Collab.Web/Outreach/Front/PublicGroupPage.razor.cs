@@ -98,8 +98,9 @@ public sealed partial class PublicGroupPage
                 instead = (await JoinOffer.OpenTo(Grains, groups.Where(row => row.Kind == known.Kind), Viewer)).FirstOrDefault();
         }
 
-        var meetings = await Meetings.Of(id, Http.RequestAborted);
-        (next, held) = (PublicMeeting.Coming(meetings, Now).FirstOrDefault(), PublicMeeting.Held(meetings));
+        next = PublicMeeting.Coming(await Meetings.Current(Http.RequestAborted), Now).FirstOrDefault(meeting => meeting.Group == id);
+        var skip = (PageNumber - 1) * MeetingsInPage;
+        held = PublicMeeting.Held(await Meetings.HeldInPublic(id, skip, MeetingsInPage + 1, Http.RequestAborted));
         var open = (await Rounds.Ahead(Now)).Where(one => one.Plan.IsOpenAt(Now));
         rounds = [.. open.Where(one => one.Plan.Groups.Contains(id) && !one.Plan.IsMetBy(Seat))];
 

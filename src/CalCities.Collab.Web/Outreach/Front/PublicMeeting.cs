@@ -11,12 +11,10 @@ public sealed record PublicMeeting(GroupId Group, string GroupName, DateTimeOffs
     /// <summary>Null unless they are public.</summary>
     public string? Minutes { get; init; }
 
-    /// <summary>Those that have ended and have a posted agenda or public minutes, the last first.</summary>
+    /// <summary>Of a list from <see cref="MeetingQueries.HeldInPublic"/>.</summary>
     public static ImmutableArray<PublicMeeting> Held(MeetingList meetings) =>
     [
         .. from row in meetings.Rows
-           where row.Stage == MeetingStage.Adjourned && (row.Revision > 0 || row.HasPublicMinutes)
-           orderby row.Starts descending
            select new PublicMeeting(row.Group, row.GroupName, row.Starts, row.Revision > 0 ? $"/agendas/{row.Meeting}" : null)
            {
                Minutes = row.HasPublicMinutes ? $"/agendas/{row.Meeting}/minutes" : null,
