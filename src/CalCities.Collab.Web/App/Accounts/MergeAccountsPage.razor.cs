@@ -90,7 +90,10 @@ public sealed partial class MergeAccountsPage
         await Grains.GetGrain<IAccessGrain>(from.Value).EndOthers(null);
         if (target.Email is null && source.Email is { } email)
             await Book.Keep([(into, email)]);
-        await Audit.Note(Viewer.Member.Value, AuditActions.AccountsMerged, $"{from} into {into}");
+        var held = seats.Select(group =>
+            $"{group.Group} ({(group.Seats.GetValueOrDefault(from.Value) is { } seat ? GroupWords.Of(seat.Role) : "next term")})");
+        await Audit.Note(Viewer.Member.Value, AuditActions.AccountsMerged,
+            $"{from} into {into}. Its seats: {string.Join(", ", held.DefaultIfEmpty("none"))}.");
         Navigation.NavigateTo(AddressOf(from, into));
     }
 

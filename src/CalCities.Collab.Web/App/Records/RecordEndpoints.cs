@@ -63,6 +63,7 @@ public static class RecordEndpoints
         {
             await services.GetRequiredService<IAudit>().Note(
                 http.User.Caller().Member.Value, AuditActions.Exported, $"Downloaded the {noted}. {limits.InWords()}".TrimEnd());
+            name += limits.InWords() is null ? "" : "-limited";
             var day = California.Day(services.GetRequiredService<TimeProvider>().GetUtcNow());
             http.Response.ContentType = "application/zip";
             http.Response.Headers.ContentDisposition = string.Create(CultureInfo.InvariantCulture, $"attachment; filename=\"{name}-{day:yyyy-MM-dd}.zip\"");

@@ -138,7 +138,7 @@ internal sealed class RecordExport(RecordQueries records, MeetingQueries meeting
         {limits.InWords() ?? "It is not limited by dates or subject."}
 
         What is here
-        threads/      {threads} threads, one readable file each, with what the people in this record wrote and did there.
+        threads/      {Plural.Of(threads, "thread")}, one readable file each, with what the people in this record wrote and did there.
         events.json   The same {events} actions as the hub's log holds them, plus actions outside threads. Each lists what was done,
                       its stream and version, its position in the whole log, and its time (UTC).
 

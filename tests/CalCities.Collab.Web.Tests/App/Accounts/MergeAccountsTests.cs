@@ -40,6 +40,9 @@ public sealed class MergeAccountsTests(RosterLeague league) : IClassFixture<Rost
             (standing.RoleIn(Eq), standing.Body?.Name, following.View!.Follows(SubjectId.Of(Eq.Stream))));
         Assert.Null(await Presence.StandingOf(league.Host.Grains, old));
         Assert.Equal([kept, kept], (await Book.MembersOf(["old@lodi.example", "kept@lodi.example"], Cancel)).Values);
+        var audit = await league.Host.Services.GetRequiredService<AuditQueries>().Before(null, action: AuditActions.AccountsMerged);
+        Assert.Contains($"{old} into {kept}. Its seats: eq ({GroupWords.Of(Role.Partner)}).", audit.Select(entry => entry.Detail),
+            StringComparer.Ordinal);
 
         await league.Host.Do(old, new MemberCommand.Reinstate());
         await league.CaughtUp();

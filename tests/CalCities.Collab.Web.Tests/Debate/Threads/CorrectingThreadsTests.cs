@@ -31,7 +31,7 @@ public sealed class CorrectingThreadsTests(RosterLeague league) : IClassFixture<
         var page = await own.Press(await own.Read(address), "Send the request", ("reason", "Privileged"));
         Assert.Contains(WithholdingRefusals.NothingChosen.Sentence, page.Body!.TextContent, StringComparison.Ordinal);
         await own.Press(page, "Send the request", ("text", "Withhold"), ("files", file.Hash));
-        Assert.Contains("asks to withhold post #1", await Text(staff, "/inbox"), StringComparison.Ordinal);
+        Assert.Contains("erase a file for good, and to withhold post #1", await Text(staff, "/inbox"), StringComparison.Ordinal);
         await staff.Press(await staff.Read(address), "Confirm and erase for good");
 
         Assert.Equal(HttpStatusCode.NotFound, await own.StatusOf(AttachmentFiles.AddressOf(thread, Post, file)));

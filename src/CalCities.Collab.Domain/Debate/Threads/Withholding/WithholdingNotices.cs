@@ -41,8 +41,8 @@ public sealed class WithholdingNotices : INoticeRules<ThreadEvent, ThreadView>
 
     private static string Describe(ThreadEvent.WithholdingRequested e) => e.Text switch
     {
-        TextAction.Withhold => "withhold",
-        TextAction.Release => "release",
+        TextAction.Withhold => e.Files.IsEmpty ? "withhold" : "erase a file for good, and to withhold",
+        TextAction.Release => e.Files.IsEmpty ? "release" : "erase a file for good, and to release",
         _ => "erase a file of",
     };
 }
