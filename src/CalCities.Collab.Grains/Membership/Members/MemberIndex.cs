@@ -6,7 +6,7 @@ namespace CalCities.Collab.Members;
 internal sealed class MemberIndex : IIndex
 {
     public string Name => "members";
-    public int Version => 4;
+    public int Version => 5;
     public IReadOnlyList<string> Tables => ["members_list"];
 
     public void Project(Recorded<object> recorded, IndexBatch batch)

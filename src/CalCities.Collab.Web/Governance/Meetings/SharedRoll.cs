@@ -11,7 +11,7 @@ internal sealed record RollRow(MeetingSeat Seat, string Name, string Where, stri
 /// <summary>A roll in the order and the words that all its pages show, worked out once a host.</summary>
 internal sealed class SharedRoll
 {
-    /// <summary>A ballot has one block drawn anew; an assembly's thirty blocks are quickly passed over.</summary>
+    /// <summary>A hall's page shows one block at first, and only that one is put into words.</summary>
     public const int SeatsInABlock = 16;
 
     private static readonly Memo<(object Names, object Order, object Divisions), SharedRoll> Rolls = new();

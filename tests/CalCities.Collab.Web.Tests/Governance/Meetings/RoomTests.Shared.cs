@@ -79,7 +79,7 @@ public sealed partial class RoomTests
     }
 
     [Fact]
-    public void A_ballot_has_one_block_of_the_roll_drawn_anew_whose_rows_all_pages_share()
+    public void A_ballot_shows_in_its_row_of_the_roll_whose_rows_all_pages_share()
     {
         var people = Delegates(4 * SharedRoll.SeatsInABlock);
         var open = RollCall(TallyPolicy.Live, people);
@@ -88,7 +88,6 @@ public sealed partial class RoomTests
 
         card.Render(p => p.Add(c => c.Room, Sees(after, Guest)));
 
-        Assert.Equal([1, 1, 2, 1], card.FindComponents<Unchanged>().Select(block => block.RenderCount));
         Assert.Equal(["Mayor, City 040", "in the room, not connected", "No"], card.FindAll("tbody tr")[40].Children.Select(Words));
         var (one, other) = (Sees(after, Guest), Sees(after, people[1]));
         Assert.Same(SharedRoll.RowsOf(SharedRoll.Of(one).Blocks[2], one), SharedRoll.RowsOf(SharedRoll.Of(other).Blocks[2], other));

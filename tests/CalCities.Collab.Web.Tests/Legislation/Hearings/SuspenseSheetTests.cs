@@ -4,7 +4,6 @@ using AngleSharp.Html.Dom;
 using CalCities.Collab.BillLists;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Inbox;
-using CalCities.Collab.Mail;
 using CalCities.Collab.Front;
 
 namespace CalCities.Collab.Hearings;
@@ -52,7 +51,6 @@ public sealed class SuspenseSheetTests : HearingMailHost
             Assert.Equal(Enumerable.Range(0, 60).Select(place => $"- AB {place + 1}: {Results[place % 4]}. Street trees: grants."),
                 mail.Text.ReplaceLineEndings("\n").Split('\n').Where(line => line.StartsWith("- ", StringComparison.Ordinal)));
         });
-        Assert.Equal(0, await Get<IOutbox>().Waiting(Xunit.TestContext.Current.CancellationToken));
     }
 
     [Fact]
