@@ -17,6 +17,7 @@ public static class LiveHosting
         services.AddSingleton<OpenStreams>().AddSingleton<Broadcasts>();
         services.AddScoped<CircuitLine>();
         services.AddScoped<CircuitHandler>(provider => provider.GetRequiredService<CircuitLine>());
+        services.AddScoped<CircuitHandler, CircuitOrder>();
         services.AddHostedService<FollowWithHosts>();
     }
 }
