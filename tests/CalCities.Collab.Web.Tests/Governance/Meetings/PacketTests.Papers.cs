@@ -21,12 +21,16 @@ public sealed partial class PacketTests
     public async Task The_posted_agenda_has_each_items_details_and_the_notices_that_staff_wrote_and_reads_in_order()
     {
         using var staff = await Host.Browser(await Host.Join($"{slug}-staff", "Advocate", null, Duty.Staff));
-        await staff.Press(await staff.Read("/admin/notices"), "Save the notices", ("accommodations", "Call 916-555-0100."));
+        var notices = await staff.Read("/admin/notices");
+        var usual = notices.QuerySelector("textarea[name=accommodations]")!.TextContent;
+        notices = await staff.Press(notices, "Save the notices", ("accommodations", "Call 916-555-0100."));
         Assert.Empty((await members.Read("/admin/notices")).QuerySelectorAll("main button"));
         var item = new ItemText(ItemKind.Action, "The air", null, new(null, "", "Adopt the plan"), []);
         item = item with { Description = "A plan.", Presenter = "Advocate", Time = "Noon" };
         await Act(chair, June, new MeetingCommand.ChangeItem(2, item));
         await Act(chair, June, new MeetingCommand.PostAgenda { Officers = [chair, member] });
+        // A posting keeps its notices. Other tests on this host count the pages of their agendas.
+        await staff.Press(notices, "Save the notices", ("accommodations", usual));
 
         var pdf = await Bytes(anyone, $"/agendas/{June}/agenda.pdf");
 
