@@ -136,7 +136,7 @@ public sealed class VotingPropertyTests
     public void Random_meetings_reach_every_move()
     {
         var (drawn, seen) = (1L, new HashSet<Move>());
-        for (var meeting = 0; meeting < 3_000; meeting++)
+        for (var meeting = 0; meeting < 3_000 && !seen.IsSupersetOf(Move.All); meeting++)
         {
             var choices = new int[100];
             for (var at = 0; at < choices.Length; at++)
