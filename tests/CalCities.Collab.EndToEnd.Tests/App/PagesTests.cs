@@ -96,8 +96,8 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
             faults.AddRange(await Faults(visitor, $"page{Regex.Replace(page, @"\W+", "-")}", isThorough));
             if (await visitor.OverflowAtDoubledText() is > 0 and var pixels)
                 faults.Add($"{page} at 200% text: {pixels} px scroll sideways");
-            // A page that opens a staff form begins with the focus on it.
-            if (isThorough && !page.Contains("do=", StringComparison.Ordinal))
+            // A page that opens a staff form begins with the focus on it, and the review with the focus on its first bill.
+            if (isThorough && !page.Contains("do=", StringComparison.Ordinal) && page != "/admin/review?area=hced")
                 await TheFirstKeySkipsTheBarAndTheFocusShows(visitor);
             Assert.Equal((page, page.Split('?')[0] == "/bills/desk"), (page, await HasMudBlazor(visitor)));
         }
