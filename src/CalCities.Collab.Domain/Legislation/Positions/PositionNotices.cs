@@ -30,7 +30,7 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
         var oldest = BillNews.OldestOn(California.Day(recorded.Time));
         var actions = recorded.Event switch
         {
-            PositionEvent.TakenUnderPolicy e => ShowInForce(e.Words, "under existing policy"),
+            PositionEvent.TakenUnderPolicy e => ShowInForce(e.Words, PositionWord.Basis(e.Words, body: null)),
             PositionEvent.Resolved { By.Power: GroupPower.Decides } e =>
                 ShowInForce(e.Standing == ResolutionStanding.Adopted ? e.Words : null, e.By.Name),
             PositionEvent.DecisionEntered { By.Power: GroupPower.Decides } e => ShowInForce(e.Day >= oldest ? e.Words : null, e.By.Name),
@@ -97,7 +97,7 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
             ? $"{view.Number} became a different bill after the league took its position. Bring it before the body again."
             : $"{view.Number} was amended after the league took its position. Check whether the position still applies.";
         var word = view.InForce!;
-        var excerpt = Notice.Shorten($"{word.Words.InWords()} ({word.By?.Name ?? "under existing policy"})");
+        var excerpt = Notice.Shorten($"{word.Words.InWords()} ({PositionWord.Basis(word.Words, word.By?.Name)})");
         var notice = About(bill, view.Number, Stale, sentence) with { Excerpt = excerpt, Key = StaleKey };
         return new(Audiences.Staff.Plus(Audiences.ChairsOf(view.Body)), notice) { IncludesActor = true };
     }
@@ -107,7 +107,7 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
     {
         var participants = Audiences.ParticipantsIn(bill);
         var league = e.Asked is { Words.Position: { } asked }
-            ? $"The league’s position was {InWords(asked)} ({e.Asked.Body ?? "under existing policy"})."
+            ? $"The league’s position was {InWords(asked)} ({PositionWord.Basis(e.Asked.Words, e.Asked.Body)})."
             : "The league had taken no position on its final text.";
         var sentence = $"{e.Number}, which you worked on, {InWords(e.End)}.";
         var notice = About(bill, e.Number, Outcome, sentence) with { Key = OutcomeKey };

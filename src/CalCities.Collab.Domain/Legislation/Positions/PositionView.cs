@@ -207,6 +207,13 @@ public sealed record PositionWord(long Said, WordKind Kind, MotionWords Words, s
     /// <summary>Staff entered or took it themselves, so they can take it back.</summary>
     public bool IsStaffs() => IsEntered || Kind == WordKind.UnderPolicy;
 
+    /// <summary>Staff took it because a policy settles the bill. They can watch a bill without one.</summary>
+    public bool RestsOnPolicy() => Kind == WordKind.UnderPolicy && Words.Position is not Position.Watch;
+
+    /// <summary>What a position rests on, to stand in parentheses after it. Body is null for staff's own.</summary>
+    public static string Basis(MotionWords words, string? body) =>
+        body ?? (words.Position is Position.Watch ? "staff" : "under existing policy");
+
     /// <summary>The moment of a decision whose day alone is known: a vote in the hub on the same day is later.</summary>
     public static DateTimeOffset On(DateOnly day) => California.At(day, TimeOnly.MinValue);
 }

@@ -20,12 +20,19 @@ internal static class LeagueSteps
         var board = position.InForce is { By: not null } decided ? decided : null;
         return
         [
-            Step("Staff", staff is null ? null : $"{(staff.Kind == WordKind.UnderPolicy ? "Under policy" : "Advised")}: {Said(staff)}"),
+            Step("Staff", staff is null ? null : SaidByStaff(staff)),
             Step("Debate", discussions == 0 ? null : Plural.Of(discussions, "discussion")),
             Step("Committee", committees.Count == 0 ? null : $"Advised: {string.Join("; ", committees)}"),
             Step(board is null || board.By!.Group == GroupId.Board ? "Board" : board.By.Name, board is null ? null : Said(board)),
             Step("Cities", cities == 0 ? null : $"{Plural.Of(cities, "city", "cities")} wrote"),
         ];
+    }
+
+    private static string SaidByStaff(PositionWord word)
+    {
+        if (word.Kind == WordKind.Recommendation)
+            return $"Advised: {Said(word)}";
+        return word.RestsOnPolicy() ? $"Under policy: {Said(word)}" : Said(word);
     }
 
     private static TrackStep Step(string name, string? happened) =>

@@ -45,7 +45,7 @@ internal sealed record WatchedBill(BillView Bill, PositionView? League, Immutabl
     {
         if (League?.InForce is not { Words.Position: not null } word)
             yield break;
-        var words = $"{word.Words.InWords()} ({word.By?.Name ?? "under existing policy"}).";
+        var words = $"{word.Words.InWords()} ({PositionWord.Basis(word.Words, word.By?.Name)}).";
         yield return new(FormattableString.Invariant($"position:{word.Said}"), BillNewsKind.PositionTaken, words, null)
         {
             Day = California.Day(word.At),

@@ -32,7 +32,7 @@ internal static class PositionWords
     public static string Who(PositionWord word) => word.Kind switch
     {
         WordKind.Recommendation => "Staff recommendation",
-        WordKind.UnderPolicy => "Staff, under existing policy",
+        WordKind.UnderPolicy => word.RestsOnPolicy() ? "Staff, under existing policy" : "Staff",
         _ => word.IsEntered ? $"{word.By!.Name}, entered by staff" : word.By!.Name,
     };
 
@@ -69,7 +69,7 @@ internal static class PositionWords
 
     /// <summary>What the league had asked when the measure ended.</summary>
     public static string Of(Asked? asked) => asked?.Words.Position is { } position
-        ? $"The league’s position was {MotionText.Of(position)} ({asked.Body ?? "staff, under existing policy"})."
+        ? $"The league’s position was {MotionText.Of(position)} ({PositionWord.Basis(asked.Words, asked.Body)})."
         : "The league had taken no position on its final text.";
 
     public static string Of(Tier tier) => tier switch

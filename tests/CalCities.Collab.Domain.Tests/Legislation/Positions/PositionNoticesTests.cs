@@ -33,6 +33,16 @@ public sealed class PositionNoticesTests
             "retract position", "restore position/1",
         ], Lines(Taken));
 
+    [Theory]
+    [InlineData(Position.Oppose, "Oppose (under existing policy)")]
+    [InlineData(Position.Watch, "Watch (staff)")]
+    public void Staffs_position_is_said_to_rest_on_a_policy_unless_they_only_watch(Position position, string excerpt)
+    {
+        var taken = With(new(Taken.Stream), Introduced).When(new PositionCommand.TakeUnderPolicy(new(position, "", ""), "A note"), Staff);
+
+        Assert.Equal(excerpt, Assert.Single(Actions(taken.After).OfType<NoticeAction.Tell>()).Notice.Excerpt);
+    }
+
     [Fact]
     public void Each_amendment_makes_a_position_stale_once()
     {

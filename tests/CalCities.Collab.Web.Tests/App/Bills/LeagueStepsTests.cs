@@ -23,6 +23,14 @@ public sealed class LeagueStepsTests
     public void A_position_under_policy_is_not_the_Boards() =>
         Assert.Equal("Staff Under policy: Oppose", Assert.Single(Done([Advice with { Kind = WordKind.UnderPolicy }])));
 
+    [Fact]
+    public void A_bill_that_staff_watch_is_not_said_to_be_under_a_policy()
+    {
+        var watch = Advice with { Kind = WordKind.UnderPolicy, Words = new(Position.Watch, "", "") };
+
+        Assert.Equal(("Staff Watch", "Staff"), (Assert.Single(Done([watch])), PositionWords.Who(watch)));
+    }
+
     [Theory]
     [InlineData(ResolutionStanding.Rejected)]
     [InlineData(ResolutionStanding.Suspended)]
