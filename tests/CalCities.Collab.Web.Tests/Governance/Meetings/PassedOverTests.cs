@@ -71,7 +71,10 @@ public sealed class PassedOverTests : PagesOnAHub
             var version = (await Hub.Grains.GetGrain<ITellingGrain>(GrainId.Create("meeting", vote.Meeting.Value)).Tell()).Version;
             await kept.WaitForStateAsync(() => kept.FindComponents<VoteCard>() is [var card] && IsAt(card, version), Patience);
             var opened = Open();
-            await opened.WaitForAssertionAsync(() => Assert.Equal(Text(opened), Text(kept)), Patience);
+            // Either page may be the last to load a part, and a wait looks again only when its own page is drawn.
+            await await Task.WhenAny(opened.WaitForAssertionAsync(AreAlike, Patience), kept.WaitForAssertionAsync(AreAlike, Patience));
+
+            void AreAlike() => Assert.Equal(Text(opened), Text(kept));
         }
 
         IRenderedComponent<MeetingPage> Open() => Render<MeetingPage>(p => p.Add(x => x.Id, vote.Meeting.Value));
