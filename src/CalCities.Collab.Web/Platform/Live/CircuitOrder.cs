@@ -18,6 +18,7 @@ internal sealed class CircuitOrder : CircuitHandler
         return Task.CompletedTask;
     }
 
-    public override Func<CircuitInboundActivityContext, Task> CreateInboundActivityHandler(Func<CircuitInboundActivityContext, Task> next) =>
+    public override Func<CircuitInboundActivityContext, Task> CreateInboundActivityHandler(
+        Func<CircuitInboundActivityContext, Task> next) =>
         message => queue is null ? next(message) : queue.StartNew(() => next(message)).Unwrap();
 }

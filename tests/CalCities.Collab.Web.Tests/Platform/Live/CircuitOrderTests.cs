@@ -44,7 +44,7 @@ public sealed class CircuitOrderTests
         }
     }
 
-    /// <summary>Presses the first rendering's button just before the second arrives, and acknowledges each while it is being sent.</summary>
+    /// <summary>Presses the first rendering's button just before the second arrives, and acknowledges each at once.</summary>
     private sealed class QuickBrowser(IServiceProvider services) : Renderer(services, NullLoggerFactory.Instance)
     {
         private readonly CircuitOrder order = new();
