@@ -100,6 +100,21 @@ public sealed class LateRecordTests
         });
     }
 
+    [Theory]
+    [InlineData(new[] { 1 }, false)]
+    [InlineData(new[] { 4, 1 }, true)]
+    [InlineData(new[] { 1, 4 }, true)]
+    public void An_item_that_was_up_at_the_outage_is_finished_only_if_the_record_has_it(int[] entered, bool isFinished)
+    {
+        var record = entered.Aggregate(OnSb54.At(Later).Do(Clerk, Begin),
+            (meeting, item) => meeting.Do(Clerk, new EnterLateItem(new(item, null))));
+
+        var after = Confirm(Submit(record));
+
+        Assert.Equal(isFinished, ItemResults.IsSettled(after.Plan(), after.Now(), after.Plan().Find(4)!));
+        Assert.Equal(entered.Length, ActionMinutesTests.Read(after).Count(text => text == "No action was taken."));
+    }
+
     [Fact]
     public void What_the_rules_would_have_refused_in_the_room_is_refused_with_the_items_number()
     {

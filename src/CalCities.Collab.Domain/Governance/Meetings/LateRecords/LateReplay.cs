@@ -17,6 +17,9 @@ internal sealed class LateReplay
     /// <summary>The first refusal. No step is taken after it.</summary>
     private Refusal? refusal;
 
+    /// <summary>The undecided item that was up in the hub. Nobody recorded its end, so only an entry of its own finishes it.</summary>
+    private int? interrupted;
+
     private LateReplay(Turn turn, LateRecord record)
     {
         var (name, seat) = (record.Clerk, new Seat(turn.Plan.Group, Role.Clerk));
@@ -24,6 +27,8 @@ internal sealed class LateReplay
         var standing = clerk.Duty == Duty.Clerk ? clerk : clerk with { Seats = [seat] };
         asClerk = turn.Given with { Actor = new Actor.Person(new("(clerk)"), standing) };
         (this.turn, this.record, meeting) = (turn, record, turn.Meeting);
+        if (meeting is Meeting.Sitting { Session: { Item: { } up } session } && !Decisions.IsDecided(session, up))
+            interrupted = up;
     }
 
     private Session Session => meeting.ItsSession!;
@@ -89,6 +94,8 @@ internal sealed class LateReplay
 
     private void TakeUp(LateItem entry)
     {
+        if (entry.Item == interrupted)
+            interrupted = null;
         Do(new CallItem(entry.Item));
         if (entry.Vote is not { } vote || refusal is not null)
             return;
@@ -150,7 +157,7 @@ internal sealed class LateReplay
             return;
         var decision = MeetingDecider.Decide(meeting, command, asClerk);
         refusal = decision.Refusal;
-        foreach (var happened in decision.Events)
+        foreach (var happened in decision.Events.Where(one => one is not MeetingEvent.ItemFinished end || end.Item != interrupted))
             Add(happened);
     }
 
