@@ -3,6 +3,8 @@ using System.Diagnostics;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Kernel.Notebooks;
 using CalCities.Collab.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Orleans.Runtime.Placement;
 
 namespace CalCities.Collab.Kernel;
 
@@ -67,8 +69,7 @@ public sealed class TracingTests : IDisposable
         isThisTest.Value = true;
         foreach (var (i, hub) in Enumerable.Repeat<TestHub[]>([first, second], 10).SelectMany(pair => pair).Index())
         {
-            // A grain is placed near its first caller, so most of these commands leave their door's host.
-            await (hub == first ? second : first).Grains.GetGrain<INotebookGrain>($"n{i}").CommittedVersion();
+            await PlaceNotebook($"n{i}", hub == first ? second : first);
             await hub.Door.Execute(new Actor.Program("test"), new NotebookId($"n{i}"), new("shut"), new NotebookCommand.Shut());
         }
 
@@ -78,6 +79,14 @@ public sealed class TracingTests : IDisposable
         Assert.Equal(2, grains.Where(grain => grain.GrainId.Type.ToString() == "notebook").DistinctBy(grain => grain.SiloAddress).Count());
         Assert.Equal(20, roots.Count);
         Assert.All(roots, root => Assert.Equal(ToPolicyAndItsCommit, Tree(root)));
+    }
+
+    /// <summary>Without the hint Orleans places a grain by the hosts' load, and may put all on one.</summary>
+    private static async Task PlaceNotebook(string key, TestHub host)
+    {
+        RequestContext.Set(IPlacementDirector.PlacementHintKey, host.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress);
+        await host.Grains.GetGrain<INotebookGrain>(key).CommittedVersion();
+        RequestContext.Remove(IPlacementDirector.PlacementHintKey);
     }
 
     /// <summary>A line for the span and each below it, with everything that it carries.</summary>
