@@ -15,16 +15,19 @@ public sealed class ImportTests : IDisposable
 
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
+    /// <summary>Assert.Equal would cut the errors short.</summary>
+    private static void AssertClean(int code, string errors) => Assert.True(code == 0 && errors == "", $"Exit code {code}.\n{errors}");
+
     [Fact]
     public async Task An_import_ends_with_its_figures_and_the_same_again_changes_nothing()
     {
         var (code, output, errors) = await HostProcess.RunToEnd(folder, "import", Extract);
-        Assert.Equal(("", 0), (errors, code));
+        AssertClean(code, errors);
         Assert.Equal((4, 4, 0, 0, 0), Figures(output));
         Assert.True(File.Exists(Path.Combine(folder, "data", "collab.db")));
 
         (code, output, errors) = await HostProcess.RunToEnd(folder, "import", Extract);
-        Assert.Equal(("", 0), (errors, code));
+        AssertClean(code, errors);
         Assert.Equal((4, 0, 0, 4, 0), Figures(output));
         Assert.Contains("\"events\":0,", output, StringComparison.Ordinal);
     }
@@ -76,7 +79,7 @@ public sealed class ImportTests : IDisposable
         }
 
         var (code, output, errors) = await HostProcess.RunToEnd(folder, "import", many);
-        Assert.Equal(("", 0), (errors, code));
+        AssertClean(code, errors);
         var (_, fresh, _, before, _) = Figures(output);
         Assert.Equal((bills, fresh, 0, bills - fresh, 0), Figures(output));
         Assert.True(before > 0 && fresh > 0, $"It was killed too late or too early: {output}");
@@ -109,7 +112,7 @@ public sealed class ImportTests : IDisposable
         await KilledWhen(disturbed, "files");
         await KilledWhen(disturbed, "events");
         var (code, output, errors) = await Import(disturbed);
-        Assert.Equal(("", 0), (errors, code));
+        AssertClean(code, errors);
         Assert.Equal((bills, 0, 0), (Figures(output).Bills, Figures(output).Changed, Figures(output).Refused));
         Assert.Equal((bills, bills, 0, 0, 0), await ImportHere(calm));
 

@@ -109,7 +109,7 @@ internal static class ProgramCommands
         token is { Type: System.CommandLine.Parsing.TokenType.Argument, Value: "" or ['-', ..] };
 
     /// <summary>What a command prints is for people and programs; what goes wrong inside goes to the other stream.</summary>
-    private static HostApplicationBuilder Quiet(string[] settings)
+    internal static HostApplicationBuilder Quiet(string[] settings)
     {
         var builder = Arguments.Builder(settings);
         builder.AddSettings(settings);
@@ -120,6 +120,8 @@ internal static class ProgramCommands
             filter.MinLevel = LogLevel.Error;
             // A silo that ends tells of messages that it no longer passes on; what fails is told by the command itself.
             filter.Rules.Add(new LoggerFilterRule(null, "Orleans", LogLevel.Critical, null));
+            // Orleans retries those messages with Polly, which logs the last attempt as an error under its own name.
+            filter.Rules.Add(new LoggerFilterRule(null, "Polly", LogLevel.Critical, null));
         });
         return builder;
     }
