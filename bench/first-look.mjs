@@ -1,4 +1,4 @@
-// node bench/first-look.mjs ADDRESS [RUNS [PORT [PATH...]]]
+// node bench/first-look.mjs [--signed-out] ADDRESS [RUNS [PORT [PATH...]]]
 // The main pages of a demonstration that runs on this machine, on a phone with a slow line and an empty cache.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -8,9 +8,11 @@ import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-const [address, runs = 3, port = 0, ...paths] = process.argv.slice(2);
+const isSignedOut = process.argv[2] === '--signed-out';
+const [address, runs = 3, port = 0, ...paths] = process.argv.slice(isSignedOut ? 3 : 2);
 if (!URL.canParse(address) || !(runs >= 1)) {
-  console.error('node bench/first-look.mjs ADDRESS [RUNS [PORT]]   ADDRESS of a demonstration, RUNS of each page (3), PORT of the relay');
+  console.error('node bench/first-look.mjs [--signed-out] ADDRESS [RUNS [PORT [PATH...]]]');
+  console.error('ADDRESS of a demonstration, RUNS of each page (3), PORT of the relay');
   process.exit(2);
 }
 const hub = new URL(address), persona = 'eq-chair';
@@ -76,7 +78,7 @@ const ask = (method, params, sessionId) => new Promise((resolve, reject) => {
 });
 
 /** In the page: the frame from which something holds, and goes on holding for half a second. */
-function watch() {
+function watch(isStatic) {
   const from = (holds, onBegin) => new Promise((done, fail) => {
     let since = null;
     setTimeout(fail, 20_000);
@@ -90,7 +92,7 @@ function watch() {
   const main = () => document.querySelector('.foot') && document.querySelector('main');
   const heading = () => main()?.querySelector('h1')?.textContent;
   const isFilled = () => heading() && !main().querySelector('.skeleton');
-  const isLive = () => main().hasAttribute('data-live') || document.body.hasAttribute('data-listening');
+  const isLive = () => isStatic || main().hasAttribute('data-live') || document.body.hasAttribute('data-listening');
   const firstPaint = () => performance.getEntriesByName('first-contentful-paint')[0].startTime;
   window.opened = Promise.all([from(isFilled, () => painted('')), from(() => isFilled() && isLive())])
     .then(([filled, live]) => [Math.max(filled, firstPaint()), live]);
@@ -117,7 +119,7 @@ async function measure(path, next, cookies) {
     tell('Page.enable'), tell('Runtime.enable'), tell('Runtime.addBinding', { name: 'painted' }),
     tell('Network.setCookies', { cookies: cookies.map(([name, value]) => ({ name, value, url: origin })) }),
     tell('Emulation.setDeviceMetricsOverride', { width: 390, height: 844, deviceScaleFactor: 1, mobile: true }),
-    tell('Page.addScriptToEvaluateOnNewDocument', { source: `(${watch})()` }),
+    tell('Page.addScriptToEvaluateOnNewDocument', { source: `(${watch})(${isSignedOut})` }),
   ]);
   received += bytesSoFar();
   let bytesAtPaint;
@@ -125,9 +127,9 @@ async function measure(path, next, cookies) {
   await tell('Page.navigate', { url: origin + path });
   const [painted, live] = await valueOf('opened'), bytes = bytesSoFar();
   // A page without a circuit leaves by a new request, and so does a link to one.
-  const toNext = [path, next].some(isWatched) ? NaN : await valueOf(`goTo(${JSON.stringify(next)})`);
+  const toNext = isSignedOut || [path, next].some(isWatched) ? NaN : await valueOf(`goTo(${JSON.stringify(next)})`);
   await ask('Target.disposeBrowserContext', { browserContextId });
-  return [painted, bytesAtPaint / 1000, live, bytes / 1000, toNext];
+  return [painted, bytesAtPaint / 1000, isSignedOut ? NaN : live, bytes / 1000, toNext];
 }
 
 async function signIn() {
@@ -148,11 +150,12 @@ async function aHearing(cookies) {
 }
 
 try {
-  const cookies = await signIn();
-  const pages = paths.length ? paths : [
+  const cookies = isSignedOut ? [] : await signIn();
+  const usual = isSignedOut ? ['/', '/league/eq'] : [
     '/', '/bills', '/bills/202520260AB306', '/threads/sb594-landfills', '/hearings', await aHearing(cookies), '/meetings',
     '/meetings/eq-next', '/groups', '/groups/eq', '/meetings/eq-next/screen', '/directory', '/inbox', '/letters',
   ];
+  const pages = paths.length ? paths : usual;
   console.log(`Load average ${loadavg()[0]} at the start; median of ${runs}.\n`);
   console.log('| page | content painted, ms | KB until then | live, ms | KB in all | on to the next row, ms |\n|---|---|---|---|---|---|');
   for (const [at, path] of pages.entries()) {
