@@ -19,7 +19,7 @@ public sealed class AccountsDeskTests(RosterLeague league) : IClassFixture<Roste
     [Fact]
     public async Task Every_action_on_a_person_leads_back_to_the_filtered_list_also_when_it_is_refused()
     {
-        var member = await Has("mayor@lodi.example", "Mayor", "Lodi");
+        var member = await Has(league, "mayor@lodi.example", "Mayor", "Lodi");
         using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
 
         foreach (var action in Actions)
@@ -59,11 +59,14 @@ public sealed class AccountsDeskTests(RosterLeague league) : IClassFixture<Roste
     [Fact]
     public async Task Inviting_all_who_wait_counts_nobody_suspended_and_says_how_many_were_invited()
     {
-        await Has("mayor@davis.example", "Mayor", "Davis");
-        await Has("clerk@davis.example", "City Clerk", "Davis");
-        await league.Host.Do(await Has("mayor@ventura.example", "Mayor", "Ventura"), new MemberCommand.Suspend("Left"));
-        await league.CaughtUp();
-        using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
+        // The button counts and invites everyone in the hub.
+        await using var own = new RosterLeague();
+        await own.InitializeAsync();
+        await Has(own, "mayor@davis.example", "Mayor", "Davis");
+        await Has(own, "clerk@davis.example", "City Clerk", "Davis");
+        await own.Host.Do(await Has(own, "mayor@ventura.example", "Mayor", "Ventura"), new MemberCommand.Suspend("Left"));
+        await own.CaughtUp();
+        using var staff = await own.Host.Browser(RosterLeague.Staff.Member);
 
         var page = await staff.Press(await staff.Read(Desk), "Invite the 2 not yet invited");
 
@@ -74,7 +77,7 @@ public sealed class AccountsDeskTests(RosterLeague league) : IClassFixture<Roste
     [Fact]
     public async Task The_audit_names_whom_an_action_was_about()
     {
-        var member = await Has("mayor@danville.example", "Mayor", "Danville");
+        var member = await Has(league, "mayor@danville.example", "Mayor", "Danville");
         using var admin = await league.Host.Browser(await league.Host.Join("admin", "Hub administrator", null, Duty.Admin));
         foreach (var action in Actions)
             (await Send(admin, action, member)).Dispose();
@@ -89,11 +92,11 @@ public sealed class AccountsDeskTests(RosterLeague league) : IClassFixture<Roste
             ? staff.Post(Desk, nameof(SuspendInput), [("member", member.Value), ("reason", "Left"), .. more])
             : staff.Post(Desk, nameof(AccountInput), [("member", member.Value), ("do", action), .. more]);
 
-    private async Task<MemberId> Has(string email, string office, string city)
+    private static async Task<MemberId> Has(RosterLeague hub, string email, string office, string city)
     {
-        var member = await league.Host.Join(MemberId.OfEmail(email).Value, office, city);
-        await league.Host.Services.GetRequiredService<IAccountBook>().Keep([(member, email)]);
-        await league.CaughtUp();
+        var member = await hub.Host.Join(MemberId.OfEmail(email).Value, office, city);
+        await hub.Host.Services.GetRequiredService<IAccountBook>().Keep([(member, email)]);
+        await hub.CaughtUp();
         return member;
     }
 }

@@ -88,19 +88,21 @@ public sealed class FirstRosterTests(RosterLeague league) : IClassFixture<Roster
     [Fact]
     public async Task Staff_see_who_lacks_a_council_and_put_them_on_it()
     {
-        using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
-        var member = await league.Host.Join("lacking", "Mayor Pro Tem", "Ventura");
-        await league.Host.Join("manager", "City Manager", "Ventura");
-        await league.CaughtUp();
+        // The list and its button cover every official in the hub.
+        await using var own = new RosterLeague();
+        await own.InitializeAsync();
+        using var staff = await own.Host.Browser(RosterLeague.Staff.Member);
+        var member = await own.Host.Join("lacking", "Mayor Pro Tem", "Ventura");
+        await own.Host.Join("manager", "City Manager", "Ventura");
+        await own.CaughtUp();
         Assert.Contains("Open-meeting guard", (await staff.Read("/admin")).Says("th .line"));
         var page = await staff.Read("/admin/rosters");
-        Assert.Equal(["Mayor Pro Tem, Ventura"],
-            page.Says("[aria-label=Officials] li").Except(["Early, Mayor, Lodi"], StringComparer.Ordinal));
+        Assert.Equal(["Mayor Pro Tem, Ventura"], page.Says("[aria-label=Officials] li"));
 
         page = await staff.Press(await staff.Press(page, "Preview putting them on their councils"), Apply);
 
         Assert.Empty(page.Says("[aria-label=Officials] li"));
-        Assert.Equal(new LocalBody(new("ventura"), LocalBody.Council), (await league.Host.Grains.FactOf(member))!.Standing.Body);
+        Assert.Equal(new LocalBody(new("ventura"), LocalBody.Council), (await own.Host.Grains.FactOf(member))!.Standing.Body);
     }
 
     private static async Task<IDocument> Upload(HttpClient staff, string text) =>
