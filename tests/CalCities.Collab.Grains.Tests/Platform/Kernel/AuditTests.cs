@@ -15,6 +15,7 @@ public sealed class AuditTests
         await using var hub = await TestHub.Start(database.ConnectionString);
         var audit = hub.Services.GetRequiredService<IAudit>();
         var queries = hub.Services.GetRequiredService<AuditQueries>();
+        var before = DateTimeOffset.FromUnixTimeMilliseconds(TestClock.Now.ToUnixTimeMilliseconds());
 
         await audit.Note("m1", "signed-in", "by link");
         await audit.Note("m2", "refused", $"a\0b\n{new string('x', 600)}");
@@ -22,7 +23,7 @@ public sealed class AuditTests
 
         var all = await queries.Before(null);
         Assert.Equal([("m1", "signed-out", ""), ("m2", "refused", $"a b {new string('x', 496)}"), ("m1", "signed-in", "by link")], from entry in all select (entry.Actor, entry.Action, entry.Detail));
-        Assert.All(all, entry => Assert.True(TestClock.Now - entry.At < TimeSpan.FromMinutes(1)));
+        Assert.All(all, entry => Assert.InRange(entry.At, before, TestClock.Now));
         Assert.Equal([all[1], all[2]], await queries.Before(all[0].Id));
         Assert.Equal([all[0]], await queries.Before(null, count: 1));
         Assert.Equal([all[0], all[2]], await queries.Before(null, actor: "m1"));

@@ -103,10 +103,10 @@ public abstract class FeedRunnerContract : IAsyncLifetime
     public async Task What_is_due_is_sent_when_its_time_comes_and_not_before()
     {
         await using var ear = await Listen(new("n"));
-        var soon = Now + TimeSpan.FromSeconds(1.5);
         await Promise("later", Now + TimeSpan.FromHours(1));
-        await Promise("soon", soon);
         await Promise("now", Now);
+        var soon = Now + TimeSpan.FromSeconds(1.5);
+        await Promise("soon", soon);
 
         Assert.Equal("now", (await ear.Hear()).Line);
         var heard = await ear.Hear();
@@ -143,7 +143,7 @@ public abstract class FeedRunnerContract : IAsyncLifetime
     {
         await using var ear = await Listen(new("n"));
         await Promise("given up", Now + TimeSpan.FromHours(1));
-        await Promise("put off", Now + TimeSpan.FromSeconds(30));
+        await Promise("put off", Now + Patience);
         await Promise("brought forward", Now + TimeSpan.FromHours(1));
         await Promise("given up", null);
         await Promise("put off", Now + TimeSpan.FromHours(2));

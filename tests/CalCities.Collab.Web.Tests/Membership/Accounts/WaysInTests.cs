@@ -187,6 +187,7 @@ public sealed partial class WaysInTests : IAsyncLifetime
     [Fact]
     public async Task A_clerk_hands_over_a_code_that_lets_in_for_twelve_hours_and_both_stand_in_the_audit()
     {
+        var before = TestClock.Now;
         await Account("clerk", "clerk@league.example", "Committee Clerk", null, Duty.Clerk);
         using var clerk = await host.Browser(new MemberId("clerk"));
         using var given = await clerk.Post("/codes?q=davis", "CodeInput", ("member", "m-clerk"));
@@ -197,7 +198,7 @@ public sealed partial class WaysInTests : IAsyncLifetime
         Assert.Equal("/", typed.Headers.Location?.OriginalString);
         Assert.Contains("code from the clerk", await Page(browser, "/me"), StringComparison.Ordinal);
         var session = Assert.Single(await host.Grains.GetGrain<IAccessGrain>("m-clerk").Sessions());
-        Assert.InRange(session.Until!.Value - TestClock.Now, TimeSpan.FromHours(11.9), TimeSpan.FromHours(12));
+        Assert.InRange(session.Until!.Value, before.AddHours(12), TestClock.Now.AddHours(12));
         Assert.Contains(await host.Services.GetRequiredService<AuditQueries>().Before(null), entry => (entry.Actor, entry.Action, entry.Detail) == ("clerk", "code handed over", "m-clerk"));
 
         using var outsider = await host.Browser(new MemberId("m-clerk"));

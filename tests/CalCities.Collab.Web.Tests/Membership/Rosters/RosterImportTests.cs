@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using CalCities.Collab.Accounts;
@@ -330,23 +329,17 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
             text.Append(CultureInfo.InvariantCulture,
                 $"official-{i}@davis.example,,Council Member {i},Davis,,,{(i < seats ? "sacramento-valley" : "")},,,,\n");
 
-        // How long it takes is told; other tests run beside it, so nothing hangs on that.
-        var watch = Stopwatch.StartNew();
         var preview = await hub.Services.Preview(text.ToString(), false, Admin);
-        var looked = watch.Elapsed;
         Assert.Equal((people, seats, 0), (preview.Plan.People.Length, preview.Plan.Seats.Length, preview.Problems.Length));
         var rosters = hub.Services.GetRequiredService<RosterQueries>();
-        watch.Restart();
         var file = await hub.Services.SaveRoster(text.ToString());
         await Import(hub).Begin(new("r1"), file, preview.Plan, Caller.InProcess(Admin.Member), Cancel);
-        var brought = watch.Elapsed;
         // Lists and standings follow.
         var feed = hub.Grains.GetGrain<IFeedRunner>(IFeedRunner.Key);
         var reached = await feed.WaitFor(0);
         while ((await rosters.Last(Cancel)) is not [{ Stage: RosterStage.Finished }] || reached.Policies < reached.Shared)
             reached = await feed.WaitFor(Math.Min(reached.Shared, reached.Policies) + 1);
 
-        Console.WriteLine($"{(onPostgres ? "PostgreSQL" : "SQLite")}: preview {looked.TotalSeconds:0.00} s, import {brought.TotalSeconds:0.0} s, with the lists {watch.Elapsed.TotalSeconds:0.0} s");
         Assert.Equal(seats, (await hub.Services.GetRequiredService<GroupQueries>().Roster(Valley)).Length);
     }
 }

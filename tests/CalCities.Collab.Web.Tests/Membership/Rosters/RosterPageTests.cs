@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text;
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
@@ -215,15 +214,12 @@ public sealed partial class RosterPageTests(RosterLeague league) : IClassFixture
                    select $"{office}|of {city.Name}|{office}|City of {city.Name}|{office}@{city.City}.example|{division} Division";
         var file = SomeWorkbook.Of([("All", SomeWorkbook.Rows(["Members", "First|Last|Title|City|E-mail|Committee", .. rows]))]);
 
-        var watch = Stopwatch.StartNew();
         var page = await Upload(file);
-        var read = watch.Elapsed;
         Assert.Equal(["966 people added, to be invited", "477 people put on a council", "966 seats filled"],
             page.Says("[aria-label=Changes] li"));
         await Press(page, Apply);
         await own.CaughtUp();
 
-        Console.WriteLine($"966 people: preview {read.TotalSeconds:0.0} s, with the import {watch.Elapsed.TotalSeconds:0.0} s");
         Assert.Equal(["Nothing. The hub already has all of this."], (await Upload(file)).Says("[aria-labelledby=preview] .empty"));
     }
 

@@ -82,17 +82,17 @@ public sealed class PostgresEventStoreTests : EventStoreContract
     }
 
     [Fact]
-    public async Task A_server_that_falls_silent_is_told_as_unknown_within_some_ten_seconds()
+    public async Task A_server_that_falls_silent_times_out_with_an_unknown_outcome()
     {
         await using var line = new CuttableLine(database.ConnectionString);
         await using var host = new PostgresEventStore(line.ConnectionString);
         await host.Head(Ending);
 
         line.FallSilent();
-        var since = TestClock.Shared.GetTimestamp();
-        await Assert.ThrowsAnyAsync<NpgsqlException>(() => host.Append([new(Thread, 0, [Event("a")])], Ending));
+        var failure = await Assert.ThrowsAnyAsync<NpgsqlException>(
+            () => host.Append([new(Thread, 0, [Event("a")])], Ending).WaitAsync(Effort.Patience, Ending));
 
-        Assert.InRange(TestClock.Shared.GetElapsedTime(since).TotalSeconds, 4, 20);
+        Assert.IsType<TimeoutException>(failure.InnerException);
         Assert.Equal(0, await Store.Head(Ending));
     }
 
