@@ -78,6 +78,9 @@ internal sealed class SmallCommittee : IAsyncDisposable
 
     public Task Do(GroupCommand command) => Send(Staff, group.Stream, command);
 
+    /// <summary>A vote that is left open floats over every page of these members, in later tests too.</summary>
+    public Task VoidFirstVote() => Do(new MeetingCommand.VoidVote(1, "No longer needed"));
+
     /// <summary>What the meeting has recorded since the last look.</summary>
     public async Task<List<MeetingEvent>> News()
     {

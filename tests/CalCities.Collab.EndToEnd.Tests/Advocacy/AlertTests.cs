@@ -6,6 +6,9 @@ namespace CalCities.Collab;
 [Collection(nameof(FirstLane))]
 public sealed class AlertTests(DemonstrationHub hub, Chromium chromium)
 {
+    /// <summary>No other test gives this mayor anything to do: Today shows only the first few to-dos.</summary>
+    private const string Mayor = "gtlr-member-11";
+
     [Fact]
     public async Task Staff_ask_a_city_to_act_and_its_mayor_finds_it_on_Today_and_answers()
     {
@@ -21,13 +24,13 @@ public sealed class AlertTests(DemonstrationHub hub, Chromium chromium)
         await OnPage.FromStaffMenu(staff, "Ask cities to act");
         await staff.Page.GetByLabel("What should they do?").FillAsync("Call your assembly member.");
         await staff.Page.GetByLabel("Deadline").FillAsync(TestClock.Now.AddDays(20).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
-        await staff.Page.GetByLabel("Cities, separated by commas").FillAsync("Davis");
+        await staff.Page.GetByLabel("Cities, separated by commas").FillAsync(Demo.Personas.Find(Mayor)!.City!);
         // As long as a hand takes: leaving the field brings a line that says whom it goes to, above the button.
         await staff.Page.GetByRole(AriaRole.Button, new() { Name = "Send the alert" }).ClickAsync(new() { Delay = 300 });
         await Assertions.Expect(staff.Page.GetByText("Sent to their inbox, their Today page and their email.")).ToBeVisibleAsync();
 
         await using var mayor = await chromium.Visit(hub.Address);
-        await mayor.SignIn("eq-chair");
+        await mayor.SignIn(Mayor);
         await mayor.Page.GetByRole(AriaRole.Link, new() { Name = "Respond" }).ClickAsync();
         await mayor.Page.GetByRole(AriaRole.Button, new() { Name = "Called" }).ClickAsync();
         await Assertions.Expect(mayor.Page.GetByText("Thank you. League staff can see your response.")).ToBeVisibleAsync();

@@ -4,8 +4,8 @@ using Microsoft.Playwright;
 namespace CalCities.Collab;
 
 /// <summary>Every page of the demonstration as people with different eyes, hands and devices meet it.</summary>
-[Collection(nameof(SecondLane))]
-public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
+/// <remarks>A page grows with what it lists, so these tests have a demonstration of their own, and add nothing to it.</remarks>
+public sealed class PagesTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
 {
     private const string Bill = "202520260AB306";
 
@@ -153,27 +153,6 @@ public sealed class PagesTests(DemonstrationHub hub, Chromium chromium)
         }
 
         await staff.Leave();
-    }
-
-    [Fact]
-    public async Task One_signs_in_opens_a_thread_and_posts_with_the_keyboard_alone()
-    {
-        var thread = await DemonstrationHub.OpenThread(hub.Address, "Keys alone");
-        await using var visitor = await chromium.Visit(hub.Address);
-        await visitor.Page.GotoAsync("/signin?q=eq-member-08");
-        await visitor.TabTo("button[value='eq-member-08']");
-        await visitor.Page.Keyboard.PressAsync("Enter");
-        await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Name = "Today" })).ToBeVisibleAsync();
-
-        await visitor.Page.GotoAsync($"/threads/{thread}");
-        await Assertions.Expect(visitor.WritingBox()).ToBeEnabledAsync();
-        await visitor.TabTo(".composer textarea");
-        await visitor.Page.Keyboard.TypeAsync("No mouse was used.");
-        await visitor.TabTo(".composer [data-part='post']");
-        await visitor.Page.Keyboard.PressAsync("Enter");
-
-        await Assertions.Expect(visitor.Posts()).ToContainTextAsync("No mouse was used.");
-        await visitor.Leave();
     }
 
     [Theory]

@@ -158,6 +158,27 @@ public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chrom
     }
 
     [Fact]
+    public async Task One_signs_in_opens_a_thread_and_posts_with_the_keyboard_alone()
+    {
+        var thread = await DemonstrationHub.OpenThread(hub.Address, "Keys alone");
+        await using var visitor = await chromium.Visit(hub.Address);
+        await visitor.Page.GotoAsync("/signin?q=eq-member-08");
+        await visitor.TabTo("button[value='eq-member-08']");
+        await visitor.Page.Keyboard.PressAsync("Enter");
+        await Assertions.Expect(visitor.Page.GetByRole(AriaRole.Heading, new() { Name = "Today" })).ToBeVisibleAsync();
+
+        await visitor.Page.GotoAsync($"/threads/{thread}");
+        await Assertions.Expect(visitor.WritingBox()).ToBeEnabledAsync();
+        await visitor.TabTo(".composer textarea");
+        await visitor.Page.Keyboard.TypeAsync("No mouse was used.");
+        await visitor.TabTo(".composer [data-part='post']");
+        await visitor.Page.Keyboard.PressAsync("Enter");
+
+        await Assertions.Expect(visitor.Posts()).ToContainTextAsync("No mouse was used.");
+        await visitor.Leave();
+    }
+
+    [Fact]
     public async Task Someone_is_mentioned_with_the_keyboard_alone()
     {
         var thread = await DemonstrationHub.OpenThread(hub.Address, "Names");

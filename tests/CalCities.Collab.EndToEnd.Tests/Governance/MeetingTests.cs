@@ -12,8 +12,8 @@ using static CalCities.Collab.OnPage;
 namespace CalCities.Collab;
 
 /// <summary>The committee's next meeting from its roll to its record, each of its people at a browser of their own.</summary>
-[Collection(nameof(FirstLane))]
-public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium)
+/// <remarks>It measures pages that grow with what other tests add, so it has a demonstration of its own.</remarks>
+public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
 {
     private const string Meeting = "/meetings/eq-next";
     private const string Landfills = "SB 594: public hearings on new landfills";

@@ -117,6 +117,7 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(note).ToHaveCountAsync(0);
         Assert.Equal([new MeetingEvent.Voted(1, member, Choice.Yes) { HasBlindReceipt = true }], await committee.News());
         await phone.Leave();
+        await committee.VoidFirstVote();
     }
 
     /// <summary>On each of its pages the circuit is held back until <see cref="GoLive"/>.</summary>

@@ -44,6 +44,7 @@ public sealed class SlowHandsTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(part is "" ? Button(asleep, "Yes") : asleep.Page.GetByText("Voting now")).ToBeVisibleAsync();
         await asleep.Leave();
         await awake.Leave();
+        await committee.VoidFirstVote();
     }
 
     [Fact]
@@ -66,6 +67,7 @@ public sealed class SlowHandsTests(DemonstrationHub hub, Chromium chromium)
         await committee.Do(new MeetingCommand.StepOut(SmallCommittee.Members[0]));
         await Assertions.Expect(member.Page.GetByText("You are back.")).ToHaveCountAsync(0);
         await member.Leave();
+        await committee.VoidFirstVote();
     }
 
     [Theory]
