@@ -125,10 +125,11 @@ public sealed class SeatsTests(DemonstrationHub hub, Chromium chromium)
     /// <summary>Loads the page again until the list of imports, which follows the log, tells that it is done.</summary>
     private static async Task WaitUntilBroughtIn(Visitor visitor)
     {
-        for (var load = 1; load <= 50 && await visitor.Page.GetByText("Imported.").CountAsync() == 0; load++)
+        await Polling.Until("the roster is imported", async () =>
         {
             await visitor.Page.ReloadAsync();
-        }
+            return await visitor.Page.GetByText("Imported.").CountAsync() > 0;
+        });
 
         await Assertions.Expect(visitor.Page.GetByText("Imported.")).ToBeVisibleAsync();
     }

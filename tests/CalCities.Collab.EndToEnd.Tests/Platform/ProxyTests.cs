@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
 using System.Net.WebSockets;
@@ -15,6 +14,9 @@ namespace CalCities.Collab;
 public sealed class ProxyTests : IDisposable
 {
     private const string Handshake = "{\"protocol\":\"json\",\"version\":1}\u001e", Accepted = "{}\u001e";
+
+    /// <summary>After this, SignalR answers a long poll that has had no news.</summary>
+    private static readonly TimeSpan LongestPoll = TimeSpan.FromSeconds(90);
 
     private readonly string folder = Directory.CreateTempSubdirectory("collab-proxy-").FullName;
     private readonly X509Certificate2 certificate;
@@ -98,7 +100,7 @@ public sealed class ProxyTests : IDisposable
         await using var host = await HostProcess.Start(database, "--Demo:Enabled=true", $"--Hub:Address={origin}");
         await using var proxy = new ProxyProcess(program, folder, port, host.Address);
         using var handler = Trusting();
-        using var browser = new HttpClient(handler) { BaseAddress = new(origin), Timeout = TimeSpan.FromSeconds(150) };
+        using var browser = new HttpClient(handler) { BaseAddress = new(origin), Timeout = LongestPoll + Effort.Patience };
         (browser.DefaultRequestVersion, browser.DefaultVersionPolicy) = (HttpVersion.Version20, HttpVersionPolicy.RequestVersionExact);
         browser.DefaultRequestHeaders.Add("Origin", origin);
 
@@ -107,7 +109,7 @@ public sealed class ProxyTests : IDisposable
         await OpenWebSocket(browser, origin, HttpVersion.Version11);
         await OpenWebSocket(browser, origin, HttpVersion.Version20);
         Assert.Matches($"ok +Address +{origin} leads to this hub, with WebSockets", await Check(host, origin));
-        Assert.InRange(await QuietPoll(browser), TimeSpan.FromSeconds(85), TimeSpan.MaxValue);
+        Assert.Equal((HttpStatusCode.OK, ""), await QuietPoll(browser));
     }
 
     private static async Task SignIn(HttpClient browser, ProxyProcess proxy)
@@ -145,8 +147,8 @@ public sealed class ProxyTests : IDisposable
         Assert.Equal(Accepted, Encoding.UTF8.GetString(answer, 0, read.Count));
     }
 
-    /// <summary>How long the request of a page without news stayed open before the hub itself ended it.</summary>
-    private static async Task<TimeSpan> QuietPoll(HttpClient browser)
+    /// <summary>The answer to a page without news. The hub sends an empty 200; a proxy that gives up first sends an error.</summary>
+    private static async Task<(HttpStatusCode Status, string Body)> QuietPoll(HttpClient browser)
     {
         using var agreed = await browser.PostAsync("/hubs/live/negotiate?negotiateVersion=1", null);
         var line = $"/hubs/live?id={(await agreed.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("connectionToken")}";
@@ -154,9 +156,8 @@ public sealed class ProxyTests : IDisposable
         using var greeting = new StringContent(Handshake);
         (await browser.PostAsync(line, greeting)).Dispose();
         Assert.Equal(Accepted, await browser.GetStringAsync(line));
-        var since = Stopwatch.GetTimestamp();
-        Assert.Equal("", await browser.GetStringAsync(line));
-        return Stopwatch.GetElapsedTime(since);
+        using var answer = await browser.GetAsync(line);
+        return (answer.StatusCode, await answer.Content.ReadAsStringAsync());
     }
 
     private async Task<string> Check(HostProcess host, string origin)
