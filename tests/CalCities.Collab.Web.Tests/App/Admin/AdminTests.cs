@@ -79,6 +79,7 @@ public sealed class AdminTests(ApiHub hub) : IClassFixture<ApiHub>
         var audit = hub.Services.GetRequiredService<IAudit>();
         for (var i = 0; i <= AuditQueries.MaxPage; i++)
             await audit.Note("cs-chair", "signed-in", $"By a test, {i}. <script>x</script>");
+        await audit.Note("cs-vice-chair", "signed-in", "By someone else.");
         using var admin = await hub.BrowserOf("admin");
         using var first = await admin.Open("/admin/audit?person=cs-chair");
         var text = await first.Text();
@@ -87,7 +88,7 @@ public sealed class AdminTests(ApiHub hub) : IClassFixture<ApiHub>
         Assert.Contains("By a test, 1000.", text, StringComparison.Ordinal);
         Assert.DoesNotContain("By a test, 0.", text, StringComparison.Ordinal);
         Assert.DoesNotContain("<script>x", text, StringComparison.Ordinal);
-        Assert.DoesNotContain("12345 events", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("By someone else.", text, StringComparison.Ordinal);
         using var named = await admin.Open("/admin/audit?person=Environmental+nobody");
         Assert.Contains("Nothing yet.", await named.Text(), StringComparison.Ordinal);
         var older = WebUtility.HtmlDecode(text[(text.IndexOf("/admin/audit?person=cs-chair&amp;before=", StringComparison.Ordinal))..].Split('"')[0]);

@@ -31,7 +31,7 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
     public async Task A_persons_record_holds_every_word_of_theirs_and_no_word_of_anyone_else()
     {
         var thread = await Talk("record-own");
-        using var browser = await hub.BrowserOf("eq-member-03");
+        using var browser = await hub.BrowserAs(new("record-own-member"));
 
         var record = await Download(browser, "/me/record", "/me/record/download");
 
@@ -56,10 +56,11 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         var events = JsonSerializer.Deserialize<JsonElement[]>(record["events.json"])!.Where(e => e.GetProperty("stream").GetString() == thread.ToString()).ToArray();
         Assert.Equal(["threads.posted.v1", "threads.edited.v1", "threads.withdrawn.v1", "threads.agreed.v1", "threads.posted.v1"], events.Select(e => e.GetProperty("kind").GetString()!));
         Assert.Equal([3, 4, 5, 6, 7], events.Select(e => e.GetProperty("version").GetInt32()));
-        Assert.All(events, e => Assert.Equal("eq-member-03", e.GetProperty("member").GetString()));
+        Assert.All(events, e => Assert.Equal("record-own-member", e.GetProperty("member").GetString()));
         Assert.All(events, e => Assert.True(e.GetProperty("position").GetInt64() > 0 && e.GetProperty("time").GetDateTimeOffset() > default(DateTimeOffset)));
         Assert.Contains("Posts are never deleted.", record["README.txt"], StringComparison.Ordinal);
-        Assert.Contains($"{record.Count - 2} threads", record["README.txt"], StringComparison.Ordinal);
+        Assert.Equal(["README.txt", "events.json", file], record.Keys.Order(StringComparer.Ordinal));
+        Assert.Contains(" 1 thread,", record["README.txt"], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -78,8 +79,9 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
         foreach (var others in new[] { "My first words.", "My second words.", "## Post #2" })
             Assert.DoesNotContain(others, text, StringComparison.Ordinal);
         var persons = JsonSerializer.Deserialize<JsonElement[]>(record["events.json"])!.Select(e => e.GetProperty("member").GetString()!).Distinct().ToArray();
+        Assert.Contains($" {Plural.Of(record.Count - 2, "thread")},", record["README.txt"], StringComparison.Ordinal);
         Assert.Contains("eq-chair", persons);
-        Assert.DoesNotContain("eq-member-03", persons);
+        Assert.DoesNotContain("record-city-member", persons);
     }
 
     [Fact]
@@ -325,8 +327,12 @@ public sealed class RecordTests(ApiHub hub) : IClassFixture<ApiHub>
     /// <summary>A thread that the chair opens and writes in, a member answers, edits, withdraws and agrees, and whose other post the chair hides.</summary>
     private async Task<StreamId> Talk(string id)
     {
+        var writer = await hub.Join($"{id}-member", "Council Member", "Gridley", Duty.None);
+        Assert.IsType<Outcome.Recorded>(await hub.Services.GetRequiredService<IDoor>()
+            .Execute(new Actor.Program("test"), Eq, new($"{id}-seat"), new GroupCommand.FillSeat(writer, Role.Member)));
+        await hub.CaughtUp();
         using var chair = await hub.ProgramOf("eq-chair");
-        using var member = await hub.ProgramOf("eq-member-03");
+        using var member = await hub.ProgramOf(writer.Value);
         var path = $"/api/v1/threads/{id}/commands";
         var made = 0;
         foreach (var (by, command) in new (HttpClient, ThreadCommand)[]

@@ -18,13 +18,16 @@ namespace CalCities.Collab.Threads;
 /// stage, every way out is read by a member of the group, a member of another group and the public.
 /// </summary>
 [SystemTest]
-public sealed partial class DebateLeakTests(ApiHub hub) : IClassFixture<ApiHub>
+public sealed partial class DebateLeakTests : IAsyncLifetime
 {
     private const string Chair = "eq-chair", Staff = "staff", Reader = "eq-member-09", Outsider = "cs-member-02";
 
     private static readonly string[] Writers = [.. Enumerable.Range(1, 6).Select(number => $"eq-member-0{number}")];
     private static readonly BillId Bill = new("202520260SB594");
     private static readonly GroupId Eq = new("eq");
+
+    /// <summary>A hub for each debate: the committee's docket would send a motion to another debate's meeting.</summary>
+    private readonly ApiHub hub = new();
 
     /// <summary>Wording that the chair sent stays on the agendas that it was posted on.</summary>
     private readonly HashSet<string> inSentWording = new(StringComparer.Ordinal);
@@ -36,6 +39,10 @@ public sealed partial class DebateLeakTests(ApiHub hub) : IClassFixture<ApiHub>
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, Effort.Of(2, 12))];
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public ValueTask InitializeAsync() => hub.InitializeAsync();
+
+    public ValueTask DisposeAsync() => hub.DisposeAsync();
 
     [Theory, MemberData(nameof(Seeds))]
     public async Task A_private_thread_or_a_hidden_post_reaches_nobody_else_but_in_a_text_that_the_chair_approved(int seed)
@@ -202,14 +209,12 @@ public sealed partial class DebateLeakTests(ApiHub hub) : IClassFixture<ApiHub>
            select secret,
     ];
 
-    /// <summary>Only this debate's: earlier ones have left theirs on the hub.</summary>
-    private HashSet<string> Secrets(string text) =>
-        [.. Secret().Matches(text).Where(found => $"leak-{found.Groups["seed"].Value}" == thread.Value).Select(found => found.Value)];
+    private static HashSet<string> Secrets(string text) => [.. Secret().Matches(text).Select(found => found.Value)];
 
     private static string Citing(PostView post) => $"As #{post.Number} says: {SecretOf(post)}.";
 
     private static string SecretOf(PostView post) => Secret().Match(post.Text!.Body).Value;
 
-    [GeneratedRegex("secret(?<seed>[0-9]+)x[0-9]+z", RegexOptions.CultureInvariant, Timeout.Infinite)]
+    [GeneratedRegex("secret[0-9]+x[0-9]+z", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Secret();
 }

@@ -20,6 +20,7 @@ public sealed partial class PacketTests
     [Fact]
     public async Task The_posted_agenda_has_each_items_details_and_the_notices_that_staff_wrote_and_reads_in_order()
     {
+        await MoveToOwnHost();
         using var staff = await Host.Browser(await Host.Join($"{slug}-staff", "Advocate", null, Duty.Staff));
         var notices = await staff.Read("/admin/notices");
         var usual = notices.QuerySelector("textarea[name=accommodations]")!.TextContent;
@@ -29,7 +30,7 @@ public sealed partial class PacketTests
         item = item with { Description = "A plan.", Presenter = "Advocate", Time = "Noon" };
         await Act(chair, June, new MeetingCommand.ChangeItem(2, item));
         await Act(chair, June, new MeetingCommand.PostAgenda { Officers = [chair, member] });
-        // A posting keeps its notices. Other tests on this host count the pages of their agendas.
+        // A posting keeps its notices.
         await staff.Press(notices, "Save the notices", ("accommodations", usual));
 
         var pdf = await Bytes(anyone, $"/agendas/{June}/agenda.pdf");

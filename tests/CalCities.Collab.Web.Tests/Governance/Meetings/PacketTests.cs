@@ -31,12 +31,14 @@ public sealed partial class PacketTests(OneHost one) : IClassFixture<OneHost>, I
     private static readonly BillId Trees = SomeBills.Number.Id;
     private static int made;
 
-    private readonly string slug = FormattableString.Invariant($"body{Interlocked.Increment(ref made)}");
+    /// <summary>Always of one length, so that lines and pages break alike.</summary>
+    private readonly string slug = FormattableString.Invariant($"body{Interlocked.Increment(ref made):00}");
     private MemberId chair, member;
     private HttpClient chairs = null!, members = null!, anyone = null!;
+    private WholeHost? ownHost;
     private int sent;
 
-    private WholeHost Host => one.Host;
+    private WholeHost Host => ownHost ?? one.Host;
 
     private GroupId Group => new(slug);
 
@@ -63,7 +65,7 @@ public sealed partial class PacketTests(OneHost one) : IClassFixture<OneHost>, I
         chairs.Dispose();
         members.Dispose();
         anyone.Dispose();
-        return ValueTask.CompletedTask;
+        return ownHost?.DisposeAsync() ?? ValueTask.CompletedTask;
     }
 
     [Fact]
@@ -174,6 +176,7 @@ public sealed partial class PacketTests(OneHost one) : IClassFixture<OneHost>, I
     [Fact]
     public async Task The_Boards_item_has_the_committees_tally_and_report_and_the_public_packet_only_the_approved_brief()
     {
+        await MoveToOwnHost();
         var (board, caucus, thread) = (new MeetingId("board-july"), new GroupId("latino"), new ThreadId("trees"));
         await Host.Do(Trees, new BillCommand.Observe(SomeBills.Observed));
         await Host.Do(caucus, new GroupCommand.Found("Latino Caucus", GroupKind.Caucus, "Views"));
@@ -224,6 +227,14 @@ public sealed partial class PacketTests(OneHost one) : IClassFixture<OneHost>, I
         Assert.True(document.TryGetBookmarks(out var bookmarks));
         var all = bookmarks.GetNodes().Cast<DocumentBookmarkNode>();
         return [.. all.Select(at => FormattableString.Invariant($"{at.Title} {at.PageNumber}"))];
+    }
+
+    /// <summary>For a test that changes what a hub has only once: the Board, or the notices on every agenda.</summary>
+    private async Task MoveToOwnHost()
+    {
+        await DisposeAsync();
+        ownHost = await WholeHost.Start();
+        await InitializeAsync();
     }
 
     private string AddressOf(byte[] file, MeetingId? meeting = null) => $"/meetings/{meeting ?? June}/files/{HashOf(file)}";

@@ -11,7 +11,7 @@ using static CalCities.Collab.Bills.SomeWordFiles;
 namespace CalCities.Collab.Bills;
 
 /// <summary>From the extract to the pages of a bill, on the whole program.</summary>
-public sealed class AnalysisPagesTests(OneHost one) : IClassFixture<OneHost>
+public sealed class AnalysisPagesTests
 {
     private const string Bill = "/bills/202520260SB9002";
 
@@ -20,13 +20,14 @@ public sealed class AnalysisPagesTests(OneHost one) : IClassFixture<OneHost>
     [Fact]
     public async Task Analyses_are_listed_read_and_downloaded_under_their_own_bill()
     {
+        await using var host = await WholeHost.Start();
         var word = Word($"<w:p>{Run("&lt;script&gt; ")}{Run("shall", "<w:strike/>")}</w:p>");
         using var folder = new ExtractFolder().WithAnalysis(1, word, "202520260SB9002", "2025-04-01")
             .WithAnalysis(2, "%PDF-1.7"u8.ToArray(), "202520260SB9002", "2025-04-02")
             .WithAnalysis(3, null, "202520260SB9002", "2025-04-03")
             .With("BILL_VERSION_TBL", rows => rows.Replace("`Housing element.`", "`Bus fares.`", StringComparison.Ordinal));
-        await BillImport.Of(one.Host.Services).Run(folder.Path, cancel: Cancel);
-        using var browser = await one.Host.Browser(await one.Host.Join("reader", "Council member", "Fresno"));
+        await BillImport.Of(host.Services).Run(folder.Path, cancel: Cancel);
+        using var browser = await host.Browser(await host.Join("reader", "Council member", "Fresno"));
 
         var card = (await Page(browser, $"{Bill}?tab=text")).QuerySelector("[aria-labelledby=analyses]")!;
         Assert.Equal(
@@ -64,28 +65,29 @@ public sealed class AnalysisPagesTests(OneHost one) : IClassFixture<OneHost>
     {
         var data = Repository.Shared("data");
         Assert.SkipWhen(data is null, "The Legislature's data is not beside the project (../shared/data).");
+        await using var host = await WholeHost.Start();
         foreach (var extract in new[] { "pubinfo_1999", "pubinfo_later_sb275", "pubinfo_later_two_bills" })
-            await BillImport.Of(one.Host.Services).Run(Path.Combine(data, extract), cancel: Cancel);
-        using var browser = await one.Host.Browser(await one.Host.Join("analyst", "Council member", "Davis"));
+            await BillImport.Of(host.Services).Run(Path.Combine(data, extract), cancel: Cancel);
+        using var browser = await host.Browser(await host.Join("analyst", "Council member", "Davis"));
 
         var page = await Page(browser, "/bills/202520260AB831");
         Assert.StartsWith("This bill would make it unlawful for any person or entity", Words(page, ".does"), StringComparison.Ordinal);
         Assert.StartsWith("Existing law prohibits specified unfair acts", Words(page, ".digest p"), StringComparison.Ordinal);
 
-        var excerpts = await RealExcerpts();
+        var excerpts = await RealExcerpts(host);
         Assert.InRange(excerpts.Count, 50, int.MaxValue);
         Assert.All(excerpts, excerpt => Assert.Matches(@"\A(?:This (?:bill|measure)|Existing|Under existing) ", excerpt));
         Assert.All(excerpts, excerpt => Assert.DoesNotMatch(@"\AThis [^.]*\b(?:above|instead|these|this eligibility)\b", excerpt));
     }
 
-    private async Task<List<string>> RealExcerpts()
+    private static async Task<List<string>> RealExcerpts(WholeHost host)
     {
-        var files = one.Host.Services.GetRequiredService<FileStore>();
-        var bills = await one.Host.Services.GetRequiredService<BillQueries>().Find(new BillSearch(), Cancel);
+        var files = host.Services.GetRequiredService<FileStore>();
+        var bills = await host.Services.GetRequiredService<BillQueries>().Find(new BillSearch(), Cancel);
         List<string> excerpts = [];
         foreach (var stream in bills.Rows.Select(row => row.Id.Stream))
         {
-            var events = await one.Host.Grains.GetGrain<IStreamGrain<BillEvent>>(GrainId.Create(stream.Type, stream.Key)).ReadAfter(0);
+            var events = await host.Grains.GetGrain<IStreamGrain<BillEvent>>(GrainId.Create(stream.Type, stream.Key)).ReadAfter(0);
             foreach (var words in events.Events.Aggregate(BillView.Unknown, BillView.Fold).Words.Values)
                 excerpts.Add(ShortDigest.Of((await files.ReadBillText(words.Text, Cancel))!.Digest));
         }

@@ -108,16 +108,19 @@ public sealed class CouncilReportTests(OneHost one) : IClassFixture<OneHost>
             return;
         }
 
+        // An import changes the whole hub's committees and hearings.
+        await using var host = await WholeHost.Start();
+        var files = host.Services.GetRequiredService<FileStore>();
         foreach (var extract in new[] { "pubinfo_1999", "pubinfo_later_sb275", "pubinfo_later_two_bills" })
-            Assert.Null((await BillImport.Of(Host.Services).Run(Path.Combine(data, extract), cancel: Cancel)).NotAnExtract);
-        var (topics, versions) = (Host.Services.GetRequiredService<LiveTopics>(), 0);
+            Assert.Null((await BillImport.Of(host.Services).Run(Path.Combine(data, extract), cancel: Cancel)).NotAnExtract);
+        var (topics, versions) = (host.Services.GetRequiredService<LiveTopics>(), 0);
         string[] bills = ["199920000AB1", "199920001AB1", "199920001SB1", "199920001SB2", "199920001SCR2", "202520260SB275",
             "202520260AB831", "202520260AB1656", "202520260AB2052"];
         foreach (var id in bills)
         {
             foreach (var print in (await topics.ReadAs(new BillId(id), null, Cancel)).Prints)
             {
-                var text = (await Files.ReadBillText(print.Text, Cancel))!;
+                var text = (await files.ReadBillText(print.Text, Cancel))!;
                 var sections = CodeSections.Of(text);
                 var title = Regex.Replace(text.Title, @"(Chapter|Part) [0-9.]+ of|Part [0-9]+|\ARelative .*", "");
                 Assert.Equal(NumbersIn(title), NumbersIn(string.Join(' ', sections.Select(section => section.Part))));
@@ -127,7 +130,7 @@ public sealed class CouncilReportTests(OneHost one) : IClassFixture<OneHost>
         }
 
         Assert.Equal(50, versions);
-        using var browser = await Host.Browser(await Host.Join("reader", "Mayor", "Arcata"));
+        using var browser = await host.Browser(await host.Join("reader", "Mayor", "Arcata"));
         foreach (var page in new[] { "/bills/202520260AB831?tab=text", "/bills/202520260AB831/compare/99/98" })
         {
             var html = await browser.GetStringAsync(new Uri(page, UriKind.Relative), Cancel);

@@ -9,17 +9,16 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.SavedSearches;
 
-public sealed class SavedSearchesPageTests(OneHost shared) : IClassFixture<OneHost>
+public sealed class SavedSearchesPageTests
 {
     private const string Address = "/search/saved", Titles = "h2[id^=search-]";
-
-    private WholeHost Host => shared.Host;
 
     [Fact]
     public async Task A_search_is_saved_removed_and_brought_back_and_nobody_else_sees_it()
     {
-        using var mayor = await Host.Browser(await Host.Join("mayor", "Mayor", "Davis"));
-        using var admin = await Host.Browser(await Host.Join("admin", "Admin", null, Duty.Admin));
+        await using var host = await WholeHost.Start();
+        using var mayor = await host.Browser(await host.Join("mayor", "Mayor", "Davis"));
+        using var admin = await host.Browser(await host.Join("admin", "Admin", null, Duty.Admin));
 
         var refused = await mayor.Press(await mayor.Read(Address), "Save this search", ("words", "?!"));
         Assert.Equal([$"words: {SavedSearchRefusals.BadText.Sentence}"], refused.Errors());
@@ -51,16 +50,17 @@ public sealed class SavedSearchesPageTests(OneHost shared) : IClassFixture<OneHo
     [Fact, SystemTest]
     public async Task A_search_that_matches_too_many_bills_is_refused()
     {
-        using var analyst = await Host.Browser(await Host.Join("analyst", "Analyst", "Davis"));
+        await using var host = await WholeHost.Start();
+        using var analyst = await host.Browser(await host.Join("analyst", "Analyst", "Davis"));
         foreach (var numbers in Enumerable.Range(1, 2_001).Chunk(64))
         {
             await Task.WhenAll(
                 from number in numbers
                 let seen = SomeBills.Observed with { Number = SomeBills.Number with { Number = number }, Versions = null }
-                select Host.Do(seen.Number.Id, new BillCommand.Observe(seen)));
+                select host.Do(seen.Number.Id, new BillCommand.Observe(seen)));
         }
 
-        await Host.CaughtUp((await Host.Services.GetRequiredService<LagQueries>().After(0, TestContext.Current.CancellationToken)).Events);
+        await host.CaughtUp((await host.Services.GetRequiredService<LagQueries>().After(0, TestContext.Current.CancellationToken)).Events);
         var refused = await analyst.Press(await analyst.Read(Address), "Save this search", ("words", "trees"));
         Assert.Equal([$"words: {SavedSearchRefusals.TooBroad.Sentence}"], refused.Errors());
     }
