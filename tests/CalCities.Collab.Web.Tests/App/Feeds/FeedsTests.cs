@@ -188,10 +188,12 @@ public sealed class FeedsTests : IAsyncLifetime
         // Read again until the host has heard of it.
         async Task<SyndicationItem> Told(string words)
         {
-            for (var since = Environment.TickCount64; ;)
+            using var patience = new CancellationTokenSource(Effort.Patience);
+            while (true)
             {
                 var position = (await Feed(address)).Items.Single(item => item.Title.Text.EndsWith("Support", StringComparison.Ordinal));
-                if (((TextSyndicationContent)position.Content).Text.EndsWith(words, StringComparison.Ordinal) || Environment.TickCount64 - since > 20_000)
+                if (((TextSyndicationContent)position.Content).Text.EndsWith(words, StringComparison.Ordinal)
+                    || patience.IsCancellationRequested)
                     return position;
             }
         }
@@ -343,13 +345,14 @@ public sealed class FeedsTests : IAsyncLifetime
     /// <summary>Entries: read again until it has so many, since a host hears of what was recorded a moment later.</summary>
     private async Task<SyndicationFeed> Feed(string address, int entries = 0)
     {
-        for (var since = Environment.TickCount64; ;)
+        using var patience = new CancellationTokenSource(Effort.Patience);
+        while (true)
         {
             using var answer = await anyone.Open(address);
             Assert.Equal((HttpStatusCode.OK, "application/atom+xml"), (answer.StatusCode, answer.Content.Headers.ContentType?.MediaType));
             using var xml = XmlReader.Create(new StringReader(await answer.Text()));
             var feed = SyndicationFeed.Load(xml);
-            if (feed.Items.Count() >= entries || Environment.TickCount64 - since > 20_000)
+            if (feed.Items.Count() >= entries || patience.IsCancellationRequested)
                 return feed;
         }
     }

@@ -136,7 +136,7 @@ public sealed partial class DiscussionTests
     private static MotionWords InWords(string text) => new(null, "", text);
 
     private static Task Reads(IRenderedComponent<ThreadPage> page, string selector, params string[] texts) =>
-        page.WaitForAssertionAsync(() => Assert.Equal(texts, page.FindAll(selector).Select(Words), StringComparer.Ordinal), Long);
+        page.WaitForAssertionAsync(() => Assert.Equal(texts, page.FindAll(selector).Select(Words), StringComparer.Ordinal));
 
     private static Task Tap(IRenderedComponent<ThreadPage> page, string within, string text) => page.InvokeAsync(() =>
         page.FindAll($"{within} button").First(button => string.Equals(Words(button), text, StringComparison.Ordinal)).ClickAsync(new()));

@@ -33,18 +33,17 @@ public sealed partial class DiscussionTests
             await Do(person, new ThreadCommand.Agree(new("s1")));
         await Do(member, new ThreadCommand.MarkAnswer(new("q"), new("s1")));
         await page.WaitForAssertionAsync(
-            () => Assert.Equal("The only question has been answered.", Words(Region(page, "Open questions").QuerySelector("p")!)), Long);
+            () => Assert.Equal("The only question has been answered.", Words(Region(page, "Open questions").QuerySelector("p")!)));
         Assert.Equal("3 ▲ For|0 ◆ If amended|3 ▼ Against", string.Join('|', page.FindAll(".sides li").Select(Words)));
         Assert.Contains("1 moved from For to Against.", Words(Region(page, "Where we stand")), StringComparison.Ordinal);
         Assert.Equal("“Point 1” #3, Mayor, City b ▲ For 2 of 3 ▼ Against 2 of 3", Words(page.Find(".points.common")));
 
         await page.InvokeAsync(() => Button(page, "By division and name").ClickAsync(new()));
         await page.WaitForAssertionAsync(() => Assert.Equal(["Redwood Empire 0 0 1", "No division 3 0 2"],
-            page.FindAll("table[aria-label='Stances by division'] tbody tr").Select(row => string.Join(' ', row.Children.Select(Words)))),
-                Long);
+            page.FindAll("table[aria-label='Stances by division'] tbody tr").Select(row => string.Join(' ', row.Children.Select(Words)))));
 
         await Do(chair, new ThreadCommand.Hide(new("s1"), "Names a resident"));
-        await page.WaitForAssertionAsync(() => Assert.DoesNotContain("Point 1", page.Markup, StringComparison.Ordinal), Long);
+        await page.WaitForAssertionAsync(() => Assert.DoesNotContain("Point 1", page.Markup, StringComparison.Ordinal));
 
         Task<MemberId> Seat(char name) => hub.Join($"eq-{name}", "Mayor", $"City {name}", Duty.None, (Eq, Role.Member));
     }
@@ -59,12 +58,12 @@ public sealed partial class DiscussionTests
         await page.InvokeAsync(() => page.Find("#summary-text").ChangeAsync(new ChangeEventArgs { Value = "Costs <b>lead</b> (#1)." }));
         await Say(member, "p2", "Written meanwhile.");
         await Do(staff, new ThreadCommand.Summarize("Staff’s words", 0, 2));
-        await page.WaitForAssertionAsync(() => Assert.Equal("Staff’s words", Words(page.Find(".summary"))), Long);
+        await page.WaitForAssertionAsync(() => Assert.Equal("Staff’s words", Words(page.Find(".summary"))));
 
         await page.InvokeAsync(() => page.Find("form[aria-label=Summary]").SubmitAsync());
         Assert.Equal(ThreadRefusals.SummaryChanged.Sentence, Words(page.Find("form[aria-label=Summary] .refusal")));
         await page.InvokeAsync(() => page.Find("form[aria-label=Summary]").SubmitAsync());
-        await page.WaitForAssertionAsync(() => Assert.Equal("Costs <b>lead</b> (#1).", Words(page.Find(".summary"))), Long);
+        await page.WaitForAssertionAsync(() => Assert.Equal("Costs <b>lead</b> (#1).", Words(page.Find(".summary"))));
         Assert.Equal(["#1 p1", "1 post since p2"],
             Region(page, "Summary").QuerySelectorAll("a").Select(link => $"{Words(link)} {link.GetAttribute("data-post")}"));
     }

@@ -31,7 +31,7 @@ public sealed partial class DiscussionTests
         await Choose(page, "For");
         await Say(member, "p13", "No", Stance.Against);
         await Say(member, "p14", "Yes", Stance.For);
-        await page.WaitForAssertionAsync(() => Assert.Equal(["post-p3", "post-p6", "post-p9", "post-p12", "post-p14"], Shown(page)), Long);
+        await page.WaitForAssertionAsync(() => Assert.Equal(["post-p3", "post-p6", "post-p9", "post-p12", "post-p14"], Shown(page)));
         await page.InvokeAsync(() => page.FindComponent<Discussion>().Instance.Seek("p13"));
         Assert.Equal(Numbers(1, 14), Shown(page));
         Assert.Equal("All", Words(page.Find(".kinds [aria-pressed=true]")));
@@ -54,7 +54,7 @@ public sealed partial class DiscussionTests
         }
 
         await Do(chair, new ThreadCommand.Hide(new("p5"), "Privacy"));
-        await page.WaitForAssertionAsync(() => Assert.Equal(["post-p6"], Shown(page)), Long);
+        await page.WaitForAssertionAsync(() => Assert.Equal(["post-p6"], Shown(page)));
         await Search(page, "jose");
         Assert.Empty(Shown(page));
         await Search(page, "");
@@ -109,7 +109,7 @@ public sealed partial class DiscussionTests
     {
         var page = await Show(chair, until: ".page-head use[href='icons.svg#check']");
         await page.InvokeAsync(() => Button(page, "Following Who pays for the bins?, press to stop").ClickAsync(new()));
-        await page.WaitForAssertionAsync(() => Assert.NotNull(Button(page, "Follow Who pays for the bins?")), Long);
+        await page.WaitForAssertionAsync(() => Assert.NotNull(Button(page, "Follow Who pays for the bins?")));
     }
 
     private static Task Choose(IRenderedComponent<ThreadPage> page, string kind) =>

@@ -18,7 +18,7 @@ public sealed partial class DiscussionTests
         var page = await Show(chair);
         await Ready(page);
         // The names of who is here arrive after the posts, and redraw the header.
-        await page.WaitForAssertionAsync(() => Assert.Equal("Mayor, Davis", page.Find(".here").GetAttribute("title")), Long);
+        await page.WaitForAssertionAsync(() => Assert.Equal("Mayor, Davis", page.Find(".here").GetAttribute("title")));
         var (composer, header) = (page.FindComponent<Composer>(), page.FindComponent<Unchanged>());
         var aroundFollow = header.FindComponent<Unchanged>().Instance;
         // Between two renderings: during one, the page shows it before its parts have counted it.
@@ -26,10 +26,10 @@ public sealed partial class DiscussionTests
         var (before, follow, headed) = (await Renderings(), aroundFollow.ChildContent, header.Instance.ChildContent);
 
         await Do(chair, new ThreadCommand.Agree(new("p12")));
-        await page.WaitForAssertionAsync(() => Assert.Equal("Mayor, Davis agrees", Words(page.Find("#post-p12 .agreed"))), Long);
+        await page.WaitForAssertionAsync(() => Assert.Equal("Mayor, Davis agrees", Words(page.Find("#post-p12 .agreed"))));
         Assert.Same(headed, header.Instance.ChildContent);
         await Say(member, "p26", "Post 26");
-        await page.WaitForAssertionAsync(() => Assert.Equal(Numbers(1, 26), Shown(page)), Long);
+        await page.WaitForAssertionAsync(() => Assert.Equal(Numbers(1, 26), Shown(page)));
 
         Assert.Equal(before, await Renderings());
         Assert.Same(follow, aroundFollow.ChildContent);
@@ -44,7 +44,7 @@ public sealed partial class DiscussionTests
 
         await Do(member, new ThreadCommand.Withdraw(new("p1")));
 
-        await page.WaitForAssertionAsync(() => Assert.Empty(page.FindAll(".pins")), Long);
+        await page.WaitForAssertionAsync(() => Assert.Empty(page.FindAll(".pins")));
         Assert.DoesNotContain("..", Words(page.Find("#post-p1 .removed")), StringComparison.Ordinal);
     }
 

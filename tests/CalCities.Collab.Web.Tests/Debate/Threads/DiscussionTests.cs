@@ -73,7 +73,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     {
         var page = await Show(chair);
         await Say(member, "p1", "secret words");
-        await page.WaitForAssertionAsync(() => Assert.Equal("1 new post", page.FindAll("[role=status]").Select(Words).Single(text => text.Length > 0)), Long);
+        await page.WaitForAssertionAsync(() => Assert.Equal("1 new post", page.FindAll("[role=status]").Select(Words).Single(text => text.Length > 0)));
         Assert.NotNull(page.Find("#post-p1"));
         Assert.DoesNotContain(page.FindAll("[role=status], [role=alert], [aria-live]"), region => region.TextContent.Contains("secret", StringComparison.Ordinal));
     }
@@ -210,7 +210,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         await Say(member, "p2", "two");
         await Say(member, "p3", "three");
         var page = await Show(chair);
-        await page.WaitForAssertionAsync(() => Assert.Equal("New since you last read", Words(page.Find("#post-p2 .unread-mark"))), Long);
+        await page.WaitForAssertionAsync(() => Assert.Equal("New since you last read", Words(page.Find("#post-p2 .unread-mark"))));
         Assert.Single(page.FindAll(".unread-mark"));
         Assert.Equal("2 unread: go to the first", Words(page.Find(".jumps a")));
         var talk = page.FindComponent<Discussion>();
@@ -243,7 +243,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         var page = await Show(member);
         await Press(page, "Edit");
         var composer = page.FindComponents<Composer>().Single(c => c.Instance.Editing is not null);
-        await composer.WaitForAssertionAsync(() => Assert.False(composer.Find("textarea").HasAttribute("disabled")), Long);
+        await composer.WaitForAssertionAsync(() => Assert.False(composer.Find("textarea").HasAttribute("disabled")));
         await Hand(composer, 1, "Second text");
         Assert.Null((await Send(composer, 1, 1, "None", [])).Refusal);
         Assert.Equal("Second text", Words(page.Find("#post-p1 .words")));
@@ -262,7 +262,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         await Say(member, "p1", "First text");
         var page = await Show(member);
         await Press(page, "Edit");
-        await page.WaitForAssertionAsync(() => Assert.False(page.Find("#post-p1 textarea").HasAttribute("disabled")), Long);
+        await page.WaitForAssertionAsync(() => Assert.False(page.Find("#post-p1 textarea").HasAttribute("disabled")));
         await page.InvokeAsync(() => Button(page, "Cancel").ClickAsync(new()));
         Assert.Empty(page.FindAll("#post-p1 textarea"));
         Assert.Equal("First text", Words(page.Find("#post-p1 .words")));
@@ -402,8 +402,6 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         Assert.Null(Composer.QuoteOf(Post("x") with { Revisions = [] }, null));
     }
 
-    private static readonly TimeSpan Long = TimeSpan.FromSeconds(20);
-
     private IDraftsAndMarksGrain Desk(MemberId of) => hub.Grains.GetGrain<IDraftsAndMarksGrain>(of.Value);
 
     private static PostView Post(string body) =>
@@ -414,12 +412,12 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     {
         await hub.SignIn(signedIn, viewer);
         var page = Render<ThreadPage>(p => p.Add(c => c.Id, Bins.Value));
-        await page.WaitForAssertionAsync(() => Assert.NotNull(page.Find(until)), Long);
+        await page.WaitForAssertionAsync(() => Assert.NotNull(page.Find(until)));
         return page;
     }
 
     private static Task Ready(IRenderedComponent<ThreadPage> page) =>
-        page.WaitForAssertionAsync(() => Assert.False(page.Find("textarea").HasAttribute("disabled")), Long);
+        page.WaitForAssertionAsync(() => Assert.False(page.Find("textarea").HasAttribute("disabled")));
 
     private static Task Hand(IRenderedComponent<Composer> composer, long revision, string text) =>
         composer.InvokeAsync(() => composer.Instance.TakePart(revision, 0, text));

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
-using System.Diagnostics;
 using AngleSharp.Dom;
 using AngleSharp.Html.Parser;
 using CalCities.Collab.Members;
+using Markdig.Syntax;
 
 namespace CalCities.Collab.Threads;
 
@@ -50,11 +50,11 @@ public sealed class PostTextTests
     public static TheoryData<string> Hostile => [.. HostilePosts.All.Select(post => post.Name)];
 
     [Theory, MemberData(nameof(Hostile))]
-    public void A_hostile_post_becomes_allowed_elements_alone_in_a_moment(string name)
+    public void A_hostile_post_becomes_allowed_elements_alone_and_not_too_many(string name)
     {
         var body = HostilePosts.All.Single(post => string.Equals(post.Name, name, StringComparison.Ordinal)).Body;
         var html = PostText.Html(body, Mentions);
-        Assert.InRange(Enumerable.Range(0, 3).Min(_ => Time(body)), TimeSpan.Zero, TimeSpan.FromSeconds(1));   // the machine may be busy with other tests
+        Assert.InRange(PostMarkdown.Read(body)?.Descendants().Count() ?? 0, 0, 2 * ThreadDecider.MaxBodyLength);
         Assert.InRange(html.Length, 1, 20 * ThreadDecider.MaxBodyLength);
 
         // As a browser reads it inside the page: nothing gets out of the div, nothing but the allow-list is in it.
@@ -88,12 +88,13 @@ public sealed class PostTextTests
         Assert.Equal("<div class=\"words\"><p>two</p>\n</div>", PostText.Of(text with { Body = "two" }).Value);
     }
 
-    private static TimeSpan Time(string body)
-    {
-        var watch = Stopwatch.StartNew();
-        _ = PostText.Html(body, Mentions);
-        return watch.Elapsed;
-    }
+    [Theory]
+    [InlineData("> ", (6 * PostMarkdown.MaxDepth) + 1)]
+    [InlineData("- ", (6 * PostMarkdown.MaxDepth) + 1)]
+    [InlineData("*a ", PostMarkdown.MaxSigns + 1)]
+    [InlineData("a] ", PostMarkdown.MaxSigns + 1)]
+    public void What_would_cost_too_much_is_not_read_as_markdown(string piece, int times) =>
+        Assert.Null(PostMarkdown.Read(string.Concat(Enumerable.Repeat(piece, times)) + "x"));
 
     private static void Allowed(IElement element)
     {

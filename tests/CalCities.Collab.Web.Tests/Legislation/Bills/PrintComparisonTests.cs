@@ -61,25 +61,33 @@ public sealed class PrintComparisonTests
         ], compared.Sections.Select(section => (section.Change, section.Heading)));
     }
 
-    /// <summary>Two hundred pages are some 100,000 words. The limit is many times what it takes alone, so that it fails for another order of growth, not for a busy machine.</summary>
+    /// <summary>Two hundred pages are some 100,000 words. Cost is counted in allocated bytes.</summary>
     [Fact]
-    public void A_bill_of_200_pages_is_compared_while_one_waits()
+    public void A_bill_of_200_pages_costs_about_twice_as_much_to_compare_as_one_of_100()
     {
-        static BillText Long(int seed) => new("An act.", "trees", [],
+        static BillText Long(int seed, int sections) => new("An act.", "trees", [],
         [
-            .. from section in Enumerable.Range(1, 400)
+            .. from section in Enumerable.Range(1, sections)
                select new BillSection($"SEC. {section}.", $"Section {section} of the Public Resources Code is amended to read:",
                [
                    .. from paragraph in Enumerable.Range(1, 10)
                       select string.Join(' ', from word in Enumerable.Range(1, 25) select $"w{(section * paragraph * word % (section % 10 == 0 ? seed : 97))}"),
                ]),
         ]);
-        var since = TestClock.Shared.GetTimestamp();
 
-        var compared = PrintComparison.Of(Long(89), Long(83));
+        var compared = PrintComparison.Of(Long(89, 400), Long(83, 400));
 
         Assert.Equal((402, 362), (compared.Sections.Length, compared.Count(PrintChange.Same)));
-        Assert.InRange(TestClock.Shared.GetElapsedTime(since), TimeSpan.Zero, Effort.Patience);
+        var half = Cost(sections: 200);
+        Assert.InRange(Cost(sections: 400), 0, 3 * half);
+
+        static long Cost(int sections)
+        {
+            var (before, now) = (Long(89, sections), Long(83, sections));
+            var allocated = GC.GetAllocatedBytesForCurrentThread();
+            _ = PrintComparison.Of(before, now);
+            return GC.GetAllocatedBytesForCurrentThread() - allocated;
+        }
     }
 
     private static string Shown(ComparedWords words) => words.Change switch { PrintChange.Added => $"+{words.Text}+", PrintChange.Removed => $"-{words.Text}-", _ => words.Text };

@@ -8,7 +8,7 @@ namespace CalCities.Collab.Extracts;
 
 public sealed class SessionEndScheduleTests
 {
-    [Fact(Timeout = 120_000)]
+    [Fact]
     public async Task A_running_hub_ends_the_session_without_another_import()
     {
         var cancel = Xunit.TestContext.Current.CancellationToken;
@@ -22,8 +22,9 @@ public sealed class SessionEndScheduleTests
         await schedule.StartAsync(cancel);
 
         calendar.Later += TimeSpan.FromDays(62);
+        using var patience = new CancellationTokenSource(Effort.Patience);
         FoundBills ended;
-        while ((ended = await bills.Find(new(Status: SessionEnd.Label), cancel)).Total < 2)
+        while ((ended = await bills.Find(new(Status: SessionEnd.Label), cancel)).Total < 2 && !patience.IsCancellationRequested)
         {
             timer.Advance(TimeSpan.FromMinutes(1));
             await hub.CaughtUp();
