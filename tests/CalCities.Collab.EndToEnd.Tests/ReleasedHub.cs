@@ -22,9 +22,9 @@ internal sealed class ReleasedHub : IAsyncDisposable
 
     public Uri Address => hub.Address;
 
-    public static async Task<ReleasedHub> Start(HubDatabase database)
+    public static async Task<ReleasedHub> Start(HubDatabase database, DateTimeOffset? day = null)
     {
-        var clock = new DemoClock(new LaterClock { Later = Day - TestClock.Now });
+        var clock = new DemoClock(new LaterClock { Later = (day ?? Day) - TestClock.Now });
         return new(await InProcessHub.Start(database, services =>
         {
             services.AddSingleton<TimeProvider>(clock).AddSingleton(clock);

@@ -116,19 +116,42 @@ public sealed class ReleasedDataTests
     {
         await using var database = HubDatabase.OnSqlite("hub.db");
         await UnpackCheckAndBackUp(database, "5add9183/mixed-sqlite.tgz", 14_143, 2_174);
-        await MatchesTheThirdHead(database);
+        await MatchesTheHead(database, "5add9183");
 
         await HoldsTheThirdRelease(database);
     }
 
+    [Theory]
+    [InlineData("SQLite")]
+    [InlineData("PostgreSQL")]
+    public async Task The_fourth_archive_shows_its_notes_and_requests_hides_what_was_withheld_and_matches_its_ledger_head(string kind)
+    {
+        await using var database = await HubDatabase.On(kind);
+        await Restore(database, "6a6d8ddc/mixed.backup", 12_819);
+
+        await HoldsTheFourthRelease(database);
+    }
+
     [Fact]
-    public async Task A_receipt_of_the_third_release_is_accepted_and_recounted()
+    public async Task The_fourth_SQLite_folder_is_checked_and_backed_up_as_it_is_and_shows_the_same()
+    {
+        await using var database = HubDatabase.OnSqlite("hub.db");
+        await UnpackCheckAndBackUp(database, "6a6d8ddc/mixed-sqlite.tgz", 12_819, 2_176);
+        await MatchesTheHead(database, "6a6d8ddc");
+
+        await HoldsTheFourthRelease(database);
+    }
+
+    [Theory]
+    [InlineData("5add9183", "entry-65.tlog-proof", """{"entry":65,"size":104,"recounted":1,"agrees":true}""")]
+    [InlineData("6a6d8ddc", "entry-51.tlog-proof", """{"entry":51,"size":54,"recounted":1,"agrees":true}""")]
+    public async Task A_released_receipt_is_accepted_and_recounted(string release, string receipt, string result)
     {
         var (code, output, errors) = await HostProcess.RunToEnd(
-            Repository.Released("5add9183"), "verify-proof", "entry-65.tlog-proof", "--key", "ledger-key.txt");
+            Repository.Released(release), "verify-proof", receipt, "--key", "ledger-key.txt");
 
         Assert.Equal((0, ""), (code, errors));
-        Assert.EndsWith("{\"entry\":65,\"size\":104,\"recounted\":1,\"agrees\":true}\n", output, StringComparison.Ordinal);
+        Assert.EndsWith($"{result}\n", output, StringComparison.Ordinal);
     }
 
     internal static DatabaseMaintenance Keeper(HubDatabase database) =>
@@ -173,14 +196,29 @@ public sealed class ReleasedDataTests
         }
 
         await IsWhole(database);
-        await MatchesTheThirdHead(database);
+        await MatchesTheHead(database, "5add9183");
+    }
+
+    private static async Task HoldsTheFourthRelease(HubDatabase database)
+    {
+        await using (var hub = await ReleasedHub.Start(database, new(2026, 12, 31, 2, 0, 0, TimeSpan.Zero)))
+        {
+            await ShowsTheFacts(hub, "6a6d8ddc");
+            Assert.StartsWith("%PDF-", await hub.Get(ReleasedHub.Nobody, "/agendas/eq-next/minutes.pdf"), StringComparison.Ordinal);
+            Assert.StartsWith("PK", await hub.Get(ReleasedHub.Nobody, "/agendas/eq-next/minutes.docx"), StringComparison.Ordinal);
+            foreach (var reader in (string[])["ps-chair", "ps-member-05", "ps-member-08", "staff"])
+                Assert.DoesNotContain("912,000 dollars", await hub.Get(reader, "/threads/siren-tests"), StringComparison.Ordinal);
+        }
+
+        await IsWhole(database);
+        await MatchesTheHead(database, "6a6d8ddc");
     }
 
     /// <summary>What "verify --head" adds to "verify".</summary>
-    private static async Task MatchesTheThirdHead(HubDatabase database)
+    private static async Task MatchesTheHead(HubDatabase database, string release)
     {
         await using var said = new StringWriter();
-        await LedgerCommands.CompareWithHead(Keeper(database), Repository.Released("5add9183/checkpoint.txt"), said, said, default);
+        await LedgerCommands.CompareWithHead(Keeper(database), Repository.Released($"{release}/checkpoint.txt"), said, said, default);
         Assert.StartsWith("Nothing has changed in the record up to ", said.ToString(), StringComparison.Ordinal);
     }
 

@@ -12,24 +12,24 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Api;
 
 /// <summary>What bookmarks, calendars and programs used in any release goes on working.</summary>
-[SystemTest]
 public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
 {
     private static readonly ILookup<string, string> Released =
         Repository.ReleasedLines("addresses.txt", ' ').ToLookup(line => line.Name, line => line.Told);
 
-    /// <summary>These need an alert, a registration, a stored file or a count. ReleasedDataTests or their own tests open them.</summary>
+    /// <summary>These need something that the demonstration lacks. ReleasedDataTests or their own tests open them.</summary>
     private static readonly string[] NotInTheDemonstration =
     [
         "/api/v1/alerts/{id}", "/bills/{bill}/files/{hash}", "/briefings/{Id}/certificate", "/briefings/{id}/calendar.ics",
         "/briefings/{id}/certificate.pdf", "/fppc/{number}.pdf", "/pictures/{hash}.webp", "/briefings/{id}/cover/{hash}.webp",
         "/meetings/{id}/files/{hash}", "/threads/{thread}/posts/{post}/files/{hash}", "/elections/{id}/ballots.blt",
         "/elections/{id}/election.bel", "/elections/{id}/encrypted-ballots", "/elections/{id}/who-voted.txt",
+        "/agendas/{Id}/minutes", "/agendas/{id}/minutes.docx", "/agendas/{id}/minutes.pdf", "/letterhead/{city}/{hash}",
     ];
 
     /// <summary>These answer with a redirect.</summary>
     private static readonly string[] Redirecting =
-        ["/briefings/{id}/pass/{secret}", "/briefings/{id}/video", "/inbox/stop/{token}", "/me/sign-on/start"];
+        ["/briefings/{id}/pass/{secret}", "/briefings/{id}/video", "/go", "/inbox/stop/{token}", "/me/sign-on/start"];
 
     private static readonly string[] RefusedByTheRules =
         ["NotByToken", "NoSeat", "AlreadyOpened", "NoSuchThread", "NoSuchList", "ListExists"];
@@ -167,7 +167,7 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
             (_, "print" or "from" or "to") => "99",
             (_, "committee") => "CX16",
             ("cities", _) => "davis",
-            ("groups" or "league", _) => "eq",
+            ("groups" or "league" or "areas", _) => "eq",
             ("meetings" or "agendas", _) => "eq-next",
             ("members" or "people", _) => "eq-chair",
             ("threads", _) => "sb594-landfills",

@@ -7,12 +7,11 @@ namespace CalCities.Collab.Meetings;
 /// Minutes are written from the log at each read, and bodies have approved them, so a meeting keeps the words it was held with.
 /// The golden files were written by a release's own code (those of c5e01fa by 201dec6f) and are never edited.
 /// </summary>
-[Quick]
 public sealed class ReleasedMinutesTests : IDisposable
 {
     private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("collab-minutes-");
 
-    [Theory, SystemTest]
+    [Theory]
     [InlineData("c5e01fa", "meetings-sqlite.tgz")]
     [InlineData("201dec6f", "mixed-sqlite.tgz")]
     public void The_minutes_of_a_released_hub_read_word_for_word_as_they_did(string commit, string archive)
@@ -29,13 +28,15 @@ public sealed class ReleasedMinutesTests : IDisposable
         }
     }
 
-    [Fact, SystemTest]
-    public void The_action_minutes_and_logs_of_the_third_release_read_word_for_word_as_they_did()
+    [Theory]
+    [InlineData("5add9183")]
+    [InlineData("6a6d8ddc")]
+    public void The_action_minutes_and_logs_of_later_releases_read_word_for_word_as_they_did(string commit)
     {
-        var views = MeetingsIn("5add9183/mixed-sqlite.tgz");
+        var views = MeetingsIn($"{commit}/mixed-sqlite.tgz");
 
-        Assert.Equal(Golden("action-minutes-5add9183.txt"), StoredMinutes.ActionMinutes(views));
-        Assert.Equal(Golden("minutes-5add9183.txt"), StoredMinutes.Logs(views, laterColumns: 0));
+        Assert.Equal(Golden($"action-minutes-{commit}.txt"), StoredMinutes.ActionMinutes(views));
+        Assert.Equal(Golden($"minutes-{commit}.txt"), StoredMinutes.Logs(views, laterColumns: 0));
         Assert.DoesNotContain(views, view => view.Plan!.Minutes.AreTheLog);
     }
 
