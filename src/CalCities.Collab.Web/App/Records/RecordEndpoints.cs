@@ -14,16 +14,15 @@ public static class RecordEndpoints
     /// <summary>Each reads the log: more at once would take its readers from the pages.</summary>
     private const int AtOnce = 2;
 
-    private static readonly SemaphoreSlim Slots = new(AtOnce, AtOnce);
-
     public static void MapRecords(this WebApplication app)
     {
+        var slots = new SemaphoreSlim(AtOnce, AtOnce);
         // The form is what carries the antiforgery token; a GET would let another site make the hub work.
         app.MapPost("/me/record/download", async (HttpContext http, IFormCollection form, IGrainFactory grains) =>
         {
             var member = http.User.Caller().Member;
             return await Presence.StandingOf(grains, member) is { } standing
-                ? await Download(http, form, RecordOf.Person(new Viewer(member, standing)), "my-record", "own record")
+                ? await Download(http, slots, form, RecordOf.Person(new Viewer(member, standing)), "my-record", "own record")
                 : Refused(KernelRefusals.NoStanding, StatusCodes.Status403Forbidden);
         });
         app.MapPost("/cities/{slug}/record/download", async (HttpContext http, IFormCollection form, IGrainFactory grains, RecordQueries records, string slug) =>
@@ -36,14 +35,15 @@ public static class RecordEndpoints
                 return Refused(refusal, StatusCodes.Status403Forbidden);
             var people = await records.PeopleOf(city, http.RequestAborted);
             var whose = RecordOf.City(city, names, people, RecordRights.MayReadDrafts(standing, OwnOf(standing, names), city));
-            return await Download(http, form, whose, $"record-{city}", $"record of {city}");
+            return await Download(http, slots, form, whose, $"record-{city}", $"record of {city}");
         });
     }
 
     /// <summary>The city that someone is of, whatever it was called when that was noted; found by its name where no city has that id.</summary>
     internal static CityId? OwnOf(Standing standing, CityNames names) => standing.Home is { } home ? names.Find(home.Value) : null;
 
-    private static async Task<IResult> Download(HttpContext http, IFormCollection form, RecordOf whose, string name, string noted)
+    private static async Task<IResult> Download(
+        HttpContext http, SemaphoreSlim slots, IFormCollection form, RecordOf whose, string name, string noted)
     {
         var services = http.RequestServices;
         if (RecordLimits.Read(form["from"], form["to"], form["subject"]) is not { } limits)
@@ -53,7 +53,7 @@ public static class RecordEndpoints
         var feed = services.GetRequiredService<IGrainFactory>().GetGrain<IFeedRunner>(IFeedRunner.Key);
         async Task<bool> IsCurrent(string index) => (await feed.WaitForIndex(index, head)).Of(index) >= head;
         if (!await IsCurrent(MeetingQueries.Index) || !await IsCurrent(RecordQueries.Index)
-            || !await Slots.WaitAsync(TimeSpan.Zero, http.RequestAborted))
+            || !await slots.WaitAsync(TimeSpan.Zero, http.RequestAborted))
         {
             http.Response.Headers.RetryAfter = "60";
             return Refused(RecordRefusals.Busy, StatusCodes.Status503ServiceUnavailable);
@@ -74,7 +74,7 @@ public static class RecordEndpoints
         }
         finally
         {
-            Slots.Release();
+            slots.Release();
         }
     }
 
