@@ -125,7 +125,7 @@ public sealed class ThreadPropertyTests
 
     [Fact]
     public void What_follows_from_a_stream_is_the_same_wherever_one_begins_to_look() =>
-        Gen.Select(AnyPast, Gen.Double.Unit).Sample((thread, share) =>
+        Gen.Select(AnyPast, Gen.Double.Unit).SampleRounds((thread, share) =>
         {
             var cut = (int)(thread.Log.Length * share);
             var early = thread.Log[..cut].Aggregate(ThreadView.Blank(thread.Stream), ThreadView.Fold);
@@ -133,7 +133,7 @@ public sealed class ThreadPropertyTests
             var late = thread.Log[cut..].Aggregate(early, ThreadView.Fold);
             Assert.Equal(Everything(thread.View()), Everything(late));
             Assert.All(Everyone, person => Assert.Equal(Everything(ThreadSight.For(Viewer(person), thread.View())), Everything(ThreadSight.For(Viewer(person), late))));
-        });
+        }, rounds: 100);
 
     private static Gen<T> OneOf<T>(ImmutableArray<T> items) => Gen.Int[0, items.Length - 1].Select(i => items[i]);
 
@@ -171,7 +171,8 @@ public sealed class ThreadKindsTests
 
     [Fact]
     public void Any_body_comes_back_from_text_as_it_was() =>
-        AnyText.Sample(body => Assert.Equal(body, ((ThreadEvent.Edited)Kinds.OfTheHub.Read<ThreadEvent>("threads.edited.v1", Kinds.Write(new ThreadEvent.Edited(First, body, [])))).Body));
+        AnyText.SampleRounds(body => Assert.Equal(body, ((ThreadEvent.Edited)Kinds.OfTheHub.Read<ThreadEvent>(
+            "threads.edited.v1", Kinds.Write(new ThreadEvent.Edited(First, body, [])))).Body), rounds: 100);
 
     [Fact]
     public void A_command_says_nothing_of_what_its_decision_will_read() =>

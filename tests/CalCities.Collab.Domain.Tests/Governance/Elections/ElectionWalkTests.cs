@@ -11,7 +11,7 @@ public sealed class ElectionWalkTests
     [Fact]
     public void Whatever_a_caucus_does_its_elections_are_fair_and_its_offices_rightly_held()
     {
-        var stories = Enumerable.Range(0, Effort.Of(150, 10_000)).Select(seed => new ElectionStory(seed));
+        var stories = Enumerable.Range(0, Effort.Of(everyday: 50, gate: 150, full: 10_000)).Select(seed => new ElectionStory(seed));
         Dictionary<string, string[]> shortest = new(StringComparer.Ordinal);
         HashSet<Type> happened = [];
 

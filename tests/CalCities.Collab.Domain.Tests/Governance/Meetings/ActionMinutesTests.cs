@@ -224,7 +224,7 @@ public sealed class ActionMinutesTests
     [Fact]
     public void Any_meeting_has_minutes_with_one_result_a_vote_and_paragraphs_that_the_clerk_can_edit()
     {
-        for (var seed = 0; seed < Effort.Of(gate: 15, full: 3_000); seed++)
+        for (var seed = 0; seed < Effort.Of(everyday: 3, gate: 15, full: 3_000); seed++)
         {
             var meeting = new RandomMeeting(seed);
             for (var act = 0; act < 600 && !meeting.HasEnded; act++)

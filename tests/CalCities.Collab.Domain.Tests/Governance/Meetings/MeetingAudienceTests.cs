@@ -11,7 +11,7 @@ public sealed class MeetingAudienceTests
     public void An_audience_gets_only_ballots_that_each_of_its_people_may_see_and_no_news_of_a_hidden_one()
     {
         var (hidden, byVoters) = (0, 0);
-        for (var seed = 0; hidden < Effort.Of(gate: 200, full: 5_000) || byVoters < 20; seed++)
+        for (var seed = 0; hidden < Effort.Of(everyday: 20, gate: 200, full: 5_000) || byVoters < Effort.Of(2, 20, 20); seed++)
         {
             var meeting = new RandomMeeting(seed);
             for (var act = 0; act < 400 && !meeting.HasEnded; act++)

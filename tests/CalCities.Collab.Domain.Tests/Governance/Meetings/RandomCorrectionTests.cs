@@ -10,7 +10,7 @@ public sealed class RandomCorrectionTests
     public void No_correction_leaves_a_false_result_standing_in_the_meeting_or_outside_it()
     {
         var late = 0;
-        for (var seed = 0; late < Effort.Of(gate: 60, full: 3_000); seed++)
+        for (var seed = 0; late < Effort.Of(everyday: 10, gate: 60, full: 3_000); seed++)
         {
             var (meeting, told) = (new RandomMeeting(seed), new Told());
             for (var act = 0; act < 600 && !meeting.HasEnded; act++)

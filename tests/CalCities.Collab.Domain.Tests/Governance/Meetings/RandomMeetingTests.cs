@@ -10,7 +10,7 @@ public sealed class RandomMeetingTests
     public void Each_result_counts_every_seat_and_nobody_twice_and_takes_effect_as_the_rules_of_order_say()
     {
         var closed = 0;
-        for (var seed = 0; closed < Effort.Of(gate: 300, full: 15_000); seed++)
+        for (var seed = 0; closed < Effort.Of(everyday: 50, gate: 300, full: 15_000); seed++)
         {
             var meeting = new RandomMeeting(seed);
             for (var act = 0; act < 600 && !meeting.HasEnded; act++)

@@ -5,7 +5,7 @@ public sealed class LeagueStoryTests
     [Fact]
     public void After_every_step_the_records_agree_and_all_unfinished_business_is_in_one_place()
     {
-        var failures = Stories.Failures(Enumerable.Range(0, Effort.Of(100, 10_000)),
+        var failures = Stories.Failures(Enumerable.Range(0, Effort.Of(everyday: 20, gate: 100, full: 10_000)),
             (league, changed) => RecordChecks.Of(league, changed).Concat(BusinessChecks.Of(league)));
 
         Assert.True(failures.Length == 0, failures);

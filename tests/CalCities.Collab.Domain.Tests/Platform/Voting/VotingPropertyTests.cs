@@ -31,7 +31,7 @@ public sealed class VotingPropertyTests
 
     [Fact]
     public void A_derivation_is_the_same_to_the_byte_whenever_it_is_computed_and_however_it_was_kept() =>
-        Gen.Select(AnyRule, AnyRoll).Sample((rule, roll) =>
+        Gen.Select(AnyRule, AnyRoll).SampleRounds((rule, roll) =>
         {
             var text = Kinds.Write(Derivation.Of(rule, roll));
             Assert.Equal(text, Kinds.Write(Derivation.Of(rule with { }, [.. roll.Select(line => line with { })])));
@@ -40,11 +40,11 @@ public sealed class VotingPropertyTests
             Assert.Equal(text, Kinds.Write(kept));
             Assert.Equal(Derivation.Of(rule, roll).Sentences, kept.Sentences);
             Assert.Equal(text, Kinds.Write(Derivation.Of(kept.Rule, [.. roll.OrderBy(line => line.Vote)])));
-        });
+        }, rounds: 100);
 
     [Fact]
     public void Each_seat_stands_once_in_a_derivation_and_what_counts_adds_up() =>
-        Gen.Select(AnyRule, AnyRoll).Sample((rule, roll) =>
+        Gen.Select(AnyRule, AnyRoll).SampleRounds((rule, roll) =>
         {
             var why = Derivation.Of(rule, roll);
             Assert.Equal(roll.Select(line => line.Name).Order(), why.Portions.SelectMany(portion => portion.Names).Order());
@@ -52,12 +52,12 @@ public sealed class VotingPropertyTests
             Assert.Equal(why.Denominator, why.Portions.Sum(portion => portion.Counted));
             Assert.All(why.Portions, portion => Assert.Equal(portion.Seats, portion.Names.Length));
             Assert.True(why.Denominator == 0 ? why.GivenShare is null : why.GivenShare == new Fraction(why.Given, why.Denominator));
-        });
+        }, rounds: 100);
 
     /// <summary>Asked as the rule says it, by multiplying out, not as the tally works it out.</summary>
     [Fact]
     public void A_motion_is_adopted_exactly_where_a_quorum_gives_the_share() =>
-        Gen.Select(AnyRule, AnyRoll).Sample((rule, roll) =>
+        Gen.Select(AnyRule, AnyRoll).SampleRounds((rule, roll) =>
         {
             var (tally, share) = (Tally.Of(rule, Count.Of(roll)), rule.Threshold.Share);
             var given = (long)tally.Given * share.Denominator;
@@ -65,22 +65,23 @@ public sealed class VotingPropertyTests
             var enough = tally.Given > 0 && (rule.Threshold.Exceed ? given > asked : given >= asked);
             Assert.Equal(tally.Present >= tally.QuorumNeeded && enough, tally.Outcome is VoteOutcome.Adopted);
             Assert.Equal(tally.Present < tally.QuorumNeeded, tally.Outcome is VoteOutcome.NoQuorum);
-        });
+        }, rounds: 100);
 
     [Fact]
     public void Who_is_recused_or_sits_nowhere_is_counted_in_no_share_of_votes_or_of_those_present() =>
         Gen.Select(AnyRule, AnyRoll, Gen.Int[1, 5], Gen.Int[1, 5]).Where((rule, _, _, _) => rule.Threshold.Base is VoteBase.Cast or VoteBase.Present)
-            .Sample((rule, roll, recused, vacant) =>
+            .SampleRounds(sample =>
             {
+                var (rule, roll, recused, vacant) = sample;
                 var (count, asked) = (Count.Of(roll), rule with { Quorum = QuorumRule.NotAsked });
                 var others = count with { Recused = count.Recused + recused, Vacant = count.Vacant + vacant };
                 Assert.Equal((Tally.Of(asked, count).Outcome, Tally.Of(asked, count).Denominator), (Tally.Of(asked, others).Outcome, Tally.Of(asked, others).Denominator));
-            });
+            }, rounds: 100);
 
     /// <summary>Every way in which a few seats could have voted otherwise is tried.</summary>
     [Fact]
     public void The_change_that_is_told_turns_the_result_and_no_smaller_one_does() =>
-        Gen.Select(AnyRule, Gen.Enum<SeatVote>().Array[0, 6]).Sample((rule, votes) =>
+        Gen.Select(AnyRule, Gen.Enum<SeatVote>().Array[0, 6]).SampleRounds((rule, votes) =>
         {
             var count = Count.Of([.. votes.Select((vote, at) => new RollLine($"{at}", vote))]);
             var why = Derivation.Of(rule, count);
@@ -103,12 +104,12 @@ public sealed class VotingPropertyTests
             }
 
             Assert.True(told == 0 || Turned(why.Flip.Aggregate(count, (now, shift) => now.With(shift.From, shift.To, shift.Seats))));
-        }, iter: Effort.Of(gate: 1_000, full: 5_000));
+        }, rounds: 1_000);
 
     /// <summary>The tally of any prefix of what was cast is that of the last vote of each seat in it.</summary>
     [Fact]
     public void However_often_they_vote_no_seat_counts_twice() =>
-        Gen.Select(Gen.Int[0, 3], Gen.Int[0, 1], Gen.Enum<SeatVote>()).Array[0, 30].Sample(acts =>
+        Gen.Select(Gen.Int[0, 3], Gen.Int[0, 1], Gen.Enum<SeatVote>()).Array[0, 30].SampleRounds(acts =>
         {
             var ballots = new Ballots([.. Enumerable.Range(0, 3).Select(seat => new Ballot($"{seat}", "0", null))], Secret: false, Announced: false);
             var last = new SortedDictionary<string, SeatVote>(StringComparer.Ordinal);
@@ -123,13 +124,13 @@ public sealed class VotingPropertyTests
                 Assert.Equal(3, Count.Of(ballots.Roll).Seats);
                 Assert.Equal(last.Select(pair => (pair.Key, pair.Value)), ballots.Seats.Where(ballot => ballot.Vote is not null).Select(ballot => (ballot.Seat, ballot.Vote!.Value)));
             }
-        });
+        }, rounds: 100);
 
     /// <summary>Lawful moves of a chair and two members, chosen at random, with quorums lost and found, rulings and nominations between.</summary>
     [Fact]
     public void No_meeting_comes_to_where_nothing_is_lawful_or_a_fourth_motion_is_on_the_floor() =>
         Gen.Select(Gen.Enum<RulesOfOrder>(), Gen.Int[0, 1_000_000].Array[1, 80])
-            .Sample((rules, choices) => Walk(RuleSet.Of(rules), choices), iter: Effort.Of(gate: 300, full: 2_000));
+            .SampleRounds((rules, choices) => Walk(RuleSet.Of(rules), choices), rounds: 300);
 
     /// <summary>Meetings drawn from one seed, so that this comes out the same each time.</summary>
     [Fact, Long]

@@ -53,20 +53,20 @@ public sealed class ExtractLineTests
 
     [Fact]
     public void Whatever_fields_are_written_the_same_are_read() =>
-        Gen.String[Gen.Char["ab`\\\t\n\r NULé"], 0, 12].Null().Array[1, 8].Sample(fields =>
+        Gen.String[Gen.Char["ab`\\\t\n\r NULé"], 0, 12].Null().Array[1, 8].SampleRounds(fields =>
         {
             var (read, wrong) = ExtractLine.Read(Write(fields));
             Assert.Null(wrong);
             Assert.Equal(fields, read);
-        });
+        }, rounds: 100);
 
     [Fact]
     public void Whatever_a_line_holds_reading_it_ends_in_fields_or_a_reason() =>
-        Gen.String[Gen.Char["`\\\t\r NUL0Zx"], 0, 30].Sample(line =>
+        Gen.String[Gen.Char["`\\\t\r NUL0Zx"], 0, 30].SampleRounds(line =>
         {
             var (read, wrong) = ExtractLine.Read(line);
             Assert.True(wrong is not null || read.Length > 0);
-        });
+        }, rounds: 100);
 
     /// <summary>As the Legislature's database writes: texts enclosed, what would be misread escaped.</summary>
     private static string Write(string?[] fields) => string.Join('\t', fields.Select(field => field is null ? "NULL"

@@ -23,8 +23,14 @@ public sealed class NoticesTests
         Gen.Int[1, 30_000].Select(ms => (Trouble)new Trouble.TimeGoes(TimeSpan.FromMilliseconds(ms))));
 
     [Fact]
-    public async Task Whatever_happens_to_notices_every_page_ends_in_the_fold_of_the_log() =>
-        await Gen.Select(AnyTrouble.List[1, 40], Gen.Int).SampleAsync(async (troubles, seed) => await Run(troubles, new Random(seed)), iter: 300);
+    public async Task Whatever_happens_to_notices_every_page_ends_in_the_fold_of_the_log()
+    {
+        foreach (var seed in SeededRounds.Seeds(300))
+        {
+            await Gen.Select(AnyTrouble.List[1, 40], Gen.Int)
+                .SampleAsync((troubles, choices) => Run(troubles, new Random(choices)), seed: seed, iter: 1, threads: 1);
+        }
+    }
 
     private static async Task Run(List<Trouble> troubles, Random chance)
     {

@@ -126,7 +126,7 @@ public sealed class PlayedMembersTests
     [Fact]
     public void Whatever_the_chair_does_in_whatever_order_the_ordinary_steps_still_lead_to_the_end()
     {
-        foreach (var seed in Enumerable.Range(0, Effort.Of(50, 5_000)))
+        foreach (var seed in Enumerable.Range(0, Effort.Of(everyday: 10, gate: 50, full: 5_000)))
         {
             var random = new Random(seed);
             var rules = EqGroup.Rules with
