@@ -28,7 +28,11 @@ internal sealed class Finger(IPage page, float x, float y)
         };
         Object.defineProperty(WebSocket.prototype, 'onmessage', {
           set(onMessage) {
-            const hear = message => { onMessage(message); openCalls -= count(message.data, 'JS.EndInvokeDotNet'); };
+            const hear = message => {
+              onMessage(message);
+              openCalls -= count(message.data, 'JS.EndInvokeDotNet');
+              window.hubAskedForFocus ||= count(message.data, 'domWrapper.focus') > 0;
+            };
             set.call(this, message => window.held ? held.push(() => hear(message)) : hear(message));
           },
         });

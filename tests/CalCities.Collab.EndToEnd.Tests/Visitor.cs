@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using CalCities.Collab.Testing;
-using Deque.AxeCore.Commons;
 using Microsoft.Playwright;
 
 namespace CalCities.Collab;
@@ -13,10 +12,12 @@ public sealed class Visitor : IAsyncDisposable
 {
     private const string UserAgent = "Mozilla/5.0 (X11; Linux x86_64) Chrome/140.0";
 
-    private static readonly string Axe = new BundledAxeScriptProvider().GetScript();
-
-    /// <summary>Lettering that axe has passed in this run: color, size and weight on its backgrounds.</summary>
-    private static readonly ConcurrentBag<string> Legible = [];
+    private const string RemembersItsSocket = """
+        WebSocket.prototype.send = (send => function (data) {
+          window.lastSocket = this;
+          send.call(this, data);
+        })(WebSocket.prototype.send);
+        """;
 
     private readonly IBrowserContext context;
     private readonly Uri host;
@@ -32,6 +33,7 @@ public sealed class Visitor : IAsyncDisposable
         context.SetDefaultTimeout((float)Effort.Patience.TotalMilliseconds);
         await context.AddInitScriptAsync(
             "document.addEventListener('securitypolicyviolation', e => console.error(`CSP: ${e.violatedDirective} forbids ${e.blockedURI} ${e.sample}`));");
+        await context.AddInitScriptAsync(RemembersItsSocket);
         var visitor = new Visitor(context, host, await context.NewPageAsync());
         context.Console += (_, message) =>
         {
@@ -57,6 +59,11 @@ public sealed class Visitor : IAsyncDisposable
             cookie => new Cookie { Name = cookie.Name, Value = cookie.Value, Url = host.ToString(), HttpOnly = cookie.HttpOnly }));
         await Page.GotoAsync(page);
     }
+
+    /// <summary>Closes the page's connection to the hub, and returns once the page has noticed.</summary>
+    public Task DropConnection() => Page.EvaluateAsync(
+        "() => new Promise(closed => { lastSocket.addEventListener('close', () => closed()); lastSocket.close(); })")
+        .WaitAsync(Effort.Patience);
 
     /// <summary>Goes on with the Tab key until the keyboard stands on what the selector names.</summary>
     public async Task TabTo(string selector)
@@ -100,73 +107,8 @@ public sealed class Visitor : IAsyncDisposable
         await Page.EmulateMediaAsync(new() { ColorScheme = settings.Dark ? ColorScheme.Dark : ColorScheme.Light });
     }
 
-    /// <summary>What axe finds wrong with the page as it stands, of serious or critical impact, a line each. It runs in the page: axe's own library opens another one each time.</summary>
-    public async Task<IReadOnlyList<string>> SeriousBarriers()
-    {
-        if (await Page.EvaluateAsync<bool>("!window.axe"))
-            await Page.EvaluateAsync(Axe);
-        var judged = await Page.EvaluateAsync<string[][]>("""
-            async ([everything, legible]) => {
-                // Contrast is half of axe's work, and the same wherever the same lettering stands on the same backgrounds.
-                const contrast = axe._audit.rules.find(({ id }) => id === 'color-contrast'), lettering = new Set();
-                const hasText = contrast.hasText ??= contrast.matches;
-                contrast.matches = (node, ...rest) => {
-                    const { color, fontSize, fontWeight } = getComputedStyle(node), kind = new Set([`${color} ${fontSize} ${fontWeight}`]);
-                    for (let at = node; at; at = at.parentElement) {
-                        const { backgroundColor, opacity } = getComputedStyle(at);
-                        if (backgroundColor !== 'rgba(0, 0, 0, 0)' || opacity < 1) kind.add(backgroundColor + opacity);
-                    }
-                    const key = [...kind].join();
-                    return (everything || !legible.includes(key)) && hasText(node, ...rest) && !!lettering.add(key);
-                };
-
-                // Axe works in one piece, and a page that is too busy to ping its host loses its circuit. On a roll of 476 it took
-                // 30 seconds, also when told to exclude rows. So rows that are built alike step out, and are back before any script runs.
-                const shapeOf = row => [row, ...row.querySelectorAll('*')].map(({ tagName, className, attributes, textContent }) => [
-                    tagName, `${className}`, !textContent.trim(),
-                    [...attributes].filter(({ name }) => !name.startsWith('_bl_')).map(({ name, value }) => name + value.match(/^\w*$/)),
-                ]).join();
-                const alike = [...document.querySelectorAll('tbody, ol, ul')].filter(list => list.children.length > 100).flatMap(list => {
-                    const shapes = new Set(), isNew = row => shapes.size < shapes.add(shapeOf(row)).size;
-                    return [...list.children].filter((row, at) => !isNew(row) && at >= 30 && !row.contains(document.activeElement));
-                });
-                const scrolled = [...document.querySelectorAll('*')].filter(box => alike.length && box.scrollTop)
-                    .map(box => [box, box.scrollTop]);
-                let places;
-                const stepOut = () => {
-                    if (places) return;
-                    // Queued first, so that it runs before the page's observers do.
-                    queueMicrotask(() => { for (const [row, list, next] of places) list.insertBefore(row, next); places = null; });
-                    places = alike.filter(row => row.isConnected).map(row => [row, row.parentNode, row.nextSibling]).reverse();
-                    for (const [row] of places) row.remove();
-                };
-                // Axe reads the page at once, and runs its rules a moment later.
-                stepOut();
-                for (const rule of axe._audit.rules) {
-                    rule.ownRun ??= rule.run;
-                    rule.run = (...given) => { stepOut(); return rule.ownRun(...given); };
-                }
-
-                // A row or card that stands as it stood when it passed, in the same window and colors, is not judged again.
-                const passed = window.passedAxe ??= new Set();
-                const look = `${innerWidth} ${getComputedStyle(document.body).color}`;
-                const parts = [...document.querySelectorAll('.card, tbody > tr, main li')].map(part => [part, look + part.outerHTML]);
-                const exclude = everything ? [] : parts.filter(([, form]) => passed.has(form)).map(([part]) => part);
-                const slight = axe._audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
-                const rules = Object.fromEntries(slight.map(({ id }) => [id, { enabled: false }]));
-                const found = (await axe.run({ exclude }, { rules, resultTypes: ['violations'], selectors: false, preload: everything }))
-                    .violations
-                    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-                    .flatMap(({ id, impact, help, nodes }) => nodes.map(({ html }) => `${id} (${impact}): ${help}: ${html}`));
-                for (const [box, top] of scrolled) box.scrollTo({ top, behavior: 'instant' });
-                if (!found.length) for (const [part, form] of parts) if (part.checkVisibility()) passed.add(form);
-                return [found, found.length ? [] : [...lettering]];
-            }
-            """, new object[] { Effort.IsLong, Legible.Distinct().ToArray() }).WaitAsync(Effort.Patience);
-        foreach (var lettering in judged[1])
-            Legible.Add(lettering);
-        return judged[0];
-    }
+    /// <inheritdoc cref="Axe.SeriousBarriers"/>
+    public Task<IReadOnlyList<string>> SeriousBarriers() => Axe.SeriousBarriers(Page);
 
     /// <summary>In a long run, keeps a picture of the whole page under artifacts/pages, to be looked at.</summary>
     public async Task Picture(string name)

@@ -16,7 +16,7 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
         visitor.Forgive("console:");   // Blazor tells the console that its line was cut
 
         await visitor.WritingBox().FillAsync("Our council");
-        await visitor.Page.EvaluateAsync("Blazor._internal.forceCloseConnection()");
+        await visitor.DropConnection();
         await visitor.WritingBox().FillAsync(Draft);
         await Post(visitor);
 

@@ -56,7 +56,8 @@ public sealed partial class ThreadPageTests
 
         await Send(chair, thread, "hide", new ThreadCommand.Hide(new("n2"), "Off topic"));
         await reader.Page.WaitForFunctionAsync("window.lost");
-        await reader.Page.EvaluateAsync("window.loses = false; Blazor._internal.forceCloseConnection()");
+        await reader.Page.EvaluateAsync("window.loses = false");
+        await reader.DropConnection();
 
         await Assertions.Expect(reader.Posts()).ToContainTextAsync("Off topic");
         await Assertions.Expect(reader.Posts()).Not.ToContainTextAsync("Has anyone heard");

@@ -79,7 +79,7 @@ public sealed class ElectionTests(Chromium chromium)
         voter.Forgive("Cannot send data");
         await voter.Page.GetByLabel("Choice 1").SelectOptionAsync("1");
         await voter.Page.Context.SetOfflineAsync(true);
-        await voter.Page.EvaluateAsync("Blazor._internal.forceCloseConnection()");
+        await voter.DropConnection();
         await Expect(voter.Page.GetByText("Connection lost")).ToBeVisibleAsync();
         await voter.Page.GetByLabel("Choice 1").SelectOptionAsync("2");
         await voter.Page.GetByLabel("Choice 2").SelectOptionAsync("3");

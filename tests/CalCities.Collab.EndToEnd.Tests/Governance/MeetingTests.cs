@@ -213,7 +213,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium) : ICla
         // A phone whose line is cut, its page kept for when it is back: it shows, and changes nothing else.
         phone.Forgive("Failed to");
         await phone.Page.RouteAsync("**/_blazor/**", route => route.AbortAsync());
-        await phone.Page.EvaluateAsync("Blazor._internal.forceCloseConnection()");
+        await phone.DropConnection();
         await Assertions.Expect(Row(chair, OnPhone)).ToContainTextAsync("in the room, not connected");
         await Assertions.Expect(chair.Page.GetByText("Quorum: 5 of 63 present, 3 needed")).ToBeVisibleAsync();
         await phone.Page.UnrouteAsync("**/_blazor/**");

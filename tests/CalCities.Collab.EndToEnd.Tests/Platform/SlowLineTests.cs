@@ -25,12 +25,7 @@ public sealed class SlowLineTests(DemonstrationHub hub, Chromium chromium)
         await admin.Page.Locator(".mud-table-body .btn").First.PressAsync("Enter");
         await Button(admin, "End all sessions").FocusAsync();
 
-        await admin.Page.EvaluateAsync("""
-            () => {
-              const { domWrapper } = Blazor._internal, { focus } = domWrapper;
-              domWrapper.focus = (...asked) => { focus(...asked); window.hubAskedForFocus = true; };
-            }
-            """);
+        await admin.Page.EvaluateAsync("window.hubAskedForFocus = false");
         await Finger.FreeTheLine(admin.Page);
         await admin.Page.WaitForFunctionAsync("() => window.hubAskedForFocus");
 
