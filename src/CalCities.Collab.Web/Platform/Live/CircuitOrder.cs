@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using Microsoft.AspNetCore.Components.Server.Circuits;
 
 namespace CalCities.Collab.Live;
@@ -20,5 +21,24 @@ internal sealed class CircuitOrder : CircuitHandler
 
     public override Func<CircuitInboundActivityContext, Task> CreateInboundActivityHandler(
         Func<CircuitInboundActivityContext, Task> next) =>
-        message => queue is null ? next(message) : queue.StartNew(() => next(message)).Unwrap();
+        message => queue is null ? next(message) : queue.StartNew(() => Handle(next, message)).Unwrap();
+
+    /// <summary>
+    /// Blazor ends a circuit whose acknowledgment throws at once, but doesn't await a queued one. An exception on the circuit's
+    /// synchronization context ends it too.
+    /// </summary>
+    private static Task Handle(Func<CircuitInboundActivityContext, Task> next, CircuitInboundActivityContext message)
+    {
+        try
+        {
+            return next(message);
+        }
+        catch (Exception failure)
+        {
+#pragma warning disable VSTHRD001 // A rule for Visual Studio's main thread.
+            SynchronizationContext.Current!.Post(_ => ExceptionDispatchInfo.Throw(failure), null);
+#pragma warning restore VSTHRD001
+            return Task.CompletedTask;
+        }
+    }
 }
