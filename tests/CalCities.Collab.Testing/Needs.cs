@@ -1,3 +1,4 @@
+using System.Reflection;
 using Xunit;
 
 namespace CalCities.Collab;
@@ -18,6 +19,11 @@ public static class Needs
         Assert.SkipUnless(HasPostgres, "Install PostgreSQL 15 or later (postgresql) and run ./test.sh, or set COLLAB_TEST_POSTGRES.");
         return Server!;
     }
+
+    /// <summary>A Debug build has no Brotli files and no descriptions in the API's reference.</summary>
+    public static void ReleaseBuild() => Assert.SkipUnless(
+        typeof(Needs).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()?.Configuration is "Release",
+        "This needs a Release build: run ./test.sh with --system.");
 
     /// <summary>The path of the first of these programs that is installed.</summary>
     /// <param name="install">What to install otherwise, with Debian's package in parentheses.</param>

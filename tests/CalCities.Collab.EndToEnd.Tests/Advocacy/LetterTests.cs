@@ -11,7 +11,7 @@ public sealed partial class LetterTests(DemonstrationHub hub, Chromium chromium)
 {
     private const string Bill = "202520260AB306", Fact = "What would your city lose? Give a fact or a number", Reasons = "Your reasons, in your own words";
 
-    [Fact, Journey]
+    [Fact, Everyday]
     public async Task An_official_fills_finishes_downloads_and_sends_a_letter_and_staff_see_the_count_rise()
     {
         await using var staff = await chromium.Visit(hub.Address);
@@ -87,7 +87,7 @@ public sealed partial class LetterTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(official.Page.GetByLabel(Fact)).ToBeEnabledAsync();
 
         await official.Page.GetByLabel(Fact).FillAsync("Before");
-        await official.Page.EvaluateAsync("Blazor._internal.forceCloseConnection()");
+        await official.DropConnection();
         await official.Page.GetByLabel(Fact).FillAsync("While the line was down");
         await official.Page.GetByLabel(Reasons).FillAsync("Ñ, “quotes” and 🌲");
         await official.Page.ReloadAsync();

@@ -13,7 +13,7 @@ public sealed class OneDayTests(DemonstrationHub hub, Chromium chromium) : IClas
     /// <summary>The extract's bills are moved to a session that has not ended, whenever this runs.</summary>
     private const string Years = "20972098", Session = "2097–98", Bill = "AB 9001", Page = $"/bills/{Years}0AB9001";
 
-    [Fact, Journey]
+    [Fact, Everyday]
     public async Task A_bill_goes_from_the_notice_of_a_meeting_to_the_notice_of_its_outcome()
     {
         await TwoMakeAQuorum(hub.Address, new("hced"));

@@ -11,7 +11,7 @@ public sealed class LiveRoomTests(DemonstrationHub hub, Chromium chromium)
     private const string Other = "eq-member-02";
     private const int Posts = 5;
 
-    [Fact, Journey]
+    [Fact, Everyday]
     public Task What_one_posts_stands_in_the_others_page_and_leaves_a_half_written_draft_alone() =>
         Debate(hub.Address, hub.Address);
 

@@ -65,4 +65,4 @@ public abstract class LetterIndexContract(string database)
 
 public sealed class SqliteLetterIndexTests() : LetterIndexContract("SQLite");
 
-[SystemTest] public sealed class PostgresLetterIndexTests() : LetterIndexContract("PostgreSQL");
+public sealed class PostgresLetterIndexTests() : LetterIndexContract("PostgreSQL");

@@ -52,7 +52,7 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
         Assert.IsType<Outcome.Recorded>(await Say(council[^1], Topic));     // another subject is another conversation
     }
 
-    [Fact]
+    [Fact, Everyday]
     public async Task Threads_of_two_groups_on_one_bill_are_one_conversation_and_agreeing_is_taking_part()
     {
         var council = await Council("Davis", 3);

@@ -30,7 +30,7 @@ public sealed class ErasureTests
         Directory.Delete(folder, recursive: true);
     }
 
-    [Fact, SystemTest]
+    [Fact]
     public async Task An_erased_file_is_in_none_of_PostgreSQL_s_tables_or_a_new_backup()
     {
         await using var postgres = new PostgresFixture();

@@ -201,7 +201,6 @@ public sealed class SqliteThreadIndexTests : ThreadIndexContract
 }
 
 /// <summary>Each test on a database of its own.</summary>
-[SystemTest]
 public sealed class PostgresThreadIndexTests : ThreadIndexContract
 {
     private readonly PostgresFixture db = new();

@@ -90,4 +90,4 @@ public abstract class AttendanceIndexContract(string database)
 
 public sealed class SqliteAttendanceIndexTests() : AttendanceIndexContract("SQLite");
 
-[SystemTest] public sealed class PostgresAttendanceIndexTests() : AttendanceIndexContract("PostgreSQL");
+public sealed class PostgresAttendanceIndexTests() : AttendanceIndexContract("PostgreSQL");

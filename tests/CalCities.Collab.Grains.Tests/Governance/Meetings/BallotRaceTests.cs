@@ -175,6 +175,8 @@ public abstract class BallotRaceContract(string database)
     }
 }
 
+[Everyday]
 public sealed class SqliteBallotRaceTests() : BallotRaceContract("SQLite");
 
+[Everyday]
 public sealed class PostgresBallotRaceTests() : BallotRaceContract("PostgreSQL");

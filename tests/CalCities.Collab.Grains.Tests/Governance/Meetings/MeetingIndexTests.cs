@@ -273,4 +273,4 @@ public abstract class MeetingIndexContract(string database) : IAsyncLifetime
 
 public sealed class SqliteMeetingIndexTests() : MeetingIndexContract("SQLite");
 
-[SystemTest] public sealed class PostgresMeetingIndexTests() : MeetingIndexContract("PostgreSQL");
+public sealed class PostgresMeetingIndexTests() : MeetingIndexContract("PostgreSQL");

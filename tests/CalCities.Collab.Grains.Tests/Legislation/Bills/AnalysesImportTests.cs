@@ -86,4 +86,4 @@ public abstract class AnalysesImportContract(string database) : LaterExtractsHub
 
 public sealed class SqliteAnalysesImportTests() : AnalysesImportContract("SQLite");
 
-[SystemTest] public sealed class PostgresAnalysesImportTests() : AnalysesImportContract("PostgreSQL");
+public sealed class PostgresAnalysesImportTests() : AnalysesImportContract("PostgreSQL");

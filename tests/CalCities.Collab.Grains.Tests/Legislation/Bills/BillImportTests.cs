@@ -31,7 +31,7 @@ public abstract class BillImportContract : IAsyncLifetime
         GC.SuppressFinalize(this);
     }
 
-    [Fact]
+    [Fact, Everyday]
     public async Task A_first_import_makes_every_bill_known_and_a_second_changes_nothing()
     {
         var first = await Import();
@@ -374,7 +374,7 @@ public abstract class BillImportContract : IAsyncLifetime
         Assert.Empty(await Queries.Named([]));
     }
 
-    [Fact, SystemTest]
+    [Fact]
     public async Task The_Legislatures_own_extracts_come_in_whole_and_later_change_one_bill_and_add_one()
     {
         if (Repository.Shared("data", "pubinfo_20250310") is not { } early || Repository.Shared("data", "pubinfo_later_two_bills") is not { } later)

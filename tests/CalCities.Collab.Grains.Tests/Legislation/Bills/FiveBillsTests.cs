@@ -7,7 +7,7 @@ namespace CalCities.Collab.Bills;
 /// <summary>A made-up extract of 2027 in ../shared/cases, with bills that look alive by their last places.</summary>
 public sealed class FiveBillsTests
 {
-    [Fact, SystemTest]
+    [Fact]
     public async Task Lists_tell_held_vetoed_and_dead_bills_and_a_small_change_of_title_is_no_gut_and_amend()
     {
         var folder = Repository.Shared("cases", "bills");

@@ -104,7 +104,7 @@ public abstract class LegislativeYearContract : IAsyncLifetime
         Assert.Equal((1, true), (lamps.Total, lamps.IsOfOtherSessions));
     }
 
-    [Fact, SystemTest]
+    [Fact]
     public async Task Lists_say_of_real_bills_what_their_histories_do()
     {
         var (early, later) = (Repository.Shared("data", "pubinfo_20250310"), Repository.Shared("data", "pubinfo_later_sb275"));
@@ -158,7 +158,6 @@ public sealed class LegislativeYearTests : LegislativeYearContract
     protected override Task<TestHub> Start() => TestHub.Start(configure: DuringSession.SetClock);
 }
 
-[SystemTest]
 public sealed class PostgresLegislativeYearTests : LegislativeYearContract
 {
     private readonly PostgresFixture database = new();

@@ -3,7 +3,6 @@ using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Bills;
 
-[SystemTest]
 public sealed class PostgresBillImportTests : BillImportContract
 {
     private readonly PostgresFixture database = new();

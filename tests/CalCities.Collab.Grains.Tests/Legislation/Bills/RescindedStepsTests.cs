@@ -57,4 +57,4 @@ public abstract class RescindedStepsContract(string database) : LaterExtractsHub
 
 public sealed class SqliteRescindedStepsTests() : RescindedStepsContract("SQLite");
 
-[SystemTest] public sealed class PostgresRescindedStepsTests() : RescindedStepsContract("PostgreSQL");
+public sealed class PostgresRescindedStepsTests() : RescindedStepsContract("PostgreSQL");

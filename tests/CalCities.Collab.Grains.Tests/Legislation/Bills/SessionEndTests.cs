@@ -120,4 +120,4 @@ public abstract class SessionEndContract(string database) : LaterExtractsHub(dat
 
 public sealed class SqliteSessionEndTests() : SessionEndContract("SQLite");
 
-[SystemTest] public sealed class PostgresSessionEndTests() : SessionEndContract("PostgreSQL");
+public sealed class PostgresSessionEndTests() : SessionEndContract("PostgreSQL");

@@ -397,4 +397,4 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
 
 public sealed class SqliteHearingImportTests() : HearingImportContract("SQLite");
 
-[SystemTest] public sealed class PostgresHearingImportTests() : HearingImportContract("PostgreSQL");
+public sealed class PostgresHearingImportTests() : HearingImportContract("PostgreSQL");

@@ -13,7 +13,7 @@ public sealed class Ab831Tests
 {
     private static readonly BillId Ab831 = new("202520260AB831");
 
-    [Fact, SystemTest]
+    [Fact]
     public async Task A_position_on_its_introduced_text_is_left_behind_by_the_later_extract_and_staff_alone_can_not_confirm_it()
     {
         if (Repository.Shared("data", "pubinfo_20250310") is not { } early || Repository.Shared("data", "pubinfo_later_two_bills") is not { } later)

@@ -49,7 +49,7 @@ public abstract class PositionsFromVotesContract(string database) : IAsyncLifeti
             await kept.DisposeAsync();
     }
 
-    [Fact]
+    [Fact, Everyday]
     public async Task A_committee_recommends_the_Board_finds_it_on_its_agenda_and_decides()
     {
         await Decide(Eq, EqJune, Choice.Yes, [chair, member, third]);
@@ -211,4 +211,4 @@ public abstract class PositionsFromVotesContract(string database) : IAsyncLifeti
 
 public sealed class SqlitePositionsFromVotesTests() : PositionsFromVotesContract("SQLite");
 
-[SystemTest] public sealed class PostgresPositionsFromVotesTests() : PositionsFromVotesContract("PostgreSQL");
+public sealed class PostgresPositionsFromVotesTests() : PositionsFromVotesContract("PostgreSQL");

@@ -82,7 +82,7 @@ public sealed class AccountBookTests
         Assert.Equal(3, joined.Distinct().Count());
     }
 
-    [Theory, SystemTest]
+    [Theory]
     [InlineData("SQLite")]
     [InlineData("PostgreSQL")]
     public async Task A_roster_of_10000_people_is_kept_and_found(string kind)

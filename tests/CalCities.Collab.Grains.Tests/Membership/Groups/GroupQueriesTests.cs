@@ -68,7 +68,6 @@ public sealed class SqliteGroupQueriesTests : GroupQueriesContract
 }
 
 /// <summary>Each test on a database of its own.</summary>
-[SystemTest]
 public sealed class PostgresGroupQueriesTests : GroupQueriesContract
 {
     private readonly PostgresFixture db = new();

@@ -174,4 +174,4 @@ public abstract class RecordQueriesContract(string database) : IAsyncLifetime
 
 public sealed class SqliteRecordQueriesTests() : RecordQueriesContract("SQLite");
 
-[SystemTest] public sealed class PostgresRecordQueriesTests() : RecordQueriesContract("PostgreSQL");
+public sealed class PostgresRecordQueriesTests() : RecordQueriesContract("PostgreSQL");

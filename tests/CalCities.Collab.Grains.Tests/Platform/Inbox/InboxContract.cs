@@ -644,7 +644,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Single((await hub.Services.GetRequiredService<ThreadQueries>().MentionsOf(clerk)).Rows);
     }
 
-    [Fact, SystemTest]
+    [Fact]
     public async Task Marks_of_more_than_the_inbox_shows_are_forgotten_the_oldest_first()
     {
         var inbox = hub!.Grains.GetGrain<IInboxGrain>(member.Value);
@@ -735,4 +735,4 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
 
 public sealed class SqliteInboxTests() : InboxContract("SQLite");
 
-[SystemTest] public sealed class PostgresInboxTests() : InboxContract("PostgreSQL");
+public sealed class PostgresInboxTests() : InboxContract("PostgreSQL");

@@ -450,4 +450,4 @@ public abstract partial class InboxMailerContract(string database) : IAsyncLifet
 
 public sealed class SqliteInboxMailerTests() : InboxMailerContract("SQLite");
 
-[SystemTest] public sealed class PostgresInboxMailerTests() : InboxMailerContract("PostgreSQL");
+public sealed class PostgresInboxMailerTests() : InboxMailerContract("PostgreSQL");

@@ -10,7 +10,6 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace CalCities.Collab.Mail;
 
-[SystemTest]
 public sealed class MailBatchTests
 {
     private const int Members = 60, Posts = 50;

@@ -348,4 +348,4 @@ public abstract class MailContract(string kind) : IAsyncLifetime
 
 public sealed class SqliteMailTests() : MailContract("SQLite");
 
-[SystemTest] public sealed class PostgresMailTests() : MailContract("PostgreSQL");
+public sealed class PostgresMailTests() : MailContract("PostgreSQL");

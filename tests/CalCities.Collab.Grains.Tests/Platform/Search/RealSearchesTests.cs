@@ -75,7 +75,7 @@ public sealed class RealSearchesTests
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    [Theory, SystemTest]
+    [Theory]
     [InlineData("SQLite")]
     [InlineData("PostgreSQL")]
     public async Task The_bill_that_someone_looks_for_is_among_the_first_three(string kind)

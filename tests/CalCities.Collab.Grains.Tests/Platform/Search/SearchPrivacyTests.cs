@@ -13,7 +13,6 @@ namespace CalCities.Collab.Search;
 /// Random people post, edit, hide, withdraw and change seats while the index is sometimes held back. After every step someone searches,
 /// and all that comes back is compared with what the thread's own sight hands them.
 /// </summary>
-[SystemTest]
 public sealed class SearchPrivacyTests
 {
     private static readonly BillNumber Cited = new("20252026", 0, "AB", 77);

@@ -35,7 +35,7 @@ public sealed class AlertsPageTests : PagesOnAHub
         await Hub.CaughtUp();   // the form lists divisions
     }
 
-    [Fact]
+    [Fact, Everyday]
     public async Task Staff_ask_a_division_whoever_is_asked_answers_and_staff_see_it_by_division()
     {
         await SignIn(staff);

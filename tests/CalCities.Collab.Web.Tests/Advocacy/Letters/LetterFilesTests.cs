@@ -70,7 +70,7 @@ public sealed partial class LetterFilesTests : IAsyncLifetime
     }
 
     /// <summary>The programs that a committee's consultant may open it with; ./test.sh installs them.</summary>
-    [Fact, SystemTest]
+    [Fact]
     public async Task A_letter_opens_in_other_programs_with_its_words()
     {
         Needs.Program("pdftotext (poppler-utils)", "pdftotext");

@@ -13,7 +13,6 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Demo;
 
 /// <summary>The whole demonstration, filled into a database that already holds an extract.</summary>
-[SystemTest]
 public sealed class DemoAfterImportTests
 {
     // The demonstration has these two with more versions, and quotes made-up words of the first. The second is imported as a law.

@@ -42,7 +42,7 @@ public sealed class DemoFillTests : IDisposable
         return hub.Services.GetRequiredService<DemoFiles>().Read(new(California.Day(now), now));
     }
 
-    [Fact, SystemTest]
+    [Fact]
     public async Task A_demonstration_is_full_when_its_host_has_started_and_a_second_start_adds_nothing()
     {
         long count;
@@ -83,7 +83,7 @@ public sealed class DemoFillTests : IDisposable
         Assert.Equal(count, await Count(again));
     }
 
-    [Fact, SystemTest]
+    [Fact]
     public async Task A_fill_that_is_cut_off_again_and_again_ends_as_one_that_never_was()
     {
         await using var whole = await TestHub.Start(Database("whole.db"), host => host.AddDemonstration(), On);

@@ -12,7 +12,6 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 namespace CalCities.Collab.Demo;
 
 /// <summary>The demonstration with all of its content. The test turns the clock, and lets the actors act a second at a time.</summary>
-[SystemTest]
 public sealed class WholeDemonstrationTests : IDisposable
 {
     private static readonly MemberId Visitor = new("eq-member-12");

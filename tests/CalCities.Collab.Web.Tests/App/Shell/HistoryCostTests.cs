@@ -7,7 +7,6 @@ using CalCities.Collab.Testing;
 namespace CalCities.Collab.Shell;
 
 /// <summary>No main page reads or sends more because the league is older.</summary>
-[SystemTest]
 public sealed class HistoryCostTests
 {
     /// <summary>What background jobs of a new host may read meanwhile. A page that read all history would add dozens.</summary>

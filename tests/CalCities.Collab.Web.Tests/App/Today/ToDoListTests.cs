@@ -67,7 +67,7 @@ public sealed class ToDoListTests : PagesOnAHub
         await Shows(officer, Links);
     }
 
-    [Fact]
+    [Fact, Everyday]
     public async Task A_deadline_comes_first_and_a_dismissal_lasts_until_it_is_undone_or_something_new_happens()
     {
         const string View = "Send view: AB 9001: Street trees: grants", Review = "Review: Bins";

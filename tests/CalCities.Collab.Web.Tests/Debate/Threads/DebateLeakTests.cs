@@ -17,7 +17,6 @@ namespace CalCities.Collab.Threads;
 /// Random debates on the whole program. Every post holds a secret word of its own, which summaries, motions and briefs repeat. After each
 /// stage, every way out is read by a member of the group, a member of another group and the public.
 /// </summary>
-[SystemTest]
 public sealed partial class DebateLeakTests : IAsyncLifetime
 {
     private const string Chair = "eq-chair", Staff = "staff", Reader = "eq-member-09", Outsider = "cs-member-02";

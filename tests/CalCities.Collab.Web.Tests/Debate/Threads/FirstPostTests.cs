@@ -33,7 +33,7 @@ public sealed class FirstPostTests : PagesOnAHub
         script.SetupModule("follow", _ => true).Mode = JSRuntimeMode.Loose;
     }
 
-    [Fact]
+    [Fact, Everyday]
     public async Task A_post_opens_the_thread_of_the_chosen_group_and_its_box_outlasts_a_thread_that_appears_meanwhile()
     {
         await SignIn(davis);

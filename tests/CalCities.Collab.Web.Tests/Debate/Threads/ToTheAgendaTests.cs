@@ -41,7 +41,7 @@ public sealed class ToTheAgendaTests : PagesOnAHub
         await Act(vice, Trees, new ThreadCommand.Propose(null, Proposed));
     }
 
-    [Fact]
+    [Fact, Everyday]
     public async Task A_motion_goes_from_its_thread_to_the_vote_and_the_outcome_comes_back()
     {
         await Schedule(June, eq, Soon, withBill: true);

@@ -2,6 +2,7 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Elections;
 
+[Quick]
 public sealed class RecountTests
 {
     private const string Tied = "2 1\n1 1 0\n1 2 0\n0\nAsh\nBay\nTrees";

@@ -36,7 +36,7 @@ public sealed class BillPageTests : BunitContext, IAsyncLifetime
         GC.SuppressFinalize(this);
     }
 
-    [Fact]
+    [Fact, Everyday]
     public async Task What_an_import_changes_shows_on_an_open_page()
     {
         Tell(SomeBills.Observed);

@@ -4,6 +4,7 @@ using CalCities.Collab.Threads;
 namespace CalCities.Collab.Bills;
 
 /// <summary>In these texts "|" parts paragraphs, "§" parts sections, and brackets stand around the passage.</summary>
+[Quick]
 public sealed class PassageTrackerTests
 {
     private const string Fee = "The applicant shall pay a fee that covers the cost of the review.";

@@ -50,7 +50,7 @@ public sealed class VotingRecordTests
     /// The league is given a side on each bill that has a roll call. The expected records are counted from the raw rows: the extract has
     /// no motions, so a vote counts if the floor's display shows a third reading, consent or adoption and no motion.
     /// </summary>
-    [Fact, SystemTest]
+    [Fact]
     public async Task The_real_extracts_votes_are_linked_and_five_records_agree_with_its_raw_rows()
     {
         var folder = Repository.Shared("data", "pubinfo_20250310");

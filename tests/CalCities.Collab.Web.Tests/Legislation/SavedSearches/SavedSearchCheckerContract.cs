@@ -204,7 +204,6 @@ public sealed class SqliteSavedSearchCheckerTests : SavedSearchCheckerContract
     protected override DbConnection Connect() => new SqliteConnection($"{ConnectionString};Pooling=False");
 }
 
-[SystemTest]
 public sealed class PostgresSavedSearchCheckerTests : SavedSearchCheckerContract
 {
     private readonly PostgresFixture postgres = new();

@@ -47,7 +47,7 @@ public sealed class SavedSearchesPageTests
         Assert.False(RecordOf.City(new("davis"), new CityNames(), [mayor], withDrafts: true).Begin().IsTheirs(saved));
     }
 
-    [Fact, SystemTest]
+    [Fact]
     public async Task A_search_that_matches_too_many_bills_is_refused()
     {
         await using var host = await WholeHost.Start();

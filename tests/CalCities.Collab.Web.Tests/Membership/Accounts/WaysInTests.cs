@@ -111,7 +111,7 @@ public sealed partial class WaysInTests : IAsyncLifetime
         }
     }
 
-    [Fact, SystemTest]
+    [Fact]
     public async Task Sixty_officials_behind_one_address_all_sign_in_and_one_who_guesses_is_stopped()
     {
         for (var i = 0; i < 60; i++)

@@ -69,7 +69,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
     private static async Task<string[]> Roster(TestHub hub) =>
         [.. (await hub.Services.GetRequiredService<GroupQueries>().Roster(Eq)).Select(row => $"{row.DisplayName}, {row.Role}, {row.By}, {row.AlternateFor is not null}")];
 
-    [Fact]
+    [Fact, Everyday]
     public async Task A_file_brings_people_seats_and_alternates_in_and_the_same_file_again_changes_nothing()
     {
         await using var hub = await Hub();
@@ -317,7 +317,7 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
             none.Plan.People.Select(change => change.After));
     }
 
-    [Theory, SystemTest]
+    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Thousands_of_people_are_looked_at_and_brought_in(bool onPostgres)

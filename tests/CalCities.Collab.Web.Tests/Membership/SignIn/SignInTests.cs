@@ -6,7 +6,7 @@ namespace CalCities.Collab.SignIn;
 
 public sealed class SignInTests
 {
-    [Fact]
+    [Fact, Everyday]
     public async Task Someone_signed_out_is_sent_to_sign_in_and_comes_back_to_the_page_they_asked_for()
     {
         await using var host = await ShellHost.Start();

@@ -61,7 +61,7 @@ public sealed partial class BriefingPagesTests(BriefingPagesTests.MailingLeague 
         Assert.Equal((null, "8f8d5a9ff00cb2028053f9fce30d512b"), (mail.Member?.Value, mail.Id));
     }
 
-    [Fact]
+    [Fact, Everyday]
     public async Task A_place_given_up_from_the_email_goes_to_the_next_in_line_who_is_told()
     {
         await Announce(id);

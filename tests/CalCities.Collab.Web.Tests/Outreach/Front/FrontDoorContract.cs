@@ -22,7 +22,6 @@ namespace CalCities.Collab.Front;
 
 public sealed class SqliteFrontDoorTests(SmallLeague league) : FrontDoorContract(league), IClassFixture<SmallLeague>;
 
-[SystemTest]
 public sealed class PostgresFrontDoorTests : FrontDoorContract, IClassFixture<SmallLeagueOnPostgres>
 {
     public PostgresFrontDoorTests(SmallLeagueOnPostgres league) : base(league) => Needs.Postgres();

@@ -54,7 +54,7 @@ public sealed class NotaryTests : IAsyncLifetime
         Assert.DoesNotContain("Yes", string.Concat(LedgerEntry.Read(entry).Text), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Everyday]
     public async Task A_corrected_ballot_is_a_new_entry_and_the_old_receipt_still_holds_but_its_page_says_superseded()
     {
         await CloseVote();

@@ -16,7 +16,7 @@ public sealed class PdfPictureTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <param name="picture">What the annotation draws in a box of 200 by 30, if it brings a picture.</param>
-    [Theory, SystemTest]
+    [Theory]
     [InlineData("/Square /IC [0 0 0] /C [0 0 0]", null, "")]
     [InlineData("/Square /C [0 0 1] /BS <</W 4>>", null, "/Rotate 90")]
     [InlineData("/Square /IC [0] /CA 0.3 /Border [0 0 0]", null, "")]
@@ -37,7 +37,7 @@ public sealed class PdfPictureTests
         }, catalog: "/OCProperties <</OCGs [2 0 R] /D <</OFF [2 0 R]>>>>"));
     }
 
-    [Theory, SystemTest]
+    [Theory]
     [InlineData("form-no-pictures", "Form")]
     [InlineData("form-old-pictures", "Form")]
     [InlineData("marked-up", "Markup")]

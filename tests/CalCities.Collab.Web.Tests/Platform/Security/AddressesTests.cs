@@ -5,6 +5,7 @@ using Microsoft.Extensions.Configuration;
 
 namespace CalCities.Collab.Security;
 
+[Quick]
 public sealed class AddressesTests
 {
     [Theory]

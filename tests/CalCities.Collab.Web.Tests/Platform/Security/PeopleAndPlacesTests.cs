@@ -31,7 +31,7 @@ public sealed class PeopleAndPlacesTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => host.DisposeAsync();
 
-    [Fact, SystemTest]
+    [Fact]
     public async Task Every_address_lets_in_whom_the_table_names_and_nobody_else()
     {
         var rights = host.Services.GetRequiredService<RightsTable>();

@@ -13,7 +13,7 @@ public sealed class WebRightsTests
     private static readonly RightsTable Rights = new(typeof(ICommand).Assembly, typeof(Program).Assembly);
 
     /// <summary>All that the program answers, mapped as Program.cs maps it but not started.</summary>
-    [Fact]
+    [Fact, Everyday]
     public async Task Every_address_of_the_program_stands_in_the_table_once()
     {
         await using var app = Program.Build(["--Demo:Enabled=true", $"--ConnectionStrings:Hub=Data Source={Path.Combine(Path.GetTempPath(), Guid.NewGuid().ToString("N"))}"]);

@@ -7,6 +7,7 @@ using SkiaSharp;
 
 namespace CalCities.Collab.Shell;
 
+[Quick]
 public sealed class FileFormatsTests
 {
     [Fact]

@@ -57,6 +57,7 @@ public sealed class FirstLookTests(OneHost one) : IClassFixture<OneHost>
     [InlineData("/welcome", "shell", "menus", "downloads", "drafts", "limits", "paste", "unread")]
     public async Task A_page_names_only_the_scripts_that_it_uses_and_all_but_its_font_comes_compressed(string page, params string[] scripts)
     {
+        Needs.ReleaseBuild();
         using var browser = await Host.Browser(await Host.Join($"reader-of-{page[1..]}", "Mayor", "Colusa"));
         using var answer = await browser.Open(page);
         var html = await new HtmlParser().ParseDocumentAsync(await answer.Text(), Cancel);

@@ -220,12 +220,14 @@ public abstract class EventStoreContract : IAsyncLifetime
     [Fact]
     public async Task A_reader_of_the_whole_log_never_skips_an_event_or_sees_a_gap_while_two_hosts_write()
     {
-        const int Appends = 150;
+        const int Appends = 150, AppendsPerRead = 25;
         var written = 0L;
+        using var turns = new SemaphoreSlim(AppendsPerRead);   // so that a slow reader still reads while they write
         async Task Write(IEventStore host, string name)
         {
             for (var i = 0; i < Appends; i++)
             {
+                await turns.WaitAsync(Ending);
                 // Sizes differ so that commits overlap; every tenth stream is one that the other host has taken.
                 var events = from part in Enumerable.Range(0, 1 + i * 7 % 40) select Event($"{name}{i}", part) with { Body = new string('x', i * 97 % 3_000) };
                 var stream = i % 10 == 0 ? new StreamId("thread", $"contested-{i}") : new StreamId("thread", $"{name}-{i}");
@@ -240,7 +242,6 @@ public abstract class EventStoreContract : IAsyncLifetime
             Task.Run(() => Write(Store, "a"), Ending), Task.Run(() => Write(SecondHost, "b"), Ending),
             Task.Run(() => Write(Store, "c"), Ending), Task.Run(() => Write(SecondHost, "d"), Ending));
         List<long> seen = [];
-        var looks = 0;
         for (var done = false; !done;)
         {
             done = writing.IsCompleted;
@@ -248,14 +249,13 @@ public abstract class EventStoreContract : IAsyncLifetime
             {
                 seen.AddRange(from e in page select e.Position);
                 Assert.Equal(Numbers(seen.Count - page.Length + 1, page.Length), from e in page select e.Position);
-                looks++;
+                turns.Release(AppendsPerRead);
             }
         }
 
         await writing;
         Assert.Equal(written, seen.Count);
         Assert.Equal(written, await Store.Head(Ending));
-        Assert.InRange(looks, 20, int.MaxValue);
     }
 
     [Fact]

@@ -4,6 +4,7 @@ using Npgsql;
 
 namespace CalCities.Collab.Kernel.Log;
 
+[Everyday]
 public sealed class PostgresEventStoreTests : EventStoreContract
 {
     private readonly PostgresFixture database = new();

@@ -4,6 +4,7 @@ using Dapper;
 
 namespace CalCities.Collab.Kernel.Log;
 
+[Everyday]
 public sealed class SqliteEventStoreTests : EventStoreContract
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;

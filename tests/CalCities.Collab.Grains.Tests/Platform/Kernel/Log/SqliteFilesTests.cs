@@ -5,7 +5,6 @@ using Microsoft.Data.Sqlite;
 namespace CalCities.Collab.Kernel.Log;
 
 /// <summary>The first release's two files, with an account, its sign-on and its passkey where that release kept them.</summary>
-[SystemTest]
 public sealed class SqliteFilesTests : IDisposable
 {
     private const string Accounts =

@@ -41,7 +41,7 @@ public sealed class ApiMeetingsTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => host.DisposeAsync();
 
-    [Fact]
+    [Fact, Everyday]
     public async Task A_meeting_is_listed_and_told_as_it_goes()
     {
         using var program = await Program(follower);

@@ -16,7 +16,6 @@ using Microsoft.Extensions.DependencyInjection;
 namespace CalCities.Collab.Api.V1;
 
 /// <summary>The API before a token of everyone that its owner can be, with every command and every view that it offers: the answers are the rights table's.</summary>
-[SystemTest]
 public sealed class ApiRightsTests : IAsyncLifetime
 {
     private const string Private = "Brush that burns at night", Hidden = "Rude words";

@@ -183,6 +183,7 @@ public sealed partial class ApiV1Tests(ApiHub hub) : IClassFixture<ApiHub>
     [Fact]
     public async Task The_description_has_every_command_that_has_an_address_with_its_fields()
     {
+        Needs.ReleaseBuild();
         using var anyone = hub.Asker(null);
         var (_, document) = await anyone.Ask("/api/v1/openapi.json");
         var schemas = document.GetProperty("components").GetProperty("schemas");
