@@ -4,8 +4,8 @@ using static Microsoft.Playwright.Assertions;
 
 namespace CalCities.Collab;
 
-[Collection(nameof(SecondLane))]
-public sealed class ReviewTests(DemonstrationHub hub, Chromium chromium)
+/// <summary>On its own hub, since the review lists every bill that other tests import.</summary>
+public sealed class ReviewTests(DemonstrationHub hub, Chromium chromium) : IClassFixture<DemonstrationHub>
 {
     [Fact]
     public async Task Staff_review_by_keyboard_faster_than_the_hub_answers_and_undo_it_all()
@@ -18,15 +18,16 @@ public sealed class ReviewTests(DemonstrationHub hub, Chromium chromium)
         await staff.Page.GetByRole(AriaRole.Main).GetByRole(AriaRole.Link, new() { Name = "Review bills" }).ClickAsync();
         var rows = staff.Page.Locator("[data-bill]");
         var tabs = staff.Page.GetByRole(AriaRole.Navigation, new() { Name = "Lists of the review" });
-        await Expect(staff.Page.Locator("[data-current] input")).ToBeFocusedAsync();
-        var unwatched = await rows.EvaluateAllAsync<int>("rows => rows.findIndex((row, at) => at > 1 && !row.querySelector('.chip'))");
-        var (count, watched) = (await rows.CountAsync(), await rows.Nth(unwatched).GetAttributeAsync("data-number"));
+        await Expect(rows).ToHaveCountAsync(3);
+        await Expect(rows.First.Locator("input")).ToBeFocusedAsync();
+        var watched = await rows.Last.GetAttributeAsync("data-number");
         Assert.Empty(await staff.SeriousBarriers());
 
-        await staff.Page.Keyboard.TypeAsync($"st{new string('j', unwatched - 2)}w");
+        await staff.Page.Keyboard.TypeAsync("stw");
 
         await Expect(tabs).ToContainTextAsync("Tracked 2");
         await Expect(tabs).ToContainTextAsync("Set aside 1");
+        await Expect(staff.Page.GetByText("Nothing to review.")).ToBeVisibleAsync();
         await Expect(staff.Page.GetByText($"{watched}: tracked, and the league’s position is Watch.")).ToBeVisibleAsync();
         await using var member = await chromium.Visit(hub.Address);
         await member.SignIn("eq-chair", "/bills");
@@ -36,7 +37,7 @@ public sealed class ReviewTests(DemonstrationHub hub, Chromium chromium)
 
         await staff.Page.Keyboard.TypeAsync("uuu");
 
-        await Expect(rows).ToHaveCountAsync(count);
+        await Expect(rows).ToHaveCountAsync(3);
         await Expect(rows.First.Locator("input")).ToBeFocusedAsync();
         await Expect(member.Page.GetByText("No bills found.")).ToBeVisibleAsync();
         await member.Leave();
