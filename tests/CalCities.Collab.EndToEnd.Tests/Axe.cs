@@ -21,7 +21,10 @@ internal static class Axe
           });
           const scrolled = [...document.querySelectorAll('*')].filter(box => alike.length && box.scrollTop)
             .map(box => [box, box.scrollTop]);
-          for (const row of alike) row.style.display = 'none';
+          const hiding = new CSSStyleSheet();
+          hiding.replaceSync('[data-alike] { display: none !important; }');
+          if (alike.length) document.adoptedStyleSheets = [hiding];
+          for (const row of alike) row.dataset.alike = '';
 
           // Contrast is half of axe's work, so it is checked only on a page that has a text style which hasn't passed yet.
           const hasText = node => node.value || [...node.childNodes].some(child => child instanceof Text && child.data.trim());
@@ -51,7 +54,7 @@ internal static class Axe
             .flatMap(({ id, impact, help, nodes }) => nodes.map(({ html }) => `${id} (${impact}): ${help}: ${html}`));
           if (!found.length) for (const [part, html] of parts) if (part.checkVisibility()) passed.add(html);
 
-          for (const row of alike) row.style.display = '';
+          for (const row of alike) delete row.dataset.alike;
           for (const [box, top] of scrolled) box.scrollTo({ top, behavior: 'instant' });
           return [found, found.length ? [] : newStyles];
         }

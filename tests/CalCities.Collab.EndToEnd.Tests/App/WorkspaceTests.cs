@@ -66,8 +66,8 @@ public sealed class WorkspaceTests(DemonstrationHub hub, Chromium chromium)
         await phone.PostButton().ClickAsync();
         await Expect(phone.Posts().Locator("li li strong")).ToBeInViewportAsync();
 
+        await phone.Page.GotoAsync("/threads");   // first, since posts that arrive on the screen count as read
         await Post(thread, 71, 72);
-        await phone.Page.GotoAsync("/threads");
         await phone.Loaded();
         await phone.Page.Locator($"main a[href='/threads/{thread}']").ClickAsync();
         await Expect(phone.Page.Locator("#post-p71 .unread-mark")).ToBeInViewportAsync();

@@ -53,7 +53,7 @@ public sealed class LayersTests
     [Fact]
     public void The_domain_rests_on_the_base_library_and_Orleans_attributes_and_serializers_and_a_stemmer_and_a_Markdown_parser_alone() =>
         Assert.All(References(Domain), name => Assert.True(
-            name.StartsWith("System", StringComparison.Ordinal)
+            name.StartsWith("System", StringComparison.Ordinal) || name is "netstandard"   // Coverlet's name for the base library
             || name is "Orleans.Core.Abstractions" or "Orleans.Serialization" or "Orleans.Serialization.Abstractions"
                 or "Lucene.Net.Analysis.Common" or "Markdig", name));
 

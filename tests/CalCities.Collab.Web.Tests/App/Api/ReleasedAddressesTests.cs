@@ -25,6 +25,7 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
         "/meetings/{id}/files/{hash}", "/threads/{thread}/posts/{post}/files/{hash}", "/elections/{id}/ballots.blt",
         "/elections/{id}/election.bel", "/elections/{id}/encrypted-ballots", "/elections/{id}/who-voted.txt",
         "/agendas/{Id}/minutes", "/agendas/{id}/minutes.docx", "/agendas/{id}/minutes.pdf", "/letterhead/{city}/{hash}",
+        "/threads/{Id}/email/{Post}",
     ];
 
     /// <summary>These answer with a redirect.</summary>
@@ -147,6 +148,7 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
     {
         "/admin/front/write" => "?kind=News",
         "/bills/desk/report.docx" or "/bills/desk/report.pdf" => "?list=city-priorities",
+        "/hearings/week.docx" or "/hearings/week.pdf" => "?bills=mine",
         _ => "",
     };
 
@@ -163,6 +165,7 @@ public sealed class ReleasedAddressesTests(ApiHub hub) : IClassFixture<ApiHub>
             (_, "city") => "antioch",
             (_, "number" or "editionnumber" or "numbered") or ("analyses" or "entries", _) => "1",
             (_, "paragraph") => "2.1",
+            (_, "post") => "p2",
             (_, "desk") => "president",
             (_, "print" or "from" or "to") => "99",
             (_, "committee") => "CX16",
