@@ -4,9 +4,6 @@ namespace CalCities.Collab.Kernel;
 [GenerateSerializer, Immutable, Alias("kernel.command-id")]
 public readonly record struct CommandId(string Value)
 {
-    /// <summary>Room for an actor, a policy's name and the id itself.</summary>
-    public const int MaxLength = 200;
-
     /// <summary>Starts the ids of policies; nobody outside may use it.</summary>
     public const string PolicyPrefix = "when:";
 

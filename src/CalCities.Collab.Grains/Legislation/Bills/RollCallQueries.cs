@@ -8,8 +8,6 @@ namespace CalCities.Collab.Bills;
 /// <summary>Roll calls across bills, from their index. They are public.</summary>
 public sealed class RollCallQueries(IHubDatabase database)
 {
-    public const string Topic = "roll-calls/all";
-
     /// <summary>A bill's id begins with its session.</summary>
     private const string InSession = "r.bill >= @years and r.bill < @until";
 
