@@ -100,6 +100,25 @@ public sealed class CallRulesTests
             .ThenRefused(AlertRefusals.OnBallot);
     }
 
+    [Fact]
+    public void Rewording_needs_an_open_alert_a_request_and_talking_points()
+    {
+        var reword = new AlertCommand.Reword(1, "Ask for an aye.", "Three.");
+
+        Noted(Asked, Vote).When(reword, Staff).ThenRefused(AlertRefusals.NotOpen);
+        Asked.When(reword with { Ask = " " }, Staff).ThenRefused(AlertRefusals.BadAsk);
+        Asked.When(reword with { Points = " " }, Staff).ThenRefused(AlertRefusals.BadPoints);
+    }
+
+    [Fact]
+    public void Only_someone_who_was_asked_takes_a_call_back_and_only_before_the_vote()
+    {
+        var takeBack = new AlertCommand.TakeBackCall(1, Primero.Legislator);
+
+        Called.When(takeBack, By.Person("ojai")).ThenRefused(AlertRefusals.NotAsked);
+        Noted(Called, Vote).When(takeBack, Davis).ThenRefused(AlertRefusals.NotOpen);
+    }
+
     private static FakeAlerts Noted(FakeAlerts alerts, RollCall call) => alerts.When(new AlertCommand.NoteVote(call), By.Rule).After;
 
     private static IEnumerable<string> Told(FakeAlerts alerts) =>

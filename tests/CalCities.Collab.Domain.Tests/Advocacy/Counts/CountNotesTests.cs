@@ -91,6 +91,25 @@ public sealed class CountNotesTests
         full.When(Meeting, Staff).ThenRefused(CountRefusals.TooManyMeetings);
     }
 
+    [Fact]
+    public void A_reason_or_a_meeting_needs_a_known_legislator()
+    {
+        Blank.When(Reason with { Legislator = new("9") }, Staff).ThenRefused(CountRefusals.BadLean);
+        Blank.When(Meeting with { Legislator = new("9") }, Staff).ThenRefused(CountRefusals.BadLean);
+    }
+
+    [Fact]
+    public void Party_leans_and_reasons_count_toward_the_limit_on_leans()
+    {
+        var entry = new CountEvent.LeanSet(Segundo, Lean.No, new("Staff", null, null, Duty.Staff));
+        var oneLeft = Blank.Given(Enumerable.Repeat(entry, CountDecider.MaxLeans - 1));
+
+        Assert.Single(oneLeft.When(Party with { Legislators = [Primero] }, Staff).Decision.Events);
+        oneLeft.When(Party, Staff).ThenRefused(CountRefusals.TooMany);
+        Assert.Single(oneLeft.When(Reason, Staff).Decision.Events);
+        oneLeft.Given(entry).When(Reason, Staff).ThenRefused(CountRefusals.TooMany);
+    }
+
     private static FakeCount After(params CountCommand[] commands) =>
         commands.Aggregate(Blank, (count, command) => count.When(command, Staff).After);
 

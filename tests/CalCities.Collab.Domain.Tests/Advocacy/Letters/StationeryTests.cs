@@ -108,6 +108,15 @@ public sealed class StationeryTests
         Assert.IsType<LetterStage.Sent>(LetterSight.For(Official.Looking(), sent)!.Letters.Single().Stage);
     }
 
+    [Fact]
+    public void A_city_sees_changes_to_its_stationery_and_league_staff_do_not()
+    {
+        var set = Davis.When(new StationeryCommand.SetPicture(Hash), Official).After;
+
+        Assert.Same(set.Log[0], StationerySight.For(Official.Looking(), set.State, set.Log[0]));
+        Assert.Null(StationerySight.For(Staff.Looking(), set.State, set.Log[0]));
+    }
+
     private static FakeLetters Letters(string sender)
     {
         var bill = (BillFact)BillDecider.Tell(SomeBills.After(SomeBills.Observed))!;

@@ -63,6 +63,20 @@ public sealed class AttachmentTests
             Everyone.Where(person => ThreadRights.MayRead(person.Standing, Eq, Readers.GroupOnly)).Select(person => person.Member.Value),
             Downloaders(Attached), StringComparer.Ordinal);
 
+    [Fact]
+    public void No_file_is_removed_from_an_unknown_post() =>
+        Attached.When(Remove with { Id = Second }, Author).ThenRefused(ThreadRefusals.NoSuchPost);
+
+    [Fact]
+    public void Readers_see_that_a_file_was_removed_unless_its_post_is_hidden()
+    {
+        var removed = Attached.When(Remove, Author).After;
+        var hidden = removed.When(new ThreadCommand.Hide(First, "Private"), Chair).After;
+
+        Assert.Same(removed.Log[^1], ThreadSight.For(Viewer(Neighbour), removed.View(), removed.Log[^1]));
+        Assert.Null(ThreadSight.For(Viewer(Neighbour), hidden.View(), removed.Log[^1]));
+    }
+
     private static ThreadCommand.Post Attach(ImmutableArray<Attachment> files) =>
         Say(First, "See the report.") with { Attachments = files };
 

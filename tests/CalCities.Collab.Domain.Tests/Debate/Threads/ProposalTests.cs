@@ -237,4 +237,15 @@ public sealed class ProposalTests
         ["Edit", "Open", "OpenPoll", "Post", "Propose", "Reword", "SuggestChange", "Summarize"],
         Sample.OfEvery<ThreadCommand>(First).Where(command => ((ICommand)command).Pace == Pace.Writing)
             .Select(command => command.GetType().Name).Order(StringComparer.Ordinal));
+
+    [Fact]
+    public void Rewording_needs_a_known_proposal_and_valid_wording()
+    {
+        Proposed.When(new Reword(2, 1, Sooner), Author).ThenRefused(ProposalRefusals.ProposalGone);
+        Proposed.When(new Reword(1, 1, IfAmended(" ")), Author).ThenRefused(ProposalRefusals.BadWording);
+    }
+
+    [Fact]
+    public void An_unknown_suggestion_cannot_be_declined() =>
+        Proposed.When(new DeclineChange(1, 1), Author).ThenRefused(ProposalRefusals.SuggestionGone);
 }

@@ -87,4 +87,22 @@ public sealed class SubmissionTests
         Assert.Empty(off.View().Submissions);
         off.After(Chair, new ThreadCommand.SendToAgenda(1, 1, Title, "", []));
     }
+
+    [Fact]
+    public void A_brief_cannot_cite_an_unknown_post() =>
+        Sent.When(new ApproveBrief(1, "Most agree.", [new("unknown")]), Chair).ThenRefused(ThreadRefusals.NoSuchPost);
+
+    [Fact]
+    public void Not_even_the_chair_or_the_clerk_reads_a_brief_that_cites_a_withheld_post()
+    {
+        Assert.All([Chair, Clerk], reader =>
+        {
+            Assert.Equal("", BriefAfterWithholding(Second, reader));
+            Assert.Equal("Most agree with #2.", BriefAfterWithholding(new("uncited"), reader));
+        });
+
+        static string BriefAfterWithholding(PostId post, Actor.Person reader) => Sent.After(Author, Say(new("uncited"), "An aside."))
+            .After(Chair, new RequestWithholding(post, TextAction.Withhold, [], "Privileged"))
+            .After(Staff, new DecideWithholding(1, IsConfirmed: true)).SeenBy(reader).Submissions.Single().Brief!.Text;
+    }
 }

@@ -106,4 +106,8 @@ public sealed class SummaryAndAnswerTests
             .ThenRefused(ThreadRefusals.OutcomeTooLong);
         Assert.Equal("{}", Kinds.Write(new Close()));
     }
+
+    [Fact]
+    public void An_unknown_post_cannot_be_the_answer() =>
+        Asked.When(new MarkAnswer(Second, new PostId("unknown")), Chair).ThenRefused(ThreadRefusals.NoSuchPost);
 }

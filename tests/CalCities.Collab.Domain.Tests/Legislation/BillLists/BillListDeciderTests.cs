@@ -214,6 +214,29 @@ public sealed class BillListDeciderTests
             .When(new FollowingCommand.UnfollowBills([Ab1, Sb2]), Analyst).ThenRecorded(new FollowingEvent.Unfollowed(subject));
     }
 
+    [Fact]
+    public void A_new_list_needs_a_person_and_a_name()
+    {
+        Nothing.When(new Create("Our bills", Sharing.Private), By.TheHub).ThenRefused(KernelRefusals.NoStanding);
+        Nothing.When(new Create(" ", Sharing.Private), Analyst).ThenRefused(BillListRefusals.BadListName);
+    }
+
+    [Fact]
+    public void A_list_cannot_be_shared_with_another_city_later() =>
+        OfDavis.When(new Share(Sharing.With(new CityId("ojai"))), Analyst).ThenRefused(BillListRefusals.BadSharing);
+
+    [Fact]
+    public void No_bill_is_added_if_one_has_a_bad_tag() =>
+        Nothing.When(new Create("Our bills", InDavis), Analyst).After
+            .When(new Add([new(Ab1), new(Sb2) { Tags = ["a, b"] }]), Analyst).ThenRefused(BillListRefusals.BadTags);
+
+    [Fact]
+    public void Saving_the_same_name_or_sharing_records_nothing()
+    {
+        OfDavis.When(new Rename(OfDavis.State.Head!.Name), Analyst).ThenNothing();
+        OfDavis.When(new Share(InDavis), Analyst).ThenNothing();
+    }
+
     private static Actor.Person Official(string slug, string? city, Duty duty, params ImmutableArray<Seat> seats) =>
         new(new(slug), new Standing("Analyst", city, duty, seats));
 

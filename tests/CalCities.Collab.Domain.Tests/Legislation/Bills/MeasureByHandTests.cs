@@ -133,4 +133,24 @@ public sealed class MeasureByHandTests
         Entered.When(new BillCommand.AddVersion("Text", Today, new("text.pdf", "no hash")), Staff).ThenRefused(BillRefusals.BadVersion);
         Blank.When(new BillCommand.Observe(SomeBills.Observed with { Number = Rule }), By.TheHub).ThenRefused(BillRefusals.NotABill);
     }
+
+    [Fact]
+    public void A_correction_needs_a_subject() =>
+        Entered.When(new BillCommand.Describe(" ", Board), Staff).ThenRefused(BillRefusals.BadMeasure);
+
+    [Fact]
+    public void A_measure_has_at_most_99_versions()
+    {
+        var full = Enumerable.Range(1, 99).Aggregate(Entered, (measure, number) => measure.When(Draft(number), Staff).After);
+
+        Assert.Equal(99, full.State.Versions.Length);
+        full.When(Draft(100), Staff).ThenRefused(BillRefusals.TooMuch);
+
+        static BillCommand.AddVersion Draft(int number) => new("Draft", Today, new($"draft-{number}.pdf", new string('a', 64)));
+    }
+
+    [Fact]
+    public void A_full_history_takes_no_more_notes() =>
+        Entered.Given(new BillEvent.HistoryTold([.. Enumerable.Repeat(Entered.State.History[0], BillObservation.MaxActions)]))
+            .When(new BillCommand.Note(Today, "Hearing held", null), Staff).ThenRefused(BillRefusals.TooMuch);
 }

@@ -96,6 +96,18 @@ public sealed class CommonNameDeciderTests
         full.When(new Change(Own, "more", ["one"]), Staff).ThenRecorded(new CommonNameEvent.Changed(Own, "more", ["one"]));
     }
 
+    [Fact]
+    public void A_name_that_was_never_listed_cannot_be_restored() =>
+        Start.When(new Restore(Own), Staff).ThenRefused(CommonNameRefusals.NotListed);
+
+    [Fact]
+    public void Members_see_changes_to_the_list()
+    {
+        var changed = Start.Given(new CommonNameEvent.Removed(Adu));
+
+        Assert.Same(changed.Log[0], CommonNameSight.For(By.Person("mayor").Looking(), changed.State, changed.Log[0]));
+    }
+
     private static string[] MeaningsOfAdu(FakeList list) =>
         [.. list.State.InUse().Where(name => name.Name is "ADU").SelectMany(name => name.Meanings)];
 }

@@ -88,6 +88,23 @@ public sealed class SuspenseResultsTests
             .When(Marks(mark), Staff).ThenRefused(HearingRefusals.CalledOff);
     }
 
+    [Fact]
+    public void A_malformed_bill_id_is_not_listed() =>
+        Listed.When(new HearingCommand.Tell(new(new("nonsense"), null, HearingStanding.Set, null)), By.Rule)
+            .ThenRefused(HearingRefusals.NoSuchBill);
+
+    [Fact]
+    public void Results_count_toward_the_limit_on_entries()
+    {
+        var mark = Marks(new SuspenseMark(Taxes, SuspenseResult.DoPass, 0));
+
+        UpTo(HearingDecider.MaxEntries - 1).When(mark, Staff)
+            .ThenRecorded(Results(new ReportedResult(HearingDecider.MaxEntries, Taxes, SuspenseResult.DoPass.ToMoment())));
+        UpTo(HearingDecider.MaxEntries).When(mark, Staff).ThenRefused(HearingRefusals.TooMuch);
+
+        static FakeHearing UpTo(int entry) => Listed.Given(Results(new ReportedResult(entry, Trees, SuspenseResult.Held.ToMoment())));
+    }
+
     private static FakeHearing Sitting(string time) => new FakeHearing(Id.Stream).At(California.At(Id.Day, new(11, 0))).When(
         new HearingCommand.Observe("Appropriations", [new(time, "", "")],
             [new(Trees, 1, HearingStanding.Set, null), new(Taxes, 2, HearingStanding.Set, null)]), By.TheHub).After;

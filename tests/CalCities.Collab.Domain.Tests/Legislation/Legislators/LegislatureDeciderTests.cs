@@ -105,5 +105,39 @@ public sealed class LegislatureDeciderTests
             .ThenRefused(LegislatorRefusals.BadNote);
     }
 
+    [Fact]
+    public void A_correction_or_a_note_needs_a_known_legislator()
+    {
+        var (unknown, fourth) = (new LegislatorId("9"), new District(Chamber.Assembly, 4));
+        LegislatureCommand[] corrections =
+        [
+            new LegislatureCommand.CorrectContact(unknown, Contact.None),
+            new LegislatureCommand.CorrectSeat(new(Chamber.Assembly, "Rules", unknown, CommitteeRole.Member), IsRemoved: false),
+            new LegislatureCommand.LinkName(new(Years, Chamber.Assembly, "Primero", null, unknown), IsRemoved: false),
+            new LegislatureCommand.MoveTerm(unknown, Years, fourth, Primero),
+            new LegislatureCommand.MoveTerm(Primero, Years, fourth, unknown),
+        ];
+
+        Assert.All(corrections, command => Seated.When(command, Staff).ThenRefused(LegislatorRefusals.NoSuchLegislator));
+        new FakeNotes(AcquaintancesId.Of(unknown).Stream).Knowing(LegislatureId.California.Stream, new LegislatureFact(OfThree))
+            .When(new AcquaintanceCommand.Note("School board"), Mayor).ThenRefused(LegislatorRefusals.NoSuchLegislator);
+    }
+
+    [Fact]
+    public void A_bad_row_or_a_text_that_is_too_long_is_refused()
+    {
+        var tooLong = new string('a', LegislatureDecider.MaxTextLength + 1);
+        (LegislatureCommand Command, Refusal Refusal)[] cases =
+        [
+            (Details with { Committees = [new(Chamber.Assembly, "", [])] }, LegislatorRefusals.BadList),
+            (Details with { Unmatched = [new("Otro Mas", "Mas", new(Chamber.Senate, 41), "", Contact.None)] }, LegislatorRefusals.BadList),
+            (Set(new CityDistricts(new("../davis"), [4], [3])), LegislatorRefusals.BadList),
+            (Details with { Contacts = [new(Primero, tooLong, Contact.None)] }, LegislatorRefusals.TooLong),
+            (new LegislatureCommand.LinkName(new(Years, Chamber.Assembly, tooLong, null, Primero), false), LegislatorRefusals.TooLong),
+        ];
+
+        Assert.All(cases, one => Seated.When(one.Command, Staff).ThenRefused(one.Refusal));
+    }
+
     private static LegislatureCommand.SetDistricts Set(params CityDistricts[] cities) => new([.. cities]);
 }

@@ -3,6 +3,7 @@ using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
 
 namespace CalCities.Collab.PolicyAreas;
 
@@ -50,6 +51,7 @@ public sealed class BillReviewTests
         Review.When(track with { Area = Division }, Staff).ThenRefused(PolicyAreaRefusals.NoSuchArea);
         Review.When(Mark(Verdict.Tracked, Verdict.Open, Other), Staff).ThenRefused(PolicyAreaRefusals.NotOfSession);
         Review.When(new BillReviewCommand.Assign([Homes], Mayor), Staff).ThenRefused(PolicyAreaRefusals.LeadIsNotStaff);
+        Review.When(new BillReviewCommand.Assign([Homes, Other], Lobbyist), Staff).ThenRefused(PolicyAreaRefusals.NotOfSession);
         Review.When(new BillReviewCommand.Assign([Homes], Lobbyist), Staff).ThenRecorded(new BillReviewEvent.Assigned(Homes, Lobbyist));
         Assert.Null(BillReviewSight.For(Member.Looking(), Review.State));
         Assert.Null(AreaRulesSight.For(By.Person("admin", Duty.Admin).Looking(), Rules.State));
@@ -73,6 +75,11 @@ public sealed class BillReviewTests
 
         Rules.When(Set(AreaRules.None with { Searches = ["?"] }), Staff).ThenRefused(PolicyAreaRefusals.BadSearches);
         Rules.When(Set(AreaRules.None with { Codes = [new("Zoning Code", 1, 2)] }), Staff).ThenRefused(PolicyAreaRefusals.BadRules);
+        Rules.When(Set(AreaRules.None with { Searches = default }), Staff).ThenRefused(PolicyAreaRefusals.BadRules);
+        Rules.When(Set(AreaRules.None with { Committees = ["Not a code"] }), Staff).ThenRefused(PolicyAreaRefusals.BadRules);
+        Rules.When(Set(AreaRules.None with { Lead = Mayor }), Staff).ThenRefused(PolicyAreaRefusals.LeadIsNotStaff);
+        Rules.When(Set(AreaRules.None) with { Area = Division }, Staff).ThenRefused(PolicyAreaRefusals.NoSuchArea);
+        Rules.When(Set(AreaRules.None), Member).ThenRefused(PolicyAreaRefusals.StaffReview);
         Rules.When(Set(AreaRules.None), Staff).After.When(Set(AreaRules.None), Staff).ThenRefused(PolicyAreaRefusals.RulesChanged);
 
         static AreaRulesCommand.Set Set(AreaRules rules) => new(Housing, rules, Shown: 0);
@@ -102,6 +109,19 @@ public sealed class BillReviewTests
         Assert.Equal(["NoArea AB 3"], Lists(BillReview.Empty, Bill(Homes) with { HasEnded = true }));
         Assert.Equal(["SetAside AB 1", "NoArea AB 3"], Lists(aside, Bill(Homes)));
         Assert.Equal(["ToReview AB 1", "NoArea AB 3"], Lists(aside, Bill(Homes) with { Rewrite = "20250AB198AMD" }));
+    }
+
+    [Fact]
+    public void Only_staff_see_changes_to_the_rules_and_the_review_or_read_a_notice_of_an_assignment()
+    {
+        var rules = Rules.Given(new AreaRulesEvent.RulesSet(Housing, AreaRules.None));
+        var review = Review.Given(new BillReviewEvent.Assigned(Homes, Lobbyist));
+        var notice = new Notice(BillReviewNotices.Assigned, new($"bill/{Homes.Value}"), "AB 1", "You are the lead.", "/bills");
+        Viewer[] viewers = [Staff.Looking(), Member.Looking(), By.Person("admin", Duty.Admin).Looking()];
+
+        Assert.Equal([rules.Log[0], null, null], viewers.Select(viewer => AreaRulesSight.For(viewer, rules.State, rules.Log[0])));
+        Assert.Equal([review.Log[0], null, null], viewers.Select(viewer => BillReviewSight.For(viewer, review.State, review.Log[0])));
+        Assert.Equal([true, false, false], viewers.Select(viewer => notice.Type.MayRead(viewer.Standing, notice)));
     }
 
     private static BillToReview Bill(BillId id) => new(id, "", "", "", HasEnded: false, Rewrite: "");

@@ -125,6 +125,7 @@ public sealed class RoundDeciderTests
             (Chosen, new RoundCommand.Pass(Davis, ByValley), Officer, RoundRefusals.MovedOn),
             (Chosen, new RoundCommand.Withdraw(), Official, RoundRefusals.MovedOn),
             (Chosen, new RoundCommand.Settle(Davis, null), Staff, RoundRefusals.OnlyTheGroup),
+            (Applied, new RoundCommand.Settle(Davis, null), By.Rule, RoundRefusals.MovedOn),
             (Chosen, new RoundCommand.Finish(), Staff, RoundRefusals.StillSeating),
         ];
         foreach (var (round, command, actor, refusal) in cases)

@@ -31,6 +31,7 @@ public sealed class FollowingDeciderTests
         chosen.When(every, Davis).ThenNothing();
         muted.When(every with { Mail = GroupMail.Nothing }, Davis).ThenRecorded(new FollowingEvent.Subscribed(Eq, GroupMail.Nothing));
         Own.When(every with { Group = Ps }, Davis).ThenRefused(FollowingRefusals.NoSeatToSubscribe);
+        Own.When(every with { Mail = (GroupMail)99 }, Davis).ThenRefused(KernelRefusals.UnknownCommand);
     }
 
     public static TheoryData<string> WhatOneMayFollow => [Bill.Value, Group.Value, Rates.Value, Committee.Value];
@@ -105,6 +106,7 @@ public sealed class FollowingDeciderTests
         var lastDay = California.At(new(2026, 11, 30), new(23, 59));
 
         full.At(lastDay).When(new FollowingCommand.Follow(Committee), Davis).ThenRefused(FollowingRefusals.TooMany);
+        full.At(lastDay).When(new FollowingCommand.FollowBills([new(Bill.Key)]), Davis).ThenRefused(FollowingRefusals.TooMany);
         full.At(lastDay.AddMinutes(1)).When(new FollowingCommand.Follow(Committee), Davis)
             .ThenRecorded(new FollowingEvent.Followed(Committee));
     }

@@ -117,6 +117,19 @@ public sealed class JoiningTests
             .When(update, By.TheHub).ThenNothing();
     }
 
+    [Fact]
+    public void Nobody_may_join_a_group_that_has_ended()
+    {
+        var ended = new GroupFact("Valley", GroupKind.Division) { IsOpen = true, HasEnded = true };
+
+        Assert.Equal(GroupRefusals.Ended, Joining.Against(new("valley"), ended, new("davis"), Official.Looking().Standing, Davis));
+    }
+
+    [Fact]
+    public void New_defaults_with_a_scope_that_is_too_long_are_refused() =>
+        Open("valley").When(new GroupCommand.UpdateDefaults([], new('a', GroupDecider.MaxScopeLength + 1), null), By.TheHub)
+            .ThenRefused(GroupRefusals.ScopeTooLong);
+
     private static FakeGroup Department =>
         Group("fiscal", GroupKind.Department).Given(new GroupEvent.EligibilitySet(Fiscal), new GroupEvent.OpenSet(true));
 

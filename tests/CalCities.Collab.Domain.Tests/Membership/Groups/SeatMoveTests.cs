@@ -49,4 +49,9 @@ public sealed class SeatMoveTests
     public void No_seat_moves_while_the_group_meets() =>
         Founded.Given(new GroupEvent.SeatFilled(Old, Role.Member), new GroupEvent.MeetingNoted(new("today"), IsSitting: true))
             .When(Move, By.TheHub).ThenRefused(GroupRefusals.MeetingUnderWay);
+
+    [Fact]
+    public void A_seat_cannot_move_to_its_own_holder() =>
+        Founded.Given(new GroupEvent.SeatFilled(Old, Role.Member)).When(new GroupCommand.MoveSeat(Old, Old), By.TheHub)
+            .ThenRefused(GroupRefusals.SeatVacant);
 }

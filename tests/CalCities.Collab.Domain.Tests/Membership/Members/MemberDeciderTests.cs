@@ -191,6 +191,15 @@ public sealed class MemberDeciderTests
     public void An_address_gives_the_same_id_however_it_is_written(string email) =>
         Assert.Equal(MemberId.OfEmail("MAYOR@EXAMPLE.GOV"), MemberId.OfEmail(email));
 
+    [Fact]
+    public void An_official_may_not_merge_accounts() =>
+        Assert.Equal(MemberRefusals.OnlyTheHub,
+            MemberDecider.AgainstMerge(By.Person("mayor"), new("old"), Duty.None, new("kept"), By.Person("kept").Looking().Standing));
+
+    [Fact]
+    public void An_account_cannot_be_merged_into_an_unknown_one() =>
+        Account.Given(Joined).When(new MemberCommand.MergeInto(new("unknown")), By.TheHub).ThenRefused(MemberRefusals.BadMerge);
+
     private static ImmutableArray<PolicyCommand<MemberCommand>> When(GroupEvent happened) =>
         StandWhenSeated.When(new Recorded<GroupEvent>(Committee.Stream, 1, 1, new CommandId("demo:1"), 0, By.TheHub.NameInLog, By.Start, happened));
 }

@@ -43,6 +43,8 @@ public sealed class RoadmapDeciderTests
         None.When(new RoadmapCommand.WatchMeeting(), Staff).ThenRefused(RoadmapRefusals.NotYours);
         Assert.True(RoadmapSight.For(Official.Looking(), watched.State)!.HasWatched);
         Assert.Null(RoadmapSight.For(Staff.Looking(), watched.State));
+        Assert.Same(watched.Log[0], RoadmapSight.For(Official.Looking(), watched.State, watched.Log[0]));
+        Assert.Null(RoadmapSight.For(Staff.Looking(), watched.State, watched.Log[0]));
     }
 
     [Fact]

@@ -156,6 +156,8 @@ public sealed class BriefingDeciderTests
             (Full, new Enter([.. Enumerable.Repeat(new Listed(Id("e"), As("e").Particulars), 5_997)]), Staff, BriefingRefusals.TooMany),
             (Full, new Cancel(Id("a")), Guest("c"), BriefingRefusals.OnlyStaff),
             (Full, new End(), Staff, BriefingRefusals.NotLive),
+            (Full, new Enter([new(Id("e"), As(" ").Particulars)]), Staff, BriefingRefusals.BadParticulars),
+            (Full, new CorrectName(Id("nobody"), "Name", "Davis"), Staff, BriefingRefusals.Gone),
             (Live, new Ask("Why?"), Guest("c"), BriefingRefusals.NoPlace),
             (Live, new Ask(""), Guest("a"), BriefingRefusals.BadText),
             (talkative, new Ask("Why?"), Guest("a"), BriefingRefusals.EnoughQuestions),
@@ -165,15 +167,42 @@ public sealed class BriefingDeciderTests
             (Live, new End(), Guest("a"), BriefingRefusals.OnlyModerators),
             (Live, new End(), By.Person("president", new Seat(GroupId.Board, Role.Chair)), BriefingRefusals.OnlyModerators),
             (Live, new AddPoll("Ready?", ["Yes", "Yes "]), Staff, BriefingRefusals.BadPoll),
+            (Live, new EditPoll(2, "Ready?", ["Yes", "No"]), Staff, BriefingRefusals.Gone),
+            (Live, new Handle(2, "Costs", "", IsHidden: false), Staff, BriefingRefusals.Gone),
+            (Live, new Share(new(" ", "https://example.org/slides")), Staff, BriefingRefusals.BadText),
+            (Live, new Share(new("Slides", "javascript:alert(1)")), Staff, BriefingRefusals.BadLink),
             (Live, new NotePresent([Id("a")]), Guest("a"), BriefingRefusals.OnlyTheHub),
             (Live, new PublishRecap(new("Words.", "")), Staff, BriefingRefusals.NotOver),
             (Over, new AnswerPoll(1, 0), Guest("a"), BriefingRefusals.IsOver),
             (Over, new Announce(Plan with { Starts = Starts.AddDays(7) }, 1), Staff, BriefingRefusals.BadTime),
             (Over, new PublishRecap(new("", "")), Staff, BriefingRefusals.BadRecap),
+            (Over, new PublishRecap(new("Words.", "javascript:alert(1)")), Staff, BriefingRefusals.BadLink),
+            (Over, new CallOff("Storm."), Staff, BriefingRefusals.IsOver),
+            (Over, new Cancel(Id("a")), Guest("a"), BriefingRefusals.IsOver),
+            (Over, new Ask("Why?"), Guest("a"), BriefingRefusals.IsOver),
             (Over, new CorrectMinutes(Id("a"), 91), Staff, BriefingRefusals.BadMinutes),
         ];
         foreach (var (briefing, command, actor, refusal) in cases)
             briefing.When(command, actor).ThenRefused(refusal);
+    }
+
+    [Fact]
+    public void A_form_with_too_many_questions_is_refused()
+    {
+        var admission = Two with { Questions = [.. Enumerable.Range(0, Planning.MaxInList + 1).Select(number => $"Question {number}")] };
+
+        None.When(new Announce(Plan with { Admission = admission }, 0), Staff).ThenRefused(BriefingRefusals.TooMany);
+    }
+
+    [Fact]
+    public void At_the_limit_on_people_nobody_registers_or_is_added_afterward()
+    {
+        var crowded = Open.Given(Enumerable.Range(0, Registering.MaxPeople)
+            .Select(number => new BriefingEvent.Registered(Id($"{number}"), As($"{number}").Particulars, HasPlace: number < 2)));
+
+        crowded.When(As("late"), Guest("late")).ThenRefused(BriefingRefusals.TooMany);
+        crowded.At(Starts.AddDays(1)).When(new CorrectMinutes(Id("late"), 30) { Particulars = As("late").Particulars }, Staff)
+            .ThenRefused(BriefingRefusals.TooMany);
     }
 
     private static AttendeeId Id(string name) => new($"guest.{name}");
