@@ -160,4 +160,62 @@ public sealed class DraftTests
         analyzed.Refuses(new Analyze(1, "Second") { Replaces = "" }, ConferenceRefusals.AnalysisChanged);
         Assert.Equal("Second", analyzed.Do(new Analyze(1, "Second") { Replaces = "First" }).First().Analysis);
     }
+
+    [Fact]
+    public void A_conference_that_nobody_planned_is_not_shown() =>
+        Assert.Null(ConferenceSight.For(Staff.Looking(), Blank.State));
+
+    [Fact]
+    public void The_draft_of_a_group_is_reworded_by_its_chair_and_that_of_a_council_by_its_clerk()
+    {
+        var (chair, reword) = (By.Person("chair", new Seat(Eq, Role.Chair)), new Reword(1, 1, Draft with { Title = "Bridges" }));
+        var ofGroup = Planned.Do(new Propose(Draft, null, false, Eq));
+        var ofCouncil = Planned.Do(new Propose(Draft, Davis, true, null));
+
+        Assert.Equal(reword.Draft, ofGroup.Do(reword, chair).First().Draft);
+        Assert.Equal(reword.Draft, ofCouncil.Do(reword, Clerk(Davis)).First().Draft);
+        ofGroup.Refuses(reword, ConferenceRefusals.OnlyTheSponsor, By.Person("member", new Seat(Eq, Role.Member)));
+        ofGroup.Refuses(reword, ConferenceRefusals.OnlyTheSponsor, By.Person("other", new Seat(Rt, Role.Chair)));
+        ofCouncil.Refuses(reword, ConferenceRefusals.OnlyTheSponsor, Mayor(Davis));
+        ofCouncil.Refuses(reword, ConferenceRefusals.OnlyTheSponsor, Clerk(Ojai));
+    }
+
+    [Fact]
+    public void Nobody_takes_a_step_that_belongs_to_the_sponsor_to_staff_or_to_the_hub()
+    {
+        Planned.Refuses(new Propose(Draft, Davis, true, null), ConferenceRefusals.OnlySponsors, By.TheHub);
+        Drafted.SignedBy(Ojai, Arcata).Refuses(new Submit(1, 1), ConferenceRefusals.OnlyTheSponsor, Mayor(Ojai));
+        Drafted.Do(new Withdraw(1), Mayor(Davis)).Refuses(new Restore(1), ConferenceRefusals.OnlyTheSponsor, Mayor(Ojai));
+        Referred.Refuses(new RecordEdition(1, new("bylaws"), 2), ConferenceRefusals.OnlyStaff, President);
+        Referred.Refuses(new Recheck(1, Eq), ConferenceRefusals.OnlyTheHub);
+    }
+
+    [Fact]
+    public void A_withdrawn_draft_is_not_reworded_signed_or_submitted()
+    {
+        var withdrawn = Drafted.SignedBy(Ojai, Arcata).Do(new Withdraw(1), Mayor(Davis));
+        withdrawn.Refuses(new Reword(1, 1, Draft with { Title = "Bridges" }), ConferenceRefusals.IsWithdrawn, Mayor(Davis));
+        withdrawn.Refuses(new Sign(1, 1, Biggs), ConferenceRefusals.IsWithdrawn, Mayor(Biggs));
+        withdrawn.Refuses(new Submit(1, 1), ConferenceRefusals.IsWithdrawn, Mayor(Davis));
+    }
+
+    [Fact]
+    public void Nobody_submits_or_refers_words_that_they_did_not_see()
+    {
+        var reworded = Drafted.Do(new Reword(1, 1, Draft with { Text = "RESOLVED, to ask for more." }))
+            .Do(new Sign(1, 2, Ojai)).Do(new Sign(1, 2, Arcata));
+        reworded.Refuses(new Submit(1, 1), ConferenceRefusals.Reworded, Mayor(Davis));
+        reworded.Do(new Submit(1, 2)).Refuses(new Refer(1, 1, [Eq]), ConferenceRefusals.Reworded, President);
+    }
+
+    [Fact]
+    public void Only_a_member_city_concurs() =>
+        Drafted.Refuses(new Sign(1, 1, new("gone")), ConferenceRefusals.NotAMemberCity);
+
+    [Fact]
+    public void The_hub_records_nothing_about_a_resolution_that_does_not_exist()
+    {
+        Planned.Refuses(new Recheck(1, Eq), ConferenceRefusals.NoSuchResolution, By.Rule);
+        Planned.Refuses(new RecordAction(1, new("eq"), null), ConferenceRefusals.NoSuchResolution, By.Rule);
+    }
 }

@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
+using CalCities.Collab.Notices;
 using CalCities.Collab.Positions;
 using CalCities.Collab.Voting;
 
@@ -300,6 +302,24 @@ public sealed class DocketDeciderTests
 
         Assert.Equal(new PolicyCommand<MeetingCommand>(June.Stream, new MeetingCommand.AddItem(Draft) { Source = "a" }), Assert.Single(AddItemWhenPlaced.When(placed)));
         Assert.Equal(new PolicyCommand<MeetingCommand>(June.Stream, new MeetingCommand.ReviseItem("a", Draft)), Assert.Single(AddItemWhenPlaced.When(placed with { Event = new DocketEvent.Withdrawn(1, "a", June, Draft) })));
+    }
+
+    [Fact]
+    public void An_entry_that_was_struck_is_not_added_to_a_posted_agenda()
+    {
+        var (late, add) = (Do(Posted, new DocketCommand.Enter("b", Draft)), new DocketCommand.AddToAgenda(2, June));
+        late.When(add, President).ThenRecorded(new DocketEvent.Placed(2, June, Draft) { Source = "b" });
+        late.When(new DocketCommand.Strike(2), President).After.When(add, President).ThenRefused(DocketRefusals.NotWaiting);
+    }
+
+    [Fact]
+    public void Only_those_who_manage_a_docket_read_that_an_item_missed_its_agenda()
+    {
+        var notice = new Notice(DocketNotices.Missed, SubjectId.Of(Empty.Stream), "Missed", "It came too late.", "/groups/board");
+        Actor[] people = [President, Stranger, By.Person("director", new Seat(Board, Role.Member))];
+
+        Assert.Equal([President], people.Where(who => DocketNotices.Missed.MayRead(who.Looking().Standing, notice with { Group = Board })));
+        Assert.False(DocketNotices.Missed.MayRead(President.Looking().Standing, notice));
     }
 
     private static readonly Byline Line = new("Executive Director", null, null, Duty.Staff);

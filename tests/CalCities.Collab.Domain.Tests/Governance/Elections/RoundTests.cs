@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Elections.SomeElection;
@@ -147,6 +148,63 @@ public sealed class RoundTests
         open.Do(Ballot(Question.Yes), Voters[0]).Refuses(Ballot(Question.No), ElectionRefusals.Final, Voters[0]);
         Assert.Equal(report, open.Voted(answers).Do(Declare).State.Report);
     }
+
+    [Fact]
+    public void Voting_is_opened_by_a_person_in_a_planned_election_of_a_group_that_still_exists()
+    {
+        Blank().Refuses(Open, ElectionRefusals.NoSuchElection);
+        Nominated(Plan).Refuses(Open, ElectionRefusals.OnlyOfficers, By.Rule);
+        Nominated(Plan).KnowingNow(Caucus.Stream, Roster with { HasEnded = true }).Refuses(Open, ElectionRefusals.NoSuchElection);
+    }
+
+    [Fact]
+    public void Voting_in_a_meeting_opens_only_in_session_under_an_agenda_that_was_posted_in_time()
+    {
+        var (june, meeting) = (new MeetingId("june"), new MeetingFact(Caucus, "June meeting", By.Start, false, false, null));
+        var ready = Blank().Knowing(june.Stream, meeting).Do(new ElectionCommand.Plan(Plan with { Meeting = june }))
+            .Given(Nominated(Plan).Log.Skip(1).Select(recorded => recorded.Event));
+        var open = Open with { Electors = ["a", "b", "c"] };
+
+        ready.Refuses(open, ElectionRefusals.NotInSession);
+        Assert.Equal(RoundState.Open, ready.KnowingNow(june.Stream, meeting with { IsNoticed = true }).Do(open).State.Current!.State);
+    }
+
+    [Fact]
+    public void An_election_cannot_move_to_another_group()
+    {
+        var other = new GroupId("other");
+        Planned(Plan).Knowing(other.Stream, Roster)
+            .Refuses(new ElectionCommand.Plan(Plan with { Group = other }), ElectionRefusals.Frozen);
+    }
+
+    [Fact]
+    public void A_step_that_does_not_fit_the_current_round_is_refused()
+    {
+        Nominated(Plan).Refuses(Open with { Round = 2 }, ElectionRefusals.Changed);
+        Voting.Refuses(Open with { Round = 2 }, ElectionRefusals.Changed);
+        Voting.Refuses(Declare, ElectionRefusals.Changed);
+        Voting.Voted(1, 1, 2).Refuses(new ElectionCommand.Declare(2), ElectionRefusals.Changed);
+        Voting.Refuses(new ElectionCommand.VoidRound(2, "The wrong ballot."), ElectionRefusals.Changed);
+    }
+
+    [Fact]
+    public void Only_a_round_on_paper_takes_piles_and_it_does_not_close_without_them()
+    {
+        Voting.Refuses(new ElectionCommand.EnterPapers(1, [[new([3], 3)]]), ElectionRefusals.Changed);
+        Nominated(Plan with { OnPaper = true }).Do(Open).Refuses(new ElectionCommand.Close(1), ElectionRefusals.OnPaper);
+    }
+
+    [Fact]
+    public void Outside_the_General_Assembly_the_city_clerk_casts_the_vote_of_a_city()
+    {
+        var (byCity, official) = (Plan with { ByCity = true }, Voters[0]);
+        Assert.Equal("davis", ElectionRights.ElectorOf(new("clerk"), new("City Clerk", "Davis", Duty.CityClerk, []), byCity, []));
+        Assert.Null(ElectionRights.ElectorOf(official.Member, official.Standing, byCity, []));
+    }
+
+    [Fact]
+    public void Every_member_sees_the_plan_the_nominations_and_the_opening_of_a_round() =>
+        Assert.All(Voting.Log, recorded => Assert.Equal(recorded, ElectionSight.For(Outsider.Looking(), Voting.State, recorded)));
 
     private static IEnumerable<int> Winners(FakeElection ended) => Assert.IsType<ElectionEvent.Finished>(ended.Log[^1].Event).Officers
         .Select(officer => ended.State.Nominees.Single(nominee => nominee.Member == officer.Member).Number);

@@ -236,6 +236,14 @@ public sealed class SecretBallotTests
             Assert.Single(ElectionNotices.When(election.Log[^1], election.State).OfType<NoticeAction.Tell>(), one => one.Item == 0).Notice;
     }
 
+    [Fact]
+    public void A_share_that_is_too_large_is_refused()
+    {
+        var longest = new ElectionCommand.EnterShare(1, 0, new('1', SecretRules.MaxLength));
+        Closed.Refuses(longest, SecretRefusals.Unchecked, Inspectors[0]);
+        Closed.Refuses(longest with { Share = longest.Share + "1" }, SecretRefusals.TooLarge, Inspectors[0]);
+    }
+
     /// <summary>Three stand, and each inspector has passed the trial with a public key that is their place.</summary>
     private static FakeElection Prepared(ElectionPlan plan)
     {

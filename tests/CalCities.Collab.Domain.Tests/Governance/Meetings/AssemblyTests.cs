@@ -110,6 +110,21 @@ public sealed class AssemblyTests
             handed.Do(Clerk, new MeetingCommand.ReportCredentials()).View().Record[^1].Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void The_desk_cannot_hand_over_a_seat_that_is_not_on_the_roll() =>
+        InSession.When(new MeetingCommand.HandOver(SeatedBefore, null, OfDavisToo.Member), Clerk).ThenRefused(MeetingRefusals.NoSuchSeat);
+
+    [Fact]
+    public void The_desk_does_not_hand_a_vote_back_to_a_delegate_who_is_recused_from_the_item() =>
+        InSession.Do(President, new MeetingCommand.CallItem(1)).Do(Davis, new MeetingCommand.Recuse(Davis.Member, 1, "Owns a paving firm"))
+            .Do(Clerk, new MeetingCommand.HandOver(Davis.Member, Davis.Member, OfDavisToo.Member))
+            .When(new MeetingCommand.HandOver(Davis.Member, OfDavisToo.Member, Davis.Member), Clerk)
+            .ThenRefused(MeetingRefusals.RecusedMeanwhile);
+
+    [Fact]
+    public void Only_the_hub_reports_an_election() =>
+        InSession.When(new MeetingCommand.ReportElection("The Mayor of Ojai is elected"), Clerk).ThenRefused(MeetingRefusals.OnlyTheHub);
+
     private static FakeMeeting Put(FakeMeeting meeting) => meeting.Do(President, new MeetingCommand.CallItem(1)).Do(Davis, new MeetingCommand.MakeMotion(Davis.Member, MotionKind.Main, Resolved))
         .Do(Ojai, new MeetingCommand.SecondMotion(1, Ojai.Member)).Do(President, new MeetingCommand.OpenVote(1, VoteMethod.RollCall));
 

@@ -144,6 +144,20 @@ public sealed class BallotCorrectionTests
         Assert.True(Called(moved, "YYYNN").Do(Clerk, Corrects(Ben, Choice.Yes)).View().BallotOf(1, Chair.Member)!.HadNoTie);
     }
 
+    [Fact]
+    public void A_correction_waits_if_it_would_show_the_hidden_ballots_of_a_later_vote_that_was_voided()
+    {
+        var moved = Opened(RollOf(EqGroup with { Rules = EqGroup.Rules with { Tally = TallyPolicy.AfterClose } }))
+            .Do(Chair, new MeetingCommand.CallItem(4)).WithMotion(Moves(Ana, MotionKind.Main, SupportIt));
+        var hidden = Called(moved.WithMotion(Moves(Cal, MotionKind.Amend, OpposeIt)), "YYYNN")
+            .WithMotion(Moves(Cal, MotionKind.Amend, SupportIt)).Do(Chair, new MeetingCommand.OpenVote(3, VoteMethod.RollCall))
+            .Do(Ben, Votes(Ben, Choice.No, vote: 2)).Do(Chair, new MeetingCommand.VoidVote(2, "Misread"));
+
+        Assert.Null(hidden.Now().Vote);
+        hidden.When(Corrects(Ana, Choice.No, voids: 1), Clerk).ThenRefused(EntryRefusals.VoteUnderWay);
+        Assert.Null(Called(hidden, "NNNNN").RefusalOf(Clerk, Corrects(Ana, Choice.No, voids: 2)));
+    }
+
     private static MeetingCommand.CorrectBallot Corrects(Actor.Person whose, Choice choice, int voids = 0) =>
         new(1, whose.Member, choice, "Misheard", voids);
 

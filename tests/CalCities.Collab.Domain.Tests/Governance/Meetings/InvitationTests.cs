@@ -84,6 +84,26 @@ public sealed class InvitationTests
         Assert.Empty(MeetingNotices.DecisionsOf(adopted.Do(Chair, new MeetingCommand.VoidVote(1, "Miscounted")).View()));
     }
 
+    [Fact]
+    public void An_unknown_answer_is_refused() =>
+        Posted.When(Answer((Rsvp)99), Ana).ThenRefused(KernelRefusals.UnknownCommand);
+
+    [Fact]
+    public void A_reminder_for_an_earlier_start_is_refused() =>
+        Posted.Do(Chair, Move).When(Remind, Chair).ThenRefused(InvitationRefusals.MeetingWasMoved);
+
+    [Fact]
+    public void Regrets_cannot_be_taken_back_once_the_roll_is_open() =>
+        Posted.Do(Ana, Answer(Rsvp.NotComing)).Do(Clerk, new MeetingCommand.OpenRoll(Eq))
+            .When(new MeetingCommand.TakeBackRegrets(), Ana).ThenRefused(AbsenceRefusals.TooLateForRegrets);
+
+    [Fact]
+    public void A_meeting_that_is_moved_still_needs_a_title_and_a_place()
+    {
+        Posted.When(Move with { Title = " " }, Chair).ThenRefused(MeetingRefusals.BadTitle);
+        Posted.When(Move with { Place = Hall with { Address = "" } }, Chair).ThenRefused(MeetingRefusals.BadPlace);
+    }
+
     private static MeetingCommand.AnswerInvitation Answer(Rsvp answer) => new(answer, Starts);
 
     private static string[] Told(FakeMeeting meeting) =>

@@ -224,6 +224,15 @@ public sealed class ItemFileTests
         static IEnumerable<NoticeAction> Notices(FakeMeeting meeting) => FileNotices.When(meeting.Log[^1], meeting.View());
     }
 
+    [Fact]
+    public void A_file_that_the_item_does_not_have_is_not_moved_renamed_or_made_public()
+    {
+        var hash = FileOf(3).Hash;
+        WithFiles.When(new MeetingCommand.MoveFile(4, hash, Memo.Hash), Staff).ThenRefused(FileRefusals.NoSuchFile);
+        WithFiles.When(new MeetingCommand.ChangeFile(4, hash, "Note", false), Staff).ThenRefused(FileRefusals.NoSuchFile);
+        WithFiles.When(new MeetingCommand.MakeFilePublic(4, hash), Staff).ThenRefused(FileRefusals.NoSuchFile);
+    }
+
     /// <summary>The other meeting, after what the last event of the first asks of it.</summary>
     private static FakeMeeting Follow(FakeMeeting first, FakeMeeting other)
     {

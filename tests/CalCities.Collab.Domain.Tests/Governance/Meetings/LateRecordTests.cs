@@ -153,11 +153,34 @@ public sealed class LateRecordTests
             (Listed.Do(Clerk, new ListLateAttendance([], [Chair.Member])), vote, LateRecordRefusals.OfficerNotListed),
             (Listed.Do(Clerk, new ListLateAttendance([], [Cal.Member])), vote, LateRecordRefusals.BallotsDontFit),
             (Listed, new EnterLateItem(new(4, Vote() with { At = Ended.AddMinutes(1) })), LateRecordRefusals.VoteOutsideMeeting),
+            (held, Begin with { Officer = new("nobody") }, LateRecordRefusals.NoSuchOfficer),
+            (Listed, new EnterLateItem(new(4, Vote() with { Ballots = default })), LateRecordRefusals.BallotsDontFit),
+            (Entered, new SubmitLateRecord(Version(Listed)), LateRecordRefusals.Changed),
             (full, vote, LateRecordRefusals.TooManyEntries),
             (unseated, new SubmitLateRecord(Version(Entered)), LateRecordRefusals.SeatGone("Council Member, Colusa")),
         ];
 
         Assert.All(cases, one => Assert.Equal(one.Refusal.Code, one.Meeting.RefusalOf(Clerk, one.Command)?.Code));
+    }
+
+    [Fact]
+    public void A_record_is_not_confirmed_once_the_minutes_are_approved()
+    {
+        var submitted = Submit(InSession.At(Starts).Do(Chair, new Adjourn()).At(Later).Do(Clerk, Begin));
+
+        submitted.Do(By.Rule, new ApproveMinutes(new("july"), 1, Eq, "July", Later))
+            .When(new ConfirmLateRecord(Version(submitted)), Chair).ThenRefused(MeetingRefusals.MinutesApproved);
+    }
+
+    [Fact]
+    public void An_alternate_who_was_reassigned_while_the_record_was_entered_cannot_fill_both_seats()
+    {
+        var forBen = EqGroup.Seats[Alternate.Member.Value] with { AlternateFor = Ben.Member };
+        var twice = Listed.Do(Clerk, new ListLateAttendance([new(Ana.Member, Alternate.Member, false)], []))
+            .KnowingNow(Eq.Stream, EqGroup with { Seats = EqGroup.Seats.SetItem(Alternate.Member.Value, forBen) })
+            .Do(Clerk, new ListLateAttendance([new(Ben.Member, Alternate.Member, false)], []));
+
+        twice.When(new SubmitLateRecord(Version(twice)), Clerk).ThenRefused(MeetingRefusals.SeatedElsewhere);
     }
 
     private static FakeMeeting Listing(FakeMeeting meeting) => meeting.At(Later).Do(Clerk, Begin)

@@ -124,6 +124,16 @@ public sealed class ParagraphTests
         Assert.Equal("The flag was saluted.", Read(undone)[^1]);
     }
 
+    [Fact]
+    public void Staff_are_not_listed_before_the_roll_opens_or_in_minutes_that_were_approved_as_a_log()
+    {
+        var approved = Over.GivenBy(By.Rule, new MeetingEvent.MinutesApproved(new("july"), 2, "July", Starts, 0) { AsCorrected = true });
+        var list = new MeetingCommand.ListStaff("Legislative Advocate");
+
+        Posted.When(list, Clerk).ThenRefused(MeetingRefusals.NoMinutesYet);
+        approved.When(list, Clerk).ThenRefused(MinutesRefusals.ApprovedAsTheLog);
+    }
+
     private static MinutesBlock Find(FakeMeeting meeting, string begins) =>
         Blocks(meeting.View()).Single(block => block.Text.StartsWith(begins, StringComparison.Ordinal));
 

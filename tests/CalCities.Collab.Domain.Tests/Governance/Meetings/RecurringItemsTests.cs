@@ -137,6 +137,13 @@ public sealed class RecurringItemsTests
             .Select(item => item.Recommends?.Approves?.Value).OfType<string>();
     }
 
+    [Fact]
+    public void More_items_than_an_agenda_holds_are_refused_before_any_is_read()
+    {
+        var untitled = Enumerable.Repeat(Item(ItemKind.Informational, ""), MeetingLimits.MaxItems + 1);
+        Scheduled.When(new MeetingCommand.AddItems([.. untitled], []), Clerk).ThenRefused(MeetingRefusals.TooManyItems);
+    }
+
     private static MeetingView As(string id, FakeMeeting meeting) => meeting.View() with { Meeting = new(id) };
 
     private static IEnumerable<string> Titles(FakeMeeting meeting) => meeting.Plan().Items.Select(item => item.Text.Title);

@@ -87,6 +87,11 @@ public sealed class RevisedRollTests
             .ThenRefused(MeetingRefusals.VotedElsewhere);
     }
 
+    [Fact]
+    public void The_roll_of_a_group_that_has_ended_does_not_open() =>
+        Posted.KnowingNow(Eq.Stream, EqGroup with { HasEnded = true })
+            .When(new MeetingCommand.OpenRoll(Eq), Clerk).ThenRefused(MeetingRefusals.NoSuchGroup);
+
     private static GroupFact With(GroupFact group, Actor.Person member) => group with
     {
         Seats = group.Seats.SetItem(member.Member.Value, new(Role.Member, Appointer.President, null)),

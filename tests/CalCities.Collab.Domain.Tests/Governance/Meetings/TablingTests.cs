@@ -115,5 +115,16 @@ public sealed class TablingTests
         most.When(ToJuly, Chair).ThenRefused(MeetingRefusals.TooManyItems);
     }
 
+    [Fact]
+    public void An_item_that_the_later_meeting_has_called_is_not_handed_back()
+    {
+        var (may, by) = (new MeetingId("may"), Byline.Of(Clerk.Standing, Eq));
+        var taken = InSession.Do(TheRule, new MeetingCommand.TakeOver(may, Posted.Plan().Find(1)!, by));
+        var back = new MeetingCommand.HandBack(may, 1);
+
+        taken.When(back, TheRule).ThenRecorded(new MeetingEvent.ItemRemoved(6) { IsHandedBack = true });
+        taken.Do(Chair, new MeetingCommand.CallItem(6)).When(back, TheRule).ThenRefused(MeetingRefusals.ItemDone);
+    }
+
     private static FakeMeeting Knowing(FakeMeeting meeting) => meeting.Knowing(July.Stream, JulyFact);
 }

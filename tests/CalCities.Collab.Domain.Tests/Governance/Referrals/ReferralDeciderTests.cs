@@ -188,4 +188,13 @@ public sealed class ReferralDeciderTests
         Assert.Equal([new(Eq, Bill.Value), new(Eq, Bill.Value), new(Latino, Bill.Value), null, null],
             commands.Select(command => command.Joins(Nothing.Stream, null)));
     }
+
+    [Fact]
+    public void An_unknown_bill_takes_no_request_view_or_comment()
+    {
+        var unknown = Nothing.KnowingNow(Bill.Stream, null!);
+        unknown.When(Asking, Staff).ThenRefused(ReferralRefusals.NoSuchBill);
+        unknown.When(View, President).ThenRefused(ReferralRefusals.NoSuchBill);
+        unknown.When(ReferralPast.Comment, Outsider).ThenRefused(ReferralRefusals.NoSuchBill);
+    }
 }

@@ -43,6 +43,35 @@ public sealed class ReferralSightTests
         Assert.Same(view, ReferralSight.For(Seated.Looking(), view));
     }
 
+    [Fact]
+    public void A_bill_without_a_referral_request_or_view_shows_nothing() =>
+        Assert.Null(ReferralSight.For(Staff.Looking(), Nothing.State));
+
+    [Fact]
+    public void Every_member_reads_an_answer_until_it_is_corrected()
+    {
+        var answer = new ReferralCommand.Answer(Eq, Latino, 2, "We will ask for that.");
+        var answered = Sent.Do(Chair, answer);
+        AssertReaders(answered, answer.Text, [.. Everyone]);
+        AssertReaders(answered.Do(Chair, answer with { Text = "We disagree." }), answer.Text);
+    }
+
+    [Fact]
+    public void Only_those_who_knew_that_a_comment_was_hidden_learn_that_it_is_shown_again()
+    {
+        var shown = Commented.Do(Chair, Hide).Do(Chair, new ReferralCommand.UnhideComment(Eq, Hide.Author));
+        Assert.Equal([Staff, Clerk, Chair, Outsider],
+            Everyone.Where(who => ReferralSight.For(who.Looking(), shown.State, shown.Log[^1]) is not null));
+    }
+
+    [Fact]
+    public void Of_two_comments_each_author_reads_only_their_own()
+    {
+        var both = Commented.Do(Vice, Comment with { Text = "And towns." });
+        AssertReaders(both, Comment.Text, Staff, Clerk, Chair, Seated, Outsider);
+        AssertReaders(both, "And towns.", Staff, Clerk, Chair, Seated, Vice);
+    }
+
     private static void AssertReaders(FakeReferral referral, string text, params Actor[] readers)
     {
         var view = referral.State;

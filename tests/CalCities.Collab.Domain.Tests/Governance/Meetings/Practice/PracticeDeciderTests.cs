@@ -96,6 +96,25 @@ public sealed class PracticeDeciderTests
         Assert.Equal("Member, Practice City 1", PracticeRoom.Started()
             .Do(new MeetingCommand.CheckIn(PracticeCast.Maker, PracticeCast.Maker, false)).Session.Roll.Find(PracticeCast.Maker)!.Called);
 
+    [Fact]
+    public void Nothing_happens_until_it_is_started_for_a_group_that_exists()
+    {
+        Assert.Equal(MeetingRefusals.NoSuchMeeting, PracticeRoom.Blank().Try(new MeetingCommand.CallToOrder()));
+        Assert.Equal(MeetingRefusals.NoSuchGroup, PracticeRoom.Blank(chair: Outsider).Try(PracticeDecider.Start(new("cs"))));
+    }
+
+    [Fact]
+    public void Its_minutes_cannot_be_published() =>
+        Assert.Equal(MeetingRefusals.NoMinutesYet with { Sentence = "A practice meeting’s minutes can’t be published." },
+            PracticeRoom.OnItem(1).Do(new MeetingCommand.Adjourn()).Try(new MeetingCommand.PublishMinutes(true)));
+
+    [Fact]
+    public void Only_its_chair_is_in_its_audience()
+    {
+        var view = PracticeRoom.Started().View;
+        Assert.Equal([Chair], Everyone.Where(person => MeetingSight.AudienceOf(Viewer(person), view) is not null));
+    }
+
     private static IEnumerable<MemberId> RealSeats(PracticeRoom room) =>
         room.Session.Roll.Seats.Values.Select(seat => seat.Holder).Where(seat => !PracticeCast.IsPlayed(seat));
 }
