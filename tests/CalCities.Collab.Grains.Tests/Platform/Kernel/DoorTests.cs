@@ -3,6 +3,7 @@ using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Notebooks;
 using CalCities.Collab.Members;
 using CalCities.Collab.Testing;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 
@@ -18,8 +19,11 @@ public sealed class DoorTests : IAsyncLifetime
     public ValueTask DisposeAsync() => hub.DisposeAsync();
 
     [Fact]
-    public async Task Someone_without_an_account_is_refused() =>
+    public async Task Someone_without_an_account_is_refused()
+    {
         Assert.Equal(new Outcome.Refused(KernelRefusals.NoStanding), await Write(new MemberId("nobody"), "c1"));
+        Assert.Equal(new Outcome.Refused(KernelRefusals.NoStanding), await Write(new MemberId("../nobody"), "c1"));
+    }
 
     [Fact]
     public async Task A_browser_that_was_signed_out_is_refused_at_its_next_command_and_the_others_go_on()
@@ -111,6 +115,21 @@ public sealed class DoorTests : IAsyncLifetime
         clock.Advance(TimeSpan.FromSeconds(0.2));
         Assert.True(buckets.TryTake(member, Pace.Writing));
         Assert.False(buckets.TryTake(member, Pace.Writing));
+    }
+
+    [Fact]
+    public async Task A_guest_is_refused_for_a_bad_command_id_or_for_sending_too_much_and_other_guests_are_not()
+    {
+        var buckets = new TokenBuckets(Options.Create(new Limits { OrdinaryPerMinute = 1 }), new FakeTimeProvider());
+        var door = ActivatorUtilities.CreateInstance<Door>(hub.Services, buckets);
+
+        Assert.Equal(new Outcome.Refused(KernelRefusals.BadCommandId), await Send("guest.ana", "when:copy-when-shut:1:0"));
+        Assert.IsType<Outcome.Recorded>(await Send("guest.ana", "c1"));
+        Assert.Equal(new Outcome.Refused(KernelRefusals.TooFast), await Send("guest.ana", "c2"));
+        Assert.Equal(2, Assert.IsType<Outcome.Recorded>(await Send("guest.ben", "c1")).Version);
+
+        Task<Outcome> Send(string guest, string id) =>
+            door.Execute<NotebookCommand>(new Actor.Guest(guest, Notebook.Stream), new(id), new NotebookCommand.Write("a line"));
     }
 
     [Fact]

@@ -318,6 +318,20 @@ public sealed class LiveHubTests(PassKeepers keepers) : IAsyncLifetime, IClassFi
     }
 
     [Fact]
+    public async Task One_connection_sends_no_more_than_six_thousand_commands_a_minute()
+    {
+        await using var client = await Connect("eq-chair");
+        var body = JsonSerializer.Deserialize<JsonElement>("{}");
+
+        var allowed = await Task.WhenAll(Enumerable.Range(0, LiveHub.ExecutesPerMinute).Select(_ => Send()));
+
+        Assert.Equal([ExecuteAnswer.Of(new Outcome.Refused(HubRefusals.BadCommand))], allowed.Distinct());
+        Assert.Equal(ExecuteAnswer.Of(new Outcome.Refused(HubRefusals.TooFast)), await Send());
+
+        Task<ExecuteAnswer> Send() => client.Execute("nothing", "c1", "none", body, Cancel);
+    }
+
+    [Fact]
     public async Task A_connection_whose_session_has_ended_is_cut_within_thirty_seconds()
     {
         await using var client = await Connect("rt-chair");

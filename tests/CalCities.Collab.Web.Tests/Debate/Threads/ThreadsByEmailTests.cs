@@ -184,6 +184,19 @@ public sealed class ThreadsByEmailTests(MailingHost hub) : IAsyncLifetime
         Assert.Equal($"?to=/threads/{group.Thread}%23post-second", mail.Link("/go").Query);
     }
 
+    [Fact]
+    public async Task Email_to_a_group_comes_back_if_its_sender_has_no_seat_there_or_it_is_too_long()
+    {
+        var (other, words) = (await hub.NewGroup(), new string('a', ThreadDecider.MaxBodyLength + 1));
+        using var foreign = MailProgram.Write(toAna.To, $"hub+{other.Id}@league.example", "Sewers", "Ours are old.");
+        using var lengthy = MailProgram.Write(toAna.To, $"hub+{group.Id}@league.example", "Sewers", words);
+
+        await hub.Receive(foreign);
+        Assert.Contains(ThreadRefusals.NoSeat.Sentence, (await hub.Next(group.Ana)).Text, StringComparison.Ordinal);
+        await hub.Receive(lengthy);
+        Assert.Contains(ThreadRefusals.BodyTooLong.Sentence, (await hub.Next(group.Ana)).Text, StringComparison.Ordinal);
+    }
+
     [Theory, InlineData(true), InlineData(false)]
     public async Task A_bounce_marks_the_address_only_if_it_names_an_email_of_the_hub(bool isOurs)
     {

@@ -80,6 +80,17 @@ public sealed class MeetingsByEmailTests(MailingHost hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_answer_from_a_page_that_showed_another_time_is_refused()
+    {
+        using var anyone = await hub.Host.Browser(null);
+
+        var page = await anyone.Press(await anyone.Read(invitation.Link("/rsvp/").PathAndQuery), "Decline", ("starts", "1"));
+
+        Assert.Equal([InvitationRefusals.MeetingWasMoved.Sentence], page.Errors());
+        Assert.Equal(Rsvp.Undecided, await AnswerOf(group.Ana));
+    }
+
+    [Fact]
     public async Task An_assistant_gets_invitations_and_public_packets_and_answers_them_and_nothing_else_until_she_is_replaced()
     {
         var assistant = $"assistant@{group.Id}.example";

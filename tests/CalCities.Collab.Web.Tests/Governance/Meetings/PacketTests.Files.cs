@@ -76,6 +76,18 @@ public sealed partial class PacketTests
     }
 
     [Fact]
+    public async Task A_member_replaces_no_file_and_the_chair_neither_replaces_a_missing_one_nor_uploads_too_many()
+    {
+        await members.AssertRefused(MeetingRefusals.NotYourMeeting, PacketPage, "ReplaceInput", ("item", "2"));
+        await chairs.AssertRefused(FileRefusals.NoSuchFile, PacketPage, "ReplaceInput", ("item", "2"), ("hash", "none"));
+
+        var page = await Send(Report, "Public", item: 2, [.. Enumerable.Repeat(("file", (object)Memo), ItemFile.MaxPerItem)]);
+
+        Assert.EndsWith(FileRefusals.TooManyOnItem.Sentence, Assert.Single(page.Errors()), StringComparison.Ordinal);
+        Assert.Empty(page.Says(".file a"));
+    }
+
+    [Fact]
     public async Task A_photo_is_stored_without_its_place()
     {
         await Upload(SomePhotos.Png(), "Members");

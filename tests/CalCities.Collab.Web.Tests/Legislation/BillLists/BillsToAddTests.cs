@@ -108,6 +108,17 @@ public sealed class BillsToAddTests
     public void A_file_that_cannot_be_read_safely_is_a_problem(string file) =>
         Assert.Single(Uploaded(Encoding.UTF8.GetBytes(file)).Findings.Problems);
 
+    [Fact]
+    public void A_tag_or_a_note_that_is_too_long_is_a_problem_of_its_line()
+    {
+        var text = new string('a', BillListDecider.MaxNoteLength + 1);
+
+        var plan = Pasted($"Bill\tTags\tNote\nSB 79\t{text}\tShort\nAB 306\twater\t{text}");
+
+        Assert.Equal([$"Line 2: {BillListRefusals.BadTags.Sentence}", $"Line 3: {BillListRefusals.NoteTooLong.Sentence}"],
+            plan.Findings.Problems.Select(problem => problem.ToString()));
+    }
+
     [Theory]
     [InlineData(BillMentions.MaxMentions, 0)]
     [InlineData(BillMentions.MaxMentions + 1, 1)]

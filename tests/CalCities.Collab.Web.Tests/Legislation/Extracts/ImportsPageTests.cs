@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
+using CalCities.Collab.Shell;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
@@ -80,6 +81,18 @@ public sealed class ImportsPageTests : IAsyncLifetime
             using (sent)
                 Assert.Equal("/admin/imports?done=here", sent.Headers.Location?.ToString());
         }
+    }
+
+    [Fact]
+    public async Task An_upload_with_no_file_or_an_empty_one_is_refused()
+    {
+        using var onlyToken = new MultipartFormDataContent { { new StringContent("token"), "__RequestVerificationToken" } };
+
+        using var plain = await admin.Submit("/admin/imports", "/admin/imports/upload");
+        using var missing = await admin.PostAsync(new Uri("/admin/imports/upload", UriKind.Relative), onlyToken);
+        using var empty = await Upload(admin, []);
+
+        Assert.All([plain, missing, empty], sent => Assert.Equal("/admin/imports?problem=NoFile", sent.LeadsTo()));
     }
 
     [Fact]

@@ -34,6 +34,7 @@ public sealed class SuspenseSheetTests : HearingMailHost
         var page = await browser.Read(Sheet);
         var rows = page.QuerySelectorAll("[role=radiogroup]");
         Assert.Equal(60, rows.Length);
+        await browser.AssertRefused(HearingRefusals.BadMarks, Sheet, "SheetInput", ($"mark-{bills[0]}", "Vetoed"));
 
         foreach (var (place, row) in rows.Index())
             Mark(row, Results[place % 4]);

@@ -75,6 +75,29 @@ public sealed class AccountsDeskTests(RosterLeague league) : IClassFixture<Roste
     }
 
     [Fact]
+    public async Task Nobody_without_an_email_address_gets_an_invitation()
+    {
+        var member = await league.Host.Join("no-address", "Mayor", "Biggs");
+        await league.CaughtUp();
+        using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
+
+        await staff.AssertRefused(AccountRefusals.NobodyThere, Desk, nameof(AccountInput), ("member", "../x"), ("do", "EndSessions"));
+        await staff.AssertRefused(AccountRefusals.NobodyThere, Desk, nameof(AccountInput), ("member", member.Value), ("do", "Invite"));
+        await staff.AssertRefused(AccountRefusals.NoAddress, $"{Desk}/question", nameof(InviteInput), ("email", "x"), ("duty", "None"));
+    }
+
+    [Fact]
+    public async Task Nobody_is_invited_more_than_twelve_times_an_hour()
+    {
+        var member = await Has(league, "mayor@ojai.example", "Mayor", "Ojai");
+        for (var i = 0; i < 12; i++)
+            Assert.NotNull(await league.Host.Grains.GetGrain<IEntryGrain>(member.Value).Issue(EntryKind.Invitation, "staff"));
+        using var staff = await league.Host.Browser(RosterLeague.Staff.Member);
+
+        await staff.AssertRefused(AccountRefusals.TooManyMails, Desk, nameof(AccountInput), ("member", member.Value), ("do", "Invite"));
+    }
+
+    [Fact]
     public async Task The_audit_names_whom_an_action_was_about()
     {
         var member = await Has(league, "mayor@danville.example", "Mayor", "Danville");

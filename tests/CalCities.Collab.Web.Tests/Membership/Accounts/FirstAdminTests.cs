@@ -24,6 +24,8 @@ public sealed class FirstAdminTests
         var wrong = await browser.Press(await browser.Read(link), "Become the first admin",
             ("email", "admin@league.example"), ("name", "A Name"));
         Assert.Equal([$"office: {AccountRefusals.NoOffice.Sentence}"], wrong.Errors());
+        var unreachable = await browser.Press(wrong, "Become the first admin", ("email", "nobody"));
+        Assert.Equal([$"email: {AccountRefusals.NoAddress.Sentence}"], unreachable.Errors());
         var made = await browser.Press(wrong, "Become the first admin", ("office", "Hub administrator"));
         Assert.EndsWith("/me?done=welcome", made.Url, StringComparison.Ordinal);
 

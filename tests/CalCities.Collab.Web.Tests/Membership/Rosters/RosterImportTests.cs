@@ -317,6 +317,20 @@ public sealed class RosterImportTests(PostgresFixture postgres) : IClassFixture<
             none.Plan.People.Select(change => change.After));
     }
 
+    [Fact]
+    public async Task A_file_neither_changes_the_uploaders_own_duty_nor_gives_an_assembly_vote_without_a_city()
+    {
+        await using var hub = await Hub();
+        await hub.Found(GroupId.Assembly.Value, "General Assembly", GroupKind.GeneralAssembly);
+        await hub.CaughtUp();
+
+        var own = await hub.Services.Preview("member,email,duty\nadmin,,staff\n", false, Admin);
+        var vote = await hub.Services.Preview($"{Header}a@b.example,,Mayor,Davis,,,General Assembly,member,,,\n", false, Admin);
+
+        Assert.Equal($"Line 2, column duty: {MemberRefusals.NotOneself.Sentence}", Assert.Single(own.Problems).ToString());
+        Assert.Equal($"Line 2, column appointer: {GroupRefusals.OnlyCitiesVote.Sentence}", Assert.Single(vote.Problems).ToString());
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

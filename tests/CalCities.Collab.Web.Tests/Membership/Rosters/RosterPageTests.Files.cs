@@ -1,6 +1,7 @@
 using System.Text;
 using CalCities.Collab.Front;
 using CalCities.Collab.Members;
+using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Spreadsheets;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -57,6 +58,18 @@ public sealed partial class RosterPageTests
         var page = await Upload("Email,Title,City,Fax\na@x.example,Mayor,Davis,\nVacant,Mayor,Lodi,\nTotal,2,,");
 
         Assert.Equal(["3 rows: 1 taken, 2 skipped. Columns taken: Email, Title, City. Empty columns: Fax."], page.Says("p.summary"));
+    }
+
+    [Fact]
+    public async Task A_file_that_is_missing_too_large_or_gone_is_refused_and_so_is_undoing_an_unknown_import()
+    {
+        const string Address = "/admin/rosters";
+
+        await browser.AssertRefused(RosterFileRefusals.NoFile, Address, "UploadInput");
+        await browser.AssertRefused(RosterFileRefusals.Gone, Address, nameof(ApplyRosterInput));
+        await browser.AssertRefused(RosterFileRefusals.Gone, Address, nameof(ApplyRosterInput), ("form-id", "../roster"));
+        await browser.AssertRefused(RosterFileRefusals.NoSuchImport, Address, "UndoInput", ("import", "none"));
+        Assert.Equal([$"file: {RosterFileRefusals.TooLarge.Sentence}"], (await Upload(new string('a', RosterFile.MaxBytes + 1))).Errors());
     }
 
     [Fact]

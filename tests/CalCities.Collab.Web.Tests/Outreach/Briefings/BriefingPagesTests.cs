@@ -145,6 +145,32 @@ public sealed partial class BriefingPagesTests(BriefingPagesTests.MailingLeague 
     }
 
     [Fact]
+    public async Task A_briefing_is_not_saved_with_an_impossible_day_or_a_picture_that_was_never_uploaded()
+    {
+        await Announce(id);
+        var form = await league.Staff.Read($"/admin/briefings?id={id}");
+
+        Assert.EndsWith(BriefingRefusals.BadTime.Sentence, await ErrorOf("day", "9999-12-31"), StringComparison.Ordinal);
+        Assert.EndsWith(BriefingRefusals.BadClosing.Sentence, await ErrorOf("closes", "9999-12-31"), StringComparison.Ordinal);
+        Assert.Equal($"picture: {BriefingRefusals.BadCover.Sentence}", await ErrorOf("cover", new string('a', 64)));
+
+        async Task<string> ErrorOf(string field, string value) =>
+            Assert.Single((await league.Staff.Press(form, "Save and announce", (field, value))).Errors());
+    }
+
+    [Fact]
+    public async Task A_form_that_was_opened_for_someone_else_cancels_nothing()
+    {
+        await Announce(id);
+        using var guest = await Register("clerk");
+        var asked = await guest.Read(LinkIn(await MailTo("clerk", "Registered"), "cancel"));
+
+        var page = await guest.Press(asked, "I can’t come", ("attendee", "guest.other"));
+
+        Assert.Equal([BriefingRefusals.WhoAreYou.Sentence], page.Errors());
+    }
+
+    [Fact]
     public async Task A_suspended_member_gets_no_email_that_was_owed_and_no_new_link_and_the_page_does_not_tell()
     {
         await LinkOfMember("attorney", toGuests: true);

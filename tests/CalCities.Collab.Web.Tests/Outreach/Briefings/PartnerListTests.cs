@@ -5,6 +5,7 @@ using CalCities.Collab.Accounts;
 using CalCities.Collab.Front;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Rosters.Planning;
 using CalCities.Collab.Spreadsheets;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -169,6 +170,10 @@ public sealed class PartnerListTests(SmallLeague league) : IClassFixture<SmallLe
         Assert.Equal(["Clerk"], (await People()).Select(who => who.Name));
         Assert.Equal(["Clerk", "Mayor"], await Register(page, 1));
     }
+
+    [Fact]
+    public async Task A_file_that_is_no_spreadsheet_is_refused() =>
+        Assert.Equal([$"file: {RosterFileRefusals.Unreadable.Sentence}"], (await Upload("%PDF-1.7"u8.ToArray())).Errors());
 
     [Theory]
     [InlineData("l-zoom.csv", null, 1, 2)]

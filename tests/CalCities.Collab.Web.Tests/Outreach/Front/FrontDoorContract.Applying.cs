@@ -31,6 +31,7 @@ public abstract partial class FrontDoorContract
             Task<IDocument> Send() => applicant.Press(form, "Send my application", ("brings", "Confidential words."));
         }
         Assert.Equal(HttpStatusCode.NotFound, await mayor.StatusOf(Desk));
+        await Staff.AssertRefused(RoundRefusals.OnlyOfficials, Apply, "ApplicationInput");
         Assert.Equal([2], await Waiting("President"));
         Assert.Empty(await Waiting("Mayor"));
         Assert.Equal("2 new applications for “Policy committees” are waiting for your decision.", await Newest("President"));
@@ -38,10 +39,12 @@ public abstract partial class FrontDoorContract
         // Both decisions come from a page that still shows the seat as open.
         var desk = await officer.Read(Desk);
         Assert.Contains("⚠ Elected officials would not be the majority.", desk.Says("label .small"));
+        Assert.Equal([RoundRefusals.NotAskedFor.Sentence], (await Decide("Mayor", "board Chair False")).Says(".refusal"));
         Assert.Equal(["Mayor, Davis: Appointed to Environmental Quality."], (await Decide("Mayor", "eq Member False")).Says(".notice"));
         Assert.Equal([GroupRefusals.AllotmentFull.Sentence], (await Decide("Manager", "eq Member False")).Says(".refusal"));
         await Decide("Manager", "none");
         await Staff.Press(await Staff.Read("/appointments"), "Finish the round");
+        Assert.Contains(RoundRefusals.NotOpen.Sentence, (await officer.Read(Apply)).Says("main")[0], StringComparison.Ordinal);
 
         Assert.Equal(["Mayor"], (await Service<GroupQueries>().Roster(SmallLeague.Eq)).Select(row => row.Office));
         Assert.Equal(["Received", "You are appointed to Environmental Quality"], await Heard("Mayor"));

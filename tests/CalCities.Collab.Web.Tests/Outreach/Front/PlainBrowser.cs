@@ -4,6 +4,7 @@ using AngleSharp;
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Front;
@@ -51,6 +52,14 @@ internal static class PlainBrowser
 
     public static async Task<string[]> Errors(this HttpResponseMessage answer) =>
         (await new HtmlParser().ParseDocumentAsync(await answer.Text())).Errors();
+
+    /// <summary>Sends a form, whether or not the page shows it, and expects this refusal alone, at the top or beside a field.</summary>
+    public static async Task AssertRefused(
+        this HttpClient browser, Refusal refusal, string page, string model, params (string, string)[] fields)
+    {
+        using var answer = await browser.Post(page, model, fields);
+        Assert.EndsWith(refusal.Sentence, Assert.Single(await answer.Errors()), StringComparison.Ordinal);
+    }
 
     private static string? ValueOf(IHtmlElement field, IHtmlButtonElement pressed) => field switch
     {

@@ -1,0 +1,81 @@
+using System.Net;
+using CalCities.Collab.Conferences;
+using CalCities.Collab.Front;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Letters;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Security;
+
+namespace CalCities.Collab.Shell;
+
+/// <summary>Forms that their pages don't offer to this person, or not with these values.</summary>
+public sealed class RefusedFormsTests(SmallLeague league) : IClassFixture<SmallLeague>
+{
+    [Theory]
+    [InlineData("/league/latino", "JoinInput")]
+    [InlineData("/league/latino", "LeaveInput")]
+    [InlineData("/roadmap", "DatesInput")]
+    public async Task A_visitor_who_sends_a_members_form_to_a_public_page_is_told_to_sign_in(string page, string model)
+    {
+        using var answer = await league.Anyone.Submit("/signin", page, ("_handler", model), ("start", "2024-12-10"));
+
+        Assert.Equal([WebRefusals.SignInFirst.Sentence], await answer.Errors());
+    }
+
+    [Fact]
+    public Task Someone_without_a_city_cannot_join_a_caucus() =>
+        league.Staff.AssertRefused(GroupRefusals.OnlyOfficials, "/league/latino", "JoinInput");
+
+    [Fact]
+    public Task The_minutes_of_an_unknown_meeting_cannot_be_finished() =>
+        league.Staff.AssertRefused(MeetingRefusals.NoSuchMeeting, "/meetings/no%20such/record", "FinishInput");
+
+    [Fact]
+    public async Task A_conference_needs_its_meetings_and_deadlines_and_a_resolution_is_drafted_only_by_its_sponsor()
+    {
+        const string Plan = "/admin/conference";
+        await Schedule(new("resolutions"), GroupKind.ResolutionsCommittee, days: 100);
+        await Schedule(GroupId.Assembly, GroupKind.GeneralAssembly, days: 101);
+        (string, string)[] terms =
+            [("title", "Fall"), ("concurrences", "1"), ("petition-percent", "10"), ("member-cities", "9"), ("petition-hours", "24")];
+        await league.Staff.AssertRefused(ConferenceRefusals.BadMeetings, Plan, "PlanInput", terms);
+        terms = [.. terms, ("committee-meeting", "resolutions"), ("assembly-meeting", GroupId.Assembly.Value)];
+        await league.Staff.AssertRefused(ConferenceRefusals.BadDeadlines, Plan, "PlanInput", [.. terms, ("submit-by", "9999-12-31")]);
+        using var planned = await league.Staff.Post(Plan, "PlanInput", terms);
+        Assert.Empty(await planned.Errors());
+        var draft = $"/conferences/{planned.LeadsTo()!.Split('=')[1]}/draft";
+        using HttpClient sponsor = await league.Official("Mayor"), other = await league.Official("Manager");
+
+        await other.AssertRefused(ConferenceRefusals.OnlySponsors, draft, "DraftInput", ("version", "0"), ("sponsor", "body:eq"));
+        await sponsor.Press(await sponsor.Read(draft), "Save the draft",
+            ("sponsor", "self"), ("title", "Trees"), ("text", "WHEREAS, trees give shade;\n\nRESOLVED, that cities plant them."));
+
+        Assert.Equal([ConferenceRefusals.OnlyTheSponsor.Sentence], (await other.Read($"{draft}?edit=1")).Says("main .card"));
+        Assert.Equal(["Save the draft"], (await sponsor.Read($"{draft}?edit=1")).Says("main .card button"));
+
+        async Task Schedule(GroupId group, GroupKind kind, int days)
+        {
+            await league.Host.Do(group, new GroupCommand.Found(group.Value, kind, "Resolutions."));
+            await league.ByStaff(new MeetingId(group.Value),
+                new MeetingCommand.Schedule(group, "Meeting", false, TestClock.Now.AddDays(days), new("Hall", "", "", "", true)));
+        }
+    }
+
+    [Fact]
+    public async Task No_vote_is_entered_from_paper_before_the_record_is_begun()
+    {
+        await league.ByStaff(new MeetingId("june"),
+            new MeetingCommand.Schedule(SmallLeague.Eq, "June", false, TestClock.Now.AddDays(7), new("Hall", "", "", "", true)));
+
+        await league.Staff.AssertRefused(LateRecordRefusals.NotBegun, "/meetings/june/paper", "VoteInput",
+            ("item", "1"), ("others", "Yes"));
+    }
+
+    [Fact]
+    public async Task There_is_no_record_of_letters_on_something_that_is_not_a_bill()
+    {
+        using var answer = await league.Staff.Submit("/me", "/letters/nothing/record");
+
+        Assert.Equal((HttpStatusCode.NotFound, LetterRefusals.NoSuchMeasure.Sentence), (answer.StatusCode, await answer.Text()));
+    }
+}
