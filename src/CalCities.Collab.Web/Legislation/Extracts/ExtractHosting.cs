@@ -114,7 +114,8 @@ internal static class ExtractHosting
         }
         finally
         {
-            File.Delete($"{name}.part");
+            if (File.Exists($"{name}.part"))
+                File.Delete($"{name}.part");
         }
     }
 

@@ -96,6 +96,16 @@ public sealed class ImportsPageTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_upload_that_cannot_be_written_is_refused()
+    {
+        host.Services.GetRequiredService<IOptions<ExtractOptions>>().Value.Folder = Path.Combine(extract.Zip(), "inbox");
+
+        using var sent = await Upload(admin, "PK\u0003\u0004"u8.ToArray());
+
+        Assert.Equal((HttpStatusCode.Redirect, "/admin/imports?problem=NotWritten"), (sent.StatusCode, sent.LeadsTo()));
+    }
+
+    [Fact]
     public async Task An_upload_without_the_forms_token_is_refused_before_it_is_written()
     {
         using var sent = await Upload(admin, await File.ReadAllBytesAsync(extract.Zip(), Xunit.TestContext.Current.CancellationToken), token: "forged");
