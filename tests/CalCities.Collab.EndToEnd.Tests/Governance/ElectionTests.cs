@@ -61,6 +61,8 @@ public sealed class ElectionTests(Chromium chromium)
         // Only the group's officers may plan an election, so the link shows that the winner is seated.
         await first.Page.GotoAsync("/groups/womens?tab=meetings");
         await Expect(first.Page.GetByRole(AriaRole.Link, new() { Name = "Plan an election" })).ToBeVisibleAsync();
+        await first.Page.GotoAsync($"/groups/womens/election?edit={new Uri(second.Page.Url).Segments[^1]}");
+        await Expect(first.Page.GetByText(Elections.ElectionRefusals.OwnElection.Sentence)).ToBeVisibleAsync();
         await Task.WhenAll(staff.Leave(), first.Leave(), second.Leave(), third.Leave());
     }
 

@@ -4,6 +4,7 @@ using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 using CalCities.Collab.Rosters;
 using CalCities.Collab.SignIn;
@@ -92,6 +93,27 @@ public sealed class MergeAccountsTests(RosterLeague league) : IClassFixture<Rost
 
         async Task Do(MemberId by, ElectionCommand command) =>
             Assert.IsType<Outcome.Recorded>(await league.Host.Door.Execute(by, election, new($"{Guid.NewGuid()}"), command, Cancel));
+    }
+
+    [Fact]
+    public async Task A_merge_waits_while_a_group_of_the_account_meets()
+    {
+        var (old, kept, chair) = (await Has("present@lodi.example"), await Has("absent@lodi.example"), await Has("gavel@lodi.example"));
+        var (caucus, meeting) = (new GroupId("latino"), new MeetingId("june"));
+        await league.Host.Do(caucus, new GroupCommand.FillSeat(old, Role.Member));
+        await league.Host.Do(caucus, new GroupCommand.FillSeat(chair, Role.Chair));
+        await league.CaughtUp();
+        MeetingCommand[] steps =
+        [
+            new MeetingCommand.Schedule(caucus, "June", false, TestClock.Now.AddDays(7), new("Hall", "", "", "", true)),
+            new MeetingCommand.AddItem(new(ItemKind.Action, "Bins", null, null, [])),
+            new MeetingCommand.PostAgenda(), new MeetingCommand.OpenRoll(caucus),
+        ];
+        foreach (var step in steps)
+            Assert.IsType<Outcome.Recorded>(await league.Host.Door.Execute(chair, meeting, new($"{Guid.NewGuid()}"), step, Cancel));
+
+        Assert.Contains($"{GroupRefusals.MeetingUnderWay.Sentence} It is “June”.", await Merge(old, kept), StringComparison.Ordinal);
+        Assert.Contains(old.Value, (await league.ReadGroup(caucus)).Seats.Keys);
     }
 
     private Task<MemberId> Has(string email) => league.Has(email, email[..email.IndexOf('@', StringComparison.Ordinal)], "Mayor", "Lodi");
