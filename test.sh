@@ -105,7 +105,7 @@ if $build; then
   started=$SECONDS
   target=CalCities.Collab.sln
   [ ${#chosen[@]} -gt 1 ] || target=tests/CalCities.Collab.${chosen[0]}.Tests
-  dotnet build "$target" -nologo -v m -clp:NoSummary -c $configuration </dev/null | show_build || give_up 'The build failed.'
+  dotnet build "$target" -nologo -v m -c $configuration </dev/null | show_build || give_up 'The build failed.'
   echo "built in $((SECONDS - started)) s"
 fi
 

@@ -3,7 +3,7 @@
 passed=0 failed=0 skipped=0
 announced= last_progress=0
 
-# Shortens MSBuild's output to a line for each project, and its errors.
+# Shortens MSBuild's output to a line for each project, its errors and its totals.
 show_build() {
   local line
   while IFS= read -r line; do
