@@ -26,7 +26,7 @@ internal static class Axe
           if (alike.length) document.adoptedStyleSheets = [hiding];
           for (const row of alike) row.dataset.alike = '';
 
-          // Contrast is half of axe's work, so it is checked only on a page that has a text style which hasn't passed yet.
+          // Contrast is half of axe's work, so it is checked only on text whose style hasn't passed yet.
           const hasText = node => node.value || [...node.childNodes].some(child => child instanceof Text && child.data.trim());
           const styleOf = node => {
             const { color, fontSize, fontWeight } = getComputedStyle(node);
@@ -38,8 +38,8 @@ internal static class Axe
             }
             return [...parts].join();
           };
-          const texts = [...document.querySelectorAll('body *')].filter(node => hasText(node) && node.checkVisibility());
-          const newStyles = [...new Set(texts.map(styleOf))].filter(style => !legible.includes(style));
+          const texts = [...document.querySelectorAll('body *')].filter(node => hasText(node) && node.checkVisibility())
+            .map(node => ({ node, style: styleOf(node) })).filter(({ style }) => !legible.includes(style));
 
           // A row or card that hasn't changed since it passed, at the same width and colors, is not checked again.
           const passed = window.passedAxe ??= new Set();
@@ -47,16 +47,19 @@ internal static class Axe
           const parts = [...document.querySelectorAll('.card, tbody > tr, main li')].map(part => [part, look + part.outerHTML]);
           const exclude = everything ? [] : parts.filter(([, html]) => passed.has(html)).map(([part]) => part);
 
+          for (const { node } of texts) node.dataset.newStyle = '';
+          if (!everything) axe.configure({ rules: [{ id: 'color-contrast', selector: '[data-new-style]' }] });
           // The rule "region" is slow, and what it finds is never serious.
-          const rules = { region: { enabled: false }, 'color-contrast': { enabled: everything || newStyles.length > 0 } };
+          const rules = { region: { enabled: false } };
           const { violations } = await axe.run({ exclude }, { rules, resultTypes: ['violations'], selectors: false, preload: everything });
           const found = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')
             .flatMap(({ id, impact, help, nodes }) => nodes.map(({ html }) => `${id} (${impact}): ${help}: ${html}`));
           if (!found.length) for (const [part, html] of parts) if (part.checkVisibility()) passed.add(html);
 
+          for (const { node } of texts) delete node.dataset.newStyle;
           for (const row of alike) delete row.dataset.alike;
           for (const [box, top] of scrolled) box.scrollTo({ top, behavior: 'instant' });
-          return [found, found.length ? [] : newStyles];
+          return [found, found.length ? [] : [...new Set(texts.map(({ style }) => style))]];
         }
         """;
 

@@ -54,6 +54,9 @@ public sealed class HostilePostTests(DemonstrationHub hub, Chromium chromium)
 
         await Assertions.Expect(reader.Page.Locator(".posts > li")).ToHaveCountAsync(posted);
         Assert.True(await Intact(reader, thread), "The reader's page broke when all posts stood in it.");
+        Assert.Empty(reader.Faults);
+        // On a slow machine, axe keeps this huge page from pinging its host.
+        reader.Forgive("Connection disconnected");
         var barriers = await reader.SeriousBarriers();
         Assert.True(barriers.Count == 0, string.Join('\n', barriers));
         await reader.Leave();

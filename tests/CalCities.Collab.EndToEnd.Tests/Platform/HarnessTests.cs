@@ -57,6 +57,19 @@ public sealed class HarnessTests(Chromium chromium)
         Assert.Equal((before, 5000), (await visitor.Page.ContentAsync(), await visitor.Page.EvaluateAsync<int>("scrollY")));
     }
 
+    [Fact]
+    public async Task Faint_text_is_found_on_a_page_whose_other_text_has_passed()
+    {
+        await using var page = new OnePage("<!doctype html><html lang=en><title>Roll</title><h1>Roll</h1><p>Present</p>", "");
+        await using var visitor = await chromium.Visit(page.Address);
+        await visitor.Page.GotoAsync("/");
+        Assert.Empty(await visitor.SeriousBarriers());
+
+        await visitor.Page.EvaluateAsync("document.querySelector('p').style.color = '#ccc'");
+
+        Assert.StartsWith("color-contrast ", Assert.Single(await visitor.SeriousBarriers()), StringComparison.Ordinal);
+    }
+
     /// <summary>A host with one page; everything else is missing.</summary>
     private sealed class OnePage : IAsyncDisposable
     {
