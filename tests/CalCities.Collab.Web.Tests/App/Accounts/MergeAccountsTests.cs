@@ -100,6 +100,7 @@ public sealed class MergeAccountsTests(RosterLeague league) : IClassFixture<Rost
     {
         var (old, kept, chair) = (await Has("present@lodi.example"), await Has("absent@lodi.example"), await Has("gavel@lodi.example"));
         var (caucus, meeting) = (new GroupId("latino"), new MeetingId("june"));
+        await league.Host.Do(caucus, new GroupCommand.Found("Latino Caucus", GroupKind.Caucus, ""));
         await league.Host.Do(caucus, new GroupCommand.FillSeat(old, Role.Member));
         await league.Host.Do(caucus, new GroupCommand.FillSeat(chair, Role.Chair));
         await league.CaughtUp();
