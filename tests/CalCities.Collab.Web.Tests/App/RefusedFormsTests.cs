@@ -1,9 +1,12 @@
 using System.Net;
+using CalCities.Collab.Accounts;
 using CalCities.Collab.Conferences;
 using CalCities.Collab.Front;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Letters;
+using CalCities.Collab.Library;
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
 using CalCities.Collab.Security;
 
 namespace CalCities.Collab.Shell;
@@ -31,7 +34,7 @@ public sealed class RefusedFormsTests(SmallLeague league) : IClassFixture<SmallL
         league.Staff.AssertRefused(MeetingRefusals.NoSuchMeeting, "/meetings/no%20such/record", "FinishInput");
 
     [Fact]
-    public async Task A_conference_needs_its_meetings_and_deadlines_and_a_resolution_is_drafted_only_by_its_sponsor()
+    public async Task A_conference_needs_its_meetings_and_deadlines_and_a_draft_is_only_its_sponsors_and_amends_no_bylaws()
     {
         const string Plan = "/admin/conference";
         await Schedule(new("resolutions"), GroupKind.ResolutionsCommittee, days: 100);
@@ -43,7 +46,8 @@ public sealed class RefusedFormsTests(SmallLeague league) : IClassFixture<SmallL
         await league.Staff.AssertRefused(ConferenceRefusals.BadDeadlines, Plan, "PlanInput", [.. terms, ("submit-by", "9999-12-31")]);
         using var planned = await league.Staff.Post(Plan, "PlanInput", terms);
         Assert.Empty(await planned.Errors());
-        var draft = $"/conferences/{planned.LeadsTo()!.Split('=')[1]}/draft";
+        var conference = planned.LeadsTo()!.Split('=')[1];
+        var draft = $"/conferences/{conference}/draft";
         using HttpClient sponsor = await league.Official("Mayor"), other = await league.Official("Manager");
 
         await other.AssertRefused(ConferenceRefusals.OnlySponsors, draft, "DraftInput", ("version", "0"), ("sponsor", "body:eq"));
@@ -53,12 +57,41 @@ public sealed class RefusedFormsTests(SmallLeague league) : IClassFixture<SmallL
         Assert.Equal([ConferenceRefusals.OnlyTheSponsor.Sentence], (await other.Read($"{draft}?edit=1")).Says("main .card"));
         Assert.Equal(["Save the draft"], (await sponsor.Read($"{draft}?edit=1")).Says("main .card button"));
 
+        var edition = await league.Staff.Read($"/admin/library?conference={conference}&resolution=1");
+        edition = await league.Staff.Press(edition, "Preview", Edition("Bylaws"));
+        Assert.Equal([ConferenceRefusals.NoBylawsAdopted.Sentence], (await league.Staff.Press(edition, "Publish this edition")).Errors());
+        Assert.Equal(HttpStatusCode.NotFound, await league.Anyone.StatusOf("/library/bylaws"));
+
         async Task Schedule(GroupId group, GroupKind kind, int days)
         {
             await league.Host.Do(group, new GroupCommand.Found(group.Value, kind, "Resolutions."));
             await league.ByStaff(new MeetingId(group.Value),
                 new MeetingCommand.Schedule(group, "Meeting", false, TestClock.Now.AddDays(days), new("Hall", "", "", "", true)));
         }
+    }
+
+    [Fact]
+    public async Task A_document_is_not_previewed_with_a_future_date_or_the_title_of_another()
+    {
+        var empty = await league.Staff.Read("/admin/library");
+        await league.Staff.Press(await league.Staff.Press(empty, "Preview", Edition("Travel policy")), "Publish this edition");
+
+        var early = await league.Staff.Press(empty, "Preview", Edition("Gift policy", adopted: "2999-01-01"));
+        var twice = await league.Staff.Press(empty, "Preview", Edition("TRAVEL POLICY"));
+
+        Assert.Equal([$"adopted: {DocumentRefusals.BadDate.Sentence}"], early.Errors());
+        Assert.Equal([$"title: {DocumentRefusals.NotNext.Sentence}"], twice.Errors());
+        Assert.All([early, twice], page => Assert.Equal(["Preview"], page.Says("main form button")));
+    }
+
+    [Fact]
+    public async Task A_clerk_gives_no_code_to_someone_without_an_email_address()
+    {
+        await league.Host.Join("no-address", "Mayor", "Davis");
+        using var clerk = await league.Host.Browser(await league.Host.Join("clerk", "Clerk", null, Duty.Clerk));
+        await league.CaughtUp();
+
+        await clerk.AssertRefused(AccountRefusals.NobodyThere, "/codes", "CodeInput", ("member", "no-address"));
     }
 
     [Fact]
@@ -78,4 +111,7 @@ public sealed class RefusedFormsTests(SmallLeague league) : IClassFixture<SmallL
 
         Assert.Equal((HttpStatusCode.NotFound, LetterRefusals.NoSuchMeasure.Sentence), (answer.StatusCode, await answer.Text()));
     }
+
+    private static (string, object)[] Edition(string title, string adopted = "2022-05-13") =>
+        [("title", title), ("shelf", "StandingPolicies"), ("adopted", adopted), ("text", "Keep receipts.")];
 }

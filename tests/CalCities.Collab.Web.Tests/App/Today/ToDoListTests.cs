@@ -67,6 +67,42 @@ public sealed class ToDoListTests : PagesOnAHub
         await Shows(officer, Links);
     }
 
+    [Fact]
+    public async Task A_secret_count_asks_only_the_inspectors_who_have_not_entered_their_key_sheet()
+    {
+        MemberId[] inspectors =
+        [
+            ojai, await Hub.Join("weed", "Mayor", "Weed", seats: (caucus, Role.Member)),
+            await Hub.Join("galt", "Mayor", "Galt", seats: (caucus, Role.Member)),
+        ];
+        TestInspector[] keys = [new(1), new(2), new(3)];
+        var plan = new ElectionPlan(caucus, "Officers", [new("President", 1, Role.Chair)], null, false, ElectionMethod.Plurality,
+            TieBreak.Lot, false, 1, false, null, null, [.. inspectors]);
+        await As(staff, Officers, new ElectionCommand.Plan(plan with { Secret = true }));
+        await As(chair, Officers, new ElectionCommand.Nominate(0, chair, false));
+        await As(davis, Officers, new ElectionCommand.Nominate(0, davis, false));
+        foreach (var (inspector, key) in inspectors.Zip(keys))
+            await As(inspector, Officers, new ElectionCommand.MakeKey(key.KeyJson));
+        var publicKeys = Array.ConvertAll(keys, key => TrusteeKeys.PublicKeyOf(key.KeyJson));
+        foreach (var (place, inspector) in inspectors.Index())
+            await As(inspector, Officers, new ElectionCommand.PassTrial(publicKeys[place], publicKeys[Inspector.Before(place)]));
+        await As(staff, Officers, new ElectionCommand.Open(1, null, []));
+        var opened = await Hub.Grains.GetGrain<IElectionGrain>(Officers.Value).Committed();
+        var election = SecretBallots.ElectionJson(Officers, opened, opened.Rounds[0]);
+        var ballots = Enumerable.Range(0, SecretRules.MinBallots).Select(seed => TestVoter.Ballot(election, [0], seed)).ToList();
+        foreach (var (voter, ballot) in inspectors.Concat([chair, davis]).Zip(ballots))
+            await As(voter, Officers, new ElectionCommand.CastSecret(1, ballot, null));
+        await As(staff, Officers, new ElectionCommand.Close(1));
+
+        var first = await ListOf(ojai);
+        await Shows(first, Links, "Count: Officers");
+        await Shows(await ListOf(davis), Links);
+
+        await As(ojai, Officers, new ElectionCommand.EnterShare(1, 0, keys[0].Decrypt(BeleniosElection.Read(election).Sum(ballots))));
+        await Shows(first, Links);
+        await Shows(await ListOf(inspectors[1]), Links, "Count: Officers");
+    }
+
     [Fact, Everyday]
     public async Task A_deadline_comes_first_and_a_dismissal_lasts_until_it_is_undone_or_something_new_happens()
     {

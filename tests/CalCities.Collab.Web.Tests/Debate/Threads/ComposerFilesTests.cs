@@ -1,15 +1,24 @@
+using System.IO.Pipelines;
+using System.Text;
 using Bunit;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Security;
 using CalCities.Collab.Shell;
+using Dapper;
 using Microsoft.AspNetCore.Components.Forms;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Threads;
 
 /// <summary>Files in the writing box.</summary>
 public sealed class ComposerFilesTests : PagesOnAHub
 {
+    private const string Refusals = ".refusal:not([hidden])";
+
     private readonly List<Draft> sent = [];
     private MemberId member;
 
@@ -22,8 +31,7 @@ public sealed class ComposerFilesTests : PagesOnAHub
 
         var again = await Open();
         await Shows(again, ".attached b", "costs.pdf");
-        await again.InvokeAsync(() => again.Instance.TakePart(1, 0, "See this."));
-        Assert.Null((await again.InvokeAsync(() => again.Instance.PostIt(again.Instance.Key, 1, 1, "None", []))).Refusal);
+        Assert.Null(await Post(again));
         Assert.Equal("costs.pdf", Assert.Single(Assert.Single(sent).Attachments!.Value).Name);
         await Shows(again, ".attached b");
         Assert.Null(await Hub.Grains.GetGrain<IDraftsAndMarksGrain>(member.Value).Draft("bins"));
@@ -34,7 +42,7 @@ public sealed class ComposerFilesTests : PagesOnAHub
     {
         var box = await Open();
         await Choose(box, new Chosen("video.pdf", null) { Size = 200 << 20 }, new Chosen("page.pdf", "<html>"u8.ToArray()));
-        await Shows(box, ".refusal:not([hidden])",
+        await Shows(box, Refusals,
             "“video.pdf” was not attached. It is 200 MB, and the limit is 20 MB. Choose a smaller file, or link to it.",
             $"“page.pdf” was not attached. {FileFormatRefusals.OtherFormat.Sentence}".Replace(" .", ".", StringComparison.Ordinal));
         Assert.Empty(box.FindAll(".attached"));
@@ -45,8 +53,7 @@ public sealed class ComposerFilesTests : PagesOnAHub
     {
         var (box, photo) = (await Open(), SomePhotos.Jpeg());
         await Choose(box, new Chosen("fees.csv", "Fee,Amount\nPermit,120\n"u8.ToArray()), new Chosen("creek.jpg", photo));
-        await box.InvokeAsync(() => box.Instance.TakePart(1, 0, "See this."));
-        await box.InvokeAsync(() => box.Instance.PostIt(box.Instance.Key, 1, 1, "None", []));
+        await Post(box);
 
         Assert.Equal([(FileFormat.Csv, 22L), (FileFormat.Jpeg, Photos.WithoutPlace(FileFormat.Jpeg, photo).Length)],
             Assert.Single(sent).Attachments!.Value.Select(file => (file.Format, file.Length)));
@@ -57,6 +64,63 @@ public sealed class ComposerFilesTests : PagesOnAHub
     {
         var desk = Hub.Grains.GetGrain<IDraftsAndMarksGrain>(member.Value);
         Assert.Equal(30, (await Task.WhenAll(Enumerable.Range(0, 31).Select(_ => desk.CountUpload()))).Count(isTaken => isTaken));
+
+        var box = await Open();
+        await Choose(box, Pdf(1));
+
+        await Shows(box, Refusals,
+            "“1.pdf” was not attached. You have attached too many files in a short time. Wait ten minutes, then attach it again.");
+        Assert.Empty(box.FindAll(".attached"));
+    }
+
+    [Fact]
+    public async Task An_empty_file_and_one_that_breaks_off_are_named_and_the_next_is_attached()
+    {
+        var box = await Open();
+
+        await Choose(box, new Chosen("empty.pdf", []), Pdf(1) with { Size = 100 }, Pdf(2));
+
+        await Shows(box, Refusals,
+            $"“empty.pdf” was not attached. {FileFormatRefusals.Empty.Sentence}",
+            "“1.pdf” was not attached. The upload failed. Check your connection, then attach it again.");
+        await Shows(box, ".attached b", "2.pdf");
+    }
+
+    [Fact]
+    public async Task A_post_takes_five_files_and_waits_for_one_that_is_on_its_way()
+    {
+        var (box, line, tooMany) = (await Open(), new Pipe(), AttachmentRefusals.TooManyAttachments.Sentence);
+        await Choose(box, Pdf(1), Pdf(2), Pdf(3), Pdf(4));
+        await Choose(box, Pdf(5), Pdf(6));
+        await Shows(box, Refusals, $"Nothing was attached. {tooMany}");
+
+        var slow = Choose(box, Pdf(6) with { Line = line });
+        await Choose(box, Pdf(5));
+        Assert.Equal("A file is still being attached. When it is listed, press Post again.", await Post(box));
+        await line.Writer.WriteAsync(Pdf(6).Content, Xunit.TestContext.Current.CancellationToken);
+        await slow;
+
+        await Shows(box, Refusals, $"“6.pdf” was not attached. {tooMany}");
+        Assert.Null(await Post(box));
+        Assert.Equal(["1.pdf", "2.pdf", "3.pdf", "4.pdf", "5.pdf"], Assert.Single(sent).Attachments!.Value.Select(file => file.Name));
+    }
+
+    [Fact]
+    public async Task Nothing_is_posted_with_a_file_that_cannot_be_looked_up_or_has_expired()
+    {
+        var box = await Open();
+        await Choose(box, Pdf(1));
+        var file = Hub.Services.GetRequiredService<IConfiguration>().GetConnectionString("Hub");
+        await using var database = new SqliteConnection($"{file};Pooling=False");
+
+        await database.ExecuteAsync("alter table files rename column hash to unreadable");
+        Assert.Equal(WebRefusals.NotReached.Sentence, await Post(box));
+        await database.ExecuteAsync("alter table files rename column unreadable to hash; delete from files");
+        Assert.Equal("“1.pdf” was attached too long ago and has expired. Remove it and attach it again.", await Post(box));
+        Assert.Empty(sent);
+
+        await Choose(box, Pdf(1));
+        Assert.Null(await Post(box));
     }
 
     protected override async Task Begin()
@@ -67,6 +131,15 @@ public sealed class ComposerFilesTests : PagesOnAHub
 
     private static Task Choose(IRenderedComponent<Composer> box, params IBrowserFile[] files) =>
         box.InvokeAsync(() => box.FindComponent<InputFile>().Instance.OnChange.InvokeAsync(new(files)));
+
+    private static Chosen Pdf(int number) => new($"{number}.pdf", Encoding.ASCII.GetBytes($"%PDF-{number}"));
+
+    /// <summary>Returns why nothing was posted, or null.</summary>
+    private static async Task<string?> Post(IRenderedComponent<Composer> box)
+    {
+        await box.InvokeAsync(() => box.Instance.TakePart(1, 0, "See this."));
+        return (await box.InvokeAsync(() => box.Instance.PostIt(box.Instance.Key, 1, 1, "None", []))).Refusal;
+    }
 
     private async Task<IRenderedComponent<Composer>> Open()
     {
@@ -91,7 +164,10 @@ public sealed class ComposerFilesTests : PagesOnAHub
         public DateTimeOffset LastModified => default;
         public string ContentType => "application/pdf";
 
+        /// <summary>A slow connection: only what the test writes to it arrives.</summary>
+        public Pipe? Line { get; init; }
+
         public Stream OpenReadStream(long maxAllowedSize = 512000, CancellationToken cancellationToken = default) =>
-            new MemoryStream(Content ?? throw new InvalidOperationException("It was read."));
+            Line?.Reader.AsStream() ?? new MemoryStream(Content ?? throw new InvalidOperationException("It was read."));
     }
 }

@@ -72,6 +72,31 @@ public sealed class SignOnLinkTests(SignOnTests.Both shared) : IClassFixture<Sig
         Assert.Empty((await mayor.Read(Page)).Says("#linked li"));
     }
 
+    [Fact]
+    public async Task A_link_that_was_cut_short_offers_nothing_and_nobody_unlinks_the_sign_on_of_another()
+    {
+        using var clerk = await host.Browser(await Member("clerk"));
+        using var mayor = await host.Browser(await Member("mayor"));
+        var offer = await ThereAndBack(clerk);
+
+        Assert.Equal([SignInRefusals.LinkingExpired.Sentence], (await clerk.Read(offer[..^8])).Errors());
+
+        var linked = await clerk.Press(await clerk.Read(offer), Confirm);
+        var issuer = linked.QuerySelector("[name=issuer]")!.GetAttribute("value")!;
+        (await mayor.Post(Page, "UnlinkInput", ("issuer", issuer), ("subject", subject))).Dispose();
+        Assert.Equal("/", await SignOnElsewhere());
+    }
+
+    [Fact]
+    public async Task Someone_without_an_email_address_cannot_link_a_sign_on()
+    {
+        using var browser = await host.Browser(await host.Join($"clerk-{subject}", "clerk", "Davis"));
+
+        var answer = await browser.Press(await browser.Read(await ThereAndBack(browser)), Confirm);
+
+        Assert.Equal([SignInRefusals.NoAccount.Sentence], answer.Errors());
+    }
+
     [Theory]
     [InlineData(60, false, null)]
     [InlineData(61, false, "SignInAgain")]

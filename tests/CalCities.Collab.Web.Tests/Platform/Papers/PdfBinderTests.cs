@@ -170,4 +170,20 @@ public sealed class PdfBinderTests
         Assert.Equal(PdfRefusals.TooDetailed,
             PdfBinder.Against(Of(pdf => [.. Enumerable.Repeat($"/Contents {StreamOf(pdf, new string(' ', 1024 * 1024))}", 129)])));
     }
+
+    [Fact]
+    public void The_copy_of_a_file_can_have_up_to_sixty_megabytes()
+    {
+        const int Megabyte = 1024 * 1024;
+        var upload = Of(pdf =>
+        {
+            const string Gray = "/Subtype /Image /Width 1024 /Height 1024 /BitsPerComponent 8 /ColorSpace /DeviceGray";
+            var pictures = Enumerable.Range(0, 60).Select(_ => PdfOutput.Reference(pdf.WriteStream(Gray, new byte[Megabyte])));
+            return [.. pictures.Select(picture => $"/Resources <</XObject <</Scan {picture}>>>>")];
+        });
+        var binder = new PdfBinder(Stream.Null);
+
+        Assert.Equal(PdfRefusals.TooDetailed, binder.Take(upload).Refusal);
+        Assert.InRange(binder.Length, 60 * Megabyte, 61 * Megabyte);
+    }
 }
