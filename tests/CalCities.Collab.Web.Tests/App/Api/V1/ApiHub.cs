@@ -14,7 +14,9 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
+using Microsoft.Extensions.Time.Testing;
 
 namespace CalCities.Collab.Api.V1;
 
@@ -135,10 +137,14 @@ public sealed class ApiHub : IAsyncLifetime
             "--Demo:Enabled=true", "--urls=http://127.0.0.1:0", $"--ConnectionStrings:Hub=Data Source={Path.Combine(folder, "collab.db")}",
             "--Demo:Small=true", "--Demo:Actors=false", "--Limits:WritingPerMinute=100000", "--Limits:OrdinaryPerMinute=100000",
             .. quiet.Select(category => $"--Logging:LogLevel:{category}=None"),
-        ], SharedByHosts.GiveTo);
+        ], SharedByHosts.GiveTo + (Action<IServiceCollection>)CloseConnectionsOnlyWhenAsked);
         await app.StartAsync();
         return app;
     }
+
+    /// <summary>Otherwise the periodic check could close an ended token's connection before a test has seen its refusal.</summary>
+    private static void CloseConnectionsOnlyWhenAsked(IServiceCollection services) => services.AddSingleton(provider =>
+        new Presence(provider.GetRequiredService<IGrainFactory>(), new FakeTimeProvider(), NullLogger<Presence>.Instance));
 }
 
 /// <summary>What a program asks and hears.</summary>
