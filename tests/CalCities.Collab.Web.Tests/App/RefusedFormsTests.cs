@@ -34,7 +34,7 @@ public sealed class RefusedFormsTests(SmallLeague league) : IClassFixture<SmallL
         league.Staff.AssertRefused(MeetingRefusals.NoSuchMeeting, "/meetings/no%20such/record", "FinishInput");
 
     [Fact]
-    public async Task A_conference_needs_its_meetings_and_deadlines_and_a_draft_is_only_its_sponsors_and_amends_no_bylaws()
+    public async Task A_conference_needs_meetings_and_deadlines_only_a_sponsor_drafts_and_a_draft_cannot_change_the_bylaws()
     {
         const string Plan = "/admin/conference";
         await Schedule(new("resolutions"), GroupKind.ResolutionsCommittee, days: 100);
