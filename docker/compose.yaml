@@ -51,6 +51,12 @@ services:
       Mail__OAuth__ClientId: ${COLLAB_MAIL_OAUTH_CLIENT_ID:-}
       Mail__OAuth__ClientSecret: ${COLLAB_MAIL_OAUTH_CLIENT_SECRET:-}
       Mail__OAuth__Scope: ${COLLAB_MAIL_OAUTH_SCOPE:-}
+      # The mailbox that replies come to. What is left empty is as for sending.
+      Mail__Inbox__Host: ${COLLAB_MAIL_INBOX_HOST:-}
+      Mail__Inbox__Port: ${COLLAB_MAIL_INBOX_PORT:-993}
+      Mail__Inbox__Address: ${COLLAB_MAIL_INBOX_ADDRESS:-}
+      Mail__Inbox__UserName: ${COLLAB_MAIL_INBOX_USER:-}
+      Mail__Inbox__Password: ${COLLAB_MAIL_INBOX_PASSWORD:-}
       # The league's own sign-on.
       SignIn__Oidc__Authority: ${COLLAB_OIDC_AUTHORITY:-}
       SignIn__Oidc__ClientId: ${COLLAB_OIDC_CLIENT_ID:-}

@@ -10,9 +10,9 @@ internal static class DebateArea
     public static void AddDebate(this WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<PassageReader>().AddSingleton<DiscussedPassages>().AddSingleton<DownloadAudit>();
-        builder.Services.AddSingleton<INoticeEmails, ThreadEmails>().AddSingleton<EmailedDiscussions>();
-        builder.Services.AddSingleton<IMailHandler, EmailedReplies>();
-        builder.Services.AddSingleton<IMailHandler>(all => all.GetRequiredService<EmailedDiscussions>());
+        builder.Services.AddSingleton<INoticeEmails, ThreadEmails>().AddSingleton<EmailedPostReader>().AddSingleton<WaitingEmails>();
+        builder.Services.AddSingleton<IMailHandler, EmailedReplies>().AddSingleton<IMailHandler, EmailedDiscussions>();
+        builder.Services.AddSingleton<IMailWriter, ReviewMailWriter>().AddSingleton<IMailWriter, PostedMailWriter>();
     }
 
     public static void MapDebate(this WebApplication app)

@@ -57,6 +57,10 @@ public sealed class ByEmailTests(Chromium chromium)
         Assert.Contains(ConversationRefusals.MajorityOfCouncil.Sentence, refusal.Text, StringComparison.Ordinal);
         await Assertions.Expect(chair.Page.Locator(".post")).ToHaveCountAsync(4);
 
+        await mailbox.Deliver(question.Reply("Our figures:\n\nFrom: Public Works <works@city.example>\nSubject: Bins\n\nUp by a third."));
+        await AddForwardedTextAndPost(host, await server.NextTo(AddressOf(Mayor), "Check your reply"));
+        await Assertions.Expect(chair.Page.Locator(".post .words:has-text('Our figures')")).ToContainTextAsync("Up by a third.");
+
         var hall = new Place("City hall", "", "", "", true);
         await Do(Chair, June.Stream, new MeetingCommand.Schedule(Eq, "June meeting", false, TestClock.Now.AddDays(7), hall));
         await mailbox.Deliver((await server.NextTo(AddressOf(Mayor), "You are invited")).Respond("ACCEPTED"));
@@ -129,6 +133,18 @@ public sealed class ByEmailTests(Chromium chromium)
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(25));
         while (!await isSo())
             await poll.WaitForNextTickAsync(limit.Token);
+    }
+
+    private async Task AddForwardedTextAndPost(HostProcess host, ReceivedMail question)
+    {
+        await using var mayor = await chromium.Visit(host.Address);
+        await mayor.Page.GotoAsync(question.Link("/email/confirm/").ToString());
+        Assert.Empty(await mayor.SeriousBarriers());
+        await OnPage.Press(mayor, "Add to my post");
+        await Assertions.Expect(mayor.Page.GetByText("Nothing is posted yet.")).ToBeVisibleAsync();
+        await OnPage.Press(mayor, "Post my reply");
+        await Assertions.Expect(mayor.Page.Locator("h1")).ToHaveTextAsync("Your reply is posted");
+        await mayor.Leave();
     }
 
     /// <summary>The button of an email leads to its anchor, also by way of an emailed sign-in link.</summary>

@@ -186,7 +186,7 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
             posts = posts.SetItem(Places[key], Posts[Places[key]]);
         }
 
-        return this with { Posts = posts, PostsForAll = posts };
+        return this with { Posts = posts, PostsForAll = posts, BeforeCut = BeforeCut ?? Posts };
     }
 
     /// <summary>The ids of posts whose words only some may read.</summary>

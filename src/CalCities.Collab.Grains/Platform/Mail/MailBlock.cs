@@ -15,6 +15,11 @@ public sealed record MailBlock
 
     public string Html { get; }
 
+    /// <summary>The end of <see cref="Text"/> that a member wrote, if any.</summary>
+    private string Quoted { get; init; } = "";
+
+    internal IEnumerable<(string Text, bool IsPost)> Passages => [(Text[..^Quoted.Length], false), (Quoted, true)];
+
     public static MailBlock Paragraph(string text) => new(text, $"<p style=\"{Spaced}\">{Lines(text)}</p>");
 
     /// <summary>For the hub's own sentences: a word that is a web address becomes a link.</summary>
@@ -52,7 +57,8 @@ public sealed record MailBlock
     public static MailBlock Quote(string by, string when, string text, string? safeHtml = null) => new($"{by} ({when})\n\n{text}",
         $"<p class=\"rule\" style=\"margin:0 0 8px;padding-top:16px;border-top:1px solid #d8dde3\"><b>{Encode(by)}</b><br>"
         + $"<span class=\"muted\" style=\"{Muted}\">{Encode(when)}</span></p>"
-        + $"<div class=\"words\" style=\"{Spaced}\">{safeHtml ?? Lines(text)}</div>");
+        + $"<div class=\"words\" style=\"{Spaced}\">{safeHtml ?? Lines(text)}</div>")
+    { Quoted = text };
 
     internal static string Encode(string text) => WebUtility.HtmlEncode(text);
 

@@ -13,7 +13,11 @@ public static class MailLayout
         var text = string.Join("\n\n", body.Select(block => block.Text).Prepend(context.Length > 0 ? $"{context}\n{heading}" : heading));
         if (footer.Count > 0)
             text += $"\n\n-- \n{string.Join('\n', footer.Select(block => block.Text))}";
-        return new(to, subject, $"{text}\n") { Html = Page(context, heading, body, footer) };
+        return new(to, subject, $"{text}\n")
+        {
+            Html = Page(context, heading, body, footer),
+            Passages = [(context, false), (heading, false), .. body.Concat(footer).SelectMany(block => block.Passages)],
+        };
     }
 
     /// <summary>For a short email that is written as text. The button takes the place of the line that ends in its address.</summary>

@@ -53,7 +53,7 @@ internal sealed class MailSenderGrain(MailSender sender, DiskRoom disk, ILogger<
 
 /// <summary>Sends what is due, one after the other, and tries again with growing pauses what the server didn't take.</summary>
 internal sealed class MailSender(
-    Outbox outbox, MailCodec codec, IOptions<MailSettings> settings, TimeProvider clock, ILogger<MailSender> logger)
+    Outbox outbox, MailCodec codec, SentLog sent, IOptions<MailSettings> settings, TimeProvider clock, ILogger<MailSender> logger)
 {
     /// <summary>The pauses double from the first: most servers that say "later" mean a minute or a quarter of an hour.</summary>
     public static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(15);
@@ -99,6 +99,7 @@ internal sealed class MailSender(
                     await outbox.Drop(one);
                     continue;
                 }
+                await sent.Record(written);
                 await Offer(mail, server, one.Id, written);
                 await outbox.MarkSent(one);
             }

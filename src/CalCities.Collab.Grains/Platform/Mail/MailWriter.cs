@@ -15,6 +15,9 @@ public sealed record WrittenMail(string To, string Subject, string Text)
 
     public string? ReplyTo { get; init; }
 
+    /// <summary>Its text in order, with members' posts told from the hub's own lines.</summary>
+    internal IReadOnlyList<(string Text, bool IsPost)> Passages { get; init; } = [];
+
     /// <summary>What mail programs sort and group it by.</summary>
     public MailConversation? Conversation { get; init; }
 

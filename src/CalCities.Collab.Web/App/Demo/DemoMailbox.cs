@@ -18,7 +18,7 @@ internal sealed record DemoEmail(string Key, WrittenMail Mail);
 /// </summary>
 internal sealed class DemoMailbox(
     InboxQueries inbox, MailedNotices notices, MailPreview preview, IMailDispatcher dispatcher, IAccountBook book,
-    TimeProvider clock) : IRights
+    SentLog sent, TimeProvider clock) : IRights
 {
     public const string HubAddress = "hub@league.example";
 
@@ -67,12 +67,13 @@ internal sealed class DemoMailbox(
     }
 
     /// <summary>As Outlook writes it: the words, then the earlier email below its headers.</summary>
-    public Task<MailOutcome> Reply(WrittenMail earlier, string to, string id, string words)
+    public async Task<MailOutcome> Reply(WrittenMail earlier, string to, string id, string words)
     {
         var text = $"{words}\n\nFrom: CalCities Collab <{HubAddress}>\nSent: {California.DateAndTime(clock.GetUtcNow())}\n"
             + $"To: {earlier.To}\nSubject: {earlier.Subject}\n\n{earlier.Text}";
         var references = earlier.Conversation?.References ?? [];
-        return Send(id, earlier.To, to, $"RE: {earlier.Subject}", new TextPart("plain") { Text = text }, references);
+        await sent.Record(earlier);
+        return await Send(id, earlier.To, to, $"RE: {earlier.Subject}", new TextPart("plain") { Text = text }, references);
     }
 
     public Task<MailOutcome> AnswerInvitation(WrittenMail invitation, string id, bool accepts)

@@ -19,7 +19,8 @@ internal static class InboxEndpoints
         builder.Services.AddSingleton<IMailWriter, NoticeMailWriter>().AddSingleton<IMailWriter, DigestMailWriter>();
         builder.Services.AddSingleton<NoticeBatchWriter>().AddSingleton<IMailWriter>(all => all.GetRequiredService<NoticeBatchWriter>());
         builder.Services.AddSingleton<IMailWriter, AssistantMailWriter>();
-        builder.Services.AddSingleton<MailAnswers>().AddSingleton<IMailWriter, AnswerMailWriter>();
+        builder.Services.AddSingleton<MailAnswers>();
+        builder.Services.AddSingleton<AnswerMailWriter>().AddSingleton<IMailWriter>(all => all.GetRequiredService<AnswerMailWriter>());
     }
 
     public static void MapInbox(this WebApplication app)

@@ -45,28 +45,32 @@ internal sealed class MailAnswers(IAccountBook book, IOutbox outbox, TimeProvide
             : null;
 
     /// <summary>One answer for each email, however often that is read.</summary>
-    public Task Answer(IncomingMail mail, AnswerMail answer) => Send(answer with { About = mail.Subject }, mail.Id);
+    public Task Answer(IncomingMail mail, AnswerMail answer) => Send(answer.Member, answer with { About = mail.Subject }, mail.Id);
 
     /// <summary>For what others can cause at will, or a program that answers every answer.</summary>
-    public Task AnswerOnceADay(AnswerMail answer) =>
-        Send(answer, FormattableString.Invariant($"{answer.Member}/{answer.Subject}/{California.Day(clock.GetUtcNow()):o}"));
+    public Task AnswerOnceADay(AnswerMail answer) => Send(
+        answer.Member, answer, FormattableString.Invariant($"{answer.Member}/{answer.Subject}/{California.Day(clock.GetUtcNow()):o}"));
 
-    private async Task Send(AnswerMail answer, string key)
+    /// <summary>Once for each key.</summary>
+    public async Task Send(MemberId member, IMailMessage answer, string key, DateTimeOffset? notBefore = null)
     {
         var id = OutgoingMail.IdOf($"answer/{key}");
-        if ((await book.EmailsOf([answer.Member])).TryGetValue(answer.Member, out var to))
-            await outbox.Send(new(answer.Member, AnswerMail.MailKind, to, answer, DateTimeOffset.MaxValue) { Id = id });
+        if ((await book.EmailsOf([member])).TryGetValue(member, out var to))
+            await outbox.Send(new(member, AnswerMail.MailKind, to, answer, DateTimeOffset.MaxValue) { Id = id, NotBefore = notBefore });
     }
 }
 
 internal sealed class AnswerMailWriter(IAccountBook book, MailLinks links) : MailWriter<AnswerMail>
 {
-    public override async Task<WrittenMail?> Write(AnswerMail message)
+    public override Task<WrittenMail?> Write(AnswerMail message) =>
+        Write(message, message.Text.Length > 0 ? [MailBlock.Quote("You wrote", "by email", message.Text)] : []);
+
+    /// <param name="returned">What stands below the button.</param>
+    public async Task<WrittenMail?> Write(AnswerMail message, IEnumerable<MailBlock> returned)
     {
         if (!(await book.EmailsOf([message.Member])).TryGetValue(message.Member, out var to))
             return null;
         var button = MailBlock.Button(message.Button with { Address = links.RequiredOrigin + message.Button.Address });
-        MailBlock[] returned = message.Text.Length > 0 ? [MailBlock.Quote("You wrote", "by email", message.Text)] : [];
         return MailLayout.Of(to, message.Subject, message.About, message.Subject,
             [MailBlock.Paragraph(message.Reason), button, .. returned], MailBlock.Note("Nobody reads replies to this email."));
     }

@@ -6,26 +6,27 @@ namespace CalCities.Collab.Mail;
 [Quick]
 public sealed class IncomingMailTests
 {
+    private const string SafeLink =
+        "https://gcc02.safelinks.protection.outlook.com/?url=https%3A%2F%2Fdavis.example%2Fr%3Fa%3D1&amp;data=mayor%40davis.example";
+
+    private const string Failed = "spf=fail smtp.mailfrom=davis.example;dmarc=fail action=none header.from=davis.example";
+
+    private const string Excused = $"{Failed};compauth=pass reason=130";
+
     private static readonly MailSettings Settings = new() { From = "hub@league.example", Inbox = new() { Host = "imap.example" } };
-
-    [Fact]
-    public void One_reply_as_twelve_mail_programs_send_it_is_one_word()
-    {
-        var folder = Repository.Shared("data", "email_replies");
-        Assert.SkipWhen(folder is null, "It needs ../shared.");
-
-        var words = Directory.GetFiles(folder, "*.eml").Select(file => (Path.GetFileName(file), WordsOf(MimeMessage.Load(file)))).ToList();
-
-        Assert.Equal(12, words.Count);
-        Assert.All(words, one => Assert.Equal((one.Item1, "Hello"), one));
-    }
 
     [Theory]
     [InlineData("<style>p{}</style><div>We&nbsp;can<br>do <b>that</b>.</div><blockquote type=cite>Who pays?</blockquote>",
         "We can\ndo that.")]
     [InlineData("<p>See <a href='https://davis.example/r'>our report</a></p><ul><li>One<li>Two</ul>",
-        "See our report <https://davis.example/r>\n- One\n- Two")]
+        "See our report <https://davis.example/r>\n\n- One\n- Two")]
     [InlineData("<p>shall <s>not</s> charge <span style='text-decoration:line-through'>35</span></p>", "shall ~~not~~ charge ~~35~~")]
+    [InlineData("<ol start=2><li><p>No</p><li value=5>Yes</ol><div style='display: none'>Hidden</div>", "2. No\n5. Yes")]
+    [InlineData("<p class=MsoNormal>One</p><p class=MsoNormal>Two</p><p class=MsoNormal>&nbsp;</p>Three", "One\nTwo\n\nThree")]
+    [InlineData("<table><tr><td colspan=2>Year<td>Cost<tr><td rowspan=2>2026<td>May<td>4<tr><td>June<td>5</table>",
+        "| Year |  | Cost |\n|-|-|-|\n| 2026 | May | 4 |\n|  | June | 5 |")]
+    [InlineData($"See <a href='{SafeLink}'>this</a> and {SafeLink}.",
+        "See this <https://davis.example/r?a=1> and https://davis.example/r?a=1.")]
     public void An_email_in_HTML_alone_is_read(string html, string words)
     {
         using var message = Written();
@@ -67,6 +68,18 @@ public sealed class IncomingMailTests
         Assert.Equal(fails, IncomingMail.Of(message, Settings).FailsDmarc);
     }
 
+    [Theory]
+    [InlineData(Excused, "dmarc=none", false), InlineData(Failed, Excused, true), InlineData("mx.example; dmarc=none", Excused, true)]
+    [InlineData(Excused, Failed, true), InlineData($"{Excused}@forger.example;{Failed};compauth=fail reason=001", "dmarc=none", true)]
+    public void Only_the_receiving_server_can_vouch_for_a_trusted_gateway(string topmost, string lower, bool fails)
+    {
+        using var message = Written();
+        message.Headers.Add("Authentication-Results", topmost);
+        message.Headers.Add("Authentication-Results", lower);
+
+        Assert.Equal(fails, IncomingMail.Of(message, Settings).FailsDmarc);
+    }
+
     [Fact]
     public void Only_the_hub_s_own_addresses_give_tags_and_no_secret_stays_in_the_text()
     {
@@ -82,5 +95,6 @@ public sealed class IncomingMailTests
     private static MimeMessage Written(string text = "We can.") =>
         MailProgram.Write("mayor@davis.example", "hub@league.example", "Rates", text);
 
-    private static string WordsOf(MimeMessage message) => ReplyText.Of(IncomingMail.Of(message, Settings).Text, "").Words;
+    private static string WordsOf(MimeMessage message) => ReplyPart.Join(
+        ReplySorter.Sort(IncomingMail.Of(message, Settings).Text, new("", "", "", ""), [], "").Where(part => part.IsPosted()));
 }

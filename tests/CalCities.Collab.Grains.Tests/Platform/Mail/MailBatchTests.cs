@@ -25,7 +25,8 @@ public sealed class MailBatchTests
         var outbox = new Outbox(hub.Services.GetRequiredService<StateSource>(), hub.Grains, clock);
         var settings = new MailSettings { Host = "127.0.0.1", Port = server.Port, UseTls = false, From = "hub@league.example" };
         settings.PerMinute = 30;
-        var sender = new MailSender(outbox, new([new PostsWriter()]), Options.Create(settings), clock, NullLogger<MailSender>.Instance);
+        var sender = new MailSender(outbox, new([new PostsWriter()]), hub.Services.GetRequiredService<SentLog>(),
+            Options.Create(settings), clock, NullLogger<MailSender>.Instance);
         List<DateTimeOffset> posted = [];
         List<(string To, int Post, TimeSpan Late)> got = [];
 

@@ -91,7 +91,7 @@ public sealed class ThreadsByEmailTests(MailingHost hub) : IAsyncLifetime
         using var reply = toAna.Reply("");
         var body = new BodyBuilder { TextBody = "See our report.\n\nRegards,\nMayor\n[cid:logo@1]" };
         body.LinkedResources.Add("image001.png", Png).ContentId = "logo@1";
-        body.HtmlBody = "See our report. <img src='cid:logo@1'>";
+        body.HtmlBody = "See our report.<br><br>Regards,<br>Mayor<br><img src='cid:logo@1'>";
         body.Attachments.Add("Report.pdf", "%PDF-1.7 rates"u8.ToArray());
         body.Attachments.Add("tool.exe", "MZ"u8.ToArray());
         reply.Body = body.ToMessageBody();
@@ -106,7 +106,7 @@ public sealed class ThreadsByEmailTests(MailingHost hub) : IAsyncLifetime
         var address = notice.Link("/email/").PathAndQuery;
         Assert.Equal(HttpStatusCode.NotFound, await chair.StatusOf(address));
         await author.Press(await author.Read(address), "Save as my post");
-        Assert.StartsWith("See our report.\n\nRegards,\nMayor", (await Replies()).Single().Text!.Body, StringComparison.Ordinal);
+        Assert.StartsWith("See our report.\n\nRegards,\n\nMayor", (await Replies()).Single().Text!.Body, StringComparison.Ordinal);
     }
 
     [Fact]

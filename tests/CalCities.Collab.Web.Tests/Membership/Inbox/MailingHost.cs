@@ -17,13 +17,17 @@ public sealed class MailingHost : IAsyncLifetime
 {
     public MailServer Server { get; } = new();
 
+    /// <summary>Only a test with a host of its own may turn it.</summary>
+    public LaterClock Clock { get; } = new();
+
     public WholeHost Host { get; private set; } = null!;
 
     public static string AddressOf(MemberId member) => $"{member}@city.example";
 
     public async ValueTask InitializeAsync()
     {
-        Host = await WholeHost.StartWith(all => all.PostConfigure<MailSettings>(mail => mail.Inbox.Address = "hub@league.example"),
+        Host = await WholeHost.StartWith(all => all.AddSingleton<TimeProvider>(Clock)
+            .PostConfigure<MailSettings>(mail => mail.Inbox.Address = "hub@league.example"),
         [
             .. Server.Settings.Select(setting => $"--{setting.Key}={setting.Value}"), "--Mail:Links=https://hub.example",
             "--Mail:MentionWaitSeconds=0", "--Limits:WritingPerMinute=100000",
@@ -41,10 +45,10 @@ public sealed class MailingHost : IAsyncLifetime
     public T Get<T>() where T : notnull => Host.Services.GetRequiredService<T>();
 
     /// <summary>A committee whose three members were invited and have never signed in.</summary>
-    public async Task<MailedGroup> NewGroup()
+    public async Task<MailedGroup> NewGroup(string name = "Water")
     {
         var id = new GroupId($"g{Guid.NewGuid():N}"[..12]);
-        await Host.Do(id, new GroupCommand.Found("Water", GroupKind.PolicyCommittee, ""));
+        await Host.Do(id, new GroupCommand.Found(name, GroupKind.PolicyCommittee, ""));
         var group = new MailedGroup(id,
             await Invite("Davis", Role.Chair), await Invite("Arcata", Role.Member), await Invite("Biggs", Role.Member));
         await QueueDue();

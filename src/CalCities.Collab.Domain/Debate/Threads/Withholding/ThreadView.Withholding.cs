@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Mail;
 
 namespace CalCities.Collab.Threads;
 
@@ -13,6 +14,16 @@ public sealed partial record ThreadView
 
     /// <summary>The files that each waiting request names, for a second person who may not read the hidden post.</summary>
     private ImmutableDictionary<int, ImmutableArray<Attachment>> RequestedFiles { get; init; } = [];
+
+    /// <summary>The posts with their words, once the view is cut for a reader.</summary>
+    private ImmutableList<PostView>? BeforeCut { get; init; }
+
+    /// <summary>Finds the words of removed posts in an email, without showing them.</summary>
+    public RemovedWording RemovedWording() => new(
+        from post in (BeforeCut ?? Posts).Where(one => one.State != PostState.Standing).Concat(BeforeWithholding.Values)
+        from revision in post.Revisions
+        select revision.Body,
+        from post in Posts where post is { State: PostState.Standing, Text: not null } select post.Text!.Body);
 
     /// <summary>Empty for a viewer who has no part in the request.</summary>
     public ImmutableArray<Attachment> FilesOf(WithholdingRequest request) => RequestedFiles.GetValueOrDefault(request.Number, []);

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text.RegularExpressions;
 using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Members;
 using Dapper;
@@ -10,21 +9,14 @@ namespace CalCities.Collab.Mail;
 public sealed record ReplyKey(MemberId Member, string Subject, string Stamp);
 
 /// <summary>The secret tags of reply addresses. They are lowercase, since mail servers may change an address's case.</summary>
-public sealed partial class ReplyKeys(IHubDatabase database)
+public sealed class ReplyKeys(IHubDatabase database)
 {
     private const string Prefix = "reply-";
 
     /// <summary>120 random bits. With a mailbox name of up to 33 characters, the address stays within the 64 that servers take.</summary>
     private const int Length = 24;
 
-    [GeneratedRegex(@"[\w.-]*\+reply-[a-z2-7]{24}@[\w.-]*\w|https?://[^\s<>]*inbox(/|%2F)stop[^\s<>]*",
-        RegexOptions.IgnoreCase | RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
-    private static partial Regex Secret { get; }
-
     public static bool IsKey(string tag) => tag.Length == Prefix.Length + Length && tag.StartsWith(Prefix, StringComparison.Ordinal);
-
-    /// <summary>A reply quotes its reply address and the link that unsubscribes. Neither may get into a post.</summary>
-    public static string WithoutSecrets(string text) => Secret.Replace(text, "(private link)");
 
     /// <summary>The same each time, until it is revoked.</summary>
     public async Task<string> TagFor(ReplyKey key)

@@ -1,54 +1,57 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Mail;
-using CalCities.Collab.Members;
-using CalCities.Collab.Shell;
 
 namespace CalCities.Collab.Threads;
 
-/// <summary>An email as a post. The hub keeps it for its author, who can restore what was trimmed.</summary>
-/// <param name="Original">The email's whole text.</param>
-/// <param name="Logos">The names of the pictures that were taken for part of a signature or of quoted history.</param>
-/// <param name="Problems">What its author must be told was left out.</param>
+/// <summary>An email as a post. The hub keeps it for its author, who can decide on it if it waits, and restore what was trimmed.</summary>
+/// <param name="Words">The text that was posted, or would be.</param>
+/// <param name="Logos">The names of the pictures that were taken for part of a signature for the first time.</param>
+/// <param name="Problems">Sentences on files and addresses that were left out.</param>
 internal sealed record EmailedPost(
-    string Words, string Original, ImmutableArray<Attachment> Attachments, ImmutableArray<string> Logos, ImmutableArray<string> Problems)
+    string Words, ImmutableArray<Attachment> Attachments, ImmutableArray<string> Logos, ImmutableArray<string> Problems)
 {
-    /// <summary>Of a picture whose place in the text is unknown, a logo is smaller than this and a photo larger.</summary>
-    private const int LogoBytes = 50 * 1024;
+    /// <summary>All of its text but the hub's own. Show it through <see cref="PartsIn"/>.</summary>
+    public ImmutableArray<ReplyPart> Parts { get; init; } = [];
 
-    /// <summary>Enough to see what went wrong with an email that has hundreds of files.</summary>
-    private const int MaxListed = 20;
+    /// <summary>Files that are attached only if its author chooses them.</summary>
+    public ImmutableArray<Attachment> UncertainFiles { get; init; } = [];
 
-    /// <summary>Set for the first post of a discussion that waits for its sender to confirm.</summary>
-    public ProposedDiscussion? Starts { get; init; }
+    /// <summary>The hashes of its signature's pictures.</summary>
+    public ImmutableArray<string> LogoHashes { get; init; } = [];
+
+    /// <summary>Set if its author was asked to check it.</summary>
+    public EmailReview? Review { get; init; }
+
+    /// <summary>The whole text, which emails that were kept without <see cref="Parts"/> have instead.</summary>
+    public string? Original { get; init; }
+
+    /// <summary>What such an email has instead of <see cref="Review"/>.</summary>
+    public LegacyReview? Starts { get; init; }
 
     public static PostId IdOf(string mailId) => new(StoredCopies.EmailPrefix + mailId);
 
-    /// <summary>Stores its files for this author and thread. Reading the same email again stores the same files.</summary>
-    public static async Task<EmailedPost> Of(IncomingMail mail, ThreadId thread, MemberId author, FileStore store)
+    /// <summary>Its parts without the words of posts that were removed from the discussion, also since it came.</summary>
+    public List<ReplyPart> PartsIn(ThreadView? view)
     {
-        var text = ReplyText.Of(mail.Text, mail.FromName);
-        var files = mail.Files.ToLookup(file => IsLogo(file, mail, text));
-        List<Attachment> attached = [];
-        List<string> problems = [];
-        if (text.MayHaveAnswersInHistory)
-            problems.Add("If you typed comments into the earlier email below your reply, they were left out with it.");
-        foreach (var file in files[false])
-        {
-            var (format, refusal) = FileFormats.Recognize(file.Content, file.Name);
-            var why = file.Content.Length > Attachment.MaxBytes ? $"It is larger than {FileFormats.SizeOf(Attachment.MaxBytes)}."
-                : refusal?.Sentence ?? (attached.Count == Attachment.MaxPerPost ? AttachmentRefusals.TooManyAttachments.Sentence : null);
-            if (why is null)
-                attached.Add(await store.SaveAttachment(thread, author, file.Name, format!.Value, file.Content, CancellationToken.None));
-            else
-                problems.Add($"“{file.Name}” was not attached. {why}");
-        }
+        var parts = Original is null ? Parts : [new(PartKind.Foreign, Original)];
+        return [.. view?.RemovedWording().TakeOutOf(parts) ?? parts];
+    }
 
-        // A post needs some words.
-        var words = text.Words.Length > 0 ? text.Words : string.Join('\n', attached.Select(file => file.Name));
-        return new(words, mail.Text, [.. attached],
-            [.. files[true].Take(MaxListed).Select(file => file.Name)], [.. problems.Take(MaxListed)]);
+    /// <summary>Whether a text has a line that <see cref="PartsIn"/> takes out, as one from a page that was opened earlier may.</summary>
+    public bool QuotesRemovedPost(string text, ThreadView? view) =>
+        LinesOf(PartsIn(null)).Except(LinesOf(PartsIn(view)), StringComparer.Ordinal)
+            .Intersect(text.Split('\n', StringSplitOptions.TrimEntries), StringComparer.Ordinal).Any();
+
+    /// <summary>What its author must be told was left out.</summary>
+    public IEnumerable<string> Omissions()
+    {
+        if (Parts.Any(part => part.Kind == PartKind.Foreign))
+            yield return "An earlier or forwarded email was left out, with anything that you typed inside it.";
+        if (Parts.Any(part => part.Kind == PartKind.NewSignature))
+            yield return "Some lines were taken for your signature or a standard notice, and left out.";
+        foreach (var line in Problems.Concat(Logos.Select(name => $"“{name}” was taken for a logo, and left out.")))
+            yield return line;
     }
 
     /// <summary>As on the page, an answer to a reply stands beside it and quotes it.</summary>
@@ -62,14 +65,40 @@ internal sealed record EmailedPost(
         };
     }
 
-    private static bool IsLogo(IncomingFile file, IncomingMail mail, ReplyText text)
-    {
-        if (file.ContentId is not { } id)
-            return false;
-        var hasPlace = mail.Text.Contains($"[cid:{id}]", StringComparison.Ordinal);
-        return hasPlace ? !text.Pictures.Contains(id, StringComparer.Ordinal) : file.Content.Length < LogoBytes;
-    }
+    private static string[] LinesOf(List<ReplyPart> parts) => ReplyPart.Join(parts).Split('\n', StringSplitOptions.TrimEntries);
 }
 
-/// <summary>It can be confirmed until then, while its sender's link stamp is the same.</summary>
-internal sealed record ProposedDiscussion(GroupId Group, string Title, string Stamp, DateTimeOffset Until);
+/// <summary>Where an email that waits would be posted, and why its author is asked.</summary>
+internal sealed record EmailReview(ThreadId Thread, ImmutableArray<string> Reasons)
+{
+    public PostId? Answers { get; init; }
+
+    /// <summary>Set if it would be the thread's first post.</summary>
+    public ProposedDiscussion? Starts { get; init; }
+
+    /// <summary>Its link works until then, while its author's link stamp is <see cref="Stamp"/>.</summary>
+    public DateTimeOffset Until { get; init; }
+
+    public string Stamp { get; init; } = "";
+
+    public ReviewState State { get; init; }
+}
+
+internal enum ReviewState
+{
+    Waiting,
+    Posted,
+    Discarded,
+}
+
+internal sealed record ProposedDiscussion(GroupId Group, string Title)
+{
+    public static ThreadId ThreadOf(string mailId) => new(mailId[..16]);
+}
+
+/// <summary>An email to a group that waits, as release 6a6d8ddc stored it.</summary>
+internal sealed record LegacyReview(GroupId Group, string Title, string Stamp, DateTimeOffset Until)
+{
+    public EmailReview Upgrade(string mailId) =>
+        new(ProposedDiscussion.ThreadOf(mailId), []) { Starts = new(Group, Title), Stamp = Stamp, Until = Until };
+}

@@ -1,7 +1,6 @@
 using CalCities.Collab.Accounts;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Kernel.Files;
 using CalCities.Collab.Live;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
@@ -11,14 +10,10 @@ namespace CalCities.Collab.Threads;
 
 /// <summary>Posts an email that was sent to a reply address by the member whose address it is. It passes the door like any post.</summary>
 internal sealed class EmailedReplies(
-    ReplyKeys keys, MailAnswers answers, IncomingLog log, LiveTopics topics, FileStore files, IDoor door, IGrainFactory grains,
-    TimeProvider clock) : IMailHandler
+    ReplyKeys keys, MailAnswers answers, IncomingLog log, EmailedPostReader reader, WaitingEmails waiting, StopLinks stopLinks,
+    LiveTopics topics, IDoor door, IGrainFactory grains, TimeProvider clock) : IMailHandler
 {
-    public const string TooLarge = "The email is larger than 35 MB. Send it again without its files, and attach them in the hub.";
-
-    public const string NoText = "It has no text of your own. Write above the quoted or forwarded email, and send it again.";
-
-    private const string NotPosted = "Your reply was not posted", PostedInPart = "Your reply was posted: check what was left out";
+    private const string NotPosted = "Your reply was not posted";
 
     public async Task<MailOutcome?> Handle(IncomingMail mail)
     {
@@ -27,7 +22,7 @@ internal sealed class EmailedReplies(
         var sender = await answers.SenderOf(mail);
         var found = (await Task.WhenAll(mail.Tags.Where(ReplyKeys.IsKey).Select(FindCurrent))).OfType<ReplyKey>().ToList();
         if (found.Find(key => key.Member == sender) is { } own)
-            return await Post(mail, own.Member, new(own.Subject));
+            return await Take(mail, own.Member, new(own.Subject));
         if (found is [var others, ..])
             return await WarnOwner(mail, others);
         if (sender is not { } member)
@@ -35,7 +30,8 @@ internal sealed class EmailedReplies(
         if (answers.AgainstUnproven(member) is { } tooMany)
             return tooMany;
         const string Replaced = "The address that you replied to no longer works. Reply to a newer email, or post your text in the hub.";
-        await answers.Answer(mail, new(member, NotPosted, Replaced, WordsOf(mail), new("Open your discussions", "/threads")));
+        var words = await reader.WordsOf(mail, member);
+        await answers.Answer(mail, new(member, NotPosted, Replaced, words, new("Open your discussions", "/threads")));
         return new MailOutcome.Done();
     }
 
@@ -55,59 +51,91 @@ internal sealed class EmailedReplies(
         return new MailOutcome.SetAside(why);
     }
 
-    private async Task<MailOutcome> Post(IncomingMail mail, MemberId member, ThreadId thread)
+    private async Task<MailOutcome> Take(IncomingMail mail, MemberId member, ThreadId thread)
     {
-        if (mail.IsTooLarge)
+        if (EmailChecks.RefusalOf(mail) is { } refusal)
         {
-            await answers.Answer(mail, new(member, NotPosted, TooLarge, "", LinkTo(thread)));
-            return new MailOutcome.SetAside("It is larger than 35 MB. Its sender was told.");
+            var subject = mail.IsRecall ? "Your email was not recalled" : NotPosted;
+            await answers.Answer(mail, new(member, subject, refusal, "", LinkTo(thread)));
+            return mail.IsTooLarge ? new MailOutcome.SetAside("It is larger than 35 MB. Its sender was told.") : new MailOutcome.Done();
         }
 
-        var standing = await Presence.StandingOf(grains, member);
-        var view = (await topics.Read(thread, standing is null ? null : new(member, standing))).View;
-        var post = await EmailedPost.Of(mail, thread, member, files);
-        if (view?.Find(EmailedPost.IdOf(mail.Id)) is null)
-        {
-            if (IsRepeated(view, member, post))
-                return await Refuse("You sent these very words to this discussion within the last hour. Add something to post them again.");
-            await log.Keep(mail.Id, member, post);
-            var command = post.AsCommand(mail.Id, Answered(mail, view));
-            var outcome = await door.Execute(Caller.InProcess(member), thread, new($"email-{mail.Id}"), command);
-            if (MailOutcome.IsWorthRepeating(outcome))
-                return new MailOutcome.Later();
-            if (outcome is Outcome.Refused { Refusal: var refusal })
-                return await Refuse(refusal == ThreadRefusals.EmptyBody ? NoText : refusal.Sentence);
-        }
-
-        if (!post.Problems.IsEmpty)
-        {
-            var link = new MailLink("See what was trimmed", $"/threads/{thread}/email/{EmailedPost.IdOf(mail.Id)}");
-            await answers.Answer(mail, new(member, PostedInPart, string.Join('\n', post.Problems), "", link));
-        }
-
-        return new MailOutcome.Done();
-
-        async Task<MailOutcome> Refuse(string reason)
-        {
-            var reasons = string.Join('\n', post.Problems.Prepend(reason));
-            await answers.Answer(mail, new(member, NotPosted, reasons, post.Words, LinkTo(thread)));
+        var viewer = await Presence.StandingOf(grains, member) is { } standing ? new Viewer(member, standing) : null;
+        if ((await topics.Read(thread, viewer)).View is not { Head: { } head } view)
+            return await Refuse(mail, member, thread, ThreadRefusals.NoSuchThread.Sentence, await reader.WordsOf(mail, member));
+        // An email that is read again goes on from where it had got to.
+        var (kept, posted) = (await log.Find<EmailedPost>(mail.Id, member), view.Find(EmailedPost.IdOf(mail.Id)));
+        if (kept is { Review: not null })
+            return await waiting.Ask(mail.Id, member);
+        if (posted is { Text: null })
             return new MailOutcome.Done();
+        var post = await reader.Read(mail, viewer!, thread, view);
+        if (posted is not null)
+            return await Finish(mail, member, thread, kept ?? post);
+        if (ReplyIntent.IsUnsubscribe(post.Words) || ReplyIntent.IsUnsubscribe(mail.Subject))
+            return await OfferToStop(mail, member, head);
+
+        var doubts = EmailChecks.PrivacyDoubts(mail, view, post).Concat(EmailChecks.ContentDoubts(mail, post)).ToList();
+        if (doubts.Count == 0)
+            return await Post(mail, member, view, post);
+        // A reply that the door would refuse comes back at once, rather than after a question.
+        if (view.Closing is not null || !ThreadRights.MayWrite(viewer!.Standing, head.Group))
+        {
+            var why = view.Closing is null ? ThreadRefusals.NoSeat : ThreadRefusals.NotOpen;
+            return await Refuse(mail, member, thread, why.Sentence, post.Words);
         }
+
+        return await waiting.Hold(mail.Id, member, post, new(thread, [.. doubts]) { Answers = Answered(mail, view)?.Id });
+    }
+
+    private async Task<MailOutcome> Post(IncomingMail mail, MemberId member, ThreadView view, EmailedPost post)
+    {
+        const string Repeated = "You sent these very words to this discussion within the last hour. Add something to post them again.";
+        if (IsRepeated(view, member, post))
+            return await Refuse(mail, member, view.Id, Repeated, post.Words);
+        var command = post.AsCommand(mail.Id, Answered(mail, view));
+        var outcome = await door.Execute(Caller.InProcess(member), view.Id, new($"email-{mail.Id}"), command);
+        if (MailOutcome.IsWorthRepeating(outcome))
+            return new MailOutcome.Later();
+        if (outcome is not Outcome.Refused { Refusal: var refusal })
+            return await Finish(mail, member, view.Id, post);
+        var reason = refusal == ThreadRefusals.EmptyBody ? EmailChecks.NoText : refusal.Sentence;
+        return await Refuse(mail, member, view.Id, string.Join('\n', post.Problems.Prepend(reason)), post.Words);
+    }
+
+    private async Task<MailOutcome> Finish(IncomingMail mail, MemberId member, ThreadId thread, EmailedPost post)
+    {
+        await log.Keep(mail.Id, member, post);
+        if (post.Omissions().Any())
+            await answers.Send(member, new PostedMail(member, thread, mail.Id), mail.Id);
+        return new MailOutcome.Done();
+    }
+
+    private async Task<MailOutcome> OfferToStop(IncomingMail mail, MemberId member, ThreadHead head)
+    {
+        const string Reason = "Your reply was not posted, since it asks to stop emails. The button leads to the page that stops them.";
+        var stop = new MailLink($"No more emails from {head.GroupName}", stopLinks.Of(new(member) { Group = head.Group }));
+        await answers.Answer(mail, new(member, "How to stop these emails", Reason, "", stop));
+        return new MailOutcome.Done();
+    }
+
+    private async Task<MailOutcome> Refuse(IncomingMail mail, MemberId member, ThreadId thread, string reason, string words)
+    {
+        await answers.Answer(mail, new(member, NotPosted, reason, words, LinkTo(thread)));
+        return new MailOutcome.Done();
     }
 
     /// <summary>Two programs that answer every email, and don't say that they are programs, would answer each other forever.</summary>
-    private bool IsRepeated(ThreadView? view, MemberId member, EmailedPost post) =>
-        view?.Posts.FindLast(one => one.Author == member) is { IsByEmail: true, State: PostState.Standing } last
+    private bool IsRepeated(ThreadView view, MemberId member, EmailedPost post) =>
+        view.Posts.FindLast(one => one.Author == member) is { IsByEmail: true, State: PostState.Standing } last
         && last.Text?.Body == post.Words && last.Attachments.SequenceEqual(post.Attachments)
         && clock.GetUtcNow() - last.At < TimeSpan.FromHours(1);
 
-    private static PostView? Answered(IncomingMail mail, ThreadView? view) =>
+    private static PostView? Answered(IncomingMail mail, ThreadView view) =>
         (from reference in mail.References
-         let post = reference.Split('.') is [_, var id, ..] ? view?.Find(new PostId(id)) : null
-         where post is { State: PostState.Standing } && reference == ThreadEmails.ReferenceTo(view!.Id, post.Id)
+         let post = reference.Split('.') is [_, var id, ..] ? view.Find(new PostId(id)) : null
+         where post is { State: PostState.Standing } && reference == ThreadEmails.ReferenceTo(view.Id, post.Id)
          select post).LastOrDefault();
-
-    private static string WordsOf(IncomingMail mail) => ReplyText.Of(mail.Text, mail.FromName).Words;
 
     private static MailLink LinkTo(ThreadId thread) => new("Open the discussion", $"/threads/{thread}");
 }

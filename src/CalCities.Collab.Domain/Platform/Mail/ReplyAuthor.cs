@@ -1,0 +1,43 @@
+namespace CalCities.Collab.Mail;
+
+/// <summary>What the hub knows of a reply's author that helps to find her signature.</summary>
+/// <param name="name">All of her names that are known, in any order.</param>
+public sealed class ReplyAuthor(string name, string office, string city, string address)
+{
+    private readonly HashSet<string> names = new(MailWords.Split(name), StringComparer.OrdinalIgnoreCase);
+    private readonly HashSet<string> places = new(MailWords.Split($"{office} {city}"), StringComparer.OrdinalIgnoreCase);
+    private readonly HashSet<string> leftOut = new(StringComparer.Ordinal), putBack = new(StringComparer.Ordinal);
+    private readonly HashSet<string> belowName = new(StringComparer.Ordinal);
+
+    /// <summary>Learns from an earlier email of hers, and from the text that was posted of it.</summary>
+    public void Learn(IEnumerable<ReplyPart> parts, string posted)
+    {
+        var post = $" {MailWords.Key(posted)} ";
+        foreach (var part in parts.Where(part => part.IsSignature() || part.Kind == PartKind.BelowName))
+        {
+            foreach (var key in part.Text.Split('\n').Concat(part.Text.Split("\n\n")).Select(MailWords.Key).Where(key => key.Length > 0))
+            {
+                if (!post.Contains($" {key} ", StringComparison.Ordinal))
+                    leftOut.Add(key);
+                else
+                    (part.Kind == PartKind.BelowName ? belowName : putBack).Add(key);
+            }
+        }
+    }
+
+    /// <summary>It was left out of an earlier post, and she knows that.</summary>
+    internal bool IsUsual(string text) => IsUsualKey(MailWords.Key(text))
+        || (MailWords.Key(text).Length > 0 && text.Split('\n').Select(MailWords.Key).All(key => key.Length == 0 || IsUsualKey(key)));
+
+    internal bool HasSentBelowName(string text) => belowName.Contains(MailWords.Key(text)) && !putBack.Contains(MailWords.Key(text));
+
+    internal bool IsName(string word) => word.Length > 1 && names.Contains(word);
+
+    internal bool IsOfficeOrCity(string word) => places.Contains(word);
+
+    /// <summary>It has her address, or both her office and her city.</summary>
+    internal bool IsDescribedBy(string text) => (address.Length > 0 && text.Contains(address, StringComparison.OrdinalIgnoreCase))
+        || (places.Count > 0 && places.IsSubsetOf(MailWords.Split(text)));
+
+    private bool IsUsualKey(string key) => leftOut.Contains(key) && !putBack.Contains(key);
+}

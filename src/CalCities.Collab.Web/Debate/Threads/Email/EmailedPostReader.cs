@@ -1,0 +1,114 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Files;
+using CalCities.Collab.Mail;
+using CalCities.Collab.Members;
+using CalCities.Collab.Shell;
+using Microsoft.Extensions.Options;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>Sorts an email's text and files, by what the hub sent its author and what she has sent before.</summary>
+internal sealed class EmailedPostReader(SentLog sent, IncomingLog log, FileStore store, IOptions<MailSettings> settings)
+{
+    /// <summary>Where its place doesn't tell, a logo is smaller than this and a photo larger.</summary>
+    private const int LogoBytes = 50 * 1024;
+
+    /// <summary>Enough to see what went wrong with an email that has hundreds of files.</summary>
+    private const int MaxFiles = 20;
+
+    /// <summary>Enough to know the signatures of a desk, a phone and a tablet.</summary>
+    private const int EmailsLearnedFrom = 20;
+
+    private enum FileOwner
+    {
+        Author,
+        Signature,
+        Uncertain,
+    }
+
+    /// <summary>Stores its files for this author and thread. Reading the same email again stores the same files.</summary>
+    /// <param name="view">Null for an email that would start the thread.</param>
+    public async Task<EmailedPost> Read(IncomingMail mail, Viewer author, ThreadId thread, ThreadView? view)
+    {
+        var earlier = await PostedBefore(mail, author.Member);
+        var parts = await Sort(mail, author.Standing, earlier);
+        parts = [.. view?.RemovedWording().TakeOutOf(parts) ?? parts];
+        var known = earlier.SelectMany(one => one.LogoHashes.Concat(one.UncertainFiles.Except(one.Attachments).Select(file => file.Hash)))
+            .ToHashSet(StringComparer.Ordinal);
+        var files = mail.Files.ToLookup(file => OwnerOf(file, parts, isKnown: known.Contains(HashOf(file))));
+        var problems = EmailChecks.OtherAddresses(mail, view).ToList();
+        var attached = await Save(files[FileOwner.Author], Attachment.MaxPerPost);
+        var uncertain = await Save(files[FileOwner.Uncertain], MaxFiles);
+        var posted = parts.RemoveAll(part => !part.IsPosted());
+        if (posted.Sum(part => MailWords.Picture.Count(part.Text)) > files[FileOwner.Author].Count())
+            problems.Add("A picture was left out, since the email doesn’t hold it as a file. Send it as an attachment.");
+
+        // A post needs some words, and the hub's own are none.
+        if (ReplyPart.Join(posted.Where(part => part.Kind != PartKind.Context)).Length == 0)
+            parts = attached.IsEmpty ? parts.RemoveRange(posted) : parts.Add(new(PartKind.Own, NamesOf(attached)));
+        var logos = files[FileOwner.Signature].Take(MaxFiles).ToList();
+        return new(ReplyPart.Join(parts.Where(part => part.IsPosted())), attached,
+            [.. logos.Where(file => !known.Contains(HashOf(file))).Select(file => file.Name)], [.. problems.Take(MaxFiles)])
+        { Parts = parts, UncertainFiles = uncertain, LogoHashes = [.. logos.Select(HashOf)] };
+
+        async Task<ImmutableArray<Attachment>> Save(IEnumerable<IncomingFile> chosen, int most)
+        {
+            List<Attachment> saved = [];
+            foreach (var (name, content, _) in chosen.DistinctBy(HashOf, StringComparer.Ordinal))
+            {
+                var (format, refusal) = FileFormats.Recognize(content, name);
+                var why = content.Length > Attachment.MaxBytes ? $"It is larger than {FileFormats.SizeOf(Attachment.MaxBytes)}."
+                    : refusal?.Sentence ?? (saved.Count == most ? AttachmentRefusals.TooManyAttachments.Sentence : null);
+                if (why is null)
+                    saved.Add(await store.SaveAttachment(thread, author.Member, name, format!.Value, content, CancellationToken.None));
+                else
+                    problems.Add($"“{name}” was not attached. {why}");
+            }
+
+            return [.. saved];
+        }
+    }
+
+    /// <summary>Her own words, to give back with a refusal.</summary>
+    public async Task<string> WordsOf(IncomingMail mail, MemberId member) => ReplyPart.Join(
+        (await Sort(mail, null, await PostedBefore(mail, member))).Where(part => part.Kind is PartKind.Own or PartKind.BelowName));
+
+    private async Task<List<EmailedPost>> PostedBefore(IncomingMail mail, MemberId member) =>
+    [
+        .. from kept in await log.Latest<EmailedPost>(member, EmailsLearnedFrom)
+           where kept.Id != mail.Id && kept.Content.Review is null or { State: ReviewState.Posted }
+           select kept.Content,
+    ];
+
+    private async Task<ImmutableArray<ReplyPart>> Sort(IncomingMail mail, Standing? standing, List<EmailedPost> earlier)
+    {
+        var author = new ReplyAuthor($"{mail.FromName} {standing?.Name}", standing?.Office ?? "", standing?.City ?? "", mail.From);
+        foreach (var post in earlier)
+            author.Learn(post.Parts, post.Words);
+        var emails = await Task.WhenAll(mail.Tags.Where(ReplyKeys.IsKey).Select(sent.With));
+        return ReplySorter.Sort(mail.Text, author, [.. emails.SelectMany(some => some)], settings.Value.Sender ?? "");
+    }
+
+    /// <summary>A picture belongs to the text around it. Nothing tells her attachments from those of an email that she forwards.</summary>
+    private static FileOwner OwnerOf(IncomingFile file, ImmutableArray<ReplyPart> parts, bool isKnown)
+    {
+        var around = parts.FirstOrDefault(part => part.Text.Contains($"[cid:{file.ContentId}]", StringComparison.Ordinal));
+        var mayBeLogo = file.ContentId is not null && (isKnown || file.Content.Length < LogoBytes);
+        if (around is not null)
+        {
+            if (around.IsPosted())
+                return FileOwner.Author;
+            return mayBeLogo && around.Kind != PartKind.Uncertain ? FileOwner.Signature : FileOwner.Uncertain;
+        }
+
+        if (mayBeLogo && !parts.Any(part => part.IsPosted() && part.Text.Contains($"[image: {file.Name}]", StringComparison.Ordinal)))
+            return FileOwner.Signature;
+        return parts.Any(part => part.Kind is PartKind.Foreign or PartKind.Uncertain) ? FileOwner.Uncertain : FileOwner.Author;
+    }
+
+    private static string NamesOf(ImmutableArray<Attachment> files) => string.Join('\n', files.Select(file => file.Name));
+
+    private static string HashOf(IncomingFile file) => Convert.ToHexStringLower(SHA256.HashData(file.Content));
+}

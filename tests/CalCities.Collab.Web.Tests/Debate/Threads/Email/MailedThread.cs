@@ -1,0 +1,47 @@
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Mail;
+using CalCities.Collab.Testing;
+using MimeKit;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>What came of a reply: its post, and the hub's answer to its author.</summary>
+internal sealed record ReplyResult(PostView? Post, ReceivedMail? Answer)
+{
+    public string? Words => Post?.Text!.Body;
+
+    public bool Waits => Answer?.Text.Contains(WaitingEmails.Path, StringComparison.Ordinal) == true;
+
+    public string Link => Answer!.Link(WaitingEmails.Path).PathAndQuery;
+}
+
+/// <summary>A discussion in a group of its own, and the email that brought its first post to the mayor of Biggs.</summary>
+internal sealed record MailedThread(MailingHost Hub, MailedGroup Group, ReceivedMail Email)
+{
+    public static async Task<MailedThread> Start(MailingHost hub, string title, string words, MailedGroup? group = null)
+    {
+        group ??= await hub.NewGroup();
+        await hub.Do(group.Chair, group.Thread, new ThreadCommand.Open(group.Id, null, title, Readers.AllMembers));
+        await hub.Do(group.Chair, group.Thread, new ThreadCommand.Post(new("first"), null, null, Stance.None, words, []));
+        return new(hub, group, await hub.Next(group.Ben, title));
+    }
+
+    public async Task<List<PostView>> Replies() => [.. (await Hub.Seen(Group.Chair, Group.Thread)).Posts.Skip(1)];
+
+    public async Task<ReplyResult> Send(MimeMessage reply)
+    {
+        var before = (await Replies()).Count;
+        await Hub.Receive(reply);
+        return new((await Replies()).Skip(before).SingleOrDefault(), (await NewEmails()).SingleOrDefault());
+    }
+
+    /// <summary>All that are due to her. The outbox sends in order, so none is still on its way once a later one has come.</summary>
+    public async Task<List<ReceivedMail>> NewEmails()
+    {
+        await Hub.Get<IOutbox>().Send(new(Group.Ben, "test", Email.To, "The end", "", DateTimeOffset.MaxValue));
+        List<ReceivedMail> emails = [];
+        while (await Hub.Server.NextTo(Email.To) is { Subject: not "The end" } email)
+            emails.Add(email);
+        return emails;
+    }
+}
