@@ -57,6 +57,7 @@ services:
       Mail__Inbox__Address: ${COLLAB_MAIL_INBOX_ADDRESS:-}
       Mail__Inbox__UserName: ${COLLAB_MAIL_INBOX_USER:-}
       Mail__Inbox__Password: ${COLLAB_MAIL_INBOX_PASSWORD:-}
+      Mail__Inbox__UseTls: ${COLLAB_MAIL_INBOX_USE_TLS:-true}
       # The league's own sign-on.
       SignIn__Oidc__Authority: ${COLLAB_OIDC_AUTHORITY:-}
       SignIn__Oidc__ClientId: ${COLLAB_OIDC_CLIENT_ID:-}

@@ -58,11 +58,11 @@ public sealed class ContainersTests : IDisposable
     }
 
     [Fact]
-    public async Task Every_setting_for_backups_extracts_and_OAuth_is_passed_and_none_that_the_hub_does_not_read()
+    public async Task Every_setting_for_backups_extracts_the_mailbox_and_OAuth_is_passed_and_none_that_the_hub_does_not_read()
     {
         var file = await Resolved();
         var wanted = HubSettings.All.Select(setting => setting.Name)
-            .Where(name => Regex.IsMatch(name, "^(Backups|Extracts|Mail:OAuth|SignIn:Oidc):"));
+            .Where(name => Regex.IsMatch(name, "^(Backups|Extracts|Mail:OAuth|Mail:Inbox|SignIn:Oidc):"));
 
         Assert.All(Hosts, host =>
         {

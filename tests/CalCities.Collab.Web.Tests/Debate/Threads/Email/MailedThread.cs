@@ -35,13 +35,18 @@ internal sealed record MailedThread(MailingHost Hub, MailedGroup Group, Received
         return new((await Replies()).Skip(before).SingleOrDefault(), (await NewEmails()).SingleOrDefault());
     }
 
-    /// <summary>All that are due to her. The outbox sends in order, so none is still on its way once a later one has come.</summary>
+    /// <summary>All that are due to her. None is still on its way once a marker has come that was queued when none was due.</summary>
     public async Task<List<ReceivedMail>> NewEmails()
     {
-        await Hub.Get<IOutbox>().Send(new(Group.Ben, "test", Email.To, "The end", "", DateTimeOffset.MaxValue));
         List<ReceivedMail> emails = [];
-        while (await Hub.Server.NextTo(Email.To) is { Subject: not "The end" } email)
-            emails.Add(email);
+        for (var isAnyDue = true; isAnyDue;)
+        {
+            isAnyDue = (await Hub.Get<MailPreview>().WaitingFor(Group.Ben)).Any();
+            await Hub.Get<IOutbox>().Send(new(null, "test", Email.To, "Marker", "", DateTimeOffset.MaxValue));
+            while (await Hub.Server.NextTo(Email.To) is { Subject: not "Marker" } email)
+                emails.Add(email);
+        }
+
         return emails;
     }
 }
