@@ -29,8 +29,8 @@ public sealed partial class ManualWalkTests(DemonstrationHub hub, Chromium chrom
 
         await member.Page.Locator("a.bell").ClickAsync();
         await member.Press("Email settings");
-        await member.Check("Never");
-        await member.Press("Save");
+        await member.Check("As little as possible");
+        await member.Press("Save my choice");
         await member.Finds("Your settings are saved.");
         await member.PressRoundButton();
         await member.Press("Your account", "Calendar and feeds");

@@ -43,4 +43,19 @@ public sealed class InboxTests(DemonstrationHub hub, Chromium chromium)
         await follower.Leave();
         await writer.Leave();
     }
+
+    [Fact]
+    public async Task Email_settings_open_with_three_choices_and_the_rest_unfolds()
+    {
+        await using var member = await chromium.Visit(hub.Address);
+        await member.SignIn("eq-member-21", "/me/notices");
+        await Assertions.Expect(member.Page.GetByRole(AriaRole.Main).GetByRole(AriaRole.Radio)).ToHaveCountAsync(3);
+        await Assertions.Expect(member.Page.GetByLabel("What matters")).ToBeCheckedAsync();
+
+        await member.Page.GetByText("More settings").ClickAsync();
+
+        await Assertions.Expect(member.Page.GetByLabel("Your assistant’s email address")).ToBeVisibleAsync();
+        Assert.Empty(await member.SeriousBarriers());
+        await member.Leave();
+    }
 }

@@ -34,6 +34,10 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
     /// <summary>For those who wrote in the thread, or subscribe to every post of its group.</summary>
     public static readonly NoticeType PostedForSubscribers = PostedInOwnThread with { Name = "posted-for-subscribers" };
 
+    /// <summary>For those who wrote in the thread by email, and may never open its page.</summary>
+    public static readonly NoticeType PostedForEmailWriters =
+        PostedInOwnThread with { Name = "posted-for-email-writers", IsBatched = true };
+
     public static readonly NoticeType Answered = new("question-answered", InboxKind.Replies, MayRead) { StandsAlone = true };
 
     public static readonly NoticeType Concluded = new("thread-concluded", InboxKind.Threads, MayRead) { StandsAlone = true };
@@ -91,12 +95,21 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
             yield return new Tell(seats, started with { Key = StartKeyOf(post.Id) });
         }
 
-        yield return new Tell(Audiences.FollowersOf(view.Id.Stream),
-            About(view, post, Posted, $"{by} posted in “{title}”."));
+        var (followers, stopped) = (Audiences.FollowersOf(view.Id.Stream), Audiences.WhoStopped(SubjectOf(view)));
+        var subscribers = Audiences.SubscribersOf(view.Head.Group).Among(seats);
+        var emailWriters = Audience.Of(view.Posts.Where(one => one.IsByEmail).Select(one => one.Author).Distinct());
+        // A group's subscribers have already chosen how they get every post.
+        if (!emailWriters.IsNobody)
+        {
+            yield return new Tell(emailWriters.Except(subscribers).Except(stopped.Except(followers)),
+                About(view, post, PostedForEmailWriters, $"{by} posted in “{title}”."));
+        }
+
+        yield return new Tell(followers, About(view, post, Posted, $"{by} posted in “{title}”."));
         yield return new Tell(Audiences.OpenerOf(SubjectOf(view)),
             About(view, post, PostedInOwnThread, $"{by} posted in your discussion “{title}”."));
-        var subscribers = writers.Plus(Audiences.SubscribersOf(view.Head.Group).Among(seats)).Except(Audiences.WhoStopped(SubjectOf(view)));
-        yield return new Tell(subscribers, About(view, post, PostedForSubscribers, $"{by} posted in “{title}”."));
+        yield return new Tell(writers.Plus(subscribers).Except(stopped),
+            About(view, post, PostedForSubscribers, $"{by} posted in “{title}”."));
         yield return new Join(writers, Audience.Of(post.Author));
         if (view.Head.Bill is { } bill)
             yield return new Join(Audiences.ParticipantsIn(bill), Audience.Of(post.Author));

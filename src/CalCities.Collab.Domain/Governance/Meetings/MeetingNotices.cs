@@ -17,8 +17,9 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
         CoversWholeLog = true,
     };
     public static readonly NoticeType AgendaRevised = AgendaPosted with { Name = "agenda-revised" };
-    public static readonly NoticeType Changed = AgendaPosted with { Name = "meeting-changed" };
-    public static readonly NoticeType Canceled = AgendaPosted with { Name = "meeting-canceled" };
+    public static readonly NoticeType Changed =
+        AgendaPosted with { Name = "meeting-changed", CalendarEffect = CalendarEffect.AddsOrUpdates };
+    public static readonly NoticeType Canceled = AgendaPosted with { Name = "meeting-canceled", CalendarEffect = CalendarEffect.Cancels };
     public static readonly NoticeType Result = new("vote-result", InboxKind.Results, MayRead) { CoversWholeLog = true };
     public static readonly NoticeType Decided = new("meeting-decisions", InboxKind.Results, MayRead)
     {

@@ -22,6 +22,7 @@ public sealed class OutdatedMeetingNotices : INoticeRules<MeetingEvent>
             MeetingEvent.Adjourned => [MeetingNotices.AgendaKey, MeetingNotices.ChangeKey, FileNotices.Key],
             _ => [],
         };
-        return keys.Select(key => new NoticeAction.Expire(SubjectId.Of(recorded.Stream), key));
+        // Someone whose seat has ended gets no later email that would clear their calendar.
+        return keys.Select(key => new NoticeAction.Expire(SubjectId.Of(recorded.Stream), key) { Except = InvitationNotices.Uninvited });
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
 using CalCities.Collab.Notices;
 using CalCities.Collab.Threads;
 
@@ -27,6 +28,10 @@ public sealed record InboxRow(long Position, int Item, long Version, DateTimeOff
     public int MessageItem => Type.IsSentTogether ? -1 : Item;
 
     public string ReadKey => ReadKeyOf(Notice, Position);
+
+    /// <summary>Whether the reader has a seat in its group. A withdrawn invitation is the last email that a seat brings.</summary>
+    public bool IsForSeatOf(Standing reader) =>
+        Type.CalendarEffect == CalendarEffect.Uninvites || (Group is { } group && reader.RoleIn(group) is not null);
 
     /// <summary>Notices with the same key are shown and marked read together. Members' marks are stored under it.</summary>
     public static string ReadKeyOf(Notice notice, long position) => notice.Type.StandsAlone

@@ -47,6 +47,9 @@ public sealed record MailChoices(ImmutableDictionary<InboxKind, MailWay> Ways, b
         if (row.Type.IsFleeting)
             return MailWay.Never;
         var way = (sits ? WayBySeat(row.Type, chosen) : null) ?? WayOf(row.Kind);
+        // A digest can neither be answered nor change a calendar.
+        if (way is MailWay.InDigest && (row.Type.IsBatched || (sits && row.Type.CalendarEffect != CalendarEffect.None)))
+            return MailWay.AtOnce;
         if (way is MailWay.AtOnce && row.Kind is InboxKind.Meetings && !sits)
             way = MailWay.InDigest;
         return way is not MailWay.InDigest ? way : !HasDigest ? MailWay.Never : row.Due <= MailTimes.InDigest(row.At, this) ? MailWay.AtOnce : way;
@@ -58,7 +61,7 @@ public sealed record MailChoices(ImmutableDictionary<InboxKind, MailWay> Ways, b
         if (chosen is null)
             return type.IsHighlight && !Ways.ContainsKey(type.Kind) ? MailWay.AtOnce : null;
         if (type.IsForCalendar)
-            return chosen == GroupMail.Nothing ? MailWay.Never : null;
+            return chosen == GroupMail.Nothing && type.CalendarEffect == CalendarEffect.None ? MailWay.Never : null;
         if (!type.IsHighlight && type.Kind != InboxKind.Threads)
             return null;
         return chosen switch
@@ -81,6 +84,17 @@ public sealed record MailChoices(ImmutableDictionary<InboxKind, MailWay> Ways, b
 /// <summary>When mails may go, in California's time.</summary>
 public static class MailTimes
 {
+    /// <summary>A quarter of an hour, with the usual wait of a minute.</summary>
+    private const int WaitsPerBatch = 15;
+
+    /// <summary>When a post's email may go. Batched posts of one period are due at its end, so that they go as one email.</summary>
+    /// <param name="wait">How long its author has to correct it.</param>
+    public static DateTimeOffset AfterEdits(InboxRow row, TimeSpan wait)
+    {
+        var (due, period) = (row.At + wait, wait.Ticks * WaitsPerBatch);
+        return row.Type.IsBatched && period > 0 ? due.AddTicks(period - (due.UtcTicks % period)) : due;
+    }
+
     /// <summary>When what happened then is mailed at once: then, or when the quiet hours end.</summary>
     public static DateTimeOffset AtOnce(DateTimeOffset happened, MailChoices choices)
     {

@@ -26,6 +26,15 @@ public abstract record NoticeAction
         public ToldOnce? Once { get; init; }
     }
 
+    /// <summary>
+    /// Puts a notice on a named list for <see cref="TellSaved"/>, until a time. It replaces the list's notice of the same subject.
+    /// Its type must be <see cref="NoticeType.IsEmailOnly"/>.
+    /// </summary>
+    public sealed record Save(string List, Notice Notice, DateTimeOffset Until) : NoticeAction;
+
+    /// <summary>Gives each member of the audience, the actor too, the notices that are on a list at the time of the event.</summary>
+    public sealed record TellSaved(Audience To, string List) : NoticeAction;
+
     /// <summary>Replaces the excerpt of the notices under a key.</summary>
     public sealed record Revise(SubjectId Subject, string Key, string Excerpt) : NoticeAction;
 
@@ -36,7 +45,11 @@ public abstract record NoticeAction
     public sealed record Retract(SubjectId Subject, string Key, Audience? From = null) : NoticeAction;
 
     /// <summary>Earlier events' notices under a key stay in the inbox, but are no longer emailed or pushed.</summary>
-    public sealed record Expire(SubjectId Subject, string Key) : NoticeAction;
+    public sealed record Expire(SubjectId Subject, string Key) : NoticeAction
+    {
+        /// <summary>Notices of this type are still sent.</summary>
+        public NoticeType? Except { get; init; }
+    }
 
     /// <summary>Shows notices again that were retracted from all.</summary>
     public sealed record Restore(SubjectId Subject, string Key) : NoticeAction;

@@ -20,6 +20,9 @@ public sealed record NoticeType(string Name, InboxKind Kind, Func<Standing, Noti
     /// <summary>Its email waits a moment, so that the author can correct a mistake first.</summary>
     public bool WaitsForEdits { get; init; }
 
+    /// <summary>A post for someone who takes part by email. It skips the digest, and shares an email with the posts around it.</summary>
+    public bool IsBatched { get; init; }
+
     /// <summary>It also goes to the devices on which the member has turned notifications on.</summary>
     public bool IsPushed { get; init; }
 
@@ -38,6 +41,9 @@ public sealed record NoticeType(string Name, InboxKind Kind, Func<Standing, Noti
     /// </summary>
     public bool IsForCalendar { get; init; }
 
+    /// <summary>One that has an effect is emailed whatever the member chose for its group, and never in a digest.</summary>
+    public CalendarEffect CalendarEffect { get; init; }
+
     /// <summary>The inbox doesn't list it. Such a type must stand alone.</summary>
     public bool IsEmailOnly { get; init; }
 
@@ -51,6 +57,16 @@ public sealed record NoticeType(string Name, InboxKind Kind, Func<Standing, Noti
     public static Func<Standing, Notice, bool> AnyMember { get; } = (_, _) => true;
 
     public override string ToString() => Name;
+}
+
+/// <summary>What a notice's email does to a meeting in the calendar of a seat's holder.</summary>
+public enum CalendarEffect
+{
+    None,
+    AddsOrUpdates,
+    Cancels,
+    /// <summary>The meeting goes on, but the reader's seat has ended.</summary>
+    Uninvites,
 }
 
 /// <summary>Every notice type that the slices declare.</summary>

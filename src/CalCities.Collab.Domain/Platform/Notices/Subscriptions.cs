@@ -13,6 +13,7 @@ public enum GroupMail
     EveryPost = 1,
     /// <summary>Every post and decision, once a day.</summary>
     Digest = 2,
+    /// <summary>Only what keeps their calendar true.</summary>
     Nothing = 3,
 }
 

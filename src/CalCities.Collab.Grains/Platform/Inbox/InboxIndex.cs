@@ -21,7 +21,7 @@ internal sealed class InboxIndex(IEventStore store, IHubDatabase database, Kinds
 
     public int Version => CurrentVersion;
 
-    public IReadOnlyList<string> Tables => ["inbox", "inbox_notices", "inbox_entries", "inbox_audiences", "inbox_told"];
+    public IReadOnlyList<string> Tables => ["inbox", "inbox_notices", "inbox_entries", "inbox_audiences", "inbox_told", "inbox_saved"];
 
     public Task Start(long head, CancellationToken cancel) => NoticeStarts.AddNewTypes(database, head, cancel);
 

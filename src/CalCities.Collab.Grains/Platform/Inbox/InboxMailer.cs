@@ -38,6 +38,12 @@ internal sealed class InboxMailer(InboxQueries queries, IGrainFactory grains, IN
 
     private static readonly (long? After, DateTimeOffset Due) Nothing = (null, AtOnce);
 
+    /// <summary>How often to check whether someone with a waiting invitation can be emailed yet.</summary>
+    internal static readonly TimeSpan UnreachablePause = TimeSpan.FromMinutes(15);
+
+    /// <summary>The notice of a change expires when its meeting ends, and some meetings are never ended.</summary>
+    private static readonly TimeSpan LongestHold = TimeSpan.FromDays(90);
+
     public async Task<MailProgress> QueueDue(MailProgress before)
     {
         if (!outbox.IsConfigured || await queries.Reached() is not { } reached)
@@ -52,10 +58,14 @@ internal sealed class InboxMailer(InboxQueries queries, IGrainFactory grains, IN
         var pending = before.Pending;
         foreach (var (member, first) in reached > upTo ? await queries.Told(upTo, reached) : [])
         {
-            var waiting = pending.GetValueOrDefault(member.Value) ?? new(null, AtOnce, null, AtOnce);
-            pending = pending.SetItem(member.Value, new(
-                waiting.SingleAfter ?? first - 1, waiting.SingleAfter is null ? AtOnce : waiting.SingleDue,
-                waiting.DigestAfter ?? first - 1, waiting.DigestAfter is null ? AtOnce : waiting.DigestDue));
+            var waiting = pending.GetValueOrDefault(member.Value) ?? PendingMail.None;
+            pending = pending.SetItem(member.Value, waiting with
+            {
+                SingleAfter = waiting.SingleAfter ?? first - 1,
+                SingleDue = waiting.SingleAfter is null || waiting.UnreachableUpTo > waiting.SingleAfter ? AtOnce : waiting.SingleDue,
+                DigestAfter = waiting.DigestAfter ?? first - 1,
+                DigestDue = waiting.DigestAfter is null ? AtOnce : waiting.DigestDue,
+            });
         }
 
         var now = clock.GetUtcNow();
@@ -71,7 +81,7 @@ internal sealed class InboxMailer(InboxQueries queries, IGrainFactory grains, IN
     private async Task<PendingMail?> QueueFor(MemberId member, PendingMail pending, long reached, DateTimeOffset now)
     {
         if (await grains.FactOf(member) is not { Standing: var standing } || !await outbox.CanReach(member))
-            return null;
+            return await HoldInvitations(member, pending, reached, now);
         var choices = await grains.GetGrain<IInboxGrain>(member.Value).Choices();
         var subscriptions = await grains.FactOf(FollowingId.Of(member)) ?? Subscriptions.None;
 
@@ -88,7 +98,9 @@ internal sealed class InboxMailer(InboxQueries queries, IGrainFactory grains, IN
                 digest = singles;
         }
 
-        return singles.After is null && digest.After is null ? null : new(singles.After, singles.Due, digest.After, digest.Due);
+        if (singles.After is null && digest.After is null)
+            return null;
+        return pending with { SingleAfter = singles.After, SingleDue = singles.Due, DigestAfter = digest.After, DigestDue = digest.Due };
 
         async Task<(long?, DateTimeOffset)> QueueSingles(long after)
         {
@@ -136,10 +148,28 @@ internal sealed class InboxMailer(InboxQueries queries, IGrainFactory grains, IN
                 || !(unread.Contains((row.Position, row.Item)) || row.Type.IsEmailOnly || (row.Type.IsForCalendar && HasSeat(row))));
         }
 
-        async Task<InboxList> Visible(long after) => InboxList.For(new(member, standing), await queries.Between(member, after, reached));
+        async Task<InboxList> Visible(long after)
+        {
+            var rows = InboxList.For(new(member, standing), await queries.Between(member, after, reached)).Rows;
+            return new(rows.RemoveAll(row => row.Position <= pending.UnreachableUpTo && !(IsOpenInvitation(row, now) && HasSeat(row))));
+        }
 
-        bool HasSeat(InboxRow row) => row.Group is { } group && standing.RoleIn(group) is not null;
+        bool HasSeat(InboxRow row) => row.IsForSeatOf(standing);
     }
+
+    /// <summary>People are usually seated before they are invited to the hub. Their invitations wait for that; nothing else does.</summary>
+    private async Task<PendingMail?> HoldInvitations(MemberId member, PendingMail pending, long reached, DateTimeOffset now)
+    {
+        if (pending.SingleAfter is not { } after)
+            return null;
+        var first = (await queries.Between(member, after, reached)).Rows.FirstOrDefault(row => IsOpenInvitation(row, now));
+        if (first is null)
+            return null;
+        return PendingMail.None with { SingleAfter = first.Position - 1, SingleDue = now + UnreachablePause, UnreachableUpTo = reached };
+    }
+
+    private static bool IsOpenInvitation(InboxRow row, DateTimeOffset now) =>
+        row.Type.CalendarEffect == CalendarEffect.AddsOrUpdates && now < (row.Due ?? row.At + LongestHold);
 
     /// <summary>Outboxes remember these ids across upgrades. Changing the formula would send emails twice.</summary>
     private static string IdOf(MemberId member, string what, long position, int item = 0)

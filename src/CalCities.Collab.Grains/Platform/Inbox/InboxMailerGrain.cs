@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Orleans.Concurrency;
 
 namespace CalCities.Collab.Inbox;
 
@@ -14,6 +16,10 @@ public interface IInboxMailerGrain : IGrainWithStringKey
     /// <summary>Returns when the emails that are due are in the outbox.</summary>
     [Alias("QueueDue")]
     Task QueueDue();
+
+    /// <summary>The member's settings have changed, so what waits for them may be due at another time.</summary>
+    [OneWay, Alias("Reschedule")]
+    Task Reschedule(MemberId member);
 }
 
 /// <inheritdoc cref="IInboxMailerGrain"/>
@@ -22,9 +28,12 @@ internal sealed class InboxMailerGrain(
     [PersistentState("inbox-mail", GrainLog.StorageName)] IPersistentState<MailProgress> progress, InboxMailer mailer)
     : Grain, IInboxMailerGrain
 {
-    public async Task QueueDue()
+    public async Task QueueDue() => await Save(await mailer.QueueDue(progress.State));
+
+    public Task Reschedule(MemberId member) => Save(progress.State.Reschedule(member));
+
+    private async Task Save(MailProgress after)
     {
-        var after = await mailer.QueueDue(progress.State);
         if (after == progress.State)
             return;
         try
@@ -46,6 +55,11 @@ internal sealed class InboxMailerGrain(
 internal sealed record MailProgress(long? UpTo, ImmutableDictionary<string, PendingMail> Pending)
 {
     public MailProgress() : this(null, ImmutableDictionary.Create<string, PendingMail>(StringComparer.Ordinal)) { }
+
+    /// <summary>The next run works out anew when the member's emails are due.</summary>
+    public MailProgress Reschedule(MemberId member) => Pending.TryGetValue(member.Value, out var waiting)
+        ? this with { Pending = Pending.SetItem(member.Value, waiting with { SingleDue = default, DigestDue = default }) }
+        : this;
 }
 
 /// <summary>
@@ -54,6 +68,12 @@ internal sealed record MailProgress(long? UpTo, ImmutableDictionary<string, Pend
 [GenerateSerializer, Immutable, Alias("inbox.mail-owed")]
 internal sealed record PendingMail(long? SingleAfter, DateTimeOffset SingleDue, long? DigestAfter, DateTimeOffset DigestDue)
 {
+    public static PendingMail None { get; } = new(null, default, null, default);
+
+    /// <summary>The member could not be emailed up to this position. Of those notices, only invitations still wait.</summary>
+    [Id(4)]
+    public long UnreachableUpTo { get; init; }
+
     public bool IsDue(DateTimeOffset now) => (SingleAfter is not null && SingleDue <= now) || (DigestAfter is not null && DigestDue <= now);
 }
 

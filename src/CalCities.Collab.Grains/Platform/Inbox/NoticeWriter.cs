@@ -16,9 +16,12 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
 
     private const string TopicsInState = "select 1 from inbox_told where scope = @scope and state = @state";
 
+    /// <summary>Each list that an event tells gets this many numbers, above those of the event's other notices.</summary>
+    private const int NumbersPerList = 100_000;
+
     private static readonly string IsAtPath = IsAtOrBelow("path", "@path");
 
-    private int number;
+    private int number, listsTold;
 
     public void Write(NoticeAction action)
     {
@@ -28,6 +31,12 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
         {
             case NoticeAction.Tell tell:
                 Tell(tell);
+                break;
+            case NoticeAction.Save save:
+                Save(save);
+                break;
+            case NoticeAction.TellSaved tell:
+                TellSaved(tell);
                 break;
             case NoticeAction.Revise revise:
                 Change(revise.Subject, revise.Key, "excerpt = @excerpt", revise.Excerpt);
@@ -44,8 +53,8 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
                 break;
             case NoticeAction.Expire expire:
                 // Nothing past due is sent.
-                batch.Run($"update inbox_notices set due = 0 where {IsAtPath} and position < @position",
-                    new { path = PathOf(expire.Subject, expire.Key), position = recorded.Position });
+                batch.Run($"update inbox_notices set due = 0 where {IsAtPath} and position < @position and type <> @spared",
+                    new { path = PathOf(expire.Subject, expire.Key), position = recorded.Position, spared = expire.Except?.Name ?? "" });
                 break;
             case NoticeAction.Restore restore:
                 Change(restore.Subject, restore.Key, "retracted = 0");
@@ -135,6 +144,61 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
             """, values);
         batch.TouchFound(
             "select member from inbox where position = cast(@key as bigint)", recorded.Position.ToString(CultureInfo.InvariantCulture));
+    }
+
+    private void Save(NoticeAction.Save save)
+    {
+        var notice = save.Notice;
+        var values = new
+        {
+            list = save.List,
+            subject = notice.Subject.Value,
+            until = save.Until.ToUnixTimeMilliseconds(),
+            type = notice.Type.Name,
+            path = PathOf(notice.Subject, notice.Key),
+            title = notice.Title,
+            sentence = notice.Sentence,
+            excerpt = notice.Excerpt,
+            address = notice.Address,
+            groupSlug = notice.Group?.Value,
+            groupOnly = notice.IsForGroupOnly ? 1 : 0,
+            due = notice.Due?.ToUnixTimeMilliseconds(),
+            at = recorded.Time.ToUnixTimeMilliseconds(),
+        };
+        batch.Run("delete from inbox_saved where list = @list and (subject = @subject or until <= @at)", values);
+        batch.Run(
+            """
+            insert into inbox_saved (list, subject, until, type, path, title, sentence, excerpt, address, group_slug, group_only, due)
+            values (@list, @subject, @until, @type, @path, @title, @sentence, @excerpt, @address, @groupSlug, @groupOnly, @due)
+            """, values);
+    }
+
+    /// <summary>The inbox doesn't list these notices, so they need no entry and no read key.</summary>
+    private void TellSaved(NoticeAction.TellSaved tell)
+    {
+        var sql = new NoticeSql(new
+        {
+            list = tell.List,
+            position = recorded.Position,
+            first = ++listsTold * NumbersPerList,
+            version = recorded.Version,
+            at = recorded.Time.ToUnixTimeMilliseconds(),
+        });
+        var members = sql.Members(tell.To);
+        batch.Run(
+            $"""
+            insert into inbox_notices (position, number, type, subject, path, read_key, title, sentence, excerpt, address,
+                group_slug, group_only, due, version, at)
+            select @position, @first + row_number() over (order by due, subject), type, subject, path, '', title, sentence, excerpt,
+                address, group_slug, group_only, due, @version, @at
+            from inbox_saved where list = @list and until > @at and exists ({members})
+            """, sql.Parameters);
+        batch.Run(
+            $"""
+            insert into inbox (position, member, item, notice)
+            select distinct n.position, audience.member, n.number, n.number from inbox_notices n cross join ({members}) audience
+            where n.position = @position and n.number > @first
+            """, sql.Parameters);
     }
 
     /// <summary>A source that only repeats its key says nothing new about the topic.</summary>

@@ -5,6 +5,7 @@ using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.Mail;
+using CalCities.Collab.Notices;
 using Microsoft.Extensions.Options;
 
 namespace CalCities.Collab.Meetings;
@@ -20,6 +21,8 @@ internal sealed class MeetingEmails(
         if ((await topics.Read(new MeetingId(rows[0].Notice.Subject.Key), reader.Viewer)).View is not { Plan: { } plan } view)
             return null;
         var email = NoticeEmail.Of(reader, rows) with { Context = plan.GroupName };
+        if (rows[0].Type == InvitationNotices.Uninvited)
+            return await Withdrawal(email, reader, view.Meeting, rows[0]);
         if (rows[0].Type == MeetingNotices.Decided)
         {
             var decisions = MeetingNotices.DecisionsOf(view).ToList();
@@ -59,14 +62,35 @@ internal sealed class MeetingEmails(
         if (asks && row.Type == MeetingNotices.Changed)
             email = email with { Blocks = email.Blocks.Add(MailBlock.Paragraph("An answer for an earlier time no longer counts.")) };
 
-        // Whoever was seated late gets the invitation with the agenda or a reminder.
-        var changesCalendar = asks || row.Type == InvitationNotices.Invited || row.Type == MeetingNotices.Changed || isCanceled;
+        // Whoever has not answered gets the invitation again with the agenda or a reminder.
+        var changesCalendar = asks || row.Type.CalendarEffect != CalendarEffect.None || isCanceled;
         if (!changesCalendar || reader.Purpose == MailPurpose.Digest || standing.RoleIn(plan.Group) is null)
             return email;
-        var entry = CalendarEntry.Of(await Listed(view.Meeting, row.Position), reader.Origin);
+        return WithEntry(email, reader, EntryOf(await Listed(view.Meeting, row.Position), reader, row), plan.AnswerOf(member), mayAnswer);
+    }
+
+    /// <summary>It names the meeting as it was when the seat ended, without its place, agenda or later changes.</summary>
+    private async Task<NoticeEmail> Withdrawal(NoticeEmail email, MailReader reader, MeetingId meeting, InboxRow row)
+    {
+        var known = await Listed(meeting, row.Position) with { Title = row.Notice.Title, Starts = row.Due!.Value };
+        email = email with
+        {
+            Blocks = email.Blocks.Add(MailBlock.Paragraph("The seat in this group has ended, so the meeting is taken off your calendar.")),
+            Button = reader.Link("Open the hub", "/"),
+        };
+        var entry = EntryOf(known, reader, row) with { IsCancelled = true, Place = "", Words = "" };
+        return WithEntry(email, reader, entry, Rsvp.Undecided, mayAnswer: false);
+    }
+
+    /// <summary>A change of seats leaves the meeting's count of changes alone, so the later stamp decides (RFC 5546, 2.1.5).</summary>
+    private static CalendarEntry EntryOf(MeetingRow meeting, MailReader reader, InboxRow row) =>
+        CalendarEntry.Of(meeting, reader.Origin) with { Changed = row.At > meeting.Changes.Last ? row.At : meeting.Changes.Last };
+
+    private NoticeEmail WithEntry(NoticeEmail email, MailReader reader, CalendarEntry entry, Rsvp answer, bool mayAnswer)
+    {
         var mailbox = settings.Value.ReplyAddress;
         var calendar = CalendarText.Invitation(entry, reader.Origin, mailbox ?? settings.Value.Sender!, reader.Address,
-            plan.AnswerOf(member), asksForAnswer: mayAnswer && mailbox is not null);
+            answer, asksForAnswer: mayAnswer && mailbox is not null);
         return email with { Finish = mail => mail with { Calendar = calendar } };
     }
 

@@ -15,7 +15,7 @@ internal sealed record Addressee(MailReader Reader, MailChoices Choices, Subscri
 {
     public MemberId Member => Reader.Viewer.Member;
 
-    public bool HasSeat(InboxRow row) => row.Group is { } group && Reader.Viewer.Standing.RoleIn(group) is not null;
+    public bool HasSeat(InboxRow row) => row.IsForSeatOf(Reader.Viewer.Standing);
 
     public MailWay WayOf(InboxRow row) => Choices.WayOf(row, HasSeat(row), Subscriptions.For(row.Group));
 

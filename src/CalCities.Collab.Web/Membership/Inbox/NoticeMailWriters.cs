@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
+using CalCities.Collab.Notices;
 using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Inbox;
@@ -44,9 +45,17 @@ internal sealed class NoticeBatchWriter(MailedNotices notices, InboxReader inbox
     private async Task<(string Why, MailLink Stop)> Reason(Addressee to, ImmutableArray<InboxRow> rows)
     {
         var bySeat = rows.FirstOrDefault(to.IsBySeat);
+        if (bySeat is null && rows.Any(row => row.Type.IsBatched))
+        {
+            var unfollow = stopLinks.Of(new(to.Member) { Thread = new(rows[0].Notice.Subject.Key) });
+            return ("You get this because you wrote in this discussion by email.",
+                to.Reader.Link("No more posts from this discussion", unfollow));
+        }
+
         var group = (bySeat ?? rows.FirstOrDefault(row => row.Type.IsForCalendar && to.HasSeat(row)))?.Group;
         var name = group is { } id ? (await grains.FactOf(id))?.Name : null;
-        var why = name is null ? "You get this because of your email settings." : $"You get this because you have a seat in {name}.";
+        var have = rows[0].Type.CalendarEffect == CalendarEffect.Uninvites ? "had" : "have";
+        var why = name is null ? "You get this because of your email settings." : $"You get this because you {have} a seat in {name}.";
         if (bySeat is not null)
             return (why, to.Reader.Link($"No more emails from {name}", stopLinks.Of(new(to.Member) { Group = group })));
         var stop = stopLinks.Of(new(to.Member) { Kind = rows[0].Kind });

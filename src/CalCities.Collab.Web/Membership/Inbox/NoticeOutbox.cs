@@ -36,7 +36,7 @@ internal sealed class NoticeOutbox(
         await outbox.Send(new(member, NoticeMail.MailKindOf(row.Kind), to, message, row.Due ?? DateTimeOffset.MaxValue)
         {
             Id = id,
-            NotBefore = row.Type.WaitsForEdits ? row.At.AddSeconds(settings.Value.MentionWaitSeconds) : null,
+            NotBefore = row.Type.WaitsForEdits ? MailTimes.AfterEdits(row, TimeSpan.FromSeconds(settings.Value.MentionWaitSeconds)) : null,
         });
     }
 

@@ -4,16 +4,19 @@ using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Notices;
+using CalCities.Collab.Threads;
 using Microsoft.AspNetCore.DataProtection;
 
 namespace CalCities.Collab.Inbox;
 
-/// <summary>Which of a member's emails a link stops: a kind, a group's, their assistant's, or the week's. Otherwise the digest.</summary>
+/// <summary>Which emails a link stops: a kind, a group's, a thread's, the assistant's, or the week's. Otherwise the digest.</summary>
 internal sealed record StopTarget(MemberId Member)
 {
     public InboxKind? Kind { get; init; }
 
     public GroupId? Group { get; init; }
+
+    public ThreadId? Thread { get; init; }
 
     public string? Assistant { get; init; }
 
@@ -30,6 +33,7 @@ internal sealed class StopLinks(IDataProtectionProvider protection, IGrainFactor
     public string Of(StopTarget target) => Path + protector.Protect(target switch
     {
         { Group: { } group } => $"{target.Member.Value} group {group}",
+        { Thread: { } thread } => $"{target.Member.Value} thread {thread}",
         { Assistant: { } address } => $"{target.Member.Value} assistant {address}",
         { IsWeeklyHearings: true } => $"{target.Member.Value} weekly hearings",
         _ => $"{target.Member.Value} {target.Kind?.ToString() ?? "Digest"}",
@@ -43,6 +47,7 @@ internal sealed class StopLinks(IDataProtectionProvider protection, IGrainFactor
             return protector.Unprotect(token).Split(' ') switch
             {
                 [var member, "group", var group] => new(new(member)) { Group = new(group) },
+                [var member, "thread", var thread] => new(new(member)) { Thread = new(thread) },
                 [var member, "assistant", var address] => new(new(member)) { Assistant = address },
                 [var member, "weekly", "hearings"] => new(new(member)) { IsWeeklyHearings = true },
                 [var member, var kind] => new(new(member)) { Kind = Enum.TryParse<InboxKind>(kind, out var known) ? known : null },
@@ -60,12 +65,9 @@ internal sealed class StopLinks(IDataProtectionProvider protection, IGrainFactor
     {
         var inbox = grains.GetGrain<IInboxGrain>(target.Member.Value);
         if (target.Group is { } group)
-        {
-            // Without a seat there is nothing left to stop.
-            var outcome = await door.Execute(Caller.InProcess(target.Member), FollowingId.Of(target.Member),
-                new($"stop-{Guid.NewGuid():N}"), new FollowingCommand.Subscribe(group, GroupMail.Nothing));
-            return !Mail.MailOutcome.IsWorthRepeating(outcome);
-        }
+            return await Send(target.Member, new FollowingCommand.Subscribe(group, GroupMail.Nothing));
+        if (target.Thread is { } thread)
+            return await Send(target.Member, new FollowingCommand.Unfollow(SubjectId.Of(thread.Stream)));
 
         if (target.IsWeeklyHearings)
             await inbox.ChooseWeeklyHearings(null);
@@ -75,4 +77,8 @@ internal sealed class StopLinks(IDataProtectionProvider protection, IGrainFactor
             await inbox.Choose(choices with { Assistant = null });
         return true;
     }
+
+    /// <summary>A refusal counts as stopped: without a seat there is nothing left to stop.</summary>
+    private async Task<bool> Send(MemberId member, FollowingCommand command) => !Mail.MailOutcome.IsWorthRepeating(
+        await door.Execute(Caller.InProcess(member), FollowingId.Of(member), new($"stop-{Guid.NewGuid():N}"), command));
 }

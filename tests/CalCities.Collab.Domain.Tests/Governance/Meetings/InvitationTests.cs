@@ -69,8 +69,9 @@ public sealed class InvitationTests
     [Fact]
     public void Scheduling_invites_the_seats_and_a_change_reaches_the_calendar_of_whoever_made_it()
     {
-        Assert.Equal([$"tell {Seats}: You are invited to “June meeting”."], Told(Scheduled));
-        Assert.Equal(["expire invitation", $"tell ({Chair.Member} among {Seats}): You are invited to “June meeting”."],
+        string[] saved = ["save in invitations/eq", "save in withdrawals/eq"];
+        Assert.Equal([$"tell {Seats}: You are invited to “June meeting”.", .. saved], Told(Scheduled));
+        Assert.Equal(["expire invitation", $"tell ({Chair.Member} among {Seats}): You are invited to “June meeting”.", .. saved],
             Told(Scheduled.Do(Chair, Move)));
     }
 

@@ -53,13 +53,52 @@ public sealed class MailChoicesTests
     [InlineData("posted-for-subscribers", GroupMail.EveryPost, MailWay.AtOnce)]
     [InlineData("discussion-started", GroupMail.Digest, MailWay.InDigest)]
     [InlineData("meeting-invitation", GroupMail.Digest, MailWay.AtOnce)]
-    [InlineData("meeting-invitation", GroupMail.Nothing, MailWay.Never)]
+    [InlineData("meeting-invitation", GroupMail.Nothing, MailWay.AtOnce)]
+    [InlineData("meeting-changed", GroupMail.Nothing, MailWay.AtOnce)]
+    [InlineData("meeting-canceled", GroupMail.Nothing, MailWay.AtOnce)]
+    [InlineData("meeting-invitation-withdrawn", GroupMail.Nothing, MailWay.AtOnce)]
+    [InlineData("meeting-reminder", GroupMail.Nothing, MailWay.Never)]
+    [InlineData("agenda-posted", GroupMail.Nothing, MailWay.Never)]
+    [InlineData("posted-for-email-writers", null, MailWay.AtOnce)]
+    [InlineData("posted-for-email-writers", GroupMail.Highlights, MailWay.AtOnce)]
+    [InlineData("posted-for-email-writers", GroupMail.Nothing, MailWay.Never)]
     [InlineData("minutes-final", GroupMail.Nothing, MailWay.Never)]
     [InlineData("posted", GroupMail.Nothing, MailWay.Never)]
     [InlineData("replied", GroupMail.Nothing, MailWay.AtOnce)]
     [InlineData("announced", GroupMail.Nothing, MailWay.AtOnce)]
     public void A_seat_brings_what_the_member_chose_for_its_group(string news, GroupMail? chosen, MailWay way) =>
         Assert.Equal(way, MailChoices.Usual.WayOf(Row(news), sits: true, chosen));
+
+    [Theory]
+    [InlineData("meeting-changed", true, MailWay.InDigest, MailWay.AtOnce)]
+    [InlineData("meeting-changed", false, MailWay.InDigest, MailWay.InDigest)]
+    [InlineData("meeting-changed", true, MailWay.Never, MailWay.Never)]
+    [InlineData("agenda-posted", true, MailWay.InDigest, MailWay.InDigest)]
+    public void What_changes_a_calendar_skips_the_digest(string news, bool sits, MailWay chosen, MailWay way) =>
+        Assert.Equal(way,
+            (MailChoices.Usual with { Ways = MailChoices.Usual.Ways.Add(InboxKind.Meetings, chosen) }).WayOf(Row(news), sits));
+
+    [Theory]
+    [InlineData("posted-for-subscribers", MailWay.AtOnce, MailWay.InDigest, MailWay.Never)]
+    [InlineData("discussion-started", MailWay.AtOnce, MailWay.AtOnce, MailWay.Never)]
+    [InlineData("meeting-decisions", MailWay.AtOnce, MailWay.AtOnce, MailWay.Never)]
+    [InlineData("bill-changed", MailWay.InDigest, MailWay.InDigest, MailWay.Never)]
+    [InlineData("meeting-canceled", MailWay.AtOnce, MailWay.AtOnce, MailWay.AtOnce)]
+    [InlineData("election-opened", MailWay.AtOnce, MailWay.AtOnce, MailWay.AtOnce)]
+    [InlineData("mentioned", MailWay.AtOnce, MailWay.AtOnce, MailWay.AtOnce)]
+    public void The_three_choices_bring_less_and_less(string news, MailWay everything, MailWay whatMatters, MailWay least) =>
+        Assert.Equal([everything, whatMatters, least], new[] { MailPreset.Everything, MailPreset.WhatMatters, MailPreset.Least }
+            .Select(preset => preset.ApplyTo(MailChoices.Usual).WayOf(Row(news), sits: true, preset.Groups)));
+
+    [Theory]
+    [InlineData("posted", "10:03:00", 60, "10:04:00")]
+    [InlineData("posted-for-email-writers", "10:03:00", 60, "10:15:00")]
+    [InlineData("posted-for-email-writers", "10:13:59", 60, "10:15:00")]
+    [InlineData("posted-for-email-writers", "10:14:01", 60, "10:30:00")]
+    [InlineData("posted-for-email-writers", "10:03:00", 0, "10:03:00")]
+    public void A_post_waits_for_edits_and_a_batched_one_for_the_quarter_hour(string news, string posted, int wait, string goes) =>
+        Assert.Equal(At($"2026-11-24T{goes}-08:00"),
+            MailTimes.AfterEdits(Row(news) with { At = At($"2026-11-24T{posted}-08:00") }, TimeSpan.FromSeconds(wait)));
 
     [Fact]
     public void An_earlier_choice_for_discussions_holds_until_the_member_chooses_for_the_group()

@@ -18,6 +18,7 @@ internal static class NoticeLines
     {
         NoticeAction.Tell { To.IsNobody: true } or NoticeAction.Retract { From.IsNobody: true } => null,
         NoticeAction.Tell tell => $"tell {Of(tell.To)}: {tell.Notice.Sentence}",
+        NoticeAction.Save save => $"save in {save.List}",
         NoticeAction.Revise revise => $"revise {revise.Key}: {revise.Excerpt}",
         NoticeAction.Retract retract => $"retract {retract.Key}{(retract.From is null ? "" : $" from {Of(retract.From)}")}",
         NoticeAction.Expire expire => $"expire {(expire.Key.Length == 0 ? "all" : expire.Key)}",

@@ -10,7 +10,7 @@ namespace CalCities.Collab.Meetings;
 
 /// <summary>A meeting in its members' calendars, and their answers.</summary>
 [Collection(nameof(MailingHost))]
-public sealed class MeetingsByEmailTests(MailingHost hub) : IAsyncLifetime
+public sealed partial class MeetingsByEmailTests(MailingHost hub) : IAsyncLifetime
 {
     private static readonly Place Hall = new("1400 K Street", "Room 3", "", "", true);
     private static readonly DateTimeOffset Starts = TestClock.Start.AddDays(30).AddTicks(1);

@@ -88,12 +88,21 @@ public sealed class MailingHost : IAsyncLifetime
         return await Get<IMailDispatcher>().Receive(read);
     }
 
+    /// <summary>As a mail program does with one click (RFC 8058).</summary>
+    public async Task Unsubscribe(ReceivedMail mail)
+    {
+        using var anyone = await Host.Browser(null);
+        using var click = new FormUrlEncodedContent([new("List-Unsubscribe", "One-Click")]);
+        var stop = new Uri(mail.Message.Headers[HeaderId.ListUnsubscribe]!.Trim('<', '>')).PathAndQuery;
+        (await anyone.PostAsync(new Uri(stop, UriKind.Relative), click)).EnsureSuccessStatusCode();
+    }
+
     public async Task<TView> Seen<TSight, TView, TEvent>(MemberId by, IViewedId<TSight, TView, TEvent> id)
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent> =>
         (await Get<Live.LiveTopics>().Read(id, new(by, (await Host.Grains.FactOf(by))!.Standing))).View!;
 
-    private async Task QueueDue()
+    public async Task QueueDue()
     {
         await CaughtUp();
         await Host.Grains.GetGrain<IInboxMailerGrain>(IInboxMailerGrain.Key).QueueDue();

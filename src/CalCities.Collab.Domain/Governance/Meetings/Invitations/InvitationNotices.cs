@@ -1,4 +1,5 @@
 using CalCities.Collab.Following;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -15,15 +16,26 @@ public sealed class InvitationNotices : INoticeRules<MeetingEvent, MeetingView>
         StandsAlone = true,
         IsEmailOnly = true,
         IsForCalendar = true,
+        CalendarEffect = CalendarEffect.AddsOrUpdates,
     };
 
-    public static readonly NoticeType Reminded = Invited with { Name = "meeting-reminder" };
+    public static readonly NoticeType Uninvited = Invited with
+    {
+        Name = "meeting-invitation-withdrawn",
+        MayRead = (standing, notice) => !HasSeat(standing, notice),
+        CalendarEffect = CalendarEffect.Uninvites,
+    };
+
+    public static readonly NoticeType Reminded = Invited with { Name = "meeting-reminder", CalendarEffect = CalendarEffect.None };
 
     public static readonly NoticeType AskedToAnswer = new("meeting-answer-requested", InboxKind.Meetings, Votes) { IsForCalendar = true };
 
     private const string Key = "invitation";
 
-    public static int Version => 1;
+    /// <summary>Quiet hours can hold a cancellation this long, and its reader's seat may end meanwhile.</summary>
+    private static readonly TimeSpan LongestWait = TimeSpan.FromDays(1);
+
+    public static int Version => 2;
 
     public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view)
     {
@@ -32,10 +44,10 @@ public sealed class InvitationNotices : INoticeRules<MeetingEvent, MeetingView>
         var (subject, seats) = (SubjectId.Of(view.Meeting.Stream), Audiences.UnmutedSeatsOf(plan.Group));
         return recorded.Event switch
         {
-            MeetingEvent.Scheduled => [Invite(seats)],
-            // Everyone else gets the change with its notice. Whoever made it has a calendar too.
-            MeetingEvent.Rearranged or MeetingEvent.Cancelled =>
-                [new Expire(subject, Key), Invite(Audience.Of(recorded.Actor.Member).Among(seats))],
+            MeetingEvent.Scheduled => [Invite(seats), .. SaveUntil(plan.Starts, plan.Starts)],
+            MeetingEvent.Rearranged => [.. Update(), .. SaveUntil(plan.Starts, plan.Starts)],
+            MeetingEvent.Cancelled => [.. Update(), .. SaveUntil(recorded.Time, recorded.Time + LongestWait)],
+            MeetingEvent.Adjourned => SaveUntil(recorded.Time, recorded.Time),
             MeetingEvent.ReminderSent => [Remind(Reminded, plan.Absences.Regrets, $"“{plan.Title}” is coming up.")],
             MeetingEvent.AnswersRequested =>
             [
@@ -46,7 +58,27 @@ public sealed class InvitationNotices : INoticeRules<MeetingEvent, MeetingView>
             _ => [],
         };
 
-        Tell Invite(Audience to) => new(to, About(Invited, $"You are invited to “{plan.Title}”.")) { IncludesActor = true };
+        Notice Invitation() => About(Invited, $"You are invited to “{plan.Title}”.");
+
+        Tell Invite(Audience to) => new(to, Invitation()) { IncludesActor = true };
+
+        // The notice of a change reaches neither whoever made it nor those who accepted and then muted the group.
+        NoticeAction[] Update()
+        {
+            var muted = Audience.Of(plan.Absences.Accepted.Select(one => one.Seat)).Among(Audiences.SeatsOf(plan.Group)).Except(seats);
+            return
+            [
+                new Expire(subject, Key) { Except = Uninvited },
+                Invite(Audience.Of(recorded.Actor.Member).Among(seats)),
+                Invite(plan.Absences.Accepted.IsEmpty ? Audience.Nobody : muted) with { OnlyWith = Uninvited },
+            ];
+        }
+
+        NoticeAction[] SaveUntil(DateTimeOffset invites, DateTimeOffset uninvites) =>
+        [
+            new Save(InvitationsOf(plan.Group), Invitation(), invites),
+            new Save(WithdrawalsOf(plan.Group), About(Uninvited, $"Your invitation to “{plan.Title}” is withdrawn."), uninvites),
+        ];
 
         Tell Remind(NoticeType type, IEnumerable<MemberId> except, string sentence) =>
             new(seats.Except(Audience.Of(except)), About(type, sentence));
@@ -59,6 +91,15 @@ public sealed class InvitationNotices : INoticeRules<MeetingEvent, MeetingView>
             Due = plan.Starts,
         };
     }
+
+    /// <summary>Invites to each of the group's coming meetings.</summary>
+    internal static TellSaved InviteToAll(Audience to, GroupId group) => new(to, InvitationsOf(group)) { OnlyWith = Uninvited };
+
+    internal static TellSaved UninviteFromAll(Audience to, GroupId group) => new(to, WithdrawalsOf(group)) { OnlyWith = Uninvited };
+
+    private static string InvitationsOf(GroupId group) => $"invitations/{group}";
+
+    private static string WithdrawalsOf(GroupId group) => $"withdrawals/{group}";
 
     private static bool HasSeat(Standing standing, Notice notice) =>
         notice.Group is { } group && standing.RoleIn(group) is not null;

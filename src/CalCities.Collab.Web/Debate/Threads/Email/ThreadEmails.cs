@@ -14,7 +14,7 @@ namespace CalCities.Collab.Threads;
 /// <summary>Writes a thread's notices as an email with whole posts, which its reader can answer.</summary>
 internal sealed class ThreadEmails(LiveTopics topics, IGrainFactory grains, ReplyKeys keys, IOptions<MailSettings> settings) : INoticeEmails
 {
-    /// <summary>A digest has many threads, and mail programs cut off a long email.</summary>
+    /// <summary>A digest has many threads, and mail programs cut off a long email. The newest posts stay.</summary>
     private const int MaxPostsInDigest = 10;
 
     public string SubjectType => SubjectId.Thread;
@@ -27,6 +27,8 @@ internal sealed class ThreadEmails(LiveTopics topics, IGrainFactory grains, Repl
         if ((await topics.Read(new ThreadId(rows[0].Notice.Subject.Key), reader.Viewer)).View is not { Head: { } head } view)
             return null;
         rows = rows.RemoveAll(row => ThreadNotices.PostOf(row.Notice) is { } post && view.Find(post) is not { State: PostState.Standing });
+        if (rows.Any(row => row.Type.IsBatched) && await HasStopped(reader.Viewer, rows[0].Notice.Subject))
+            rows = rows.RemoveAll(row => row.Type.IsBatched);
         if (rows.IsEmpty || await grains.FactOf(head.Group) is not { } group)
             return null;
         var button = reader.Link("Open the discussion", rows[0].Notice.Address);
@@ -43,6 +45,10 @@ internal sealed class ThreadEmails(LiveTopics topics, IGrainFactory grains, Repl
         var email = new NoticeEmail(heading, [.. blocks], button) { Context = await ContextOf(reader, head, group.Name) };
         return reader.Purpose == MailPurpose.Single ? await AsConversation(email, reader, view, posts, group.Name) : email;
     }
+
+    /// <summary>Unsubscribing also stops the batch that is already waiting.</summary>
+    private async Task<bool> HasStopped(Viewer viewer, SubjectId thread) =>
+        (await topics.Read(FollowingId.Of(viewer.Member), viewer)).View is { } own && own.HasStopped(thread) && !own.Follows(thread);
 
     private static string HeadingOf(ImmutableArray<InboxRow> rows, int posts, string title)
     {
@@ -91,7 +97,9 @@ internal sealed class ThreadEmails(LiveTopics topics, IGrainFactory grains, Repl
 
     private static IEnumerable<MailBlock> BlocksOf(MailReader reader, ThreadView view, List<PostView> posts)
     {
-        var shown = reader.Purpose == MailPurpose.Digest ? posts.Take(MaxPostsInDigest).ToList() : posts;
+        var shown = reader.Purpose == MailPurpose.Digest ? posts.TakeLast(MaxPostsInDigest).ToList() : posts;
+        if (posts.Count > shown.Count)
+            yield return MailBlock.Note($"These are the newest. Read {Plural.Of(posts.Count - shown.Count, "earlier post")} in the hub.");
         foreach (var post in shown)
         {
             var (_, body, mentions) = post.Text!;
@@ -106,9 +114,6 @@ internal sealed class ThreadEmails(LiveTopics topics, IGrainFactory grains, Repl
             if (files.Length > 0)
                 yield return MailBlock.Links(files);
         }
-
-        if (posts.Count > shown.Count)
-            yield return MailBlock.Note($"And {Plural.Of(posts.Count - shown.Count, "more post")} in the hub.");
     }
 
     private static string Details(ThreadView view, PostView post)
