@@ -1,84 +1,123 @@
-using CalCities.Collab.Feeds;
+using CalCities.Collab.Accounts;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
-using Ical.Net;
-using Ical.Net.CalendarComponents;
 
 namespace CalCities.Collab.Meetings;
 
 /// <summary>
-/// Takes Accept, Decline and Tentative from a calendar as a member's answer. It goes by the entry's id and the email's sender: Exchange
-/// may leave out the organizer, and a forwarded invitation is answered in a stranger's name.
+/// Takes Accept, Decline and Tentative from a calendar as a member's answer, and tells the member whenever one doesn't count. It goes by
+/// the entry's id and the email's sender: Exchange may leave out the organizer, and strangers answer forwarded invitations.
 /// </summary>
 internal sealed class CalendarReplies(
-    MeetingQueries meetings, GroupQueries groups, MailAnswers answers, IDoor door, IGrainFactory grains, IAudit audit) : IMailHandler
+    MeetingQueries meetings, GroupQueries groups, MailAnswers answers, IAccountBook book, RsvpLinks links, IDoor door,
+    IGrainFactory grains, IAudit audit) : IMailHandler
 {
     public const string ByAssistant = "invitation answered by assistant";
+
+    private const string NotRecorded = "Your answer was not recorded", UseButton = "Answer with the button below.";
+
+    private const string NoteUnread = "Nobody reads a note that is sent with an answer. Write to the chair directly.";
 
     public async Task<MailOutcome?> Handle(IncomingMail mail)
     {
         if (mail.CalendarReply is not { } text)
             return null;
-        if (mail.FailsDmarc)
-            return new MailOutcome.SetAside(IncomingMail.MayBeForged);
-        if (Calendar.Load(text) is not { } calendar || calendar.Events.FirstOrDefault() is not { } entry)
-            return new MailOutcome.SetAside("Its calendar entry could not be read.");
-        if (CalendarText.MeetingOf(entry.Uid) is not { } id || await meetings.Find(id) is not { } meeting)
-            return new MailOutcome.Done();
-        if (calendar.Method?.Equals("COUNTER", StringComparison.OrdinalIgnoreCase) == true)
-            return await Tell(mail, await answers.SenderOf(mail), id, "The hub can’t pass on another time. Write to the chair.");
-        if (entry.Sequence < meeting.Changes.Count || AnswerIn(entry, mail.From) is not { } answer)
-            return new MailOutcome.Done();
+        var reply = CalendarAnswer.Read(text, mail.From, mail.Text);
+        if (reply?.Meeting is not { } id || await meetings.Find(id) is not { } meeting)
+            return await WithoutMeeting(mail, reply);
 
-        var (members, isAssistant) = await AnsweredFor(mail, meeting.Group);
+        var roster = await groups.Roster(meeting.Group);
+        var (senders, named) = (await MembersAt(mail.From, roster), await MembersAt(reply.Attendee, roster));
+        var members = named.Count > 0 ? [.. senders.Intersect(named)] : senders;
+        if (mail.FailsDmarc)
+        {
+            await Refuse(named.Count > 0 ? named : senders, $"An answer came in your name. {IncomingMail.MayBeForged} {UseButton}");
+            return new MailOutcome.SetAside(IncomingMail.MayBeForged);
+        }
+
         if (members.Count > 1)
+        {
+            await Refuse(members, "Your assistant answered by calendar, but assists several members of this group. "
+                + "They can use the link in your invitation, or you can use the button below.");
             return new MailOutcome.SetAside("An assistant of several members answered by calendar, and must use each one’s link.");
+        }
+
         if (members is not [var member])
-            return new MailOutcome.Done();
-        var command = new MeetingCommand.AnswerInvitation(answer, meeting.Starts);
+            return await Refuse(named, $"An answer came in your name, but not from your address or your assistant’s. {UseButton}");
+        if (reply.Against(meeting) is { } reason)
+            return await Refuse(members, reason);
+
+        var command = new MeetingCommand.AnswerInvitation(reply.Answer!.Value, meeting.Starts);
         var outcome = await door.Execute(Caller.InProcess(member), id, new($"email-{OutgoingMail.IdOf(mail.Id + text)}"), command);
         if (MailOutcome.IsWorthRepeating(outcome))
             return new MailOutcome.Later();
-        if (outcome is Outcome.Refused { Refusal: var refusal } && refusal == AbsenceRefusals.TooLateForRegrets && answer == Rsvp.NotComing)
-            return await Tell(mail, member, id, refusal.Sentence);
-        if (outcome is Outcome.Recorded && isAssistant)
-            await audit.Note(member.Value, ByAssistant, $"{id}: {answer}");
+        if (outcome is Outcome.Refused { Refusal: var refusal })
+            return await Refuse(members, refusal.Sentence);
+        if (await answers.SenderOf(mail) != member)
+            await audit.Note(member.Value, ByAssistant, $"{id}: {reply.Answer}");
+        if (reply.Answer == Rsvp.Undecided)
+            return await Tell(mail, members, meeting, "Tentative counts as no answer", WithNote("Accept or decline when you know."));
+        if (reply.HasNote)
+            return await Tell(mail, members, meeting, "Your answer was recorded, but not your note", NoteUnread);
         return new MailOutcome.Done();
+
+        Task<MailOutcome> Refuse(List<MemberId> told, string why) => Tell(mail, told, meeting, NotRecorded, WithNote(why));
+
+        string WithNote(string words) => reply.HasNote ? $"{words}\n{NoteUnread}" : words;
     }
 
-    /// <summary>A reply names one attendee, perhaps by an alias. Of several, only the sender counts.</summary>
-    private static Rsvp? AnswerIn(CalendarEvent entry, string sender)
+    private async Task<MailOutcome> WithoutMeeting(IncomingMail mail, CalendarAnswer? reply)
     {
-        var attendee = entry.Attendees is [var only]
-            ? only
-            : entry.Attendees.FirstOrDefault(one => $"mailto:{sender}".Equals(one.Value?.ToString(), StringComparison.OrdinalIgnoreCase));
-        return attendee?.ParticipationStatus?.ToUpperInvariant() switch
+        // Whoever has a briefing's entry is registered, so accepting it changes nothing.
+        if (reply is { Meeting: null, Answer: Rsvp.Coming, ProposesTime: false, HasNote: false })
+            return new MailOutcome.Done();
+        const string Reason = "The hub can’t take this answer from a calendar. Answer on the page of the meeting or briefing.";
+        if (await answers.SenderOf(mail) is { } sender && answers.AgainstUnproven(sender) is null)
+            await answers.Answer(mail, new(sender, NotRecorded, Reason, "", new("Open your meetings", "/meetings")));
+        return reply is null ? new MailOutcome.SetAside("Its calendar entry could not be read.") : new MailOutcome.Done();
+    }
+
+    /// <summary>For whom an address answers: its owner or those whose assistant it is, and voting members before others.</summary>
+    private async Task<List<MemberId>> MembersAt(string address, IReadOnlyList<RosterRow> roster)
+    {
+        if (address.Length == 0)
+            return [];
+        var voters = roster.Where(RosterPart.Counts).Select(row => row.Member).ToHashSet();
+        var owners = (await book.MembersOf([address])).Values.ToList();
+        if (owners.Exists(voters.Contains))
+            return owners;
+        var choices = await Task.WhenAll(roster.Select(row => grains.GetGrain<IInboxGrain>(row.Member.Value).Choices()));
+        var assisted = roster.Select(row => row.Member)
+            .Where((_, i) => address.Equals(choices[i].Assistant, StringComparison.OrdinalIgnoreCase)).ToList();
+        if (assisted.Exists(voters.Contains))
+            return assisted.FindAll(voters.Contains);
+        return owners.Count > 0 ? owners : assisted;
+    }
+
+    /// <summary>The email may be a stranger's, so the meeting's title takes the place of its subject.</summary>
+    private async Task<MailOutcome> Tell(IncomingMail mail, List<MemberId> members, MeetingRow meeting, string subject, string reason)
+    {
+        MailOutcome outcome = new MailOutcome.Done();
+        foreach (var member in members)
         {
-            "ACCEPTED" => Rsvp.Coming,
-            "DECLINED" => Rsvp.NotComing,
-            "TENTATIVE" => Rsvp.Undecided,
-            _ => null,
-        };
-    }
+            if (await grains.FactOf(member) is not { Standing: var standing })
+                continue;
+            if (answers.AgainstUnproven(member) is { } tooMany)
+            {
+                outcome = tooMany;
+                continue;
+            }
 
-    /// <summary>The sender if they have a vote in the group; otherwise the voting members whose assistant they are.</summary>
-    private async Task<(List<MemberId> Members, bool IsAssistant)> AnsweredFor(IncomingMail mail, GroupId group)
-    {
-        var voters = (await groups.Roster(group)).Where(RosterPart.Counts).Select(row => row.Member).ToList();
-        if (await answers.SenderOf(mail) is { } sender && voters.Contains(sender))
-            return ([sender], false);
-        var choices = await Task.WhenAll(voters.Select(voter => grains.GetGrain<IInboxGrain>(voter.Value).Choices()));
-        return ([.. voters.Where((_, i) => mail.From.Equals(choices[i].Assistant, StringComparison.OrdinalIgnoreCase))], true);
-    }
+            MailLink button = standing.RoleIn(meeting.Group) is null
+                ? new("Open the meeting", $"/meetings/{meeting.Meeting}")
+                : new("Open the invitation", await links.Of(member, meeting.Meeting, assistant: null));
+            await answers.Answer(mail with { Id = $"{mail.Id}/{member}", Subject = meeting.Title },
+                new(member, subject, reason, "", button));
+        }
 
-    private async Task<MailOutcome> Tell(IncomingMail mail, MemberId? member, MeetingId meeting, string reason)
-    {
-        if (member is { } known && answers.AgainstUnproven(known) is null)
-            await answers.Answer(mail,
-                new(known, "Your answer was not recorded", reason, "", new("Open the meeting", $"/meetings/{meeting}")));
-        return new MailOutcome.Done();
+        return outcome;
     }
 }

@@ -40,6 +40,7 @@ public sealed partial class MeetingsByEmailTests(MailingHost hub) : IAsyncLifeti
         var moved = await hub.Next(group.Ana, "has changed");
 
         Assert.Equal(Rsvp.Undecided, await After(invitation, "ACCEPTED"));
+        await AssertTold(group.Ana, "not recorded", "Check the time, and answer again.");
         Assert.Equal(Rsvp.Coming, await After(moved, "ACCEPTED"));
     }
 
