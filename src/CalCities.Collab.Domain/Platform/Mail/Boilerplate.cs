@@ -30,13 +30,20 @@ internal static partial class Boilerplate
 
     [GeneratedRegex(@"\b((city hall|town hall|offices?|counters?|facilities) (is|are|will be) (open|closed)"
         + @"|(office|business|hall|lobby|counter) hours|^\W*hours:|closed (on )?(every|alternat\w+|fridays)|mon(day)?\W+(through |to )?"
-        + @"(thu|fri)\w*|(follow|like|visit|find) us|connect with us|stay connected|sign up for|subscribe to|download (our|the)"
-        + @"|pay your|(our|city) (mission|vision)|facebook|instagram)\b", MailWords.Linear)]
+        + @"(thu|fri)\w*|(follow|like|visit|find) (us|me)|connect with us|stay connected|sign up for|subscribe to|download (our|the)"
+        + @"|pay your|(our|city) (mission|vision)|facebook|instagram|compliance with the brown act|not \W?reply (to )?all)\b",
+        MailWords.Linear)]
     private static partial Regex Announcement { get; }
 
-    [GeneratedRegex(@"\b(I|my|me|[AS]C?[AB] ?[0-9]+|oppos\w+|supports?|vot(e|es|ed|ing)|amend\w*|testify|abstain|(dis)?agree|ayes?|nays?"
-        + @"|yes|(this|the) bill|only if)\b|\$ ?[0-9]|[0-9]%", MailWords.Linear)]
+    [GeneratedRegex(@"\b([AS]C?[AB] ?[0-9]+|oppos\w+|supports?|neutral|in favor|vot(e|es|ed|ing)|amend\w*|testify|abstain|(dis)?agree"
+        + @"|ayes?|nays?|yes|(this|the) bill|only if)\b|\b(no|watch|against)\W*$|\$ ?[0-9]|[0-9]%", MailWords.Linear)]
     private static partial Regex Debate { get; }
+
+    [GeneratedRegex(@"\b(I|call me|(so|but|and) (we|my))\b|, so\b", MailWords.Linear)]
+    private static partial Regex FirstPerson { get; }
+
+    [GeneratedRegex(@"\b(external|from outside|originated|caution|suspicious|often get)\b", MailWords.Linear)]
+    private static partial Regex FromOutside { get; }
 
     [GeneratedRegex(@"[a-z)][.?!]\s", RegexOptions.NonBacktracking)]
     private static partial Regex SentenceEnd { get; }
@@ -44,7 +51,8 @@ internal static partial class Boilerplate
     public static FrozenSet<string> Set(string words) => words.Split(' ').ToFrozenSet(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>It speaks in the first person, or of a bill, a position or an amount. No signature or disclaimer plainly does.</summary>
-    public static bool SoundsLikeDebate(string text) => Debate.IsMatch(MailWords.Link.Replace(text, " "));
+    public static bool SoundsLikeDebate(string text) =>
+        MailWords.Link.Replace(text, " ") is var words && (Debate.IsMatch(words) || FirstPerson.IsMatch(words));
 
     public static bool IsDeviceLine(string line) =>
         MailWords.Split(line) is ["Sent" or "Get" or "Enviado" or "Obtener", _, _, ..] words && words.All(DeviceWords.Contains);
@@ -53,21 +61,20 @@ internal static partial class Boilerplate
     public static bool IsSignOff(string line) =>
         MailWords.Split(line) is [_, ..] words && words.All(SignOffWords.Contains) && line.TrimEnd()[^1] is not ('.' or '!' or '?');
 
-    /// <summary>It is about the email that it stands in, and every sentence is legal wording.</summary>
-    public static bool IsDisclaimer(string text) => AboutItself.IsMatch(text.Replace('\n', ' ')) && IsLegal(text);
+    /// <summary>It is about the email that it stands in, and either is full of legal wording or has some in every sentence.</summary>
+    public static bool IsDisclaimer(string text) => AboutItself.IsMatch(text.Replace('\n', ' '))
+        && (EverySentence(text, sentence => CountLegal(sentence) > 0) || (CountLegal(text) >= 5 && !Debate.IsMatch(text)));
 
-    public static bool IsLegal(string text) =>
-        EverySentence(text, sentence => MailWords.Split(sentence).Any(LegalWords.Contains) || MailWords.Key(sentence) == "thank you");
-
-    /// <summary>Opening hours, a city's social media and the like, with or without a disclaimer.</summary>
-    public static bool IsAnnouncement(string text) => EverySentence(text, sentence => Announcement.IsMatch(sentence) || IsLegal(sentence));
+    /// <summary>Opening hours, a city's social media and the like, or a part of a disclaimer.</summary>
+    public static bool IsAnnouncement(string text) => IsDisclaimer(text)
+        || EverySentence(text, sentence => Announcement.IsMatch(sentence) || CountLegal(sentence) > 1 || IsDisclaimer(sentence));
 
     /// <summary>A gateway's warning of email from outside.</summary>
     public static bool IsWarning(string text)
     {
         var words = MailWords.Split(text);
         var known = words.Count(WarningWords.Contains);
-        return !SoundsLikeDebate(text) && (known >= 3 || (known > 0 && 4 * known >= words.Length));
+        return !SoundsLikeDebate(text) && (known >= 4 || (FromOutside.IsMatch(text) && (known >= 2 || words.Length <= 3)));
     }
 
     /// <summary>Above the author's own words, a warning must leave no doubt.</summary>
@@ -75,7 +82,9 @@ internal static partial class Boilerplate
         || (IsWarning(text) && EverySentence(text, sentence => MailWords.Split(sentence).Any(WarningWords.Contains))
             && (AboutItself.IsMatch(text) || text.Contains("sender", StringComparison.OrdinalIgnoreCase)));
 
+    private static int CountLegal(string text) => MailWords.Split(text).Count(LegalWords.Contains);
+
     private static bool EverySentence(string text, Func<string, bool> holds) => !SoundsLikeDebate(text)
         && SentenceEnd.Replace(text.Replace('\n', ' ').Replace(".m.", "m", StringComparison.Ordinal), "$0\n").Split('\n')
-            .Where(sentence => MailWords.Key(sentence).Length > 0).DefaultIfEmpty("").All(holds);
+            .Where(sentence => MailWords.Key(sentence) is not ("" or "thank you")).DefaultIfEmpty("").All(holds);
 }

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace CalCities.Collab.Mail;
 
 /// <summary>A word's hash, and where the word stands in its text.</summary>
-internal readonly record struct MailWord(ushort Hash, int Start, int End);
+internal sealed record MailWord(ushort Hash, int Start, int End);
 
 /// <summary>The words of an email, without what mail programs and gateways change: line breaks, punctuation, case and links.</summary>
 public static partial class MailWords
@@ -16,14 +16,16 @@ public static partial class MailWords
     /// <summary>Some gateways add a link's host in brackets.</summary>
     private const string LinkPattern = @"<?(https?://[^\s<>]+|mailto:[^\s<>]+|\(private link\))>?|\[([a-z0-9-]+\.)+[a-z]+\]";
 
+    internal static ushort Strike { get; } = HashOf("~~");
+
     [GeneratedRegex(LinkPattern, Linear)]
     internal static partial Regex Link { get; }
 
     [GeneratedRegex(@"\[cid:[^\]\s]+\]|\[image: [^\]]*\]", Linear)]
     public static partial Regex Picture { get; }
 
-    /// <summary>A check mark, an emoji or a strike-out can be a whole answer, so each counts as a word.</summary>
-    [GeneratedRegex(@"[\p{L}\p{N}]+|[\p{So}\p{Cs}]+|~~", RegexOptions.NonBacktracking)]
+    /// <summary>A check mark, an emoji, "??" or a strike-out can be a whole answer, so each counts as a word.</summary>
+    [GeneratedRegex(@"[\p{L}\p{N}]+|[\p{So}\p{Cs}√]+|~~|\?\?+", RegexOptions.NonBacktracking)]
     private static partial Regex Word { get; }
 
     internal static List<MailWord> Of(string text) =>
@@ -45,7 +47,7 @@ public static partial class MailWords
     internal static bool HasAny(string text) => Word.IsMatch(text);
 
     /// <summary>FNV-1a, folded to 16 bits. These hashes are stored, so the formula must not change.</summary>
-    internal static ushort HashOf(string word)
+    private static ushort HashOf(string word)
     {
         var hash = word.Aggregate(2166136261, (sum, letter) => unchecked((sum ^ char.ToLowerInvariant(letter)) * 16777619));
         return (ushort)((hash >> 16) ^ (hash & 0xFFFF));

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.RegularExpressions;
 
 namespace CalCities.Collab.Mail;
@@ -7,9 +8,9 @@ namespace CalCities.Collab.Mail;
 /// <param name="After">The hub's sentence after it, if any.</param>
 /// <param name="Missing">The sentences that the hub sent between those two, and that the quotation lacks.</param>
 /// <param name="Context">The end of the paragraph before it.</param>
-/// <param name="RestOfLine">What follows on its last line.</param>
+/// <param name="Paragraphs">The whole paragraphs that it stands in.</param>
 internal sealed record Insertion(
-    List<MailLine> Lines, SentSentence? Before, SentSentence? After, SentSentence[] Missing, string Context, string RestOfLine);
+    List<MailLine> Lines, SentSentence? Before, SentSentence? After, SentSentence[] Missing, string Context, string Paragraphs);
 
 /// <summary>
 /// Finds the sentences of a sent email in a quotation, in their order. Only whole sentences match: a comparison of words would take the
@@ -24,6 +25,8 @@ internal sealed partial class QuoteMatcher
     private const int MinDistinctive = 4;
 
     private const int MaxContext = 300, MinFullLine = 55;
+
+    private static readonly SearchValues<char> Stops = SearchValues.Create("\n.?!:)");
 
     private readonly QuotedMessage message;
     private readonly string text;
@@ -67,7 +70,7 @@ internal sealed partial class QuoteMatcher
             {
                 yield return new(LinesOf(from, to), SentenceOf(before), SentenceOf(after),
                     sentences[((before?.Sentence ?? -1) + 1)..(after?.Sentence ?? sentences.Length)],
-                    text[contextStart..from], text[to..(lineStarts[LineAt(to) + 1] - 1)]);
+                    text[contextStart..from], ParagraphsAround(from, to));
             }
 
             if (after is null)
@@ -76,6 +79,25 @@ internal sealed partial class QuoteMatcher
             if (isInsertion || sentences[after.Sentence].StartsLine || from - contextStart > MaxContext)
                 contextStart = to;
         }
+    }
+
+    /// <summary>The paragraphs around each place where words of a post are gone from a quotation that is whole at both ends.</summary>
+    public IEnumerable<string> Deletions() =>
+        from pair in matches.Zip(matches.Skip(1))
+        where HasHeading && matches[^1].Sentence == sentences.Length - 1
+        let missing = sentences[(pair.First.Sentence + 1)..pair.Second.Sentence].Where(sentence => sentence.IsPost)
+        where missing.Sum(sentence => sentence.Words.Count(word => word != MailWords.Strike)) > pair.Second.Start - pair.First.End
+        let start = sentences[pair.First.Sentence].IsPost ? pair.First.End - 1 : pair.First.End
+        let end = sentences[pair.Second.Sentence].IsPost ? pair.Second.Start : pair.Second.Start - 1
+        where start <= end
+        select ParagraphsAround(words[start].Start, words[end].End);
+
+    private string ParagraphsAround(int from, int to)
+    {
+        var inside = text.AsSpan(from..to);
+        (from, to) = (to - inside.TrimStart().Length, from + inside.TrimEnd().Length);
+        var (start, end) = (text.AsSpan(0, from).LastIndexOf("\n\n"), text.IndexOf("\n\n", to, StringComparison.Ordinal));
+        return MailLine.Tidy(text[(start + 1)..(end < 0 ? text.Length : end)].Split('\n'));
     }
 
     /// <summary>A missing sentence counts little against an email, since writers cut a quotation short.</summary>
@@ -140,7 +162,7 @@ internal sealed partial class QuoteMatcher
 
     /// <summary>Whether a line or a sentence ends before this word.</summary>
     private bool IsBoundary(int word) =>
-        word == 0 || word == words.Count || text.AsSpan(words[word - 1].End..words[word].Start).ContainsAny("\n.?!:)");
+        word == 0 || word == words.Count || text.AsSpan(words[word - 1].End..words[word].Start).ContainsAny(Stops);
 
     /// <summary>With its bullet or number, and its opening punctuation.</summary>
     private int StartOf(Found one, int limit)

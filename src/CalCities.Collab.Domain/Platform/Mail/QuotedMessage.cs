@@ -93,7 +93,9 @@ internal sealed partial record QuotedMessage(List<MailLine> Header, string From,
 
         return hasDivider || HasAddress(from) || (from.Length > 0 && isMail) ? new(lines[at..end], from, lines[end - 1].Depth) : null;
 
-        bool MayContinue(int i) => lines[i].IsBlank ? hasDivider || from.Length > 0 : from.Length > 0 && !lines[i - 1].IsBlank;
+        bool MayContinue(int i) => lines[i].IsBlank
+            ? (hasDivider || from.Length > 0) && !names.Contains("Subject:")
+            : from.Length > 0 && !lines[i - 1].IsBlank;
     }
 
     /// <summary>"On Monday at 9:00, someone wrote:", which may wrap.</summary>

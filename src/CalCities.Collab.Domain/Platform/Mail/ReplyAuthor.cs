@@ -1,13 +1,21 @@
+using System.Text.RegularExpressions;
+
 namespace CalCities.Collab.Mail;
 
 /// <summary>What the hub knows of a reply's author that helps to find her signature.</summary>
 /// <param name="name">All of her names that are known, in any order.</param>
-public sealed class ReplyAuthor(string name, string office, string city, string address)
+public sealed partial class ReplyAuthor(string name, string office, string city, string address)
 {
     private readonly HashSet<string> names = new(MailWords.Split(name), StringComparer.OrdinalIgnoreCase);
     private readonly HashSet<string> places = new(MailWords.Split($"{office} {city}"), StringComparer.OrdinalIgnoreCase);
     private readonly HashSet<string> leftOut = new(StringComparer.Ordinal), putBack = new(StringComparer.Ordinal);
     private readonly HashSet<string> belowName = new(StringComparer.Ordinal);
+
+    [GeneratedRegex(@"(?m)^\W*((Hi|Hello|Dear) )?(\p{Lu}\w+ )?(?<who>\w+),( \p{Ll}| I|$)", RegexOptions.NonBacktracking)]
+    private static partial Regex Salutation { get; }
+
+    [GeneratedRegex(@"(?m)([.!?] [-–—] ?|^-|^[–—] ?)(?<who>\p{Lu}\w+)$", RegexOptions.NonBacktracking)]
+    private static partial Regex Signer { get; }
 
     /// <summary>Learns from an earlier email of hers, and from the text that was posted of it.</summary>
     public void Learn(IEnumerable<ReplyPart> parts, string posted)
@@ -34,6 +42,16 @@ public sealed class ReplyAuthor(string name, string office, string city, string 
     internal bool IsName(string word) => word.Length > 1 && names.Contains(word);
 
     internal bool IsOfficeOrCity(string word) => places.Contains(word);
+
+    /// <summary>It greets her by name. Or someone else has signed it, and it greets her office or goes on below that name.</summary>
+    internal bool IsAddressedIn(string text)
+    {
+        var greeted = Salutation.Matches(text).Select(found => found.Groups["who"].Value).ToList();
+        if (greeted.Exists(who => IsName(who) && !IsOfficeOrCity(who)))
+            return true;
+        return greeted.Count > 0 && Signer.Matches(text).Any(signer => !IsName(signer.Groups["who"].Value)
+            && (greeted.Exists(IsOfficeOrCity) || signer.Index + signer.Length < text.Length));
+    }
 
     /// <summary>It has her address, or both her office and her city.</summary>
     internal bool IsDescribedBy(string text) => (address.Length > 0 && text.Contains(address, StringComparison.OrdinalIgnoreCase))

@@ -18,12 +18,16 @@ public enum PartKind
     Uncertain = 6,
     /// <summary>It may be hers, or something that every email of hers has.</summary>
     UncertainSignature = 7,
+    /// <summary>The hub's text, with words changed, struck or deleted.</summary>
+    Changed = 8,
 }
 
 /// <param name="Text">Markdown, with "[cid:…]" where a picture stands.</param>
 public sealed record ReplyPart(PartKind Kind, string Text)
 {
     public bool IsPosted() => Kind is PartKind.Own or PartKind.BelowName or PartKind.Context;
+
+    public bool IsUncertain() => Kind is PartKind.Uncertain or PartKind.UncertainSignature or PartKind.Changed;
 
     public bool IsSignature() => Kind is PartKind.Signature or PartKind.NewSignature or PartKind.UncertainSignature;
 

@@ -71,13 +71,17 @@ public sealed partial class ReplySorter
                 continue;
             }
 
-            parts.AddRange(new SignatureSorter(own, author).SortWords());
+            AddWords(own);
             own = [];
             Add(isSent ? PartKind.Context : PartKind.Uncertain, MailLine.Tidy(marked));
         }
 
-        parts.AddRange(new SignatureSorter(own, author).SortWords());
+        AddWords(own);
     }
+
+    /// <summary>Words that are addressed to her are a note that she has pasted.</summary>
+    private void AddWords(List<string> lines) => parts.AddRange(new SignatureSorter(lines, author).SortWords()
+        .Select(part => part.IsPosted() && author.IsAddressedIn(part.Text) ? part with { Kind = PartKind.Uncertain } : part));
 
     /// <summary>The league's own gateway may have put them above her words.</summary>
     private List<MailLine> WithoutWarnings(List<MailLine> lines)
@@ -103,28 +107,35 @@ public sealed partial class ReplySorter
         // The lines above may end in a header that the hub can't read.
         if (message.Header.Count == 0 && parts is [.., { Kind: PartKind.Own } last] && last.Text.Contains(':', StringComparison.Ordinal))
             parts[^1] = last with { Kind = PartKind.Uncertain };
+        if (message.Header.Find(HasTypedSubject) is { } subject)
+            Add(PartKind.Uncertain, subject.Text);
         foreach (var insertion in matcher.Insertions())
-        {
-            var runs = MailLine.Runs(insertion.Lines).FindAll(run => run.Exists(line => MailWords.HasAny(line.Text)));
-            var context = insertion.Before is { IsPost: true } ? insertion.Context : "";
-            foreach (var run in runs)
-            {
-                var isOutside = message.Depth > 0 && run[0].Depth == 0;
-                var isLast = insertion.After is null && run == runs[^1];
-                if (!isOutside && IsHubText(run, insertion))
-                {
-                    context = insertion.Missing.Any(sentence => sentence.IsPost) || message.Depth > 0 ? TextOf(run) : "";
-                    continue;
-                }
+            AddInsertion(insertion, message.Depth);
+        // Whoever answers inside a quotation also cuts it short. Otherwise a deletion may be her amendment.
+        if (!isBelowForeign && !parts.Exists(part => part.Kind is PartKind.Context or PartKind.Changed))
+            parts.AddRange(matcher.Deletions().Select(paragraphs => new ReplyPart(PartKind.Changed, paragraphs)).Distinct());
+    }
 
-                if (isOutside)
-                    AddOutside(run, context, isLast);
-                else
-                    AddInside(run, context, insertion, message.Depth);
-                context = "";
-            }
+    private void AddInsertion(Insertion insertion, int depth)
+    {
+        var runs = MailLine.Runs(insertion.Lines).FindAll(run => run.Exists(line => MailWords.HasAny(line.Text)));
+        var context = insertion.Before is { IsPost: true } ? insertion.Context : "";
+        foreach (var run in runs)
+        {
+            var isOutside = depth > 0 && run[0].Depth == 0;
+            var isHubText = !isOutside && IsHubText(run, insertion);
+            if (isOutside)
+                AddOutside(run, context, isLast: insertion.After is null && run == runs[^1]);
+            else if (!isHubText)
+                AddInside(run, context, insertion, depth);
+            context = isHubText ? TextOf(run) : "";
         }
     }
+
+    /// <summary>The quoted subject goes on after the discussion's title.</summary>
+    private bool HasTypedSubject(MailLine line) => sent.Count > 0 && line.Text.Contains("Subject:", StringComparison.Ordinal)
+        && line.Text.Split(']') is [_, .., var title] && MailWords.Hashes(title) is [var first, ..] words
+        && sent.Any(email => email.Contains([first])) && !sent.Any(email => email.Contains(words));
 
     /// <summary>Unquoted lines between or below the quoted ones.</summary>
     private void AddOutside(List<MailLine> run, string context, bool isLast)
@@ -161,10 +172,10 @@ public sealed partial class ReplySorter
         {
             AddAnswer(run, context);
         }
-        else
+        else if (parts.LastOrDefault()?.Text != insertion.Paragraphs)
         {
-            var inPlace = IsBeforeLine(insertion) ? $"{text} {insertion.RestOfLine}" : $"{Quote(context)}\n\n{text}";
-            Add(PartKind.Uncertain, inPlace.Trim());
+            var isChanged = !isBelowForeign && insertion is { Before: not null, After: not null };
+            Add(isChanged ? PartKind.Changed : PartKind.Uncertain, insertion.Paragraphs);
         }
     }
 
@@ -191,6 +202,7 @@ public sealed partial class ReplySorter
     private void AddBottom(List<MailLine> run, bool mayPost)
     {
         var isWholeReply = !parts.Exists(part => part.IsPosted() || Boilerplate.IsDeviceLine(part.Text)) && !IsFooter(run);
+        mayPost &= !Boilerplate.IsAnnouncement(TextOf(run));
         foreach (var part in isWholeReply ? SorterOf(run).SortWords() : SorterOf(run).SortFooter())
             Add(part.IsPosted() && !mayPost ? PartKind.Uncertain : part.Kind, part.Text);
     }
@@ -232,7 +244,7 @@ public sealed partial class ReplySorter
         }
 
         var (words, missing) = (MailWords.Hashes(TextOf(run)), insertion.Missing.SelectMany(sentence => sentence.Words).ToList());
-        if (words.Length > 0 && missing.Where(word => word != MailWords.HashOf("~~")).SequenceEqual(words))
+        if (words.Length > 0 && missing.Where(word => word != MailWords.Strike).SequenceEqual(words))
             return true;
         return insertion is { Before.IsPost: false, After: not null } && !insertion.Missing.Any(sentence => sentence.IsPost)
             && missing.Except(words).Any() && words.Length <= missing.Count + 2

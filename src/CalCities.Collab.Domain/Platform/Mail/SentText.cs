@@ -34,12 +34,8 @@ public sealed partial record SentText(ImmutableArray<SentSentence> Sentences)
     }
 
     /// <summary>Whether it has these words in a row. A quotation in plain text has lost the strike-outs.</summary>
-    internal bool Contains(ReadOnlySpan<ushort> passage)
-    {
-        var strike = MailWords.HashOf("~~");
-        return words.AsSpan().IndexOf(passage) >= 0
-            || (words.AsSpan().Contains(strike) && Array.FindAll(words, word => word != strike).AsSpan().IndexOf(passage) >= 0);
-    }
+    internal bool Contains(ReadOnlySpan<ushort> passage) => words.AsSpan().IndexOf(passage) >= 0
+        || (words.Contains(MailWords.Strike) && Array.FindAll(words, word => word != MailWords.Strike).AsSpan().IndexOf(passage) >= 0);
 
     internal bool StartsWith(ReadOnlySpan<ushort> passage) => words.AsSpan().StartsWith(passage);
 

@@ -10,6 +10,7 @@ internal static partial class SignatureLines
         + "councilman member district ward city town county manager administrator clerk attorney treasurer director deputy assistant "
         + "chief officer analyst engineer planner chair president board commissioner department division office hall public works finance "
         + "services senior executive interim hon honorable dr jr sr esq mpa mba cpa cmc mmc aicp icma cm pe phd pronouns she her hers he "
+        + "community development administrative economic environmental utilities civic center suite floor committee california "
         + "him his they them ella alcalde alcaldesa concejal ciudad website facebook instagram twitter linkedin youtube nextdoor");
 
     private static readonly FrozenSet<string> Connectors =
@@ -26,7 +27,7 @@ internal static partial class SignatureLines
 
     /// <summary>A few capitalized words, which could be anybody's name.</summary>
     public static bool MayBeName(string line) => MailWords.Split(line) is { Length: > 0 and <= 4 } words
-        && words.All(word => char.IsUpper(word[0])) && !Boilerplate.SoundsLikeDebate(line) && MailWords.Key(line) != "no";
+        && words.All(word => char.IsUpper(word[0])) && !Boilerplate.SoundsLikeDebate(line);
 
     /// <summary>Her name, with nothing but titles and contact details.</summary>
     public static bool IsNameLine(this ReplyAuthor author, string line) => WordsOf(line) is var words
@@ -41,12 +42,17 @@ internal static partial class SignatureLines
         if (words.Any(word => word.Length > 1 && char.IsLower(word[0]) && !author.Knows(word))
             || Boilerplate.SoundsLikeDebate(Contact.Replace(line, " ")))
             return false;
-        var isAnotherPerson = WordsOf(line.Split(',', '|', '–', '(')[0]) is [_, _] first
-            && first.All(word => word.Length > 1 && char.IsUpper(word[0]) && !author.Knows(word));
-        var isShouted = words.Count(word => word.Length > 1 && word.All(char.IsUpper) && !author.Knows(word)) > 2;
-        return !isAnotherPerson && !isShouted
-            && (words.Length == 0 || HasContact(line) || words.Any(word => author.Knows(word) && !Connectors.Contains(word)));
+        var unknown = Array.FindAll(words, word => !author.Knows(word));
+        if (author.IsAnotherPerson(line) || unknown.Count(word => word.Length > 1 && word.All(char.IsUpper)) > 2)
+            return false;
+        return words.Length == 0 || HasContact(line) || (2 * unknown.Length <= words.Length && !words.All(Connectors.Contains));
     }
+
+    /// <summary>It begins with a first and a last name that aren't hers, and has a title or a number.</summary>
+    public static bool IsAnotherPerson(this ReplyAuthor author, string line) =>
+        WordsOf(line.Split(',', '|', '–', '(')[0]).SkipWhile(Titles.Contains).ToList() is [_, _] name
+        && name.TrueForAll(word => word.Length > 1 && char.IsUpper(word[0]) && !author.Knows(word))
+        && (HasContact(line) || WordsOf(line).Any(Titles.Contains));
 
     private static bool Knows(this ReplyAuthor author, string word) =>
         author.IsName(word) || author.IsOfficeOrCity(word) || Titles.Contains(word) || Connectors.Contains(word);

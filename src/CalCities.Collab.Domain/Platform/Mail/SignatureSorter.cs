@@ -14,10 +14,13 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
     /// <summary>Text that follows may come from a template, as it does below contact details and below the quoted email.</summary>
     private bool mayBeFooter;
 
+    private bool isBelowQuotation;
+
     [GeneratedRegex(@"^\W*(p\.? ?(p\.? ?)?s\b|p\.d\.|btw|also\b|one (more|other|last)|oh\b|but\b|forgot|correction)", MailWords.Linear)]
     private static partial Regex Postscript { get; }
 
-    [GeneratedRegex(@"\b(we|our|us|no|not|cannot|\w+n['’]t|if|unless|should|must|will|would|[0-9]+)\b|\?", MailWords.Linear)]
+    [GeneratedRegex(@"\b(my|me|we|our|us|no|not|cannot|\w+n['’]t|if|unless|should|must|shall|may|will|would|[0-9]+)\b|\?",
+        MailWords.Linear)]
     private static partial Regex Statement { get; }
 
     /// <param name="isAnswer">It follows a question, so its first line is hers even if that is her name.</param>
@@ -30,7 +33,7 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
     /// <summary>For what stands below the quoted email, when her words stand above it.</summary>
     public List<ReplyPart> SortFooter()
     {
-        mayBeFooter = true;
+        (mayBeFooter, isBelowQuotation) = (true, true);
         return SortRest();
     }
 
@@ -79,12 +82,13 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
     private int? SignatureEnd(int line)
     {
         var (text, next) = (lines[line].Trim(), NextText(line + 1));
-        if (Boilerplate.IsDeviceLine(text) || (text == "--" && (next == lines.Count || IsShort(next))))
+        if (Boilerplate.IsDeviceLine(text) || (text == "--" && (next == lines.Count || BeginsSignature(next))))
             return line + 1;
         if (Boilerplate.IsSignOff(text) && (PreviousText(line).Length > 0 || text.EndsWith(',')))
         {
-            var isSigned = next == lines.Count || author.IsNameLine(lines[next]) || IsDetail(next) || Boilerplate.IsDeviceLine(lines[next]);
-            if (isSigned)
+            if (next == lines.Count || Boilerplate.IsDeviceLine(lines[next]))
+                return text.EndsWith(',') ? line + 1 : null;
+            if (author.IsNameLine(lines[next]) || IsDetail(next))
                 return line + 1;
             return SignatureLines.MayBeName(lines[next]) && IsDetail(NextText(next + 1)) ? next + 1 : null;
         }
@@ -101,6 +105,8 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
         var (text, next) = (lines[line], line + 1);
         if (author.IsNameLine(text))
         {
+            if (NextText(next) < lines.Count && author.IsAnotherPerson(lines[NextText(next)]))
+                return false;
             var isLast = next == ParagraphEnd(line) || Boilerplate.IsDeviceLine(lines[next]) || Postscript.IsMatch(lines[next]);
             return (isLast || IsDetail(next)) && text.TrimStart() is not ['|' or '>' or (>= '0' and <= '9'), ..];
         }
@@ -115,7 +121,8 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
     private void TakeSignature(int end)
     {
         var isMarked = lines[at].Trim() == "--";
-        var isBare = end == at + 1 && !SignatureLines.HasContact(lines[at]) && (!IsDetail(at) || author.IsNameLine(lines[at]));
+        var isBare = end == at + 1 && !SignatureLines.HasContact(lines[at])
+            && (!IsDetail(at) || MailWords.Split(lines[at]).Length <= 3);
         var isDevice = Boilerplate.IsDeviceLine(lines[at]);
         Take(end, isBare || isDevice ? PartKind.Signature : PartKind.NewSignature);
         var next = NextText(at);
@@ -143,11 +150,22 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
         var isStatement = Statement.IsMatch(MailWords.Link.Replace(text, ""));
         if (!mayBeFooter)
             return isStatement || Boilerplate.SoundsLikeDebate(text) || MailWords.Key(text).Length == 0 ? PartKind.Own : PartKind.BelowName;
-        var isAttached = !StartsParagraph(at);
         if (Boilerplate.SoundsLikeDebate(text))
-            return isAttached ? PartKind.UncertainSignature : PartKind.Own;
-        var isMotto = text.TrimStart('*', '_') is ['"' or '“', ..] || (isAttached && !isStatement);
-        return isMotto || Boilerplate.IsAnnouncement(text) ? PartKind.NewSignature : PartKind.UncertainSignature;
+            return StartsParagraph(at) && !isBelowQuotation ? PartKind.Own : PartKind.UncertainSignature;
+        return (!isStatement && IsMotto(text)) || Boilerplate.IsAnnouncement(text) ? PartKind.NewSignature : PartKind.UncertainSignature;
+    }
+
+    /// <summary>It is in quotation marks. Or it is inside the signature, and has a link, capitals or contact details below it.</summary>
+    private bool IsMotto(string text)
+    {
+        if (text.TrimStart('*', '_') is ['"' or '“', ..])
+            return true;
+        var words = MailWords.Split(text);
+        var isTitleCase = words is [_, .., var last] && IsCapitalized(last) && words.All(word => word.Length <= 3 || IsCapitalized(word));
+        return !StartsParagraph(at)
+            && (isTitleCase || MailWords.Link.IsMatch(text) || lines[at..ParagraphEnd(at)].Exists(SignatureLines.HasContact));
+
+        static bool IsCapitalized(string word) => char.IsUpper(word[0]) && !word.All(char.IsUpper);
     }
 
     /// <summary>Among her words, a notice counts only if nothing but notices follows it.</summary>
@@ -178,8 +196,8 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
 
     private bool IsDetail(int line) => line < lines.Count && MailWords.HasAny(lines[line]) && author.IsDetail(lines[line]);
 
-    private bool IsShort(int line) => author.IsNameLine(lines[line]) || IsDetail(line)
-        || (MailWords.Split(lines[line]).Length <= 4 && !Statement.IsMatch(lines[line]) && !Boilerplate.SoundsLikeDebate(lines[line]));
+    private bool BeginsSignature(int line) => author.IsNameLine(lines[line]) || IsDetail(line) || Boilerplate.IsSignOff(lines[line])
+        || (SignatureLines.MayBeName(lines[line]) && IsDetail(NextText(line + 1)));
 
     /// <summary>A link to a document, rather than to her city's front page.</summary>
     private bool IsLinkAlone(int line) =>

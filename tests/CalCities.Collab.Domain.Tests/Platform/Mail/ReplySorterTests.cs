@@ -60,6 +60,10 @@ public sealed class ReplySorterTests
     [InlineData("We can.\n\n> I would settle.", Outcome.Waits)]
     [InlineData($"We can.\n\n{Signature}\n\nThe hauler disputes that.", Outcome.Waits)]
     [InlineData($"We can.\n\n{Gmail}\n> An email that the hub has no record of.", Outcome.Waits)]
+    [InlineData($"We can.\n\n{Signature}\nCount Biggs in too", Outcome.Waits)]
+    [InlineData($"We can.\n\n{Signature}\n\nThe staff report has an error.", Outcome.Waits)]
+    [InlineData($"We can.\n\n{Signature}\n\n“Cities may comply by 2030.”", Outcome.Waits)]
+    [InlineData($"We can.\n\n{Outlook}\n\nI would settle for $400,000.", Outcome.Waits)]
     public void Only_her_words_are_posted(string reply, Outcome outcome) =>
         Assert.Equal(("We can.", outcome), Read(reply.Replace("{quoted}", Quoted(Email), StringComparison.Ordinal)));
 
@@ -79,6 +83,8 @@ public sealed class ReplySorterTests
     [InlineData("Sent from my council with one change: strike section 3.")]
     [InlineData("We oppose it.\n--\nBut we could live with a delay.")]
     [InlineData("Can you meet the deadline? Hardly.")]
+    [InlineData("We like it.\n\nThis email is a public record, so we will not discuss the lawsuit.")]
+    [InlineData("Our positions.\n--\nNeutral\n--\nWatch"), InlineData("Which of them?\n\nAll")]
     public void What_only_looks_like_a_signature_or_a_quotation_stays(string words) =>
         Assert.Equal((words, Outcome.Posts), Read($"{words}\n\n{Outlook}"));
 
@@ -87,6 +93,7 @@ public sealed class ReplySorterTests
     [InlineData("Sent from my iPhone", "Not in June.")]
     [InlineData($"-- \n{Signature}", "P.S. Not in June.")]
     [InlineData(Signature, "AB 1: Support\nSB 2: Oppose")]
+    [InlineData("Thanks,\nDavis", "Davis - Neutral\nBiggs - Watch")]
     public void Words_after_a_signature_are_posted(string signature, string words) =>
         Assert.Equal($"We can.\n\n{words}", Read($"We can.\n\n{signature}\n\n{words}\n\n{Outlook}").Words);
 
@@ -113,10 +120,28 @@ public sealed class ReplySorterTests
 
     [Theory]
     [InlineData("shall comply", "~~shall~~ may comply"), InlineData("shall comply", "shall not comply")]
-    [InlineData("shall comply", "comply")]
+    [InlineData("shall comply", "comply"), InlineData("] Rates", "] Rates are too high")]
+    [InlineData("] Rates", "] Rates\n\nThis is important"), InlineData("] Rates", "] Rates\n\nDate: not Friday")]
     [InlineData("Oppose", "X Oppose"), InlineData("Oppose", "~~Oppose~~"), InlineData("9:00 a.m.)", "9:00 a.m.) Agreed.")]
     public void A_change_to_the_hub_s_text_waits(string sent, string changed) =>
         Assert.Equal(("See below.", Outcome.Waits), Read($"See below.\n\n{Outlook.Replace(sent, changed, StringComparison.Ordinal)}"));
+
+    [Theory]
+    [InlineData("~~Cities shall comply by 2028.~~ "), InlineData("Cities shall comply. "), InlineData("")]
+    public void A_struck_shortened_or_deleted_sentence_is_offered_in_its_paragraph(string sentence)
+    {
+        var quoted = Quoted(Email).Replace("Cities shall comply by 2028. ", sentence, StringComparison.Ordinal);
+
+        Assert.Equal([new(PartKind.Own, "As below."), new(PartKind.Changed, $"{sentence}The text is at https://bills.example/1")],
+            ReplySorter.Sort($"As below.\n\n{Gmail}\n{quoted}", author, Sent, "").ToArray());
+    }
+
+    [Fact]
+    public void A_pasted_note_to_her_waits() =>
+        Assert.Equal(("", Outcome.Waits), Read("Manager, here is a draft. Don’t mention the lawsuit. - Counsel\n\nWe oppose it."));
+
+    [Fact]
+    public void A_number_sign_makes_no_heading() => Assert.Equal("# of trucks: 18", Threads.PostWords.Plain(Read("# of trucks: 18").Words));
 
     [Fact]
     public void An_answer_below_someone_else_s_email_may_be_theirs_and_waits() => Assert.Equal(("We can.", Outcome.Waits),
@@ -175,7 +200,7 @@ public sealed class ReplySorterTests
     {
         var parts = ReplySorter.Sort(reply, author, Sent, "hub@league.example");
         var words = ReplyPart.Join(parts.Where(part => part.IsPosted()));
-        if (parts.Any(part => part.Kind is PartKind.Uncertain or PartKind.UncertainSignature))
+        if (parts.Any(part => part.IsUncertain()))
             return (words, Outcome.Waits);
         return (words, parts.Any(part => part.Kind is PartKind.Foreign or PartKind.NewSignature) ? Outcome.Tells : Outcome.Posts);
     }

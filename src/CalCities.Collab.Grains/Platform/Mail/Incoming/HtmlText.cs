@@ -202,9 +202,11 @@ internal sealed class HtmlText
         public HtmlTable? Table { get; init; }
     }
 
-    /// <param name="next">Null for a list with bullets.</param>
-    private sealed class Numbering(string indent, int? next, string type)
+    /// <param name="first">Null for a list with bullets.</param>
+    private sealed class Numbering(string indent, int? first, string type)
     {
+        private int? next = first;
+
         public string NextBullet(int? value)
         {
             if ((value ?? next) is not { } number)

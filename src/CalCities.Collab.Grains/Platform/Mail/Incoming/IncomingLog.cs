@@ -29,7 +29,7 @@ public sealed class IncomingLog(IHubDatabase database, TimeProvider clock)
             : null;
 
     /// <summary>What is kept of a member's last emails, the newest first.</summary>
-    public async Task<List<(string Id, T Content)>> Latest<T>(MemberId member, int count)
+    public async Task<ImmutableArray<(string Id, T Content)>> Latest<T>(MemberId member, int count)
     {
         var rows = await database.Read(connection => connection.QueryAsync<(string Id, string Body)>(
             "select id, body from incoming_mail where member = @Value and member <> '' and at >= @Oldest order by at desc limit @count",

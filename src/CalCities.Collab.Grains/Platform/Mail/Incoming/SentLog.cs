@@ -26,7 +26,7 @@ public sealed class SentLog(IHubDatabase database, TimeProvider clock)
     }
 
     /// <summary>The newest first.</summary>
-    public async Task<List<SentText>> With(string tag)
+    public async Task<IReadOnlyList<SentText>> With(string tag)
     {
         var bodies = await database.Read(connection => connection.QueryAsync<string>(
             "select body from sent_mail where reply_key = @tag order by at desc limit @MaxCompared", new { tag, MaxCompared }));

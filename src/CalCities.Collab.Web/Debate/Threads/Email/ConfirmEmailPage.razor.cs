@@ -41,19 +41,23 @@ public sealed partial class ConfirmEmailPage
 
     private static string NameOf(PartKind kind) => kind switch
     {
-        PartKind.Foreign => "another email",
-        PartKind.NewSignature => "a signature or notice",
-        _ => "text that may be yours",
+        PartKind.Foreign => "text from an earlier email",
+        PartKind.NewSignature => "a signature or disclaimer",
+        PartKind.Changed => "the quoted text as you changed it",
+        _ => "text that may or may not be yours",
     };
 
-    private IEnumerable<(int Number, ReplyPart Part)> LeftOut(ConfirmInput form) => parts.Index().Where(one =>
-        !one.Item.IsPosted() && one.Item.Kind != PartKind.Signature && !form.Added.Select(Number).Contains(one.Index));
+    private IEnumerable<(int Number, ReplyPart Part)> LeftOut(ConfirmInput form) => parts.Index()
+        .Where(one => !one.Item.IsPosted() && one.Item.Kind != PartKind.Signature && !form.Added.Select(Number).Contains(one.Index))
+        .OrderByDescending(one => one.Item.IsUncertain());
 
     private string TextWith(string[] added) =>
         ReplyPart.Join(parts.Where((part, number) => part.IsPosted() || added.Select(Number).Contains(number)));
 
     private async Task Handle(ConfirmInput form)
     {
+        if (email is { Posted: not null } && form.Do == "discard")
+            Refuse("It was already posted, so it can’t be discarded. Withdraw it in the discussion.");
         if (email is not { IsOpen: true })
             return;
         switch (form.Do)

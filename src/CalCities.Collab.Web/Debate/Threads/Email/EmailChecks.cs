@@ -41,8 +41,10 @@ internal static class EmailChecks
             yield return $"It was sent on your behalf by {EmailAddress.Read(mail.SentBy) ?? "someone else"}, but would bear your name.";
         else if (ReplyIntent.IsByAssistant(ReplyPart.Join(written)))
             yield return "It reads as if someone wrote it on your behalf, but would bear your name.";
-        if (post.Parts.Any(part => part.Kind is PartKind.Uncertain or PartKind.UncertainSignature))
-            yield return "The hub can’t tell whether some of its text belongs in your post.";
+        if (post.Parts.Any(part => part.Kind == PartKind.Changed))
+            yield return "You changed the quoted text. Others see your changes only if you add them to your post.";
+        else if (post.Parts.Any(part => part.IsUncertain()))
+            yield return "The hub can’t tell whether some of its text belongs in your post. That text is left out unless you add it.";
         else if (post.Words.Length == 0 && post.Parts.Any(part => part.Kind == PartKind.Foreign))
             yield return "It holds an earlier or forwarded email, and no words of your own above that.";
         if (!post.UncertainFiles.IsEmpty)

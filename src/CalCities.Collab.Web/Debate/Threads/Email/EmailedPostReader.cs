@@ -100,7 +100,7 @@ internal sealed class EmailedPostReader(SentLog sent, IncomingLog log, FileStore
         {
             if (around.IsPosted())
                 return FileOwner.Author;
-            return mayBeLogo && around.Kind != PartKind.Uncertain ? FileOwner.Signature : FileOwner.Uncertain;
+            return mayBeLogo && (around.IsSignature() || around.Kind == PartKind.Foreign) ? FileOwner.Signature : FileOwner.Uncertain;
         }
 
         if (mayBeLogo && !parts.Any(part => part.IsPosted() && part.Text.Contains($"[image: {file.Name}]", StringComparison.Ordinal)))

@@ -35,7 +35,7 @@ internal sealed class PostedMailWriter(IncomingLog log, LiveTopics topics, IGrai
             .. post.Attachments.Select(file => MailBlock.Note($"Attached: {file.Name}")),
         ];
         if (ReplyPart.Join(email.PartsIn(view).Where(part => part.Kind == PartKind.NewSignature)) is [_, ..] signature)
-            blocks.Add(MailBlock.Quote("Left out", "from now on without a notice", signature));
+            blocks.Add(MailBlock.Quote("Left out", "as a signature or disclaimer", signature));
         return await answers.Write(answer with { About = $"{group.Name} · {view.Head.Title}" }, blocks);
     }
 }

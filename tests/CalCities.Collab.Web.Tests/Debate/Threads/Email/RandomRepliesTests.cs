@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Testing;
 
 namespace CalCities.Collab.Threads;
 

@@ -1,7 +1,6 @@
 using System.Text;
 using CalCities.Collab.Front;
 using CalCities.Collab.Inbox;
-using CalCities.Collab.Testing;
 using MimeKit;
 
 namespace CalCities.Collab.Threads;
