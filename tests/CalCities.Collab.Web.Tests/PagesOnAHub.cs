@@ -29,6 +29,7 @@ public abstract class PagesOnAHub : BunitContext, IAsyncLifetime
         Services.AddSingleton(new LiveTopics(new ClusterSource(Hub.Grains), TestClock.Shared, NullLogger<LiveTopics>.Instance)).AddScoped<CircuitLine>();
         Services.AddSingleton(Hub.Door).AddSingleton(Hub.Grains).AddSingleton(TestClock.Shared);
         Services.AddQueries(Hub.Services);
+        Services.AddSingleton(Hub.Services.GetRequiredService<Mail.IncomingLog>());
         ComponentFactories.AddStub<Meetings.KeptBallot>();
         // Every room that a clerk opens starts it, some time after its first rendering.
         JSInterop.SetupModule("./roll-call.js").SetupModule("start", _ => true).Mode = JSRuntimeMode.Loose;

@@ -11,10 +11,12 @@ internal static partial class Boilerplate
 {
     private static readonly FrozenSet<string> DeviceWords = Set("sent from via with using my the a an get for on enviado desde mi obtener "
         + "para iphone ipad ios android mac windows 10 samsung galaxy pixel blackberry verizon wireless t at mobile 4g 5g lte device phone "
-        + "smartphone tablet outlook gmail yahoo aol proton mail app all new secure email please excuse pardon any typos and brevity");
+        + "smartphone tablet outlook gmail yahoo aol proton mail app all new secure email please excuse pardon any typos and brevity "
+        + "typed thumbs dictated siri forgive errors autocorrect");
 
     private static readonly FrozenSet<string> SignOffWords = Set("best kind kindest warm warmest warmly regards wishes sincerely yours "
-        + "truly very respectfully cheers thanks thank you many again all the take care cordially in service with gratitude saludos v r");
+        + "truly very respectfully cheers thanks thank you many again all the take care cordially in service with gratitude saludos v r "
+        + "god bless blessings");
 
     private static readonly FrozenSet<string> LegalWords = Set("confidential confidentiality privileged recipient recipients addressee "
         + "addressed disclosure disclosed prohibited unauthorized error delete destroy notify record records virus viruses printing "
@@ -24,15 +26,15 @@ internal static partial class Boilerplate
         + "attachments sender senders phishing suspicious safe often learn important untrusted");
 
     [GeneratedRegex(@"\b(this|these) (e-?mail|electronic|message|communication|transmission)"
-        + @"|(mails?|correspondence|communications|messages)( sent)? (with|to (and|or) from) (the (city|town)|this)"
+        + @"|(mail\w?|correspondence|communications|messages)( sent)? (with|to (and|or) from) (the (city|town)|this)"
         + @"|^\W*(confidentiality|privacy|public records?) (notice|statement)|before printing", MailWords.Linear)]
     private static partial Regex AboutItself { get; }
 
     [GeneratedRegex(@"\b((city hall|town hall|offices?|counters?|facilities) (is|are|will be) (open|closed)"
         + @"|(office|business|hall|lobby|counter) hours|^\W*hours:|closed (on )?(every|alternat\w+|fridays)|mon(day)?\W+(through |to )?"
         + @"(thu|fri)\w*|(follow|like|visit|find) (us|me)|connect with us|stay connected|sign up for|subscribe to|download (our|the)"
-        + @"|pay your|(our|city) (mission|vision)|facebook|instagram|compliance with the brown act|not \W?reply (to )?all)\b",
-        MailWords.Linear)]
+        + @"|working hours|pay your|(our|city) (mission|vision)|facebook|instagram|book time"
+        + @"|(compl|violat)\w+ (\w+ ){0,2}brown act|not \W?reply (to )?all)\b", MailWords.Linear)]
     private static partial Regex Announcement { get; }
 
     [GeneratedRegex(@"\b([AS]C?[AB] ?[0-9]+|oppos\w+|supports?|neutral|in favor|vot(e|es|ed|ing)|amend\w*|testify|abstain|(dis)?agree"
@@ -54,8 +56,8 @@ internal static partial class Boilerplate
     public static bool SoundsLikeDebate(string text) =>
         MailWords.Link.Replace(text, " ") is var words && (Debate.IsMatch(words) || FirstPerson.IsMatch(words));
 
-    public static bool IsDeviceLine(string line) =>
-        MailWords.Split(line) is ["Sent" or "Get" or "Enviado" or "Obtener", _, _, ..] words && words.All(DeviceWords.Contains);
+    public static bool IsDeviceLine(string line) => MailWords.Split(line) is [var first, _, _, ..] words && words.All(DeviceWords.Contains)
+        && (first is "Sent" or "Get" or "Enviado" or "Obtener" || words.Contains("typos", StringComparer.Ordinal));
 
     /// <summary>"Best regards," but not the sentence "Thank you."</summary>
     public static bool IsSignOff(string line) =>

@@ -25,8 +25,8 @@ internal sealed partial record QuotedMessage(List<MailLine> Header, string From,
     [GeneratedRegex(Divider, MailWords.Linear)]
     private static partial Regex DividerLine { get; }
 
-    [GeneratedRegex($@"{Divider}|{OnDate}.*?(@|\(private link\)).*? wrote:", MailWords.Linear)]
-    private static partial Regex WholeHeader { get; }
+    [GeneratedRegex($@"{Divider}|{OnDate}.*?(@|\(private link\)).*? wrote:|(?-i:Sent from my (Galaxy|iPhone))$", MailWords.Linear)]
+    private static partial Regex OwnLine { get; }
 
     [GeneratedRegex(@"^[\s*]*((?<from>from|de|von)|(?<mail>subject|sent|asunto|enviado( el)?|betreff|gesendet|objet)"
         + @"|date|to|cc|bcc|reply-to|importance|sensitivity|attachments|para|fecha|an)\*? ?:", MailWords.Linear)]
@@ -66,9 +66,9 @@ internal sealed partial record QuotedMessage(List<MailLine> Header, string From,
         return (top, messages);
     }
 
-    /// <summary>Some phones run a header together with the text around it.</summary>
-    private static IEnumerable<MailLine> Separate(MailLine line) => WholeHeader.IsMatch(line.Text)
-        ? WholeHeader.Replace(line.Text, "\n$0\n").Trim().Split('\n').Select(text => line with { Text = text.Trim() })
+    /// <summary>Some phones run a header or their own name together with the text around it.</summary>
+    private static IEnumerable<MailLine> Separate(MailLine line) => OwnLine.IsMatch(line.Text)
+        ? OwnLine.Replace(line.Text, "\n$0\n").Trim().Split('\n').Select(text => line with { Text = text.Trim() })
         : [line];
 
     /// <summary>Lines such as "From:" and "Subject:", a line such as "Forwarded message", or both.</summary>

@@ -22,6 +22,19 @@ public static partial class ReplyIntent
         + @"(mayor|council ?(member|woman|man))|(mayor|member) s assistant)\b", MailWords.Linear)]
     private static partial Regex Assistant { get; }
 
+    /// <summary>What mail programs and gateways put into a subject, and the group's name in brackets.</summary>
+    [GeneratedRegex(@"\[[^\]]*\]|\b((re|fwd?|rv|aw) ?:|(external|ext|caution|spam|secure|warning)( (e-?mail|sender|message))?\b)",
+        MailWords.Linear)]
+    private static partial Regex SubjectTags { get; }
+
+    /// <summary>What its author typed into a reply's subject; empty if nothing. An earlier title is known from the sent emails.</summary>
+    public static string TypedInSubject(string subject, string title, IEnumerable<SentText> sent)
+    {
+        var rest = SubjectTags.Replace(subject.Replace(title, " ", StringComparison.OrdinalIgnoreCase), " ").Trim(' ', '-', '–', ':', '*');
+        var hasTitle = subject.Contains(title, StringComparison.OrdinalIgnoreCase);
+        return MailWords.HasAny(rest) && (hasTitle || !sent.Any(email => email.Contains(MailWords.Hashes(rest)))) ? rest : "";
+    }
+
     public static bool IsUnsubscribe(string words) => Unsubscribe.IsMatch(MailWords.Key(words));
 
     /// <summary>Why its author is asked before these words are posted; null if nothing in them speaks against it.</summary>

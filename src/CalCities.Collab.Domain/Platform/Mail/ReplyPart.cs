@@ -25,7 +25,9 @@ public enum PartKind
 /// <param name="Text">Markdown, with "[cid:…]" where a picture stands.</param>
 public sealed record ReplyPart(PartKind Kind, string Text)
 {
-    public bool IsPosted() => Kind is PartKind.Own or PartKind.BelowName or PartKind.Context;
+    public bool IsOwn() => Kind is PartKind.Own or PartKind.BelowName;
+
+    public bool IsPosted() => IsOwn() || Kind == PartKind.Context;
 
     public bool IsUncertain() => Kind is PartKind.Uncertain or PartKind.UncertainSignature or PartKind.Changed;
 

@@ -58,7 +58,7 @@ public sealed partial class ReplySorter
     private void AddTop(List<MailLine> lines)
     {
         List<string> own = [];
-        foreach (var run in MailLine.Runs(WithoutWarnings(lines)))
+        foreach (var run in MailLine.Runs(WithoutWarnings(lines).Select(line => IsCopiedQuestion(line) ? line with { Depth = 1 } : line)))
         {
             var before = own.FindLast(MailWords.HasAny) ?? "";
             var marked = run.Select(line => line is { Depth: > 0, IsBlank: false } ? $"> {line.Text}" : line.Text);
@@ -79,8 +79,13 @@ public sealed partial class ReplySorter
         AddWords(own);
     }
 
+    private bool IsCopiedQuestion(MailLine line) =>
+        line.Text.EndsWith('?') && SentText.Of([(line.Text, true)]).Sentences is [{ Words: [_, _, _, ..] words }]
+        && sent.Any(email => email.Sentences.Any(sentence => sentence.IsPost && sentence.Words.SequenceEqual(words)));
+
     /// <summary>Words that are addressed to her are a note that she has pasted.</summary>
-    private void AddWords(List<string> lines) => parts.AddRange(new SignatureSorter(lines, author).SortWords()
+    private void AddWords(List<string> lines) => parts.AddRange(new SignatureSorter(lines, author)
+        .SortWords(isAnswer: parts is [.., { Kind: PartKind.Context }])
         .Select(part => part.IsPosted() && author.IsAddressedIn(part.Text) ? part with { Kind = PartKind.Uncertain } : part));
 
     /// <summary>The league's own gateway may have put them above her words.</summary>

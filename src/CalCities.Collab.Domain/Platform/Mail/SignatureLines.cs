@@ -11,6 +11,7 @@ internal static partial class SignatureLines
         + "chief officer analyst engineer planner chair president board commissioner department division office hall public works finance "
         + "services senior executive interim hon honorable dr jr sr esq mpa mba cpa cmc mmc aicp icma cm pe phd pronouns she her hers he "
         + "community development administrative economic environmental utilities civic center suite floor committee california "
+        + "administration elections official "
         + "him his they them ella alcalde alcaldesa concejal ciudad website facebook instagram twitter linkedin youtube nextdoor");
 
     private static readonly FrozenSet<string> Connectors =
@@ -50,7 +51,7 @@ internal static partial class SignatureLines
 
     /// <summary>It begins with a first and a last name that aren't hers, and has a title or a number.</summary>
     public static bool IsAnotherPerson(this ReplyAuthor author, string line) =>
-        WordsOf(line.Split(',', '|', '–', '(')[0]).SkipWhile(Titles.Contains).ToList() is [_, _] name
+        WordsOf(line.Split(',', '|', '/', '–', '(')[0]).SkipWhile(Titles.Contains).ToList() is [_, _] name
         && name.TrueForAll(word => word.Length > 1 && char.IsUpper(word[0]) && !author.Knows(word))
         && (HasContact(line) || WordsOf(line).Any(Titles.Contains));
 

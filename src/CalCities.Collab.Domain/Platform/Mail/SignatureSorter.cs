@@ -19,8 +19,9 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
     [GeneratedRegex(@"^\W*(p\.? ?(p\.? ?)?s\b|p\.d\.|btw|also\b|one (more|other|last)|oh\b|but\b|forgot|correction)", MailWords.Linear)]
     private static partial Regex Postscript { get; }
 
-    [GeneratedRegex(@"\b(my|me|we|our|us|no|not|cannot|\w+n['’]t|if|unless|should|must|shall|may|will|would|[0-9]+)\b|\?",
-        MailWords.Linear)]
+    /// <summary>Words by which people add to or qualify what they have said, and which mottos and titles seldom have.</summary>
+    [GeneratedRegex(@"\b(we|no|not|never|cannot|\w+n['’]t|if|unless|except|until|provided|pending|subject to|only|but|too|also|actually"
+        + @"|instead|should|must|shall|may|will|would|needs?|that|it)\b|\?", MailWords.Linear)]
     private static partial Regex Statement { get; }
 
     /// <param name="isAnswer">It follows a question, so its first line is hers even if that is her name.</param>
@@ -72,7 +73,8 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
         if (SignatureEnd(line) is not { } end)
             return before.Length > 0 && StartsParagraph(line) && IsClosingNotice(line);
         // A name alone may complete the line above it.
-        var isNameAlone = author.IsNameLine(lines[line]) && !SignatureLines.HasContact(lines[line]) && !IsDetail(NextText(end));
+        var isNameAlone = author.IsNameLine(lines[line]) && !SignatureLines.HasContact(lines[line]) && !IsDetail(NextText(end))
+            && !HasContactBelow(line);
         if (before.Length == 0 || before[^1] is '.' or '!' or '?' or ')' or '”' or '"')
             return true;
         return !isNameAlone && (StartsParagraph(line) || !MailLine.Continues(before, lines[line]) || lines[line].EndsWith(','));
@@ -108,7 +110,8 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
             if (NextText(next) < lines.Count && author.IsAnotherPerson(lines[NextText(next)]))
                 return false;
             var isLast = next == ParagraphEnd(line) || Boilerplate.IsDeviceLine(lines[next]) || Postscript.IsMatch(lines[next]);
-            return (isLast || IsDetail(next)) && text.TrimStart() is not ['|' or '>' or (>= '0' and <= '9'), ..];
+            return (isLast || IsDetail(next) || HasContactBelow(line))
+                && text.TrimStart() is not ['|' or '>' or (>= '0' and <= '9'), ..];
         }
 
         if (!StartsParagraph(line) || PreviousText(line).Length == 0)
@@ -118,12 +121,17 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
         return (IsDetail(line) || isNickname) && IsDetail(next) && (isNickname || author.IsDescribedBy(details));
     }
 
+    /// <summary>With nothing between that could be a second name or a sentence.</summary>
+    private bool HasContactBelow(int line) => lines[line..ParagraphEnd(line)] is [_, var second, .. var rest]
+        && rest.Exists(SignatureLines.HasContact) && MailWords.Split(second).Length != 2 && !second.EndsWith('.');
+
     private void TakeSignature(int end)
     {
         var isMarked = lines[at].Trim() == "--";
         var isBare = end == at + 1 && !SignatureLines.HasContact(lines[at])
             && (!IsDetail(at) || MailWords.Split(lines[at]).Length <= 3);
         var isDevice = Boilerplate.IsDeviceLine(lines[at]);
+        mayBeFooter |= !isDevice && HasContactBelow(at);
         Take(end, isBare || isDevice ? PartKind.Signature : PartKind.NewSignature);
         var next = NextText(at);
         var isOwnFile = next < lines.Count && StartsParagraph(next) && MailWords.Key(lines[next]).Length == 0;
@@ -149,24 +157,16 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
             return PartKind.NewSignature;
         var isStatement = Statement.IsMatch(MailWords.Link.Replace(text, ""));
         if (!mayBeFooter)
-            return isStatement || Boilerplate.SoundsLikeDebate(text) || MailWords.Key(text).Length == 0 ? PartKind.Own : PartKind.BelowName;
+            return isStatement || Boilerplate.SoundsLikeDebate(text) || text.Any(char.IsAsciiDigit) ? PartKind.Own : PartKind.BelowName;
         if (Boilerplate.SoundsLikeDebate(text))
             return StartsParagraph(at) && !isBelowQuotation ? PartKind.Own : PartKind.UncertainSignature;
         return (!isStatement && IsMotto(text)) || Boilerplate.IsAnnouncement(text) ? PartKind.NewSignature : PartKind.UncertainSignature;
     }
 
-    /// <summary>It is in quotation marks. Or it is inside the signature, and has a link, capitals or contact details below it.</summary>
-    private bool IsMotto(string text)
-    {
-        if (text.TrimStart('*', '_') is ['"' or '“', ..])
-            return true;
-        var words = MailWords.Split(text);
-        var isTitleCase = words is [_, .., var last] && IsCapitalized(last) && words.All(word => word.Length <= 3 || IsCapitalized(word));
-        return !StartsParagraph(at)
-            && (isTitleCase || MailWords.Link.IsMatch(text) || lines[at..ParagraphEnd(at)].Exists(SignatureLines.HasContact));
-
-        static bool IsCapitalized(string word) => char.IsUpper(word[0]) && !word.All(char.IsUpper);
-    }
+    /// <summary>It is one block with the signature, in quotation marks, or capitalized like a title.</summary>
+    private bool IsMotto(string text) => !StartsParagraph(at) || text.TrimStart('*', '_') is ['"' or '“', ..]
+        || (MailWords.Split(text) is [_, _, _, ..] words && !text.Any(char.IsAsciiDigit)
+            && words.Count(word => char.IsUpper(word[0]) && word.Any(char.IsLower)) > words.Length / 2 && !text.EndsWith('.'));
 
     /// <summary>Among her words, a notice counts only if nothing but notices follows it.</summary>
     private bool IsClosingNotice(int line)

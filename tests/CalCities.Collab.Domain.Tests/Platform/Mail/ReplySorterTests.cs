@@ -1,3 +1,5 @@
+using CalCities.Collab.Threads;
+
 namespace CalCities.Collab.Mail;
 
 public sealed class ReplySorterTests
@@ -64,6 +66,9 @@ public sealed class ReplySorterTests
     [InlineData($"We can.\n\n{Signature}\n\nThe staff report has an error.", Outcome.Waits)]
     [InlineData($"We can.\n\n{Signature}\n\n“Cities may comply by 2030.”", Outcome.Waits)]
     [InlineData($"We can.\n\n{Outlook}\n\nI would settle for $400,000.", Outcome.Waits)]
+    [InlineData("We can.Sent from my Galaxy", Outcome.Posts), InlineData("We can.\nTyped with thumbs, excuse typos", Outcome.Posts)]
+    [InlineData("We can.\n\nDavis Manager\nAdministration\n(530) 555-0100\nServing our neighbors since 1917", Outcome.Tells)]
+    [InlineData($"We can.\n\n{Signature}\n\nHome of the Bicycle", Outcome.Tells)]
     public void Only_her_words_are_posted(string reply, Outcome outcome) =>
         Assert.Equal(("We can.", outcome), Read(reply.Replace("{quoted}", Quoted(Email), StringComparison.Ordinal)));
 
@@ -137,11 +142,15 @@ public sealed class ReplySorterTests
     }
 
     [Fact]
+    public void A_question_that_she_copies_is_shown_as_a_quotation() =>
+        Assert.Equal(("> Can you meet the deadline?\n\nNo.", Outcome.Posts), Read($"Can you meet the deadline?\nNo.\n\n{Outlook}"));
+
+    [Fact]
     public void A_pasted_note_to_her_waits() =>
         Assert.Equal(("", Outcome.Waits), Read("Manager, here is a draft. Don’t mention the lawsuit. - Counsel\n\nWe oppose it."));
 
     [Fact]
-    public void A_number_sign_makes_no_heading() => Assert.Equal("# of trucks: 18", Threads.PostWords.Plain(Read("# of trucks: 18").Words));
+    public void A_number_sign_makes_no_heading() => Assert.Equal("# of trucks: 18", PostWords.Plain(Read("# of trucks: 18").Words));
 
     [Fact]
     public void An_answer_below_someone_else_s_email_may_be_theirs_and_waits() => Assert.Equal(("We can.", Outcome.Waits),
@@ -184,14 +193,20 @@ public sealed class ReplySorterTests
     [InlineData("Stop this bill.", false), InlineData("Remove section 3", false)]
     public void A_request_to_unsubscribe_is_known(string words, bool isOne) => Assert.Equal(isOne, ReplyIntent.IsUnsubscribe(words));
 
+    [Theory]
+    [InlineData("RE: *EXTERNAL* Re: [Water] New rates", ""), InlineData("RE: [Water] Rates", "")]
+    [InlineData("RE: [Water] New rates - OPPOSE", "OPPOSE"), InlineData("Our view", "Our view")]
+    public void Words_in_the_subject_are_told_from_tags_and_an_earlier_title(string subject, string typed) =>
+        Assert.Equal(typed, ReplyIntent.TypedInSubject(subject, "New rates", Sent));
+
     [Fact]
     public void A_removed_post_leaves_a_quotation_however_it_is_wrapped_and_a_standing_one_stays()
     {
         var removed = new RemovedWording(["> Who pays for the bins?\n\nWe would **settle** for $400,000."], ["Who pays for the bins?"]);
 
-        var left = removed.TakeOutOf([new(PartKind.Foreign, "Who pays for the bins?\n\nHello\n> We would settle\n> for $400,000. No?")]);
+        var left = removed.TakeOutOf("Who pays for the bins?\n\nHello\n> We would settle\n> for $400,000. No?");
 
-        Assert.Equal($"Who pays for the bins?\n\nHello\n> {RemovedWording.Placeholder}", ReplyPart.Join(left));
+        Assert.Equal($"Who pays for the bins?\n\nHello\n> {RemovedWording.Placeholder}", left);
     }
 
     private static string Quoted(string text) => $"> {text.Replace("\n", "\n> ", StringComparison.Ordinal)}";

@@ -302,8 +302,8 @@ public abstract class MailContract(string kind) : IAsyncLifetime
     private static MailSettings Settings(int port) => new() { Host = "127.0.0.1", Port = port, UseTls = false, From = "hub@league.example" };
 
     private MailSender Sender(MailSettings? settings = null, IMailWriter? writer = null) => new(
-        Outbox, new(writer is null ? [] : [writer]), Options.Create(settings ?? Settings(server.Port)), clock,
-        NullLogger<MailSender>.Instance);
+        Outbox, new(writer is null ? [] : [writer]), hub.Services.GetRequiredService<SentLog>(),
+        Options.Create(settings ?? Settings(server.Port)), clock, NullLogger<MailSender>.Instance);
 
     private static OutgoingMail Mail(string to, string text = "Secret", DateTimeOffset? until = null, string member = "m-1") =>
         new(new MemberId(member), "sign-in", to, "Sign in", text, until ?? DateTimeOffset.MaxValue);

@@ -56,6 +56,7 @@ public sealed class ShellHost : IAsyncDisposable
         builder.AddDebate();
         builder.Services.AddSingleton<PublicRecord>();
         builder.Services.AddSingleton<InboxReader>();
+        builder.Services.AddSingleton<MailLinks>().AddSingleton<MailAnswers>().AddSingleton<AnswerMailWriter>();
         builder.AddPages();
         builder.Services.AddSingleton(new RightsTable(typeof(ICommand).Assembly, typeof(Pages).Assembly, typeof(ShellHost).Assembly));
         SharedByHosts.GiveTo(builder.Services);

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Mail;
 
 namespace CalCities.Collab.Threads;
 

@@ -9,7 +9,7 @@ namespace CalCities.Collab.Threads;
 public sealed partial class ConfirmEmailPage
 {
     private WaitingEmail? email;
-    private List<ReplyPart> parts = [];
+    private ImmutableArray<ReplyPart> parts = [];
     private string? done;
 
     /// <summary>The emailed secret, or for its signed-in author the email's id.</summary>
@@ -38,6 +38,9 @@ public sealed partial class ConfirmEmailPage
         email = await Waiting.FindByLink(Token) ?? (Viewer is null ? null : await Waiting.Find(Token, Viewer.Member));
         parts = email?.Post.PartsIn(email.View) ?? [];
     }
+
+    /// <summary>Enough for a phone's 36 columns, so that nothing is posted that was out of sight.</summary>
+    private static int RowsFor(string text) => 3 + text.Split('\n').Sum(line => 1 + line.Length / 36);
 
     private static string NameOf(PartKind kind) => kind switch
     {

@@ -29,14 +29,14 @@ internal static class EmailChecks
             yield return "It is addressed to someone else, and the discussion was only copied.";
         if (!IsReplyTo(mail, view))
             yield return "It has another subject, and is not a reply to one of this discussion’s emails.";
-        if (ReplyIntent.DoubtAbout(ReplyPart.Join(post.Parts.Where(part => part.IsPosted() && part.Kind != PartKind.Context))) is { } doubt)
+        if (ReplyIntent.DoubtAbout(ReplyPart.Join(post.Parts.Where(part => part.IsOwn()))) is { } doubt)
             yield return doubt;
     }
 
     /// <summary>Signs that the post might not say what its author wrote.</summary>
     public static IEnumerable<string> ContentDoubts(IncomingMail mail, EmailedPost post)
     {
-        var written = post.Parts.Where(part => part.Kind is PartKind.Own or PartKind.BelowName || part.IsSignature());
+        var written = post.Parts.Where(part => part.IsOwn() || part.IsSignature());
         if (mail.SentBy is not null)
             yield return $"It was sent on your behalf by {EmailAddress.Read(mail.SentBy) ?? "someone else"}, but would bear your name.";
         else if (ReplyIntent.IsByAssistant(ReplyPart.Join(written)))
@@ -44,11 +44,11 @@ internal static class EmailChecks
         if (post.Parts.Any(part => part.Kind == PartKind.Changed))
             yield return "You changed the quoted text. Others see your changes only if you add them to your post.";
         else if (post.Parts.Any(part => part.IsUncertain()))
-            yield return "The hub can’t tell whether some of its text belongs in your post. That text is left out unless you add it.";
+            yield return "The hub can’t tell whether some of the text belongs in your post. It is left out unless you add it.";
         else if (post.Words.Length == 0 && post.Parts.Any(part => part.Kind == PartKind.Foreign))
             yield return "It holds an earlier or forwarded email, and no words of your own above that.";
         if (!post.UncertainFiles.IsEmpty)
-            yield return "The hub can’t tell whether its files belong in your post.";
+            yield return "The hub can’t tell whether the files belong in your post.";
         if (mail.HasLostStrikeOuts)
             yield return "Its strike-outs were lost. Put ~~ before and after the words that you struck.";
     }

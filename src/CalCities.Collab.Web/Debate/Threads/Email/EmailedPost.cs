@@ -32,11 +32,14 @@ internal sealed record EmailedPost(
     public static PostId IdOf(string mailId) => new(StoredCopies.EmailPrefix + mailId);
 
     /// <summary>Its parts without the words of posts that were removed from the discussion, also since it came.</summary>
-    public List<ReplyPart> PartsIn(ThreadView? view)
-    {
-        var parts = Original is null ? Parts : [new(PartKind.Foreign, Original)];
-        return [.. view?.RemovedWording().TakeOutOf(parts) ?? parts];
-    }
+    public ImmutableArray<ReplyPart> PartsIn(ThreadView? view) =>
+        WithoutRemovedPosts(Original is null ? Parts : [new(PartKind.Foreign, Original)], view);
+
+    /// <summary>What the author typed herself stays.</summary>
+    public static ImmutableArray<ReplyPart> WithoutRemovedPosts(ImmutableArray<ReplyPart> parts, ThreadView? view) =>
+        view?.RemovedWording() is { } removed
+            ? [.. parts.Select(part => part.IsOwn() ? part : part with { Text = removed.TakeOutOf(part.Text) })]
+            : parts;
 
     /// <summary>Whether a text has a line that <see cref="PartsIn"/> takes out, as one from a page that was opened earlier may.</summary>
     public bool QuotesRemovedPost(string text, ThreadView? view) =>
@@ -65,7 +68,7 @@ internal sealed record EmailedPost(
         };
     }
 
-    private static string[] LinesOf(List<ReplyPart> parts) => ReplyPart.Join(parts).Split('\n', StringSplitOptions.TrimEntries);
+    private static string[] LinesOf(IEnumerable<ReplyPart> parts) => ReplyPart.Join(parts).Split('\n', StringSplitOptions.TrimEntries);
 }
 
 /// <summary>Where an email that waits would be posted, and why its author is asked.</summary>

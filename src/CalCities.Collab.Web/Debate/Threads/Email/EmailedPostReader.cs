@@ -33,47 +33,39 @@ internal sealed class EmailedPostReader(SentLog sent, IncomingLog log, FileStore
     public async Task<EmailedPost> Read(IncomingMail mail, Viewer author, ThreadId thread, ThreadView? view)
     {
         var earlier = await PostedBefore(mail, author.Member);
-        var parts = await Sort(mail, author.Standing, earlier);
-        parts = [.. view?.RemovedWording().TakeOutOf(parts) ?? parts];
+        var (emails, problems) = (await SentBefore(mail), EmailChecks.OtherAddresses(mail, view).ToList());
+        var parts = Sort(mail, author.Standing, earlier, emails);
+        if (view?.Head is { Title: var title } && ReplyIntent.TypedInSubject(mail.Subject, title, emails) is [_, ..] typed)
+        {
+            // Words beside the title may qualify her answer. Those in its place are only another title.
+            if (mail.Subject.Contains(title, StringComparison.OrdinalIgnoreCase))
+                parts = parts.Add(new(PartKind.Uncertain, typed));
+            else
+                problems.Add($"The subject “{typed}” is not part of the post.");
+        }
+
+        parts = EmailedPost.WithoutRemovedPosts(parts, view);
         var known = earlier.SelectMany(one => one.LogoHashes.Concat(one.UncertainFiles.Except(one.Attachments).Select(file => file.Hash)))
             .ToHashSet(StringComparer.Ordinal);
         var files = mail.Files.ToLookup(file => OwnerOf(file, parts, isKnown: known.Contains(HashOf(file))));
-        var problems = EmailChecks.OtherAddresses(mail, view).ToList();
-        var attached = await Save(files[FileOwner.Author], Attachment.MaxPerPost);
-        var uncertain = await Save(files[FileOwner.Uncertain], MaxFiles);
+        var attached = await Save(files[FileOwner.Author], Attachment.MaxPerPost, thread, author.Member, problems);
+        var uncertain = await Save(files[FileOwner.Uncertain], MaxFiles, thread, author.Member, problems);
         var posted = parts.RemoveAll(part => !part.IsPosted());
         if (posted.Sum(part => MailWords.Picture.Count(part.Text)) > files[FileOwner.Author].Count())
             problems.Add("A picture was left out, since the email doesn’t hold it as a file. Send it as an attachment.");
 
         // A post needs some words, and the hub's own are none.
-        if (ReplyPart.Join(posted.Where(part => part.Kind != PartKind.Context)).Length == 0)
+        if (ReplyPart.Join(posted.Where(part => part.IsOwn())).Length == 0)
             parts = attached.IsEmpty ? parts.RemoveRange(posted) : parts.Add(new(PartKind.Own, NamesOf(attached)));
         var logos = files[FileOwner.Signature].Take(MaxFiles).ToList();
         return new(ReplyPart.Join(parts.Where(part => part.IsPosted())), attached,
             [.. logos.Where(file => !known.Contains(HashOf(file))).Select(file => file.Name)], [.. problems.Take(MaxFiles)])
         { Parts = parts, UncertainFiles = uncertain, LogoHashes = [.. logos.Select(HashOf)] };
-
-        async Task<ImmutableArray<Attachment>> Save(IEnumerable<IncomingFile> chosen, int most)
-        {
-            List<Attachment> saved = [];
-            foreach (var (name, content, _) in chosen.DistinctBy(HashOf, StringComparer.Ordinal))
-            {
-                var (format, refusal) = FileFormats.Recognize(content, name);
-                var why = content.Length > Attachment.MaxBytes ? $"It is larger than {FileFormats.SizeOf(Attachment.MaxBytes)}."
-                    : refusal?.Sentence ?? (saved.Count == most ? AttachmentRefusals.TooManyAttachments.Sentence : null);
-                if (why is null)
-                    saved.Add(await store.SaveAttachment(thread, author.Member, name, format!.Value, content, CancellationToken.None));
-                else
-                    problems.Add($"“{name}” was not attached. {why}");
-            }
-
-            return [.. saved];
-        }
     }
 
     /// <summary>Her own words, to give back with a refusal.</summary>
     public async Task<string> WordsOf(IncomingMail mail, MemberId member) => ReplyPart.Join(
-        (await Sort(mail, null, await PostedBefore(mail, member))).Where(part => part.Kind is PartKind.Own or PartKind.BelowName));
+        Sort(mail, null, await PostedBefore(mail, member), await SentBefore(mail)).Where(part => part.IsOwn()));
 
     private async Task<List<EmailedPost>> PostedBefore(IncomingMail mail, MemberId member) =>
     [
@@ -82,13 +74,34 @@ internal sealed class EmailedPostReader(SentLog sent, IncomingLog log, FileStore
            select kept.Content,
     ];
 
-    private async Task<ImmutableArray<ReplyPart>> Sort(IncomingMail mail, Standing? standing, List<EmailedPost> earlier)
+    private async Task<List<SentText>> SentBefore(IncomingMail mail) =>
+        [.. (await Task.WhenAll(mail.Tags.Where(ReplyKeys.IsKey).Select(sent.With))).SelectMany(emails => emails)];
+
+    private ImmutableArray<ReplyPart> Sort(IncomingMail mail, Standing? standing, List<EmailedPost> earlier, List<SentText> emails)
     {
         var author = new ReplyAuthor($"{mail.FromName} {standing?.Name}", standing?.Office ?? "", standing?.City ?? "", mail.From);
         foreach (var post in earlier)
             author.Learn(post.Parts, post.Words);
-        var emails = await Task.WhenAll(mail.Tags.Where(ReplyKeys.IsKey).Select(sent.With));
-        return ReplySorter.Sort(mail.Text, author, [.. emails.SelectMany(some => some)], settings.Value.Sender ?? "");
+        return ReplySorter.Sort(mail.Text, author, emails, settings.Value.Sender ?? "");
+    }
+
+    /// <param name="problems">Gets a sentence for each file that can't be attached.</param>
+    private async Task<ImmutableArray<Attachment>> Save(
+        IEnumerable<IncomingFile> files, int most, ThreadId thread, MemberId author, List<string> problems)
+    {
+        List<Attachment> saved = [];
+        foreach (var (name, content, _) in files.DistinctBy(HashOf, StringComparer.Ordinal))
+        {
+            var (format, refusal) = FileFormats.Recognize(content, name);
+            var why = content.Length > Attachment.MaxBytes ? $"It is larger than {FileFormats.SizeOf(Attachment.MaxBytes)}."
+                : refusal?.Sentence ?? (saved.Count == most ? AttachmentRefusals.TooManyAttachments.Sentence : null);
+            if (why is null)
+                saved.Add(await store.SaveAttachment(thread, author, name, format!.Value, content, CancellationToken.None));
+            else
+                problems.Add($"“{name}” was not attached. {why}");
+        }
+
+        return [.. saved];
     }
 
     /// <summary>A picture belongs to the text around it. Nothing tells her attachments from those of an email that she forwards.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
 using CalCities.Collab.Today;
@@ -5,27 +6,29 @@ using CalCities.Collab.Today;
 namespace CalCities.Collab.Threads;
 
 /// <summary>A member's emails that wait for her. They are outside the log, so they are read once, when the list is opened.</summary>
-internal sealed class WaitingEmailToDos(IncomingLog log, WaitingEmails waiting) : IToDoSource
+internal sealed class WaitingEmailToDos(IncomingLog log) : IToDoSource
 {
     /// <summary>More than anyone sends in the days that an email waits.</summary>
     private const int MaxRead = 30;
 
-    private WaitingEmail?[]? emails;
+    private ImmutableArray<(string Id, EmailReview Review)>? waiting;
 
     public async IAsyncEnumerable<ToDo> For(Viewer viewer, IWatching page)
     {
-        emails ??= await Task.WhenAll(
-            from kept in await log.Latest<EmailedPost>(viewer.Member, MaxRead)
-            where kept.Content.Review is { State: ReviewState.Waiting }
-            select waiting.Find(kept.Id, viewer.Member));
-        foreach (var email in emails.OfType<WaitingEmail>())
+        waiting ??=
+        [
+            .. from kept in await log.Latest<EmailedPost>(viewer.Member, MaxRead)
+               where kept.Content.Review is { State: ReviewState.Waiting }
+               select (kept.Id, kept.Content.Review!),
+        ];
+        foreach (var (id, review) in waiting.Value)
         {
-            var now = email with { View = await page.View(email.Review.Thread) };
-            if (!now.IsOpen || now is { View: null, Review.Starts: null })
+            var view = await page.View(review.Thread);
+            if (view?.Find(EmailedPost.IdOf(id)) is not null || (view?.Head?.Title ?? review.Starts?.Title) is not { } title)
                 continue;
-            yield return new($"email/{email.Id}", now.Title, "Your email is not posted yet", "Check it", WaitingEmails.Path + email.Id)
+            yield return new($"email/{id}", title, "Your email is not posted yet", "Check it", WaitingEmails.Path + id)
             {
-                Due = email.Review.Until,
+                Due = review.Until,
             };
         }
     }

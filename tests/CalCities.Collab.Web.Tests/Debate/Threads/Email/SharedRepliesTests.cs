@@ -48,7 +48,7 @@ public sealed class SharedRepliesTests(MailingHost hub)
     }
 
     [Theory]
-    [InlineData("pasted-mail", "some of its text", true), InlineData("attorney-file", "its files", true)]
+    [InlineData("pasted-mail", "some of the text", true), InlineData("attorney-file", "the files", true)]
     [InlineData("other-subject", "another subject", true), InlineData("private-cc", "only copied", true)]
     [InlineData("private-reply", "marked private", true), InlineData("on-behalf", "by tess@example.org", true)]
     [InlineData("two-groups", "First doesn’t get it", true)]

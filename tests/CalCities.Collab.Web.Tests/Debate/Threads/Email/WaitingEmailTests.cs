@@ -118,6 +118,17 @@ public sealed class WaitingEmailTests(MailingHost hub) : IAsyncLifetime
         Assert.Equal(["One.", "Two.", "Three."], (await thread.Replies()).Select(post => post.Text!.Body));
     }
 
+    [Fact]
+    public async Task A_condition_that_she_adds_to_the_subject_is_offered_for_her_post()
+    {
+        using var reply = thread.Email.Reply("Count us in.");
+        reply.Subject += " - only if funded";
+
+        var page = await anyone.Press(await anyone.Read((await thread.Send(reply)).Link), "Add to my post", ("text", "Count Biggs in,"));
+
+        Assert.Equal(["Count Biggs in, only if funded"], page.Says("textarea"));
+    }
+
     [Theory, InlineData(false), InlineData(true)]
     public async Task A_post_leaves_the_emails_that_quote_it_from_the_request_to_withhold_it_on(bool isConfirmed)
     {
@@ -126,6 +137,7 @@ public sealed class WaitingEmailTests(MailingHost hub) : IAsyncLifetime
         Assert.DoesNotContain("400,000", $"{(await Kept()).Content}", StringComparison.Ordinal);
         await KeepAsReleased((await Kept()).Id, $"We can.\n\n{thread.Email.Text}", starts: null);
         var link = (await thread.Send(Answer("Off the record, no."))).Link;
+        await thread.Send(Answer("Gladly."));
         var (restoring, waiting) = (await author.Read(trimmed), await anyone.Read(link));
 
         await hub.Do(Group.Chair, Group.Thread, new ThreadCommand.RequestWithholding(new("first"), TextAction.Withhold, [], "Privileged"));
@@ -138,6 +150,9 @@ public sealed class WaitingEmailTests(MailingHost hub) : IAsyncLifetime
         Assert.All([await author.Press(restoring, "Save as my post"), await anyone.Press(waiting, "Post my reply")],
             page => Assert.Equal([$"text: {EmailChecks.QuotesRemovedPost}"], page.Errors()));
         Assert.Equal($"> {RemovedWording.Placeholder}\n\nNever.", (await thread.Send(Answer("Never."))).Words);
+        using var chair = await hub.Host.Browser(Group.Chair);
+        var request = await chair.Read(WithholdPage.AddressOf(Group.Thread, new("first")));
+        Assert.Equal(["Post #3 by Mayor, Biggs"], request.Says("[aria-labelledby=quoting] li"));
 
         MimeMessage Answer(string words)
         {

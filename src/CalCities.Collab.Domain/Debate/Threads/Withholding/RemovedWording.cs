@@ -1,7 +1,9 @@
-namespace CalCities.Collab.Mail;
+using System.Text.RegularExpressions;
+
+namespace CalCities.Collab.Threads;
 
 /// <summary>Takes the words of hidden, withdrawn and withheld posts out of an email that quotes them, however it wraps them.</summary>
-public sealed class RemovedWording
+public sealed partial class RemovedWording
 {
     public const string Placeholder = "(text of a removed post)";
 
@@ -18,12 +20,14 @@ public sealed class RemovedWording
             passages.ExceptWith(standing.SelectMany(post => PassagesOf(WithoutQuotations(post))));
     }
 
-    /// <summary>What the author typed herself stays.</summary>
-    public IEnumerable<ReplyPart> TakeOutOf(IEnumerable<ReplyPart> parts) =>
-        parts.Select(part => part.Kind is PartKind.Own or PartKind.BelowName ? part : part with { Text = TakeOutOf(part.Text) });
+    [GeneratedRegex(@"[\p{L}\p{N}]+", RegexOptions.NonBacktracking)]
+    private static partial Regex Word { get; }
+
+    /// <summary>Whether a post has some of it in its quoted lines.</summary>
+    public bool IsQuotedIn(string post) => post.Split('\n').Any(line => line.StartsWith('>') && TakeOutOf(line) != line);
 
     /// <summary>Whole lines go, so that no word survives beside one that was changed.</summary>
-    private string TakeOutOf(string text)
+    public string TakeOutOf(string text)
     {
         var lines = text.Split('\n');
         var words = lines.SelectMany((line, number) => WordsOf(line).Select(word => (Text: word, Line: number))).ToList();
@@ -34,7 +38,7 @@ public sealed class RemovedWording
                        select word.Line).ToHashSet();
         foreach (var (number, line) in lines.Index())
         {
-            if (quoting.Contains(number) || passages.Contains(MailWords.Key(line)) || LinksOf(line).Any(passages.Contains))
+            if (quoting.Contains(number) || passages.Contains(string.Join(' ', WordsOf(line))))
                 lines[number] = line.StartsWith('>') ? $"> {Placeholder}" : Placeholder;
         }
 
@@ -44,16 +48,12 @@ public sealed class RemovedWording
     private static IEnumerable<string> PassagesOf(string post)
     {
         var words = WordsOf(post);
-        return LinksOf(post).Concat(
-            from start in Enumerable.Range(0, words.Length)
-            from length in Enumerable.Range(1, Math.Min(Window, words.Length - start))
-            select string.Join(' ', words, start, length));
+        return from start in Enumerable.Range(0, words.Length)
+               from length in Enumerable.Range(1, Math.Min(Window, words.Length - start))
+               select string.Join(' ', words, start, length);
     }
 
     private static string WithoutQuotations(string post) => string.Join('\n', post.Split('\n').Where(line => !line.StartsWith('>')));
 
-    private static string[] WordsOf(string text) => MailWords.Key(text).Split(' ', StringSplitOptions.RemoveEmptyEntries);
-
-    private static IEnumerable<string> LinksOf(string text) =>
-        MailWords.Link.Matches(text).Select(link => link.Value.Trim('<', '>', ')', '.'));
+    private static string[] WordsOf(string text) => [.. Word.Matches(text.ToLowerInvariant()).Select(word => word.Value)];
 }
