@@ -29,7 +29,6 @@ public abstract class PagesOnAHub : BunitContext, IAsyncLifetime
         Services.AddSingleton(new LiveTopics(new ClusterSource(Hub.Grains), TestClock.Shared, NullLogger<LiveTopics>.Instance)).AddScoped<CircuitLine>();
         Services.AddSingleton(Hub.Door).AddSingleton(Hub.Grains).AddSingleton(TestClock.Shared);
         Services.AddQueries(Hub.Services);
-        Services.AddSingleton(Hub.Services.GetRequiredService<Mail.IncomingLog>());
         ComponentFactories.AddStub<Meetings.KeptBallot>();
         // Every room that a clerk opens starts it, some time after its first rendering.
         JSInterop.SetupModule("./roll-call.js").SetupModule("start", _ => true).Mode = JSRuntimeMode.Loose;
@@ -85,6 +84,6 @@ internal static class PageServices
     {
         foreach (var queries in typeof(ThreadQueries).Assembly.GetExportedTypes().Where(type => type.Name.EndsWith("Queries", StringComparison.Ordinal)))
             services.AddSingleton(queries, hub.GetRequiredService(queries));
-        return services.AddSingleton(hub.GetRequiredService<FileStore>());
+        return services.AddSingleton(hub.GetRequiredService<FileStore>()).AddSingleton(hub.GetRequiredService<Mail.IncomingLog>());
     }
 }

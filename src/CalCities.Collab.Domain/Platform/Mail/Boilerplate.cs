@@ -16,7 +16,7 @@ internal static partial class Boilerplate
 
     private static readonly FrozenSet<string> SignOffWords = Set("best kind kindest warm warmest warmly regards wishes sincerely yours "
         + "truly very respectfully cheers thanks thank you many again all the take care cordially in service with gratitude saludos v r "
-        + "god bless blessings");
+        + "god bless blessings gracias");
 
     private static readonly FrozenSet<string> LegalWords = Set("confidential confidentiality privileged recipient recipients addressee "
         + "addressed disclosure disclosed prohibited unauthorized error delete destroy notify record records virus viruses printing "
@@ -56,7 +56,8 @@ internal static partial class Boilerplate
     public static bool SoundsLikeDebate(string text) =>
         MailWords.Link.Replace(text, " ") is var words && (Debate.IsMatch(words) || FirstPerson.IsMatch(words));
 
-    public static bool IsDeviceLine(string line) => MailWords.Split(line) is [var first, _, _, ..] words && words.All(DeviceWords.Contains)
+    public static bool IsDeviceLine(string line) => MailWords.Split(line) is [var first, _, _, ..] words
+        && words.All(word => DeviceWords.Contains(word) || word is [>= 'A' and <= 'Z', >= '0' and <= '9', ..])
         && (first is "Sent" or "Get" or "Enviado" or "Obtener" || words.Contains("typos", StringComparer.Ordinal));
 
     /// <summary>"Best regards," but not the sentence "Thank you."</summary>

@@ -92,7 +92,8 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
                 return text.EndsWith(',') ? line + 1 : null;
             if (author.IsNameLine(lines[next]) || IsDetail(next))
                 return line + 1;
-            return SignatureLines.MayBeName(lines[next]) && IsDetail(NextText(next + 1)) ? next + 1 : null;
+            var mayBeName = lines[next].Split(',').All(SignatureLines.MayBeName);
+            return mayBeName && IsDetail(NextText(next + 1)) ? next + 1 : null;
         }
 
         var isLogo = SignatureLines.IsPicture(text) && StartsParagraph(line) && next == line + 1 && next < lines.Count;
@@ -110,7 +111,7 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
             if (NextText(next) < lines.Count && author.IsAnotherPerson(lines[NextText(next)]))
                 return false;
             var isLast = next == ParagraphEnd(line) || Boilerplate.IsDeviceLine(lines[next]) || Postscript.IsMatch(lines[next]);
-            return (isLast || IsDetail(next) || HasContactBelow(line))
+            return (isLast || IsDetail(next) || HasContactBelow(line) || Boilerplate.IsAnnouncement(lines[next]))
                 && text.TrimStart() is not ['|' or '>' or (>= '0' and <= '9'), ..];
         }
 

@@ -69,6 +69,8 @@ public sealed class ReplySorterTests
     [InlineData("We can.Sent from my Galaxy", Outcome.Posts), InlineData("We can.\nTyped with thumbs, excuse typos", Outcome.Posts)]
     [InlineData("We can.\n\nDavis Manager\nAdministration\n(530) 555-0100\nServing our neighbors since 1917", Outcome.Tells)]
     [InlineData($"We can.\n\n{Signature}\n\nHome of the Bicycle", Outcome.Tells)]
+    [InlineData("We can.\n\nSent via the Samsung Galaxy S23, an AT&T 5G smartphone", Outcome.Posts)]
+    [InlineData("We can.\n\nV/r,\nDavis Manager, Lt Col USAF (Ret.)\n(530) 555-0100", Outcome.Tells)]
     public void Only_her_words_are_posted(string reply, Outcome outcome) =>
         Assert.Equal(("We can.", outcome), Read(reply.Replace("{quoted}", Quoted(Email), StringComparison.Ordinal)));
 

@@ -37,7 +37,6 @@ public sealed class LivePagesTests : BunitContext, IAsyncLifetime
         Services.AddSingleton(new LiveTopics(new ClusterSource(hub.Grains), TestClock.Shared, NullLogger<LiveTopics>.Instance)).AddScoped<CircuitLine>();
         Services.AddSingleton(hub.Door).AddSingleton(hub.Grains).AddSingleton(TestClock.Shared);
         Services.AddQueries(hub.Services);
-        Services.AddSingleton(hub.Services.GetRequiredService<Mail.IncomingLog>());
         signedIn = this.AddAuthorization();
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));
     }
