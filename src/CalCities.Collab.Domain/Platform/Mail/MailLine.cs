@@ -43,16 +43,16 @@ internal sealed partial record MailLine(int Depth, string Text)
         return runs;
     }
 
-    /// <summary>Wrapped lines are joined, and no indentation or number sign turns a line into code or a heading.</summary>
+    /// <summary>Wrapped lines are joined, and no indentation or sign turns a line into code, a heading or an empty list.</summary>
     public static string Tidy(IEnumerable<string> lines)
     {
         var kept = lines.SkipWhile(IsFiller).Reverse().SkipWhile(IsFiller).Reverse()
             .Select(line => ListItemOrRow.IsMatch(line) ? line : line.Trim())
-            .Select(line => line is ['#', ' ', ..] ? $"\\{line}" : line).ToList();
+            .Select(line => line.Trim() is ['#', ' ', ..] or "+" or "-" or "*" or "=" ? $"\\{line.Trim()}" : line).ToList();
         kept = [.. kept.Where((line, i) => line.Length > 0 || kept[i - 1].Length > 0)];
         return string.Concat(kept.Select((line, i) => i == 0 ? line.TrimStart(' ') : (Continues(kept[i - 1], line) ? " " : "\n") + line));
 
-        static bool IsFiller(string line) => line.AsSpan().Trim(" \t-_=*•·").IsEmpty;
+        static bool IsFiller(string line) => line.AsSpan().Trim(" \t-_=*•·").IsEmpty && line.Trim() is not ("-" or "*" or "=");
     }
 
     public static bool Continues(string before, string line) => before.Length is > 0 and <= MaxWrap && before[0] is not ('>' or '|')

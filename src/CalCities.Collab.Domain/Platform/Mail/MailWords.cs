@@ -43,7 +43,6 @@ public static partial class MailWords
     /// <summary>The same for the same words.</summary>
     internal static string Key(string text) => string.Join(' ', Split(text)).ToLowerInvariant();
 
-    /// <summary>False for blank lines, rules and stray punctuation.</summary>
     internal static bool HasAny(string text) => Word.IsMatch(text);
 
     /// <summary>FNV-1a, folded to 16 bits. These hashes are stored, so the formula must not change.</summary>

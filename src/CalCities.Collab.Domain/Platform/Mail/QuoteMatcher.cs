@@ -92,6 +92,39 @@ internal sealed partial class QuoteMatcher
         where start <= end
         select ParagraphsAround(words[start].Start, words[end].End);
 
+    /// <summary>The paragraphs around marks that the hub didn't send, except those that are part of an insertion's words.</summary>
+    public IEnumerable<string> TypedMarks()
+    {
+        Found? before = null;
+        foreach (var after in matches.Append(null))
+        {
+            var (start, end) = (before is null ? 0 : words[before.Start].Start, after is null ? text.Length : words[after.Start].Start);
+            var from = before is null ? 0 : EndOf(before);
+            var to = after is null ? text.Length : StartOf(after, from);
+            var opening = text[to..end];
+            if (SentenceOf(after) is { HasBullet: true } or { IsNumbered: true } && !ListNumber.IsMatch(opening))
+                opening = MailMarks.Bullet.Replace(opening, bullet => new string(' ', bullet.Length));
+
+            var lastCut = (after?.Sentence ?? 0) - 1;
+            var sent = SentenceOf(before)?.Marks + (lastCut > (before?.Sentence ?? -1) ? sentences[lastCut].Marks : "");
+            var typed = MailMarks.In(text[start..from] + WithoutWords(from, to) + opening).GroupBy(mark => mark.Sign)
+                .Where(same => same.Count() > sent.AsSpan().Count(same.Key)).SelectMany(same => same.Select(mark => start + mark.Position));
+            if (typed.Order().ToList() is [var first, ..] positions)
+                yield return ParagraphsAround(MailWords.HasAny(message.Lines[LineAt(first)].Text) ? first : start, positions[^1] + 1);
+            before = after;
+        }
+    }
+
+    /// <summary>The text of this range, with blanks for each run of lines that has words.</summary>
+    private string WithoutWords(int from, int to)
+    {
+        var lines = LinesOf(from, to);
+        var blanked = MailLine.Runs(lines).SelectMany(run => MailWords.HasAny(MailLine.Join(run))
+            ? run.Select(line => line with { Text = new(' ', line.Text.Length) })
+            : run);
+        return MailLine.Join([.. lines.TakeWhile(line => line.IsBlank), .. blanked]);
+    }
+
     private string ParagraphsAround(int from, int to)
     {
         var inside = text.AsSpan(from..to);

@@ -32,7 +32,7 @@ public static partial class ReplyIntent
     {
         var rest = SubjectTags.Replace(subject.Replace(title, " ", StringComparison.OrdinalIgnoreCase), " ").Trim(' ', '-', '–', ':', '*');
         var hasTitle = subject.Contains(title, StringComparison.OrdinalIgnoreCase);
-        return MailWords.HasAny(rest) && (hasTitle || !sent.Any(email => email.Contains(MailWords.Hashes(rest)))) ? rest : "";
+        return MailMarks.HasWordOrMark(rest) && (hasTitle || !sent.Any(email => email.Contains(MailWords.Hashes(rest)))) ? rest : "";
     }
 
     public static bool IsUnsubscribe(string words) => Unsubscribe.IsMatch(MailWords.Key(words));

@@ -93,7 +93,7 @@ public sealed partial class ReplySorter
     {
         for (var count = 0; count < 3; count++)
         {
-            lines = [.. lines.SkipWhile(line => !MailWords.HasAny(line.Text))];
+            lines = [.. lines.SkipWhile(line => !MailMarks.HasWordOrMark(line.Text))];
             var first = lines.TakeWhile((line, i) => i == 0 || IsWrapped(lines[i - 1].Text, line.Text)).ToList();
             if (!Boilerplate.IsPlainlyWarning(TextOf(first)))
                 break;
@@ -119,6 +119,9 @@ public sealed partial class ReplySorter
         // Whoever answers inside a quotation also cuts it short. Otherwise a deletion may be her amendment.
         if (!isBelowForeign && !parts.Exists(part => part.Kind is PartKind.Context or PartKind.Changed))
             parts.AddRange(matcher.Deletions().Select(paragraphs => new ReplyPart(PartKind.Changed, paragraphs)).Distinct());
+        // A mark without words may be her answer, or her mail program's.
+        foreach (var paragraphs in matcher.TypedMarks().Where(text => !parts.Exists(part => part.Text == text)))
+            Add(isBelowForeign ? PartKind.Uncertain : PartKind.Changed, paragraphs);
     }
 
     private void AddInsertion(Insertion insertion, int depth)

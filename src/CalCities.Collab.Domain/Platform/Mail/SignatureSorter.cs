@@ -174,7 +174,7 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
     {
         if (lines.Count - line > 2 * MaxLines)
             return false;
-        var rest = string.Join('\n', lines[line..]).Split("\n\n").Where(MailWords.HasAny).ToList();
+        var rest = string.Join('\n', lines[line..]).Split("\n\n").Where(MailMarks.HasWordOrMark).ToList();
         return rest is [var first, ..] && (mayBeFooter || Boilerplate.IsDisclaimer(first) || IsUsual(first))
             && rest.TrueForAll(paragraph => Boilerplate.IsAnnouncement(paragraph) || IsUsual(paragraph));
 
@@ -213,5 +213,5 @@ internal sealed partial class SignatureSorter(List<string> lines, ReplyAuthor au
     private string PreviousText(int line) =>
         line > 0 && lines.FindLastIndex(line - 1, IsText) is >= 0 and var found ? lines[found].TrimEnd() : "";
 
-    private static bool IsText(string line) => MailWords.HasAny(line) || line.Trim() == "--";
+    private static bool IsText(string line) => MailMarks.HasWordOrMark(line) || line.Trim() == "--";
 }

@@ -129,9 +129,43 @@ public sealed class ReplySorterTests
     [InlineData("shall comply", "~~shall~~ may comply"), InlineData("shall comply", "shall not comply")]
     [InlineData("shall comply", "comply"), InlineData("] Rates", "] Rates are too high")]
     [InlineData("] Rates", "] Rates\n\nThis is important"), InlineData("] Rates", "] Rates\n\nDate: not Friday")]
+    [InlineData("Oppose", "+ Oppose"), InlineData("Oppose", "- Oppose"), InlineData("2028.", "2028?"), InlineData("pays?", "pays?-")]
     [InlineData("Oppose", "X Oppose"), InlineData("Oppose", "~~Oppose~~"), InlineData("9:00 a.m.)", "9:00 a.m.) Agreed.")]
     public void A_change_to_the_hub_s_text_waits(string sent, string changed) =>
         Assert.Equal(("See below.", Outcome.Waits), Read($"See below.\n\n{Outlook.Replace(sent, changed, StringComparison.Ordinal)}"));
+
+    [Theory]
+    [InlineData("+"), InlineData("-"), InlineData("–"), InlineData("?"), InlineData("!"), InlineData("*"), InlineData("=")]
+    [InlineData(":("), InlineData("<-"), InlineData("→"), InlineData("^"), InlineData("$$$"), InlineData("+++"), InlineData("+/-")]
+    public void A_mark_without_words_inside_the_quotation_waits_and_is_shown_with_what_it_marks(string mark)
+    {
+        string[] emails = [Outlook, $"{Gmail}\n{Quoted(Email)}"];
+        string[] changes = [$"Who pays? {mark}", $"Who pays?\n{mark}", $"Who pays?\n\n{mark}\n", $"Who {mark} pays?"];
+
+        Assert.All(emails.SelectMany(email => changes.Select(to => email.Replace("Who pays?", to, StringComparison.Ordinal))), reply =>
+        {
+            var part = Assert.Single(ReplySorter.Sort(reply, author, Sent, ""));
+            Assert.Equal((PartKind.Changed, true), (part.Kind, part.Text.StartsWith("1. Who ", StringComparison.Ordinal)));
+            Assert.Contains(mark, part.Text, StringComparison.Ordinal);
+        });
+    }
+
+    [Theory, InlineData("+"), InlineData("-"), InlineData("?"), InlineData(":)")]
+    public void A_mark_on_a_line_among_her_own_words_is_posted(string mark)
+    {
+        string[] replies = [mark, $"{mark}\n\nWe can.", $"We can.\n{mark}", $"We can.\n\nThanks,\nDavis\n\n{mark}"];
+
+        Assert.All(replies, reply => Assert.Contains(mark, PostWords.Plain(Read($"{reply}\n\n{Outlook}").Words), StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void The_hub_s_own_marks_are_not_hers_however_a_mail_program_writes_them()
+    {
+        SentText[] sent = [SentText.Of([(Head, false), ("Costs — up 5%! :)\n\n+ Bins\n- Trucks\n1. Staff\n\n---", true), (Foot, false)])];
+        var quoted = Quoted($"{Head}\n\nCosts\n-- up 5%!\n:)\n\n* Bins\n• Trucks\n- Staff\n\n________\n\n{Foot}");
+
+        Assert.Equal([new(PartKind.Own, "We can.")], ReplySorter.Sort($"We can.\n\n{Gmail}\n{quoted}", author, sent, "").ToArray());
+    }
 
     [Theory]
     [InlineData("~~Cities shall comply by 2028.~~ "), InlineData("Cities shall comply. "), InlineData("")]
@@ -197,7 +231,7 @@ public sealed class ReplySorterTests
 
     [Theory]
     [InlineData("RE: *EXTERNAL* Re: [Water] New rates", ""), InlineData("RE: [Water] Rates", "")]
-    [InlineData("RE: [Water] New rates - OPPOSE", "OPPOSE"), InlineData("Our view", "Our view")]
+    [InlineData("RE: [Water] New rates - OPPOSE", "OPPOSE"), InlineData("Our view", "Our view"), InlineData("RE: New rates +", "+")]
     public void Words_in_the_subject_are_told_from_tags_and_an_earlier_title(string subject, string typed) =>
         Assert.Equal(typed, ReplyIntent.TypedInSubject(subject, "New rates", Sent));
 
