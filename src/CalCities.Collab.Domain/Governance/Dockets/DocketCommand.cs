@@ -78,7 +78,19 @@ public abstract record DocketCommand : ICommand
         /// <summary>What it adopted on bills. The proposed motions that this settles wait no longer.</summary>
         [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<AdoptedWords>? Adopted { get; init; }
+
+        /// <inheritdoc cref="MeetingEvent.Adjourned.WithoutVote" />
+        [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<string>? WithoutVote { get; init; }
     }
+
+    /// <summary>
+    /// A meeting's record was corrected after it had ended. Left: what it leaves undone now, or all that it has if it sits again.
+    /// WasLeft: the sources of what it had left.
+    /// </summary>
+    [GenerateSerializer, Immutable, Alias("dockets.correct-meeting")]
+    public sealed record CorrectMeeting(MeetingId Meeting, ImmutableArray<AgendaItem> Left, ImmutableArray<string> WasLeft,
+        ImmutableArray<AdoptedWords> Adopted, bool IsResumed) : DocketCommand;
 }
 
 /// <summary>Words that the docket's body adopted on a bill, and when.</summary>

@@ -16,7 +16,7 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
 
     public static DocketView Initial => DocketView.Nothing;
 
-    public static int FoldVersion => 5;
+    public static int FoldVersion => 6;
 
     public static Decision<DocketEvent> Decide(DocketView state, DocketCommand command, Circumstances given)
     {
@@ -39,10 +39,12 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
             case DocketCommand.Enter c:
                 var entered = new DocketEvent.Entered(state.LastEntry + 1, c.Source, c.Item) { From = c.From };
                 DocketEvent[] forgotten = state.OnAgenda(c.Source) is { } old ? [new DocketEvent.Struck(old.Entry, null)] : [];
-                return Place(state, given, [.. forgotten, .. Replaced(state, c), .. Overtaken(state, c), entered]);
+                var outdated = c.From is null || c.Item.Referral is not null ? [] : DocketCorrections.Outdate(state, c.Source);
+                return Place(state, given, [.. outdated, .. forgotten, .. Replaced(state, c), .. Overtaken(state, c), entered]);
             case DocketCommand.Withdraw c:
                 return Decision<DocketEvent>.Accept(
                 [
+                    .. DocketCorrections.Outdate(state, c.Source),
                     .. from entry in state.Entries
                        where IsFrom(entry, c.Source) && (entry.Meeting == c.DecidedIn || !IsSame(entry.Item, c.OnAgenda))
                        select entry.Meeting is { } at && at != c.DecidedIn ? (DocketEvent)new DocketEvent.Withdrawn(entry.Entry, entry.Source, at, c.OnAgenda) : new DocketEvent.Struck(entry.Entry, null),
@@ -74,6 +76,9 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
             case DocketCommand.EndMeeting c:
                 return EndMeeting(state, c) is { IsEmpty: false } ended ? Place(state, given, ended) : Decision<DocketEvent>.Accept();
 
+            case DocketCommand.CorrectMeeting c:
+                return Place(state, given, DocketCorrections.Of(state, c));
+
             default:
                 throw new UnreachableException($"No rule for {command.GetType().Name}.");
         }
@@ -89,7 +94,7 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
     private static IEnumerable<DocketEvent> Overtaken(DocketView state, DocketCommand.Enter c) =>
         c.Item.Resolution is { IsPastAssembly: true } text
             ? state.Entries.Where(entry => IsFrom(entry, ResolutionText.SourceOf(text.Conference, text.Number)) && entry.Source != c.Source)
-                .SelectMany(DocketMoves.Forget)
+                .SelectMany(entry => DocketMoves.Forget(entry, settledIn: null))
             : [];
 
     /// <summary>A proposed motion or resolution that is sent again starts over: the agenda that it left may have been posted.</summary>
@@ -131,14 +136,17 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
                 || (c.IsCancelled && IsSame(entry.Item, left.Text)))));
         return
         [
-            .. settled.Where(entry => entry.Meeting != c.Meeting).SelectMany(DocketMoves.Forget),
+            .. settled.Where(entry => entry.Meeting != c.Meeting).SelectMany(entry => DocketMoves.Forget(entry, settledIn: c.Meeting)),
+            .. from entry in state.Entries.Except(settled)
+               where entry is { From: not null, IsWithdrawn: false } && (c.WithoutVote ?? []).Contains(entry.Source, StringComparer.Ordinal)
+               select new DocketEvent.EndedWithoutVote(entry.From!.Value, c.Meeting, entry.Item.Title),
             new DocketEvent.AgendaClosed(c.Meeting, c.IsCancelled),
             .. comesBack.Select((left, i) => EnteredAgain(state, left, state.LastEntry + 1 + i)),
         ];
     }
 
     /// <summary>Any item on a bill shows the Board what each committee recommends, so its position answers them all.</summary>
-    private static bool Settles(AdoptedWords adopted, DocketEntry entry)
+    internal static bool Settles(AdoptedWords adopted, DocketEntry entry)
     {
         if (adopted.Bill != entry.Item.Bill || adopted.At < entry.At)
             return false;

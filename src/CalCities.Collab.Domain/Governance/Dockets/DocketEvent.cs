@@ -33,6 +33,10 @@ public abstract record DocketEvent
 
         [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? Title { get; init; }
+
+        /// <summary>The meeting that settled it by what it adopted on the bill.</summary>
+        [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public MeetingId? SettledIn { get; init; }
     }
 
     [GenerateSerializer, Immutable, Alias("dockets.agenda-opened.v1")]
@@ -71,6 +75,14 @@ public abstract record DocketEvent
     /// <summary>It was removed from this meeting's agenda and waits again. The docket won't put it there by itself.</summary>
     [GenerateSerializer, Immutable, Alias("dockets.deferred.v1")]
     public sealed record Deferred(int Entry, MeetingId From) : DocketEvent;
+
+    /// <summary>What brought it here changed after this meeting had dealt with it. IsResult: that was the result of a vote.</summary>
+    [GenerateSerializer, Immutable, Alias("dockets.outdated.v1")]
+    public sealed record Outdated(string Source, MeetingId Meeting, ItemText Item, bool IsResult) : DocketEvent;
+
+    /// <summary>This meeting ended what another body had sent, without a vote.</summary>
+    [GenerateSerializer, Immutable, Alias("dockets.ended-without-vote.v1")]
+    public sealed record EndedWithoutVote(GroupId From, MeetingId Meeting, string Title) : DocketEvent;
 
     /// <summary>It leaves this meeting's agenda for another.</summary>
     [GenerateSerializer, Immutable, Alias("dockets.taken-off.v1")]

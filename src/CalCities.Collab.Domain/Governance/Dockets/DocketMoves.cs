@@ -1,5 +1,6 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 
 namespace CalCities.Collab.Dockets;
 
@@ -45,14 +46,17 @@ internal static class DocketMoves
     /// <summary>The later meeting hands it back by itself, unless the item has left that agenda since.</summary>
     public static Decision<DocketEvent> RecallItem(DocketView state, DocketCommand.RecallItem c)
     {
-        if (state.Entries.FirstOrDefault(known => known.Source == c.Source) is not { } entry || (c.To is not null && entry.Meeting == c.To))
+        if (state.Entries.FirstOrDefault(known => known.Source == c.Source) is not { } entry)
+            return Decision<DocketEvent>.Accept([.. DocketCorrections.Outdate(state, c.Source, isResult: true)]);
+        if (c.To is not null && entry.Meeting == c.To)
             return Decision<DocketEvent>.Accept();
         DocketEvent back = c.To is { } meeting ? new DocketEvent.Moved(entry.Entry, meeting) : new DocketEvent.Struck(entry.Entry, null);
         return entry.IsPutOffTo(c.From) ? back : Decision<DocketEvent>.Accept([.. TakeOff(entry), back]);
     }
 
-    public static IEnumerable<DocketEvent> Forget(DocketEntry entry) => [.. TakeOff(entry), new DocketEvent.Struck(entry.Entry, null)];
+    public static IEnumerable<DocketEvent> Forget(DocketEntry entry, MeetingId? settledIn) =>
+        [.. TakeOff(entry), new DocketEvent.Struck(entry.Entry, null) { SettledIn = settledIn }];
 
-    private static IEnumerable<DocketEvent> TakeOff(DocketEntry entry) =>
+    public static IEnumerable<DocketEvent> TakeOff(DocketEntry entry) =>
         entry.Meeting is { } at ? [new DocketEvent.TakenOff(entry.Entry, entry.Source, at)] : [];
 }

@@ -32,6 +32,7 @@ public sealed class DocketNotices : INoticeRules<DocketEvent, DocketView>
         DocketEvent.Placed e when view.Posted.ContainsKey(e.Meeting.Value) => [Done(recorded, e.Entry)],
         DocketEvent.Struck { By: { } by, From: { } from, Title: { } title } e => [Done(recorded, e.Entry), Drop(recorded, by, from, title)],
         DocketEvent.Struck e => [Done(recorded, e.Entry)],
+        DocketEvent.EndedWithoutVote e => [NotVotedOn(e)],
         DocketEvent.Withdrawn e => [Done(recorded, e.Entry)],
         DocketEvent.AgendaClosed when view.Posted.Values.All(starts => starts <= recorded.Time) =>
             [new NoticeAction.Retract(SubjectId.Of(recorded.Stream), Entries)],
@@ -75,6 +76,13 @@ public sealed class DocketNotices : INoticeRules<DocketEvent, DocketView>
         var sentence = $"{by.DisplayName} took an item that your group sent off the docket, so it will be on no agenda.";
         var notice = new Notice(Dropped, SubjectId.Of(recorded.Stream), "Taken off a docket", sentence, $"/groups/{recorded.Stream.Key}");
         return new(Audiences.ChairsOf(from), notice with { Excerpt = Notice.Shorten(title), Group = from });
+    }
+
+    private static NoticeAction.Tell NotVotedOn(DocketEvent.EndedWithoutVote e)
+    {
+        const string Sentence = "An item that your group sent was ended without a vote. The minutes say how.";
+        var notice = new Notice(Dropped, SubjectId.Of(e.Meeting.Stream), "Ended without a vote", Sentence, $"/meetings/{e.Meeting}/record");
+        return new(Audiences.ChairsOf(e.From), notice with { Excerpt = Notice.Shorten(e.Title), Group = e.From });
     }
 
     private static NoticeAction.Retract Done(Recorded<DocketEvent> recorded, int entry) => new(SubjectId.Of(recorded.Stream), KeyOf(entry));

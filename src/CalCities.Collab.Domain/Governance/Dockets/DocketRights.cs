@@ -9,7 +9,7 @@ public sealed class DocketRights : IRights
     public static readonly Right See = new("any", Relations.Everyone | ActorKinds.ApiToken, KernelRefusals.NoStanding, "see docket");
 
     public static readonly Right Keep = new("any", ActorKinds.Rule, DocketRefusals.OnlyTheHub, "dockets.enter", "dockets.withdraw", "dockets.open-agenda", "dockets.move-agenda", "dockets.close-agenda",
-        "dockets.move-item", "dockets.recall-item", "dockets.defer", "dockets.end-meeting");
+        "dockets.move-item", "dockets.recall-item", "dockets.defer", "dockets.end-meeting", "dockets.correct-meeting");
 
     public static readonly Right Strike = new("waiting",
         ActorKinds.Chair | ActorKinds.ViceChair | ActorKinds.CommitteeClerk | ActorKinds.Staff, DocketRefusals.OnlyItsKeepers,

@@ -26,6 +26,10 @@ public sealed record DocketEntry(int Entry, string Source, ItemText Item, DateTi
     [Id(8)]
     public ImmutableList<MeetingId> RemovedFrom { get; init; } = [];
 
+    /// <summary>Of a past entry: it wasn't on that meeting's agenda, but the meeting's position on the bill settled it.</summary>
+    [Id(9)]
+    public bool WasSettled { get; init; }
+
     internal bool IsPutOffTo(MeetingId meeting) => IsPutOff && Meeting == meeting;
 }
 
@@ -38,6 +42,10 @@ public sealed record DocketView(ImmutableArray<DocketEntry> Entries, int LastEnt
     /// <summary>The starts of the meetings whose agendas are posted and that have not ended.</summary>
     [Id(3)]
     public ImmutableSortedDictionary<string, DateTimeOffset> Posted { get; init; } = Agendas.Clear();
+
+    /// <summary>The latest entries that meetings have dealt with, each with its meeting. A correction may reach them.</summary>
+    [Id(4)]
+    public ImmutableList<DocketEntry> Past { get; init; } = [];
 
     /// <summary>What waits for an agenda, the oldest first.</summary>
     public IEnumerable<DocketEntry> Waiting => Entries.Where(entry => entry.Meeting is null);
@@ -62,13 +70,24 @@ public sealed record DocketView(ImmutableArray<DocketEntry> Entries, int LastEnt
             Entries = view.Entries.RemoveAll(known => known.Meeting is null && known.Source == e.Source)
                 .Add(new(e.Entry, e.Source, e.Item, recorded.Time, e.Meeting) { From = e.From, IsPutOff = e.Meeting is not null }),
             LastEntry = e.Entry,
+            Past = DocketCorrections.PastAfter(view, e),
         },
-        DocketEvent.Struck e => view with { Entries = view.Entries.RemoveAll(known => known.Entry == e.Entry) },
+        DocketEvent.Struck e => view with
+        {
+            Entries = view.Entries.RemoveAll(known => known.Entry == e.Entry),
+            Past = DocketCorrections.PastWith(view, known => known.Entry == e.Entry, e.SettledIn),
+        },
+        DocketEvent.EndedWithoutVote => view,
+        DocketEvent.Outdated e => view with
+        {
+            Past = view.Past.ConvertAll(past => past.Source == e.Source ? past with { IsWithdrawn = true } : past),
+        },
         DocketEvent.AgendaOpened e => view with { Agendas = view.Agendas.SetItem(e.Meeting.Value, e.Starts) },
         DocketEvent.AgendaClosed e => view with
         {
             Agendas = view.Agendas.Remove(e.Meeting.Value),
             Posted = view.Posted.Remove(e.Meeting.Value),
+            Past = DocketCorrections.PastWith(view, known => known.Meeting == e.Meeting, e.IsCancelled ? null : e.Meeting),
             Entries =
             [
                 .. from known in view.Entries

@@ -27,8 +27,11 @@ public sealed class KeepAgendasWhenMeetingsMove : IPolicy<MeetingEvent, DocketCo
             MeetingEvent.Adjourned { Group: { } group } e => To(group, new DocketCommand.EndMeeting(meeting, false, e.Unfinished ?? [])
             {
                 Adopted = e.Adopted?.Select(one => new AdoptedWords(one.Bill, one.Words, one.At)).ToImmutableArray(),
+                WithoutVote = e.WithoutVote,
             }),
             MeetingEvent.LateRecordEnded e => Settle(e, meeting),
+            MeetingEvent.BusinessRestated e => To(e.Group, new DocketCommand.CorrectMeeting(meeting, e.Unfinished, e.WasLeft,
+                [.. e.Adopted.Select(one => new AdoptedWords(one.Bill, one.Words, one.At))], e.IsResumed)),
             _ => [],
         };
     }

@@ -17,6 +17,7 @@ public sealed class NoteMeetingWhenRollOpens : IPolicy<MeetingEvent, GroupComman
             MeetingEvent.RollClosed e => Note(e.Group, isSitting: false),
             MeetingEvent.Adjourned { Group: { } group } => Note(group, isSitting: false),
             MeetingEvent.Cancelled { Group: { } group } => Note(group, isSitting: false),
+            MeetingEvent.RecordCorrected e => Note(e.Status.Group, isSitting: e.Status.Phase is not null),
             _ => [],
         };
 

@@ -12,6 +12,10 @@ public abstract record Meeting
 {
     private Meeting() { }
 
+    /// <summary>Empty in a view whose tally is hidden.</summary>
+    [Id(0)]
+    public Journal Journal { get; init; } = Journal.Empty;
+
     internal MeetingPlan ItsPlan => this switch
     {
         Planned meeting => meeting.Plan,
@@ -129,9 +133,10 @@ public sealed record Session(BodyRules Rules, GroupPower Power)
 
     /// <summary>
     /// Takes no part in what is at hand. The consent calendar is many items: who is recused from one of them takes part in the others,
-    /// and is counted so item by item.
+    /// and is counted so item by item. One motion on several items is one matter.
     /// </summary>
-    public bool IsOut(MeetingSeat seat) => !Business.IsOnCalendar && Roll.IsRecused(seat, Item);
+    public bool IsOut(MeetingSeat seat) => !Business.IsOnCalendar && (Roll.IsRecused(seat, Item)
+        || (Business.Motions is [{ AlsoOn: [_, ..] others }, ..] && others.Any(item => Roll.IsRecused(seat, item))));
 
     /// <inheritdoc cref="IsOut(MeetingSeat)" />
     public bool IsOut(MemberId seat) => Roll.Find(seat) is { } found && IsOut(found);
@@ -155,12 +160,12 @@ public sealed record Session(BodyRules Rules, GroupPower Power)
     /// <summary>It is to be taken up another time.</summary>
     public bool IsPutOff(int item)
     {
-        if (!Business.IsFinished(item))
+        if (!Business.IsFinished(item) || Business.Endings.GetValueOrDefault(item, ItemEnding.Continued) != ItemEnding.Continued)
             return false;
         var votes = Results.Where(done => done.Motion.IsOn(item)).ToList();
         var isTabled = votes is [.., { Motion.Kind: MotionKind.Table, Voided: null, IsAdopted: true }];
         var calendar = votes.FindLast(done => done.Stands && Parliamentarian.Disposes(this, done.Motion.Kind));
         return isTabled || Business.WithoutQuorum.Contains(item) || calendar?.LeavesUndecided(item) == true
-            || Decisions.WasLeftUndecided(this, item);
+            || ItemEndings.Of(this, item) == ItemEnding.Continued || Decisions.WasLeftUndecided(this, item);
     }
 }

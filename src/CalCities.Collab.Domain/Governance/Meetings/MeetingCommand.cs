@@ -39,6 +39,7 @@ public abstract partial record MeetingCommand : ICommand
         TableItem { To.IsAcceptable: true } c => [c.To.Stream],
         MakeMotion c => [.. ReferralRules.NeedsOf(c)],
         CheckIn c => [.. NeedsOf(c.Seat), .. NeedsOf(c.Occupant)],
+        ProposeCorrection c => [.. NeedsOf(FactRules.Adds(c.Fact) ?? default)],
         _ => [],
     };
 
@@ -119,12 +120,6 @@ public abstract partial record MeetingCommand : ICommand
     [GenerateSerializer, Immutable, Alias("meetings.open-roll")]
     public sealed record OpenRoll(GroupId Group) : MeetingCommand;
 
-    [GenerateSerializer, Immutable, Alias("meetings.recess")]
-    public sealed record Recess : MeetingCommand;
-
-    [GenerateSerializer, Immutable, Alias("meetings.resume")]
-    public sealed record Resume : MeetingCommand;
-
     [GenerateSerializer, Immutable, Alias("meetings.adjourn")]
     public sealed record Adjourn : MeetingCommand;
 
@@ -148,14 +143,6 @@ public abstract partial record MeetingCommand : ICommand
 
     [GenerateSerializer, Immutable, Alias("meetings.open-stage")]
     public sealed record OpenStage(Stage Stage) : MeetingCommand;
-
-    [GenerateSerializer, Immutable, Alias("meetings.finish-item")]
-    public sealed record FinishItem : MeetingCommand
-    {
-        /// <summary>Which one; null: whichever is up.</summary>
-        [Id(30)]
-        public int? Item { get; init; }
-    }
 
     // The roll
 
@@ -247,6 +234,10 @@ public abstract partial record MeetingCommand : ICommand
         /// <summary>The later meeting that a motion to postpone names.</summary>
         [Id(32), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public MeetingId? PostponesTo { get; init; }
+
+        /// <summary>Other items that a main motion decides in the same words: like bills, or several sets of minutes.</summary>
+        [Id(33), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<int>? AlsoOn { get; init; }
     }
 
     [GenerateSerializer, Immutable, Alias("meetings.second-motion")]

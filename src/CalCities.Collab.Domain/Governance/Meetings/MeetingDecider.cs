@@ -8,12 +8,23 @@ namespace CalCities.Collab.Meetings;
 public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEvent>
 {
     public static Meeting Initial => new Meeting.Unscheduled();
-    public static int FoldVersion => 23;
+    public static int FoldVersion => 24;
 
     public static Fact? Tell(Meeting state) => state is Meeting.Unscheduled ? null : MeetingFact.Of(state);
 
-    public static Meeting Fold(Meeting state, Recorded<MeetingEvent> recorded) =>
-        MeetingFold.After(state, recorded, PartsOf(recorded.Event));
+    /// <summary>A correction changes earlier steps, so the meeting is folded again from its first one.</summary>
+    public static Meeting Fold(Meeting state, Recorded<MeetingEvent> recorded)
+    {
+        var journal = state.Journal.After(recorded);
+        var meeting = recorded.Event is RecordCorrected ? journal.Steps.Aggregate(Initial, FoldStep) : FoldStep(state, recorded);
+        return meeting with { Journal = journal };
+    }
+
+    internal static Meeting FoldStep(Meeting state, Recorded<MeetingEvent> step) => MeetingFold.After(state, step, PartsOf(step.Event));
+
+    /// <summary>It happened in the room, between the opening of the roll and the adjournment.</summary>
+    internal static bool IsOfTheSession(MeetingEvent happened) => happened is not (Scheduled or Cancelled)
+        && (PartsOf(happened) & (Parts.Roll | Parts.Business | Parts.Speakers | Parts.Votes | Parts.Whole)) != Parts.None;
 
     public static Decision<MeetingEvent> Decide(Meeting state, MeetingCommand command, Circumstances given) => (given.Actor, command) switch
     {
@@ -28,6 +39,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         (Actor.Policy, MeetingCommand.ReviseItem c) => DocketItemRules.ReviseItem(state, c),
         (Actor.Policy, MeetingCommand.RemovePlacedItem c) => DocketItemRules.RemovePlacedItem(state, c.Source),
         (Actor.Policy, MeetingCommand.RestateResolution c) => ResolutionMotionRules.Restate(state, c.Vote),
+        (Actor.Policy, MeetingCommand.NoteChangedSource c) => FactRules.NoteChangedSource(state, c),
         (Actor.Policy, MeetingCommand.ReviseRoll) => RollRules.ReviseRoll(state, given),
         (Actor.Policy, MeetingCommand.SendReminder c) => InvitationRules.Remind(state, c, given.Time),
         _ => MeetingRefusals.OnlyPeople,
@@ -44,6 +56,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.WithdrawFile c => FileRules.Withdraw(turn, c),
         MeetingCommand.RemoveFile c => FileRules.Remove(turn, c),
         MeetingCommand.ReviseItem or MeetingCommand.RemovePlacedItem or MeetingCommand.RestateResolution => MeetingRefusals.OnlyByDocket,
+        MeetingCommand.NoteChangedSource => MeetingRefusals.OnlyByDocket,
         MeetingCommand.ReviseRoll => MeetingRefusals.OnlyByRoster,
         MeetingCommand.Excuse c => AbsenceRules.Excuse(turn, c),
         MeetingCommand.UndoExcuse c => AbsenceRules.UndoExcuse(turn, c),
@@ -58,6 +71,11 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.ListStaff c => MinutesRules.ListStaff(turn, c),
         MeetingCommand.PublishMinutes c => PublicationRules.Publish(turn, c),
         MeetingCommand.WithdrawMinutes => PublicationRules.Withdraw(turn),
+
+        MeetingCommand.Undo c => UndoRules.Undo(turn, c),
+        MeetingCommand.ProposeCorrection c => FactRules.Propose(turn, c),
+        MeetingCommand.ConfirmCorrection c => FactRules.Confirm(turn, c),
+        MeetingCommand.DropCorrection c => FactRules.Drop(turn, c),
 
         MeetingCommand.BeginLateRecord c => LateRecordRules.Begin(turn, c),
         MeetingCommand.ListLateAttendance c => LateRecordRules.ListAttendance(turn, c),
@@ -98,8 +116,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.NameProTem c => ChairRules.NameProTem(turn, c),
         MeetingCommand.CallToOrder c => ChairRules.CallToOrder(turn, c),
         MeetingCommand.UndoCallToOrder => ChairRules.UndoCallToOrder(turn),
-        MeetingCommand.Recess => ChairRules.Recess(turn),
-        MeetingCommand.Resume => ChairRules.Resume(turn),
+        MeetingCommand.Recess c => ChairRules.Recess(turn, c),
+        MeetingCommand.Resume c => ChairRules.Resume(turn, c),
         MeetingCommand.Adjourn => ChairRules.Adjourn(turn),
         MeetingCommand.CorrectBallot c => CorrectionRules.CorrectBallot(turn, c),
 
@@ -178,7 +196,8 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         PointRuledOn or VoteClosed or VoteVoided => Parts.Business | Parts.Votes,
         Voted or BallotTakenOut or HandsEntered or DidNotAnswer or MarkedSilent or AllMarkedSilent or SilenceTakenBack => Parts.Votes,
         Objected or RollCallDemanded or MoreTimeAsked or WindowRanOn or ReminderSet => Parts.Votes,
-        BallotCorrected => Parts.Votes,
+        BallotCorrected or VoteCorrected => Parts.Votes,
+        CorrectionProposed or CorrectionDropped or RecordCorrected => Parts.Minutes,
         BusinessReopened => Parts.Business,
         LineCorrected or MinutesApproved or CorrectionsFinished or ApprovalUndone => Parts.Minutes,
         ParagraphAdded or ParagraphEdited or ParagraphRemoved or StaffListed or MinutesPublished or MinutesWithdrawn => Parts.Minutes,
@@ -186,6 +205,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         LateRecordDiscarded or LateRecordSubmitted => Parts.LateRecord,
         LateRecordConfirmed => Parts.LateRecord | Parts.Whole,
         LateRecordEnded => Parts.Whole,
+        ResultRetracted or BusinessRestated or SourceChanged => Parts.None,
         Reported or ResolutionDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
         Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,   // news for other streams
         _ => throw new UnreachableException($"No part for {happened.GetType().Name}."),

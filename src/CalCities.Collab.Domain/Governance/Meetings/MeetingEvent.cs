@@ -125,12 +125,6 @@ public abstract partial record MeetingEvent
         ImmutableArray<MemberId> Vacated, ImmutableArray<RollSeat> Seats, ImmutableArray<MemberId> Emptied,
         ImmutableArray<MemberId> Alternates, int Vacancies) : MeetingEvent;
 
-    [GenerateSerializer, Immutable, Alias("meetings.recessed.v1")]
-    public sealed record Recessed(Byline By) : MeetingEvent;
-
-    [GenerateSerializer, Immutable, Alias("meetings.resumed.v1")]
-    public sealed record Resumed(Byline By) : MeetingEvent;
-
     [GenerateSerializer, Immutable, Alias("meetings.adjourned.v1")]
     public sealed record Adjourned(Byline By) : MeetingEvent
     {
@@ -145,6 +139,10 @@ public abstract partial record MeetingEvent
         /// <summary>What it adopted on bills, which no void or reconsideration can change any more; null where there is nothing.</summary>
         [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<BillDecision>? Adopted { get; init; }
+
+        /// <summary>The sources of the docket's items that it ended without a vote; null where there are none.</summary>
+        [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<string>? WithoutVote { get; init; }
     }
 
     /// <summary>It was opened by mistake: nobody has attended, and the meeting is planned again.</summary>
@@ -165,9 +163,6 @@ public abstract partial record MeetingEvent
 
     [GenerateSerializer, Immutable, Alias("meetings.stage-opened.v1")]
     public sealed record StageOpened(Stage Stage) : MeetingEvent;
-
-    [GenerateSerializer, Immutable, Alias("meetings.item-finished.v1")]
-    public sealed record ItemFinished(int Item) : MeetingEvent;
 
     /// <summary>Name: how the occupant is named on the roll and in the minutes.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.checked-in.v1")]
@@ -237,6 +232,9 @@ public abstract partial record MeetingEvent
     {
         [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Destination? To { get; init; }
+
+        [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<int>? AlsoOn { get; init; }
     }
 
     [GenerateSerializer, Immutable, Alias("meetings.seconded.v1")]

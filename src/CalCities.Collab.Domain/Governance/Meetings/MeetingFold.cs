@@ -36,8 +36,8 @@ internal static class MeetingFold
             meeting = With(meeting, meeting.ItsPlan with { LateRecord = LateRecordFold.After(meeting, recorded) });
         if ((parts & (Parts.Roll | Parts.Business | Parts.Speakers | Parts.Votes)) != Parts.None)
             meeting = InSession(meeting, recorded, parts);
-        if (recorded.Event is MeetingEvent.Reported && meeting is Meeting.Sitting { Session.Phase: not Phase.RollOpen } sitting)
-            meeting = sitting with { Session = sitting.Session with { HasReport = true } };
+        if (recorded.Event is MeetingEvent.Reported reported && meeting is Meeting.Sitting { Session.Phase: not Phase.RollOpen } sitting)
+            meeting = sitting with { Session = Reported(sitting.Session, reported) };
         if (parts.HasFlag(Parts.Whole))
             meeting = Whole(meeting, recorded);
         if (parts.HasFlag(Parts.Minutes) || MinutesFold.IsCorrectable(recorded.Event))
@@ -48,11 +48,13 @@ internal static class MeetingFold
     public static UnreachableException CannotFollow(Recorded<MeetingEvent> recorded) =>
         new($"{recorded.Event.GetType().Name} can't follow here: {recorded.Stream}, version {recorded.Version}.");
 
-    private static Meeting.Sitting InSession(Meeting meeting, Recorded<MeetingEvent> recorded, Parts parts)
+    private static Meeting InSession(Meeting meeting, Recorded<MeetingEvent> recorded, Parts parts)
     {
+        if (meeting is Meeting.Adjourned ended && recorded.Event is MeetingEvent.VoteCorrected or MeetingEvent.VoteVoided { IsLate: true })
+            return ended with { Session = ended.Session with { Votes = VotesFold.After(ended.Session, recorded) } };
         if (meeting is not Meeting.Sitting(var plan, var before))
             throw CannotFollow(recorded);
-        return new(plan, before with
+        return new Meeting.Sitting(plan, before with
         {
             Roll = parts.HasFlag(Parts.Roll) ? RollFold.After(before, recorded) : before.Roll,
             Business = parts.HasFlag(Parts.Business) ? BusinessFold.After(before, plan, recorded) : before.Business,
@@ -60,6 +62,14 @@ internal static class MeetingFold
             Votes = parts.HasFlag(Parts.Votes) ? VotesFold.After(before, recorded) : before.Votes,
         });
     }
+
+    private static Session Reported(Session session, MeetingEvent.Reported e) => session with
+    {
+        HasReport = true,
+        Business = e.Subject == CredentialRules.Election && session.MinutesForm >= MinutesForm.Sixth
+            ? session.Business.Ending(ItemEnding.Received)
+            : session.Business,
+    };
 
     private static Meeting Whole(Meeting meeting, Recorded<MeetingEvent> recorded) => (meeting, recorded.Event) switch
     {

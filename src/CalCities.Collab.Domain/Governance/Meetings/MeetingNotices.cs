@@ -60,6 +60,9 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
         MeetingEvent.ItemSent e => [Announce(view, view.Session!.Votes.ResultOf(e.Vote)!)],
         MeetingEvent.VoteVoided e => [new Retract(SubjectOf(view), KeyOf(e.Vote)), .. StandsAgain(view, e), StopCalling(view)],
         MeetingEvent.BallotCorrected e => Corrected(view, e),
+        MeetingEvent.VoteCorrected e => Recounted(view, e),
+        MeetingEvent.ResultRetracted e => [new Retract(SubjectOf(view), KeyOf(e.Vote))],
+        MeetingEvent.RecordCorrected { Status.IsVoting: false } => [StopCalling(view)],
         MeetingEvent.Resolved e => e.On.Select(on => new Join(Audiences.ParticipantsIn(on.Bill), VotersOn(view, e.Vote, on.Item))),
         MeetingEvent.Adjourned => Summarize(view),
         MeetingEvent.MinutesApproved { AsCorrected: false } or MeetingEvent.CorrectionsFinished => [Minutes(view)],
@@ -165,6 +168,16 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
         yield return new Tell(Audience.Of(done.Corrections[^1].Member), notice with { Excerpt = e.Reason, Group = plan.Group });
         if (done.Voided is null)
             yield return new Revise(SubjectOf(view), KeyOf(e.Vote), DecisionWords.CountOf(e.Why));
+    }
+
+    /// <summary>A new result takes the place of the old one's notice. Otherwise that gets the new count.</summary>
+    private static IEnumerable<NoticeAction> Recounted(MeetingView view, MeetingEvent.VoteCorrected e)
+    {
+        if (!e.IsNewResult)
+            return [new Revise(SubjectOf(view), KeyOf(e.Vote), DecisionWords.CountOf(e.Why))];
+        var done = view.Session!.Votes.ResultOf(e.Vote)!;
+        var retract = new Retract(SubjectOf(view), KeyOf(e.Vote));
+        return done.Stands && Parliamentarian.Disposes(view.Session, done.Motion.Kind) ? [retract, Announce(view, done)] : [retract];
     }
 
     /// <summary>Only a roll call records names, so in any other vote everyone present counts as having voted.</summary>

@@ -45,6 +45,14 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     /// <summary>The open vote is a tie with all others accounted for. Of a cut view, only for who presides and votes to break it.</summary>
     public bool IsTied => IsCut ? IsTiedForChair : Session is { Vote: { } vote } session && Teller.IsTied(session, vote);
 
+    /// <summary>The step that whoever took it can still undo. Of a cut view, only for the chair and the clerk.</summary>
+    public UndoableStep? LastStep => IsCut ? LastStepForKeeper : UndoRules.LastStep(State);
+
+    /// <summary>The latest correction or undo in a sentence; null if there has been none.</summary>
+    public string? LastCorrection => Proceedings.Select(step => step.Event).OfType<MeetingEvent.RecordCorrected>().LastOrDefault()?.What;
+
+    internal UndoableStep? LastStepForKeeper { get; init; }
+
     internal ImmutableArray<MemberId> AwaitedForKeeper { get; init; } = [];
 
     internal bool IsTiedForChair { get; init; }
@@ -60,20 +68,9 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     public static MeetingView Fold(MeetingView view, Recorded<MeetingEvent> recorded)
     {
         var state = MeetingDecider.Fold(view.State, recorded);
-        var opensAnew = recorded.Event is MeetingEvent.VoteOpened && !MeetingSight.HiddenIn(view.State).Any();
-        var next = view with
-        {
-            State = state,
-            Version = recorded.Version,
-            Earlier = view.EarlierAfter(recorded.Event),
-            LastPublic = MeetingSight.IsOfTheTally(recorded.Event) ? view.LastPublic : recorded.Version,
-            Opened = opensAnew ? recorded.Version : view.Opened,
-            Ballots = BallotsFold.After(view, (state as Meeting.Sitting)?.Session.Vote, recorded),
-        };
-        if (!MeetingSight.IsOfTheTally(recorded.Event))
-            next = next with { Proceedings = view.Proceedings.Add(Proceeding.Of(recorded, view.Session, next)) };
+        var next = recorded.Event is MeetingEvent.RecordCorrected e ? view.Replayed(state, e) : view.After(state, recorded);
         if (recorded.Event is not MeetingEvent.LineCorrected corrected)
-            return next with { Record = view.Record.AddRange(new MinutesWriter(next, view.Session, recorded).Lines()) };
+            return next with { Record = next.Record.AddRange(new MinutesWriter(next, view.Session, recorded).Lines()) };
         var place = view.Record.FindIndex(line => line.Version == corrected.Line);
         return next with { Record = view.Record.SetItem(place, view.Record[place].With(corrected, recorded.Time)) };
     }
@@ -103,6 +100,33 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
         from ballot in vote.Value
         where ballot.Value.CastBy.Occupant == member
         select (vote.Key, new MemberId(ballot.Key));
+
+    private MeetingView After(Meeting state, Recorded<MeetingEvent> step)
+    {
+        var (isTally, opensAnew) =
+            (MeetingSight.IsOfTheTally(step.Event), step.Event is MeetingEvent.VoteOpened && !MeetingSight.HiddenIn(State).Any());
+        var next = this with
+        {
+            State = state,
+            Version = step.Version,
+            Earlier = EarlierAfter(step.Event),
+            LastPublic = isTally ? LastPublic : step.Version,
+            Opened = opensAnew ? step.Version : Opened,
+            Ballots = BallotsFold.After(this, (state as Meeting.Sitting)?.Session.Vote, step),
+        };
+        return isTally ? next : next with { Proceedings = Proceedings.Add(Proceeding.Of(step, Session, next)) };
+    }
+
+    /// <summary>All but the log is made again from the corrected steps. The log keeps its lines, and marks those that are wrong.</summary>
+    private MeetingView Replayed(Meeting state, MeetingEvent.RecordCorrected e)
+    {
+        var again = state.Journal.Steps.Aggregate(
+            Blank(Meeting.Stream), (view, step) => view.After(MeetingDecider.FoldStep(view.State, step), step));
+        var wrong = e.Changes.Where(change => change.Steps is not [.., var now] || State.Journal.At(change.Line) is not { } was
+            || was.Time != now.At || Kinds.Write(was.Event) != Kinds.Write(now.Event)).Select(change => change.Line).ToHashSet();
+        var record = Record.Select(line => wrong.Contains(line.Version) ? line with { IsSuperseded = true } : line);
+        return again with { State = state, Record = [.. record] };
+    }
 
     private ImmutableArray<MeetingSeat> EarlierAfter(MeetingEvent happened)
     {

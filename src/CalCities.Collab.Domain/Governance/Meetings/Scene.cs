@@ -65,11 +65,11 @@ public sealed record Scene(int? Item, Stage? Stage, int? Motion, int? Vote, Memb
         return command switch
         {
             MeetingCommand.CallToOrder c => now.Phase == Phase.InSession && (c.Officer ?? turn.By.Member) == now.Roll.Presiding,
-            MeetingCommand.Resume => now.Phase == Phase.InSession,
-            MeetingCommand.Recess => now.Phase == Phase.InRecess,
+            MeetingCommand.Resume { Report: null } => now.Phase == Phase.InSession,
+            MeetingCommand.Recess c => now.Phase == Phase.InRecess && c.ClosedSessionOn == now.Business.ClosedSessionOn,
             MeetingCommand.CallItem c => now.Item == c.Item,
             MeetingCommand.OpenStage c => seen.Item == now.Item && now.Business is { AsksRecusals: false } && now.Business.Stage == c.Stage,
-            MeetingCommand.FinishItem { Item: { } item } =>
+            MeetingCommand.FinishItem { Item: { } item, Ending: null } =>
                 now.Item is null && now.Business.IsFinished(item) && seen.Vote == now.Votes.LastVote,
             MeetingCommand.Recognise c => now.Speakers.Speech?.Speaker.Speaker == c.Speaker,
             MeetingCommand.EndSpeech => seen.Speaker is not null && now.Speakers.Speech is null,

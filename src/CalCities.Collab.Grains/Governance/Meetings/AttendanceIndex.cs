@@ -29,7 +29,11 @@ internal sealed class AttendanceIndex(IEventStore store, Kinds kinds) : IIndex
                         new { key, begun = recorded.Position, name = e.Name });
                     batch.Touch(key);
                     break;
-                case MeetingEvent.Adjourned or MeetingEvent.LateRecordEnded:
+                case MeetingEvent.RecordCorrected { Status.IsAdjourned: false } e:
+                    Forget(key, batch);
+                    batch.Touch(e.Status.Group.Value);
+                    break;
+                case MeetingEvent.Adjourned or MeetingEvent.LateRecordEnded or MeetingEvent.RecordCorrected:
                     var (view, opened) = await ReadUpTo(recorded, cancel);
                     Count(view, opened, batch);
                     break;
@@ -47,9 +51,8 @@ internal sealed class AttendanceIndex(IEventStore store, Kinds kinds) : IIndex
     {
         var (meeting, slug) = (view.Meeting.Value, view.Plan!.Group.Value);
 
-        // A record from paper can add to a meeting that was counted already.
-        batch.Run("delete from attendance_seats where meeting = @meeting", new { meeting });
-        batch.Run("delete from attendance_meetings where meeting = @meeting", new { meeting });
+        // A record from paper or a correction can change a meeting that was counted already.
+        Forget(meeting, batch);
         batch.Run(
             """
             insert into attendance_meetings (meeting, group_slug, term)
@@ -62,6 +65,12 @@ internal sealed class AttendanceIndex(IEventStore store, Kinds kinds) : IIndex
         }
 
         batch.Touch(slug);
+    }
+
+    private static void Forget(string meeting, IndexBatch batch)
+    {
+        batch.Run("delete from attendance_seats where meeting = @meeting", new { meeting });
+        batch.Run("delete from attendance_meetings where meeting = @meeting", new { meeting });
     }
 
     /// <summary>Before the adjournment there is no row to change, and the view will have it then.</summary>

@@ -93,7 +93,7 @@ internal sealed class DebateIndex : IIndex
                 break;
             case MeetingEvent.ItemMoved or MeetingEvent.ItemRemoved or MeetingEvent.ItemTabled or MeetingEvent.AgendaPosted:
             case MeetingEvent.Rearranged or MeetingEvent.Cancelled or MeetingEvent.Adjourned:
-            case MeetingEvent.VoteClosed or MeetingEvent.VoteVoided:
+            case MeetingEvent.VoteClosed or MeetingEvent.VoteVoided or MeetingEvent.RecordCorrected or MeetingEvent.VoteCorrected:
                 break;
             default:
                 return;

@@ -7,7 +7,7 @@ internal sealed class MeetingIndex : IIndex
 {
     public string Name => MeetingQueries.Index;
 
-    public int Version => 8;
+    public int Version => 9;
 
     public IReadOnlyList<string> Tables => ["meetings_list", "meeting_present"];
 
@@ -36,12 +36,12 @@ internal sealed class MeetingIndex : IIndex
                         stage = (int)MeetingStage.Planned,
                         changed,
                     });
-                JoinedBy(e.Place);
+                Planned(e.Starts, e.Place);
                 break;
             case MeetingEvent.Rearranged e:
                 batch.Run("update meetings_list set title = @title, starts = @starts, place = @place, changes = changes + 1, changed = @changed where id = @id",
                     new { id, changed, title = e.Title, starts = e.Starts.ToUnixTimeMilliseconds(), place = WordsOf(e.Place) });
-                JoinedBy(e.Place);
+                Planned(e.Starts, e.Place);
                 break;
             case MeetingEvent.AgendaPosted e:
                 batch.Run("update meetings_list set revision = @revision, noticed = case when @inTime = 1 or noticed < starts then starts else noticed end where id = @id",
@@ -49,13 +49,24 @@ internal sealed class MeetingIndex : IIndex
                 break;
             case MeetingEvent.RollClosed:
                 Move(MeetingStage.Planned);
+                HeldOn(id, null, batch);
                 batch.Run("delete from meeting_present where meeting = @id", new { id });
                 break;
             case MeetingEvent.RollOpened or MeetingEvent.CallToOrderUndone:
                 Move(MeetingStage.RollOpen);
+                HeldOn(id, null, batch);
                 break;
             case MeetingEvent.CalledToOrder or MeetingEvent.Resumed:
                 Move(MeetingStage.InSession);
+                if (happened is MeetingEvent.CalledToOrder && !IsFromPaper(recorded))
+                    HeldOn(id, recorded.Time, batch);
+                break;
+            case MeetingEvent.CorrectionProposed or MeetingEvent.CorrectionDropped:
+                Propose(happened is MeetingEvent.CorrectionProposed ? 1 : -1);
+                break;
+            case MeetingEvent.RecordCorrected e:
+                Propose(e.Confirmed is null ? 0 : -1);
+                Restate(id, e.Status, batch);
                 break;
             case MeetingEvent.Recessed:
                 Move(MeetingStage.InRecess);
@@ -70,18 +81,14 @@ internal sealed class MeetingIndex : IIndex
                 batch.Run("delete from meeting_present where meeting = @id", new { id });
                 break;
             case MeetingEvent.CheckedIn e:
-                batch.Run(
-                    """
-                    insert into meeting_present (meeting, seat, member) values (@id, @seat, @member)
-                    on conflict (meeting, seat) do update set member = excluded.member
-                    """, new { id, seat = e.Seat.Value, member = e.Occupant.Value });
+                Seat(id, new(e.Seat, e.Occupant), batch);
                 return;
             case MeetingEvent.Left e:
-                Gone(e.Seat.Value);
+                Seat(id, new(e.Seat, null), batch);
                 return;
             case MeetingEvent.RollRevised e:
                 foreach (var seat in e.Vacated.Concat(e.Emptied))
-                    Gone(seat.Value);
+                    Seat(id, new(seat, null), batch);
                 return;
             case MeetingEvent.MinutesApproved or MeetingEvent.CorrectionsFinished or MeetingEvent.ApprovalUndone:
                 batch.Run("update meetings_list set awaits_corrections = @awaits, approved = @approved where id = @id", new
@@ -105,6 +112,8 @@ internal sealed class MeetingIndex : IIndex
             case MeetingEvent.LateRecordSubmitted or MeetingEvent.LateRecordDiscarded or MeetingEvent.LateRecordConfirmed:
                 batch.Run("update meetings_list set awaits_confirmation = @awaits where id = @id",
                     new { id, awaits = happened is MeetingEvent.LateRecordSubmitted ? 1 : 0 });
+                if (happened is MeetingEvent.LateRecordConfirmed paper)
+                    HeldOn(id, paper.Began, batch);
                 break;
             // No row changes, but a resolution's trail names the meeting whose agenda has it.
             case MeetingEvent.ItemAdded { Item.Text.Resolution: not null } or MeetingEvent.ItemTakenOver { Item.Text.Resolution: not null }:
@@ -117,16 +126,61 @@ internal sealed class MeetingIndex : IIndex
         batch.Touch("all");
         batch.TouchFound("select 'group/' || group_slug from meetings_list where id = @key", id);
 
-        void JoinedBy(Place place) => batch.Run(
-            "update meetings_list set video = @Video, telephone = @Telephone where id = @id", new { id, place.Video, place.Telephone });
+        void Planned(DateTimeOffset starts, Place place) => batch.Run(
+            "update meetings_list set planned = @planned, video = @Video, telephone = @Telephone where id = @id",
+            new { id, planned = starts.ToUnixTimeMilliseconds(), place.Video, place.Telephone });
+
+        void Propose(int more) => batch.Run("update meetings_list set proposed = proposed + @more where id = @id", new { id, more });
 
         void Publish(Publication when) =>
             batch.Run("update meetings_list set publication = @publication where id = @id", new { id, publication = (int)when });
 
-        void Gone(string seat) => batch.Run("delete from meeting_present where meeting = @id and seat = @seat", new { id, seat });
-
         void Move(MeetingStage stage) => batch.Run("update meetings_list set stage = @stage where id = @id", new { id, stage = (int)stage });
     }
+
+    /// <summary>A call to order in the room is a command of its own.</summary>
+    private static bool IsFromPaper(Recorded<object> call) => call.Part > 0;
+
+    /// <summary>A meeting is listed on the day on which it began. Null: it hasn't.</summary>
+    private static void HeldOn(string id, DateTimeOffset? began, IndexBatch batch)
+    {
+        if (began is not { } at)
+        {
+            batch.Run("update meetings_list set starts = planned where id = @id", new { id });
+            return;
+        }
+
+        var (day, held) = (California.Day(at), at.ToUnixTimeMilliseconds());
+        var (from, to) = (California.EndOf(day.AddDays(-1)).ToUnixTimeMilliseconds(), California.EndOf(day).ToUnixTimeMilliseconds());
+        batch.Run(
+            "update meetings_list set starts = case when planned >= @from and planned < @to then planned else @held end where id = @id",
+            new { id, held, from, to });
+    }
+
+    private static void Restate(string id, MeetingStatus status, IndexBatch batch)
+    {
+        var stage = status.Phase switch
+        {
+            Phase.RollOpen => MeetingStage.RollOpen,
+            Phase.InSession => MeetingStage.InSession,
+            Phase.InRecess => MeetingStage.InRecess,
+            _ => status.IsAdjourned ? MeetingStage.Adjourned : MeetingStage.Planned,
+        };
+        batch.Run("update meetings_list set stage = @stage, voting = @voting where id = @id",
+            new { id, stage = (int)stage, voting = status.IsVoting ? 1 : 0 });
+        HeldOn(id, status.Began, batch);
+        foreach (var seat in status.Seats)
+            Seat(id, seat, batch);
+    }
+
+    private static void Seat(string id, SeatOccupant now, IndexBatch batch) => batch.Run(
+        now.Occupant is null
+            ? "delete from meeting_present where meeting = @id and seat = @seat"
+            : """
+              insert into meeting_present (meeting, seat, member) values (@id, @seat, @member)
+              on conflict (meeting, seat) do update set member = excluded.member
+              """,
+        new { id, seat = now.Seat.Value, member = now.Occupant?.Value });
 
     /// <summary>Where it is, in a line of a list.</summary>
     private static string WordsOf(Place place) => string.Join(", ", new[] { place.Room, place.Address, place.Video.Length > 0 ? "video" : "", place.Telephone.Length > 0 ? "telephone" : "" }.Where(part => part.Length > 0));

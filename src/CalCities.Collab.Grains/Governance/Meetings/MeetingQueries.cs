@@ -132,6 +132,10 @@ public sealed class MeetingQueries(IHubDatabase database, TimeProvider clock) : 
     public Task<MeetingList> AwaitingConfirmation(CancellationToken cancel = default) =>
         List("where awaits_confirmation = 1 and approved = 0", "", cancel);
 
+    /// <summary>The meetings with a correction that waits for a second officer.</summary>
+    public Task<MeetingList> WithProposedCorrections(CancellationToken cancel = default) =>
+        List("where proposed > 0 and (approved = 0 or awaits_corrections = 1)", "", cancel);
+
     /// <inheritdoc />
     public Task<bool> IsCheckedIn(MemberId member, CancellationToken cancel = default) => database.Read(async connection =>
         await connection.ExecuteScalarAsync<long>(new CommandDefinition("select count(*) from meeting_present where member = @member", new { member = member.Value }, cancellationToken: cancel)) > 0, cancel);
@@ -146,7 +150,7 @@ public sealed class MeetingQueries(IHubDatabase database, TimeProvider clock) : 
         var rows = await connection.QueryAsync<Row>(new CommandDefinition(
             $"""
             select id as Id, group_slug as GroupSlug, group_name as GroupName, title as Title, special as Special, starts as Starts, place as Place, stage as Stage,
-                revision as Revision, case when noticed <= starts then 1 else 0 end as InTime, changes as Changes, changed as Changed,
+                revision as Revision, case when noticed <= planned then 1 else 0 end as InTime, changes as Changes, changed as Changed,
                 voting as Voting, video as Video, telephone as Telephone, late_officer as LateOfficer,
                 case when {IsPublished} then 1 else 0 end as Published
             from meetings_list {clauses}

@@ -18,7 +18,8 @@ internal sealed class MeetingEntries(LiveTopics topics) : ILedgerSource
 
     public async Task<LedgerEntry?> EntryOf(Recorded<object> recorded, PastViews views)
     {
-        if (recorded.Event is not (VoteClosed or BallotCorrected or VoteVoided or MinutesApproved or CorrectionsFinished or ApprovalUndone)
+        if (recorded.Event is not (VoteClosed or BallotCorrected or VoteCorrected or VoteVoided or ResultRetracted
+                or MinutesApproved or CorrectionsFinished or ApprovalUndone)
             || await views.After<MeetingSight, MeetingView, MeetingEvent>(recorded) is not { } view)
             return null;
         var minutes = $"{recorded.Stream}/minutes";
@@ -26,6 +27,9 @@ internal sealed class MeetingEntries(LiveTopics topics) : ILedgerSource
         {
             VoteClosed e => OfVote(view, e.Vote, EntryKind.VoteClosed, recorded.Time),
             BallotCorrected e => OfVote(view, e.Vote, EntryKind.VoteCorrected, recorded.Time),
+            VoteCorrected e => Corrected(view, e.Vote, recorded.Time),
+            ResultRetracted e => new(EntryKind.VoteVoided, SubjectOf(view.Meeting, e.Vote),
+                Invariant($"{view.Plan!.GroupName}, vote {e.Vote}: entered by mistake"), [NameOf(view), e.What], recorded.Time),
             VoteVoided e => OfVote(view, e.Vote, EntryKind.VoteVoided, recorded.Time),
             ApprovalUndone => new(EntryKind.ApprovalUndone, minutes, $"{view.Plan!.GroupName}: approval of minutes undone",
                 [NameOf(view), "The vote that approved these minutes no longer stands. They are a draft again."], recorded.Time),
@@ -43,10 +47,9 @@ internal sealed class MeetingEntries(LiveTopics topics) : ILedgerSource
         var title = done.Voided is null
             ? Invariant($"{Announcement.Of(plan, session, done)} (vote {vote}{corrected})")
             : Invariant($"{plan.GroupName}, vote {vote}: void{corrected}");
-        IEnumerable<int> items = done.Motion.Covers.IsEmpty && done.Motion.Item is { } item ? [item] : done.Motion.Covers;
         ImmutableArray<string> text =
         [
-            NameOf(view), .. items.Select(TitleOf).Where(words => words != ""),
+            NameOf(view), .. done.Motion.Items.Select(TitleOf).Where(words => words != ""),
             .. MinutesText.WhatOf(plan, session, done).SelectMany(LinesOf), .. done.Corrections.Select(CorrectionText.Of),
         ];
         var entry = new LedgerEntry(kind, SubjectOf(view.Meeting, vote), title, text, at);
@@ -61,6 +64,12 @@ internal sealed class MeetingEntries(LiveTopics topics) : ILedgerSource
         };
 
         string TitleOf(int number) => plan.Subject(number) is { } subject ? MeetingWords.TitleOf(subject) : "";
+    }
+
+    private static LedgerEntry Corrected(MeetingView view, int vote, DateTimeOffset at)
+    {
+        var entry = OfVote(view, vote, EntryKind.VoteCorrected, at);
+        return entry with { Text = entry.Text.Add($"Correction: {view.LastCorrection}") };
     }
 
     private static NamedBallot Named(Ballot ballot) => new(

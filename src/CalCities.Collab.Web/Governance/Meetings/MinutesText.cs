@@ -32,6 +32,8 @@ internal static class MinutesText
     /// <summary>A line of the record: once corrected, with the words before struck and those after marked, who, when and why.</summary>
     public static ImmutableArray<PaperRun> RunsOf(RecordLine line)
     {
+        if (line.IsSuperseded)
+            return [new(line.Reads, PaperLook.Struck), new(" (corrected later)")];
         if (line.Corrections.IsEmpty)
             return [new(line.Text)];
         var runs = ImmutableArray.CreateBuilder<PaperRun>();

@@ -18,6 +18,9 @@ public sealed record Room(
     /// <summary>The group's meetings, for who keeps this one.</summary>
     public System.Collections.Immutable.ImmutableArray<MeetingRow> GroupMeetings { get; init; } = [];
 
+    /// <summary>The titles of this meeting's elections that aren't finished, for whoever runs it.</summary>
+    public System.Collections.Immutable.ImmutableArray<string> OpenElections { get; init; } = [];
+
     /// <summary>What was said on this page that motions need, wherever a vote is opened on it.</summary>
     public MotionNeeds Needs { get; init; } = new();
 

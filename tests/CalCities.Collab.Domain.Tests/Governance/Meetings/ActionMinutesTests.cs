@@ -52,7 +52,7 @@ public sealed class ActionMinutesTests
                 "Absent: None.",
                 "Arrivals and departures: Council Member, Colusa, arrived at 10:00 a.m. Council Member, Biggs, left at 10:00 a.m.",
                 "# 1. Welcome",
-                "No action was taken.",
+                "The item was received without a vote.",
                 "# Consent calendar",
                 "Item 2. Minutes of May.",
                 "Item 3. Work program.",
@@ -71,6 +71,7 @@ public sealed class ActionMinutesTests
                 "The meeting reconvened at 10:00 a.m.",
                 "# Adjournment",
                 "Not taken up: item 5 (A late matter).",
+                "Continued to the next meeting: item 5 (A late matter).",
                 "The meeting was adjourned at 10:00 a.m.",
             ],
             Read(meeting));
@@ -168,7 +169,7 @@ public sealed class ActionMinutesTests
             .Do(Chair, new MeetingCommand.Adjourn());
 
         Assert.Contains("The motion “Support” was withdrawn.", Read(meeting));
-        Assert.Equal("Left undecided: item 4 (SB 54: Solid waste).", Read(meeting)[^2]);
+        Assert.Matches(@"^Continued to the next meeting: .*item 4 \(SB 54: Solid waste\)", Read(meeting)[^2]);
     }
 
     [Fact]

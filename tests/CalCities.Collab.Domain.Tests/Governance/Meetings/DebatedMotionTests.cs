@@ -99,9 +99,9 @@ public sealed class DebatedMotionTests
         var left = Last<MeetingEvent.Adjourned>(Sitting(Both).Do(Chair, new MeetingCommand.Adjourn())).Unfinished!.Value;
 
         Assert.Equal([(First.Source(), Kinds.Write(First.AsItem(Sb54))), (Second.Source(), Kinds.Write(Second.AsItem(Sb54)))],
-            left.Select(item => (item.Source!, Kinds.Write(item.Text))));
+            left.Where(item => item.Text.Proposed is not null).Select(item => (item.Source!, Kinds.Write(item.Text))));
         var decided = Adopted().Do(Chair, new MeetingCommand.FinishItem()).Do(Chair, new MeetingCommand.Adjourn());
-        Assert.Null(Last<MeetingEvent.Adjourned>(decided).Unfinished);
+        Assert.DoesNotContain(Last<MeetingEvent.Adjourned>(decided).Unfinished ?? [], item => item.Text.Bill == Sb54);
     }
 
     [Fact]

@@ -74,7 +74,8 @@ public sealed class FromDocketTests
         Assert.Equal(["a", "b"], LeftBy(Planned.Do(Clerk, new MeetingCommand.Cancel("No quorum expected."))));
 
         var called = Sitting.Do(Chair, new MeetingCommand.CallItem(1));
-        Assert.Equal(["b"], LeftBy(called.Do(Chair, new MeetingCommand.FinishItem()).Do(Chair, new MeetingCommand.Adjourn())));
+        var received = called.Do(Chair, new MeetingCommand.FinishItem { Ending = ItemEnding.Received });
+        Assert.Equal(["b"], LeftBy(received.Do(Chair, new MeetingCommand.Adjourn())));
         var voted = Carried(called.Do(Ana, Moves(Ana, MotionKind.Main, SupportIt)));
         Assert.Equal(["b"], LeftBy(Carried(voted.Do(Ben, Moves(Ben, MotionKind.Adjourn)))));
         Assert.Null(Posted.Do(Clerk, new MeetingCommand.Cancel("No quorum expected.")).Log.Select(recorded => recorded.Event).OfType<MeetingEvent.Cancelled>().Single().Unfinished);
@@ -182,9 +183,10 @@ public sealed class FromDocketTests
         return Seated.Aggregate(open, (now, person) => now.Do(person, Votes(person, Choice.Yes, vote, motion.Wording))).Do(Chair, new MeetingCommand.CloseVote(vote));
     }
 
+    /// <summary>Of the docket's two items. The clerk's own is never reached, and waits too.</summary>
     private static IEnumerable<string?> LeftBy(FakeMeeting ended) => ended.Log[^1].Event switch
     {
-        MeetingEvent.Adjourned e => e.Unfinished!.Value.Select(item => item.Source),
+        MeetingEvent.Adjourned e => e.Unfinished!.Value.Where(item => item.Item != 3).Select(item => item.Source),
         MeetingEvent.Cancelled e => e.Unfinished!.Value.Select(item => item.Source),
         var other => throw new InvalidOperationException($"{other.GetType().Name} is no end."),
     };

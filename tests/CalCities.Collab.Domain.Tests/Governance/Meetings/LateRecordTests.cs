@@ -111,8 +111,8 @@ public sealed class LateRecordTests
 
         var after = Confirm(Submit(record));
 
-        Assert.Equal(isFinished, ItemResults.IsSettled(after.Plan(), after.Now(), after.Plan().Find(4)!));
-        Assert.Equal(entered.Length, ActionMinutesTests.Read(after).Count(text => text == "No action was taken."));
+        Assert.Equal(isFinished, after.Now().Business.IsFinished(4));
+        Assert.Equal(isFinished, ActionMinutesTests.Read(after).Contains("Nothing was decided, and the item was continued."));
     }
 
     [Fact]

@@ -9,7 +9,9 @@ using FakeMeeting = FakeAggregate<MeetingDecider, Meeting, MeetingCommand, Meeti
 /// <summary>The clerk's changes to the action minutes.</summary>
 public sealed class ParagraphTests
 {
-    private static readonly FakeMeeting Voted = Debated.VotedBy(Choice.Yes).After;
+    private static readonly FakeMeeting Voted = Debated.Do(Cal, new MeetingCommand.AskToSpeak(Cal.Member, Side.For))
+        .Do(Chair, new MeetingCommand.Recognise(1, 60)).VotedBy(Choice.Yes).After;
+
     private static readonly FakeMeeting Over = Voted.Do(Chair, new MeetingCommand.Adjourn());
     private static readonly MeetingCommand.ApproveMinutes Approval = new(new("july"), 2, Eq, "July", Starts);
 
@@ -26,17 +28,17 @@ public sealed class ParagraphTests
     [Fact]
     public void An_edit_a_removal_and_its_undoing_are_each_kept_with_the_words_before()
     {
-        var was = Find(Over, "Absent:");
-        var edited = Over.Do(Clerk, Edits(Over, "Absent:", "Absent: Nobody.") with { Reason = "House style" });
+        const string Label = "Members who spoke:", Cut = $"{Label} Colusa.";
+        var was = Find(Over, Label);
+        var edited = Over.Do(Clerk, Edits(Over, Label, Cut) with { Reason = "House style" });
         var removed = edited.Do(Clerk, new MeetingCommand.RemoveParagraph(was.Key.Line, was.Key.Part, 1, ""));
-        var back = removed.Do(Clerk, new MeetingCommand.EditParagraph(was.Key.Line, was.Key.Part, 2, "Absent: None.", ""));
+        var back = removed.Do(Clerk, new MeetingCommand.EditParagraph(was.Key.Line, was.Key.Part, 2, was.Text, ""));
 
-        Assert.Equal([new("Absent:", IsBold: true), new(" Nobody.")], Find(edited, "Absent:").Runs);
+        Assert.Equal([new(Label, IsBold: true), new(" Colusa.")], Find(edited, Label).Runs);
         Assert.Equal(Read(Over).Where(text => text != was.Text), Read(removed));
         Assert.Equal(Read(Over), Read(back));
-        Assert.Equal(
-            [("Absent: None.", "Absent: Nobody.", "House style"), ("Absent: Nobody.", "", ""), ("", "Absent: None.", "")],
-            Find(back, "Absent:").Changes.Select(change => (change.Before, change.After, change.Reason)));
+        Assert.Equal([(was.Text, Cut, "House style"), (Cut, "", ""), ("", was.Text, "")],
+            Find(back, Label).Changes.Select(change => (change.Before, change.After, change.Reason)));
     }
 
     [Fact]
@@ -52,7 +54,7 @@ public sealed class ParagraphTests
     [Fact]
     public void Only_the_clerk_writes_and_only_over_what_she_has_seen()
     {
-        var (add, edit) = (Adds(Over, "Motion.", "A note."), Edits(Over, "Motion.", "Motion. Other words."));
+        var (add, edit) = (Adds(Over, "Motion.", "A note."), Edits(Over, "Members who spoke:", "Nobody spoke."));
         foreach (var person in Everyone.Remove(Clerk))
         {
             Over.When(add, person).ThenRefused(MeetingRefusals.OnlyTheClerkCorrects);

@@ -29,7 +29,7 @@ public sealed class RecusalTests
         next.Do(Cal, Moves(Cal, MotionKind.Recess));
         // Called again with enough members it is finished like any other.
         var again = next.Do(Chair, new MeetingCommand.CallItem(4)).Do(Ana, TakesItBack).Do(Chair, new MeetingCommand.FinishItem());
-        Assert.False(again.Now().IsPutOff(4));
+        Assert.Empty(again.Now().Business.WithoutQuorum);
 
         // Who has left is missing on every item.
         Assert.Equal("NoQuorum", few.Do(Cal, new MeetingCommand.Leave(Cal.Member)).Do(Chair, new MeetingCommand.Leave(ViceChair.Member)).RefusalOf(Chair, new MeetingCommand.FinishItem())?.Code);

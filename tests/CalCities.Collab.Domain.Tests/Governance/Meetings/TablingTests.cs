@@ -71,7 +71,8 @@ public sealed class TablingTests
         tabled.When(new MeetingCommand.VoidVote(1, "Miscounted"), Chair).ThenRefused(MeetingRefusals.GoneSince);
 
         put.When(new MeetingCommand.RemoveItem(4), Clerk).ThenRefused(MeetingRefusals.ItemDone);
-        Knowing(OnSb54).Do(Chair, new MeetingCommand.FinishItem()).When(ToJuly, Clerk).ThenRefused(MeetingRefusals.ItemDone);
+        Knowing(OnSb54).Do(Chair, new MeetingCommand.FinishItem { Ending = ItemEnding.Received }).When(ToJuly, Clerk)
+            .ThenRefused(MeetingRefusals.ItemDone);
         var again = put.Do(Chair, new MeetingCommand.CallItem(4));
         again.When(ToJuly, Clerk).ThenRefused(MeetingRefusals.ItemDone);
         Carried(again.Do(Ana, Moves(Ana, MotionKind.Main, SupportIt)), 3, 2).Do(Chair, new MeetingCommand.FinishItem()).When(ToJuly, Clerk).ThenRefused(MeetingRefusals.ItemDone);

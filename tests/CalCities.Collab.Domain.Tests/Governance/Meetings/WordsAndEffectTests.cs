@@ -10,10 +10,10 @@ public sealed class WordsAndEffectTests
     private static readonly MotionWords IfAmended = new(Position.SupportIfAmended, "the state pays", "");
 
     [Fact]
-    public void The_motion_on_the_consent_calendar_says_that_it_adopts_all_of_it_whatever_was_typed()
+    public void The_motion_on_the_consent_calendar_says_that_it_adopts_all_of_it_in_its_own_words()
     {
         var moved = InSession.Do(Chair, new MeetingCommand.CallItem(2))
-            .WithMotion(Moves(Ana, MotionKind.Main, new(null, "", "Adopt it, except item 3"))).Now().Top!;
+            .WithMotion(Moves(Ana, MotionKind.Main, new(null, "", "Approve these as presented"))).Now().Top!;
 
         Assert.Equal(("Adopt the consent calendar", 2), (moved.Words.InWords(), moved.Covers.Length));
     }

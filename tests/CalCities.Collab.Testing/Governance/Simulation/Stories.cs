@@ -45,7 +45,7 @@ public static class Stories
     }
 
     /// <summary>A story stays with one body for a while. Every third one begins with a resolution.</summary>
-    private static ImmutableList<Step> Of(int seed)
+    internal static ImmutableList<Step> Of(int seed)
     {
         var random = new Random(seed);
         var steps = ImmutableList.CreateBuilder<Step>();

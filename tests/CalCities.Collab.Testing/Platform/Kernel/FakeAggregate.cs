@@ -25,7 +25,7 @@ public sealed record FakeAggregate<TDecider, TState, TCommand, TEvent>(StreamId 
     /// <summary>These have happened too, caused by someone.</summary>
     public FakeAggregate<TDecider, TState, TCommand, TEvent> GivenBy(Actor actor, params IEnumerable<TEvent> events)
     {
-        Recorded<TEvent>[] added = [.. events.Select((happened, i) => Record(Log.Length + i + 1, actor, happened))];
+        Recorded<TEvent>[] added = [.. events.Select((happened, i) => Record(Log.Length + 1, part: i, actor, happened))];
         if (added.Length == 0)
             return this;
         return this with { Log = Log.AddRange(added), Folded = new(() => added.Aggregate(State, TDecider.Fold)) };
@@ -57,9 +57,10 @@ public sealed record FakeAggregate<TDecider, TState, TCommand, TEvent>(StreamId 
         return new(this, TDecider.Decide(State, command, new Circumstances(actor, Now ?? By.Start.AddSeconds(Log.Length), [.. facts]) { To = Stream }), actor);
     }
 
-    private Recorded<TEvent> Record(int version, Actor actor, TEvent happened) => new(
-        Stream, version, version, new CommandId(string.Create(CultureInfo.InvariantCulture, $"given-{version}")), 0, actor.NameInLog,
-        By.Start.AddSeconds(version - 1), happened);
+    /// <summary>Events that are given together count as one command's.</summary>
+    private Recorded<TEvent> Record(int first, int part, Actor actor, TEvent happened) => new(
+        Stream, first + part, first + part, new CommandId(string.Create(CultureInfo.InvariantCulture, $"given-{first}")), part,
+        actor.NameInLog, By.Start.AddSeconds(first + part - 1), happened);
 
     /// <summary>A decision, to be held against what was expected of it.</summary>
     public sealed class Decided(FakeAggregate<TDecider, TState, TCommand, TEvent> before, Decision<TEvent> decision, Actor actor)

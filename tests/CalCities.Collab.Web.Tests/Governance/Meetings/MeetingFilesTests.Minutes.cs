@@ -16,21 +16,23 @@ public sealed partial class MeetingFilesTests
 
         var page = await Follow(clerk, await clerk.Read($"{Minutes}?edit=on"), "Add below “1. The air”");
         page = await clerk.Press(page, "Add the paragraph", ("words", "Staff reported on <b>smog</b>."));
-        page = await Follow(clerk, page, "Edit “The meeting was adjourned");
-        page = await clerk.Press(page, "Save the paragraph", ("words", "The meeting was adjourned at noon."), ("reason", "Slow clock"));
-        page = await clerk.Press(await Follow(clerk, page, "Edit “Present remotely"), "Remove the paragraph");
+        page = await clerk.Press(await Follow(clerk, page, "Add below “The meeting was adj"), "Add the paragraph", ("words", "In memory."));
+        page = await Follow(clerk, page, "Edit “In memory");
+        page = await clerk.Press(page, "Save the paragraph", ("words", "In memory of the fire’s victims."), ("reason", "Cut short"));
+        page = await clerk.Press(await Follow(clerk, page, "Add below “Present remotely"), "Add the paragraph", ("words", "A guest came."));
+        page = await clerk.Press(await Follow(clerk, page, "Edit “A guest"), "Remove the paragraph");
 
-        Assert.Single(page.Says("a"), link => link.StartsWith("Put back “Present remotely", StringComparison.Ordinal));
-        Assert.DoesNotContain(page.Says("a"), link => link.StartsWith("Edit “Carried", StringComparison.Ordinal));
+        Assert.Single(page.Says("a"), link => link.StartsWith("Put back “A guest", StringComparison.Ordinal));
+        Assert.Equal(2, page.Says("a").Count(link => link.StartsWith("Edit “", StringComparison.Ordinal)));
         using var reads = await host.Browser(follower);
         Assert.DoesNotContain("Add below", await Read(reads, $"{Minutes}?edit=on"), StringComparison.Ordinal);
         Assert.Contains("Staff reported on <b>smog</b>. [2]", (await reads.Read(Minutes)).Says(".minutes p"));
         foreach (var text in await Everywhere(reads))
         {
-            Assert.Contains("The meeting was adjourned at noon. [3]", text, StringComparison.Ordinal);
-            Assert.Contains("[1] Removed by Committee Clerk on ", text, StringComparison.Ordinal);
+            Assert.Contains("In memory of the fire’s victims. [3]", text, StringComparison.Ordinal);
+            Assert.Contains(" Removed by Committee Clerk on ", text, StringComparison.Ordinal);
             Assert.Contains("[2] Added by Committee Clerk on ", text, StringComparison.Ordinal);
-            Assert.Contains("(Slow clock). Was: “The meeting was adjourned at ", text, StringComparison.Ordinal);
+            Assert.Contains("(Cut short). Was: “In memory", text, StringComparison.Ordinal);
         }
     }
 
@@ -51,15 +53,16 @@ public sealed partial class MeetingFilesTests
     {
         using var clerk = await host.Browser(await host.Join(own["clerk"], "Committee Clerk", null, Duty.Clerk));
         await Hold();
-        var tools = await clerk.Read($"{Minutes}?edit=on");
-        var (first, second) = (await Follow(clerk, tools, "Edit “Absent"), await Follow(clerk, tools, "Edit “Absent"));
-        await clerk.Press(first, "Save the paragraph", ("words", "Absent: Colusa."));
+        var tools = await Follow(clerk, await clerk.Read($"{Minutes}?edit=on"), "Add below “Absent");
+        tools = await clerk.Press(tools, "Add the paragraph", ("words", "Ill: one."));
+        var (first, second) = (await Follow(clerk, tools, "Edit “Ill"), await Follow(clerk, tools, "Edit “Ill"));
+        await clerk.Press(first, "Save the paragraph", ("words", "Ill: Colusa."));
 
-        var refused = await clerk.Press(second, "Save the paragraph", ("words", "Absent: the Mayor of Colusa."));
+        var refused = await clerk.Press(second, "Save the paragraph", ("words", "Ill: the Mayor of Colusa."));
 
         Assert.Equal([$"words: {MinutesRefusals.ParagraphChanged.Sentence}"], refused.Errors());
-        Assert.Contains("Absent: Colusa. [1]", refused.Says(".minutes p"));
-        Assert.Contains("Absent: the Mayor of Colusa. [1]", (await clerk.Press(refused, "Save the paragraph")).Says(".minutes p"));
+        Assert.Contains("Ill: Colusa. [1]", refused.Says(".minutes p"));
+        Assert.Contains("Ill: the Mayor of Colusa. [1]", (await clerk.Press(refused, "Save the paragraph")).Says(".minutes p"));
     }
 
     private async Task Hold()

@@ -128,24 +128,11 @@ public sealed partial class RoomTests
     }
 
     [Fact]
-    public async Task The_clerk_is_told_that_a_correction_voids_the_vote_before_confirming_and_then_everyone_sees_it()
+    public void Everyone_sees_a_ballot_that_a_program_corrected()
     {
-        answer.SetResult(new Outcome.Recorded(20, 20));
         var closed = Do(Do(VoteOpen(TallyPolicy.Live), Chair, Votes(Chair, Choice.Yes)), Ben, Votes(Ben, Choice.No));
         closed = Do(Do(closed, Clerk, Votes(Ana, Choice.Yes)), Chair, new MeetingCommand.CloseVote(1));
-        var form = Render<CorrectBallot>(p => p.Add(c => c.Room, RoomOf(closed, Clerk)));
-        Assert.Equal(["Choose a member", "Mayor, Arcata: Yes"], form.FindAll("#correction-seat option").Select(Words));
-
-        await form.Find("#correction-seat").ChangeAsync(new() { Value = "ana" });
-        await form.Find("#correction-choice").ChangeAsync(new() { Value = "No" });
-        await form.Find("#correction-reason").ChangeAsync(new() { Value = "Misheard" });
-        Assert.StartsWith("The count becomes 1 Yes, 2 No, 0 abstaining. This changes the result", Words(form.Find("#correction-effect")),
-            StringComparison.Ordinal);
-        Assert.NotNull(Button(form, "Correct it and void vote 1"));
-        await form.Find("form").SubmitAsync();
-
-        Assert.Equal(new MeetingCommand.CorrectBallot(1, Ana.Member, Choice.No, "Misheard", Voids: 1), Assert.Single(sent).Command);
-        var room = RoomOf(Do(closed, Clerk, sent[0].Command), Ben);
+        var room = RoomOf(Do(closed, Clerk, new MeetingCommand.CorrectBallot(1, Ana.Member, Choice.No, "Misheard", Voids: 1)), Ben);
         Assert.Equal(
             [
                 "Vote 1 now counts 1 Yes, 2 No, and is void.",

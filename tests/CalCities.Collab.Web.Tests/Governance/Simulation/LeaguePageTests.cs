@@ -22,6 +22,21 @@ public sealed class LeaguePageTests
         Assert.True(failures.Length == 0, failures);
     }
 
+    [Fact]
+    public void After_a_slip_is_corrected_the_export_and_the_ledger_read_as_they_do_without_it()
+    {
+        var failures = SlipStories.Failures(Enumerable.Range(0, Effort.Of(33, 2_000)), (_, meeting) =>
+        [
+            .. Encoding.UTF8.GetString(VotesFile.Of(meeting)).Split('\n').Select(WithoutReceipt),
+            .. meeting.Session!.Results.Select(done => MeetingEntries.OfVote(meeting, done.Vote.Vote, EntryKind.VoteClosed, default))
+                .SelectMany(entry => entry.Text.Prepend(entry.Title)),
+        ]);
+
+        Assert.True(failures.Length == 0, failures);
+
+        static string WithoutReceipt(string row) => System.Text.RegularExpressions.Regex.Replace(row, "[0-9A-F]{4}-[0-9A-F]{4}", "");
+    }
+
     private static IEnumerable<Fault> Export(LeagueModel model, MeetingView meeting)
     {
         var rows = Encoding.UTF8.GetString(VotesFile.Of(meeting)).Split('\n');

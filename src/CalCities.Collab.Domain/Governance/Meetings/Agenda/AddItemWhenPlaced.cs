@@ -15,6 +15,8 @@ public sealed class AddItemWhenPlaced : IPolicy<DocketEvent, MeetingCommand>
             DocketEvent.Placed e => [new(e.Meeting.Stream, new MeetingCommand.AddItem(e.Item) { Source = e.Source })],
             DocketEvent.Withdrawn e => [new(e.Meeting.Stream, new MeetingCommand.ReviseItem(e.Source, e.Item))],
             DocketEvent.TakenOff e => [new(e.Meeting.Stream, new MeetingCommand.RemovePlacedItem(e.Source))],
+            DocketEvent.Outdated { IsResult: true } e =>
+                [new(e.Meeting.Stream, new MeetingCommand.NoteChangedSource(e.Source, e.Item.Bill, e.Item.Title))],
             _ => [],
         };
 }

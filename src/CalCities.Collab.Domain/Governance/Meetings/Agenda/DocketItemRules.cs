@@ -57,8 +57,8 @@ internal static class DocketItemRules
         ResolutionText.IsNotice(item) ? MeetingRefusals.HasEnded : new MeetingEvent.ItemReturned(item, ended.ItsPlan.Group);
 
     /// <summary>
-    /// What goes to the docket when a meeting ends, or null: whatever came from there or from an earlier meeting, and whatever the body
-    /// began on, unless it is settled. Session: null for a meeting that is not held.
+    /// What goes to the docket when a meeting ends, or null: whatever came from there or from an earlier meeting, and whatever was for
+    /// action, unless it is settled. Session: null for a meeting that is not held.
     /// </summary>
     public static ImmutableArray<AgendaItem>? Unfinished(MeetingId meeting, MeetingPlan plan, Session? session)
     {
@@ -66,7 +66,8 @@ internal static class DocketItemRules
         [
             .. from item in plan.Items
                where !ResolutionText.IsNotice(item) && (session is null || !IsSettled(plan, session, item))
-               let isOwed = plan.TakenOver.Any(taken => taken.Here == item.Item) || (session is not null && HasBegunOn(session, item.Item))
+               let isOwed = plan.TakenOver.Any(taken => taken.Here == item.Item)
+                   || (session is not null && (HasBegunOn(session, item.Item) || ItemEndings.WaitsIfNotReached(session, item)))
                from entry in ResolutionMotionRules.AsLeft(session, isOwed ? item.CarriedFrom(meeting) : item).Entries()
                select entry,
         ];
@@ -87,7 +88,17 @@ internal static class DocketItemRules
         if (there.Text.Resolution is not null)
             return ReviseResolution(session, there, to);
         if (session is not null && IsDealtWith(session, there.Item))
-            return Decision<MeetingEvent>.Accept();
+        {
+            var isChanged = (there.Text.Print is not null && to.Recommends != there.Text.Recommends) || to.Referral != there.Text.Referral;
+            if (!isChanged)
+                return Decision<MeetingEvent>.Accept();
+            return FactRules.NoteChangedSource(meeting, new(there.Source!, Bill: null, there.Text.Title));
+        }
+
+        // Nobody has been given this agenda yet, or has worked on the item, so a withdrawn recommendation needs no notice on it.
+        var isUntouched = there.Text is { Print: not null, Files: null, Proposed: null, Description: null, Attachments.IsEmpty: true };
+        if (meeting is Meeting.Planned { Plan.Revision: 0 } && isUntouched && to.Recommends is null)
+            return new MeetingEvent.ItemRemoved(there.Item);
         var text = there.Text with { Title = to.Title, Recommends = to.Recommends, Print = to.Print, Referral = to.Referral };
         if (to.Recommends != there.Text.Recommends && session?.Business.MotionCovering(there.Item) is not null)
             text = text with { Recommends = null, Print = null };
@@ -127,5 +138,7 @@ internal static class DocketItemRules
         && session.Results.Any(done => done is { Stands: true, IsAdopted: true } && done.Motion.Covers.Contains(item.Item));
 
     public static bool IsDealtWith(Session session, int item) =>
-        (session.Business.IsFinished(item) && !session.IsPutOff(item)) || Decisions.IsDecided(session, item);
+        (session.Business.IsFinished(item) && !session.IsPutOff(item)) || Decisions.IsDecided(session, item)
+        || session.Results.Any(done => done is { IsOverturned: true, Stands: true, IsAdopted: true }
+            && (done.Settles.Contains(item) || session.SentOn(item) == done.Motion));
 }

@@ -68,6 +68,14 @@ public sealed record Business
     [Id(151)]
     public DateTimeOffset? BeganEarly { get; init; }
 
+    /// <summary>How the items ended of which that was stated. An election ends its item too.</summary>
+    [Id(152)]
+    public ImmutableDictionary<int, ItemEnding> Endings { get; init; } = [];
+
+    /// <summary>The subject of the closed session that is under way.</summary>
+    [Id(153)]
+    public string? ClosedSessionOn { get; init; }
+
     public StatedMotion? Top => Motions.LastOrDefault();
 
     /// <summary>The consent calendar is up as a whole, by whichever of its items it was called.</summary>
@@ -79,7 +87,7 @@ public sealed record Business
 
     /// <summary>It is up, done with, moved with its calendar, or reopened: its place on the agenda is fixed.</summary>
     public bool HasTakenUp(int item) =>
-        Up?.Item == item || IsFinished(item) || MotionCovering(item) is not null || Reopened.ContainsKey(item);
+        Up?.Item == item || IsFinished(item) || Motions.Any(motion => motion.Items.Contains(item)) || Reopened.ContainsKey(item);
 
     /// <summary>How a seat is recorded on one item of the consent calendar; Yes: as on the rest.</summary>
     public Choice ExceptionOf(int item, MemberId seat) => ExceptionsOn(item).GetValueOrDefault(seat.Value, Choice.Yes);
@@ -98,6 +106,8 @@ public sealed record Business
 
     /// <summary>Without all that ends with an item.</summary>
     internal Business Cleared() => this with { Motions = [], Leeway = Leeway.None, BeforeVote = null };
+
+    internal Business Ending(ItemEnding ending) => Up is { } up ? this with { Endings = Endings.SetItem(up.Item, ending) } : this;
 
     internal Business WithoutTop() => this with { Motions = Motions[..^1] };
 

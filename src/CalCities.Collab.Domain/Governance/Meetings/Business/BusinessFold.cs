@@ -16,13 +16,15 @@ internal static class BusinessFold
                 Phase = Phase.InSession,
                 BeganEarly = plan.Starts - recorded.Time > MeetingPlan.MayBeginEarlyBy ? recorded.Time : null,
             },
-            MeetingEvent.Resumed => business with { Phase = Phase.InSession },
+            MeetingEvent.Resumed => business with { Phase = Phase.InSession, ClosedSessionOn = null },
             MeetingEvent.CallToOrderUndone => business with { Phase = Phase.RollOpen, BeganEarly = null },
-            MeetingEvent.Recessed => Spent(Act.Recess).MovedOn() with { Phase = Phase.InRecess },
+            MeetingEvent.Recessed e => Spent(Act.Recess).MovedOn() with { Phase = Phase.InRecess, ClosedSessionOn = e.ClosedSessionOn },
             MeetingEvent.Adjourned => business with { Up = null },
 
             MeetingEvent.ItemCalled e => CorrectionFold.Called(before, ItemFold.Called(before, plan, e.Item)),
             MeetingEvent.StageOpened e => ItemFold.StageOpened(business, e.Stage),
+            MeetingEvent.ItemFinished { Ending: { } ending } e =>
+                ItemFold.Finished(before with { Business = business.Ending(ending) }, plan, e.Item),
             MeetingEvent.ItemFinished e => ItemFold.Finished(before, plan, e.Item),
             MeetingEvent.ItemPulled e => ItemFold.Pulled(before, plan, e.Item),
             MeetingEvent.Excepted e => ItemFold.Excepted(business, e),
@@ -65,6 +67,7 @@ internal static class BusinessFold
             MovedBy = Named(before.Roll, e.Seat, by),
             IsTakenUp = !Parliamentarian.RulesOf(before)[e.Kind].NeedsSecond,
             To = e.To,
+            AlsoOn = e.AlsoOn ?? [],
         };
         var stage = business.Stage < Stage.Debate ? Stage.Debate : business.Stage;
         return business with { Motions = business.Motions.Add(motion), LastMotion = e.Motion, Stage = stage };

@@ -13,4 +13,10 @@ public static class ChairRefusals
 
     public static readonly Refusal VoidedItYourself = new("VoidedItYourself",
         "You voided a vote on this motion, and ending the motion would show its hidden ballots. Vote again, or let the member do it.");
+
+    public static readonly Refusal NoClosedSubject = new("NoClosedSubject",
+        "Enter the subject of the closed session, as it was announced.");
+
+    public static readonly Refusal NoReport = new("NoClosedSessionReport",
+        "The closed session ends with its report. Enter that first, such as “No reportable action.”");
 }

@@ -58,24 +58,34 @@ internal static class ChairRules
         return new MeetingEvent.CallToOrderUndone(turn.OfficersByline);
     }
 
-    public static Decision<MeetingEvent> Recess(Turn turn)
+    /// <summary>A closed session can also follow a motion to recess for it.</summary>
+    public static Decision<MeetingEvent> Recess(Turn turn, MeetingCommand.Recess c)
     {
-        if (turn.ChairMayNot(Act.Recess) is { } refusal)
+        var isAfterMotion = c.ClosedSessionOn is not null && turn.Business is { Phase: Phase.InRecess, ClosedSessionOn: null };
+        if ((isAfterMotion ? turn.NotPresiding() : turn.ChairMayNot(Act.Recess)) is { } refusal)
             return refusal;
-        return new MeetingEvent.Recessed(turn.OfficersByline);
+        var subject = Cleaned.Line(c.ClosedSessionOn, MeetingLimits.MaxWordsLength);
+        if (c.ClosedSessionOn is not null && subject is null)
+            return ChairRefusals.NoClosedSubject;
+        return new MeetingEvent.Recessed(turn.OfficersByline) { ClosedSessionOn = subject };
     }
 
-    public static Decision<MeetingEvent> Resume(Turn turn)
+    public static Decision<MeetingEvent> Resume(Turn turn, MeetingCommand.Resume c)
     {
         if (turn.ChairMayNot(Act.Resume) is { } refusal)
             return refusal;
-        return new MeetingEvent.Resumed(turn.OfficersByline);
+        var report = turn.Business.ClosedSessionOn is null ? null : Cleaned.Line(c.Report, MeetingLimits.MaxWordsLength);
+        if (turn.Business.ClosedSessionOn is not null && report is null)
+            return ChairRefusals.NoReport;
+        return new MeetingEvent.Resumed(turn.OfficersByline) { Report = report };
     }
 
     public static Decision<MeetingEvent> Adjourn(Turn turn)
     {
         if (turn.ChairMayNot(Act.Adjourn) is { } refusal)
             return refusal;
+        if (turn.Business.ClosedSessionOn is not null)
+            return ChairRefusals.NoReport;
         return Decision<MeetingEvent>.Accept(Adjourned(turn));
     }
 
@@ -89,6 +99,7 @@ internal static class ChairRules
             Group = plan.Group,
             Unfinished = DocketItemRules.Unfinished(MeetingId.Of(turn.Given.To), plan, session),
             Adopted = adopted.IsEmpty ? null : adopted,
+            WithoutVote = ItemEndings.WithoutVote(plan, session) is [_, ..] sources ? sources : null,
         };
         return [.. Resolutions.Lapsed(plan, session), .. ResolutionMotionRules.PutOff(plan, session), adjourned];
     }

@@ -18,6 +18,7 @@ internal static class ItemFold
             Stage = Stage.Report,
             Ruling = null,
             AsksRecusals = true,
+            Endings = business.Endings.Remove(number),
             Finished = isAdoptedWithCalendar ? business.Finished : business.Finished.Remove(number),
         };
     }

@@ -38,7 +38,8 @@ internal static class ItemRules
             return refusal;
         if (c.Item is { } named && named != turn.Session.Item)
             return MeetingRefusals.AnotherItemIsUp;
-        return new MeetingEvent.ItemFinished(turn.Session.Item!.Value);
+        var (finished, against) = ItemEndings.Finish(turn.Plan, turn.Session, c.Ending, c.Direction);
+        return finished is null ? against! : finished;
     }
 
     private static Decision<MeetingEvent> FinishAndCall(Turn turn, int up, int next)

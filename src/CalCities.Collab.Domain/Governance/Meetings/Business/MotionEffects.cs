@@ -135,8 +135,11 @@ public static class MotionEffects
         if (session.MinutesForm == MinutesForm.First || !isOfSubstance || motion.Item is not { } number)
             return "";
         var (item, it) = (plan.Subject(number)?.Text, motion.Kind == MotionKind.Amend ? " As amended, it" : " This");
+        var corrected = motion.Words.AsCorrected ? " as corrected" : "";
+        if (!motion.AlsoOn.IsEmpty && motion.Words.Position is null)
+            return $" This {(motion.Words.Approves is null ? "applies to" : "approves")} {JoinedItems.Names(plan, motion)}{corrected}.";
         if (motion.Words.Approves is not null)
-            return $"{it} approves the minutes{(motion.Words.AsCorrected ? " as corrected" : "")}.";
+            return $"{it} approves the minutes{corrected}.";
         if (item?.Recommends?.Approves is not null)
             return $"{it} does not approve the minutes.";
         if (item?.Resolution is not null && motion.Words.Resolution is null)
@@ -160,7 +163,7 @@ public static class MotionEffects
     }
 
     private static string SubjectOf(MeetingPlan plan, StatedMotion motion) =>
-        motion.Item is { } item && plan.Subject(item) is { } about ? about.BillNumber ?? about.Text.Title : "this";
+        JoinedItems.Names(plan, motion with { Covers = [] }) is { Length: > 0 } names ? names : "this";
 
     /// <summary>How a body is called where it acts.</summary>
     private static string BodyOf(MeetingPlan plan, Session session) => session.Power switch

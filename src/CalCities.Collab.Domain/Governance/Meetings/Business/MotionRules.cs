@@ -26,6 +26,10 @@ internal static class MotionRules
             return MeetingRefusals.CalendarDecided;
         if (movesCalendar && c.Words.Position is not null)
             return MeetingRefusals.CalendarAsItIs;
+        if (movesCalendar && !OperativeWords.MeanTheWholeCalendar(c.Words.Text, covers.Select(turn.Plan.NumberOf)))
+            return OperativeWords.CalendarWithException;
+        if (JoinedItems.For(turn, c) is not { } alsoOn)
+            return JoinedItems.NotAlike;
         var (onResolution, notMoved) = c.Words.Resolution is { } asked ? ResolutionMotionRules.Worded(turn, c.Kind, asked) : default;
         if (notMoved is not null)
             return notMoved;
@@ -44,8 +48,12 @@ internal static class MotionRules
         if (c.Kind == MotionKind.Amend && words.HasConditionOf(session.Top!.Words))
             return OperativeWords.ConditionLeftOver;
 
-        var (number, needsSecond) = (turn.Business.LastMotion + 1, Parliamentarian.RulesOf(session)[c.Kind].NeedsSecond);
-        var moved = new MeetingEvent.Moved(number, session.Item, c.Seat, c.Kind, words, needsSecond, covers) { To = to };
+        var (number, needsSecond) = (turn.Meeting.Journal.LastMotion + 1, Parliamentarian.RulesOf(session)[c.Kind].NeedsSecond);
+        var moved = new MeetingEvent.Moved(number, session.Item, c.Seat, c.Kind, words, needsSecond, covers)
+        {
+            To = to,
+            AlsoOn = alsoOn.IsEmpty ? null : alsoOn,
+        };
         return needsSecond && c.SecondedBy is { } seconder ? WithSecond(turn, moved, seconder) : moved;
     }
 

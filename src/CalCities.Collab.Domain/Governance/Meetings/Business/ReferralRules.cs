@@ -36,11 +36,10 @@ internal static class ReferralRules
     }
 
     /// <summary>What the vote that was just closed or voided does to its item elsewhere.</summary>
-    public static IEnumerable<MeetingEvent> Changed(Turn turn, VoteDone done)
+    public static IEnumerable<MeetingEvent> Changed(MeetingPlan plan, VoteDone done, Byline by)
     {
         if (done is not { IsAdopted: true, Motion: { To: { } to, Item: { } number } })
             return [];
-        var plan = turn.Plan;
         if (plan.Subject(number) is not { } item)
             return [];
         if (item.Text.Resolution is { } resolution && ResolutionMotionRules.AmendedBefore(done) is { } amended)
@@ -51,7 +50,7 @@ internal static class ReferralRules
             item = item with { Source = null, Text = Referred(item.Text, plan.Group, referral) };
         if (done.Voided is not null)
             return [new MeetingEvent.ItemRecalled(done.Vote.Vote, item, to, plan.Group)];
-        return [new MeetingEvent.ItemSent(done.Vote.Vote, item, to, plan.Group, turn.OfficersByline)];
+        return [new MeetingEvent.ItemSent(done.Vote.Vote, item, to, plan.Group, by)];
     }
 
     /// <summary>What was recommended or proposed to this body is not put to the other.</summary>

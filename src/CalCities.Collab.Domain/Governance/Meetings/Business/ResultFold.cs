@@ -11,6 +11,8 @@ internal static class ResultFold
         var business = before.Business with { BeforeVote = new(before.Business.Up, before.Business.Leeway) };
         if (!e.Why.IsDecided)
             return business;
+        if (Decisions.Decides(before, VoteDone.Of(before, e)))
+            business = business with { Finished = business.Finished.Union(before.Top!.AlsoOn) };
         if (before.Top!.Kind == MotionKind.Appeal)
             business = business with { Leeway = business.Leeway with { MayAppeal = false } };
         return e.Why.Outcome == VoteOutcome.Adopted ? Adopted(business.WithoutTop(), before, e) : business.WithoutTop();
@@ -25,7 +27,9 @@ internal static class ResultFold
             business = business with { Finished = business.Finished.Remove(back) };
         if (done is { Motion.Kind: MotionKind.Appeal, IsAdopted: true })
             business = Reversed(business);
-        if (Decisions.ReopenedBy(before, done) is { IsAdopted: true } standsAgain)
+        var standsAgain = Decisions.ReopenedBy(before, done);
+        business = business with { Finished = business.Finished.Except(done.Motion.AlsoOn).Union(standsAgain?.Motion.AlsoOn ?? []) };
+        if (standsAgain is { IsAdopted: true })
             return business with { Finished = business.Finished.Union(standsAgain.Settles) };
         return business with { Finished = business.Finished.Except(done.Motion.Covers) };
     }
@@ -63,7 +67,7 @@ internal static class ResultFold
         return rest with
         {
             Motions = returns ? [.. pending[..^1].Select(below => below.Reopened()), again] : [],
-            Finished = rest.Finished.Except(again.Covers),
+            Finished = rest.Finished.Except(again.Covers).Except(again.AlsoOn),
         };
     }
 

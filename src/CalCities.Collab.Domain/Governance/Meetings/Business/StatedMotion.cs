@@ -35,11 +35,15 @@ public sealed record StatedMotion(int Motion, int? Item, MemberId Mover, MotionK
     [Id(14)]
     public bool IsAmended { get; init; }
 
+    /// <summary>Other items that it decides in the same words.</summary>
+    [Id(15)]
+    public ImmutableArray<int> AlsoOn { get; init; } = [];
+
     /// <summary>Adopted, it ends its item without deciding it.</summary>
     internal bool EndsItem => Kind is MotionKind.Table or MotionKind.ObjectToConsideration or MotionKind.Refer or MotionKind.Postpone;
 
-    /// <summary>The items that it decides: those of its consent calendar, or its own.</summary>
-    internal ImmutableArray<int> Items => Covers.IsEmpty && Item is { } alone ? [alone] : Covers;
+    /// <summary>The items that it decides: those of its consent calendar, or its own and those joined to that.</summary>
+    public ImmutableArray<int> Items => Covers.IsEmpty && Item is { } own ? [own, .. AlsoOn] : Covers;
 
     internal StatedMotion Reworded(MotionWords words) =>
         this with { Words = words, Wording = Wording + 1, IsAmended = IsAmended || words != Words };
@@ -48,5 +52,5 @@ public sealed record StatedMotion(int Motion, int? Item, MemberId Mover, MotionK
     internal StatedMotion Reopened() => this with { IsTakenUp = true, IsDebated = true, IsDebateClosed = false };
 
     /// <summary>Made on this item, or on a consent calendar with it.</summary>
-    public bool IsOn(int item) => Item == item || Covers.Contains(item);
+    public bool IsOn(int item) => Item == item || Covers.Contains(item) || AlsoOn.Contains(item);
 }

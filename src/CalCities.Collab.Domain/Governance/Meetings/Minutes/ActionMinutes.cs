@@ -14,15 +14,22 @@ public static class ActionMinutes
     /// <param name="holders">The names of those in <see cref="Unnamed"/>.</param>
     public static ImmutableArray<MinutesBlock> Of(MeetingView view, IReadOnlyDictionary<MemberId, Byline> holders)
     {
-        var blocks = new MinutesDraft(view, new MinutesNames(view, holders)).Write();
+        var lines = view.Proceedings.ToLookup(step => step.Version, step => step.Event);
+        var blocks = new MinutesDraft(view, new MinutesNames(view, holders)).Write().ConvertAll(block => block with
+        {
+            IsFact = block.Kind == MinutesBlockKind.Paragraph && Facts.IsStatedBy(lines[block.Key.Line].Last(), block.Key.Part),
+        });
+
+        // Older hubs let the clerk retype a fact. Once facts are corrected, her words stand below the hub's instead.
+        var isCorrected = view.Plan!.Minutes.FactsCorrected > 0;
         foreach (var step in view.Proceedings)
         {
             if (step.Event is ParagraphAdded added)
                 Add(blocks, new(added.Line, added.Part), new(step.Version), new("", added.Words, "", added.By, step.At));
             else if (step.Event is ParagraphEdited edited)
-                Change(blocks, new(edited.Line, edited.Part), new("", edited.Words, edited.Reason, edited.By, step.At));
+                Change(blocks, new(edited.Line, edited.Part), new("", edited.Words, edited.Reason, edited.By, step.At), isCorrected);
             else if (step.Event is ParagraphRemoved removed)
-                Change(blocks, new(removed.Line, removed.Part), new("", "", removed.Reason, removed.By, step.At));
+                Change(blocks, new(removed.Line, removed.Part), new("", "", removed.Reason, removed.By, step.At), isCorrected);
         }
 
         return [.. blocks];
@@ -70,9 +77,9 @@ public static class ActionMinutes
         blocks.Insert(place < 0 ? blocks.Count : place, added with { Changes = [change] });
     }
 
-    private static void Change(List<MinutesBlock> blocks, ParagraphKey key, ParagraphChange change)
+    private static void Change(List<MinutesBlock> blocks, ParagraphKey key, ParagraphChange change, bool keepsFacts)
     {
-        var place = blocks.FindIndex(block => block.Key == key && block.Kind == MinutesBlockKind.Paragraph);
+        var place = blocks.FindIndex(one => one.Key == key && one.Kind == MinutesBlockKind.Paragraph && !(keepsFacts && one.IsFact));
         if (place < 0)
         {
             Add(blocks, key, key, change);

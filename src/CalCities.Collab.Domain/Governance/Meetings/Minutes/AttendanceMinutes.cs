@@ -8,6 +8,9 @@ namespace CalCities.Collab.Meetings;
 /// <summary>Who was present, excused and absent, and who came or went after the call to order.</summary>
 internal sealed class AttendanceMinutes(MeetingView view, MinutesNames names)
 {
+    /// <summary>The part of the paragraph on arrivals and departures, which follows the lists.</summary>
+    public const int LastPart = 5;
+
     /// <summary>Officers are those of the call to order, whoever is elected afterward.</summary>
     private readonly Roll? atTheCall = view.Session!.MinutesForm >= MinutesForm.Fourth ? ActionMinutes.CallToOrder(view)?.Roll : null;
 

@@ -16,6 +16,12 @@ public sealed record MinutesBlock(ParagraphKey Key, MinutesBlockKind Kind, Immut
     /// <summary>The corrected line of the log that it repeats, if it does.</summary>
     public RecordLine? Repeats { get; init; }
 
+    /// <summary>It states a fact of the record, which only a correction changes.</summary>
+    public bool IsFact { get; init; }
+
+    /// <summary>It belongs to a list of corrections.</summary>
+    public bool IsCorrection { get; init; }
+
     public string Text => string.Concat(Runs.Select(run => run.Text));
 
     public bool IsRemoved => Runs.IsEmpty;

@@ -9,7 +9,7 @@ using static CalCities.Collab.Meetings.MinutesWords;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>Writes the hub's part of the action minutes once, in the order of events, with a section for each item.</summary>
-internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
+internal sealed partial class MinutesDraft(MeetingView view, MinutesNames names)
 {
     private const string PublicComment = "Public comment.";
 
@@ -48,9 +48,12 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
 
     private bool IsFourthForm => view.Session?.MinutesForm >= MinutesForm.Fourth;
 
+    private bool IsSixthForm => view.Session?.MinutesForm >= MinutesForm.Sixth;
+
     public List<MinutesBlock> Write()
     {
         var first = view.Proceedings[0].Version;
+        blocks.AddRange(CorrectionMinutes.OfResults(view));
         if (view.Session is not null)
             WriteDecisions(first);
         WriteOpening(first);
@@ -64,14 +67,14 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
             if (step.Version > call?.Version
                 || step.Event is Adjourned or Cancelled or Recused or RecusalTakenBack or RollClosed or LateRecordConfirmed)
                 Write(step);
-            if (quorum.TryGetValue(step.Version, out var change))
+            if (quorum.Remove(step.Version, out var change))
                 blocks.Add(new(new(step.Version, ParagraphKey.QuorumPart), MinutesBlockKind.Result, [new(change)]));
-            foreach (var line in log[step.Version].Where(line => !line.Corrections.IsEmpty))
+            foreach (var line in log[step.Version].Where(line => !line.Corrections.IsEmpty && !blocks.Exists(one => one.Repeats == line)))
                 WriteCorrection(line);
         }
 
         WriteElections();
-        return blocks;
+        return [.. blocks, .. CorrectionMinutes.OfOtherFacts(view)];
     }
 
     /// <summary>What leaves the meeting, first: most readers look for nothing else.</summary>
@@ -98,31 +101,6 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
         }
     }
 
-    private void WriteOpening(long first)
-    {
-        Heading(first, "Call to order and attendance");
-        if (call is { Event: CalledToOrder called, Count: var (present, members, quorum, seats) })
-        {
-            var who = view.Session!.Roll.IsByCity ? "member cities" : "members";
-            var vacancies = seats > members ? $" of {seats} seats" : "";
-            Paragraph(call, $"{AsSubject(called.By.DisplayName)} called the meeting to order at {TimeOf(call)} with {present} of {members} "
-                + $"{who} present. A quorum requires {quorum}{vacancies}."
-                + (names.UsesCities ? " In votes, members are listed by their city." : ""));
-        }
-        else
-        {
-            var isOver = view.State.HasEnded;
-            Paragraph(new ParagraphKey(first), [new($"The meeting {(isOver ? "was not" : "has not been")} called to order.")]);
-        }
-
-        if (view.Session is null)
-            return;
-        var attendance = new AttendanceMinutes(view, names);
-        blocks.AddRange(attendance.Lists(first));
-        if (call is not null && attendance.ComingAndGoing(call) is { } moves)
-            Paragraph(new ParagraphKey(first, 5), Labeled("Arrivals and departures:", moves));
-    }
-
     private void Write(Proceeding step)
     {
         switch (step.Event)
@@ -131,7 +109,7 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
                 WriteItem(step, e.Item);
                 break;
             case ItemFinished e:
-                WriteEndOfItem(step, e.Item);
+                WriteEndOfItem(step, e);
                 break;
             case StageOpened { Stage: Stage.PublicComment }:
                 ListSpeaker(PublicComment, null);
@@ -217,12 +195,28 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
             yield return $"{(item.IsWrittenByStaff() ? "Staff recommendation" : "Recommendation")}: {Ended(MotionText.Of(words))}";
     }
 
-    private void WriteEndOfItem(Proceeding step, int item)
+    private void WriteEndOfItem(Proceeding step, ItemFinished e)
     {
-        if (step.LackedQuorum)
-            Paragraph(step, $"Without the members who were recused there was no quorum, so {ItemOf(Plan, item)} was put off.");
-        else if (!hasMotion && !IsForPublicComment())
-            Paragraph(step, "No action was taken.");
+        if (step.LackedQuorum && e.Ending is null)
+            Paragraph(step, $"Without the members who were recused there was no quorum, so {ItemOf(Plan, e.Item)} was put off.");
+        else if (EndingOf(step, e) is { } ending)
+            Paragraph(step, ending);
+    }
+
+    private string? EndingOf(Proceeding step, ItemFinished e)
+    {
+        var noAction = hasMotion || IsForPublicComment() ? null : "No action was taken.";
+        var isResumed = view.Proceedings.Exists(later => later.Version > step.Version && (later.Event as ItemCalled)?.Item == e.Item);
+        var isImplied = IsSixthForm && !isResumed && !isCalendar && !IsForPublicComment();
+        return (e.Ending ?? (isImplied ? ItemEndings.Of(Session, e.Item) : null)) switch
+        {
+            ItemEnding.Received when e.Ending is null && hasMotion => null,
+            ItemEnding.Received => "The item was received without a vote.",
+            ItemEnding.Consensus => $"Direction by consensus, without a vote: {Ended(e.Direction ?? "")}",
+            ItemEnding.Continued => "Nothing was decided, and the item was continued.",
+            ItemEnding.Withdrawn => "The item was withdrawn.",
+            _ => noAction,
+        };
     }
 
     private bool IsForPublicComment() => sectionItems is [var only] && Plan.Subject(only)?.Text.Kind == ItemKind.PublicComment;
@@ -307,6 +301,7 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
             Heading(step.Version, "Other business");
         }
 
+        takenUp.UnionWith(e.AlsoOn ?? []);
         Paragraph(new ParagraphKey(step.Version), motions.Made(step, e));
         (justMoved, hasMotion) = (e, true);
     }
@@ -321,30 +316,6 @@ internal sealed class MinutesDraft(MeetingView view, MinutesNames names)
         foreach (var (place, line) in votes.Adopted(done).Index())
             blocks.Add(new(new(step.Version, ParagraphKey.HeadingPart + place), MinutesBlockKind.Result, line));
         (justMoved, hasMotion) = (null, true);
-    }
-
-    private void WriteAdjournment(Proceeding step)
-    {
-        WriteAdjournmentHeading(step);
-        var left = Plan.Items.Where(item => !takenUp.Contains(item.Item)).Select(item => ItemOf(Plan, item.Item)).ToList();
-        if (left.Count > 0)
-            Paragraph(new ParagraphKey(step.Version, 1), Labeled("Not taken up:", Ended(string.Join("; ", left))));
-        var undecided = ((Adjourned)step.Event).Unfinished?.Select(item => item.Item).Intersect(takenUp)
-            .Except(view.Proceedings.SelectMany(one => (one.Event as LateRecordEnded)?.Settled ?? []).Select(item => item.Item)).ToList();
-        if (IsFourthForm && undecided?.Count > 0)
-        {
-            var items = string.Join("; ", undecided.Select(item => ItemOf(Plan, item)));
-            Paragraph(new ParagraphKey(step.Version, 2), Labeled("Left undecided:", Ended(items)));
-        }
-
-        Paragraph(step, Ended($"The meeting was adjourned at {Time(ActionMinutes.Ended(view)!.Value, call?.At ?? Plan.Starts)}"));
-    }
-
-    private void WriteAdjournmentHeading(Proceeding step)
-    {
-        if (!isAdjourning)
-            Heading(step.Version, "Adjournment");
-        isAdjourning = true;
     }
 
     /// <summary>A line that the clerk corrected in the log keeps its corrected words, at its place.</summary>

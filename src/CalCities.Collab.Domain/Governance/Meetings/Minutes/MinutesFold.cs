@@ -29,6 +29,10 @@ internal static class MinutesFold
         MinutesPublished e => minutes with { Publication = e.IncludesDraft ? Publication.AlsoAsDraft : Publication.OnceFinal },
         MinutesWithdrawn => minutes with { Publication = Publication.Never },
         ApprovalUndone => minutes with { Approved = null },
+        CorrectionProposed e => minutes with { Proposed = minutes.Proposed.SetItem(recorded.Version, e) },
+        CorrectionDropped e => minutes with { Proposed = minutes.Proposed.Remove(e.Proposal) },
+        RecordCorrected e =>
+            minutes with { Proposed = minutes.Proposed.Remove(e.Confirmed?.Proposal ?? 0), FactsCorrected = minutes.FactsCorrected + 1 },
         _ when IsCorrectable(recorded.Event) => minutes with { Lines = minutes.Lines.Add(recorded.Version) },
         _ => throw MeetingFold.CannotFollow(recorded),
     };

@@ -30,4 +30,10 @@ public enum MinutesForm
     /// lost and regained, give elections a heading, name who signs, and list the Assembly's absent cities only once.
     /// </summary>
     Fifth = 4,
+
+    /// <summary>
+    /// Only a roll is opened in this form. Each item ends in a stated way, and what isn't decided waits. The minutes tell what left the
+    /// posted agenda, who was named to preside, and that there was no quorum.
+    /// </summary>
+    Sixth = 5,
 }

@@ -3,10 +3,7 @@ using CalCities.Collab.Voting;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>
-/// The clerk corrects the minutes, and a later meeting of the same body approves them. Ballots and results are corrected by nobody: the
-/// body votes again.
-/// </summary>
+/// <summary>The clerk edits the minutes, and a later meeting of the same body approves them.</summary>
 internal static class MinutesRules
 {
     /// <summary>The longest line that the log can say: a motion's words and names around them.</summary>
@@ -21,7 +18,7 @@ internal static class MinutesRules
             return MeetingRefusals.NoMinutesYet;
         if (minutes.AreFinal)
             return MeetingRefusals.MinutesApproved;
-        if (!minutes.Lines.Contains(c.Line))
+        if (!minutes.Lines.Contains(c.Line) || !MinutesFold.IsCorrectable(turn.Meeting.Journal.At(c.Line)!.Event))
             return MeetingRefusals.NoSuchLine;
         if (minutes.Corrected.TryGetValue(c.Line, out var reads) && reads != c.Was)
             return MeetingRefusals.LineChanged;
@@ -117,7 +114,8 @@ internal static class MinutesRules
         from done in session.Results
         where done is { Stands: true, IsAdopted: true } && Parliamentarian.Disposes(session, done.Motion.Kind)
         from item in done.Motion.Items
-        let minutes = done.Motion.Covers.IsEmpty ? done.Motion.Words.Approves : MinutesOf(plan, item)
+        where !done.Motion.Covers.IsEmpty || done.Motion.Words.Approves is not null
+        let minutes = done.Motion.Covers.IsEmpty && item == done.Motion.Item ? done.Motion.Words.Approves : MinutesOf(plan, item)
         where minutes is not null && done.OutcomeOn(item) == VoteOutcome.Adopted
         select new MeetingEvent.MinutesAdopted(minutes.Value, item, done.Vote.Vote, plan.Group, plan.Title)
         {

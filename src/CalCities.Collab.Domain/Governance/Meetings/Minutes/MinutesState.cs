@@ -24,6 +24,15 @@ public sealed record MinutesState(ImmutableSortedSet<long> Lines, ImmutableSorte
     [Id(102)]
     public Publication Publication { get; init; }
 
+    /// <summary>Corrections that wait for a second officer, by the version of the event that proposed each.</summary>
+    [Id(103)]
+    public ImmutableSortedDictionary<long, MeetingEvent.CorrectionProposed> Proposed { get; init; } =
+        ImmutableSortedDictionary<long, MeetingEvent.CorrectionProposed>.Empty;
+
+    /// <summary>How often a fact was corrected or a step undone.</summary>
+    [Id(104)]
+    public int FactsCorrected { get; init; }
+
     public bool ArePublic => Publication == Publication.AlsoAsDraft || (Publication == Publication.OnceFinal && AreFinal);
 
     /// <summary>The body approved the log, line by line, before there were action minutes. That text stays its minutes.</summary>

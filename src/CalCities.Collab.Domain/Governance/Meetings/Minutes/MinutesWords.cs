@@ -24,7 +24,9 @@ internal static class MinutesWords
         : $"{California.Time(instant)} on {California.LongDate(California.Day(instant))}";
 
     /// <summary>"SB 54: Solid waste", with the bill's number once.</summary>
-    public static string TitleOf(MeetingPlan plan, int number) => plan.Subject(number) switch
+    public static string TitleOf(MeetingPlan plan, int number) => TitleOf(plan.Subject(number));
+
+    public static string TitleOf(AgendaItem? subject) => subject switch
     {
         null => "An item that was taken off the agenda",
         { BillNumber: { } bill } item when !item.Text.Title.Contains(bill, StringComparison.OrdinalIgnoreCase) =>

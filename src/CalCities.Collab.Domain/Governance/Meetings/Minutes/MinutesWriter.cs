@@ -51,6 +51,8 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
 
         CalledToOrder e => Line($"Called to order by {e.By.DisplayName}; present {Session.Attending}, quorum {Session.QuorumNeeded}"),
         CallToOrderUndone e => Line($"Call to order undone by {e.By.DisplayName}: no business was done"),
+        Recessed { ClosedSessionOn: { } subject } => Line($"Closed session: {subject}"),
+        Resumed { Report: { } report } => Line($"Report from the closed session: {report}"),
         Recessed => Line("Recess"),
         Resumed => Line("Resumed"),
         Adjourned => Line("Adjourned"),
@@ -58,6 +60,8 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         ProTemNamed e => Line($"Neither chair nor vice chair being able to preside, the body named {Name(e.Seat)} to do so"),
 
         ItemCalled when IsCalendar(Session) => Line($"Consent calendar called: {Calendar(Session)}"),
+        ItemFinished { Direction: { } direction } e => Line($"Item {Number(e.Item)} ended with direction by consensus: {direction}"),
+        ItemFinished { Ending: { } ending } e => Line($"Item {Number(e.Item)} {ending.ToString().ToLowerInvariant()}"),
         ItemFinished when IsCalendar(before!) && !Plan.OnCalendar(before!).Any() => Line("Consent calendar finished"),
         ItemCalled e => Line($"Item {Number(e.Item)} called: {Title(e.Item)}"),
         ItemFinished e when Session.Business.WithoutQuorum.Contains(e.Item) =>
@@ -106,6 +110,15 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         VoteVoided e => Line($"Vote {e.Vote} voided by {e.By.DisplayName}: {e.Reason}", e.Vote),
         BallotCorrected e => Line(CorrectionText.Of(view, e), e.Vote),
         BusinessReopened e => Line(CorrectionText.Of(view, e), e.Vote),
+
+        CorrectionProposed e => Line($"{e.Proposal.By.DisplayName} proposed a correction: {e.What}"),
+        CorrectionDropped e => Line($"{e.By.DisplayName} dropped a proposed correction"),
+        RecordCorrected { Confirmed: { } confirmed } e =>
+            Line($"{confirmed.By.DisplayName} confirmed a correction: {e.What} Reason: {confirmed.Reason}"),
+        RecordCorrected e => Line($"{e.By.DisplayName}: {e.What}"),
+        VoteCorrected e => Line($"Vote {e.Vote} as corrected. {string.Join(" ", ResultText.Why(Session, e.Why).Take(2))}", e.Vote),
+        SourceChanged { AreMinutesFinal: false } e => Line($"“{e.Title}” was changed or withdrawn after the vote on it"),
+        ResultRetracted or BusinessRestated or SourceChanged => [],
 
         ItemSent { To.Meeting: null } e => Line($"“{e.Item.Text.Title}” is referred to {e.To.Name}", e.Vote),
         ItemSent e => Line($"“{e.Item.Text.Title}” is postponed to {e.To.Name}", e.Vote),

@@ -35,7 +35,7 @@ internal sealed class MotionMinutes(MeetingView view)
 
     public ImmutableArray<MinutesRun> Made(Proceeding step, Moved e)
     {
-        var motion = new StatedMotion(e.Motion, e.Item, e.Seat, e.Kind, e.Words, 1, null, e.Covers) { To = e.To };
+        var motion = new StatedMotion(e.Motion, e.Item, e.Seat, e.Kind, e.Words, 1, null, e.Covers) { To = e.To, AlsoOn = e.AlsoOn ?? [] };
         var later = byMotion[e.Motion].ToList();
         var who = step.Who;
         if (later.Find(then => then.Event is Seconded) is { } second)
@@ -73,9 +73,11 @@ internal sealed class MotionMinutes(MeetingView view)
             return WithOwnWords(purpose, said, "Adopt the consent calendar");
         }
 
+        if (motion.Words.Position is null && !motion.AlsoOn.IsEmpty)
+            return $"{Quoted(said)} The motion covers {And([.. motion.Items.Select(item => ItemOf(Plan, item))])}.";
         if (motion.Words.Position is null)
             return Quoted(said);
-        var subject = motion.Item is { } item && Plan.Subject(item) is { } about ? $" on {about.BillNumber ?? about.Text.Title}" : "";
+        var subject = JoinedItems.Names(Plan, motion) is { Length: > 0 } names ? $" on {names}" : "";
         return $"to {(Session.Power == GroupPower.Recommends ? "recommend" : "take")} this position{subject}: {Quoted(said)}";
     }
 

@@ -2,7 +2,7 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>The clerk adds, edits and removes paragraphs of the minutes until they are final. A result is no such paragraph.</summary>
+/// <summary>The clerk adds, edits and removes paragraphs of the minutes until they are final. Facts are corrected instead.</summary>
 internal static class ParagraphRules
 {
     public static Decision<MeetingEvent> AddParagraph(Turn turn, MeetingCommand.AddParagraph c)
@@ -55,6 +55,9 @@ internal static class ParagraphRules
         var revision = minutes.RevisionOf(key);
         if (revision == 0 && !(minutes.Lines.Contains(key.Line) && key.Part is >= 0 and < ParagraphKey.HeadingPart))
             return MinutesRefusals.NotEditable;
+        if (revision == 0 && turn.Meeting.Journal.At(key.Line)!.Event is var step
+            && (Facts.IsStatedBy(step, key.Part) || !MinutesFold.IsCorrectable(step)))
+            return FactRefusals.IsAFact;
         if (revision == 0 && turn.Meeting is not Meeting.Adjourned)
             return MinutesRefusals.StillBeingWritten;
         if (revision != seen)

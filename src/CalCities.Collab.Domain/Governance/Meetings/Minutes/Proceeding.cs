@@ -58,7 +58,7 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
             return step;
         step = step with
         {
-            Seat = SeatOf(recorded.Event) is { } seat ? before.Roll.Find(seat) : null,
+            Seat = StepSeats.Of(recorded.Event) is { } seat ? before.Roll.Find(seat) : null,
             Pending = before.Top,
             Stage = before.Business.Stage,
             IsLate = session.Roll.IsEnteredLater,
@@ -84,23 +84,4 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
             _ => step,
         };
     }
-
-    private static MemberId? SeatOf(MeetingEvent happened) => happened switch
-    {
-        CheckedIn e => e.Seat,
-        SteppedOut e => e.Seat,
-        Returned e => e.Seat,
-        Left e => e.Seat,
-        Recused e => e.Seat,
-        ProTemNamed e => e.Seat,
-        ItemPulled e => e.Seat,
-        Excepted e => e.Seat,
-        Moved e => e.Seat,
-        Seconded e => e.Seat,
-        Nominated e => e.Seat,
-        PointRaised e => e.Seat,
-        Objected e => e.Seat,
-        RollCallDemanded e => e.Seat,
-        _ => null,
-    };
 }

@@ -11,6 +11,9 @@ public sealed record RecordLine(long Version, DateTimeOffset At, int? Item, int?
 {
     public bool IsCorrectable { get; init; }
 
+    /// <summary>A later correction or undo replaced what it says.</summary>
+    public bool IsSuperseded { get; init; }
+
     /// <summary>How the clerk set it right, the last time last.</summary>
     public ImmutableList<Correction> Corrections { get; init; } = [];
 

@@ -22,6 +22,7 @@ internal sealed class StepSentences(MeetingView view)
         Recognised or SpeechesLimited or ListClosed or ListOpened or Rearranged or AgendaPosted or ItemTakenOver => null,
         ItemSent or ItemRecalled or MinutesAdopted or AdoptionUndone or MinutesApproved or CorrectionsFinished or ApprovalUndone => null,
         ParagraphAdded or ParagraphEdited or ParagraphRemoved or BallotCorrected or StaffListed => null,
+        CorrectionProposed or CorrectionDropped or RecordCorrected or VoteCorrected or SourceChanged => null,
         MinutesPublished or MinutesWithdrawn or LateRecordSubmitted or LateRecordEnded => null,
         LateRecordConfirmed e => (step.Version < call?.Version ? "This meeting" : "What follows")
             + $" was recorded on paper, and entered later by {Ended(e.Clerk.DisplayName)} "
@@ -30,6 +31,8 @@ internal sealed class StepSentences(MeetingView view)
         ChairTaken e when step.IsLate => $"{AsSubject(e.By.DisplayName)} presided",
 
         Cancelled e => $"The meeting was canceled: {e.Reason}",
+        Recessed { ClosedSessionOn: { } subject } => $"The body went into closed session at {TimeOf(step)} on this subject: {subject}",
+        Resumed { Report: { } report } => $"The meeting reconvened in open session at {TimeOf(step)}, with this report: {report}",
         Recessed => $"The meeting recessed at {TimeOf(step)}",
         Resumed => $"The meeting reconvened at {TimeOf(step)}",
         ChairTaken e => $"{AsSubject(e.By.DisplayName)} took the chair at {TimeOf(step)}",
@@ -52,7 +55,7 @@ internal sealed class StepSentences(MeetingView view)
         PointRuledOn e => $"The chair ruled the point {(e.IsWellTaken ? "" : "not ")}well taken: {Quoted(e.Reason)}",
         Objected => $"{AsSubject(step.Who)} objected to unanimous consent, so the roll was called",
         RollCallDemanded => $"{(step.Seat is null ? "The chair" : AsSubject(step.Who))} asked for a roll call",
-        _ => logged?.Text,
+        _ => logged is { IsSuperseded: false } ? logged.Text : null,
     };
 
     private string TimeOf(Proceeding step) => Time(step.At, call?.At ?? Plan.Starts);

@@ -71,7 +71,7 @@ internal sealed class VoteMinutes(MeetingView view, MinutesNames names)
         };
     }
 
-    private static IEnumerable<string> Notes(VoteDone done, Derivation why)
+    private IEnumerable<string> Notes(VoteDone done, Derivation why)
     {
         var isExplained = IsCounted(done) ? why.Rule.Threshold != Threshold.Majority : why is { IsByConsent: true, IsDecided: true }
             && !done.IsAdopted;
@@ -79,6 +79,8 @@ internal sealed class VoteMinutes(MeetingView view, MinutesNames names)
             yield return $"It needed {why.Needed} votes, {why.Rule.Threshold.Words}.";
         if (done.Vote.TakenOnPaper is { } taken)
             yield return $"The vote was taken on paper on {California.LongDate(California.Day(taken))}.";
+        if (CorrectionMinutes.NoteOn(view, done.Vote.Vote) is { } rested)
+            yield return rested;
         if (done.IsReconsidered)
             yield return "This decision was later reconsidered.";
         else if (done is { IsAdopted: true, Motion: { Kind: MotionKind.Main or MotionKind.Substitute, Words.Approves: not null } })

@@ -41,7 +41,7 @@ public static class Announcement
     {
         if (!motion.Covers.IsEmpty)
             return "its consent calendar";
-        return motion.Item is { } item ? TitleOf(plan, item) : "a motion";
+        return motion.Item is null ? "a motion" : string.Join("; ", motion.Items.Select(item => TitleOf(plan, item)));
     }
 
     private static string NotAdopted(MeetingPlan plan, VoteDone done) =>

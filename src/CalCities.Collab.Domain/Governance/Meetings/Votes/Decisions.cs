@@ -12,14 +12,15 @@ public static class Decisions
 
     /// <summary>By a motion of its own, which stands.</summary>
     public static bool IsDecided(Session session, int item) =>
-        session.Results.Any(done => done.Stands && done.Motion.Covers.IsEmpty && done.Motion.Item == item && Decides(session, done));
+        session.Results.Any(done => done.Stands && done.Motion.Covers.IsEmpty && done.Motion.IsOn(item) && Decides(session, done));
 
     /// <summary>The chair finished the item after its decision was undone or its calendar failed, and the body made no other.</summary>
     public static bool WasLeftUndecided(Session session, int item)
     {
         var votes = session.Results.Where(done => done.Why is not null && done.Motion.IsOn(item)).ToList();
         return session.Business.IsFinished(item)
-            && votes.Exists(done => (!done.Stands || IsFailedCalendar(done)) && Parliamentarian.Disposes(session, done.Motion.Kind))
+            && votes.Exists(done => ((!done.Stands || IsFailedCalendar(done)) && Parliamentarian.Disposes(session, done.Motion.Kind))
+                || done is { IsOverturned: true } or { IsVoidedLate: true, PutsOff: not null })
             && !votes.Exists(done => done.Stands && !IsFailedCalendar(done) && (Decides(session, done) || done.PutsOff == item));
 
         static bool IsFailedCalendar(VoteDone done) => done is { IsAdopted: false, Motion.Covers.IsEmpty: false };

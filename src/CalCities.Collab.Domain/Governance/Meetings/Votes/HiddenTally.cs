@@ -12,6 +12,8 @@ internal static class HiddenTally
     public static MeetingView Cut(MeetingView whole, MeetingSeat? own, bool keepsRoll)
     {
         var (session, view) = (whole.Session!, Blind.Get(whole, WithoutTally));
+        if (keepsRoll)
+            view = view with { LastStepForKeeper = whole.LastStep };
         if (keepsRoll && session.Vote is { } called)
         {
             // The room saw the hands, and the chair must see the count that closing will announce.

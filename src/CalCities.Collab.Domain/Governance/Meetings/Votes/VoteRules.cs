@@ -37,7 +37,7 @@ internal static class VoteRules
         var rule = Parliamentarian.RuleOf(session, motion.Kind);
         if (c.Needs is not null && c.Needs != Parliamentarian.ForBylaws(session))
             rule = rule with { Threshold = c.Needs, Cite = "as stated by the chair for this motion" };
-        return new MeetingEvent.VoteOpened(session.Votes.LastVote + 1, c.Motion, c.Method, rule) { TakenOnPaper = c.TakenOnPaper };
+        return new MeetingEvent.VoteOpened(turn.Meeting.Journal.LastVote + 1, c.Motion, c.Method, rule) { TakenOnPaper = c.TakenOnPaper };
     }
 
     public static Decision<MeetingEvent> CloseVote(Turn turn, MeetingCommand.CloseVote c)
@@ -178,6 +178,6 @@ internal static class VoteRules
             .Concat(Advice.Changed(turn.Plan, before, after))
             .Concat(ResolutionMotionRules.Changed(turn.Plan, before, after))
             .Concat(MinutesRules.Changed(turn.Plan, before, after))
-            .Concat(ended.SelectMany(vote => ReferralRules.Changed(turn, votes.ResultOf(vote)!)));
+            .Concat(ended.SelectMany(vote => ReferralRules.Changed(turn.Plan, votes.ResultOf(vote)!, turn.OfficersByline)));
     }
 }

@@ -21,7 +21,7 @@ public sealed record Votes
     /// <summary>The open vote, if it is this one.</summary>
     internal BallotBox? OpenAs(int number) => Open?.Vote == number ? Open : null;
 
-    internal VoteDone? ResultOf(int number) => Results.LastOrDefault(done => done.Vote.Vote == number);
+    public VoteDone? ResultOf(int number) => Results.LastOrDefault(done => done.Vote.Vote == number);
 
     internal Votes WithResult(VoteDone changed) =>
         this with { Results = [.. Results.Select(done => done.Vote.Vote == changed.Vote.Vote ? changed : done)] };
@@ -61,6 +61,10 @@ public sealed record VoteDone(BallotBox Vote, StatedMotion Motion, Derivation? W
     /// <summary>Who pressed, if it was voided while open.</summary>
     [Id(154)]
     public MemberId? VoidedBy { get; init; }
+
+    /// <summary>A correction changed its outcome after the body had gone on from the one that was announced.</summary>
+    [Id(155)]
+    public bool IsOverturned { get; init; }
 
     /// <summary>Seats whose ballots were entered for them, in a vote that was closed.</summary>
     public ImmutableHashSet<MemberId> Correctable => RollAtClose is null ? [] : Vote.Entered;

@@ -13,6 +13,7 @@ internal static class VotesFold
         MeetingEvent.VoteClosed e => Closed(before, e),
         MeetingEvent.VoteVoided e => e.IsLate ? VoidedLate(before, e) : Voided(before, e.Reason, recorded.Actor.Member),
         MeetingEvent.BallotCorrected e => CorrectionFold.Corrected(before, e, recorded.Time),
+        MeetingEvent.VoteCorrected e => RecountFold.After(before, e),
         _ when before.Vote is { } open => before.Votes with { Open = WhileOpen(open, before, recorded) },
         MeetingEvent.CheckedIn or MeetingEvent.RollRevised or MeetingEvent.Recused or MeetingEvent.RecusalTakenBack
             or MeetingEvent.PointRuledOn => before.Votes,

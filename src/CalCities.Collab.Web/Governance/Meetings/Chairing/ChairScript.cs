@@ -22,6 +22,8 @@ internal static class ChairScript
         return session.Phase switch
         {
             Phase.RollOpen => CallToOrder(room, session),
+            Phase.InRecess when session.Business.ClosedSessionOn is not null =>
+                new NextStep("", null) { Note = "The body is in closed session. Enter its report below to return." },
             Phase.InRecess => new NextStep("The meeting will come back to order.", Offer.Of(Act.Resume, room))
             {
                 Note = "The meeting is in recess.",

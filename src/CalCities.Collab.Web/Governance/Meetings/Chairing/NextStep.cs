@@ -62,7 +62,7 @@ public sealed record Offer(string Label, MeetingCommand Command)
             Act.Resume => new(label, new MeetingCommand.Resume()),
             _ => new($"{label} …", new MeetingCommand.Adjourn())
             {
-                Question = $"This ends the meeting and can’t be undone.{Undecided(room.View)}",
+                Question = $"This ends the meeting.{Undecided(room.View)}{Elections(room)}",
                 Yes = "Yes, adjourn",
             },
         };
@@ -76,6 +76,10 @@ public sealed record Offer(string Label, MeetingCommand Command)
         var numbers = ItemResults.Unfinished(view).Select(item => view.Plan!.NumberOf(item.Item)).ToList();
         if (numbers.Count == 0 || view.Meeting.IsPractice)
             return "";
-        return $" Not decided: {Plural.Word(numbers.Count, "item")} {string.Join(", ", numbers)}.";
+        return $" Not decided: {Plural.Word(numbers.Count, "item")} {string.Join(", ", numbers)}. "
+            + $"{Plural.Word(numbers.Count, "It waits", "They wait")} for the next meeting.";
     }
+
+    private static string Elections(Room room) =>
+        room.OpenElections.IsEmpty ? "" : $" Not finished, and no ballots are taken afterward: {string.Join("; ", room.OpenElections)}.";
 }

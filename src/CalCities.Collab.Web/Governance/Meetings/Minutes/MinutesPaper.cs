@@ -55,7 +55,7 @@ internal sealed class MinutesPaper
     }
 
     /// <summary>Those who never checked in are named as they were at the meeting, so that a later office changes no record.</summary>
-    private static async Task<Dictionary<MemberId, Byline>> HoldersOf(
+    public static async Task<Dictionary<MemberId, Byline>> HoldersOf(
         MeetingView view, LiveTopics topics, Viewer? viewer, CancellationToken cancel)
     {
         const int AtOnce = 32;

@@ -3,7 +3,7 @@ using CalCities.Collab.Today;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>Corrections that the clerk has yet to enter in minutes, and records from paper that wait for the chair.</summary>
+/// <summary>Corrections that are yet to be entered or confirmed, and records from paper that wait for the chair.</summary>
 internal sealed class MinutesToDos(MeetingQueries meetings) : IToDoSource
 {
     public async IAsyncEnumerable<ToDo> For(Viewer viewer, IWatching page)
@@ -23,6 +23,15 @@ internal sealed class MinutesToDos(MeetingQueries meetings) : IToDoSource
         {
             yield return new($"paper/{row.Meeting}", $"{row.Title}, {California.Date(row.Starts)}",
                 "The clerk entered it from paper. Read the record and confirm it.", "Read", $"/meetings/{row.Meeting}/paper");
+        }
+
+        var proposed = await page.List(MeetingQueries.TopicOfAll, "with-proposed-corrections", meetings.WithProposedCorrections,
+            static (officer, all) =>
+                new(all.Rows.RemoveAll(row => !FactRights.MayCorrect(officer.Member, officer.Standing, row.Group, session: null))));
+        foreach (var row in proposed?.Rows ?? [])
+        {
+            yield return new($"correction/{row.Meeting}", $"{row.Title}, {California.Date(row.Starts)}",
+                "A correction to the record waits for a second officer.", "Read", $"/meetings/{row.Meeting}/correct");
         }
     }
 }

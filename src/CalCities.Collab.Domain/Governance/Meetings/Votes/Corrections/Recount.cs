@@ -21,6 +21,10 @@ public sealed record Recount(Derivation Why, ImmutableArray<ItemOutcome> Apart, 
         return isTheSame || done.Voided is not null ? recount : recount.Voiding(session, done);
     }
 
+    /// <summary>The later votes that rest on this one.</summary>
+    internal static IEnumerable<int> Resting(Session session, VoteDone done) =>
+        new Recount(done.Why!, done.Apart, [], []).Voiding(session, done).Voids.Skip(1);
+
     /// <summary>A motion about when the body meets. No decision rests on one, and none of them rests on a decision.</summary>
     internal static bool IsAboutTime(VoteDone done) =>
         done.Motion.Kind is MotionKind.Recess or MotionKind.Adjourn or MotionKind.FixTimeToAdjourn;
@@ -38,7 +42,7 @@ public sealed record Recount(Derivation Why, ImmutableArray<ItemOutcome> Apart, 
             return done is { IsAdopted: true, Motion.Kind: MotionKind.SuspendRules } ? Barred(session, done) : [];
         var reconsidersCalendar = done.BusinessAtClose!.IsOnCalendar && done.BusinessAtClose.IsPending(MotionKind.Reconsider);
         var decided = Before(session, done).LastOrDefault(earlier => !earlier.Motion.Covers.IsEmpty && earlier.Motion.IsOn(item));
-        return reconsidersCalendar && decided is not null ? decided.Motion.Covers : [item];
+        return reconsidersCalendar && decided is not null ? decided.Motion.Covers : [item, .. done.Motions[0].AlsoOn];
     }
 
     /// <summary>The items that the body had sent on or declined, which it can call again only with the rules suspended.</summary>

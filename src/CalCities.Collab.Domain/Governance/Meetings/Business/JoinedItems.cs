@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>One main motion can decide several items in the same words.</summary>
+public static class JoinedItems
+{
+    public static readonly Refusal NotAlike = new("ItemsNotAlike",
+        "One motion covers only posted items for action that are still open and alike: all bills, all minutes, or neither. "
+        + "Take the others up one by one.");
+
+    /// <summary>The items that a main motion on the one that is up could decide too.</summary>
+    public static IEnumerable<AgendaItem> Of(MeetingPlan plan, Session session)
+    {
+        if (session.Business.Up is not { Kind: ItemKind.Action } up || plan.Find(up.Item)?.Text is not { Resolution: null } own)
+            return [];
+        return from item in plan.Items
+               where item.Item != up.Item && plan.Posted.Contains(item.Item) && !session.Business.HasTakenUp(item.Item)
+               where item.Text.Kind == ItemKind.Action || plan.Pulled.Contains(item.Item)
+               where item.Text.Resolution is null && SortOf(item.Text) == SortOf(own)
+               select item;
+
+        static (bool, bool) SortOf(ItemText text) => (text.Bill is null, text.Recommends?.Approves is null);
+    }
+
+    /// <summary>Null if it can't cover those that it names. A substitute covers what the main motion does.</summary>
+    internal static ImmutableArray<int>? For(Turn turn, MeetingCommand.MakeMotion c)
+    {
+        if (c.Kind == MotionKind.Substitute && turn.Business.Motions is [var main, ..])
+            return main.AlsoOn;
+        if (c.AlsoOn is not { IsDefaultOrEmpty: false } named)
+            return ImmutableArray<int>.Empty;
+        ImmutableArray<int> joined = [.. Of(turn.Plan, turn.Session).Select(item => item.Item).Intersect(named)];
+        return c.Kind == MotionKind.Main && named.All(joined.Contains) ? joined : null;
+    }
+
+    /// <summary>"SB 54", or "SB 54 and AB 1".</summary>
+    internal static string Names(MeetingPlan plan, StatedMotion motion) => MinutesWords.And(
+        [.. motion.Items.Select(plan.Subject).OfType<AgendaItem>().Select(item => item.BillNumber ?? item.Text.Title)]);
+}

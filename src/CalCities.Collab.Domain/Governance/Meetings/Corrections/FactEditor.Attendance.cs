@@ -1,0 +1,141 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using static CalCities.Collab.Meetings.MeetingEvent;
+using static CalCities.Collab.Meetings.MinutesNames;
+
+namespace CalCities.Collab.Meetings;
+
+// Who was there, and when.
+internal sealed partial class FactEditor
+{
+    /// <summary>A meeting is entered within the year in which it was held.</summary>
+    private const int MaxDaysMoved = 366;
+
+    private int PlaceOfCall => Facts.PlaceOfCall(Steps);
+
+    private Refusal? Absent(FactCorrection.Absent fact)
+    {
+        if (Session.Roll.FindEver(fact.Seat) is not { } seat)
+            return MeetingRefusals.NoSuchSeat;
+        if (seat.Called is not { } name)
+            return FactRefusals.NothingToCorrect;
+        RemoveAttendance(fact.Seat);
+        return Done($"{AsSubject(name)} was absent, not present");
+    }
+
+    private Refusal? Attended(FactCorrection.Attended fact)
+    {
+        if (Session.Roll.FindEver(fact.Seat) is not { } seat)
+            return MeetingRefusals.NoSuchSeat;
+        var maySit = fact.Occupant == fact.Seat || seat.Seat.Alternates.Contains(fact.Occupant) || seat.Occupant == fact.Occupant
+            || (Session.Roll.Alternates.Contains(fact.Occupant) && seat.Seat.By is { IsCity: true });
+        if (!maySit || proposal.Name is null)
+            return MeetingRefusals.NotItsAlternate;
+        var (began, ended) = (PlaceOfCall < 0 ? DateTimeOffset.MinValue : TimeAt(PlaceOfCall), End());
+        var arrived = fact.Arrived > began ? fact.Arrived : null;
+        if (arrived > ended || fact.Left > ended || fact.Left <= (arrived ?? began))
+            return FactRefusals.BadFactTime;
+
+        var first = Steps.Find(step => (step.Event as CheckedIn)?.Seat == fact.Seat);
+        var name = seat.Occupant == fact.Occupant ? seat.Name! : proposal.Name;
+        var checkIn = new CheckedIn(fact.Seat, fact.Occupant, name, fact.IsRemote);
+        var wasSo = seat.Occupant == fact.Occupant && seat is { IsOccupied: true } && seat.IsRemote == fact.IsRemote
+            && (arrived, fact.Left) is (null, null) && (PlaceOfCall < 0 || Steps.IndexOf(first!) < PlaceOfCall);
+        if (wasSo)
+            return FactRefusals.NothingToCorrect;
+        RemoveAttendance(fact.Seat);
+        Edit.Insert(arrived is null && PlaceOfCall >= 0 ? PlaceOfCall : PlaceAt(arrived ?? now), checkIn, proposal.Member, arrived);
+        if (fact.Left is { } left)
+            Edit.Insert(PlaceAt(left), new Left(fact.Seat), proposal.Member, left);
+        Edit.Members.Add(fact.Occupant);
+        Edit.Needs = (checkIn, MeetingRefusals.NoSuchSeat);
+
+        var since = arrived is { } came ? $"from {California.Time(came)}" : "from the start";
+        var until = fact.Left is { } went ? $" until {California.Time(went)}" : "";
+        var instead = seat.Occupant is { } other && other != fact.Occupant ? $", not {seat.Called}" : "";
+        var who = AsSubject((seat with { Name = name }).Called!);
+        return Done($"{who} attended {(fact.IsRemote ? "remotely " : "")}{since}{until}{instead}");
+    }
+
+    private Refusal? OtherMember(FactCorrection.OtherMember fact)
+    {
+        if (Session.Roll.FindEver(fact.Seat) is not { Occupant: { } wrong } seat || Session.Roll.FindEver(fact.Meant) is not { } other
+            || proposal.Name is null)
+            return MeetingRefusals.NoSuchSeat;
+        if (other.Occupant is not null)
+            return FactRefusals.NotAbsent;
+        var meant = other with { Occupant = fact.Meant, Name = proposal.Name };
+        foreach (var (place, step) in Steps.Select(step => step.Event).Index().ToList())
+        {
+            if (StepSeats.Of(step) == fact.Seat)
+                Edit.Replace(place, StepSeats.With(step, meant));
+            else if (step is AllMarkedSilent silent && silent.Seats.Contains(fact.Seat))
+                Edit.Replace(place, silent with { Seats = silent.Seats.Replace(fact.Seat, fact.Meant) });
+            else if (step is RecusalTakenBack back && back.Member == wrong)
+                Edit.Replace(place, back with { Member = fact.Meant });
+        }
+
+        Edit.Members.AddRange([wrong, fact.Meant]);
+        return Done($"{AsSubject(meant.Called!)} attended and voted as was entered for {AsSubject(seat.Called!)} who was absent");
+    }
+
+    /// <summary>The ballots and recusals of the seat go in the replay, unless it is occupied again by then.</summary>
+    private void RemoveAttendance(MemberId seat)
+    {
+        Edit.Members.AddRange(Steps.Select(step => step.Event).OfType<CheckedIn>().Where(e => e.Seat == seat).Select(e => e.Occupant));
+        Steps.RemoveAll(step => step.Event is CheckedIn or Left && StepSeats.Of(step.Event) == seat);
+    }
+
+    private Refusal? Time(FactCorrection.Time fact)
+    {
+        var place = Edit.PlaceOf(fact.Line);
+        if (place < 0 || Facts.TimedAct(Steps[place].Event) is not { } act)
+            return FactRefusals.NoSuchFact;
+        var (step, was) = (Steps[place], TimeAt(place));
+        if (California.DateAndTime(was) == California.DateAndTime(fact.At))
+            return FactRefusals.NothingToCorrect;
+        var days = step.Event is CalledToOrder ? California.Day(fact.At).DayNumber - California.Day(was).DayNumber : 0;
+        if (Math.Abs(days) > MaxDaysMoved || fact.At > now)
+            return FactRefusals.BadFactTime;
+
+        // The days are added after the edit.
+        var at = California.At(California.Day(fact.At).AddDays(-days), California.TimeOf(fact.At));
+        var began = PlaceOfCall < 0 || step.Event is CalledToOrder ? at : TimeAt(PlaceOfCall);
+        var ended = step.Event is Adjourned || (step.Event is CalledToOrder && days != 0) ? at : End();
+        if (at < began || at > ended)
+            return FactRefusals.BadFactTime;
+        var paper = Steps.FindLastIndex(one => one.Event is LateRecordConfirmed);
+        if (paper >= 0 && (step.Event is Adjourned || (step.Event is CalledToOrder && paper < place)))
+        {
+            var record = (LateRecordConfirmed)Steps[paper].Event;
+            Edit.Replace(paper, step.Event is Adjourned ? record with { Ended = at } : record with { Began = at });
+        }
+        else
+        {
+            Steps[place] = step with { Time = at };
+        }
+
+        Edit.DaysMoved = days;
+        return Done(California.Day(was) == California.Day(fact.At)
+            ? $"{act} was at {California.Time(fact.At)}, not {California.Time(was)}"
+            : $"{act} was on {California.DateAndTime(fact.At)}, not {California.DateAndTime(was)}");
+    }
+
+    private DateTimeOffset TimeAt(int place) => Facts.TimeOf(Steps, place);
+
+    private DateTimeOffset End() => Steps.FindLastIndex(step => step.Event is Adjourned) is >= 0 and var end ? TimeAt(end) : now;
+
+    /// <summary>Where something that happened then belongs. Of a record from paper, only the votes have times.</summary>
+    private int PlaceAt(DateTimeOffset time)
+    {
+        var start = PlaceOfCall >= 0 ? PlaceOfCall : Steps.FindLastIndex(step => step.Event is RollOpened);
+        var fromPaper = Steps.Where(step => step.Event is LateRecordConfirmed).Select(step => step.Command).ToHashSet();
+        var place = Steps.FindIndex(start + 1, step => step.Event switch
+        {
+            Adjourned => true,
+            VoteOpened { TakenOnPaper: { } taken } => taken > time,
+            var other => MeetingDecider.IsOfTheSession(other) && !fromPaper.Contains(step.Command) && step.Time > time,
+        });
+        return place < 0 ? Steps.Count : place;
+    }
+}

@@ -1,0 +1,89 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Voting;
+using static CalCities.Collab.Meetings.MeetingEvent;
+using static CalCities.Collab.Meetings.MinutesWords;
+
+namespace CalCities.Collab.Meetings;
+
+// Which item was taken up, and how it ended.
+internal sealed partial class FactEditor
+{
+    private Refusal? OtherItem(FactCorrection.OtherItem fact)
+    {
+        var place = Edit.PlaceOf(fact.Line);
+        if (place < 0 || Steps[place].Event is not ItemCalled { Item: var was })
+            return FactRefusals.NoSuchFact;
+        if (was == fact.Item)
+            return FactRefusals.NothingToCorrect;
+        if (Plan.Find(fact.Item) is not { } meant || Plan.Subject(was) is not { } called)
+            return MeetingRefusals.NoSuchItem;
+        var places = Enumerable.Range(place, EndOfItem(place) - place).ToList();
+        var motions = places.Select(at => Steps[at].Event).OfType<Moved>().ToList();
+        var isNoticed = Plan.Posted.Contains(fact.Item) && meant.Text.Kind is ItemKind.Action or ItemKind.Consent;
+        if (IsOnCalendar(meant) || IsOnCalendar(called) || (motions.Count > 0 && !isNoticed)
+            || motions.Exists(motion => motion is { AlsoOn: not null } or { Words: { Resolution: not null } or { Approves: not null } }))
+            return FactRefusals.NotThatItem;
+
+        foreach (var at in places)
+        {
+            if (OnItem(Steps[at].Event, called, meant) is { } step)
+                Edit.Replace(at, step);
+        }
+
+        Edit.Needs = (Steps[place].Event, FactRefusals.NotThatItem);
+        return Done($"The body took up {ItemOf(Plan, fact.Item)}, not {ItemOf(Plan, was)}");
+
+        bool IsOnCalendar(AgendaItem item) => item.Text.Kind == ItemKind.Consent && !Plan.Pulled.Contains(item.Item);
+    }
+
+    /// <summary>Null for a step that names no item. A motion to refer or postpone names its item in its words too.</summary>
+    private static MeetingEvent? OnItem(MeetingEvent step, AgendaItem was, AgendaItem meant) => step switch
+    {
+        ItemCalled e => e with { Item = meant.Item },
+        ItemFinished e => e with { Item = meant.Item },
+        Recused e when e.Item == was.Item => e with { Item = meant.Item },
+        RecusalTakenBack e when e.Item == was.Item => e with { Item = meant.Item },
+        Moved { To: null } e => e with { Item = meant.Item },
+        Moved e => e with
+        {
+            Item = meant.Item,
+            Words = e.Words with
+            {
+                Text = e.Words.Text.Replace(
+                    $" {was.BillNumber ?? was.Text.Title} to ", $" {meant.BillNumber ?? meant.Text.Title} to ", StringComparison.Ordinal),
+            },
+        },
+        _ => null,
+    };
+
+    private Refusal? Ending(FactCorrection.Ending fact)
+    {
+        var place = Edit.PlaceOf(fact.Line);
+        if (place < 0 || Steps[place].Event is not ItemFinished was)
+            return FactRefusals.NoSuchFact;
+        var (finished, refusal) = ItemEndings.Finish(Plan, Before(place) with { Votes = Session.Votes }, fact.How, fact.Direction);
+        if (finished is null)
+            return refusal;
+        if (finished == was with { Ending = was.Ending ?? ItemEndings.Of(Session, was.Item) })
+            return FactRefusals.NothingToCorrect;
+        Edit.Replace(place, finished);
+        var how = finished.Direction is { } direction
+            ? $"ended with this direction by consensus: {direction}"
+            : $"was {fact.How.ToString().ToLowerInvariant()}";
+        return Done($"{MotionEffects.Sentence(ItemOf(Plan, was.Item))} {how}");
+    }
+
+    private Refusal? ClosedSession(FactCorrection.ClosedSession fact)
+    {
+        var place = Edit.PlaceOf(fact.Line);
+        if (place < 0 || Facts.ClosedSessionWords(Steps[place].Event) is not { } was)
+            return FactRefusals.NoSuchFact;
+        var recess = Steps[place].Event as Recessed;
+        if (Cleaned.Line(fact.Words, MeetingLimits.MaxWordsLength) is not { } words)
+            return recess is null ? ChairRefusals.NoReport : ChairRefusals.NoClosedSubject;
+        if (words == was)
+            return FactRefusals.NothingToCorrect;
+        Edit.Replace(place, recess is null ? (Resumed)Steps[place].Event with { Report = words } : recess with { ClosedSessionOn = words });
+        return Done($"The closed session’s {(recess is null ? "report" : "subject")} was {Quoted(words)}");
+    }
+}

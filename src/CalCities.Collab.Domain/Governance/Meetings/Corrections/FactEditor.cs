@@ -1,0 +1,244 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+using static System.FormattableString;
+using static CalCities.Collab.Meetings.MeetingEvent;
+using static CalCities.Collab.Meetings.MinutesNames;
+using static CalCities.Collab.Meetings.MinutesWords;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Turns a correction into an edit of the journal, and says it in a sentence.</summary>
+internal sealed partial class FactEditor(Meeting meeting, ProposedCorrection proposal, DateTimeOffset now)
+{
+    public JournalEdit Edit { get; } = new([.. meeting.Journal.Steps]);
+
+    private List<Recorded<MeetingEvent>> Steps => Edit.Steps;
+
+    private MeetingPlan Plan => meeting.ItsPlan;
+
+    private Session Session => meeting.ItsSession!;
+
+    /// <summary>Null if <see cref="Edit"/> now holds the correction.</summary>
+    public Refusal? Apply() => proposal.Fact switch
+    {
+        FactCorrection.Absent fact => Absent(fact),
+        FactCorrection.Attended fact => Attended(fact),
+        FactCorrection.OtherMember fact => OtherMember(fact),
+        FactCorrection.Member fact => Member(fact),
+        FactCorrection.Wording fact => Wording(fact),
+        FactCorrection.Ballot fact => Ballot(fact),
+        FactCorrection.Hands fact => Hands(fact),
+        FactCorrection.VoiceResult fact => VoiceResult(fact),
+        FactCorrection.OtherItem fact => OtherItem(fact),
+        FactCorrection.Ending fact => Ending(fact),
+        FactCorrection.ClosedSession fact => ClosedSession(fact),
+        FactCorrection.Time fact => Time(fact),
+        FactCorrection.NeverHappened fact => NeverHappened(fact),
+        FactCorrection.Void fact => Void(fact),
+        _ => FactRefusals.NoSuchFact,
+    };
+
+    private Refusal? Member(FactCorrection.Member fact)
+    {
+        var place = Edit.PlaceOf(fact.Line);
+        if (place < 0 || Facts.DeedOf(Steps[place].Event) is not { } deed)
+            return FactRefusals.NoSuchFact;
+        var (step, roll) = (Steps[place].Event, Before(place).Roll);
+        var was = roll.FindEver(StepSeats.Of(step)!.Value)!;
+        if (roll.Find(fact.Seat) is not { IsOccupied: true } seat)
+            return FactRefusals.NotThere(Session.Roll.Find(fact.Seat)?.Called ?? "That member", "do that");
+        if (seat.Holder == was.Holder)
+            return FactRefusals.NothingToCorrect;
+
+        Reassign(place, seat);
+        // A mover who turns out to be the seconder has changed places with her.
+        var partner = Steps.FindIndex(other => other.Event is Moved or Seconded && MotionOf(other.Event) == MotionOf(step)
+            && other.Event.GetType() != step.GetType() && StepSeats.Of(other.Event) == seat.Holder);
+        if (partner >= 0)
+            Reassign(partner, was);
+        if (step is SteppedOut && Steps.FindIndex(place, next => (next.Event as Returned)?.Seat == was.Holder) is >= 0 and var back)
+            Reassign(back, seat);
+        Edit.Members.AddRange([was.Occupant!.Value, seat.Occupant!.Value]);
+        Edit.Needs = (Steps[place].Event, FactRefusals.NotThere(seat.Called!, "do that"));
+        return Done($"{AsSubject(seat.Called!)} {deed}{During(place)}, not {was.Called}");
+    }
+
+    private Refusal? Wording(FactCorrection.Wording fact)
+    {
+        var place = Edit.PlaceOf(fact.Line);
+        if (place < 0 || Facts.WordsOf(Steps[place].Event) is not { } was)
+            return FactRefusals.NoSuchFact;
+        var before = Before(place);
+        var kind = (Steps[place].Event as Moved)?.Kind ?? before.Top!.Kind;
+        var item = kind is MotionKind.Main or MotionKind.Amend or MotionKind.Substitute && before.Item is { } up
+            ? Plan.Subject(up)?.Text
+            : null;
+        if (fact.Words is null || Worded(item, was, fact.Words) is not { } words)
+            return MeetingRefusals.BadWords;
+        if (words.Position is not null && (item is null || !Parliamentarian.TakesPositions(Session)))
+            return MeetingRefusals.TakesNoPositions;
+        if (words.Approves is null ? words.AsCorrected : words.Approves != item?.Recommends?.Approves)
+            return MeetingRefusals.NotTheseMinutes;
+        if (words == was)
+            return FactRefusals.NothingToCorrect;
+        var moved = Steps[place].Event as Moved;
+        Edit.Replace(place, moved is null ? new AmendedByConsent(before.Top!.Motion, words) : moved with { Words = words });
+        if (before.Roll.FindEver(moved?.Seat ?? before.Top!.Mover)?.Occupant is { } mover)
+            Edit.Members.Add(mover);
+        return Done($"The {MotionMinutes.NameOf(kind)}{During(place)} was “{Said(words)}”, not “{Said(was)}”");
+    }
+
+    /// <summary>A motion on a resolution keeps its changes to the text.</summary>
+    private MotionWords? Worded(ItemText? item, MotionWords was, MotionWords typed)
+    {
+        if (typed.Resolution is not { Verdict: var verdict })
+            return Cleaned.Words(OperativeWords.Of(item, typed));
+        if (item?.Resolution is not { } text || !text.Verdicts(Plan.Group).Contains(verdict))
+            return null;
+        return text.Words(Plan.Group, verdict, was.Resolution?.Changes ?? text.Carried);
+    }
+
+    private Refusal? Ballot(FactCorrection.Ballot fact)
+    {
+        if (Closed(fact.Vote, VoteMethod.RollCall) is not { } done || (fact.Choice is { } typed && !Enum.IsDefined(typed)))
+            return FactRefusals.NoSuchFact;
+        var then = Before(PlaceOfClose(fact.Vote));
+        if (then.Roll.FindEver(fact.Seat) is not { } found)
+            return MeetingRefusals.NoSuchSeat;
+        var seat = done.Vote.CastBy(found);
+        var (name, hasVoted) = (seat.Called ?? "That member", done.Vote.Ballots.TryGetValue(fact.Seat.Value, out var was));
+        if (hasVoted && !done.Vote.Entered.Contains(fact.Seat))
+            return FactRefusals.OwnBallot(name, fact.Vote);
+        if (fact.Choice == (hasVoted ? was : null))
+            return FactRefusals.NothingToCorrect;
+
+        Steps.RemoveAll(step => step.Event is BallotCorrected earlier && (earlier.Vote, earlier.Seat) == (fact.Vote, fact.Seat));
+        if (fact.Choice is not { } choice)
+        {
+            Steps.RemoveAll(step => IsItsBallot(step) && (step.Actor.Member != seat.Occupant || done.Vote.TakenOnPaper is not null));
+        }
+        else
+        {
+            var voted = new Voted(fact.Vote, fact.Seat, choice) { HasBlindReceipt = true };
+            if (hasVoted)
+                Edit.Replace(Steps.FindLastIndex(IsItsBallot), voted);
+            else
+                Edit.Insert(PlaceOfClose(fact.Vote), voted, proposal.Member, at: null);
+            Edit.Needs = (voted, FactRefusals.BallotWithoutSeat(name));
+        }
+
+        if (seat.Occupant is { } member)
+            Edit.Members.Add(member);
+        var (truly, entered) = (fact.Choice is null ? "did not vote" : $"voted {fact.Choice}", hasVoted ? $"{was}" : "no ballot");
+        return Done($"{AsSubject(name)} {truly} in {VoteName(done)}, where {entered} was entered");
+
+        bool IsItsBallot(Recorded<MeetingEvent> step) => step.Event is Voted e && (e.Vote, e.Seat) == (fact.Vote, fact.Seat);
+    }
+
+    private Refusal? Hands(FactCorrection.Hands fact)
+    {
+        if (Closed(fact.Vote, VoteMethod.HandCount) is not { Vote.Hands: { } was } done)
+            return FactRefusals.NoSuchFact;
+        if (fact.Yes < 0 || fact.No < 0 || fact.Abstain < 0)
+            return MeetingRefusals.HandsDontFit;
+        if (was == new CountedHands(fact.Yes, fact.No, fact.Abstain))
+            return FactRefusals.NothingToCorrect;
+        var place = Steps.FindLastIndex(step => (step.Event as HandsEntered)?.Vote == fact.Vote);
+        Edit.Replace(place, new HandsEntered(fact.Vote, fact.Yes, fact.No, fact.Abstain));
+        return Done(Invariant(
+            $"The hands in {VoteName(done)} were {fact.Yes}–{fact.No}–{fact.Abstain}, not {was.Yes}–{was.No}–{was.Abstain}"));
+    }
+
+    private Refusal? VoiceResult(FactCorrection.VoiceResult fact)
+    {
+        if (Closed(fact.Vote, VoteMethod.Voice) is not { } done)
+            return FactRefusals.NoSuchFact;
+        if (done.IsAdopted == fact.AyesHaveIt)
+            return FactRefusals.NothingToCorrect;
+        Edit.Declared = (fact.Vote, fact.AyesHaveIt ? VoteOutcome.Adopted : VoteOutcome.Rejected);
+        return Done($"The chair declared that the {(fact.AyesHaveIt ? "ayes" : "noes")} had it in {VoteName(done)}");
+    }
+
+    private Refusal? Void(FactCorrection.Void fact)
+    {
+        if (Closed(fact.Vote, method: null) is not { } done)
+            return FactRefusals.NoSuchFact;
+        Edit.Voids = fact.Vote;
+        return Done($"{MotionEffects.Sentence(VoteName(done))} is void");
+    }
+
+    private Refusal? NeverHappened(FactCorrection.NeverHappened fact)
+    {
+        var place = Edit.PlaceOf(fact.Line);
+        if (place < 0 || !Facts.CanBeStruck(Steps[place].Event))
+            return FactRefusals.NoSuchFact;
+        var step = Steps[place].Event;
+        var isBound = step is Adjourned ? Session.Roll.IsEnteredLater : Session.HasReport;
+        if (step is CalledToOrder or Adjourned && (isBound || Plan.Minutes.Approved is not null))
+            return FactRefusals.CannotPutBack;
+        var seat = StepSeats.Of(step) is { } named ? Before(place).Roll.FindEver(named) : null;
+        if (seat?.Occupant is { } member)
+            Edit.Members.Add(member);
+        var what = step switch
+        {
+            CalledToOrder => "The meeting was begun by mistake, and was not held",
+            Adjourned => "The meeting was adjourned by mistake, and goes on",
+            ItemCalled e => $"{MotionEffects.Sentence(ItemOf(Plan, e.Item))} was called by mistake, and was not taken up",
+            Recessed => "A recess was entered by mistake",
+            AmendedByConsent => $"A friendly amendment{During(place)} was entered by mistake",
+            Recognised e => $"{AsSubject(Before(place).Speakers.Find(e.Speaker)!.Name)} did not speak{During(place)}",
+            _ => $"It was entered by mistake that {AsSubject(seat!.Called!)} {Facts.DeedOf(step)}{During(place)}",
+        };
+        Strike(place);
+        return Done(what);
+    }
+
+    /// <summary>The replay drops most of what depends on a step. Speeches under an item would fit without it.</summary>
+    private void Strike(int place)
+    {
+        if (Steps[place].Event is CalledToOrder)
+        {
+            Steps.RemoveAll(step => step.Event is RollOpened);
+            return;
+        }
+
+        var end = Steps[place].Event is ItemCalled ? EndOfItem(place) : place + 1;
+        var struck = Steps[place..end].Where((step, at) => at == 0 || step.Event is AskedToSpeak or Recognised).ToHashSet();
+        Steps.RemoveAll(struck.Contains);
+    }
+
+    /// <summary>The place after the last step under the item that is called here.</summary>
+    private int EndOfItem(int called)
+    {
+        var end = Steps.FindIndex(called + 1, step => step.Event is ItemFinished or ItemCalled or Adjourned or LateRecordEnded);
+        if (end < 0)
+            return Steps.Count;
+        return Steps[end].Event is ItemFinished ? end + 1 : end;
+    }
+
+    private void Reassign(int place, MeetingSeat seat) =>
+        Steps[place] = Steps[place] with { Actor = new(proposal.Member, null), Event = StepSeats.With(Steps[place].Event, seat) };
+
+    /// <summary>The session just before a step, which must come after the roll's opening.</summary>
+    private Session Before(int place) => Steps.Take(place).Aggregate(MeetingDecider.Initial, MeetingDecider.FoldStep).ItsSession!;
+
+    private int PlaceOfClose(int vote) => Steps.FindLastIndex(step => (step.Event as VoteClosed)?.Vote == vote);
+
+    private VoteDone? Closed(int vote, VoteMethod? method) => Session.Votes.ResultOf(vote) is { Why: not null, Voided: null } done
+        && (method is null || done.Vote.Method == method) ? done : null;
+
+    private string VoteName(VoteDone done) => Invariant($"vote {done.Vote.Vote} ({Announcement.MatterOf(Plan, done.Motion)})");
+
+    private string During(int place) => Before(place).Item is { } item ? $" on {ItemOf(Plan, item)}" : "";
+
+    private static int? MotionOf(MeetingEvent step) => (step as Moved)?.Motion ?? (step as Seconded)?.Motion;
+
+    private static string Said(MotionWords words) => MotionText.Of(words).TrimEnd('.');
+
+    private Refusal? Done(string what)
+    {
+        Edit.What = Ended(what);
+        return null;
+    }
+}

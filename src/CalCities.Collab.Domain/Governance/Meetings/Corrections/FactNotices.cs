@@ -1,0 +1,81 @@
+using CalCities.Collab.Following;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
+using static CalCities.Collab.Meetings.MeetingEvent;
+using static CalCities.Collab.Notices.NoticeAction;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Asks for the second officer, and tells of a correction: a member of one to her name, and the body of one to a result.</summary>
+public sealed class FactNotices : INoticeRules<MeetingEvent, MeetingView>
+{
+    public static readonly NoticeType ToConfirm = LateRecordNotices.ToConfirm with { Name = "correction-to-confirm" };
+    public static readonly NoticeType Declined = ToConfirm with { Name = "correction-declined" };
+    public static readonly NoticeType OfYourName = MeetingNotices.BallotCorrected with { Name = "record-corrected" };
+    public static readonly NoticeType OfAResult = MeetingNotices.MinutesFinal with { Name = "result-corrected" };
+    public static readonly NoticeType RestedOnIt = OfYourName with { Name = "source-changed" };
+
+    public static int Version => 1;
+
+    public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view) => recorded.Event switch
+    {
+        CorrectionProposed e => [Ask(view, recorded.Version, e)],
+        CorrectionDropped e => [Answered(view, e.Proposal), .. Decline(view, e)],
+        RecordCorrected e => Corrected(view, e),
+        SourceChanged e => [Rested(view, e)],
+        _ => [],
+    };
+
+    private static Tell Ask(MeetingView view, long proposal, CorrectionProposed e)
+    {
+        var sentence = $"{e.Proposal.By.DisplayName} asks you to confirm a correction to the record of “{view.Plan!.Title}”.";
+        return new(Officers(view), NoticeOf(view, ToConfirm, sentence, e.What, "correct") with { Key = KeyOf(proposal) });
+    }
+
+    private static IEnumerable<NoticeAction> Decline(MeetingView view, CorrectionDropped e) =>
+        view.State.Journal.At(e.Proposal)?.Event is CorrectionProposed proposed
+            ? [new Tell(Audience.Of(proposed.Proposal.Member),
+                NoticeOf(view, Declined, $"{e.By.DisplayName} declined your correction to the record.", proposed.What, "correct"))]
+            : [];
+
+    private static IEnumerable<NoticeAction> Corrected(MeetingView view, RecordCorrected e)
+    {
+        var title = view.Plan!.Title;
+        if (e.Confirmed is { } confirmed)
+            yield return Answered(view, confirmed.Proposal);
+        if (!e.Members.IsEmpty)
+        {
+            var sentence = $"The record of “{title}” was corrected where it names you. Tell the chair if that is wrong.";
+            yield return new Tell(Audience.Of(e.Members), NoticeOf(view, OfYourName, sentence, e.What, "record")) { Item = 1 };
+        }
+
+        if (e.Results.IsEmpty)
+            yield break;
+        var later = e.Rested.IsEmpty ? "" : " Later votes that rested on it stand as they were taken.";
+        var news = $"Correction in “{title}”: {e.Results[0]}{(e.Results.Length > 1 ? " Other results changed too." : "")}{later}";
+        var tell = MeetingNotices.TellBody(view, OfAResult, news, Notice.Shorten(e.What));
+        yield return tell with { Notice = tell.Notice with { Address = $"/meetings/{view.Meeting}/record" }, Item = 2 };
+    }
+
+    private static Tell Rested(MeetingView view, SourceChanged e)
+    {
+        var sentence = $"A vote in “{view.Plan!.Title}” rested on an earlier result that has changed. It stands as it was taken.";
+        return new(Officers(view), NoticeOf(view, RestedOnIt, sentence, e.Title, "record")) { IncludesActor = true };
+    }
+
+    private static Audience Officers(MeetingView view) => view.Session?.Roll.Presiding is { } presided
+        ? Audiences.ChairsOf(view.Plan!.Group).Plus(Audience.Of(presided))
+        : Audiences.ChairsOf(view.Plan!.Group);
+
+    private static Retract Answered(MeetingView view, long proposal) => new(SubjectId.Of(view.Meeting.Stream), KeyOf(proposal));
+
+    private static Notice NoticeOf(MeetingView view, NoticeType type, string sentence, string excerpt, string page) =>
+        new(type, SubjectId.Of(view.Meeting.Stream), view.Plan!.Title, sentence, $"/meetings/{view.Meeting}/{page}")
+        {
+            Excerpt = Notice.Shorten(excerpt),
+            Group = view.Plan.Group,
+        };
+
+    private static string KeyOf(long proposal) => FormattableString.Invariant($"correction/{proposal}");
+}

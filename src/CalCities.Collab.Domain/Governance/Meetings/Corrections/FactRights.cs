@@ -1,0 +1,30 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>One person undoes her last step. It takes two to correct anything older.</summary>
+public sealed class FactRights : IRights
+{
+    public static readonly Right Undo = MeetingRights.KeepRoll with { State = "one’s own last step", Acts = ["meetings.undo"] };
+
+    public static readonly Right Correct = MeetingRights.KeepRoll with
+    {
+        State = "minutes not yet final; another person confirms",
+        Otherwise = FactRefusals.OnlyOfficersCorrect,
+        Acts = ["meetings.propose-correction", "meetings.confirm-correction", "meetings.drop-correction"],
+    };
+
+    public static readonly Right NoteSource = MeetingRights.Revise with { Acts = ["meetings.note-changed-source"] };
+
+    public static ImmutableArray<Right> Rows { get; } = [Undo, Correct, NoteSource];
+
+    public static bool MayCorrect(MemberId member, Standing standing, GroupId group, Session? session) =>
+        MeetingRights.MayCorrect(standing, group) || Correct.Allows(MeetingRights.ToChair(member, standing, group, session));
+
+    public static bool MayConfirm(MemberId member, Standing standing, GroupId group, Session? session, ProposedCorrection proposal) =>
+        member != proposal.Member && MayCorrect(member, standing, group, session)
+        && (proposal.IsByOfficer || MeetingRights.MayPreside(member, standing, group, session));
+}

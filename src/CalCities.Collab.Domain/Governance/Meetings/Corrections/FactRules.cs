@@ -1,0 +1,128 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using static CalCities.Collab.Meetings.MeetingEvent;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>The meeting as it would be after a correction, and the events that would make it so.</summary>
+public sealed record CorrectionPreview(RecordCorrected Corrected, ImmutableArray<MeetingEvent> Follows, MeetingView After);
+
+/// <summary>One officer proposes what is true, and another confirms it, until the minutes are final.</summary>
+public static class FactRules
+{
+    /// <summary>More than a clerk finds in one reading of the minutes.</summary>
+    public const int MaxProposed = 20;
+
+    /// <summary>Why no fact of this meeting can be corrected now; null if one can.</summary>
+    public static Refusal? Against(Meeting meeting)
+    {
+        if (meeting.ItsSession is not { } session)
+            return MeetingRefusals.NoMinutesYet;
+        if (meeting.ItsPlan.Minutes is { AreFinal: true } or { AreTheLog: true })
+            return MeetingRefusals.MinutesApproved;
+        if (session.Vote is not null || MeetingSight.HiddenIn(meeting).Any())
+            return FactRefusals.VoteNotOver;
+        return meeting.ItsPlan.Minutes.FactsCorrected >= MeetingLimits.MaxCorrections ? MeetingRefusals.TooManyCorrections : null;
+    }
+
+    /// <summary>The member whose name a correction needs, since the roll may not have it.</summary>
+    public static MemberId? Adds(FactCorrection? fact) =>
+        (fact as FactCorrection.Attended)?.Occupant ?? (fact as FactCorrection.OtherMember)?.Meant;
+
+    /// <summary>What would happen if this reader proposed it and another confirmed it. Added: the standing of <see cref="Adds"/>.</summary>
+    public static (CorrectionPreview? Preview, Refusal? Refusal) Preview(
+        MeetingView view, FactCorrection fact, Standing? added, Actor.Person reader, DateTimeOffset now)
+    {
+        var name = added is null ? null : Byline.Of(added, view.Plan!.Group);
+        return Preview(view, new(fact, "", reader.Member, Byline.Of(reader.Standing, view.Plan!.Group), false, name), reader, now);
+    }
+
+    /// <summary>What would happen if it were confirmed now.</summary>
+    public static (CorrectionPreview? Preview, Refusal? Refusal) Preview(
+        MeetingView view, ProposedCorrection proposal, Actor.Person reader, DateTimeOffset now)
+    {
+        var turn = new Turn(view.State, reader, new(reader, now, []) { To = view.Meeting.Stream });
+        var decision = Against(view.State) is { } closed ? closed : Apply(turn, proposal, number: 0);
+        if (decision.Refusal is { } refusal)
+            return (null, refusal);
+        var after = decision.Events.Aggregate(view, (before, happened) =>
+            MeetingView.Fold(before, new(view.Meeting.Stream, before.Version + 1, 0, default, 0, reader.NameInLog, now, happened)));
+        return (new((RecordCorrected)decision.Events[0], decision.Events[1..], after), null);
+    }
+
+    internal static Decision<MeetingEvent> Propose(Turn turn, MeetingCommand.ProposeCorrection c)
+    {
+        var (plan, session, by) = (turn.Plan, turn.Meeting.ItsSession, turn.By);
+        if (!FactRights.MayCorrect(by.Member, by.Standing, plan.Group, session))
+            return FactRefusals.OnlyOfficersCorrect;
+        if (Against(turn.Meeting) is { } refusal)
+            return refusal;
+        if (Cleaned.Reason(c.Reason) is not { } reason)
+            return MeetingRefusals.BadReason;
+        if (plan.Minutes.Proposed.Values.Any(waiting => waiting.Proposal.Fact == c.Fact))
+            return Decision<MeetingEvent>.Accept();
+        if (plan.Minutes.Proposed.Count >= MaxProposed)
+            return FactRefusals.TooManyProposals;
+
+        var added = Adds(c.Fact) is { Value: not null } member ? turn.Given.Fact<MemberFact>(member.Stream) : null;
+        var isOfficer = MeetingRights.MayPreside(by.Member, by.Standing, plan.Group, session);
+        var proposal = new ProposedCorrection(
+            c.Fact, reason, by.Member, turn.Byline, isOfficer, added is null ? null : Byline.Of(added.Standing, plan.Group));
+        var tried = Apply(turn, proposal, number: 0);
+        return tried.Refusal is { } against ? against : new CorrectionProposed(proposal, ((RecordCorrected)tried.Events[0]).What);
+    }
+
+    internal static Decision<MeetingEvent> Confirm(Turn turn, MeetingCommand.ConfirmCorrection c)
+    {
+        var (plan, session, by) = (turn.Plan, turn.Meeting.ItsSession, turn.By);
+        if (!FactRights.MayCorrect(by.Member, by.Standing, plan.Group, session))
+            return FactRefusals.OnlyOfficersCorrect;
+        if (!plan.Minutes.Proposed.TryGetValue(c.Proposal, out var waiting))
+            return FactRefusals.NoSuchProposal;
+        if (!FactRights.MayConfirm(by.Member, by.Standing, plan.Group, session, waiting.Proposal))
+            return FactRefusals.NeedsSecondOfficer;
+        if (Against(turn.Meeting) is { } refusal)
+            return refusal;
+        var decision = Apply(turn, waiting.Proposal, c.Proposal);
+        if (decision.Events is [RecordCorrected corrected, ..] && (corrected.Results.Length, corrected.What) != (c.Results, waiting.What))
+            return FactRefusals.EffectChanged;
+        return decision;
+    }
+
+    internal static Decision<MeetingEvent> Drop(Turn turn, MeetingCommand.DropCorrection c)
+    {
+        if (!FactRights.MayCorrect(turn.By.Member, turn.By.Standing, turn.Plan.Group, turn.Meeting.ItsSession))
+            return FactRefusals.OnlyOfficersCorrect;
+        if (!turn.Plan.Minutes.Proposed.ContainsKey(c.Proposal))
+            return FactRefusals.NoSuchProposal;
+        return new CorrectionDropped(c.Proposal, turn.Byline);
+    }
+
+    /// <summary>A vote that rested on another body's wrong result stands. The record says so, once.</summary>
+    internal static Decision<MeetingEvent> NoteChangedSource(Meeting meeting, MeetingCommand.NoteChangedSource c)
+    {
+        if (meeting.ItsSession is not { } session
+            || meeting.Journal.Steps.Exists(step => (step.Event as SourceChanged)?.Source == c.Source))
+            return Decision<MeetingEvent>.Accept();
+        var items = meeting.ItsPlan.Items.Where(item => item.Source == c.Source || (c.Bill is not null && item.Text.Bill == c.Bill));
+        ImmutableArray<int> votes =
+        [
+            .. from done in session.Results
+               where done.Stands && items.Any(item => done.Motion.Items.Contains(item.Item))
+               where Decisions.Decides(session, done) || done.PutsOff is not null
+               select done.Vote.Vote,
+        ];
+        if (votes.IsEmpty)
+            return Decision<MeetingEvent>.Accept();
+        return new SourceChanged(c.Source, c.Title, votes, meeting.ItsPlan.Minutes.AreFinal);
+    }
+
+    private static Decision<MeetingEvent> Apply(Turn turn, ProposedCorrection proposal, long number)
+    {
+        var editor = new FactEditor(turn.Meeting, proposal, turn.Time);
+        if (editor.Apply() is { } refusal)
+            return refusal;
+        return CorrectedRecord.Of(turn, editor.Edit, proposal.By, new(number, proposal.Reason, turn.Byline));
+    }
+}

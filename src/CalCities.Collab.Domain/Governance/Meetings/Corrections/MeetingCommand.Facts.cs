@@ -1,0 +1,32 @@
+using System.Text.Json.Serialization;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Meetings;
+
+public abstract partial record MeetingCommand
+{
+    /// <summary>Takes back one's own last step, while nobody has acted on it. Line: the version of its first event.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.undo")]
+    public sealed record Undo(long Line) : MeetingCommand;
+
+    /// <summary>Asks a second officer to confirm a correction. Nothing changes until then.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.propose-correction")]
+    public sealed record ProposeCorrection([property: JsonConverter(typeof(KindJson<FactCorrection>))] FactCorrection Fact, string Reason)
+        : MeetingCommand;
+
+    /// <summary>
+    /// Proposal: the version of the event that proposed it. Results: how many results it was shown to change; it is refused if that is no
+    /// longer so.
+    /// </summary>
+    [GenerateSerializer, Immutable, Alias("meetings.confirm-correction")]
+    public sealed record ConfirmCorrection(long Proposal, int Results) : MeetingCommand;
+
+    /// <summary>Withdraws or declines a proposed correction.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.drop-correction")]
+    public sealed record DropCorrection(long Proposal) : MeetingCommand;
+
+    /// <summary>The result that brought an item here has changed; only the hub's own rule says so.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.note-changed-source")]
+    public sealed record NoteChangedSource(string Source, BillId? Bill, string Title) : MeetingCommand;
+}

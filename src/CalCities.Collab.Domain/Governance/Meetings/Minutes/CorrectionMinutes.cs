@@ -1,0 +1,46 @@
+using CalCities.Collab.Kernel;
+using static CalCities.Collab.Meetings.MeetingEvent;
+using static CalCities.Collab.Meetings.MinutesNames;
+using static CalCities.Collab.Meetings.MinutesWords;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Corrections as the minutes list them: at the top if they changed a result, and otherwise at the end.</summary>
+internal static class CorrectionMinutes
+{
+    private const int HeadingPart = 5 * ParagraphKey.HeadingPart;
+
+    public static IEnumerable<MinutesBlock> OfResults(MeetingView view) =>
+        Listed("Corrected results", view.Proceedings.Where(step => step.Event is RecordCorrected { Results.IsEmpty: false }));
+
+    /// <summary>A step that was undone at once is only in the log.</summary>
+    public static IEnumerable<MinutesBlock> OfOtherFacts(MeetingView view) => Listed("Corrections to the record",
+        view.Proceedings.Where(step => step.Event is RecordCorrected { Results.IsEmpty: true, Confirmed: not null }));
+
+    /// <summary>What the minutes add to a vote that rested on a wrong result; null for any other.</summary>
+    public static string? NoteOn(MeetingView view, int vote)
+    {
+        var events = view.Proceedings.Select(step => step.Event);
+        if (events.OfType<RecordCorrected>().Any(e => e.Rested.Contains(vote)))
+            return "This vote rested on an earlier result that was corrected afterward. It stands as it was taken.";
+        return events.OfType<SourceChanged>().FirstOrDefault(e => e.Votes.Contains(vote) && !e.AreMinutesFinal) is { } changed
+            ? $"What brought this before the body (“{changed.Title}”) was changed or withdrawn afterward. The vote stands as it was taken."
+            : null;
+    }
+
+    private static IEnumerable<MinutesBlock> Listed(string heading, IEnumerable<Proceeding> steps)
+    {
+        foreach (var (place, step) in steps.Index())
+        {
+            var e = (RecordCorrected)step.Event;
+            if (place == 0)
+                yield return new(new(step.Version, HeadingPart), MinutesBlockKind.Heading, [new(heading)]) { IsCorrection = true };
+            var who = e.Confirmed is { } confirmed
+                ? $"Reason: {Ended(confirmed.Reason)} Entered by {AsSubject(e.By.DisplayName)} and confirmed by "
+                    + AsSubject(confirmed.By.DisplayName)
+                : $"Undone by {AsSubject(e.By.DisplayName)}";
+            var rest = string.Join(' ', [.. e.Results, $"{who} on {California.LongDate(California.Day(step.At))}."]);
+            yield return new(new(step.Version, HeadingPart + 1), MinutesBlockKind.Result, Labeled(e.What, rest)) { IsCorrection = true };
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using CalCities.Collab.Kernel;
+using static CalCities.Collab.Meetings.MeetingEvent;
+using static CalCities.Collab.Meetings.MinutesNames;
+using static CalCities.Collab.Meetings.MinutesWords;
+
+namespace CalCities.Collab.Meetings;
+
+// How the meeting began and ended.
+internal sealed partial class MinutesDraft
+{
+    /// <summary>After the staff who were present.</summary>
+    private const int RemovedPart = AttendanceMinutes.LastPart + 2;
+
+    private void WriteOpening(long first)
+    {
+        Heading(first, "Call to order and attendance");
+        if (call is { Event: CalledToOrder called, Count: var (present, members, quorum, seats) })
+        {
+            var who = view.Session!.Roll.IsByCity ? "member cities" : "members";
+            var vacancies = seats > members ? $" of {seats} seats" : "";
+            Paragraph(call, $"{AsSubject(called.By.DisplayName)} called the meeting to order at {TimeOf(call)} with {present} of {members} "
+                + $"{who} present. A quorum requires {quorum}{vacancies}."
+                + (IsSixthForm && present < quorum ? " There was no quorum." : "")
+                + (names.UsesCities ? " In votes, members are listed by their city." : ""));
+        }
+        else
+        {
+            var isOver = view.State.HasEnded;
+            var lack = isOver && IsSixthForm && !Session.HasQuorum
+                ? $" There was no quorum, with {Session.Attending} present and {Session.QuorumNeeded} required."
+                : "";
+            Paragraph(new ParagraphKey(first), [new($"The meeting {(isOver ? "was not" : "has not been")} called to order.{lack}")]);
+        }
+
+        if (view.Session is null)
+            return;
+        var attendance = new AttendanceMinutes(view, names);
+        blocks.AddRange(attendance.Lists(first));
+        if (call is not null && attendance.ComingAndGoing(call) is { } moves)
+            Paragraph(new ParagraphKey(first, AttendanceMinutes.LastPart), Labeled("Arrivals and departures:", moves));
+        if (IsSixthForm)
+            WriteBeforeTheCall(first);
+    }
+
+    /// <summary>What happened before the call to order, and what left the posted agenda.</summary>
+    private void WriteBeforeTheCall(long first)
+    {
+        var proTem = view.Proceedings.FindLast(step => step.Event is ProTemNamed && step.Version < call?.Version);
+        if (proTem is not null && call!.Roll!.ProTem is not null)
+            Paragraph(proTem, Ended(sentences.Of(proTem, null, null)!));
+        var gone = Plan.Published.Where(item => Plan.Subject(item.Item) is null)
+            .Select(item => $"item {Plan.NumberOf(item.Item)} ({TitleOf(item)})").ToList();
+        if (gone.Count > 0)
+            blocks.Add(new(new(first, RemovedPart), MinutesBlockKind.Result, Labeled("Removed from the agenda:", Ended(List(gone)))));
+        foreach (var step in view.Proceedings.Where(step => step.Event is ItemTabled e && step.Version < (call?.Version ?? long.MaxValue)
+            && Plan.Published.Any(item => item.Item == e.Item.Item)))
+            WriteSentence(step);
+    }
+
+    private void WriteAdjournment(Proceeding step)
+    {
+        WriteAdjournmentHeading(step);
+        var left = Plan.Items.Where(item => !takenUp.Contains(item.Item)).Select(item => ItemOf(Plan, item.Item)).ToList();
+        if (left.Count > 0)
+            Paragraph(new ParagraphKey(step.Version, 1), Labeled("Not taken up:", Ended(string.Join("; ", left))));
+        var unfinished = Plan.Minutes.FactsCorrected == 0
+            ? ((Adjourned)step.Event).Unfinished
+            : DocketItemRules.Unfinished(view.Meeting, Plan, Session);
+        var undecided = unfinished?.Select(item => item.Item).Intersect(takenUp)
+            .Except(view.Proceedings.SelectMany(one => (one.Event as LateRecordEnded)?.Settled ?? []).Select(item => item.Item)).ToList();
+        if (IsSixthForm && DocketItemRules.Unfinished(view.Meeting, Plan, Session) is { } waiting)
+        {
+            var items = string.Join("; ", waiting.Select(item => item.Item).Distinct().Select(item => ItemOf(Plan, item)));
+            Paragraph(new ParagraphKey(step.Version, 2), Labeled("Continued to the next meeting:", Ended(items)));
+        }
+        else if (IsFourthForm && undecided?.Count > 0)
+        {
+            var items = string.Join("; ", undecided.Select(item => ItemOf(Plan, item)));
+            Paragraph(new ParagraphKey(step.Version, 2), Labeled("Left undecided:", Ended(items)));
+        }
+
+        Paragraph(step, Ended($"The meeting was adjourned at {Time(ActionMinutes.Ended(view)!.Value, call?.At ?? Plan.Starts)}"));
+    }
+
+    private void WriteAdjournmentHeading(Proceeding step)
+    {
+        if (!isAdjourning)
+            Heading(step.Version, "Adjournment");
+        isAdjourning = true;
+    }
+}
