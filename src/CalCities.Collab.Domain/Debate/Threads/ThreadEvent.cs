@@ -173,7 +173,12 @@ public abstract record ThreadEvent
     /// <summary>Its brief goes with it. Title is the one under which it was sent.</summary>
     [GenerateSerializer, Immutable, Alias("threads.taken-off-agenda.v1")]
     public sealed record TakenOffAgenda(int Proposal, Byline By, GroupId Group, BillId? Bill, string Title)
-        : ThreadEvent, ISigned, IAboutSubmission;
+        : ThreadEvent, ISigned, IAboutSubmission
+    {
+        /// <summary>Set where it goes because its post is withheld: who asked for that. By is who confirmed it.</summary>
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public MemberId? Requester { get; init; }
+    }
 
     [GenerateSerializer, Immutable, Alias("threads.brief-approved.v1")]
     public sealed record BriefApproved(int Proposal, Byline By, string Text, ImmutableArray<PostId> Cites)

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Dockets;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
 using static CalCities.Collab.Threads.ThreadPast;
 
 namespace CalCities.Collab.Threads;
@@ -93,6 +95,27 @@ public sealed class WithholdingTests
             Assert.DoesNotContain(thread.Log.Select(recorded => ThreadSight.For(viewer, whole, recorded)),
                 sent => $"{sent?.Event}".Contains(Secret, StringComparison.Ordinal));
         });
+    }
+
+    [Fact]
+    public void A_motion_from_a_withheld_post_leaves_the_agenda_and_both_withholders_hear_that_it_may_be_posted()
+    {
+        var group = WithMemo.View().Head!.Group;
+        var sent = new[] { First, Second }.Index().Aggregate(WithMemo, (thread, post) => thread
+            .GivenBy(Author, new ThreadEvent.Proposed(post.Index + 1, Line(Author), post.Item, new(null, "", Secret)))
+            .GivenBy(Chair, new ThreadEvent.SentToAgenda(post.Index + 1, 1, Line(Chair), group, null, "Settle", new(null, "", Secret))));
+
+        var withheld = sent.When(Ask(TextAction.Withhold), Author).After.When(Confirm, Staff).After;
+
+        var (last, view) = (withheld.Log[^1], withheld.View());
+        Assert.Equal([2], view.Submissions.Select(one => one.Proposal));
+        Assert.IsType<DocketCommand.Withdraw>(Assert.Single(EnterWhenProposed.When(last)).Command);
+        var told = Assert.Single(WithholdingNotices.When(last, view).Concat(ProposalNotices.When(last, view)).OfType<NoticeAction.Tell>());
+        var withholders = Assert.IsType<Audience.Union>(Assert.IsType<Audience.Union>(told.To).Left);
+        Assert.Equal([Author.Member.Value, Staff.Member.Value],
+            new[] { withholders.Left, withholders.Right }.Cast<Audience.Listed>().SelectMany(one => one.Entries));
+        Assert.True(told.IncludesActor);
+        Assert.EndsWith("the motion is still public there. Check it with the chair.", told.Notice.Sentence, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -64,7 +64,7 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
             ThreadEvent.PollOpened e => [PollOpened(view, e)],
             ThreadEvent.SentToAgenda e => [Say(Behind(e.Proposal), Sent, e.Proposal, AgendaKey(e.Proposal),
                 $"{e.By.DisplayName} sent a motion from “{title}” to the agenda.")],
-            ThreadEvent.TakenOffAgenda e => [Say(Behind(e.Proposal), Sent, e.Proposal, AgendaKey(e.Proposal),
+            ThreadEvent.TakenOffAgenda { Requester: null } e => [Say(Behind(e.Proposal), Sent, e.Proposal, AgendaKey(e.Proposal),
                 $"{e.By.DisplayName} took a motion from “{title}” off the agenda. You can keep discussing it.")],
             ThreadEvent.BriefWithdrawn { Because: not null } e => [Say(Approvers(e.Proposal), BriefWithdrawn, e.Proposal,
                 BriefKey(e.Proposal),

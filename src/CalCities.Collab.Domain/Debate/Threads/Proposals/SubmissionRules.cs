@@ -53,6 +53,15 @@ internal static class SubmissionRules
         where sent.Brief is { IsWithdrawn: false } brief && brief.Cites.Contains(post)
         select new ThreadEvent.BriefWithdrawn(sent.Proposal, post);
 
+    /// <summary>Recorded together with a post's withholding, so that no agenda publishes a motion that was made from it.</summary>
+    public static IEnumerable<ThreadEvent> TakeOffMotionsFrom(ThreadBook book, WithholdingRequest request, Byline confirmer) =>
+        from sent in book.Submissions
+        where book.Proposals.Any(proposal => proposal.Number == sent.Proposal && proposal.From == request.Post)
+        select new ThreadEvent.TakenOffAgenda(sent.Proposal, confirmer, book.About.Group, book.About.Bill, sent.Title)
+        {
+            Requester = request.Requester,
+        };
+
     private static Decision<ThreadEvent> Approve(
         ThreadBook book, int proposal, string typed, ImmutableArray<PostId> sources, Actor.Person by)
     {

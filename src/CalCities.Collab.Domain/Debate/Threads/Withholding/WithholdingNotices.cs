@@ -15,6 +15,8 @@ public sealed class WithholdingNotices : INoticeRules<ThreadEvent, ThreadView>
 
     public static IEnumerable<NoticeAction> When(Recorded<ThreadEvent> recorded, ThreadView view)
     {
+        if (recorded.Event is ThreadEvent.TakenOffAgenda { Requester: { } requester } takenOff)
+            return [MayBePosted(view, takenOff, Audience.Of(requester).Plus(Audience.Of(recorded.Actor.Member)))];
         if (recorded.Event is not IAboutWithholding about)
             return [];
         var (post, title) = (view.Find(about.Post)!, view.Head!.Title);
@@ -35,6 +37,19 @@ public sealed class WithholdingNotices : INoticeRules<ThreadEvent, ThreadView>
 
         Tell Say(Audience to, string key, string sentence) => new(to,
             ThreadNotices.About(view, Withholding, sentence) with { Address = $"/threads/{view.Id}/posts/{post.Id}/withhold", Key = key });
+    }
+
+    /// <summary>A thread doesn't know which agenda has its motion, or whether that is posted.</summary>
+    private static Tell MayBePosted(ThreadView view, ThreadEvent.TakenOffAgenda e, Audience withholders)
+    {
+        var sentence = $"A motion from a withheld post in “{view.Head!.Title}” was taken off the agenda. "
+            + "If that agenda was already posted, the motion is still public there. Check it with the chair.";
+        var notice = ThreadNotices.About(view, Withholding, sentence) with
+        {
+            Address = $"/groups/{e.Group}?tab=meetings",
+            Key = $"withheld-motion/{e.Proposal}",
+        };
+        return new(withholders.Plus(Audiences.ChairsOf(e.Group)), notice) { IncludesActor = true };
     }
 
     private static string KeyOf(int request) => $"withholding/{request}";

@@ -65,7 +65,12 @@ internal static class WithholdingRules
     private static IEnumerable<ThreadEvent> Effects(ThreadBook book, WithholdingRequest request, Byline by)
     {
         if (request.Text == TextAction.Withhold)
+        {
             yield return new ThreadEvent.TextWithheld(request.Post, by, request.By, request.Reason);
+            foreach (var takenOff in SubmissionRules.TakeOffMotionsFrom(book, request, by))
+                yield return takenOff;
+        }
+
         if (request.Text == TextAction.Release)
             yield return new ThreadEvent.TextReleased(request.Post, by, request.By, request.Reason);
         foreach (var hash in request.Files.Where(hash => !book.Withholding.Files.ContainsKey(hash)))
