@@ -108,6 +108,22 @@ public sealed class RecurringItemsTests
     }
 
     [Fact]
+    public void A_copy_leaves_out_a_bill_that_a_later_meeting_has_decided()
+    {
+        var agenda = Scheduled.Do(Clerk, new MeetingCommand.AddItem(Item(ItemKind.Action, "Solid waste", Sb54)));
+        var sitting = Opened(agenda.Do(Clerk, new MeetingCommand.PostAgenda()).Do(Clerk, new MeetingCommand.OpenRoll(Eq)));
+        var notReached = As("last", sitting.Do(Chair, new MeetingCommand.Adjourn()));
+        var decided = As("other", sitting.Do(Chair, new MeetingCommand.CallItem(1)).WithMotion(Moves(Ana, MotionKind.Main, SupportIt))
+            .VotedBy(Choice.Yes).After.Do(Chair, new MeetingCommand.Adjourn()));
+
+        var copy = RecurringItems.Copy(notReached, [decided, notReached], By.Start);
+
+        Assert.Equal(["“Solid waste” was decided at “June meeting”."], copy.LeftOut);
+        Assert.DoesNotContain(copy.Command.All(), item => item.Bill == Sb54);
+        Assert.Contains(RecurringItems.Copy(notReached, [notReached, decided], By.Start).Command.All(), item => item.Bill == Sb54);
+    }
+
+    [Fact]
     public void A_meeting_that_is_still_to_come_keeps_its_bills_and_has_no_minutes_to_approve()
     {
         var copy = RecurringItems.Copy(As("last", Posted), [As("last", Posted), As("before", Held)], By.Start);

@@ -42,7 +42,7 @@ public static class RecurringItems
                 continue;
             }
 
-            var reason = WhyNotCopied(last, item);
+            var reason = WhyNotCopied(last, item) ?? DealtWithSince(last, earlier, item);
             if (reason is null)
                 items.Add(item.Text with { Attachments = [], Files = null, Print = null });
             else
@@ -108,6 +108,21 @@ public static class RecurringItems
             return "came from the docket, which brings it back if it is unfinished";
         if (last.State is not Meeting.Adjourned(var plan, var session))
             return item.Text is { Bill: null, Recommends: null } ? null : "is business for that meeting";
+        return HowDealtWith(plan, session, item);
+    }
+
+    /// <summary>The same for a bill that a meeting has dealt with since that agenda, such as a special one.</summary>
+    private static string? DealtWithSince(MeetingView last, IReadOnlyList<MeetingView> earlier, AgendaItem item) =>
+        (from later in earlier.TakeWhile(view => view.Meeting != last.Meeting)
+         where item.Text.Bill is not null && later.Session is not null
+         from other in later.Plan!.Items
+         where other.Text.Bill == item.Text.Bill && other.Text.Kind is ItemKind.Action or ItemKind.Consent
+         let how = HowDealtWith(later.Plan!, later.Session!, other)
+         where how is not null
+         select $"{how} at “{later.Plan!.Title}”").FirstOrDefault();
+
+    private static string? HowDealtWith(MeetingPlan plan, Session session, AgendaItem item)
+    {
         if (session.SentOn(item.Item)?.To is { } to)
             return $"was {(to.Meeting is null ? "referred" : "postponed")} to {to.Name}";
         var wasOnConsent = session.Results.Any(done => done is { Stands: true, IsAdopted: true } && done.Motion.Covers.Contains(item.Item));
