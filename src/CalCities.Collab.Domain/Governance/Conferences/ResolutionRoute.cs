@@ -68,7 +68,7 @@ public sealed record ResolutionRoute(
         var approvals = actions.Where(action => action.Approves && policy.Exists(step => step.Action == action)).ToList();
         var (fromPolicy, disputed) = CombinedAmendments.Of(approvals.Select(action => action.Changes));
         var review = Follow(actions, committee);
-        var changes = review.Action is { Approves: true } approved ? approved.Changes : fromPolicy;
+        var changes = review.Action is { Approves: true } approved ? approved.Changes : review.Amended ?? fromPolicy;
 
         // The Assembly's own act counts, whatever else has happened.
         if (resolution.HasAssemblyActed)
@@ -112,7 +112,7 @@ public sealed record ResolutionRoute(
         return new(now.Stage, [.. now.Next.Concat(late).DistinctBy(body => body.Group)], changes, [.. places])
         {
             WaitsOnAReferral = waitsOnAReferral,
-            Disputed = review.Action is { Approves: true } ? [] : [.. disputed],
+            Disputed = review is { Action.Approves: true } or { Amended: not null } ? [] : [.. disputed],
         };
     }
 
