@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Conferences;
@@ -11,6 +12,13 @@ public sealed record Conference(
     ConferencePlan? Plan, string CommitteeName, string AssemblyName, ImmutableList<ConferenceResolution> Resolutions)
     : IView<Conference, ConferenceEvent>
 {
+    /// <summary>A withdrawal asks each of them what is on its floor, along with the conference's own two.</summary>
+    public const int MaxMeetings = ICommand.MaxNeeds - 2;
+
+    /// <summary>The latest meetings that got one of its resolutions on their agendas.</summary>
+    [Id(4)]
+    public ImmutableArray<MeetingId> Meetings { get; init; } = [];
+
     public static Conference Unplanned { get; } = new(null, "", "", []);
 
     public static Conference Blank(StreamId stream) => Unplanned;
@@ -49,6 +57,7 @@ public sealed record Conference(
                 one => one with { Placements = one.Placements.RemoveAll(placed => placed.Body == e.To.Body).Add(e.To) }),
             ConferenceEvent.Recalled e => view.With(e.Number,
                 one => one with { Placements = one.Placements.RemoveAll(placed => placed.Body == e.Body) }),
+            ConferenceEvent.MeetingNoted e => view with { Meetings = [.. view.Meetings.Add(e.Meeting).TakeLast(MaxMeetings)] },
             _ => throw new UnreachableException($"No fold for {recorded.Event.GetType().Name}."),
         };
     }

@@ -85,6 +85,10 @@ public abstract record ConferenceCommand : ICommand
     [GenerateSerializer, Immutable, Alias("conferences.recheck")]
     public sealed record Recheck(int Number, GroupId Body) : ConferenceCommand;
 
+    /// <summary>This meeting got one of its resolutions on its agenda. By the hub's rule alone.</summary>
+    [GenerateSerializer, Immutable, Alias("conferences.note-meeting")]
+    public sealed record NoteMeeting(MeetingId Meeting) : ConferenceCommand;
+
     private IEnumerable<StreamId> Named() => this switch
     {
         Plan c => [c.Terms.AssemblyMeeting.Stream, c.Terms.CommitteeMeeting.Stream, c.Terms.Committee.Stream],

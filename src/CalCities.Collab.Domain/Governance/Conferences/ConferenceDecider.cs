@@ -13,10 +13,11 @@ public sealed class ConferenceDecider : IDecider<Conference, ConferenceCommand, 
 
     public static Conference Initial => Conference.Unplanned;
 
-    public static int FoldVersion => 4;
+    public static int FoldVersion => 5;
 
-    public static Fact? Tell(Conference state) =>
-        state.Plan is { } plan ? new ConferenceFact(plan.CommitteeMeeting, plan.AssemblyMeeting) : null;
+    public static Fact? Tell(Conference state) => state.Plan is { } plan
+        ? new ConferenceFact(plan.CommitteeMeeting, plan.AssemblyMeeting) { Meetings = state.Meetings }
+        : null;
 
     public static Decision<ConferenceEvent> Decide(Conference state, ConferenceCommand command, Circumstances given)
     {
@@ -25,6 +26,7 @@ public sealed class ConferenceDecider : IDecider<Conference, ConferenceCommand, 
             (_, ConferenceCommand.Plan c) => Plan(state, c.Terms with { Title = PlainText.Line(c.Terms.Title) }, given),
             (_, ConferenceCommand.RecordAction c) => ReviewRules.RecordAction(state, c, given.Actor),
             (_, ConferenceCommand.Recheck c) => PlacementRules.Recheck(state, c, given.Actor),
+            (_, ConferenceCommand.NoteMeeting c) => PlacementRules.NoteMeeting(state, c.Meeting, given.Actor),
             _ when state.Plan is null => ConferenceRefusals.NoSuchConference,
             (Actor.Person by, _) => Decide(new ConferenceTurn(state, by, given), command),
             _ => ConferenceRefusals.OnlySponsors,
@@ -92,8 +94,8 @@ internal sealed record ConferenceTurn(Conference State, Actor.Person By, Circums
     public Decision<ConferenceEvent> On(int number, Func<ConferenceResolution, Decision<ConferenceEvent>> rule) =>
         State.Find(number) is { } resolution ? rule(resolution) : ConferenceRefusals.NoSuchResolution;
 
-    public bool IsOnTheFloor(ConferenceResolution resolution) => new[] { Plan.CommitteeMeeting, Plan.AssemblyMeeting }
-        .Select(meeting => Given.Fact<MeetingFact>(meeting.Stream)?.OnTheFloor)
+    public bool IsOnTheFloor(ConferenceResolution resolution) => Given.Facts
+        .Select(known => (known.Fact as MeetingFact)?.OnTheFloor)
         .Any(up => up?.Number == resolution.Number && up.Conference.Stream == Given.To);
 
     /// <summary>The deadline binds staff too. They can move it, which everyone sees.</summary>

@@ -65,4 +65,8 @@ public abstract record ConferenceEvent
     /// <summary>It no longer goes before that body. Item: how it was listed there, without its text.</summary>
     [GenerateSerializer, Immutable, Alias("conferences.recalled.v1")]
     public sealed record Recalled(int Number, GroupId Body, MeetingId? Meeting, ItemText Item) : ConferenceEvent;
+
+    /// <summary>A meeting other than the conference's own two has one of its resolutions on its agenda.</summary>
+    [GenerateSerializer, Immutable, Alias("conferences.meeting-noted.v1")]
+    public sealed record MeetingNoted(MeetingId Meeting) : ConferenceEvent;
 }

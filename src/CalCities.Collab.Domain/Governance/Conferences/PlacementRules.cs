@@ -31,6 +31,17 @@ internal static class PlacementRules
             : ConferenceDecider.Unchanged;
     }
 
+    public static Decision<ConferenceEvent> NoteMeeting(Conference state, MeetingId meeting, Actor actor)
+    {
+        if (ConferenceRights.Record.Against(Relations.Of(actor)) is { } refusal)
+            return refusal;
+        if (state.Plan is not { } plan)
+            return ConferenceRefusals.NoSuchConference;
+        return meeting == plan.CommitteeMeeting || meeting == plan.AssemblyMeeting || state.Meetings.Contains(meeting)
+            ? ConferenceDecider.Unchanged
+            : new ConferenceEvent.MeetingNoted(meeting);
+    }
+
     /// <summary>
     /// A body that has it only by another's referral loses it when that one is left out, or when the Assembly acts first. It gets it back
     /// if the Assembly's vote is undone.

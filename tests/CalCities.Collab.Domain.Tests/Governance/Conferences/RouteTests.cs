@@ -82,6 +82,49 @@ public sealed class RouteTests
     }
 
     [Fact]
+    public void The_Assembly_gets_the_amendment_with_which_the_Resolutions_Committee_referred_it()
+    {
+        var (amended, refer) = (Amended((3, "RESOLVED, to ask now.")), Act(Committee, null, to: GroupId.Board));
+        var approved = Referred.After(Act(Eq, Verdict.Approve, Amended((3, "RESOLVED, no."))), Act(Rt, Verdict.Approve, Amended((3, ""))));
+
+        var referred = approved.After(refer with { Action = refer.Action! with { Changes = amended, IsReferredAsAmended = true } });
+
+        Assert.Equal((amended, amended), (Carried(referred.First()), referred.Route().Changes));
+        Assert.Empty(referred.Route().Disputed);
+        Assert.Equal(Carried(approved.First()), Carried(referred.After(refer with { Action = null }).First()));
+
+        static LineChanges Carried(ConferenceResolution resolution) => resolution.Placements.Single(one => one.Body == Assembly).Carried;
+    }
+
+    [Fact]
+    public void It_is_not_withdrawn_from_the_floor_of_any_meeting_that_got_it()
+    {
+        var (june, by) = (new MeetingId("june"), new Byline("The hub", null, null, Members.Duty.None));
+        var item = new AgendaItem(1, Referred.Log.Select(one => one.Event).OfType<ConferenceEvent.Placed>().First().Item, null);
+        var sitting = new MeetingFact(Eq, "June", By.Start, true, false, null);
+        MeetingEvent[] arrivals = [new MeetingEvent.ItemAdded(item, by), new MeetingEvent.ItemTakenOver(item, new("may"), 1, by)];
+
+        Assert.All(new FakeAggregate<MeetingDecider, Meeting, MeetingCommand, MeetingEvent>(june.Stream).Given(arrivals).Log, arrival =>
+        {
+            var note = Assert.Single(NoteMeetingWhenResolutionAdded.When(arrival)).Command;
+            var noted = Referred.Do(note, By.Rule);
+            noted.Knowing(june.Stream, sitting with { OnTheFloor = item.Text.Resolution })
+                .Refuses(new Withdraw(1), ConferenceRefusals.OnTheFloor, Mayor(Davis));
+            noted.Knowing(june.Stream, sitting).Do(new Withdraw(1), Mayor(Davis));
+            noted.When(note, By.Rule).ThenNothing();
+            Referred.Refuses(note, ConferenceRefusals.OnlyTheHub);
+        });
+    }
+
+    [Fact]
+    public void A_conference_remembers_only_its_latest_meetings()
+    {
+        MeetingId[] meetings = [.. Enumerable.Range(0, Conference.MaxMeetings + 1).Select(number => new MeetingId($"m{number}"))];
+
+        Assert.Equal(meetings.Skip(1), Referred.Given(meetings.Select(one => new ConferenceEvent.MeetingNoted(one))).State.Meetings);
+    }
+
+    [Fact]
     public void A_vote_that_is_voided_after_it_was_forwarded_takes_it_off_the_later_agendas()
     {
         var forwarded = Referred.After(Act(Eq, Verdict.Disapprove), Act(Rt, Verdict.Approve));
