@@ -21,11 +21,11 @@ public abstract class SeatingKillTests(string database)
         var cancel = TestContext.Current.CancellationToken;
         await using var kept = await HubDatabase.On(database);
         await using var host = HostProcess.Prepared(kept);
-        var session = await Nominate(kept, host.Address);
+        var session = await Vote(kept, host.Address);
         await host.Start();
         await using (var chair = await session.Connect(cancel))
         {
-            var answer = await chair.Execute(Officers.Stream, "acclaim", new ElectionCommand.Acclaim([1]), cancel);
+            var answer = await chair.Execute(Officers.Stream, "declare", new ElectionCommand.Declare(1), cancel);
             await host.Kill();
             Assert.True(answer.Outcome is ExecuteAnswer.Recorded, answer.ToString());
         }
@@ -40,7 +40,7 @@ public abstract class SeatingKillTests(string database)
         Task<string[]> Seats() => kept.Rows("select member || ' ' || role from seats_list where group_slug = 'caucus'");
     }
 
-    private static async Task<HubSession> Nominate(HubDatabase database, Uri host)
+    private static async Task<HubSession> Vote(HubDatabase database, Uri host)
     {
         await using var hub = await TestHub.Start(
             database.ConnectionString, null, ("Cluster:SiloPort", HostProcess.FreePort().ToString(CultureInfo.InvariantCulture)));
@@ -53,6 +53,9 @@ public abstract class SeatingKillTests(string database)
         Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(chair, Officers, new("plan"), new ElectionCommand.Plan(plan)));
         var stand = new ElectionCommand.Nominate(0, winner, false);
         Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(winner, Officers, new("stand"), stand));
+        Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(chair, Officers, new("open"), new ElectionCommand.Open(1, null, [])));
+        Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(chair, Officers, new("vote"), new ElectionCommand.Cast(1, [[1]], null)));
+        Assert.IsType<Outcome.Recorded>(await hub.Door.Execute(chair, Officers, new("close"), new ElectionCommand.Close(1)));
         await hub.CaughtUp();
         return HubSession.With(host, await hub.Cookies(chair));
     }

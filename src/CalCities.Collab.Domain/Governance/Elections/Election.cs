@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
@@ -73,6 +74,13 @@ public sealed record VotingRound(
     [Id(17)]
     public bool WasCloseMoved { get; init; }
 
+    [Id(18)]
+    public DateTimeOffset OpenedAt { get; init; }
+
+    /// <summary>For each race, its office as the ballot named it at the opening. Empty for a question.</summary>
+    [Id(19)]
+    public ImmutableArray<ElectiveOffice> Offices { get; init; } = [];
+
     /// <summary>The SHA-256 of a secret round's .bel file, in lowercase hexadecimal, once it is counted.</summary>
     public string? ArchiveHash => Secret?.Totals?.ArchiveHash;
 
@@ -143,6 +151,10 @@ public sealed record Election(
     [Id(9)]
     public ImmutableArray<string> Corrections { get; init; } = [];
 
+    /// <summary>When members were last asked for nominations: for the plan, for a change of its offices, or after a void.</summary>
+    [Id(10)]
+    public DateTimeOffset NominationsAnnounced { get; init; }
+
     /// <summary>Something was voted on or decided, so the plan's rules stand.</summary>
     public bool IsFrozen => !Rounds.IsEmpty || Nominees.Any(one => one.State == NomineeState.Elected);
 
@@ -205,6 +217,10 @@ public sealed record Election(
     public static Election Fold(Election view, Recorded<ElectionEvent> recorded)
     {
         var after = view.After(recorded.Event);
+        if (recorded.Event is ElectionEvent.Opened)
+            after = after.WithLast(after.Rounds[^1] with { OpenedAt = recorded.Time });
+        if (after.TakesNominations && view.InvitesNominations(recorded.Event))
+            after = after with { NominationsAnnounced = recorded.Time };
         return recorded.Actor.Member is { } member && view.IsStepInRunning(recorded.Event) && !view.RunBy.Contains(member)
             ? after with { RunBy = view.RunBy.Add(member) }
             : after;
@@ -250,6 +266,13 @@ public sealed record Election(
         _ => throw new UnreachableException($"No view of {happened.GetType().Name}."),
     };
 
+    private bool InvitesNominations(ElectionEvent happened) => happened switch
+    {
+        ElectionEvent.Planned e => e.Plan.Offices.Any(office =>
+            Plan?.Offices.Any(known => (known.Title, known.Seats, known.Role) == (office.Title, office.Seats, office.Role)) != true),
+        _ => happened is ElectionEvent.Voided,
+    };
+
     /// <summary>A consent is closed by its last voter, who isn't running it.</summary>
     private bool IsStepInRunning(ElectionEvent happened) =>
         happened is ElectionEvent.Acclaimed or ElectionEvent.Opened or ElectionEvent.Reminded or ElectionEvent.CloseMoved
@@ -275,9 +298,10 @@ public sealed record Election(
         var electors = e.Electors.ToImmutableSortedSet(StringComparer.Ordinal);
         return new(e.Round, RoundState.Open, e.Closes, electors, e.Races, electors, None<ElectionEvent.BallotCast>())
         {
+            Offices = Plan!.Question is null ? [.. e.Races.Select(race => OfficeOf(race.Office).AsElective())] : [],
             Secret = Inspectors.IsEmpty ? null : new([.. Inspectors.Select(one => one.Key!)], None<ElectionEvent.SecretBallotCast>())
             {
-                Title = Plan!.Title,
+                Title = Plan.Title,
                 Office = OfficeOf(e.Races[0].Office).Title,
             },
         };

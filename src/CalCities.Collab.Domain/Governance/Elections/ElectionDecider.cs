@@ -1,17 +1,8 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Meetings;
 
 namespace CalCities.Collab.Elections;
-
-/// <summary>What an election belongs to.</summary>
-[GenerateSerializer, Immutable, Alias("elections.fact")]
-public sealed record ElectionFact(GroupId Group, MeetingId? Meeting) : Fact
-{
-    public override ImmutableArray<StreamId> Parents() => Meeting is { } meeting ? [Group.Stream, meeting.Stream] : [Group.Stream];
-}
 
 /// <summary>The rules of an election: planned, nominated, voted in rounds, and declared.</summary>
 public sealed class ElectionDecider : IDecider<Election, ElectionCommand, ElectionEvent>
@@ -20,7 +11,7 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
 
     public static Election Initial => Election.Unplanned;
 
-    public static int FoldVersion => 3;
+    public static int FoldVersion => 4;
 
     public static Decision<ElectionEvent> Decide(Election state, ElectionCommand command, Circumstances given)
     {
@@ -37,7 +28,7 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
         if (StepsInMeeting.Against(state, command, given) is { } notNow)
             return notNow;
         var line = Byline.Of(by.Standing, plan.Group);
-        return StepsInMeeting.Reported(state, command switch
+        Decision<ElectionEvent> decision = command switch
         {
             ElectionCommand.Plan c => PlanRules.Plan(state, c.Terms, line, given),
             ElectionCommand.Nominate c => NominationRules.Nominate(state, c, by, given),
@@ -59,12 +50,15 @@ public sealed class ElectionDecider : IDecider<Election, ElectionCommand, Electi
             ElectionCommand.Declare c => ResultRules.Declare(state, c, line),
             ElectionCommand.EndEarly => state.Current is null ? ResultRules.Finished(state) : ElectionRefusals.Changed,
             _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
-        });
+        };
+        if (decision.Events is [var step, ..] && OfficeRules.Against(state, step, given) is { } unfair)
+            return unfair;
+        return StepsInMeeting.Reported(state, decision);
     }
 
     public static Election Fold(Election state, Recorded<ElectionEvent> recorded) => Election.Fold(state, recorded);
 
-    public static Fact? Tell(Election state) => state.Plan is { } plan ? new ElectionFact(plan.Group, plan.Meeting) : null;
+    public static Fact? Tell(Election state) => state.Plan is { } plan ? OfficeRules.Tell(state, plan) : null;
 
     /// <summary>A ballot, an acceptance and a withdrawal are judged by their own rules, which know whose they are.</summary>
     private static Refusal? Against(Election state, ElectionCommand command, Actor.Person by, ElectionPlan plan, Circumstances given)

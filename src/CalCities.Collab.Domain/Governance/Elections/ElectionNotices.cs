@@ -136,7 +136,7 @@ public sealed class ElectionNotices : INoticeRules<ElectionEvent, Election>
 
         private NoticeAction[] AskForNominations()
         {
-            if (recorded.Version > 1 || !view.TakesNominations)
+            if (view.NominationsAnnounced != recorded.Time)
                 return [];
             var notice = About(Nominations, $"Nominations are open: “{plan.Title}”.", $"Stand, or nominate someone in {view.GroupName}.");
             return [new Tell(Audiences.SeatsOf(plan.Group), notice with { Key = Nominate }) { Item = 1 }];

@@ -15,6 +15,8 @@ public sealed record Office(string Title, int Seats, Role Role)
     /// <summary>The hub gives it, from 0, and it never changes. An id that the plan doesn't have asks for a new one.</summary>
     [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Id { get; init; }
+
+    internal ElectiveOffice AsElective() => new(Title, Role);
 }
 
 [GenerateSerializer, Alias("elections.question-rule")]

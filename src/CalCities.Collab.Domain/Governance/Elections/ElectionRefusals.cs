@@ -73,5 +73,16 @@ public static class ElectionRefusals
         "Enter each race’s ballots, with its candidates only, and no more ballots than there are voters.");
     public static readonly Refusal NoQuorum = new("NoQuorum", "Too few ballots came back. Void this round, and open another.");
     public static readonly Refusal LotDue = new("LotDue", "A tie has stopped the count. The inspectors draw a lot and enter it first.");
+    public static readonly Refusal AnotherElection = new("AnotherElection",
+        "Another election for one of these offices hasn’t ended. Find it in the group’s tab Meetings, and have it declared or ended.");
+    public static readonly Refusal PlanNotNoted = new("PlanNotNoted",
+        "The plan is still being checked against the group’s other elections. Try again in a moment, or save the plan again.");
+    public static readonly Refusal NominationsStillOpen = new("NominationsStillOpen",
+        $"Members have {OfficeRules.NominationDays} days to nominate. Wait, open voting, or hold the election in a meeting with a quorum.");
+    public static readonly Refusal NeedsVote = new("NeedsVote",
+        "One of these candidates wasn’t elected in an earlier vote for that office, so it takes another vote. Open voting.");
+    public static readonly Refusal NeedsFullVote = new("NeedsFullVote",
+        "The winner wasn’t elected in an earlier vote for that office. This one needed ballots from most voters and at least "
+        + $"{OfficeRules.LeastBallots}, or, outside a meeting, a closing time a full day away. Void this round, and open another.");
     public static readonly Refusal BadReason = new("BadReason", $"Say why, in up to {RoundRules.MaxReasonLength} characters.");
 }

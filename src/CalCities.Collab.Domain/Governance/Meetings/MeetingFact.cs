@@ -73,6 +73,10 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
     [Id(87)]
     public DateTimeOffset? BeganEarly { get; init; }
 
+    /// <summary>It sits, and a quorum is present.</summary>
+    [Id(200)]
+    public bool HasQuorum { get; init; }
+
     public override ImmutableArray<StreamId> Parents() => [Group.Stream, LetterheadId.League.Stream];
 
     internal static MeetingFact Of(Meeting meeting)
@@ -96,6 +100,7 @@ public sealed record MeetingFact(GroupId Group, string Title, DateTimeOffset Sta
             HandedVotes = HandedVote.In((session ?? (meeting as Meeting.Adjourned)?.Session)?.Roll),
             IsNotBegun = meeting is Meeting.Planned or Meeting.Cancelled || session?.Phase == Phase.RollOpen,
             BeganEarly = (session ?? (meeting as Meeting.Adjourned)?.Session)?.Business.BeganEarly,
+            HasQuorum = session is { HasQuorum: true },
             IsCancelled = meeting is Meeting.Cancelled,
             Adopted = (session ?? (meeting as Meeting.Adjourned)?.Session) is { } held ? Advice.Of(plan, held) : [],
         };

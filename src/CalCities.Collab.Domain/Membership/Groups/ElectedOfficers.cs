@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using CalCities.Collab.Elections;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 
@@ -20,11 +21,16 @@ public sealed record ElectedOfficer(MemberId Member, Role Role, string Title, bo
 /// <summary>Seats the winners of an election. Their predecessors stay members, and a winner keeps any other office.</summary>
 internal static class ElectedOfficers
 {
-    /// <summary>A winner who has left the group since is passed over. If nobody else won that office, its holders go on.</summary>
-    public static Decision<GroupEvent> Seat(Body.Founded body, GroupCommand.SeatElected c)
+    /// <summary>
+    /// A winner who has left the group since is passed over. So is one who has lost a vote for the office, unless the electors chose them
+    /// in this election. If nobody else won that office, its holders go on.
+    /// </summary>
+    public static Decision<GroupEvent> Seat(Body.Founded body, GroupCommand.SeatElected c, Circumstances given)
     {
         var missed = c.Officers.RemoveAll(one => body.Seats.GetValueOrDefault(one.Member.Value) is { Counts: true });
-        var (winners, before) = (c.Officers.RemoveRange(missed), Serving(body.Officers, body.Seats));
+        var wins = given.Fact<ElectionFact>(c.Election.Stream)?.Wins ?? [];
+        var defeated = c.Officers.RemoveRange(missed).RemoveAll(one => !IsAmong(body.Known.Defeats, one) || IsAmong(wins, one));
+        var (winners, before) = (c.Officers.RemoveRange(missed).RemoveRange(defeated), Serving(body.Officers, body.Seats));
         var newChair = winners.FirstOrDefault(one => one.Role == Role.Chair)?.Member;
         var officers = before.RemoveAll(held => winners.Any(won => Ends(won, held)))
             .AddRange(winners.Select(won => won with { AlsoPresides = won.Role == Role.ViceChair && Presides(won.Member) }));
@@ -40,7 +46,8 @@ internal static class ElectedOfficers
                       select seat.Value.By is { } appointer
                           ? new GroupEvent.Appointed(member, role, appointer, null)
                           : (GroupEvent)new GroupEvent.SeatFilled(member, role);
-        return Decision<GroupEvent>.Accept([.. changes, new GroupEvent.OfficersSeated(c.Election, officers, missed)]);
+        var seated = new GroupEvent.OfficersSeated(c.Election, officers, missed) { Defeated = defeated.IsEmpty ? null : defeated };
+        return Decision<GroupEvent>.Accept([.. changes, seated]);
 
         bool Presides(MemberId member) => newChair is null ? body.Seats[member.Value].Role == Role.Chair : member == newChair;
     }
@@ -49,6 +56,9 @@ internal static class ElectedOfficers
     public static ImmutableArray<ElectedOfficer> Serving(
         ImmutableArray<ElectedOfficer> officers, ImmutableSortedDictionary<string, Held> seats) =>
         officers.RemoveAll(one => !Serves(one, seats.GetValueOrDefault(one.Member.Value)));
+
+    private static bool IsAmong(ImmutableArray<Candidacy> candidacies, ElectedOfficer winner) =>
+        candidacies.Any(new Candidacy(winner.Member, new(winner.Title, winner.Role)).IsSameAs);
 
     private static bool Serves(ElectedOfficer officer, Held? seat) => seat is { Counts: true }
         && (officer.Role == Role.Member || seat.Role == officer.Role || seat.Role == Role.Delegate

@@ -19,6 +19,8 @@ public abstract record GroupCommand : ICommand
     {
         Merge c when StreamId.TryParse(c.Into.Stream.ToString(), out var into) => [into],
         Join c => [c.City.Stream],
+        SeatElected c => [c.Election.Stream],
+        NoteElection c => [c.Election.Stream],
         _ => [],
     };
 
@@ -128,6 +130,10 @@ public abstract record GroupCommand : ICommand
     /// <summary>A meeting of the group has opened its roll, or needs it no more.</summary>
     [GenerateSerializer, Immutable, Alias("groups.note-meeting")]
     public sealed record NoteMeeting(MeetingId Meeting, bool IsSitting) : GroupCommand;
+
+    /// <summary>An election of the group has a new plan, or has ended. By the hub's rule alone.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.note-election")]
+    public sealed record NoteElection(ElectionId Election) : GroupCommand;
 }
 
 /// <summary>What a body does with positions (docs/domain/league.md).</summary>

@@ -73,6 +73,14 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
     /// <summary>Those who hold an elected office now.</summary>
     [Id(83)]
     public ImmutableArray<ElectedOfficer> Officers { get; init; } = [];
+
+    /// <summary>The offices of its elections that haven't ended, in the order of precedence.</summary>
+    [Id(84)]
+    public ImmutableArray<OfficeClaim> Claims { get; init; } = [];
+
+    /// <summary>Who was voted on for an office without being elected, and hasn't won a vote for it since.</summary>
+    [Id(85)]
+    public ImmutableArray<Candidacy> Defeats { get; init; } = [];
 }
 
 /// <summary>A seat that someone holds: appointed by whom (null: counted by no appointer), and for an alternate whose holder's.</summary>
@@ -136,7 +144,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static Body Initial => new Body.Unfounded();
-    public static int FoldVersion => 9;
+    public static int FoldVersion => 10;
 
     public static Decision<GroupEvent> Decide(Body state, GroupCommand command, Circumstances given) =>
         SittingMeetings.Tell(state, Rule(state, command, given));
@@ -151,6 +159,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Unfounded, _) => GroupRefusals.NotFounded,
             (_, GroupCommand.SeatApplicant c) => Answer(c, SeatApplicant(state, c, given.Actor)),
             (_, GroupCommand.NoteMeeting c) => SittingMeetings.Note(state, c),
+            (_, GroupCommand.NoteElection c) => OfficeClaims.Note(state, c.Election, given),
             (Body.Ended, _) => GroupRefusals.Ended,
 
             (Body.Founded, GroupCommand.Rename c) => Unnamed(c.Name, c.Scope) is { } refusal ? refusal : new GroupEvent.Renamed(c.Name, c.Scope),
@@ -176,7 +185,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded, GroupCommand.FillSeat c) => new GroupEvent.SeatFilled(c.Member, c.Role),
 
             (Body.Founded g, GroupCommand.SeatDelegation c) => SeatDelegation(g, c),
-            (Body.Founded g, GroupCommand.SeatElected c) => ElectedOfficers.Seat(g, c),
+            (Body.Founded g, GroupCommand.SeatElected c) => ElectedOfficers.Seat(g, c, given),
             (Body.Founded g, GroupCommand.MoveSeat c) => SeatMoves.Move(g, c),
 
             (Body.Founded { Next: null }, GroupCommand.Appoint { NextTerm: true } or GroupCommand.VacateNext) => GroupRefusals.NoTermPlanned,
@@ -223,6 +232,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (_, GroupEvent.ApplicantAnswered or GroupEvent.SeatsChangedInMeeting) => state,
             (Body.Founded g, GroupEvent.MeetingNoted { IsSitting: true } e) => g with { Sitting = [.. g.Sitting.Union([e.Meeting])] },
             (Body.Founded g, GroupEvent.MeetingNoted e) => g with { Sitting = g.Sitting.Remove(e.Meeting) },
+            (Body.Founded g, GroupEvent.ElectionNoted e) => g with { Known = g.Known with { Claims = e.Claims, Defeats = e.Defeats } },
             (Body.Founded g, GroupEvent.TermBegun) => g with { Next = null },
             (Body.Founded g, GroupEvent.OfficersSeated e) => g with { Officers = e.Officers },
             (Body.Founded g, GroupEvent.TitlesMoved e) => g with { Officers = SeatMoves.TitlesAfter(g.Officers, e) },
@@ -278,7 +288,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         GroupCommand.FillSeat or GroupCommand.SeatDelegation => GroupRights.Fill.Against(Relations.Of(actor)),
         GroupCommand.Allot { Appointer.IsCity: true } => GroupRights.AllotVote.Against(Relations.Of(actor)),
         GroupCommand.Join c => GroupRights.Join.Against(actor is Actor.Person person ? person.Standing.To(c.City) : ActorKinds.Nobody),
-        GroupCommand.SeatApplicant or GroupCommand.SeatElected or GroupCommand.NoteMeeting =>
+        GroupCommand.SeatApplicant or GroupCommand.SeatElected or GroupCommand.NoteMeeting or GroupCommand.NoteElection =>
             GroupRights.ByRule.Against(Relations.Of(actor)),
         GroupCommand.Leave => GroupRights.Leave.Against(actor is Actor.Person ? ActorKinds.Oneself : ActorKinds.Nobody),
         GroupCommand.AllowSoundings or GroupCommand.AllowTextInEmail => GroupRights.AllowSoundings.Against(

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Applications;
 using CalCities.Collab.Elections;
 using CalCities.Collab.Meetings;
@@ -61,6 +62,16 @@ public abstract record GroupEvent
     /// <param name="Missed">Winners who had left the group.</param>
     [GenerateSerializer, Immutable, Alias("groups.officers-seated.v1")]
     public sealed record OfficersSeated(ElectionId Election, ImmutableArray<ElectedOfficer> Officers, ImmutableArray<ElectedOfficer> Missed)
+        : GroupEvent
+    {
+        /// <summary>Winners who didn't take office because of a defeat in another election; null if there are none.</summary>
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<ElectedOfficer>? Defeated { get; init; }
+    }
+
+    /// <summary>All of the group's claims and defeats, after news of this election.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.election-noted.v1")]
+    public sealed record ElectionNoted(ElectionId Election, ImmutableArray<OfficeClaim> Claims, ImmutableArray<Candidacy> Defeats)
         : GroupEvent;
 
     /// <summary>An officer's titles go to their other account.</summary>

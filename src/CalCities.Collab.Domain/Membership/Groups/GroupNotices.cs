@@ -32,7 +32,9 @@ public sealed class GroupNotices : INoticeRules<GroupEvent, GroupView>
         GroupEvent.Appointed e => Latest(e.Member, Seat(view, Audience.Of(e.Member), e.Role, hadSeat)),
         GroupEvent.SeatVacated e => Latest(e.Member, Unseat(view, Audience.Of(e.Member))),
         GroupEvent.OfficersSeated e => view.Relieved.Select(officer => Relieve(view, officer))
-            .Concat(e.Missed.Select(winner => PassOver(view, winner))).Select((tell, item) => tell with { Item = item }),
+            .Concat(e.Missed.Select(winner => PassOver(view, winner, $"had left {view.Name}")))
+            .Concat((e.Defeated ?? []).Select(winner => PassOver(view, winner, $"had lost another vote for it in {view.Name}")))
+            .Select((tell, item) => tell with { Item = item }),
         _ => [],
     };
 
@@ -55,9 +57,9 @@ public sealed class GroupNotices : INoticeRules<GroupEvent, GroupView>
             IncludesActor = true,
         };
 
-    private static Tell PassOver(GroupView view, ElectedOfficer winner)
+    private static Tell PassOver(GroupView view, ElectedOfficer winner, string reason)
     {
-        var sentence = $"The winner for {winner.Title} had left {view.Name}, and did not take office.";
+        var sentence = $"The winner for {winner.Title} {reason}, and did not take office.";
         var told = Audiences.SeatsOf(view.Group).Plus(Audiences.Staff).Plus(Audience.Of(winner.Member));
         return new(told, About(view, NotSeated, sentence)) { IncludesActor = true };
     }

@@ -29,7 +29,7 @@ public sealed class GroupRights : IRights
     public static readonly Right Leave = new("one's own seat", ActorKinds.Oneself, GroupRefusals.AskToLeave, "groups.leave");
 
     public static readonly Right ByRule = new("any", ActorKinds.Rule, GroupRefusals.OnlyTheHub,
-        "groups.seat-applicant", "groups.seat-elected", "groups.note-meeting");
+        "groups.seat-applicant", "groups.seat-elected", "groups.note-meeting", "groups.note-election");
 
     public static readonly Right BeginTerm = new("any", ActorKinds.Program | ActorKinds.Rule, GroupRefusals.OnlyTheHub, "groups.begin-term");
 

@@ -107,7 +107,7 @@ public sealed record GroupView(
             GroupEvent.SeatFilled e => view with { Seats = view.Seats.SetItem(e.Member.Value, new Held(e.Role, null, null)) },
             GroupEvent.Appointed e => view with { Seats = view.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) },
             GroupEvent.SeatVacated e => view with { Seats = view.Seats.Remove(e.Member.Value) },
-            GroupEvent.ApplicantAnswered or GroupEvent.MeetingNoted or GroupEvent.SeatsChangedInMeeting => view,
+            GroupEvent.ApplicantAnswered or GroupEvent.MeetingNoted or GroupEvent.SeatsChangedInMeeting or GroupEvent.ElectionNoted => view,
             GroupEvent.TermPlanned e => view with { Next = new NextTerm(e.Name, e.Begins, view.Next?.Seats ?? NoSeats) },
             GroupEvent.NextAppointed e => view with { Next = view.Next! with { Seats = view.Next.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) } },
             GroupEvent.NextVacated e => view with { Next = view.Next! with { Seats = view.Next.Seats.Remove(e.Member.Value) } },
@@ -123,7 +123,8 @@ public sealed record GroupView(
                 Relieved = view.Elected.RemoveAll(held =>
                     !view.Seats.ContainsKey(held.Member.Value) || e.Officers.Any(one => one.Member == held.Member && one.HasTitleOf(held))),
                 History = view.Past(recorded, "Elected officers took office"
-                    + string.Concat(e.Missed.Select(one => $"; the winner for {one.Title} had left the group"))),
+                    + string.Concat(e.Missed.Select(one => $"; the winner for {one.Title} had left the group"))
+                    + string.Concat((e.Defeated ?? []).Select(one => $"; the winner for {one.Title} had lost another vote for it"))),
             },
             GroupEvent.TitlesMoved e => view with { Elected = SeatMoves.TitlesAfter(view.Elected, e) },
             GroupEvent.Merged e => view with { End = new GroupEnd(e.Into, null), History = view.Past(recorded, "Merged into another group") },
@@ -152,5 +153,6 @@ public sealed class GroupSight : IActorSight<GroupView, GroupEvent>
             : view;
 
     public static Recorded<GroupEvent>? For(Viewer viewer, GroupView view, Recorded<GroupEvent> recorded) =>
-        recorded.Event is GroupEvent.ApplicantAnswered or GroupEvent.MeetingNoted or GroupEvent.SeatsChangedInMeeting ? null : recorded;
+        recorded.Event is GroupEvent.ApplicantAnswered or GroupEvent.MeetingNoted or GroupEvent.SeatsChangedInMeeting
+            or GroupEvent.ElectionNoted ? null : recorded;
 }

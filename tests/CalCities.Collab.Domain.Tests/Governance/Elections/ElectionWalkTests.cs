@@ -14,12 +14,14 @@ public sealed class ElectionWalkTests
         var stories = Enumerable.Range(0, Effort.Of(everyday: 50, gate: 150, full: 10_000)).Select(seed => new ElectionStory(seed));
         Dictionary<string, string[]> shortest = new(StringComparer.Ordinal);
         HashSet<Type> happened = [];
+        var conspiracies = 0;
 
         foreach (var (seed, story) in stories.Index())
         {
             for (var step = 0; step < StepsInAStory; step++)
                 story.Step();
             happened.UnionWith(story.Happened);
+            conspiracies += story.Conspiracies;
             foreach (var (fault, steps) in story.Faults)
             {
                 if (!shortest.TryGetValue(fault, out var known) || steps + 1 < known.Length)
@@ -28,7 +30,12 @@ public sealed class ElectionWalkTests
         }
 
         Assert.True(shortest.Count == 0, string.Join("\n\n", shortest.Values.Select(lines => string.Join("\n  ", lines))));
-        Type[] rare = [typeof(ElectionEvent.VoidRequested), typeof(ElectionEvent.Voided), typeof(GroupEvent.OfficersSeated)];
+        Type[] rare =
+        [
+            typeof(ElectionEvent.VoidRequested), typeof(ElectionEvent.Voided), typeof(ElectionEvent.Acclaimed),
+            typeof(GroupEvent.OfficersSeated),
+        ];
+        Assert.NotEqual(0, conspiracies);
         Assert.Empty(rare.Except(happened));
     }
 

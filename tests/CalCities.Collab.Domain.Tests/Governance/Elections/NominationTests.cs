@@ -80,7 +80,8 @@ public sealed class NominationTests
     [Fact]
     public void One_press_elects_those_who_were_seen_to_be_unopposed()
     {
-        var alone = Planned(Plan).Do(new ElectionCommand.Nominate(0, Voters[0].Member, false), Voters[0]);
+        var alone = Planned(Plan).Do(new ElectionCommand.Nominate(0, Voters[0].Member, false), Voters[0])
+            .At(By.Start.AddDays(OfficeRules.NominationDays));
         var acclaim = new ElectionCommand.Acclaim([1]);
 
         Assert.Equal("President: Council Member, Davis was elected without opposition.", alone.Do(acclaim).State.Report);

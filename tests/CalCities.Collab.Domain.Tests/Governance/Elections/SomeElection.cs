@@ -27,6 +27,7 @@ internal static class SomeElection
     public static readonly GroupFact Roster = new("Caucus", GroupKind.Caucus)
     {
         Seats = Voters.ToImmutableSortedDictionary(one => one.Member.Value, _ => new Held(Role.Member, null, null)),
+        Claims = ClaimsOf(Plan),
     };
 
     public static FakeElection Blank(GroupKind kind = GroupKind.Caucus)
@@ -35,7 +36,8 @@ internal static class SomeElection
         return Voters.Aggregate(known, (election, one) => election.Knowing(one.Member.Stream, new MemberFact(one.Standing)));
     }
 
-    public static FakeElection Planned(ElectionPlan plan) => Blank().Do(new ElectionCommand.Plan(plan));
+    public static FakeElection Planned(ElectionPlan plan) =>
+        Blank().KnowingNow(Caucus.Stream, Roster with { Claims = ClaimsOf(plan) }).Do(new ElectionCommand.Plan(plan));
 
     public static FakeElection Nominated(ElectionPlan plan) => Voters.Take(3)
         .Aggregate(Planned(plan), (election, one) => election.Do(new ElectionCommand.Nominate(0, one.Member, false), one));
@@ -63,4 +65,7 @@ internal static class SomeElection
 
     public static void Refuses(this FakeElection election, ElectionCommand command, Refusal refusal, Actor? actor = null) =>
         election.When(command, actor ?? Staff).ThenRefused(refusal);
+
+    private static ImmutableArray<OfficeClaim> ClaimsOf(ElectionPlan plan) =>
+        [.. plan.Offices.Select(office => new OfficeClaim(new("officers"), new(office.Title, office.Role), HasBegun: false))];
 }

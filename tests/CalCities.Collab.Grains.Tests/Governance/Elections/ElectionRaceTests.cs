@@ -47,6 +47,30 @@ public abstract class ElectionRaceContract(string database)
         Assert.Equal(["voter-c"], await Chairs(next));
     }
 
+    [Fact]
+    public async Task Of_elections_that_are_planned_for_one_office_at_the_same_moment_only_one_goes_on()
+    {
+        await using var kept = await KeptDatabase.New(database);
+        await using var hub = await TestHub.Start(kept.ConnectionString);
+        var caucus = await hub.Found("caucus", "Caucus", GroupKind.Caucus);
+        var chair = await hub.Join("chair", "Mayor", "Davis", Duty.None, (caucus, Role.Chair));
+        var friend = await hub.Join("friend", "Mayor", "Ojai", Duty.None, (caucus, Role.Member));
+        var plan = new ElectionCommand.Plan(new(
+            caucus, "Officers", [new("President", 1, Role.Chair)], null, false, ElectionMethod.Plurality, TieBreak.Lot, false, 1, false,
+            null, null, []));
+        ElectionId[] elections = [new("one"), new("two"), new("three")];
+
+        await InEach(chair, "plan", plan);
+        await hub.CaughtUp();
+        await InEach(friend, "stand", new ElectionCommand.Nominate(0, friend, false));
+        var opened = await InEach(chair, "open", new ElectionCommand.Open(1, null, []));
+
+        Assert.Single(opened.OfType<Outcome.Recorded>());
+
+        Task<Outcome[]> InEach(MemberId by, string id, ElectionCommand command) =>
+            Task.WhenAll(elections.Select(to => hub.Door.Execute(by, to, new(id), command, TestContext.Current.CancellationToken)));
+    }
+
     private static async Task<ImmutableArray<MemberId>> Open(TestHub hub, DateOnly termBegins)
     {
         var caucus = await hub.Found("caucus", "Caucus", GroupKind.Caucus);
@@ -63,6 +87,7 @@ public abstract class ElectionRaceContract(string database)
         foreach (var candidate in voters.Take(3))
             await Do(hub, candidate, "stand", new ElectionCommand.Nominate(0, candidate, false));
         await Do(hub, voters[^1], "open", new ElectionCommand.Open(1, null, []));
+        await hub.CaughtUp();
         return [.. voters];
     }
 

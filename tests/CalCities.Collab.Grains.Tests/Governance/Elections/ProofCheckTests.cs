@@ -175,6 +175,7 @@ public sealed class ProofCheckTests : IAsyncLifetime
         Assert.True((await Grain.Committed()).Rounds[0].Secret is { HasFailedCount: true, Totals: null });
 
         await Task.WhenAll(Do(3, shares[2]), Do(4, shares[1]));
+        await hub.CaughtUp();
         await Do(2, new ElectionCommand.Declare(1));
 
         var round = (await Grain.Committed()).Rounds[0];

@@ -63,6 +63,7 @@ public sealed class ToDoListTests : PagesOnAHub
         await As(staff, Officers, new ElectionCommand.Close(1));
         await Shows(officer, Links, "Declare: Officers");
         await Shows(nominee, Links);
+        await Hub.CaughtUp();
         await As(staff, Officers, new ElectionCommand.Declare(1));
         await Shows(officer, Links);
     }

@@ -19,12 +19,11 @@ scripts:
   - { by: latino/3, do: elections.nominate, with: { office: 0, member: latino/3 } }
   - { by: latino/3, do: elections.accept, with: { nominee: 3, statement: We should speak up earlier on housing bills. } }
   - { by: latino/4, do: elections.nominate, with: { office: 1, member: latino/4 } }
-  - { by: staff, do: elections.acclaim, with: { nominees: [4] } }
   - { by: staff, do: elections.open, with: { round: 1 } }
-  - { by: latino/1, do: elections.cast, with: { round: 1, marks: [[1, 3]] } }
-  - { by: latino/2, do: elections.cast, with: { round: 1, marks: [[2, 1]] } }
-  - { by: latino/3, do: elections.cast, with: { round: 1, marks: [[3, 2, 1]] } }
-  - { by: latino/4, do: elections.cast, with: { round: 1, marks: [[2, 3]] } }
+  - { by: latino/1, do: elections.cast, with: { round: 1, marks: [[1, 3], [4]] } }
+  - { by: latino/2, do: elections.cast, with: { round: 1, marks: [[2, 1], [4]] } }
+  - { by: latino/3, do: elections.cast, with: { round: 1, marks: [[3, 2, 1], [4]] } }
+  - { by: latino/4, do: elections.cast, with: { round: 1, marks: [[2, 3], [4]] } }
 - stream: election/secret-president
   acts:
   - at: -2 10:00
