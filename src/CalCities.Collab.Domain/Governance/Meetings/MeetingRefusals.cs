@@ -175,7 +175,7 @@ public static class MeetingRefusals
         $"A meeting’s minutes can have up to {MeetingLimits.MaxCorrections} corrections.");
     public static readonly Refusal MinutesApproved = new("MinutesApproved",
         "These minutes are approved and can’t be edited. "
-        + "To change them, put a motion to amend something previously adopted on a later agenda.");
+        + "To amend them, add an item to a later agenda, and choose them under “Approves the minutes of”.");
     public static readonly Refusal BusinessDone = new("BusinessDone",
         "The meeting has taken up business, so its opening can't be undone. Recess or adjourn it instead.");
     public static readonly Refusal QuorumIsBack = new("QuorumIsBack",

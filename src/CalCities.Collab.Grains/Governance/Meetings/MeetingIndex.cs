@@ -98,6 +98,9 @@ internal sealed class MeetingIndex : IIndex
                     approved = happened is MeetingEvent.ApprovalUndone ? 0 : 1,
                 });
                 break;
+            case MeetingEvent.MinutesAmended or MeetingEvent.AmendmentUndone:
+                batch.Run("update meetings_list set awaits_corrections = 1 where id = @id", new { id });
+                break;
             case MeetingEvent.MinutesPublished e:
                 Publish(e.IncludesDraft ? Publication.AlsoAsDraft : Publication.OnceFinal);
                 break;

@@ -26,7 +26,9 @@ internal static class MinutesText
         if (view.Plan!.Minutes.Approved is not { } approved)
             return "Draft, not yet approved";
         return $"Approved{(approved.IsAsCorrected ? " as corrected" : "")} on {California.Date(approved.Adopted)} at “{approved.Title}”, "
-            + $"by vote {approved.Vote}{(approved.AwaitsCorrections ? "; the clerk is entering the corrections" : "")}";
+            + $"by vote {approved.Vote}"
+            + string.Concat(approved.Amendments.Select(one => $"; amended on {California.Date(one.Adopted)} at “{one.Title}”"))
+            + (approved.AwaitsCorrections ? "; the clerk is entering the corrections" : "");
     }
 
     /// <summary>A line of the record: once corrected, with the words before struck and those after marked, who, when and why.</summary>

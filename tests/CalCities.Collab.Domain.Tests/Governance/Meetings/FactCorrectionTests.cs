@@ -195,6 +195,21 @@ public sealed class FactCorrectionTests
     }
 
     [Fact]
+    public void A_later_meeting_s_vote_opens_approved_minutes_for_its_amendment()
+    {
+        var (july, august) = (new MeetingId("july"), new MeetingId("august"));
+        var approved = Over.Do(By.Rule, new ApproveMinutes(july, 1, Eq, "July", Starts));
+        var amend = new ApproveMinutes(august, 2, Eq, "August", Starts) { AsCorrected = true };
+        var amended = approved.When(amend, By.Rule).ThenRecorded(new MeetingEvent.MinutesAmended(august, 2, "August", Starts));
+        var final = Corrected(amended, CalWasAbsent).Do(Clerk, new FinishCorrections());
+
+        Assert.Equal((july, true), (final.Plan().Minutes.Approved!.In, final.Plan().Minutes.AreFinal));
+        final.When(amend, By.Rule).ThenNothing();
+        var undone = final.When(new UndoApproval(august, 2), By.Rule).ThenRecorded(new MeetingEvent.AmendmentUndone(august, 2));
+        Assert.Equal((0, false), (undone.Plan().Minutes.Approved!.Amendments.Count, undone.Plan().Minutes.AreFinal));
+    }
+
+    [Fact]
     public void The_operator_undoes_her_last_step_until_someone_acts_on_it()
     {
         var wrong = OnSb54.WithMotion(Moves(Ana, MotionKind.Main, OpposeIt));

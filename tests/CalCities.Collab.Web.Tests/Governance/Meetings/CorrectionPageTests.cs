@@ -1,6 +1,7 @@
 using AngleSharp.Dom;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Security;
 using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -141,7 +141,9 @@ internal static class AgendaRules
             return MeetingRefusals.BadAttachment;
         if (papers.Any(paper => Cleaned.Name(paper.Name) is null || !Cleaned.IsLink(paper.Address)))
             return MeetingRefusals.BadAttachment;
-        return item.Recommends?.Approves is { } minutes ? MinutesRules.AgainstApproving(plan, minutes, given) : null;
+        return item.Recommends is { Approves: { } minutes, AsCorrected: var isCorrected }
+            ? MinutesRules.AgainstApproving(plan, minutes, isCorrected, given)
+            : null;
     }
 
     private static AgendaItem ItemOf(int number, ItemText text, Circumstances given)

@@ -52,6 +52,8 @@ public static partial class OperativeWords
         if (typed.Approves is null || item?.Recommends is not { Approves: not null, Text: var recommended })
             return typed;
         var (plain, text) = (recommended.TrimEnd('.'), PlainText.Line(typed.Text));
+        if (item.Recommends.AsCorrected && typed.AsCorrected)
+            return After(plain, text) is null ? typed with { Text = MotionText.Joined(plain, text) } : typed;
         var (corrected, afterPlain) = (After(plain + AsCorrected, text), After(plain, text));
         if (typed.AsCorrected ? corrected is not null : corrected is null && afterPlain is not null)
             return typed;

@@ -17,6 +17,14 @@ public abstract partial record MeetingEvent
         public MinutesForm Form { get; init; }
     }
 
+    /// <summary>A later meeting voted to amend these approved minutes. The clerk enters the amendment as she does corrections.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.minutes-amended.v1")]
+    public sealed record MinutesAmended(MeetingId In, int Vote, string Title, DateTimeOffset Adopted) : MeetingEvent;
+
+    /// <summary>That vote no longer stands. The minutes stay open, so that the clerk can take the amendment out again.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.amendment-undone.v1")]
+    public sealed record AmendmentUndone(MeetingId In, int Vote) : MeetingEvent;
+
     /// <summary>Line and Part name what it follows. The new paragraph is named by this event's version and part 0.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.paragraph-added.v1")]
     public sealed record ParagraphAdded(long Line, int Part, string Words, Byline By) : MeetingEvent;

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
 using static CalCities.Collab.Meetings.MeetingEvent;
 
@@ -21,6 +22,8 @@ internal static class MinutesFold
                 Form = e.Form,
             },
         },
+        MinutesAmended e => Reopened(minutes, amendments => amendments.Add(e)),
+        AmendmentUndone e => Reopened(minutes, amendments => amendments.RemoveAll(one => (one.In, one.Vote) == (e.In, e.Vote))),
         ParagraphAdded => minutes.Revised(new(recorded.Version)),
         ParagraphEdited e => minutes.Revised(new(e.Line, e.Part)),
         ParagraphRemoved e => minutes.Revised(new(e.Line, e.Part)),
@@ -44,4 +47,7 @@ internal static class MinutesFold
         or Left or Recused or RecusalTakenBack or Recognised or ListClosed or ListOpened or Moved or Seconded or TakenUpWithoutSecond
         or DiedForWantOfSecond or RuledInOrder or ActRuledInOrder or MotionWithdrawn or AmendedByConsent or PointRaised or PointRuledOn
         or SpeechesLimited or NominationsOpened or Nominated or NominationsClosed;
+
+    private static MinutesState Reopened(MinutesState minutes, Func<ImmutableList<MinutesAmended>, ImmutableList<MinutesAmended>> change) =>
+        minutes with { Approved = minutes.Approved! with { AwaitsCorrections = true, Amendments = change(minutes.Approved.Amendments) } };
 }

@@ -60,10 +60,10 @@ internal static class MinutesRules
         var minutes = meeting.ItsPlan.Minutes;
         if (c.Group != meeting.ItsPlan.Group)
             return MeetingRefusals.OfAnotherGroup;
-        if (IsApprovedBy(meeting, c.In, c.Vote))
+        if (IsApprovedBy(meeting, c.In, c.Vote) || IsAmendedBy(meeting, c.In, c.Vote))
             return Decision<MeetingEvent>.Accept();
         if (minutes.Approved is not null)
-            return MeetingRefusals.MinutesApproved;
+            return c.AsCorrected ? new MeetingEvent.MinutesAmended(c.In, c.Vote, c.Title, c.Adopted) : MeetingRefusals.MinutesApproved;
         var corrections = minutes.Corrections.Count(made => made <= c.Adopted);
         return new MeetingEvent.MinutesApproved(c.In, c.Vote, c.Title, c.Adopted, corrections)
         {
@@ -87,17 +87,19 @@ internal static class MinutesRules
     {
         if (NotToSettle(meeting, given) is { } refusal)
             return refusal;
+        if (IsAmendedBy(meeting, c.In, c.Vote))
+            return new MeetingEvent.AmendmentUndone(c.In, c.Vote);
         if (!IsApprovedBy(meeting, c.In, c.Vote))
             return Decision<MeetingEvent>.Accept();
         return new MeetingEvent.ApprovalUndone(c.In, c.Vote);
     }
 
-    /// <summary>What stands against putting another meeting's minutes on this agenda.</summary>
-    public static Refusal? AgainstApproving(MeetingPlan plan, MeetingId of, Circumstances given)
+    /// <summary>What stands against putting another meeting's minutes on this agenda. Approved ones come back only to be amended.</summary>
+    public static Refusal? AgainstApproving(MeetingPlan plan, MeetingId of, bool isCorrected, Circumstances given)
     {
         if (!of.IsAcceptable || given.Fact<MeetingFact>(of.Stream) is not { HasMinutes: true } held || held.Group != plan.Group)
             return MeetingRefusals.NoSuchMinutes;
-        return held.HasApprovedMinutes ? MeetingRefusals.MinutesApproved : null;
+        return held.HasApprovedMinutes && !isCorrected ? MeetingRefusals.MinutesApproved : null;
     }
 
     /// <summary>The meeting whose minutes an item is about, if any.</summary>
@@ -130,6 +132,9 @@ internal static class MinutesRules
             return MeetingRefusals.NoSuchMeeting;
         return meeting is Meeting.Adjourned ? null : MeetingRefusals.NoMinutesYet;
     }
+
+    private static bool IsAmendedBy(Meeting meeting, MeetingId later, int vote) =>
+        meeting.ItsPlan.Minutes.Approved?.Amendments.Exists(one => (one.In, one.Vote) == (later, vote)) == true;
 
     private static bool IsApprovedBy(Meeting meeting, MeetingId later, int vote) =>
         meeting.ItsPlan.Minutes.Approved is { } approved && (approved.In, approved.Vote) == (later, vote);

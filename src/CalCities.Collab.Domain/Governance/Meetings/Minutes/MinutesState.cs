@@ -62,6 +62,10 @@ public sealed record Approval(MeetingId In, int Vote, string Title, DateTimeOffs
 
     [Id(100)]
     public MinutesForm Form { get; init; }
+
+    /// <summary>The later votes that amended them.</summary>
+    [Id(101)]
+    public ImmutableList<MeetingEvent.MinutesAmended> Amendments { get; init; } = [];
 }
 
 /// <summary>When anyone may read a meeting's minutes.</summary>

@@ -127,6 +127,8 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         MinutesAdopted e => Line($"The minutes of “{Title(e.Item)}” are approved{If(e.AsCorrected, " as corrected")}", e.Vote),
         AdoptionUndone e => Line($"The minutes of “{Title(e.Item)}” are not approved any more", e.Vote),
         MinutesApproved e => Line($"Minutes approved{If(e.Corrections > 0 || e.AsCorrected, " as corrected")} at “{e.Title}”"),
+        MinutesAmended e => Line($"Minutes amended at “{e.Title}”"),
+        AmendmentUndone => Line("The vote that amended the minutes no longer stands"),
         Reported e => Line($"{e.Subject}. {e.Words}"),
         ParagraphAdded e => Line($"{e.By.DisplayName} added a paragraph to the minutes"),
         ParagraphEdited e => Line($"{e.By.DisplayName} edited a paragraph of the minutes"),
