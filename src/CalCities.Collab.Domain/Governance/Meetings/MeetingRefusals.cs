@@ -160,7 +160,7 @@ public static class MeetingRefusals
     public static readonly Refusal BadPaperTime = new("BadPaperTime",
         "Enter when the paper vote was taken. That is the day of the meeting, at a time that has passed.");
     public static readonly Refusal OnlyTheClerkCorrects = new("OnlyTheClerkCorrects",
-        "The clerk corrects the minutes. Tell the clerk what to change.");
+        "The group’s clerk or secretary corrects the minutes. Tell them what to change.");
     public static readonly Refusal OnlyTheHub = new("OnlyTheHub",
         "The hub records this automatically when a later meeting adopts the minutes.");
     public static readonly Refusal NoMinutesYet = new("NoMinutesYet",

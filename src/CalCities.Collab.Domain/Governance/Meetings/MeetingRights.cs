@@ -13,6 +13,9 @@ public sealed class MeetingRights : IRights
 {
     private const ActorKinds Chairs = ActorKinds.Chair | ActorKinds.ViceChair;
 
+    /// <summary>A clerk, and the members who do that work in a group that keeps its own record.</summary>
+    internal const ActorKinds Clerks = ActorKinds.CommitteeClerk | ActorKinds.Secretary;
+
     /// <summary>Who sits in the seat at hand by this meeting's roll: its holder, or an alternate in their place.</summary>
     internal const ActorKinds Sits = ActorKinds.Oneself | ActorKinds.AlternateSeated;
 
@@ -21,7 +24,7 @@ public sealed class MeetingRights : IRights
 
     public static readonly Right See = new("any", Relations.Everyone | ActorKinds.ApiToken, MeetingRefusals.NoSuchMeeting, "see meeting");
 
-    public static readonly Right Keep = new("planned or under way", Chairs | ActorKinds.CommitteeClerk | ActorKinds.Staff,
+    public static readonly Right Keep = new("planned or under way", Chairs | Clerks | ActorKinds.Staff,
         MeetingRefusals.NotYourMeeting,
         "meetings.schedule", "meetings.rearrange", "meetings.cancel", "meetings.add-item", "meetings.change-item", "meetings.move-item",
         "meetings.remove-item", "meetings.table-item", "meetings.post-agenda", "meetings.add-items", "meetings.send-reminder")
@@ -43,21 +46,21 @@ public sealed class MeetingRights : IRights
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>In most rooms the chair speaks and the clerk presses.</summary>
-    public static readonly Right PresideForOfficer = Preside with { State = "for whoever presides", May = ActorKinds.CommitteeClerk };
+    public static readonly Right PresideForOfficer = Preside with { State = "for whoever presides", May = Clerks };
 
     /// <summary>They only enter whom the body named.</summary>
-    public static readonly Right NameProTem = new("neither chair nor vice chair can preside", ActorKinds.CommitteeClerk | ActorKinds.Staff,
+    public static readonly Right NameProTem = new("neither chair nor vice chair can preside", Clerks | ActorKinds.Staff,
         MeetingRefusals.ProTemByClerk, "meetings.name-pro-tem")
     { Never = Apart };
 
-    public static readonly Right KeepRoll = new("planned or in session", Chairs | ActorKinds.CommitteeClerk,
+    public static readonly Right KeepRoll = new("planned or in session", Chairs | Clerks,
         MeetingRefusals.OnlyChairOrClerk,
         "meetings.open-roll", "meetings.close-roll", "meetings.add-speaker", "meetings.call-again", "meetings.mark-silent",
         "meetings.mark-all-silent", "meetings.take-back-silence", "meetings.enter-hands")
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>For oneself; chair and clerk enter it for anyone, marked so.</summary>
-    public static readonly Right Attend = new("a seat on the roll", Sits | ActorKinds.CommitteeClerk | Chairs, MeetingRefusals.NotYourSeat,
+    public static readonly Right Attend = new("a seat on the roll", Sits | Clerks | Chairs, MeetingRefusals.NotYourSeat,
         "meetings.check-in", "meetings.step-out", "meetings.return", "meetings.leave", "meetings.recuse", "meetings.take-back-recusal")
     { Never = Apart | ActorKinds.Staff };
 
@@ -68,20 +71,21 @@ public sealed class MeetingRights : IRights
         "meetings.pull-item", "meetings.except", "meetings.raise-point", "meetings.enter-ballot")
     { Never = Apart | ActorKinds.Staff | ActorKinds.Recused };
 
-    /// <summary>A chair who has no clerk. Unlike the clerk, they never replace a ballot that was cast on a device.</summary>
-    public static readonly Right EnterAloud = new("presiding, for a member who said it aloud", Chairs, MeetingRefusals.NotYourSeat,
+    /// <summary>Those who have a vote themselves. Unlike a clerk, they never replace a ballot that was cast on a device.</summary>
+    public static readonly Right EnterAloud = new("presiding or secretary, for a member who said it aloud", Chairs | ActorKinds.Secretary,
+        MeetingRefusals.NotYourSeat,
         "meetings.pull-item", "meetings.except", "meetings.raise-point", "meetings.object", "meetings.enter-ballot",
         "meetings.take-out-ballot")
     { Never = TakePart.Never };
 
     /// <summary>What a member says aloud, chair and clerk may enter with the member's name.</summary>
-    public static readonly Right Move = new("a seat that is present and not recused", Sits | ActorKinds.CommitteeClerk | Chairs,
+    public static readonly Right Move = new("a seat that is present and not recused", Sits | Clerks | Chairs,
         MeetingRefusals.NotYourSeat,
         "meetings.make-motion", "meetings.second-motion", "meetings.nominate")
     { Never = Apart | ActorKinds.Staff };
 
     /// <summary>Whose speech or motion it is, the chair and the clerk.</summary>
-    public static readonly Right TakeBack = new("one's own speech or motion", Sits | ActorKinds.CommitteeClerk | Chairs,
+    public static readonly Right TakeBack = new("one's own speech or motion", Sits | Clerks | Chairs,
         MeetingRefusals.NotYourSeat,
         "meetings.take-off-list", "meetings.withdraw-motion", "meetings.amend-friendly")
     { Never = Apart | ActorKinds.Staff };
@@ -90,7 +94,7 @@ public sealed class MeetingRights : IRights
     public static readonly Right ComeOver = new("tabled to it", ActorKinds.Rule, MeetingRefusals.OnlyByTabling, "meetings.take-over",
         "meetings.hand-back");
 
-    public static readonly Right Correct = new("minutes not yet final", ActorKinds.CommitteeClerk, MeetingRefusals.OnlyTheClerkCorrects,
+    public static readonly Right Correct = new("minutes not yet final", Clerks, MeetingRefusals.OnlyTheClerkCorrects,
         "meetings.add-paragraph", "meetings.edit-paragraph", "meetings.remove-paragraph",
         "meetings.correct-line", "meetings.finish-corrections")
     { Never = Apart | ActorKinds.Staff };
@@ -107,12 +111,12 @@ public sealed class MeetingRights : IRights
         "meetings.undo-approval");
 
     /// <summary>What was decided on paper while the hub was away: nobody changes it from their own device.</summary>
-    public static readonly Right EnterPaper = new("a vote taken on paper", Chairs | ActorKinds.CommitteeClerk, MeetingRefusals.PaperByClerk,
+    public static readonly Right EnterPaper = new("a vote taken on paper", Chairs | Clerks, MeetingRefusals.PaperByClerk,
         "meetings.open-vote", "meetings.cast", "meetings.take-out-ballot", "meetings.close-vote", "meetings.enter-ballot",
         "meetings.correct-ballot")
     { Never = Apart | ActorKinds.Staff };
 
-    public static readonly Right CorrectBallot = new("an entered ballot, until adjournment", ActorKinds.CommitteeClerk,
+    public static readonly Right CorrectBallot = new("an entered ballot, until adjournment", Clerks,
         EntryRefusals.OnlyTheClerkCorrectsBallots, "meetings.correct-ballot")
     { Never = Apart | ActorKinds.Staff };
 
@@ -143,6 +147,9 @@ public sealed class MeetingRights : IRights
     /// <inheritdoc cref="MayPreside" />
     public static bool MayKeepRoll(MemberId member, Standing standing, GroupId group, Session? session) =>
         KeepRoll.Allows(ToChair(member, standing, group, session));
+
+    /// <summary>Has any member's own buttons, the ballot among them: a clerk, and never a secretary.</summary>
+    public static bool MayActForAnySeat(Standing standing, GroupId group) => TakePart.Allows(standing.To(group) & ~Sits);
 
     public static bool MayCorrect(Standing standing, GroupId group) => Correct.Allows(standing.To(group));
 

@@ -1,3 +1,4 @@
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
@@ -31,9 +32,15 @@ internal sealed record Turn(Meeting Meeting, Actor.Person By, Circumstances Give
     /// <summary>In whose name the chair's acts are recorded.</summary>
     public Byline OfficersByline => Officer == By.Member ? Byline : Roll.PresidingAs ?? Byline;
 
+    /// <summary>A clerk, or a member who does that work.</summary>
     public bool IsClerk => Lacks(MeetingRights.PresideForOfficer) is null;
 
     public bool KeepsRoll => Lacks(MeetingRights.KeepRoll) is null;
+
+    private bool ActsForAnySeat => MeetingRights.MayActForAnySeat(By.Standing, Plan.Group);
+
+    /// <summary>A member who does the clerk's work while someone else presides.</summary>
+    private bool IsSecretary => IsClerk && !ActsForAnySeat && Roll.Presiding != By.Member;
 
     private ActorKinds InTheRoom => MeetingRights.ToChair(By.Member, By.Standing, Plan.Group, Session);
 
@@ -54,6 +61,10 @@ internal sealed record Turn(Meeting Meeting, Actor.Person By, Circumstances Give
     /// <summary>They neither preside nor are the clerk, or whoever presides is away.</summary>
     public Refusal? NotPresiding()
     {
+        if (IsSecretary && Roll.IsAway(By.Member))
+            return MeetingRefusals.NotPresent;
+        if (IsSecretary && Roll.SeatOf(By.Member) is { } own && Session.IsOut(own))
+            return MeetingRefusals.SeatRecused;
         if (IsClerk && Roll.Presiding != By.Member)
             return Roll.Presiding is { } officer && Roll.IsAway(officer) ? ChairRefusals.OfficerAway : null;
         if (Lacks(MeetingRights.Preside) is { } refusal)
@@ -66,12 +77,21 @@ internal sealed record Turn(Meeting Meeting, Actor.Person By, Circumstances Give
     }
 
     /// <summary>They don't preside, or the act is not in order.</summary>
-    public Refusal? ChairMayNot(Act act) =>
-        NotPresiding() ?? Parliamentarian.Against(Session, Officer, Roll.SeatOf(Officer), Move.Of(act))?.Refusal;
+    public Refusal? ChairMayNot(Act act) => (act == Act.VoidVote ? MayNotVoid() : NotPresiding())
+        ?? Parliamentarian.Against(Session, Officer, Roll.SeatOf(Officer), Move.Of(act))?.Refusal;
 
-    /// <summary>The right by which they do this for a seat: whoever presides may enter what its member said aloud.</summary>
+    /// <summary>A secretary voids no hidden vote: she could then withdraw her own motion, or adjourn, and so see its ballots.</summary>
+    public Refusal? MayNotVoid()
+    {
+        if (NotPresiding() is { } refusal)
+            return refusal;
+        var isHidden = Session.Vote is not null && Session.Rules.Tally != TallyPolicy.Live;
+        return IsSecretary && isHidden ? SecretaryRefusals.TallyIsHidden : null;
+    }
+
+    /// <summary>The right by which they do this for a seat: who presides, or a secretary, enters what its member said aloud.</summary>
     public Right ToEnterFor(MemberId seat) =>
-        Roll.Presiding == By.Member && Roll.Find(seat)?.Occupant != By.Member && !IsClerk
+        (Roll.Presiding == By.Member || IsSecretary) && Roll.Find(seat)?.Occupant != By.Member && !ActsForAnySeat
             ? MeetingRights.EnterAloud
             : MeetingRights.TakePart;
 

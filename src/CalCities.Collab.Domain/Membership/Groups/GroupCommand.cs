@@ -44,6 +44,10 @@ public abstract record GroupCommand : ICommand
     [GenerateSerializer, Immutable, Alias("groups.allow-text-in-email")]
     public sealed record AllowTextInEmail(bool Allowed) : GroupCommand;
 
+    /// <summary>Names the voting member who does a clerk's work in its meetings; null for nobody.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.name-secretary")]
+    public sealed record NameSecretary(MemberId? Member) : GroupCommand;
+
     /// <summary>Says how the body meets and votes, from its next meeting on.</summary>
     [GenerateSerializer, Immutable, Alias("groups.set-rules")]
     public sealed record SetRules(BodyRules Rules) : GroupCommand;

@@ -70,6 +70,10 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
     [Id(12)]
     public bool KeepsTextOutOfEmail { get; init; }
 
+    /// <summary>The member who does a clerk's work in its meetings.</summary>
+    [Id(13)]
+    public MemberId? Secretary { get; init; }
+
     /// <summary>Those who hold an elected office now.</summary>
     [Id(83)]
     public ImmutableArray<ElectedOfficer> Officers { get; init; } = [];
@@ -136,10 +140,10 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static Body Initial => new Body.Unfounded();
-    public static int FoldVersion => 9;
+    public static int FoldVersion => 10;
 
     public static Decision<GroupEvent> Decide(Body state, GroupCommand command, Circumstances given) =>
-        SittingMeetings.Tell(state, Rule(state, command, given));
+        SittingMeetings.Tell(state, Secretaries.Follow(state, command, Rule(state, command, given)));
 
     private static Decision<GroupEvent> Rule(Body state, GroupCommand command, Circumstances given) =>
         (state, command) switch
@@ -163,6 +167,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded g, GroupCommand.SetRules c) => !c.Rules.IsAcceptable ? GroupRefusals.BadRules
                 : c.Rules.LeavesOutItsChair ? GroupRefusals.ChairLeftOut
                 : g.Known.Rules == c.Rules ? Decision<GroupEvent>.Accept() : new GroupEvent.RulesSet(c.Rules),
+            (Body.Founded g, GroupCommand.NameSecretary c) => Secretaries.Name(g, c.Member),
             (Body.Founded g, GroupCommand.Allot c) => Allot(g, c),
             (Body.Founded g, GroupCommand.SetOpen c) => Joining.SetOpen(g.Known, c.IsOpen),
             (Body.Founded g, GroupCommand.SetEligibility c) => Joining.SetEligibility(g.Known, c.Eligibility),
@@ -215,7 +220,12 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded g, GroupEvent.Allotted e) => g with { Allotments = e.Seats == 0 ? g.Allotments.Remove(e.Appointer.Value) : g.Allotments.SetItem(e.Appointer.Value, e.Seats) },
             (Body.Founded g, GroupEvent.SeatFilled e) => g with { Seats = g.Seats.SetItem(e.Member.Value, new Held(e.Role, null, null)) },
             (Body.Founded g, GroupEvent.Appointed e) => g with { Seats = g.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) },
-            (Body.Founded g, GroupEvent.SeatVacated e) => g with { Seats = g.Seats.Remove(e.Member.Value) },
+            (Body.Founded g, GroupEvent.SeatVacated e) => g with
+            {
+                Seats = g.Seats.Remove(e.Member.Value),
+                Known = g.Known.Secretary == e.Member ? g.Known with { Secretary = null } : g.Known,
+            },
+            (Body.Founded g, GroupEvent.SecretaryNamed e) => g with { Known = g.Known with { Secretary = e.Member } },
             (Body.Founded g, GroupEvent.TermPlanned e) => g with { Next = new NextTerm(e.Name, e.Begins, g.Next?.Seats ?? NoSeats) },
             (Body.Founded { Next: { } next } g, GroupEvent.NextAppointed e) =>
                 g with { Next = next with { Seats = next.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) } },
@@ -281,7 +291,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         GroupCommand.SeatApplicant or GroupCommand.SeatElected or GroupCommand.NoteMeeting =>
             GroupRights.ByRule.Against(Relations.Of(actor)),
         GroupCommand.Leave => GroupRights.Leave.Against(actor is Actor.Person ? ActorKinds.Oneself : ActorKinds.Nobody),
-        GroupCommand.AllowSoundings or GroupCommand.AllowTextInEmail => GroupRights.AllowSoundings.Against(
+        GroupCommand.AllowSoundings or GroupCommand.AllowTextInEmail or GroupCommand.NameSecretary => GroupRights.AllowSoundings.Against(
             actor is Actor.Person by && state is Body.Founded g ? by.Standing.To(g.Id) : Relations.Of(actor)),
         _ => GroupRights.Keep.Against(Relations.Of(actor)),
     };

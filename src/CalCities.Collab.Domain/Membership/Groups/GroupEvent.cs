@@ -31,6 +31,10 @@ public abstract record GroupEvent
     [GenerateSerializer, Immutable, Alias("groups.text-in-email-allowed.v1")]
     public sealed record TextInEmailAllowed(bool Allowed) : GroupEvent;
 
+    /// <summary>Either is null for nobody.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.secretary-named.v1")]
+    public sealed record SecretaryNamed(MemberId? Member, MemberId? Former) : GroupEvent;
+
     [GenerateSerializer, Immutable, Alias("groups.rules-set.v1")]
     public sealed record RulesSet(BodyRules Rules) : GroupEvent;
 

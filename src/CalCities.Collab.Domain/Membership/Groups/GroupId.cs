@@ -13,6 +13,13 @@ public readonly record struct GroupId(string Value)
     /// <summary>Every member city's voting delegate, under the league's president.</summary>
     public static GroupId Assembly { get; } = new("general-assembly");
 
+    /// <summary>
+    /// A member keeps its record. That is every group but the bodies that make the league's policy, which have the league's clerk. They
+    /// are known by their slugs, which never change, because rights are read from a standing and that has no group's kind.
+    /// </summary>
+    public bool KeepsOwnRecord() => this != Board && this != Assembly
+        && Value is not ("general-resolutions-committee" or "cs" or "eq" or "gtlr" or "hced" or "ps" or "rt" or "tcpw");
+
     public StreamId Stream => new("group", Value);
     public override string ToString() => Value;
 }

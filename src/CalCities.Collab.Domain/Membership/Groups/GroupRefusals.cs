@@ -47,6 +47,12 @@ public static class GroupRefusals
     public static readonly Refusal OfficeFilled = new("OfficeFilled", "That office is filled. Vacate it on the group’s page first.");
     public static readonly Refusal AskToLeave = new("AskToLeave", "To give up this seat, ask whoever appointed you, or league staff.");
 
+    public static readonly Refusal HasLeagueClerk = new("HasLeagueClerk",
+        "The league’s clerk keeps this group’s record. For a clerk of its own, ask league staff to add one.");
+
+    public static readonly Refusal SecretaryNeedsVote = new("SecretaryNeedsVote",
+        "Choose a voting member of this group. League staff can add anyone else as its clerk.");
+
     public static readonly Refusal MeetingUnderWay = new("MeetingUnderWay",
         "A meeting of one of this person’s groups is under way. Try again once it has adjourned.");
 }

@@ -13,7 +13,7 @@ public sealed class GroupRights : IRights
 
     public static readonly Right AllowSoundings = new("any",
         ActorKinds.Program | ActorKinds.Admin | ActorKinds.Staff | ActorKinds.Chair | ActorKinds.ViceChair, GroupRefusals.OnlyChairOrStaff,
-        "groups.allow-soundings", "groups.allow-text-in-email");
+        "groups.allow-soundings", "groups.allow-text-in-email", "groups.name-secretary");
 
     /// <summary>Also by the rule that follows who is a member city.</summary>
     public static readonly Right AllotVote = new("a member city's vote", ActorKinds.Program | ActorKinds.Rule | ActorKinds.Admin | ActorKinds.Staff, GroupRefusals.OnlyTheHub, "groups.allot");

@@ -22,6 +22,9 @@ public sealed record GroupView(
     /// <inheritdoc cref="GroupFact.KeepsTextOutOfEmail"/>
     public bool KeepsTextOutOfEmail { get; init; }
 
+    /// <inheritdoc cref="GroupFact.Secretary"/>
+    public MemberId? Secretary { get; init; }
+
     /// <summary>Its present name and all earlier ones.</summary>
     public ImmutableList<string> Names { get; init; } = [];
 
@@ -106,7 +109,9 @@ public sealed record GroupView(
             GroupEvent.Allotted e => view with { Allotments = e.Seats == 0 ? view.Allotments.Remove(e.Appointer.Value) : view.Allotments.SetItem(e.Appointer.Value, e.Seats) },
             GroupEvent.SeatFilled e => view with { Seats = view.Seats.SetItem(e.Member.Value, new Held(e.Role, null, null)) },
             GroupEvent.Appointed e => view with { Seats = view.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) },
-            GroupEvent.SeatVacated e => view with { Seats = view.Seats.Remove(e.Member.Value) },
+            GroupEvent.SeatVacated e =>
+                view with { Seats = view.Seats.Remove(e.Member.Value), Secretary = view.Secretary == e.Member ? null : view.Secretary },
+            GroupEvent.SecretaryNamed e => view with { Secretary = e.Member },
             GroupEvent.ApplicantAnswered or GroupEvent.MeetingNoted or GroupEvent.SeatsChangedInMeeting => view,
             GroupEvent.TermPlanned e => view with { Next = new NextTerm(e.Name, e.Begins, view.Next?.Seats ?? NoSeats) },
             GroupEvent.NextAppointed e => view with { Next = view.Next! with { Seats = view.Next.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) } },

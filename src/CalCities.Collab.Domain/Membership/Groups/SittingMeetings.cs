@@ -17,5 +17,6 @@ internal static class SittingMeetings
             : decided;
 
     private static bool ChangesSeats(GroupEvent happened) =>
-        happened is GroupEvent.SeatFilled or GroupEvent.Appointed or GroupEvent.SeatVacated or GroupEvent.Allotted;
+        happened is GroupEvent.SeatFilled or GroupEvent.Appointed or GroupEvent.SeatVacated or GroupEvent.Allotted
+            or GroupEvent.SecretaryNamed;
 }

@@ -17,7 +17,11 @@ public sealed class StandWhenSeated : IPolicy<GroupEvent, MemberCommand>
             GroupEvent.SeatFilled e => [new(e.Member.Stream, new MemberCommand.TakeSeat(group, e.Role))],
             GroupEvent.Appointed e => [new(e.Member.Stream, new MemberCommand.TakeSeat(group, e.Role))],
             GroupEvent.SeatVacated e => [new(e.Member.Stream, new MemberCommand.LeaveSeat(group))],
+            GroupEvent.SecretaryNamed e => [.. Secretary(e.Former, isNow: false), .. Secretary(e.Member, isNow: true)],
             _ => [],
         };
+
+        ImmutableArray<PolicyCommand<MemberCommand>> Secretary(MemberId? member, bool isNow) =>
+            member is { } one ? [new(one.Stream, new MemberCommand.SetSecretary(group, isNow))] : [];
     }
 }

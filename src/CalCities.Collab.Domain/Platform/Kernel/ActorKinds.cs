@@ -55,6 +55,9 @@ public enum ActorKinds
     /// Holds a pass to the briefing at hand. Not among <see cref="Relations.Everyone"/>, who read what is open to all members.
     /// </summary>
     Guest = 1 << 24,
+
+    /// <summary>Does a clerk's work and has a vote too: the secretary, and the chair, of a group that keeps its own record.</summary>
+    Secretary = 1 << 25,
 }
 
 /// <summary>Who someone is to a thing, from what the server knows of them.</summary>
@@ -86,8 +89,13 @@ public static class Relations
     public static ActorKinds To(this Standing standing, GroupId group)
     {
         var seat = (standing.RoleIn(group) is { } role ? Of(role) : ActorKinds.Nobody) | (group == GroupId.Assembly ? OfTheBoard(standing) : ActorKinds.Nobody);
+        if (DoesClerksWork(standing, group))
+            seat |= ActorKinds.Secretary;
         return seat | Of(standing) | (seat == ActorKinds.Nobody && standing.Duty is Duty.None or Duty.CityClerk ? ActorKinds.OtherMember : ActorKinds.Nobody);
     }
+
+    private static bool DoesClerksWork(Standing standing, GroupId group) => group.KeepsOwnRecord()
+        && standing.SeatIn(group) is { Role: Role.Chair } or { IsSecretary: true, Role: Role.Member or Role.ViceChair };
 
     /// <summary>The General Assembly is led by those who lead the Board, with a vote in it or without.</summary>
     private static ActorKinds OfTheBoard(Standing standing) => standing.RoleIn(GroupId.Board) is { } office and (Role.Chair or Role.ViceChair) ? Of(office) : ActorKinds.Nobody;

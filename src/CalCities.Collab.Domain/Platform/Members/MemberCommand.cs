@@ -56,4 +56,8 @@ public abstract record MemberCommand : ICommand
     /// <summary>Takes note of a seat that a group has vacated.</summary>
     [GenerateSerializer, Immutable, Alias("members.leave-seat")]
     public sealed record LeaveSeat(GroupId Group) : MemberCommand;
+
+    /// <summary>Takes note that a group has made them its secretary, or someone else.</summary>
+    [GenerateSerializer, Immutable, Alias("members.set-secretary")]
+    public sealed record SetSecretary(GroupId Group, bool IsSecretary) : MemberCommand;
 }

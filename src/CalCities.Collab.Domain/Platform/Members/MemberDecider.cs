@@ -32,13 +32,13 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
     public const int MaxReasonLength = 300;
 
     public static Member Initial => new Member.Absent();
-    public static int FoldVersion => 3;
+    public static int FoldVersion => 4;
 
     public static Decision<MemberEvent> Decide(Member state, MemberCommand command, Circumstances given) =>
         (state, command) switch
         {
-            (_, MemberCommand.TakeSeat or MemberCommand.LeaveSeat) when MemberRights.Follow.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
-            (_, not (MemberCommand.TakeSeat or MemberCommand.LeaveSeat)) when NotToBeKept(state, command, given.Actor) is { } refusal => refusal,
+            _ when FollowsRoster(command) && MemberRights.Follow.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
+            _ when !FollowsRoster(command) && NotToBeKept(state, command, given.Actor) is { } refusal => refusal,
 
             (Member.Absent, MemberCommand.Join { Office.Length: 0 or > MaxNameLength }) => MemberRefusals.OfficeMissing,
             (Member.Absent, MemberCommand.Join c) when !IsHome(c.HomeId, c.City) => MemberRefusals.BadHome,
@@ -50,6 +50,8 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
             (Member.Suspended m, MemberCommand.TakeSeat c) => TakeSeat(m.Standing, c),
             (Member.Joined m, MemberCommand.LeaveSeat c) => LeaveSeat(m.Standing, c),
             (Member.Suspended m, MemberCommand.LeaveSeat c) => LeaveSeat(m.Standing, c),
+            (Member.Joined m, MemberCommand.SetSecretary c) => SetSecretary(m.Standing, c),
+            (Member.Suspended m, MemberCommand.SetSecretary c) => SetSecretary(m.Standing, c),
 
             (_, MemberCommand.MergeInto c) => Merge(state, c, given),
             (Member.Suspended, MemberCommand.Reinstate) => new MemberEvent.Reinstated(),
@@ -73,7 +75,8 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
             (Member.Joined m, MemberEvent.Suspended) => new Member.Suspended(m.Self, m.Standing),
             (Member.Suspended m, MemberEvent.Reinstated) => new Member.Joined(m.Self, m.Standing),
             (Member.Joined m, _) => m with { Standing = After(m.Standing, recorded.Event) },
-            (Member.Suspended m, MemberEvent.Seated or MemberEvent.Unseated) => m with { Standing = After(m.Standing, recorded.Event) },
+            (Member.Suspended m, MemberEvent.Seated or MemberEvent.Unseated or MemberEvent.SecretarySet) =>
+                m with { Standing = After(m.Standing, recorded.Event) },
             (Member.Suspended, MemberEvent.Merged) => state,
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
@@ -108,10 +111,14 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
         MemberEvent.Described e => standing with { Name = e.Name, Office = e.Office, City = e.City, Duty = e.Duty, HomeId = e.HomeId },
         MemberEvent.Sits e => standing with { Body = e.Body },
         MemberEvent.Rose => standing with { Body = null },
-        MemberEvent.Seated e => standing with { Seats = Without(standing, e.Group).Add(new Seat(e.Group, e.Role)) },
+        MemberEvent.Seated e => With(standing, new(e.Group, e.Role) { IsSecretary = standing.SeatIn(e.Group) is { IsSecretary: true } }),
+        MemberEvent.SecretarySet e => With(standing, standing.SeatIn(e.Group)! with { IsSecretary = e.IsSecretary }),
         MemberEvent.Unseated e => standing with { Seats = Without(standing, e.Group) },
         _ => throw new UnreachableException($"{happened.GetType().Name} changes no standing."),
     };
+
+    private static bool FollowsRoster(MemberCommand command) =>
+        command is MemberCommand.TakeSeat or MemberCommand.LeaveSeat or MemberCommand.SetSecretary;
 
     /// <summary>What stands against someone who would keep this account.</summary>
     private static Refusal? NotToBeKept(Member state, MemberCommand command, Actor actor)
@@ -142,6 +149,11 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
     private static Decision<MemberEvent> LeaveSeat(Standing standing, MemberCommand.LeaveSeat c) =>
         standing.RoleIn(c.Group) is null ? Decision<MemberEvent>.Accept() : new MemberEvent.Unseated(c.Group);
 
+    private static Decision<MemberEvent> SetSecretary(Standing standing, MemberCommand.SetSecretary c) =>
+        standing.SeatIn(c.Group) is { } seat && seat.IsSecretary != c.IsSecretary
+            ? new MemberEvent.SecretarySet(c.Group, c.IsSecretary)
+            : Decision<MemberEvent>.Accept();
+
     private static Decision<MemberEvent> Suspend(MemberCommand.Suspend c) =>
         c.Reason is { Length: > 0 and <= MaxReasonLength } ? new MemberEvent.Suspended(c.Reason) : MemberRefusals.ReasonMissing;
 
@@ -159,6 +171,8 @@ public sealed class MemberDecider : IDecider<Member, MemberCommand, MemberEvent>
         !c.Body.IsAcceptable ? MemberRefusals.BadBody
         : standing.Body == c.Body ? Decision<MemberEvent>.Accept()
         : new MemberEvent.Sits(c.Body);
+
+    private static Standing With(Standing standing, Seat seat) => standing with { Seats = Without(standing, seat.Group).Add(seat) };
 
     private static ImmutableArray<Seat> Without(Standing standing, Groups.GroupId group) => standing.Seats.RemoveAll(seat => seat.Group == group);
 }

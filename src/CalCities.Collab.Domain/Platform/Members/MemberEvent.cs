@@ -45,4 +45,7 @@ public abstract record MemberEvent
 
     [GenerateSerializer, Immutable, Alias("members.unseated.v1")]
     public sealed record Unseated(GroupId Group) : MemberEvent;
+
+    [GenerateSerializer, Immutable, Alias("members.secretary-set.v1")]
+    public sealed record SecretarySet(GroupId Group, bool IsSecretary) : MemberEvent;
 }

@@ -17,7 +17,8 @@ public sealed class MemberRights : IRights
     public static readonly Right KeepOwn = new("one's own", ActorKinds.Nobody, MemberRefusals.NotOneself, "members.describe", "members.suspend", "members.reinstate");
 
     /// <summary>Follows the groups' rosters.</summary>
-    public static readonly Right Follow = new("any", ActorKinds.Program | ActorKinds.Rule, MemberRefusals.OnlyTheHub, "members.take-seat", "members.leave-seat");
+    public static readonly Right Follow = new("any", ActorKinds.Program | ActorKinds.Rule, MemberRefusals.OnlyTheHub,
+        "members.take-seat", "members.leave-seat", "members.set-secretary");
 
     public static readonly Right See = new("any", Relations.Everyone | ActorKinds.ApiToken, KernelRefusals.NoStanding, "see member");
 

@@ -47,7 +47,11 @@ public enum Role
 
 /// <summary>A seat that a person holds.</summary>
 [GenerateSerializer, Immutable, Alias("members.seat")]
-public sealed record Seat(GroupId Group, Role Role);
+public sealed record Seat(GroupId Group, Role Role)
+{
+    [Id(2), System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSecretary { get; init; }
+}
 
 /// <summary>The council or commission of a city whose member a person is: a majority of it may not deliberate by messages (Gov. Code 54952.2).</summary>
 [GenerateSerializer, Immutable, Alias("members.local-body")]
@@ -92,7 +96,9 @@ public sealed record Standing(string Office, string? City, Duty Duty, ImmutableA
     /// <summary>The city meant by an id and a name as accounts say them: the id where there is one, else that of the name.</summary>
     public static CityId? HomeOf(CityId? home, string? city) => home ?? (city is null ? null : CityId.OfName(city));
 
-    public Role? RoleIn(GroupId group) => Seats.FirstOrDefault(seat => seat.Group == group)?.Role;
+    public Seat? SeatIn(GroupId group) => Seats.FirstOrDefault(seat => seat.Group == group);
+
+    public Role? RoleIn(GroupId group) => SeatIn(group)?.Role;
 }
 
 /// <summary>What other slices may know of a member: the standing, present only while the account is one that may act.</summary>

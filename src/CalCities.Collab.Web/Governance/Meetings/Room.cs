@@ -51,7 +51,8 @@ public sealed record Room(
     public MemberId? ActsFor { get; init; }
 
     /// <summary>The seat that this person sits in now, or enters for.</summary>
-    public MeetingSeat? Mine => ActsFor is not { } spoken ? Session?.Roll.SeatOf(Me) : IsClerk && Session?.Roll.Find(spoken) is { Attendance: Attendance.Present or Attendance.SteppedOut } seat ? seat : null;
+    public MeetingSeat? Mine => ActsFor is not { } spoken ? Session?.Roll.SeatOf(Me)
+        : ActsForAnySeat && Session?.Roll.Find(spoken) is { IsOccupied: true } seat ? seat : null;
 
     /// <summary>"You are", or "Mayor, Davis is" while the clerk enters for them.</summary>
     public string YouAre => ActsFor is not null && Mine is { } seat ? $"{NameOf(seat)} is" : "You are";
@@ -117,8 +118,14 @@ public sealed record Room(
     public bool KeepsRoll => MeetingRights.MayKeepRoll(Me, Standing, Plan.Group, Session);
     public bool Keeps => MeetingRights.MayKeep(Standing, Plan.Group);
 
-    /// <summary>Enters what any member says, and takes the steps of whoever presides.</summary>
-    public bool IsClerk => MeetingRights.PresideForOfficer.Allows(Standing.To(Plan.Group));
+    /// <summary>Enters what any member says, and takes the steps of whoever presides: a clerk, or a member who does that work.</summary>
+    public bool IsClerk => ActsForAnySeat || (MeetingRights.PresideForOfficer.Allows(Standing.To(Plan.Group)) && !SetsClerkingAside);
+
+    /// <inheritdoc cref="MeetingRights.MayActForAnySeat" />
+    public bool ActsForAnySeat => MeetingRights.MayActForAnySeat(Standing, Plan.Group);
+
+    /// <summary>A chair who presides over a vote opens the grid only if she needs it. A secretary who is recused takes no steps.</summary>
+    private bool SetsClerkingAside => IsSitting && (Presides ? Session!.Vote is not null : IsRecused);
 
     public AgendaItem? Item => Session?.Item is { } item ? Plan.Find(item) : null;
 

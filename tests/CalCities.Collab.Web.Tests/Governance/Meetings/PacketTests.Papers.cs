@@ -120,7 +120,7 @@ public sealed partial class PacketTests
         page = await clerks.Press(await clerks.Read($"{paper}?item=2"), "Enter the vote", ("mover", member), ("time", "10:20"));
         Assert.StartsWith("Item 2: ", Assert.Single(page.Errors()), StringComparison.Ordinal);
         page = await clerks.Press(page, "Enter the vote", ("seconder", chair), ($"ballot-{chair}", "Abstain"));
-        Assert.Empty((await chairs.Read(paper)).QuerySelectorAll("main button"));
+        Assert.DoesNotContain("Confirm the record", (await chairs.Read(paper)).Says("main button"), StringComparer.Ordinal);
         await clerks.Press(page, "Ask the chair to confirm");
         await CaughtUp();
 

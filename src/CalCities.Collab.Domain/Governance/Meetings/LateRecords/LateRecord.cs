@@ -31,6 +31,13 @@ public sealed record LateRecord(DateTimeOffset Began, DateTimeOffset Ended, Memb
     /// <summary>The clerk has asked the chair to confirm it, and changed nothing since.</summary>
     [Id(8)]
     public bool IsSubmitted { get; init; }
+
+    /// <summary>Everyone who began, changed or submitted it. None of them confirms it.</summary>
+    [Id(9)]
+    public ImmutableArray<MemberId> Authors { get; init; } = [];
+
+    /// <summary>Begins a sentence: "The clerk", or the name of a member who does that work.</summary>
+    public string EnteredBy() => Clerk is { Duty: Duty.Clerk } or { Role: Role.Clerk } ? "The clerk" : Clerk.DisplayName;
 }
 
 /// <summary>Occupant: the seat's holder, or an alternate named for them.</summary>

@@ -9,8 +9,9 @@ internal static class LateRecordFold
     public static LateRecord? After(Meeting meeting, Recorded<MeetingEvent> recorded) => (meeting.ItsPlan.LateRecord, recorded.Event) switch
     {
         (_, LateRecordDiscarded or LateRecordConfirmed) => null,
-        ({ } record, LateRecordSubmitted e) => record with { IsSubmitted = true, Clerk = e.By },
-        (var record, _) => Changed(record, meeting, recorded) with { Version = recorded.Version, IsSubmitted = false },
+        ({ } record, LateRecordSubmitted e) => WithAuthor(record, recorded) with { IsSubmitted = true, Clerk = e.By },
+        (var record, _) =>
+            WithAuthor(Changed(record, meeting, recorded), recorded) with { Version = recorded.Version, IsSubmitted = false },
     };
 
     /// <summary>The session as the paper takes it over. What was pending at an adjournment ended with it.</summary>
@@ -19,6 +20,9 @@ internal static class LateRecordFold
         Roll = session.Roll with { IsEnteredLater = true },
         Business = session.Business.Cleared() with { Point = null },
     };
+
+    private static LateRecord WithAuthor(LateRecord record, Recorded<MeetingEvent> recorded) =>
+        recorded.Actor.Member is { } author ? record with { Authors = [.. record.Authors.Union([author])] } : record;
 
     private static LateRecord Changed(LateRecord? was, Meeting meeting, Recorded<MeetingEvent> recorded) => (was, recorded.Event) switch
     {

@@ -11,6 +11,10 @@ public static class LateRecordRefusals
     public static readonly Refusal OnlyTheChairConfirms = new("OnlyTheChairConfirms",
         "The chair, the vice chair or whoever presided confirms this record. Ask one of them.");
 
+    public static readonly Refusal EnteredItYourself = new("EnteredItYourself",
+        "You entered some of this record, so another officer confirms it: the chair, a vice chair, the secretary or whoever presided. "
+        + "If all of them entered some, discard it and let one person enter it.");
+
     public static readonly Refusal NotHeld = new("NotHeld",
         "This meeting is canceled, or its time has not come. If it was held on another day, change its date first.");
 

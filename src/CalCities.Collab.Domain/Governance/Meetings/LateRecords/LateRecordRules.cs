@@ -5,7 +5,7 @@ using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>After an outage or a meeting held on paper, the clerk enters what happened, and the chair confirms it.</summary>
+/// <summary>After an outage or a meeting held on paper, one person enters what happened, and another confirms it.</summary>
 public static class LateRecordRules
 {
     /// <summary>Why nothing can be entered for this meeting; null if it can.</summary>
@@ -111,13 +111,16 @@ public static class LateRecordRules
             return LateRecordRefusals.Changed;
         if (LateReplay.Of(turn, record).Refusal is { } against)
             return against;
-        return record.IsSubmitted ? Decision<MeetingEvent>.Accept() : new MeetingEvent.LateRecordSubmitted(turn.Byline);
+        if (record.IsSubmitted)
+            return Decision<MeetingEvent>.Accept();
+        var secretary = turn.Given.Fact<GroupFact>(turn.Plan.Group.Stream)?.Secretary;
+        return new MeetingEvent.LateRecordSubmitted(turn.Byline) { Secretary = secretary };
     }
 
     internal static Decision<MeetingEvent> Confirm(Turn turn, MeetingCommand.ConfirmLateRecord c)
     {
-        if (!LateRecordRights.MayConfirm(turn.By.Member, turn.By.Standing, turn.Plan))
-            return LateRecordRefusals.OnlyTheChairConfirms;
+        if (LateRecordRights.AgainstConfirming(turn.By.Member, turn.By.Standing, turn.Plan) is { } notTheirs)
+            return notTheirs;
         if (Against(turn.Meeting, turn.Time) is { } refusal)
             return refusal;
         if (turn.Plan.LateRecord is not { IsSubmitted: true } record)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -24,7 +25,12 @@ public abstract partial record MeetingEvent
     public sealed record LateRecordDiscarded : MeetingEvent;
 
     [GenerateSerializer, Immutable, Alias("meetings.late-record-submitted.v1")]
-    public sealed record LateRecordSubmitted(Byline By) : MeetingEvent;
+    public sealed record LateRecordSubmitted(Byline By) : MeetingEvent
+    {
+        /// <summary>The group's secretary then, who is asked to confirm it with the chairs.</summary>
+        [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public MemberId? Secretary { get; init; }
+    }
 
     /// <summary>The rest of this command's events are what the record says. By: the officer who confirmed it.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.late-record-confirmed.v1")]

@@ -17,7 +17,10 @@ internal sealed record GroupSeats(ImmutableArray<RollSeat> Seats, ImmutableArray
         var seats = from seat in body.Seats
                     where seat.Value.Counts && (!isByCity || seat.Value.By is not null)
                     let holder = new MemberId(seat.Key)
-                    select new RollSeat(holder, seat.Value.Role, seat.Value.By, [.. alternates[holder]]);
+                    select new RollSeat(holder, seat.Value.Role, seat.Value.By, [.. alternates[holder]])
+                    {
+                        IsSecretary = holder == body.Secretary,
+                    };
         return new([.. seats], [.. alternates[null]]);
     }
 

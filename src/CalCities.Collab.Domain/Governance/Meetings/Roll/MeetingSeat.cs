@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -9,8 +10,12 @@ namespace CalCities.Collab.Meetings;
 [GenerateSerializer, Immutable, Alias("meetings.roll-seat")]
 public sealed record RollSeat(MemberId Holder, Role Role, Appointer? By, ImmutableArray<MemberId> Alternates)
 {
-    public bool ReadsAs(RollSeat? other) =>
-        other is not null && (Holder, Role, By) == (other.Holder, other.Role, other.By) && Alternates.SequenceEqual(other.Alternates);
+    [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSecretary { get; init; }
+
+    public bool ReadsAs(RollSeat? other) => other is not null
+        && (Holder, Role, By, IsSecretary) == (other.Holder, other.Role, other.By, other.IsSecretary)
+        && Alternates.SequenceEqual(other.Alternates);
 }
 
 /// <summary>A seat on the roll, who sits in it, and how they are named.</summary>
@@ -56,6 +61,8 @@ public enum EnteredBy
 
     /// <summary>The clerk or the league's president, before the General Assembly is called to order. The log can't tell which.</summary>
     Desk = 4,
+
+    Secretary = 5,
 }
 
 /// <summary>A person's recusal from an item: how they were called then, and how many votes had ended.</summary>
@@ -74,6 +81,7 @@ public static class EnteredByText
         EnteredBy.Themselves => "",
         EnteredBy.Clerk => " (entered by the clerk)",
         EnteredBy.Chair => " (entered by the chair)",
+        EnteredBy.Secretary => " (entered by the secretary)",
         EnteredBy.Desk => " (entered at the desk)",
         EnteredBy.Later => " (entered later)",
         _ => throw new System.Diagnostics.UnreachableException($"No words for {by}."),

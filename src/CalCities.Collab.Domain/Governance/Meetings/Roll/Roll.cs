@@ -88,7 +88,10 @@ public sealed record Roll
             return EnteredBy.Later;
         if (by.Member == member)
             return EnteredBy.Themselves;
-        if (by.Member == Presiding || (TellsOfficers && by.Member is { } who && Find(who)?.Seat.Role is Role.Chair or Role.ViceChair))
+        var theirs = by.Member is { } who ? Find(who)?.Seat : null;
+        if (by.Member != Presiding && theirs is { IsSecretary: true, Role: not Role.Chair })
+            return EnteredBy.Secretary;
+        if (by.Member == Presiding || (TellsOfficers && theirs?.Role is Role.Chair or Role.ViceChair))
             return EnteredBy.Chair;
         return TellsOfficers && IsByCity && Presiding is null ? EnteredBy.Desk : EnteredBy.Clerk;
     }

@@ -45,6 +45,12 @@ public sealed partial class LateRecordPage
 
     private bool MayConfirm => Record is { IsSubmitted: true } && LateRecordRights.MayConfirm(Viewer!.Member, Viewer.Standing, Plan);
 
+    /// <summary>The chair, or whoever presided, entered some of it.</summary>
+    private bool IsByOfficer => Record is { } record && record.Authors.Any(author =>
+        author == record.Officer || group?.Seats.GetValueOrDefault(author.Value) is { Role: Members.Role.Chair });
+
+    private string Confirmer => IsByOfficer ? "another officer" : "the chair";
+
     private bool TakesPositions => (view!.Session?.Power ?? group?.Power) is GroupPower.Recommends or GroupPower.Decides;
 
     private string? Done => Asked("done") switch
@@ -52,7 +58,7 @@ public sealed partial class LateRecordPage
         "saved" => "Saved.",
         "entered" => "The item is entered.",
         "removed" => "The entry is removed.",
-        "submitted" => "The chair is asked to confirm the record.",
+        "submitted" => $"You asked {Confirmer} to confirm the record.",
         "discarded" => "The record is discarded.",
         _ => null,
     };

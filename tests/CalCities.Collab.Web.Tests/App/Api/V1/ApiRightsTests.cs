@@ -76,6 +76,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
     {
         // A program and a rule of the hub hold no token; a token itself and "oneself" are what every owner here is beside their kind; recused one is in a meeting, and a city's official writes its letters: neither has an address here.
         var tried = Owners.Aggregate(ActorKinds.ApiToken | ActorKinds.Oneself | ActorKinds.Program | ActorKinds.Rule | ActorKinds.Recused | ActorKinds.CityOfficial, (kinds, owner) => kinds | owner.Kinds);
+        tried |= ActorKinds.Secretary;   // has rights only in meetings
         Assert.Equal(Enum.GetValues<ActorKinds>().Aggregate((all, kind) => all | kind), tried | ActorKinds.Guest);
 
         Assert.Equal(ApiRights.Rows[0].Acts.Where(act => act.StartsWith("POST ", StringComparison.Ordinal)).Order(StringComparer.Ordinal),

@@ -193,6 +193,11 @@ threads:
   - by: ps-member-39
     text: All of this helps residents, too. A parent who came to speak on item twelve has usually gone home by the time we get there.
 
+scripts:
+- stream: group/womens
+  acts:
+  - { at: -30 10:00, by: staff, do: groups.name-secretary, with: { member: eq-member-39 } }
+
 meetings:
 - id: african-american-next
   group: african-american
