@@ -40,6 +40,11 @@ public sealed partial class MeetingPage : LiveComponent
 
     private bool IsPresent => room?.Mine is { Attendance: Attendance.Present };
 
+    /// <summary>The packet's address, once there is something in it.</summary>
+    private string? Packet => room is { View.Meeting.IsPractice: false, View.State: not Meeting.Cancelled } && room.Plan.Items.Any()
+        ? PacketEndpoints.AddressOf(room.View.Meeting, false)
+        : null;
+
     /// <summary>For the chair the floor comes first, unless she is entering a sheet.</summary>
     private bool IsPaperLast => room is { HasConsole: true, Session.Vote: null or { TakenOnPaper: null } };
 

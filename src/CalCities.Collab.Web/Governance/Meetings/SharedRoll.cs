@@ -6,7 +6,19 @@ using CalCities.Collab.Members;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>A seat as the roll shows it. Vote: null where the roll has no such column.</summary>
-internal sealed record RollRow(MeetingSeat Seat, string Name, string Where, string? Vote);
+public sealed record RollRow(MeetingSeat Seat, string Name, string Where, string? Vote)
+{
+    /// <summary>Where the name's last part begins. That is the city, which stays in sight when a line is too short for the rest.</summary>
+    public int CityAt => Name.EndsWith(')') ? 0 : Name.LastIndexOf(',') + 1;
+
+    /// <summary><see cref="Where"/> for a row of one line.</summary>
+    public string Brief => Where switch
+    {
+        "in the room" or "in the room, not connected" => "here",
+        "remote, not connected" => "offline",
+        _ => Where,
+    };
+}
 
 /// <summary>A roll in the order and the words that all its pages show, worked out once a host.</summary>
 internal sealed class SharedRoll
