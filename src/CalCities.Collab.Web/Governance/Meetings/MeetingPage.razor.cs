@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using CalCities.Collab.Cities;
+using CalCities.Collab.Elections;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
@@ -15,6 +16,7 @@ public sealed partial class MeetingPage : LiveComponent
     private Watch<MeetingView>? watch;
     private IndexWatch<SeatNames>? roster;
     private IndexWatch<MeetingList>? meetings;
+    private IndexWatch<ElectionList>? elections;
     private Room? room;
     private PrivateNotes? notes;
     private bool looked, callsRoll;
@@ -40,6 +42,11 @@ public sealed partial class MeetingPage : LiveComponent
 
     private bool IsPresent => room?.Mine is { Attendance: Attendance.Present };
 
+    /// <summary>The packet's address, once there is something in it.</summary>
+    private string? Packet => room is { View.Meeting.IsPractice: false, View.State: not Meeting.Cancelled } && room.Plan.Items.Any()
+        ? PacketEndpoints.AddressOf(room.View.Meeting, false)
+        : null;
+
     /// <summary>For the chair the floor comes first, unless she is entering a sheet.</summary>
     private bool IsPaperLast => room is { HasConsole: true, Session.Vote: null or { TakenOnPaper: null } };
 
@@ -49,6 +56,7 @@ public sealed partial class MeetingPage : LiveComponent
 
     [Inject] private GroupQueries Groups { get; set; } = null!;
     [Inject] private MeetingQueries Meetings { get; set; } = null!;
+    [Inject] private ElectionQueries Elections { get; set; } = null!;
     [Inject] private CityQueries Cities { get; set; } = null!;
     [Inject] private IGrainFactory NoteGrains { get; set; } = null!;
     [Inject] private LiveTopics Streams { get; set; } = null!;
@@ -82,7 +90,10 @@ public sealed partial class MeetingPage : LiveComponent
         }
 
         if (watch is { View.Plan.Group: var group, Viewer.Standing: var standing } && MeetingRights.MayKeep(standing, group))
+        {
             meetings = await WatchIndex(MeetingQueries.TopicOf(group), "later", cancel => Meetings.Of(group, cancel), (_, found) => found);
+            elections = await WatchIndex(ElectionQueries.TopicOfAll, "unfinished", Elections.Unfinished, (_, found) => found);
+        }
     }
 
     protected override bool ShouldRender()
@@ -144,7 +155,7 @@ public sealed partial class MeetingPage : LiveComponent
             isHere = watch.Passing.Contains(new(Me, Passing.Here));
         (passing, version) = (watch.Passing, watch.Version);
         var now = (view.Meeting, view.LastPublic, view.Hidden.Length, viewer, watch.State, isHere,
-            roster?.Result, meetings?.Result, actsFor, notes?.ByItem, callsRoll);
+            roster?.Result, meetings?.Result, elections?.Result, actsFor, notes?.ByItem, callsRoll);
         if (!now.Equals(setting))
             setting = now;
         var connected = view.Session is { } session ? SharedRoll.Connected(session.Roll, passing) : FrozenSet<string>.Empty;
@@ -154,6 +165,7 @@ public sealed partial class MeetingPage : LiveComponent
             Divisions = roster?.Result?.Divisions ?? SeatNames.None,
             Order = roster?.Result?.Order ?? FrozenDictionary<string, int>.Empty,
             GroupMeetings = meetings?.Result?.Rows ?? [],
+            OpenElections = [.. (elections?.Result?.Rows ?? []).Where(row => row.Meeting == Id).Select(row => row.Title)],
             Officers = roster?.Result?.Officers ?? [],
             Notes = notes,
             CallsRoll = callsRoll,

@@ -109,7 +109,7 @@ internal sealed class LateReplay
         DoAll(seats[SeatVote.Recused].Select(seat => new Recuse(seat, entry.Item, vote.Interest)));
         DoAll(seats[SeatVote.Absent].Select(seat => new StepOut(seat)));
         Do(new MakeMotion(vote.Mover, MotionKind.Main, vote.Words) { SecondedBy = vote.Seconder });
-        var number = Session.Votes.LastVote + 1;
+        var number = meeting.Journal.LastVote + 1;
         Do(new OpenVote(Session.Business.LastMotion, VoteMethod.RollCall) { TakenOnPaper = vote.At });
 
         // Whoever presides votes last, since they may vote only to break a tie.
