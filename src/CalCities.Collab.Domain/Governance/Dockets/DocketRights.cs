@@ -12,8 +12,8 @@ public sealed class DocketRights : IRights
         "dockets.move-item", "dockets.recall-item", "dockets.defer", "dockets.end-meeting", "dockets.correct-meeting");
 
     public static readonly Right Strike = new("waiting",
-        ActorKinds.Chair | ActorKinds.ViceChair | ActorKinds.CommitteeClerk | ActorKinds.Staff, DocketRefusals.OnlyItsKeepers,
-        "dockets.strike", "dockets.add-to-agenda")
+        ActorKinds.Chair | ActorKinds.ViceChair | ActorKinds.CommitteeClerk | ActorKinds.Secretary | ActorKinds.Staff,
+        DocketRefusals.OnlyItsKeepers, "dockets.strike", "dockets.add-to-agenda")
     { Never = ActorKinds.Admin | ActorKinds.Follower };
 
     public static ImmutableArray<Right> Rows { get; } = [See, Keep, Strike];

@@ -34,7 +34,9 @@ internal static class MeetingFold
             meeting = With(meeting, meeting.ItsPlan with { Absences = meeting.ItsPlan.Absences.After(recorded) });
         if (parts.HasFlag(Parts.LateRecord))
             meeting = With(meeting, meeting.ItsPlan with { LateRecord = LateRecordFold.After(meeting, recorded) });
-        if ((parts & (Parts.Roll | Parts.Business | Parts.Speakers | Parts.Votes)) != Parts.None)
+        if (meeting is Meeting.Adjourned ended && recorded.Event is MeetingEvent.VoteCorrected or MeetingEvent.VoteVoided { IsLate: true })
+            meeting = ended with { Session = ended.Session with { Votes = VotesFold.After(ended.Session, recorded) } };
+        else if ((parts & (Parts.Roll | Parts.Business | Parts.Speakers | Parts.Votes)) != Parts.None)
             meeting = InSession(meeting, recorded, parts);
         if (recorded.Event is MeetingEvent.Reported reported && meeting is Meeting.Sitting { Session.Phase: not Phase.RollOpen } sitting)
             meeting = sitting with { Session = Reported(sitting.Session, reported) };
@@ -48,13 +50,11 @@ internal static class MeetingFold
     public static UnreachableException CannotFollow(Recorded<MeetingEvent> recorded) =>
         new($"{recorded.Event.GetType().Name} can't follow here: {recorded.Stream}, version {recorded.Version}.");
 
-    private static Meeting InSession(Meeting meeting, Recorded<MeetingEvent> recorded, Parts parts)
+    private static Meeting.Sitting InSession(Meeting meeting, Recorded<MeetingEvent> recorded, Parts parts)
     {
-        if (meeting is Meeting.Adjourned ended && recorded.Event is MeetingEvent.VoteCorrected or MeetingEvent.VoteVoided { IsLate: true })
-            return ended with { Session = ended.Session with { Votes = VotesFold.After(ended.Session, recorded) } };
         if (meeting is not Meeting.Sitting(var plan, var before))
             throw CannotFollow(recorded);
-        return new Meeting.Sitting(plan, before with
+        return new(plan, before with
         {
             Roll = parts.HasFlag(Parts.Roll) ? RollFold.After(before, recorded) : before.Roll,
             Business = parts.HasFlag(Parts.Business) ? BusinessFold.After(before, plan, recorded) : before.Business,

@@ -154,6 +154,7 @@ internal static class MeetingWords
     {
         { IsOnPaper: true } => ", taken on paper",
         { IsEnteredByChair: true } => ", entered by the chair",
+        { IsEnteredBySecretary: true } => ", entered by the secretary",
         { IsEntered: true } => ", entered by the clerk",
         _ => "",
     } + (ballot?.CorrectedFrom is { } announced ? $", corrected from {Of(announced)}" : "")

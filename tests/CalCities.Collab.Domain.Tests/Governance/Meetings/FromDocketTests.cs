@@ -102,8 +102,9 @@ public sealed class FromDocketTests
         var sent = tabled.Knowing(july.Stream, new MeetingFact(Eq, "July meeting", Starts.AddDays(30), false, false, null)).Do(Clerk, new MeetingCommand.TableItem(1, july));
         Assert.Equal(["b"], LeftBy(sent.Do(Chair, new MeetingCommand.Adjourn())));
 
-        // The vote that put it off is void, and the chair is done with the item.
-        var finished = tabled.Do(Chair, new MeetingCommand.VoidVote(1, "Miscounted")).Do(Ben, new MeetingCommand.WithdrawMotion(1)).Do(Chair, new MeetingCommand.FinishItem());
+        // The vote that put it off is void, and the item is withdrawn.
+        var finished = tabled.Do(Chair, new MeetingCommand.VoidVote(1, "Miscounted")).Do(Ben, new MeetingCommand.WithdrawMotion(1))
+            .Do(Chair, new MeetingCommand.FinishItem { Ending = ItemEnding.Withdrawn });
         Assert.False(finished.Now().IsPutOff(1));
         Assert.Equal(["b"], LeftBy(finished.Do(Chair, new MeetingCommand.Adjourn())));
     }

@@ -72,6 +72,9 @@ public sealed class SecretaryTests
         var entered = Open().Do(Secretary, Aloud(Bea, Choice.Yes));
 
         Assert.Equal("Mayor, Biggs: Yes (entered by the secretary)", entered.View().Record[^1].Text);
+        Assert.DoesNotContain(entered.View().Record, line => line.Text.Contains("clerk", StringComparison.Ordinal));
+        Assert.DoesNotContain(ActionMinutesTests.Read(entered), text => text.StartsWith("Staff present", StringComparison.Ordinal));
+        Assert.True(entered.View().BallotOf(1, Bea.Member)!.IsEnteredBySecretary);
         Assert.Equal(EnteredBy.Chair, entered.Now().Roll.EntryOf(Bea.Member, President.NameInLog));
     }
 
@@ -97,6 +100,7 @@ public sealed class SecretaryTests
 
         Assert.Null(seen.BallotOf(1, Bea.Member));
         Assert.Empty(seen.Session!.Vote!.Ballots);
+        voted.When(new VoidVote(1, "Wrong words"), Secretary).ThenRefused(SecretaryRefusals.TallyIsHidden);
         voted.When(new AbandonVote(1, true), Secretary).ThenRefused(SecretaryRefusals.TallyIsHidden);
         Assert.Null(voted.RefusalOf(President, new VoidVote(1, "Wrong words")));
         Assert.Null(Open().RefusalOf(Secretary, new VoidVote(1, "Wrong words")));

@@ -86,7 +86,7 @@ public sealed class WaysOutTests
         var voided = new MeetingEvent.VoteVoided(1, "The quorum was lost", ByChair);
 
         QuorumLost.When(new MeetingCommand.AbandonVote(1, false), Chair).ThenRecorded(voided, new MeetingEvent.Recessed(ByChair));
-        var unfinished = QuorumLost.Plan().Items.Skip(1).Select(item => item with { Source = $"carried:june:{item.Item}" });
+        var unfinished = QuorumLost.Plan().Items.Select(item => item with { Source = $"carried:june:{item.Item}" });
         QuorumLost.When(new MeetingCommand.AbandonVote(1, true), Chair)
             .ThenRecorded(voided, new MeetingEvent.Adjourned(ByChair) { Group = Eq, Unfinished = [.. unfinished] });
     }

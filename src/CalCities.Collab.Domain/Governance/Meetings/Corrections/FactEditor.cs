@@ -1,5 +1,4 @@
 using CalCities.Collab.Kernel;
-using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
 using static System.FormattableString;
 using static CalCities.Collab.Meetings.MeetingEvent;

@@ -30,7 +30,8 @@ internal sealed class AttendanceMinutes(MeetingView view, MinutesNames names)
         if (absent.Contains(true))
             yield return List(3, "Excused", [.. absent[true]]);
         yield return List(4, "Absent", [.. absent[false]]);
-        if ((view.Plan!.Minutes.Staff is { Length: > 0 } listed ? listed : ActionMinutes.ClerkInTheRoom(view)?.DisplayName) is { } staff)
+        var clerk = ActionMinutes.ClerkInTheRoom(view) is ({ Duty: Duty.Clerk } or { Role: Role.Clerk }) and var one ? one : null;
+        if ((view.Plan!.Minutes.Staff is { Length: > 0 } listed ? listed : clerk?.DisplayName) is { } staff)
             yield return new(new(line, 6), MinutesBlockKind.Paragraph, Labeled("Staff present:", Ended(staff)));
 
         MinutesBlock List(int part, string label, List<string> people) => new(new(line, part), MinutesBlockKind.Paragraph,

@@ -158,16 +158,24 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
     {
         CalledToOrder or ChairTaken or Resumed or Adjourned or ItemCalled or ItemFinished when Session.Roll.IsEnteredLater =>
             EnteredBy.Later.Suffix(),
-        CalledToOrder { Entered: { } entered } => $" (entered by the clerk, {entered.Clerk.DisplayName})",
-        ChairTaken { Entered: { } entered } => $" (entered by the clerk, {entered.Clerk.DisplayName})",
+        CalledToOrder { Entered: { } entered } => $" (entered by the {Operator}, {entered.Clerk.DisplayName})",
+        ChairTaken { Entered: { } entered } => $" (entered by the {Operator}, {entered.Clerk.DisplayName})",
         CallToOrderUndone or Recessed or Resumed or Adjourned or ItemCalled or ItemFinished or SpeechesLimited or ListClosed or ListOpened
             or TakenUpWithoutSecond or DiedForWantOfSecond or NominationsOpened or NominationsClosed or PointRuledOn or RuledInOrder
             or ActRuledInOrder or RollCallDemanded { Seat: null } or VoteOpened { TakenOnPaper: null }
             when before is { MinutesForm: >= MinutesForm.Fifth, Roll.Presiding: { } officer } && recorded.Actor.Member != officer =>
-            EnteredBy.Clerk.Suffix(),
+            $" (entered by the {Operator})",
         VoteVoided e when before is { MinutesForm: >= MinutesForm.Fifth, Roll: var roll }
-            && e.By == roll.PresidingAs && recorded.Actor.Member != roll.Presiding => EnteredBy.Clerk.Suffix(),
+            && e.By == roll.PresidingAs && recorded.Actor.Member != roll.Presiding => $" (entered by the {Operator})",
         _ => "",
+    };
+
+    /// <summary>Who took a step for whoever presides.</summary>
+    private string Operator => Session.Roll.Find(recorded.Actor.Member ?? default)?.Seat switch
+    {
+        { Role: Role.Chair } when Plan.Group.KeepsOwnRecord() => "chair",
+        { IsSecretary: true } => "secretary",
+        _ => "clerk",
     };
 
     private bool IsCalendar(Session session) => session.MinutesForm != MinutesForm.First && !Plan.CalendarUp(session).IsEmpty;

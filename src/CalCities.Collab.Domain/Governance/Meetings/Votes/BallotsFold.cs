@@ -24,6 +24,8 @@ public sealed record Ballot(Choice Choice, string Receipt, bool IsEntered, Choic
     /// <summary>Whoever presides entered it, and not the clerk.</summary>
     public bool IsEnteredByChair { get; init; }
 
+    public bool IsEnteredBySecretary { get; init; }
+
     /// <summary>It was cast on paper and entered from the sheet.</summary>
     public bool IsOnPaper { get; init; }
 
@@ -67,6 +69,7 @@ internal static class BallotsFold
         {
             CastBy = roll.Find(e.Seat)!,
             IsEnteredByChair = isEntered && roll.EntryOf(e.Seat, recorded.Actor) == EnteredBy.Chair,
+            IsEnteredBySecretary = isEntered && roll.EntryOf(e.Seat, recorded.Actor) == EnteredBy.Secretary,
             IsOnPaper = open.TakenOnPaper is not null,
             Version = recorded.Version,
         };

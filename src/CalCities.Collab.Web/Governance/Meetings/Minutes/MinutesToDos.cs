@@ -21,8 +21,11 @@ internal sealed class MinutesToDos(MeetingQueries meetings) : IToDoSource
                 row.LateOfficer != chair.Member.Value && !LateRecordRights.Confirm.Allows(chair.Standing.To(row.Group)))));
         foreach (var row in waiting?.Rows ?? [])
         {
+            if (await page.View(row.Meeting) is not { Plan: { LateRecord: { } record } plan }
+                || !LateRecordRights.MayConfirm(viewer.Member, viewer.Standing, plan))
+                continue;
             yield return new($"paper/{row.Meeting}", $"{row.Title}, {California.Date(row.Starts)}",
-                "The clerk entered it from paper. Read the record and confirm it.", "Read", $"/meetings/{row.Meeting}/paper");
+                $"{record.EnteredBy()} entered it from paper. Read the record and confirm it.", "Read", $"/meetings/{row.Meeting}/paper");
         }
 
         var proposed = await page.List(MeetingQueries.TopicOfAll, "with-proposed-corrections", meetings.WithProposedCorrections,
