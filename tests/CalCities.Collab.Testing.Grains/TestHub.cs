@@ -108,11 +108,12 @@ public sealed class TestHub : IAsyncDisposable
     }
 
     /// <summary>How many events the log has, once the rules have caught up, without those of one kind.</summary>
-    public async Task<long> CountEventsExcept(string kind)
+    public async Task<long> CountEventsExcept(params string[] kinds)
     {
         await CaughtUp();
-        return await Services.GetRequiredService<IHubDatabase>()
-            .Read(connection => connection.ExecuteScalarAsync<long>("select count(*) from events where kind <> @kind", new { kind }));
+        var counts = await Services.GetRequiredService<IHubDatabase>()
+            .Read(connection => connection.QueryAsync<(string Kind, long Count)>("select kind, count(*) from events group by kind"));
+        return counts.Where(one => !kinds.Contains(one.Kind)).Sum(one => one.Count);
     }
 
     public async ValueTask DisposeAsync()

@@ -43,7 +43,7 @@ public sealed class CorrectionTests(DemonstrationHub hub, Chromium chromium)
         await clerk.Picture("correction-minutes");
         await Link(clerk, "Correct “Present").ClickAsync();
         await Open(clerk, "Someone is marked present who was absent");
-        await clerk.Page.GetByLabel("Who was absent").SelectOptionAsync(new SelectOptionValue { Label = ghost });
+        await clerk.Page.GetByLabel("Who was absent", new() { Exact = true }).SelectOptionAsync(new SelectOptionValue { Label = ghost });
         Assert.Empty(await clerk.SeriousBarriers());
         await clerk.Picture("correction-forms");
         await Press(clerk, "See what this changes");

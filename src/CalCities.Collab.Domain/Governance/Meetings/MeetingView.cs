@@ -48,9 +48,6 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     /// <summary>The step that whoever took it can still undo. Of a cut view, only for the chair and the clerk.</summary>
     public UndoableStep? LastStep => IsCut ? LastStepForKeeper : UndoRules.LastStep(State);
 
-    /// <summary>The latest correction or undo in a sentence; null if there has been none.</summary>
-    public string? LastCorrection => Proceedings.Select(step => step.Event).OfType<MeetingEvent.RecordCorrected>().LastOrDefault()?.What;
-
     internal UndoableStep? LastStepForKeeper { get; init; }
 
     internal ImmutableArray<MemberId> AwaitedForKeeper { get; init; } = [];
@@ -69,10 +66,25 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     {
         var state = MeetingDecider.Fold(view.State, recorded);
         var next = recorded.Event is MeetingEvent.RecordCorrected e ? view.Replayed(state, e) : view.After(state, recorded);
+        if (recorded.Event is MeetingEvent.VoteCorrected { IsNewResult: true } recount)
+            next = next with { Record = view.Superseding(view.LinesWithResultOf(recount.Vote)) };
         if (recorded.Event is not MeetingEvent.LineCorrected corrected)
             return next with { Record = next.Record.AddRange(new MinutesWriter(next, view.Session, recorded).Lines()) };
         var place = view.Record.FindIndex(line => line.Version == corrected.Line);
         return next with { Record = view.Record.SetItem(place, view.Record[place].With(corrected, recorded.Time)) };
+    }
+
+    /// <summary>A sentence for each correction that changed this vote.</summary>
+    public IEnumerable<string> CorrectionsOf(int vote)
+    {
+        var last = "";
+        foreach (var step in Proceedings)
+        {
+            if (step.Event is MeetingEvent.RecordCorrected corrected)
+                last = corrected.What;
+            else if ((step.Event as MeetingEvent.VoteCorrected)?.Vote == vote)
+                yield return last;
+        }
     }
 
     /// <summary>A seat's ballot in a vote, open or closed, if it has one that this viewer may see.</summary>
@@ -124,9 +136,18 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
             Blank(Meeting.Stream), (view, step) => view.After(MeetingDecider.FoldStep(view.State, step), step));
         var wrong = e.Changes.Where(change => change.Steps is not [.., var now] || State.Journal.At(change.Line) is not { } was
             || was.Time != now.At || Kinds.Write(was.Event) != Kinds.Write(now.Event)).Select(change => change.Line).ToHashSet();
-        var record = Record.Select(line => wrong.Contains(line.Version) ? line with { IsSuperseded = true } : line);
-        return again with { State = state, Record = [.. record] };
+        return again with { State = state, Record = Superseding(wrong) };
     }
+
+    private ImmutableList<RecordLine> Superseding(HashSet<long> wrong) =>
+        [.. Record.Select(line => wrong.Contains(line.Version) ? line with { IsSuperseded = true } : line)];
+
+    private HashSet<long> LinesWithResultOf(int vote) =>
+    [
+        .. from step in Proceedings
+           where ((step.Event as MeetingEvent.VoteClosed)?.Vote ?? (step.Event as MeetingEvent.VoteCorrected)?.Vote) == vote
+           select step.Version,
+    ];
 
     private ImmutableArray<MeetingSeat> EarlierAfter(MeetingEvent happened)
     {

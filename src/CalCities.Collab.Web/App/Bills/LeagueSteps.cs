@@ -15,17 +15,26 @@ internal static class LeagueSteps
     public static TrackStep[] Of(PositionView position, int discussions, int cities)
     {
         var staff = position.Words.LastOrDefault(word => word.Kind != WordKind.OfABody);
-        var committees = position.OfCommittees.Where(word => word.Standing == ResolutionStanding.Adopted).Select(Said)
-            .Distinct(StringComparer.Ordinal).ToList();
         var board = position.InForce is { By: not null } decided ? decided : null;
         return
         [
             Step("Staff", staff is null ? null : SaidByStaff(staff)),
             Step("Debate", discussions == 0 ? null : Plural.Of(discussions, "discussion")),
-            Step("Committee", committees.Count == 0 ? null : $"Advised: {string.Join("; ", committees)}"),
+            CommitteeStep(position),
             Step(board is null || board.By!.Group == GroupId.Board ? "Board" : board.By.Name, board is null ? null : Said(board)),
             Step("Cities", cities == 0 ? null : $"{Plural.Of(cities, "city", "cities")} wrote"),
         ];
+    }
+
+    private static TrackStep CommitteeStep(PositionView position)
+    {
+        var (advised, failed) = (With(ResolutionStanding.Adopted), With(ResolutionStanding.Rejected));
+        if (advised.Length == 0 && failed.Length > 0)
+            return new("Committee", TrackMark.Ended, $"Failed: {failed}");
+        return Step("Committee", advised.Length == 0 ? null : $"Advised: {advised}");
+
+        string With(ResolutionStanding standing) => string.Join("; ",
+            position.OfCommittees.Where(word => word.Standing == standing).Select(Said).Distinct(StringComparer.Ordinal));
     }
 
     private static string SaidByStaff(PositionWord word)

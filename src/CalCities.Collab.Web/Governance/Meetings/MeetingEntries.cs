@@ -69,7 +69,7 @@ internal sealed class MeetingEntries(LiveTopics topics) : ILedgerSource
     private static LedgerEntry Corrected(MeetingView view, int vote, DateTimeOffset at)
     {
         var entry = OfVote(view, vote, EntryKind.VoteCorrected, at);
-        return entry with { Text = entry.Text.Add($"Correction: {view.LastCorrection}") };
+        return entry with { Text = entry.Text.AddRange(view.CorrectionsOf(vote).Select(what => $"Correction: {what}")) };
     }
 
     private static NamedBallot Named(Ballot ballot) => new(

@@ -63,7 +63,9 @@ public sealed class MotionDraft
         List<(string Value, string Label)> effects = [];
         if (room.Item?.Text.Bill is not null && Parliamentarian.TakesPositions(session))
             effects.AddRange(MotionText.Adoptable.Select(position => (position.ToString(), MotionText.Of(position))));
-        if (MinutesUp(room) is not null)
+        if (room.Item is { AmendsMinutes: true })
+            effects.Add((ApproveAsCorrected, "Amends the approved minutes"));
+        else if (MinutesUp(room) is not null)
             effects.AddRange([(Approve, "Approves the minutes"), (ApproveAsCorrected, "Approves the minutes as corrected")]);
         var isOnSubstance = kind != MotionKind.Amend || session.Top?.Kind is MotionKind.Main or MotionKind.Amend or MotionKind.Substitute;
         if (room.Item?.Text.Resolution is { } resolution && isOnSubstance)

@@ -29,7 +29,7 @@ public sealed class FactCorrectionTests
         Assert.Equal(
         [
             "Corrected results",
-            "Council Member, Colusa, was absent, not present. Vote 1 now reads: Environmental Quality voted down “Support” on "
+            "Council Member, Colusa, was absent, not present. Vote 1, as corrected: Environmental Quality voted down “Support” on "
                 + "SB 54, Solid waste. 2 Yes, 2 No. It had read: Environmental Quality recommended “Support” on SB 54, Solid waste. "
                 + "3 Yes, 2 No. Reason: A slip. Entered by Committee Clerk and confirmed by Mayor, Davis, on "
                 + $"{California.LongDate(California.Day(corrected.Log[^1].Time))}.",
@@ -42,6 +42,7 @@ public sealed class FactCorrectionTests
         var (was, log) = (Over.View().Record, corrected.View().Record);
         Assert.Equal(was.Select(line => line.Text), log.Take(was.Count).Select(line => line.Text));
         Assert.Contains(log, line => line is { IsSuperseded: true, Text: "Council Member, Colusa: Yes (entered by the clerk)" });
+        Assert.True(log.First(line => line.Version == Line<MeetingEvent.VoteClosed>(Over)).IsSuperseded);
     }
 
     [Fact]
@@ -52,8 +53,9 @@ public sealed class FactCorrectionTests
         var quiet = Corrected(Over, new FactCorrection.Ballot(1, ViceChair.Member, Choice.Abstain));
 
         Assert.Collection(told,
+            clerk => Assert.Contains("Mayor, Davis, confirmed your correction", clerk, StringComparison.Ordinal),
             member => Assert.StartsWith("tell m3: The record of “June meeting” was corrected", member, StringComparison.Ordinal),
-            body => Assert.Contains("Correction in “June meeting”: Vote 1 now reads:", body, StringComparison.Ordinal));
+            body => Assert.Contains("Correction in “June meeting”: Vote 1, as corrected:", body, StringComparison.Ordinal));
         Assert.Equal("Corrections to the record", Minutes(quiet)[^2]);
         Assert.StartsWith("Vice Mayor, Ojai, voted Abstain in vote 1 (SB 54, Solid waste), where No was entered.", Minutes(quiet)[^1],
             StringComparison.Ordinal);
@@ -111,6 +113,40 @@ public sealed class FactCorrectionTests
         Assert.Contains(Minutes(corrected), text => text.Contains("5–0 by roll call. This vote rested on", StringComparison.Ordinal));
         // Caught before the body goes on, the main motion is as it was moved.
         Assert.Equal(SupportIt, Corrected(amended, new FactCorrection.Ballot(1, Cal.Member, Choice.No)).Now().Top!.Words);
+    }
+
+    [Fact]
+    public void A_vote_names_every_correction_that_changed_it_and_no_other()
+    {
+        var once = Corrected(Over, new FactCorrection.Ballot(1, Cal.Member, Choice.No));
+        var retimed = Corrected(once.At(By.Start.AddHours(2)),
+            new FactCorrection.Time(Line<MeetingEvent.Adjourned>(Over), By.Start.AddHours(1)));
+
+        Assert.Collection(Corrected(retimed, CalWasAbsent).View().CorrectionsOf(1),
+            first => Assert.Contains("voted No in vote 1", first, StringComparison.Ordinal),
+            second => Assert.Contains("was absent", second, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_check_in_that_was_taken_back_is_not_counted_at_the_call_to_order_and_can_leave_the_record()
+    {
+        var taken = InSession.Do(Clerk, new Leave(Cal.Member) { WasMistaken = true });
+
+        Assert.Contains(Minutes(taken), text => text.Contains("with 4 of 5 members present", StringComparison.Ordinal));
+        Assert.Equal("the change of attendance of Council Member, Colusa", taken.View().LastStep!.Name);
+        Assert.DoesNotContain(Minutes(Corrected(taken, CalWasAbsent)), text => text.Contains("by mistake", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_vote_that_is_closed_again_after_an_undo_is_never_said_to_have_no_result()
+    {
+        var wrong = Debated.Do(Chair, new OpenVote(1, VoteMethod.HandCount)).Do(Clerk, new EnterHands(1, 2, 3, 0))
+            .Do(Chair, new CloseVote(1));
+        var again = wrong.Do(Chair, new Undo(wrong.View().LastStep!.Line)).Do(Clerk, new EnterHands(1, 3, 2, 0))
+            .Do(Chair, new CloseVote(1));
+
+        Assert.True(again.Now().Results.Single().IsAdopted);
+        Assert.Contains("A result that was entered for vote 1 is withdrawn. It had read:", Minutes(again)[1], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -205,8 +241,25 @@ public sealed class FactCorrectionTests
 
         Assert.Equal((july, true), (final.Plan().Minutes.Approved!.In, final.Plan().Minutes.AreFinal));
         final.When(amend, By.Rule).ThenNothing();
+        amended.Do(Clerk, new ProposeCorrection(CalWasAbsent, "A slip"))
+            .When(new FinishCorrections(), Clerk).ThenRefused(MinutesRefusals.CorrectionWaits);
         var undone = final.When(new UndoApproval(august, 2), By.Rule).ThenRecorded(new MeetingEvent.AmendmentUndone(august, 2));
         Assert.Equal((0, false), (undone.Plan().Minutes.Approved!.Amendments.Count, undone.Plan().Minutes.AreFinal));
+    }
+
+    [Theory]
+    [InlineData(true, "The approved minutes were amended.")]
+    [InlineData(false, "The minutes were approved as corrected.")]
+    public void The_later_meeting_s_minutes_say_whether_it_amended_or_approved(bool wereApproved, string said)
+    {
+        var may = new MeetingId("may");
+        var words = new MotionWords(null, "", "Settle the minutes of May") { Approves = may, AsCorrected = true };
+        var planned = Scheduled.Knowing(may.Stream, (MeetingFact)MeetingDecider.Tell(
+                (wereApproved ? Over.Do(By.Rule, new ApproveMinutes(new("july"), 1, Eq, "July", Starts)) : Over).State)!)
+            .Do(Clerk, new AddItem(new(ItemKind.Action, "Minutes", null, words, []))).Do(Chair, new PostAgenda());
+        var moved = Opened(planned.Do(Clerk, new OpenRoll(Eq))).Do(Chair, new CallItem(1)).WithMotion(Moves(Ana, MotionKind.Main, words));
+
+        Assert.Contains(Minutes(Called(moved, "YYYYY")), text => text.Contains(said, StringComparison.Ordinal));
     }
 
     [Fact]

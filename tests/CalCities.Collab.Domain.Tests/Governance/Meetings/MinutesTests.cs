@@ -116,7 +116,7 @@ public sealed class MinutesTests
     {
         var approved = Approves(Over).After;
         approved.When(Corrects(LineOf(Over, "Adjourned"), "Adjourned at noon"), Clerk).ThenRefused(MeetingRefusals.MinutesApproved);
-        Assert.Contains("amend something previously adopted", MeetingRefusals.MinutesApproved.Sentence, StringComparison.Ordinal);
+        Assert.Contains("add an item to a later agenda", MeetingRefusals.MinutesApproved.Sentence, StringComparison.Ordinal);
         approved.When(Approval with { In = new("august") }, By.Rule).ThenRefused(MeetingRefusals.MinutesApproved);
 
         approved.When(new MeetingCommand.UndoApproval(new("july"), 1), By.Rule).ThenNothing();

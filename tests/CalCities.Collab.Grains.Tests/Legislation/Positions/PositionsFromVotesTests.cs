@@ -132,7 +132,8 @@ public abstract class PositionsFromVotesContract(string database) : IAsyncLifeti
         await Do(third, EqJune, new MeetingCommand.SecondMotion(2, third));
         await Vote(EqJune, 2, Choice.Yes, [chair, member, third]);
         await hub.CaughtUp();
-        Assert.Empty((await Meeting(BoardJuly)).Plan!.Items);
+        var suspended = Assert.Single((await Meeting(BoardJuly)).Plan!.Items).Text;
+        Assert.Equal(("AB 9001: recommendation of Environmental Quality, suspended while it is reconsidered", null), (suspended.Title, suspended.Recommends));
 
         await Do(chair, EqJune, new MeetingCommand.VoidVote(2, "It was out of order."));
         await hub.CaughtUp();

@@ -38,7 +38,9 @@ public sealed partial class League
         Enter(new MeetingCommand.CallToOrder { Officer = Mayors[0] });
         foreach (var (place, item) in script.Items.Index())
         {
-            TakeUp(item, items[place], spare: items[^1], place == script.SlipsAt ? slip : Slip.None, script.IsUndone);
+            // An own ballot rules most corrections out, so neither story has one where the clerk slips.
+            var played = place == script.SlipsAt ? item with { HasOwnBallot = false } : item;
+            TakeUp(played, items[place], spare: items[^1], place == script.SlipsAt ? slip : Slip.None, script.IsUndone);
             if (place == script.CorrectsAfter)
                 CorrectAll();
         }
@@ -117,7 +119,7 @@ public sealed partial class League
         if (item.Then is { } kind)
             SecondMotion(item, kind);
         if (Floor.Top is not null)
-            TakeVote(item.Method, item.Ayes, here == Slip.WrongCount, isOwn: item.HasOwnBallot && here is Slip.None or Slip.WrongCount);
+            TakeVote(item.Method, item.Ayes, here == Slip.WrongCount, isOwn: item.HasOwnBallot);
         if (Floor.Item is not null)
             Enter(new MeetingCommand.FinishItem());
     }

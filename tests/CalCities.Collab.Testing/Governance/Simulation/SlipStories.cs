@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
-using CalCities.Collab.Groups;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Referrals;
 using CalCities.Collab.Voting;

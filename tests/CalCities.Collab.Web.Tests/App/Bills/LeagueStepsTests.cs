@@ -38,6 +38,15 @@ public sealed class LeagueStepsTests
     public void A_vote_that_does_not_stand_marks_no_step(ResolutionStanding standing) =>
         Assert.Empty(Done([Committee with { Standing = standing }, Board with { Standing = standing }]));
 
+    [Fact]
+    public void A_committee_whose_motion_failed_is_not_said_to_have_done_nothing()
+    {
+        var failed = PositionView.Nothing with { Words = [Committee with { Standing = ResolutionStanding.Rejected }] };
+        var step = LeagueSteps.Of(failed, discussions: 0, cities: 0)[2];
+
+        Assert.Equal((TrackMark.Ended, "Failed: Support"), (step.Mark, step.Lines[0]));
+    }
+
     private static IEnumerable<string> Done(PositionWord[] words, int discussions = 0, int cities = 0) =>
         LeagueSteps.Of(PositionView.Nothing with { Words = [.. words] }, discussions, cities)
             .Where(step => step.Mark == TrackMark.Done).Select(step => $"{step.Name} {step.Lines[0]}");

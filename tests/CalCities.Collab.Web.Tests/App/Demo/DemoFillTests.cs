@@ -139,7 +139,12 @@ public sealed class DemoFillTests : IDisposable
     {
         List<string> all = [];
         foreach (var group in League.Groups)
+        {
             all.AddRange((await Events<GroupEvent>(hub, group.Group.Stream)).Order(StringComparer.Ordinal));
+            var claims = (await Fact<GroupFact>(hub, group.Group.Stream))!.Claims;
+            all.AddRange(claims.Select(claim => $"{claim.Election} {claim.Office}").Order(StringComparer.Ordinal));
+        }
+
         foreach (var persona in Personas.All)
             all.AddRange((await Events<MemberEvent>(hub, new MemberId(persona.Slug).Stream)).Order(StringComparer.Ordinal));
         foreach (var bill in ContentOf(hub).Bills)
@@ -155,6 +160,8 @@ public sealed class DemoFillTests : IDisposable
         List<Recorded<TEvent>> events = [];
         while ((await grain.ReadAfter(events.Count)).Events is { Length: > 0 } page)
             events.AddRange(page);
+        // A group notes an election as it stands when the news arrives, so only the claims that result are compared.
+        events.RemoveAll(one => one.Event is GroupEvent.ElectionNoted);
         // The fill and a policy both allot a city's vote, and either may come first: programs are not told apart.
         return [.. events.Select(one => $"{one.Stream} {one.Actor.Member} {one.Event.GetType().Name} {Kinds.Write(one.Event)}")];
     }
@@ -163,7 +170,7 @@ public sealed class DemoFillTests : IDisposable
         (await hub.Grains.GetGrain<ITellingGrain>(GrainId.Create(stream.Type, stream.Key)).Tell()).Fact as TFact;
 
     /// <summary>Without the live briefing's start, which a deadline records up to a second after the fill.</summary>
-    private static Task<long> Count(TestHub hub) => hub.CountEventsExcept("briefings.reached.v1");
+    private static Task<long> Count(TestHub hub) => hub.CountEventsExcept("briefings.reached.v1", "groups.election-noted.v1");
 
     /// <summary>A persona's own seats, and those that the conference's script fills on the Resolutions Committee.</summary>
     private static ImmutableArray<Seat> SeatsOf(Persona persona) => persona.Slug switch

@@ -153,7 +153,7 @@ public sealed class ToDoListTests : PagesOnAHub
         var approval = new MeetingCommand.ApproveMinutes(new("june"), 1, caucus, "June", TestClock.Now) { AsCorrected = true };
         Assert.IsType<Outcome.Recorded>(await Hub.Grains.GetGrain<IMeetingGrain>(may.Value).Execute(new("approve"), approval, By.Rule, []));
 
-        await Shows(list, Links, $"Finish: Minutes of May, {California.Date(TestClock.Now.AddDays(7))}");
+        await Shows(list, Links, $"Finish: Minutes of May, {California.Date(TestClock.Now)}");
         await Shows(await ListOf(davis), Links);
         await As(clerk, may, new MeetingCommand.FinishCorrections());
         await Shows(list, Links);

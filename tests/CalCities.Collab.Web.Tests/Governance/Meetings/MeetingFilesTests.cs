@@ -273,7 +273,8 @@ public sealed partial class MeetingFilesTests(OneHost one) : IClassFixture<OneHo
         foreach (var member in new[] { chair, ana, ben })
             await Do(member, new MeetingCommand.CheckIn(member, member, false), July);
         await Do(chair, new MeetingCommand.CallToOrder(), July);
-        await Do(chair, new MeetingCommand.CallItem(1), July);
+        var minutes = (await View(July)).Plan!.Items.Single(item => item.Text.Recommends?.Approves == June);
+        await Do(chair, new MeetingCommand.CallItem(minutes.Item), July);
         await Do(ana, new MeetingCommand.MakeMotion(ana, MotionKind.Main, new MotionWords(null, "", "Approve the minutes of June") { Approves = June }), July);
         await Do(ben, new MeetingCommand.SecondMotion(1, ben), July);
         await Do(chair, new MeetingCommand.OpenVote(1, VoteMethod.RollCall), July);

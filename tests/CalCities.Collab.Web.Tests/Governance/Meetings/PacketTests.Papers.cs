@@ -58,14 +58,15 @@ public sealed partial class PacketTests
         await Act(clerk, June, new MeetingCommand.Adjourn());
         var view = (await Host.Services.GetRequiredService<LiveTopics>().Read(June, PastViews.AnyMember, Cancel)).View!;
         var key = ActionMinutes.Of(view, new Dictionary<MemberId, Byline>())[^1].Key;
-        await Act(clerk, June, new MeetingCommand.EditParagraph(key.Line, key.Part, 0, "Adjourned at noon.", "A private reason"));
+        await Act(clerk, June, new MeetingCommand.AddParagraph(key.Line, key.Part, "Lunch was cold."));
+        await Act(clerk, June, new MeetingCommand.EditParagraph(view.Version + 1, 0, 1, "Lunch followed.", "A private reason"));
         await Schedule(chair, july, Group, days: 30);
         var approve = new MotionWords(null, "", "Approve the minutes") { Approves = June };
         await Act(chair, july, new MeetingCommand.AddItem(new(ItemKind.Action, "Minutes", null, approve, [])));
         await Act(chair, july, new MeetingCommand.PostAgenda());
         var record = await clerks.Press(await clerks.Read($"/meetings/{June}/record"), "Publish once approved");
 
-        Assert.Contains("Adjourned at noon.", await Packet(members), StringComparison.Ordinal);
+        Assert.Contains("Lunch followed.", await Packet(members), StringComparison.Ordinal);
         await AreNotPublic();
         record = await clerks.Press(record, "Publish the draft now");
 
@@ -75,8 +76,8 @@ public sealed partial class PacketTests
         Assert.Contains("H2 2. The air", await PdfTags.Headings(pdf));
         Assert.All([await Packet(anyone), ReadPdf.Words(pdf), (await anyone.Read(minutes)).Says("main")[0]], text =>
         {
-            Assert.Matches("League of California Cities.*Draft.*Carried 2–0.*Adjourned at noon", text);
-            Assert.DoesNotMatch("private reason|meeting was adjourned", text);
+            Assert.Matches("League of California Cities.*Draft.*Carried 2–0.*Lunch followed", text);
+            Assert.DoesNotMatch("private reason|Lunch was cold", text);
         });
         await clerks.Press(record, "Make them members-only");
         await AreNotPublic();

@@ -208,7 +208,7 @@ public sealed partial class RoomTests : BunitContext
         var over = draft.GivenBy(By.Rule, new MeetingEvent.MinutesApproved(new("july"), 2, "July", By.Start, 0) { AsCorrected = true });
         Assert.Empty(Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(over, Chair))).FindAll("button:not(.show-all)"));
         var card = Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(over, Clerk)));
-        Assert.DoesNotMatch("Correct", Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(draft, Clerk))).Markup);
+        Assert.DoesNotMatch("Correct the minutes", Render<RecordCard>(p => p.Add(c => c.Room, RoomOf(draft, Clerk))).Markup);
         Assert.Equal("Correct the minutes", card.Find("button").TextContent);
 
         card.Find("button").Click();

@@ -111,6 +111,10 @@ public sealed record AgendaItem(int Item, ItemText Text, string? BillNumber)
     [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsForMotions { get; init; }
 
+    /// <summary>The minutes that it names were approved already when it was written.</summary>
+    [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AmendsMinutes { get; init; }
+
     /// <summary>Someone wrote it on an agenda, so what it recommends is staff's advice.</summary>
     public bool IsWrittenByStaff() => Source?.StartsWith(CarriedPrefix, StringComparison.Ordinal) != false;
 

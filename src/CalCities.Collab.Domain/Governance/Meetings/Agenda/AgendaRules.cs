@@ -157,7 +157,11 @@ internal static class AgendaRules
             Recommends = Cleaned.Words(text.Recommends),
             Attachments = [.. PapersOf(text).Select(paper => paper with { Name = PlainText.Line(paper.Name) })],
         };
-        return new(number, clean, text.Bill is { } bill ? given.Fact<BillFact>(bill.Stream)!.Number : null);
+        return new(number, clean, text.Bill is { } bill ? given.Fact<BillFact>(bill.Stream)!.Number : null)
+        {
+            AmendsMinutes = clean.Recommends is { Approves: { } minutes, AsCorrected: true }
+                && given.Fact<MeetingFact>(minutes.Stream) is { HasApprovedMinutes: true },
+        };
     }
 
     private static ImmutableArray<Attachment> PapersOf(ItemText text) => text.Attachments.IsDefault ? [] : text.Attachments;

@@ -138,6 +138,8 @@ public static class MotionEffects
         var corrected = motion.Words.AsCorrected ? " as corrected" : "";
         if (!motion.AlsoOn.IsEmpty && motion.Words.Position is null)
             return $" This {(motion.Words.Approves is null ? "applies to" : "approves")} {JoinedItems.Names(plan, motion)}{corrected}.";
+        if (motion.Words.AsCorrected && plan.Subject(number) is { AmendsMinutes: true })
+            return $"{it} amends the approved minutes.";
         if (motion.Words.Approves is not null)
             return $"{it} approves the minutes{corrected}.";
         if (item?.Recommends?.Approves is not null)

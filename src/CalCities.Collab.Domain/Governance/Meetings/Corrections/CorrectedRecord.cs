@@ -81,14 +81,16 @@ internal static class CorrectedRecord
 
     private static string Sentence(Meeting before, Meeting after, VoteDone was, VoteDone? now)
     {
+        // The sentence stays in the minutes, so it must hold whatever becomes of the vote afterward.
+        var vote = was.Vote.Vote;
         var stands = now switch
         {
-            null => "has no result.",
-            { Voided: not null } => "is void.",
-            { IsReconsidered: true } => "was reconsidered, and no longer stands.",
-            _ => $"now reads: {Told(after, now)}",
+            null => Invariant($"A result that was entered for vote {vote} is withdrawn."),
+            { Voided: not null } => Invariant($"Vote {vote} is void."),
+            { IsReconsidered: true } => Invariant($"Vote {vote} was reconsidered, and no longer stands."),
+            _ => Invariant($"Vote {vote}, as corrected: {Told(after, now)}"),
         };
-        return Invariant($"Vote {was.Vote.Vote} {stands}") + (was.Stands ? $" It had read: {Told(before, was)}" : "");
+        return stands + (was.Stands ? $" It had read: {Told(before, was)}" : "");
 
         static string Told(Meeting meeting, VoteDone done) =>
             $"{Announcement.Of(meeting.ItsPlan, meeting.ItsSession!, done)}. {MinutesWords.Ended(DecisionWords.CountOf(done.Why!))}";

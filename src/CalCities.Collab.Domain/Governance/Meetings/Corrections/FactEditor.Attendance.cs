@@ -17,7 +17,7 @@ internal sealed partial class FactEditor
     {
         if (Session.Roll.FindEver(fact.Seat) is not { } seat)
             return MeetingRefusals.NoSuchSeat;
-        if (seat.Called is not { } name)
+        if (Facts.LastCalled(Steps, seat) is not { } name)
             return FactRefusals.NothingToCorrect;
         RemoveAttendance(fact.Seat);
         return Done($"{AsSubject(name)} was absent, not present");
@@ -76,7 +76,7 @@ internal sealed partial class FactEditor
         }
 
         Edit.Members.AddRange([wrong, fact.Meant]);
-        return Done($"{AsSubject(meant.Called!)} attended and voted as was entered for {AsSubject(seat.Called!)} who was absent");
+        return Done($"{AsSubject(meant.Called!)} attended and did what was entered for {AsSubject(seat.Called!)} who was absent");
     }
 
     /// <summary>The ballots and recusals of the seat go in the replay, unless it is occupied again by then.</summary>
@@ -102,6 +102,9 @@ internal sealed partial class FactEditor
         var at = California.At(California.Day(fact.At).AddDays(-days), California.TimeOf(fact.At));
         var began = PlaceOfCall < 0 || step.Event is CalledToOrder ? at : TimeAt(PlaceOfCall);
         var ended = step.Event is Adjourned || (step.Event is CalledToOrder && days != 0) ? at : End();
+        // Times are typed in whole minutes.
+        if (at < began && California.DateAndTime(at) == California.DateAndTime(began))
+            at = began;
         if (at < began || at > ended)
             return FactRefusals.BadFactTime;
         var paper = Steps.FindLastIndex(one => one.Event is LateRecordConfirmed);

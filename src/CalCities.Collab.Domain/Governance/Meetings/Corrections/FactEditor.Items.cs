@@ -67,10 +67,12 @@ internal sealed partial class FactEditor
         if (finished == was with { Ending = was.Ending ?? ItemEndings.Of(Session, was.Item) })
             return FactRefusals.NothingToCorrect;
         Edit.Replace(place, finished);
-        var how = finished.Direction is { } direction
-            ? $"ended with this direction by consensus: {direction}"
-            : $"was {fact.How.ToString().ToLowerInvariant()}";
-        return Done($"{MotionEffects.Sentence(ItemOf(Plan, was.Item))} {how}");
+        var first = ItemEndings.Of(Session, was.Item) is { } ending ? $" It had been entered that it {How(ending, was.Direction)}" : "";
+        return Done(Ended($"{MotionEffects.Sentence(ItemOf(Plan, was.Item))} {How(fact.How, finished.Direction)}") + first);
+
+        static string How(ItemEnding how, string? direction) => direction is null
+            ? $"was {how.ToString().ToLowerInvariant()}"
+            : $"ended by consensus with the direction {Quoted(direction)}";
     }
 
     private Refusal? ClosedSession(FactCorrection.ClosedSession fact)

@@ -10,7 +10,7 @@ namespace CalCities.Collab.Meetings;
 public sealed class FactNotices : INoticeRules<MeetingEvent, MeetingView>
 {
     public static readonly NoticeType ToConfirm = LateRecordNotices.ToConfirm with { Name = "correction-to-confirm" };
-    public static readonly NoticeType Declined = ToConfirm with { Name = "correction-declined" };
+    public static readonly NoticeType Answer = ToConfirm with { Name = "correction-answered" };
     public static readonly NoticeType OfYourName = MeetingNotices.BallotCorrected with { Name = "record-corrected" };
     public static readonly NoticeType OfAResult = MeetingNotices.MinutesFinal with { Name = "result-corrected" };
     public static readonly NoticeType RestedOnIt = OfYourName with { Name = "source-changed" };
@@ -20,7 +20,7 @@ public sealed class FactNotices : INoticeRules<MeetingEvent, MeetingView>
     public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view) => recorded.Event switch
     {
         CorrectionProposed e => [Ask(view, recorded.Version, e)],
-        CorrectionDropped e => [Answered(view, e.Proposal), .. Decline(view, e)],
+        CorrectionDropped e => [Answered(view, e.Proposal), .. TellProposer(view, e.Proposal, e.By, "declined")],
         RecordCorrected e => Corrected(view, e),
         SourceChanged e => [Rested(view, e)],
         _ => [],
@@ -32,17 +32,25 @@ public sealed class FactNotices : INoticeRules<MeetingEvent, MeetingView>
         return new(Officers(view), NoticeOf(view, ToConfirm, sentence, e.What, "correct") with { Key = KeyOf(proposal) });
     }
 
-    private static IEnumerable<NoticeAction> Decline(MeetingView view, CorrectionDropped e) =>
-        view.State.Journal.At(e.Proposal)?.Event is CorrectionProposed proposed
-            ? [new Tell(Audience.Of(proposed.Proposal.Member),
-                NoticeOf(view, Declined, $"{e.By.DisplayName} declined your correction to the record.", proposed.What, "correct"))]
-            : [];
+    private static IEnumerable<NoticeAction> TellProposer(MeetingView view, long proposal, Byline by, string answer)
+    {
+        if (view.State.Journal.At(proposal)?.Event is not CorrectionProposed proposed)
+            return [];
+        var sentence = $"{MinutesNames.AsSubject(by.DisplayName)} {answer} your correction to the record.";
+        var notice = NoticeOf(view, Answer, sentence, proposed.What, "correct");
+        return [new Tell(Audience.Of(proposed.Proposal.Member), notice) { Item = 3 }];
+    }
 
     private static IEnumerable<NoticeAction> Corrected(MeetingView view, RecordCorrected e)
     {
         var title = view.Plan!.Title;
         if (e.Confirmed is { } confirmed)
+        {
             yield return Answered(view, confirmed.Proposal);
+            foreach (var answer in TellProposer(view, confirmed.Proposal, confirmed.By, "confirmed"))
+                yield return answer;
+        }
+
         if (!e.Members.IsEmpty)
         {
             var sentence = $"The record of “{title}” was corrected where it names you. Tell the chair if that is wrong.";

@@ -74,4 +74,10 @@ public static class Facts
         var place = steps.FindLastIndex(step => step.Event is CalledToOrder or CallToOrderUndone or RollClosed);
         return place >= 0 && steps[place].Event is CalledToOrder ? place : -1;
     }
+
+    /// <summary>Whoever was last checked in to a seat, even if that was taken back; null if nobody ever was.</summary>
+    public static string? LastCalled(IEnumerable<Recorded<MeetingEvent>> steps, MeetingSeat seat) =>
+        steps.Select(step => step.Event).OfType<CheckedIn>().LastOrDefault(e => e.Seat == seat.Holder) is { } last
+            ? (seat with { Occupant = last.Occupant, Name = last.Name }).Called
+            : null;
 }

@@ -104,7 +104,9 @@ internal static class UndoRules
             Recused => $"the recusal of {Member()}",
             CalledToOrder => "the call to order",
             ChairTaken or ProTemNamed => "the change of the chair",
+            Recessed { ClosedSessionOn: not null } => "the start of the closed session",
             Recessed => "the recess",
+            Resumed { Report: not null } => "the end of the closed session",
             Resumed => "the end of the recess",
             Adjourned or Resolved or ResolutionDecided => "the adjournment",
             ItemCalled e => Item("the call of", e.Item),
@@ -128,7 +130,9 @@ internal static class UndoRules
             _ => null,
         };
 
-        string Member() => session.Roll.FindEver(StepSeats.Of(first)!.Value)?.Called ?? "a member";
+        string Member() =>
+            (session.Roll.FindEver(StepSeats.Of(first)!.Value) is { } seat ? Facts.LastCalled(meeting.Journal.Steps, seat) : null)
+            ?? "a member";
 
         string Item(string act, int item) => FormattableString.Invariant($"{act} item {plan.NumberOf(item)}");
     }

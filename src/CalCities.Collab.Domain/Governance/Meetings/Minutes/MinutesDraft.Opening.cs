@@ -15,6 +15,7 @@ internal sealed partial class MinutesDraft
         Heading(first, "Call to order and attendance");
         if (call is { Event: CalledToOrder called, Count: var (present, members, quorum, seats) })
         {
+            present -= IsSixthForm ? CountedByMistake(call) : 0;
             var who = view.Session!.Roll.IsByCity ? "member cities" : "members";
             var vacancies = seats > members ? $" of {seats} seats" : "";
             Paragraph(call, $"{AsSubject(called.By.DisplayName)} called the meeting to order at {TimeOf(call)} with {present} of {members} "
@@ -40,6 +41,11 @@ internal sealed partial class MinutesDraft
         if (IsSixthForm)
             WriteBeforeTheCall(first);
     }
+
+    private int CountedByMistake(Proceeding called) => view.Proceedings
+        .Where(step => step.Version > called.Version && step.Event is Left { WasMistaken: true })
+        .Select(step => step.Seat!).DistinctBy(seat => (seat.Holder, seat.Occupant))
+        .Count(seat => called.Roll!.Find(seat.Holder) is { IsPresent: true } then && then.Occupant == seat.Occupant);
 
     /// <summary>What happened before the call to order, and what left the posted agenda.</summary>
     private void WriteBeforeTheCall(long first)

@@ -50,6 +50,9 @@ internal sealed partial class MinutesDraft(MeetingView view, MinutesNames names)
 
     private bool IsSixthForm => view.Session?.MinutesForm >= MinutesForm.Sixth;
 
+    /// <summary>In a group without a league clerk, a member may have written the item.</summary>
+    private bool IsStaffs(AgendaItem item) => item.IsWrittenByStaff() && !(IsSixthForm && Plan.Group.KeepsOwnRecord());
+
     public List<MinutesBlock> Write()
     {
         var first = view.Proceedings[0].Version;
@@ -192,7 +195,7 @@ internal sealed partial class MinutesDraft(MeetingView view, MinutesNames names)
         if (item.Text.Referral?.Pending is { } pending)
             yield return $"Pending when it was referred: {Quoted(pending)}";
         if (item.Text.Recommends is { } words)
-            yield return $"{(item.IsWrittenByStaff() ? "Staff recommendation" : "Recommendation")}: {Ended(MotionText.Of(words))}";
+            yield return $"{(IsStaffs(item) ? "Staff recommendation" : "Recommendation")}: {Ended(MotionText.Of(words))}";
     }
 
     private void WriteEndOfItem(Proceeding step, ItemFinished e)

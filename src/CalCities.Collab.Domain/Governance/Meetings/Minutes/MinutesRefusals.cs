@@ -18,6 +18,9 @@ public static class MinutesRefusals
     public static readonly Refusal ApprovedAsTheLog = new("ApprovedAsTheLog",
         "These minutes were approved as a log, line by line. Correct a line on the meeting's page, under Record.");
 
+    public static readonly Refusal CorrectionWaits = new("CorrectionWaits",
+        "A correction still waits for a second officer. Have it confirmed or declined, then make the minutes final.");
+
     public static readonly Refusal TooManyStaff = new("TooManyStaff", FormattableString.Invariant(
         $"List the staff in up to {MeetingLimits.MaxWordsLength:N0} characters, and add a paragraph for more."));
 

@@ -80,6 +80,8 @@ internal static class MinutesRules
             return MeetingRefusals.NotAwaitingCorrections;
         if (turn.Plan.Minutes.AreFinal)
             return Decision<MeetingEvent>.Accept();
+        if (!turn.Plan.Minutes.Proposed.IsEmpty)
+            return MinutesRefusals.CorrectionWaits;
         return new MeetingEvent.CorrectionsFinished(turn.Byline);
     }
 

@@ -124,6 +124,8 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         ItemSent e => Line($"“{e.Item.Text.Title}” is postponed to {e.To.Name}", e.Vote),
         ItemRecalled e => Line($"“{e.Item.Text.Title}” is before the body again, and does not go to {e.From.Name}", e.Vote),
 
+        MinutesAdopted { AsCorrected: true } e when Plan.Subject(e.Item) is { AmendsMinutes: true } =>
+            Line($"The approved minutes of “{Title(e.Item)}” are amended", e.Vote),
         MinutesAdopted e => Line($"The minutes of “{Title(e.Item)}” are approved{If(e.AsCorrected, " as corrected")}", e.Vote),
         AdoptionUndone e => Line($"The minutes of “{Title(e.Item)}” are not approved any more", e.Vote),
         MinutesApproved e => Line($"Minutes approved{If(e.Corrections > 0 || e.AsCorrected, " as corrected")} at “{e.Title}”"),

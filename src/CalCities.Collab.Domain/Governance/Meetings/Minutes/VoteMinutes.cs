@@ -84,8 +84,13 @@ internal sealed class VoteMinutes(MeetingView view, MinutesNames names)
         if (done.IsReconsidered)
             yield return "This decision was later reconsidered.";
         else if (done is { IsAdopted: true, Motion: { Kind: MotionKind.Main or MotionKind.Substitute, Words.Approves: not null } })
-            yield return $"The minutes were approved{(done.Motion.Words.AsCorrected ? " as corrected" : "")}.";
+            yield return EffectOnMinutes(done.Motion);
     }
+
+    private string EffectOnMinutes(StatedMotion motion) =>
+        motion is { Words.AsCorrected: true, Item: { } item } && view.Plan!.Subject(item) is { AmendsMinutes: true }
+            ? "The approved minutes were amended."
+            : $"The minutes were approved{(motion.Words.AsCorrected ? " as corrected" : "")}.";
 
     /// <summary>Names where all are known, or else their number. A roll call has the four lists that clerks always print.</summary>
     private ImmutableArray<MinutesRun> Roll(VoteDone done, Derivation why, SeatVote vote, ImmutableArray<MemberId> unfilled)

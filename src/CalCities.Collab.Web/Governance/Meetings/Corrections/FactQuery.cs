@@ -76,7 +76,8 @@ public sealed class FactQuery(MeetingView view, Func<string, string> asked)
     private DateTimeOffset? At(string? dayField, string timeField)
     {
         var day = California.Day(ActionMinutes.Began(view));
-        if (dayField is not null && !DateOnly.TryParseExact(asked(dayField), "yyyy-MM-dd", out day))
+        if (dayField is not null
+            && !DateOnly.TryParseExact(asked(dayField), "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out day))
             return null;
         var isTime = TimeOnly.TryParse(asked(timeField), CultureInfo.InvariantCulture, out var time);
         return isTime && day >= California.Statehood && day.Year < DateOnly.MaxValue.Year ? California.At(day, time) : null;

@@ -85,7 +85,12 @@ internal sealed class MinutesPaper
         yield return PaperPart.Plain($"{(plan.IsSpecial ? "Special" : "Regular")} meeting · {day}");
         yield return PaperPart.Plain(string.Join(" · ", where.Where(part => part.Length > 0)));
         if (view.Session?.League is not null && plan.Postings is [var first, ..])
-            yield return PaperPart.Plain($"Agenda posted {California.DateAndTime(first.At)}");
+        {
+            var isEarly = view.Session is { MinutesForm: >= MinutesForm.Sixth, Business.BeganEarly: not null };
+            var noticed = isEarly ? $", for a meeting on {California.DateAndTime(plan.Starts)}" : "";
+            yield return PaperPart.Plain($"Agenda posted {California.DateAndTime(first.At)}{noticed}");
+        }
+
         var state = MinutesText.StateOf(view) + (view.IsSitting ? ". The meeting is still under way." : ".");
         yield return new PaperPart.Paragraph([new(state, PaperLook.Bold)]);
     }

@@ -13,7 +13,7 @@ internal sealed class MinutesToDos(MeetingQueries meetings) : IToDoSource
         foreach (var row in own?.Rows ?? [])
         {
             yield return new($"minutes/{row.Meeting}", $"Minutes of {row.Title}, {California.Date(row.Starts)}",
-                "Approved as corrected. Enter the corrections.", "Finish", $"/meetings/{row.Meeting}/record?edit=on");
+                "A vote has corrected its minutes. Enter the corrections.", "Finish", $"/meetings/{row.Meeting}/record?edit=on");
         }
 
         var waiting = await page.List(MeetingQueries.TopicOfAll, "awaiting-confirmation", meetings.AwaitingConfirmation,
@@ -34,7 +34,7 @@ internal sealed class MinutesToDos(MeetingQueries meetings) : IToDoSource
         foreach (var row in proposed?.Rows ?? [])
         {
             yield return new($"correction/{row.Meeting}", $"{row.Title}, {California.Date(row.Starts)}",
-                "A correction to the record waits for a second officer.", "Read", $"/meetings/{row.Meeting}/correct");
+                "Its record has one or more corrections to confirm or decline.", "Read", $"/meetings/{row.Meeting}/correct");
         }
     }
 }
