@@ -18,6 +18,7 @@ public sealed class EnterWhenRecommended : IPolicy<PositionEvent, DocketCommand>
         var bill = new BillId(recorded.Stream.Key);
         return recorded.Event switch
         {
+            PositionEvent.Resolved { IsOutdated: true } => [],
             PositionEvent.Resolved { By.Power: GroupPower.Recommends } e => [.. To(GroupId.Board, OfCommittee(bill, e)), .. Again(e.Number, bill, e.StandsAgain)],
             // The body has decided: what its chair had asked is answered.
             PositionEvent.Resolved { By.Power: GroupPower.Decides, Standing: ResolutionStanding.Adopted } e => To(e.By.Group, Answered(e.Number, bill) with { DecidedIn = e.By.Meeting }),

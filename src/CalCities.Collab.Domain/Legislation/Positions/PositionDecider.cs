@@ -130,7 +130,13 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
         var known = state.Words.FirstOrDefault(word => word.By?.IsSameAs(c.By) == true);
         return (known?.Standing ?? ResolutionStanding.TakenBack) == c.Standing && (known is null || (known.Words == c.Words && known.By == c.By)) ? Decision<PositionEvent>.Accept()
             : new PositionEvent.Resolved(bill.Number, c.By, c.Words, c.Standing, FreshnessOf.KnownAt(c.At, bill.Prints), c.At)
-            { StandsAgain = c.Standing is ResolutionStanding.Rejected or ResolutionStanding.TakenBack ? state.Before(known) : null };
+            {
+                StandsAgain = c.Standing is ResolutionStanding.Rejected or ResolutionStanding.TakenBack ? state.Before(known) : null,
+                IsOutdated = c.Standing == ResolutionStanding.Adopted && state.OfCommittees.Any(IsLater),
+            };
+
+        bool IsLater(PositionWord word) => word is { IsEntered: false, Standing: ResolutionStanding.Adopted }
+            && word.By!.Group == c.By.Group && !word.By.IsSameAs(c.By) && word.At > c.At;
     }
 
     /// <summary>

@@ -29,6 +29,10 @@ public abstract record PositionEvent
         /// <summary>What the committee had recommended before, where this takes its later word back; left away in the log where there is nothing, and not told before 2026-12-22.</summary>
         [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public Earlier? StandsAgain { get; init; }
+
+        /// <summary>It was corrected or entered late, and the committee has voted for another recommendation since.</summary>
+        [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsOutdated { get; init; }
     }
 
     /// <summary>What a body decided elsewhere on that day, as staff entered it. By: the body, with no motion of the hub; Source: where it is written; ForBoard: it goes on the Board's next agenda.</summary>

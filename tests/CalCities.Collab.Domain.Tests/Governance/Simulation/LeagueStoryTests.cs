@@ -18,4 +18,9 @@ public sealed class LeagueStoryTests
 
         Assert.True(failures.Length == 0, failures);
     }
+
+    /// <summary>In this story a correction moves a vote to a bill on which the committee voted again later.</summary>
+    [Fact]
+    public void The_Board_keeps_a_committee_s_last_recommendation_when_an_earlier_one_is_corrected() =>
+        Assert.Equal("", SlipStories.Failures([534], (_, _) => []));
 }
