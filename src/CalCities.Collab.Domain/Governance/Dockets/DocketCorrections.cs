@@ -25,7 +25,7 @@ internal static class DocketCorrections
             && (past.From, past.Item.Bill) == (e.From, e.Item.Bill) ? past with { IsWithdrawn = true } : past);
 
     /// <summary>Tells the meeting that dealt with this source, if one has.</summary>
-    public static IEnumerable<DocketEvent> Outdate(DocketView state, string source, bool isResult = false) =>
+    public static IEnumerable<DocketEvent.Outdated> Outdate(DocketView state, string source, bool isResult = false) =>
         from past in state.Past
         where past.Source == source && !past.IsWithdrawn
         select new DocketEvent.Outdated(source, past.Meeting!.Value, past.Item, isResult || past.From is not null);
@@ -63,7 +63,7 @@ internal static class DocketCorrections
         IEnumerable<DocketEvent> Recall(string source)
         {
             if (state.Entries.FirstOrDefault(entry => entry.Source == source) is not { } entry)
-                return Outdate(state, source, isResult: true);
+                return Outdate(state, source, isResult: true).Where(news => news.Meeting != c.Meeting);
             if (c.IsResumed && left.Contains(source))
                 return [.. DocketMoves.TakeOff(entry), new DocketEvent.Moved(entry.Entry, c.Meeting)];
             return DocketMoves.Forget(entry, settledIn: null);

@@ -23,4 +23,9 @@ public sealed class LeagueStoryTests
     [Fact]
     public void The_Board_keeps_a_committee_s_last_recommendation_when_an_earlier_one_is_corrected() =>
         Assert.Equal("", SlipStories.Failures([534], (_, _) => []));
+
+    /// <summary>In this story the meeting turns out to have dealt with an item that it had sent to the docket.</summary>
+    [Fact]
+    public void A_meeting_s_own_votes_are_not_said_to_rest_on_the_business_that_it_had_left() =>
+        Assert.Equal("", SlipStories.Failures([1722], (_, _) => []));
 }
