@@ -39,6 +39,13 @@ public sealed partial class SourcesTests
                      select file.Path);
 
     [Fact]
+    public void Only_one_folder_tells_the_forms_of_minutes_apart() =>
+        Assert.Empty(from file in Repository.Sources("src", ".cs", ".razor")
+                     where file.Text.Contains("MinutesForm.", StringComparison.Ordinal)
+                     where !file.Path.Contains("/Minutes/OldForms/", StringComparison.Ordinal)
+                     select file.Path);
+
+    [Fact]
     public void Nothing_is_left_to_do_in_the_code() =>
         Assert.Empty(from file in Repository.Sources("src", ".cs", ".razor", ".css", ".js", ".sql")
                          .Concat(Repository.Sources("tests", ".cs", ".razor")).Concat(Repository.Sources("bench", ".cs"))

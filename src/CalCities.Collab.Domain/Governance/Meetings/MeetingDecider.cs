@@ -15,6 +15,9 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
     /// <summary>A correction changes earlier steps, so the meeting is folded again from its first one.</summary>
     public static Meeting Fold(Meeting state, Recorded<MeetingEvent> recorded)
     {
+        // No rule reads the text, so snapshots do without it.
+        if (recorded.Event is MinutesStored)
+            return state;
         var journal = state.Journal.After(recorded);
         var meeting = recorded.Event is RecordCorrected ? journal.Steps.Aggregate(Initial, FoldStep) : FoldStep(state, recorded);
         return meeting with { Journal = journal };
@@ -29,6 +32,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
     public static Decision<MeetingEvent> Decide(Meeting state, MeetingCommand command, Circumstances given) => (given.Actor, command) switch
     {
         (_, MeetingCommand.ApproveMinutes c) => MinutesRules.ApproveMinutes(state, c, given),
+        (_, MeetingCommand.StoreMinutes c) => MinutesRules.StoreMinutes(state, c, given),
         (_, MeetingCommand.UndoApproval c) => MinutesRules.UndoApproval(state, c, given),
         (var actor, MeetingCommand.ReportElection c) => CredentialRules.ReportElection(state, c, actor),
         (Actor.Person person, _) => SpeakingRules.ClosingComment(state, Decide(new Turn(state, person, given), command), given.Time),
@@ -206,7 +210,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         LateRecordDiscarded or LateRecordSubmitted => Parts.LateRecord,
         LateRecordConfirmed => Parts.LateRecord | Parts.Whole,
         LateRecordEnded => Parts.Whole,
-        ResultRetracted or BusinessRestated or SourceChanged => Parts.None,
+        ResultRetracted or BusinessRestated or SourceChanged or MinutesStored => Parts.None,
         Reported or ResolutionDecided or ItemReturned or ItemDeferred or ReminderSent => Parts.None,
         Resolved or AdviceChanged or MinutesAdopted or AdoptionUndone or ItemSent or ItemRecalled => Parts.None,   // news for other streams
         _ => throw new UnreachableException($"No part for {happened.GetType().Name}."),

@@ -66,7 +66,7 @@ internal static class MeetingFold
     private static Session Reported(Session session, MeetingEvent.Reported e) => session with
     {
         HasReport = true,
-        Business = e.Subject == CredentialRules.Election && session.MinutesForm >= MinutesForm.Sixth
+        Business = e.Subject == CredentialRules.Election && session.StatesEndings()
             ? session.Business.Ending(ItemEnding.Received)
             : session.Business,
     };

@@ -108,7 +108,7 @@ public sealed class MeetingRights : IRights
     };
 
     public static readonly Right Approve = new("any", ActorKinds.Rule, MeetingRefusals.OnlyTheHub, "meetings.approve-minutes",
-        "meetings.undo-approval");
+        "meetings.undo-approval", "meetings.store-minutes");
 
     /// <summary>What was decided on paper while the hub was away: nobody changes it from their own device.</summary>
     public static readonly Right EnterPaper = new("a vote taken on paper", Chairs | Clerks, MeetingRefusals.PaperByClerk,

@@ -48,6 +48,9 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     /// <summary>The step that whoever took it can still undo. Of a cut view, only for the chair and the clerk.</summary>
     public UndoableStep? LastStep => IsCut ? LastStepForKeeper : UndoRules.LastStep(State);
 
+    /// <summary>The text of the final minutes; null while they can change, and where the body approved the log.</summary>
+    public MinutesDocument? StoredMinutes { get; private init; }
+
     internal UndoableStep? LastStepForKeeper { get; init; }
 
     internal ImmutableArray<MemberId> AwaitedForKeeper { get; init; } = [];
@@ -69,7 +72,7 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
         if (recorded.Event is MeetingEvent.VoteCorrected { IsNewResult: true } recount)
             next = next with { Record = view.Superseding(view.LinesWithResultOf(recount.Vote)) };
         if (recorded.Event is not MeetingEvent.LineCorrected corrected)
-            return next with { Record = next.Record.AddRange(new MinutesWriter(next, view.Session, recorded).Lines()) };
+            return next with { Record = next.Record.AddRange(MinutesForms.LogWriterOf(next, view.Session, recorded).Lines()) };
         var place = view.Record.FindIndex(line => line.Version == corrected.Line);
         return next with { Record = view.Record.SetItem(place, view.Record[place].With(corrected, recorded.Time)) };
     }
@@ -121,6 +124,7 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
         {
             State = state,
             Version = step.Version,
+            StoredMinutes = state.ItsPlan.Minutes.AreFinal ? (step.Event as MeetingEvent.MinutesStored)?.Document ?? StoredMinutes : null,
             Earlier = EarlierAfter(step.Event),
             LastPublic = isTally ? LastPublic : step.Version,
             Opened = opensAnew ? step.Version : Opened,

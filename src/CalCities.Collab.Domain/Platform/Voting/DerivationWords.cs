@@ -4,7 +4,7 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Voting;
 
-/// <summary>A derivation in plain words. What <see cref="FormerDerivationWords"/> calls here is in approved minutes.</summary>
+/// <summary>A derivation in plain words. The old forms of minutes use some of these phrases, and must keep their wording.</summary>
 internal static class DerivationWords
 {
     public static string Text(VotingRule rule) => $"{rule.Threshold.Words} ({rule.Cite})";

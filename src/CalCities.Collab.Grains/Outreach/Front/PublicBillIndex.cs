@@ -20,11 +20,11 @@ internal sealed class PublicBillIndex(IEventStore store, Kinds kinds) : IIndex
         foreach (var run in events.Where(one => one.Event is BillEvent or PositionEvent).GroupBy(one => new BillId(one.Stream.Key)))
         {
             var (id, upTo) = (run.Key, run.Last().Position);
-            if (await Fold<PositionView, PositionEvent>(PositionId.Of(id).Stream, upTo, cancel) is not { } said)
+            if (await store.Fold<PositionView, PositionEvent>(kinds, PositionId.Of(id).Stream, upTo, cancel) is not { } said)
                 continue;
             batch.Run("delete from public_bills where bill = @Value", new { id.Value });
             batch.Run("delete from public_votes where bill = @Value", new { id.Value });
-            if (await Fold<BillView, BillEvent>(id.Stream, upTo, cancel) is { } bill
+            if (await store.Fold<BillView, BillEvent>(kinds, id.Stream, upTo, cancel) is { } bill
                 && PublicBill.Of(bill, PositionSight.For(who: null, said)) is { } told)
                 Insert(told, batch);
         }
@@ -49,20 +49,5 @@ internal sealed class PublicBillIndex(IEventStore store, Kinds kinds) : IIndex
             batch.Run("insert into public_votes values (@bill, @number, @slug, @position, @at)",
                 new { bill, number, slug = vote.Group.Value, position = (int)vote.Position, at = vote.At.ToUnixTimeMilliseconds() });
         }
-    }
-
-    /// <summary>A stream's view as of a position in the log; null if it had no event then.</summary>
-    private async Task<TView?> Fold<TView, TEvent>(StreamId stream, long upTo, CancellationToken cancel)
-        where TView : class, IView<TView, TEvent>
-        where TEvent : class
-    {
-        TView? view = null;
-        for (var version = 0L; await store.ReadAfter(stream, version, cancel) is [.., var last] page; version = last.Version)
-        {
-            foreach (var stored in page.TakeWhile(stored => stored.Position <= upTo))
-                view = TView.Fold(view ?? TView.Blank(stream), stored.Read<TEvent>(kinds));
-        }
-
-        return view;
     }
 }

@@ -81,7 +81,7 @@ public static class Cluster
         return
         [
             ServiceDescriptor.Singleton(provider => (IAttendance)provider.GetRequiredService(attendance)),
-            .. from part in new[] { typeof(IConversationGuard), typeof(ICommandCheck), typeof(IExtractPart) }
+            .. from part in new[] { typeof(IConversationGuard), typeof(ICommandCheck), typeof(IExtractPart), typeof(IMemberNames) }
                from type in classes.Where(part.IsAssignableFrom)
                select ServiceDescriptor.Singleton(part, type),
             .. from type in classes

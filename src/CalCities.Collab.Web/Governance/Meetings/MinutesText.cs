@@ -14,22 +14,11 @@ internal static class MinutesText
 {
     /// <summary>The log as minutes. Names: how people of the group's roster are called who never checked in.</summary>
     public static Paper Of(MeetingView view, IReadOnlyDictionary<string, string> names) =>
-        new(view.Plan!.Title, [.. Parts(view, names, $"Minutes. {StateOf(view)}.")]);
+        new(view.Plan!.Title, [.. Parts(view, names, $"Minutes. {ActionMinutes.StateOf(view)}.")]);
 
     /// <summary>The log beside the action minutes.</summary>
     public static Paper LogOf(MeetingView view, IReadOnlyDictionary<string, string> names) =>
         new($"Log: {view.Plan!.Title}", [.. Parts(view, names, "Everything that the hub recorded, with each ballot’s receipt.")]);
-
-    /// <summary>Whether a body has approved them: "Draft, not yet approved".</summary>
-    public static string StateOf(MeetingView view)
-    {
-        if (view.Plan!.Minutes.Approved is not { } approved)
-            return "Draft, not yet approved";
-        return $"Approved{(approved.IsAsCorrected ? " as corrected" : "")} on {California.Date(approved.Adopted)} at “{approved.Title}”, "
-            + $"by vote {approved.Vote}"
-            + string.Concat(approved.Amendments.Select(one => $"; amended on {California.Date(one.Adopted)} at “{one.Title}”"))
-            + (approved.AwaitsCorrections ? "; the clerk is entering the corrections" : "");
-    }
 
     /// <summary>A line of the record: once corrected, with the words before struck and those after marked, who, when and why.</summary>
     public static ImmutableArray<PaperRun> RunsOf(RecordLine line)
@@ -89,7 +78,8 @@ internal static class MinutesText
 
     private static IEnumerable<PaperPart> VoteOf(MeetingView view, Session session, VoteDone done)
     {
-        yield return new PaperPart.Heading(1, FormattableString.Invariant($"Vote {done.Vote.Vote}: {ResultWords.InTheLog(session, done)}"));
+        var result = ResultWords.Of(session.Wording().ForHeading(done));
+        yield return new PaperPart.Heading(1, FormattableString.Invariant($"Vote {done.Vote.Vote}: {result}"));
         foreach (var part in WhatOf(view.Plan!, session, done))
             yield return part;
         if (view.Hidden.Contains(done.Vote.Vote))
@@ -111,16 +101,15 @@ internal static class MinutesText
         if (done.Vote.TakenOnPaper is { } taken)
             yield return PaperPart.Plain($"Taken on paper, {California.DateAndTime(taken)}, and entered from the sheet.");
         if (done.Voided is { } reason)
-            yield return PaperPart.Plain($"Voided: {(session.MinutesForm < MinutesForm.Fifth ? reason : $"{reason.TrimEnd('.')}.")} "
-                + "Its ballots count nowhere.");
+            yield return PaperPart.Plain($"Voided: {session.Wording().ReasonForVoiding(reason)} Its ballots count nowhere.");
         if (done.Voided is null)
             yield return PaperPart.Plain(MotionEffects.Meaning(plan, session, done));
         foreach (var sentence in ResultWords.WhyOf(session, done))
             yield return PaperPart.Plain(sentence);
-        foreach (var apart in ResultWords.ApartOf(session, done))
+        foreach (var apart in session.Wording().ApartOf(done))
         {
             var title = plan.Subject(apart.Item) is { } item ? MeetingWords.TitleOf(item) : "";
-            yield return PaperPart.Plain($"“{title}” apart from the rest: {string.Join(" ", ResultText.Why(session, apart.Why).Take(2))}");
+            yield return PaperPart.Plain($"“{title}” apart from the rest: {string.Join(" ", session.Wording().Why(apart.Why).Take(2))}");
         }
     }
 

@@ -22,7 +22,7 @@ internal static class ResultPaper
         var number = done.Vote.Vote.ToString(CultureInfo.InvariantCulture);
         yield return PaperPart.Plain($"{view.Plan!.GroupName}, {California.DateAndTime(view.Plan.Starts)}");
         yield return new PaperPart.Heading(1, $"Vote {number}: {ResultWords.Of(done)}");
-        if (session.MinutesForm != MinutesForm.First && !done.Motion.Covers.IsEmpty)
+        if (session.Wording().NamesCalendar(done.Motion))
         {
             var titles = done.Motion.Covers.Select(view.Plan.Subject).OfType<AgendaItem>().Select(MeetingWords.TitleOf);
             yield return new PaperPart.Paragraph([new($"Consent calendar: {string.Join("; ", titles)}", PaperLook.Bold)]);

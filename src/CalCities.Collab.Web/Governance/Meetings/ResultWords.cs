@@ -9,9 +9,6 @@ internal static class ResultWords
     public static string Of(VoteDone done) =>
         done is { Stands: true, IsAdopted: true, Apart.IsEmpty: false } ? OfCalendar(done) : OfTheMotion(done);
 
-    public static string InTheLog(Session session, VoteDone done) =>
-        session.MinutesForm < MinutesForm.Fourth ? OfTheMotion(done) : Of(done);
-
     private static string OfTheMotion(VoteDone done) => done switch
     {
         { Stands: true, IsAdopted: true, Why.IsByConsent: true } => "adopted without objection",
@@ -51,12 +48,8 @@ internal static class ResultWords
             return [];
         if (!done.Vote.Ballots.IsEmpty)
             why = why with { Portions = [.. why.Portions.Select(WithoutVoters)] };
-        return done.Voided is null ? ResultText.Why(session, why) : ResultText.OfVoided(session, why, !done.Corrections.IsEmpty);
+        return done.Voided is null ? session.Wording().Why(why) : session.Wording().OfVoided(why, !done.Corrections.IsEmpty);
     }
-
-    /// <summary>Items of a consent calendar with a result of their own. A void vote has none.</summary>
-    public static IEnumerable<ItemOutcome> ApartOf(Session session, VoteDone done) =>
-        done.Voided is null || session.MinutesForm < MinutesForm.Third ? done.Apart : [];
 
     private static Portion WithoutVoters(Portion portion) =>
         portion.Vote is SeatVote.Yes or SeatVote.No or SeatVote.Abstain ? portion with { Names = [] } : portion;

@@ -75,7 +75,7 @@ public sealed class TrueRecordTests
     {
         var session = Debated.VotedBy(Choice.Yes).After.Do(Chair, new MeetingCommand.VoidVote(1, "Wrong motion")).Now();
 
-        var details = ResultText.OfVoided(session, session.Results[0].Why!, isCorrected);
+        var details = session.Wording().OfVoided(session.Results[0].Why!, isCorrected);
 
         Assert.Equal(count, details[0]);
         Assert.DoesNotContain(details, sentence => sentence.Contains("adopted", StringComparison.OrdinalIgnoreCase));

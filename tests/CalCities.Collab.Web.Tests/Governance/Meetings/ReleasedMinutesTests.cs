@@ -4,7 +4,7 @@ using CalCities.Collab.Members;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>
-/// Minutes are written from the log at each read, and bodies have approved them, so a meeting keeps the words it was held with.
+/// These releases stored no text of the minutes that bodies approved, so a meeting keeps the words it was held with.
 /// The golden files were written by a release's own code (those of c5e01fa by 201dec6f) and are never edited.
 /// </summary>
 public sealed class ReleasedMinutesTests : IDisposable
@@ -24,7 +24,7 @@ public sealed class ReleasedMinutesTests : IDisposable
         {
             var draft = ActionMinutes.Of(view, new Dictionary<MemberId, Byline>());
             Assert.Equal(view.Plan!.Minutes.Approved is not null, view.Plan.Minutes.AreTheLog);
-            Assert.Equal(view.Record.Where(line => !line.Corrections.IsEmpty), draft.Select(block => block.Repeats).OfType<RecordLine>());
+            Assert.All(view.Record.Where(line => !line.Corrections.IsEmpty), line => Assert.Single(draft, block => block.Repeats(line)));
         }
     }
 
@@ -36,11 +36,20 @@ public sealed class ReleasedMinutesTests : IDisposable
         var views = MeetingsIn($"{commit}/mixed-sqlite.tgz");
 
         Assert.Equal(Golden($"action-minutes-{commit}.txt"), StoredMinutes.ActionMinutes(views));
+        Assert.Equal(Golden($"action-minutes-{commit}.txt"), StoredMinutes.ActionMinutes(views.Select(WithStoredText)));
+        Assert.Contains(views.Select(WithStoredText), view => view.StoredMinutes is not null);
         Assert.Equal(Golden($"minutes-{commit}.txt"), StoredMinutes.Logs(views, laterColumns: 0));
         Assert.DoesNotContain(views, view => view.Plan!.Minutes.AreTheLog);
     }
 
     public void Dispose() => folder.Delete(recursive: true);
+
+    private static MeetingView WithStoredText(MeetingView view)
+    {
+        var stored = new MeetingEvent.MinutesStored(ActionMinutes.DocumentOf(view, new Dictionary<MemberId, Byline>()));
+        var read = Kinds.OfTheHub.Read<MeetingEvent>(Kinds.OfTheHub.NameOf(stored), Kinds.Write(stored));
+        return MeetingView.Fold(view, view.State.Journal.Steps[^1] with { Version = view.Version + 1, Event = read });
+    }
 
     private MeetingView[] MeetingsIn(string archive)
     {

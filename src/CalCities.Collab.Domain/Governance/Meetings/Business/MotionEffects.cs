@@ -92,11 +92,11 @@ public static class MotionEffects
         if (motion.Kind == MotionKind.Substitute && !Parliamentarian.Disposes(session, MotionKind.Substitute))
             motion = motion with { Kind = MotionKind.Amend };
         var below = motions.Length > 1 ? motions[^2] : null;
-        var (yes, no) = Effects(motion, below, SubjectOf(plan, motion), session.Power, BodyOf(plan, session));
-        if (session.MinutesForm >= MinutesForm.Third)
-            yes = AsAnnounced(motion, BodyOf(plan, session)) ?? yes;
+        var body = session.Wording().BodyOf(plan, session);
+        var (yes, no) = Effects(motion, below, SubjectOf(plan, motion), session.Power, body);
+        yes = session.Wording().AsAnnounced(motion, body) ?? yes;
         var (onYes, onNo) = OnResolution(plan, session, motion, below);
-        return ((onYes ?? yes) + BeyondItsWords(plan, session, motion), onNo ?? no);
+        return ((onYes ?? yes) + session.Wording().BeyondItsWords(plan, session, motion), onNo ?? no);
     }
 
     /// <summary>A resolution's amendments are too long to quote whole. Null where the usual sentence will do.</summary>
@@ -108,46 +108,7 @@ public static class MotionEffects
             return ($"the motion is amended {AmendmentWords.Of(below.Words, motion.Words)}.", "the motion stays as it was.");
         var does = VerdictWords.Present(moved.Verdict, plan.Group == GroupId.Assembly);
         var how = moved.Changes.IsEmpty ? VerdictWords.Grounds(moved.Verdict) : " as amended";
-        return ($"{BodyOf(plan, session)} {does} {text.Name}{how}.", null);
-    }
-
-    /// <summary>What a Yes does, where a chair says it otherwise than the first two forms of minutes; null elsewhere.</summary>
-    private static string? AsAnnounced(StatedMotion motion, string body)
-    {
-        const string Elect = "Elect ";
-        if (motion is not { Kind: MotionKind.Main or MotionKind.Substitute, Words.Position: null })
-            return null;
-        var said = Said(motion.Words);
-        return motion.Covers.Length switch
-        {
-            0 when said.StartsWith(Elect, StringComparison.Ordinal) => $"{body} elects {said[Elect.Length..]}.",
-            0 => $"{body} adopts the motion: “{said}”.",
-            1 => "the item on the consent calendar is adopted.",
-            2 => "both items on the consent calendar are adopted.",
-            var items => $"all {items} items on the consent calendar are adopted.",
-        };
-    }
-
-    /// <summary>Where an item can approve minutes or take a position, a motion's words alone don't show whether it does.</summary>
-    private static string BeyondItsWords(MeetingPlan plan, Session session, StatedMotion motion)
-    {
-        var isOfSubstance = motion is { Kind: MotionKind.Main or MotionKind.Amend or MotionKind.Substitute, Covers.IsEmpty: true };
-        if (session.MinutesForm == MinutesForm.First || !isOfSubstance || motion.Item is not { } number)
-            return "";
-        var (item, it) = (plan.Subject(number)?.Text, motion.Kind == MotionKind.Amend ? " As amended, it" : " This");
-        var corrected = motion.Words.AsCorrected ? " as corrected" : "";
-        if (!motion.AlsoOn.IsEmpty && motion.Words.Position is null)
-            return $" This {(motion.Words.Approves is null ? "applies to" : "approves")} {JoinedItems.Names(plan, motion)}{corrected}.";
-        if (motion.Words.AsCorrected && plan.Subject(number) is { AmendsMinutes: true })
-            return $"{it} amends the approved minutes.";
-        if (motion.Words.Approves is not null)
-            return $"{it} approves the minutes{corrected}.";
-        if (item?.Recommends?.Approves is not null)
-            return $"{it} does not approve the minutes.";
-        if (item?.Resolution is not null && motion.Words.Resolution is null)
-            return $"{it} does not decide the resolution.";
-        var couldTakeOne = item?.Bill is not null && Parliamentarian.TakesPositions(session);
-        return couldTakeOne && motion.Words.Position is null ? $"{it} takes no position on the bill." : "";
+        return ($"{session.Wording().BodyOf(plan, session)} {does} {text.Name}{how}.", null);
     }
 
     /// <summary>A ballot has the motion or its redline just above, and quotes it again only where a substitute competes.</summary>
@@ -155,28 +116,24 @@ public static class MotionEffects
     {
         var (yes, no) = Effects(plan, session, session.Business.Motions);
         if (session.Top is { Kind: MotionKind.Amend } amendment)
-            return ($"the motion is changed as marked.{BeyondItsWords(plan, session, amendment)}", "the motion stays as it was.");
+        {
+            var beyond = session.Wording().BeyondItsWords(plan, session, amendment);
+            return ($"the motion is changed as marked.{beyond}", "the motion stays as it was.");
+        }
+
         if (session.Top is not { Kind: MotionKind.Main, Covers.IsEmpty: true, Words.Resolution: null } motion)
             return (yes, no);
-        var body = BodyOf(plan, session);
+        var body = session.Wording().BodyOf(plan, session);
         if (motion.Words.Position is null)
-            return ($"{body} adopts this motion.{BeyondItsWords(plan, session, motion)}", no);
+            return ($"{body} adopts this motion.{session.Wording().BeyondItsWords(plan, session, motion)}", no);
         return ($"{body} {(session.Power == GroupPower.Decides ? "takes" : "recommends")} this position on {SubjectOf(plan, motion)}.", no);
     }
 
     private static string SubjectOf(MeetingPlan plan, StatedMotion motion) =>
         JoinedItems.Names(plan, motion with { Covers = [] }) is { Length: > 0 } names ? names : "this";
 
-    /// <summary>How a body is called where it acts.</summary>
-    private static string BodyOf(MeetingPlan plan, Session session) => session.Power switch
-    {
-        GroupPower.Recommends => "The committee",
-        GroupPower.Decides => $"The {plan.GroupName}",
-        _ => session.MinutesForm < MinutesForm.Third ? "The group" : $"The {plan.GroupName}",
-    };
-
     internal static string Sentence(string effect) => char.ToUpperInvariant(effect[0]) + effect[1..];
 
     /// <summary>Within a sentence: without a full stop of its own.</summary>
-    private static string Said(MotionWords words) => MotionText.Of(words).TrimEnd('.');
+    internal static string Said(MotionWords words) => MotionText.Of(words).TrimEnd('.');
 }

@@ -6,16 +6,22 @@ using static CalCities.Collab.Meetings.MeetingEvent;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>
-/// A meeting's action minutes: what the hub writes from the view, with the clerk's changes. Bodies approve these words, so any change to
-/// them is a new <see cref="MinutesForm"/>.
+/// A meeting's action minutes. A draft is written from the view at each read, with the clerk's changes. Final minutes are stored.
 /// </summary>
 public static class ActionMinutes
 {
     /// <param name="holders">The names of those in <see cref="Unnamed"/>.</param>
-    public static ImmutableArray<MinutesBlock> Of(MeetingView view, IReadOnlyDictionary<MemberId, Byline> holders)
+    public static ImmutableArray<MinutesBlock> Of(MeetingView view, IReadOnlyDictionary<MemberId, Byline> holders) =>
+        DocumentOf(view, holders).Body;
+
+    /// <inheritdoc cref="Of"/>
+    public static MinutesDocument DocumentOf(MeetingView view, IReadOnlyDictionary<MemberId, Byline> holders)
     {
+        if (view.StoredMinutes is { } stored)
+            return stored;
+        var draft = MinutesForms.DraftOf(view, new MinutesNames(view, holders));
         var lines = view.Proceedings.ToLookup(step => step.Version, step => step.Event);
-        var blocks = new MinutesDraft(view, new MinutesNames(view, holders)).Write().ConvertAll(block => block with
+        var blocks = draft.Write().ConvertAll(block => block with
         {
             IsFact = block.Kind == MinutesBlockKind.Paragraph && Facts.IsStatedBy(lines[block.Key.Line].Last(), block.Key.Part),
         });
@@ -32,7 +38,18 @@ public static class ActionMinutes
                 Change(blocks, new(removed.Line, removed.Part), new("", "", removed.Reason, removed.By, step.At), isCorrected);
         }
 
-        return [.. blocks];
+        return new($"{view.Plan.GroupName}: Action Minutes", [.. draft.Head()], [.. blocks], draft.Signatures());
+    }
+
+    /// <summary>Whether a body has approved them: "Draft, not yet approved".</summary>
+    public static string StateOf(MeetingView view)
+    {
+        if (view.Plan!.Minutes.Approved is not { } approved)
+            return "Draft, not yet approved";
+        return $"Approved{(approved.IsAsCorrected ? " as corrected" : "")} on {California.Date(approved.Adopted)} at “{approved.Title}”, "
+            + $"by vote {approved.Vote}"
+            + string.Concat(approved.Amendments.Select(one => $"; amended on {California.Date(one.Adopted)} at “{one.Title}”"))
+            + (approved.AwaitsCorrections ? "; the clerk is entering the corrections" : "");
     }
 
     /// <summary>Holders of seats who never checked in, so that the meeting does not know their names.</summary>

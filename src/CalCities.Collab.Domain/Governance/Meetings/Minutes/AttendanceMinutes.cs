@@ -6,13 +6,11 @@ using static CalCities.Collab.Meetings.MinutesWords;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>Who was present, excused and absent, and who came or went after the call to order.</summary>
-internal sealed class AttendanceMinutes(MeetingView view, MinutesNames names)
+/// <param name="officers">The roll that says who held which office; null for the last one.</param>
+internal sealed class AttendanceMinutes(MeetingView view, MinutesNames names, Roll? officers)
 {
     /// <summary>The part of the paragraph on arrivals and departures, which follows the lists.</summary>
     public const int LastPart = 5;
-
-    /// <summary>Officers are those of the call to order, whoever is elected afterward.</summary>
-    private readonly Roll? atTheCall = view.Session!.MinutesForm >= MinutesForm.Fourth ? ActionMinutes.CallToOrder(view)?.Roll : null;
 
     /// <summary>Line: the version that names these paragraphs.</summary>
     public IEnumerable<MinutesBlock> Lists(long line)
@@ -76,7 +74,7 @@ internal sealed class AttendanceMinutes(MeetingView view, MinutesNames names)
             .Select(seat => seat.Called + OfficeOf(seat)),
     ];
 
-    private string OfficeOf(MeetingSeat seat) => (atTheCall?.Find(seat.Holder) ?? seat) switch
+    private string OfficeOf(MeetingSeat seat) => (officers?.Find(seat.Holder) ?? seat) switch
     {
         _ when view.Session!.Roll.IsByCity => "",
         _ when seat.Occupant != seat.Holder => " (alternate)",

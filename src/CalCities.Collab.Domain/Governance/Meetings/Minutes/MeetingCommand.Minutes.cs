@@ -28,4 +28,8 @@ public abstract partial record MeetingCommand
     /// <summary>The minutes are for members only again.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.withdraw-minutes")]
     public sealed record WithdrawMinutes : MeetingCommand;
+
+    /// <summary>The hub stores the text of final minutes. Line: the version of the event that made them final.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.store-minutes")]
+    public sealed record StoreMinutes(long Line) : MeetingCommand;
 }

@@ -44,4 +44,8 @@ public abstract partial record MeetingEvent
 
     [GenerateSerializer, Immutable, Alias("meetings.minutes-withdrawn.v1")]
     public sealed record MinutesWithdrawn(Byline By) : MeetingEvent;
+
+    /// <summary>The text of the final minutes. They read so until a vote amends them or their approval is undone.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.minutes-stored.v1")]
+    public sealed record MinutesStored(MinutesDocument Document) : MeetingEvent;
 }

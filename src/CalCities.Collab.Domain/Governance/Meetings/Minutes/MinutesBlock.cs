@@ -1,32 +1,38 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Meetings;
 
 /// <summary>A heading or paragraph of the action minutes, as it reads now.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.minutes-block")]
 public sealed record MinutesBlock(ParagraphKey Key, MinutesBlockKind Kind, ImmutableArray<MinutesRun> Runs)
 {
     /// <summary>About a page of print.</summary>
     public const int MaxLength = 4_000;
 
     /// <summary>What the clerk did to it, oldest first.</summary>
+    [Id(3)]
     public ImmutableList<ParagraphChange> Changes { get; init; } = [];
 
-    /// <summary>The corrected line of the log that it repeats, if it does.</summary>
-    public RecordLine? Repeats { get; init; }
-
     /// <summary>It states a fact of the record, which only a correction changes.</summary>
+    [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsFact { get; init; }
 
     /// <summary>It belongs to a list of corrections.</summary>
+    [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsCorrection { get; init; }
 
     public string Text => string.Concat(Runs.Select(run => run.Text));
 
     public bool IsRemoved => Runs.IsEmpty;
+
+    /// <summary>Whether it gives the corrected words of this line of the log.</summary>
+    public bool Repeats(RecordLine line) => Key == new ParagraphKey(line.Version, ParagraphKey.CorrectionPart) && !line.Corrections.IsEmpty;
 }
 
+[GenerateSerializer, Alias("meetings.minutes-block-kind")]
 public enum MinutesBlockKind
 {
     Heading = 0,
@@ -39,13 +45,16 @@ public enum MinutesBlockKind
     Point = 3,
 }
 
+[GenerateSerializer, Immutable, Alias("meetings.minutes-run")]
 public sealed record MinutesRun(string Text, bool IsBold = false);
 
 /// <summary>Before is empty where the paragraph was added or brought back, After where it was removed.</summary>
+[GenerateSerializer, Immutable, Alias("meetings.paragraph-change")]
 public sealed record ParagraphChange(string Before, string After, string Reason, Byline By, DateTimeOffset At);
 
 /// <summary>Names a block by the version of the event that began it, and by a number where one event begins several.</summary>
 [System.Runtime.InteropServices.StructLayout(System.Runtime.InteropServices.LayoutKind.Auto)]
+[GenerateSerializer, Immutable, Alias("meetings.paragraph-key")]
 public readonly record struct ParagraphKey(long Line, int Part = 0)
 {
     /// <summary>Above the items of the longest consent calendar.</summary>

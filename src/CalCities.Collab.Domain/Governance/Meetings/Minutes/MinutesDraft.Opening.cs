@@ -5,28 +5,33 @@ using static CalCities.Collab.Meetings.MinutesWords;
 namespace CalCities.Collab.Meetings;
 
 // How the meeting began and ended.
-internal sealed partial class MinutesDraft
+internal partial class MinutesDraft
 {
     /// <summary>After the staff who were present.</summary>
     private const int RemovedPart = AttendanceMinutes.LastPart + 2;
+
+    /// <summary>Officers are those of the call to order, whoever is elected afterward.</summary>
+    protected virtual Roll? Officers => call?.Roll;
+
+    protected virtual bool TellsLackOfQuorum => true;
 
     private void WriteOpening(long first)
     {
         Heading(first, "Call to order and attendance");
         if (call is { Event: CalledToOrder called, Count: var (present, members, quorum, seats) })
         {
-            present -= IsSixthForm ? CountedByMistake(call) : 0;
+            present -= CountedByMistake(call);
             var who = view.Session!.Roll.IsByCity ? "member cities" : "members";
             var vacancies = seats > members ? $" of {seats} seats" : "";
             Paragraph(call, $"{AsSubject(called.By.DisplayName)} called the meeting to order at {TimeOf(call)} with {present} of {members} "
                 + $"{who} present. A quorum requires {quorum}{vacancies}."
-                + (IsSixthForm && present < quorum ? " There was no quorum." : "")
+                + (TellsLackOfQuorum && present < quorum ? " There was no quorum." : "")
                 + (names.UsesCities ? " In votes, members are listed by their city." : ""));
         }
         else
         {
             var isOver = view.State.HasEnded;
-            var lack = isOver && IsSixthForm && !Session.HasQuorum
+            var lack = isOver && TellsLackOfQuorum && view.Session is { HasQuorum: false }
                 ? $" There was no quorum, with {Session.Attending} present and {Session.QuorumNeeded} required."
                 : "";
             Paragraph(new ParagraphKey(first), [new($"The meeting {(isOver ? "was not" : "has not been")} called to order.{lack}")]);
@@ -34,21 +39,20 @@ internal sealed partial class MinutesDraft
 
         if (view.Session is null)
             return;
-        var attendance = new AttendanceMinutes(view, names);
+        var attendance = new AttendanceMinutes(view, names, Officers);
         blocks.AddRange(attendance.Lists(first));
         if (call is not null && attendance.ComingAndGoing(call) is { } moves)
             Paragraph(new ParagraphKey(first, AttendanceMinutes.LastPart), Labeled("Arrivals and departures:", moves));
-        if (IsSixthForm)
-            WriteBeforeTheCall(first);
+        WriteBeforeTheCall(first);
     }
 
-    private int CountedByMistake(Proceeding called) => view.Proceedings
+    protected virtual int CountedByMistake(Proceeding called) => view.Proceedings
         .Where(step => step.Version > called.Version && step.Event is Left { WasMistaken: true })
         .Select(step => step.Seat!).DistinctBy(seat => (seat.Holder, seat.Occupant))
         .Count(seat => called.Roll!.Find(seat.Holder) is { IsPresent: true } then && then.Occupant == seat.Occupant);
 
     /// <summary>What happened before the call to order, and what left the posted agenda.</summary>
-    private void WriteBeforeTheCall(long first)
+    protected virtual void WriteBeforeTheCall(long first)
     {
         var proTem = view.Proceedings.FindLast(step => step.Event is ProTemNamed && step.Version < call?.Version);
         if (proTem is not null && call!.Roll!.ProTem is not null)
@@ -68,24 +72,13 @@ internal sealed partial class MinutesDraft
         var left = Plan.Items.Where(item => !takenUp.Contains(item.Item)).Select(item => ItemOf(Plan, item.Item)).ToList();
         if (left.Count > 0)
             Paragraph(new ParagraphKey(step.Version, 1), Labeled("Not taken up:", Ended(string.Join("; ", left))));
-        var unfinished = Plan.Minutes.FactsCorrected == 0
-            ? ((Adjourned)step.Event).Unfinished
-            : DocketItemRules.Unfinished(view.Meeting, Plan, Session);
-        var undecided = unfinished?.Select(item => item.Item).Intersect(takenUp)
-            .Except(view.Proceedings.SelectMany(one => (one.Event as LateRecordEnded)?.Settled ?? []).Select(item => item.Item)).ToList();
-        if (IsSixthForm && DocketItemRules.Unfinished(view.Meeting, Plan, Session) is { } waiting)
-        {
-            var items = string.Join("; ", waiting.Select(item => item.Item).Distinct().Select(item => ItemOf(Plan, item)));
-            Paragraph(new ParagraphKey(step.Version, 2), Labeled("Continued to the next meeting:", Ended(items)));
-        }
-        else if (IsFourthForm && undecided?.Count > 0)
-        {
-            var items = string.Join("; ", undecided.Select(item => ItemOf(Plan, item)));
-            Paragraph(new ParagraphKey(step.Version, 2), Labeled("Left undecided:", Ended(items)));
-        }
-
+        if (Undecided((Adjourned)step.Event, takenUp) is (var label, [_, ..] items))
+            Paragraph(new(step.Version, 2), Labeled(label, Ended(string.Join("; ", items.Select(item => ItemOf(Plan, item))))));
         Paragraph(step, Ended($"The meeting was adjourned at {Time(ActionMinutes.Ended(view)!.Value, call?.At ?? Plan.Starts)}"));
     }
+
+    protected virtual (string Label, List<int> Items) Undecided(Adjourned e, IEnumerable<int> called) => ("Continued to the next meeting:",
+        [.. (DocketItemRules.Unfinished(view.Meeting, Plan, Session) ?? []).Select(item => item.Item).Distinct()]);
 
     private void WriteAdjournmentHeading(Proceeding step)
     {

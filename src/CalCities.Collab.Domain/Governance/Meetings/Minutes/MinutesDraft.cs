@@ -9,21 +9,19 @@ using static CalCities.Collab.Meetings.MinutesWords;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>Writes the hub's part of the action minutes once, in the order of events, with a section for each item.</summary>
-internal sealed partial class MinutesDraft(MeetingView view, MinutesNames names)
+/// <remarks>What is virtual here, <see cref="OldMinutesDraft"/> words as earlier releases did.</remarks>
+internal partial class MinutesDraft(MeetingView view, MinutesNames names)
 {
     private const string PublicComment = "Public comment.";
 
     private readonly List<MinutesBlock> blocks = [];
     private readonly MotionMinutes motions = new(view);
-    private readonly VoteMinutes votes = new(view, names);
     private readonly StepSentences sentences = new(view);
     private readonly Proceeding? call = ActionMinutes.CallToOrder(view);
     private readonly ILookup<long, RecordLine> log = view.Record.Where(line => !line.IsTally).ToLookup(line => line.Version);
 
     /// <summary>Recusals wait here until their item is called.</summary>
     private readonly List<(int Item, MinutesBlock Block)> recusals = [];
-
-    private readonly Dictionary<long, long> unused = UnusedRecusals.Of(view);
 
     /// <summary>The section's paragraphs of speakers, by their labels.</summary>
     private readonly Dictionary<string, (int Place, List<string> Names)> speakers = new(StringComparer.Ordinal);
@@ -42,16 +40,17 @@ internal sealed partial class MinutesDraft(MeetingView view, MinutesNames names)
     /// <summary>The motion that the reader has just read, so that its result need not repeat it.</summary>
     private Moved? justMoved;
 
-    private MeetingPlan Plan => view.Plan!;
+    protected MeetingView View => view;
 
-    private Session Session => view.Session!;
+    protected MeetingPlan Plan => view.Plan!;
 
-    private bool IsFourthForm => view.Session?.MinutesForm >= MinutesForm.Fourth;
+    protected Session Session => view.Session!;
 
-    private bool IsSixthForm => view.Session?.MinutesForm >= MinutesForm.Sixth;
+    protected virtual bool ListsAbsentCitiesOnce => Session.Roll.IsByCity;
 
-    /// <summary>In a group without a league clerk, a member may have written the item.</summary>
-    private bool IsStaffs(AgendaItem item) => item.IsWrittenByStaff() && !(IsSixthForm && Plan.Group.KeepsOwnRecord());
+    protected virtual bool HasElectionSection => true;
+
+    private Dictionary<long, long> Unused => field ??= FindUnusedRecusals();
 
     public List<MinutesBlock> Write()
     {
@@ -60,7 +59,7 @@ internal sealed partial class MinutesDraft(MeetingView view, MinutesNames names)
         if (view.Session is not null)
             WriteDecisions(first);
         WriteOpening(first);
-        var quorum = QuorumMinutes.Changes(view, call);
+        var quorum = QuorumChanges();
 
         // What was entered later happened before the adjournment, whenever it was entered.
         var lastLate = view.Proceedings.FindLast(step => step.Event is LateRecordEnded)?.Version ?? 0;
@@ -72,13 +71,22 @@ internal sealed partial class MinutesDraft(MeetingView view, MinutesNames names)
                 Write(step);
             if (quorum.Remove(step.Version, out var change))
                 blocks.Add(new(new(step.Version, ParagraphKey.QuorumPart), MinutesBlockKind.Result, [new(change)]));
-            foreach (var line in log[step.Version].Where(line => !line.Corrections.IsEmpty && !blocks.Exists(one => one.Repeats == line)))
+            foreach (var line in log[step.Version].Where(line => !line.Corrections.IsEmpty && !blocks.Exists(one => one.Repeats(line))))
                 WriteCorrection(line);
         }
 
         WriteElections();
         return [.. blocks, .. CorrectionMinutes.OfOtherFacts(view)];
     }
+
+    protected virtual Dictionary<long, string> QuorumChanges() => QuorumMinutes.Changes(view, call);
+
+    protected virtual Dictionary<long, long> FindUnusedRecusals() => UnusedRecusals.Of(view);
+
+    protected virtual string? SentenceOf(Proceeding step, RecordLine? logged) => sentences.Of(step, justMoved, logged);
+
+    /// <summary>In a group without a league clerk, a member may have written the item.</summary>
+    protected virtual bool IsStaffs(AgendaItem item) => item.IsWrittenByStaff() && !Plan.Group.KeepsOwnRecord();
 
     /// <summary>What leaves the meeting, first: most readers look for nothing else.</summary>
     private void WriteDecisions(long first)
@@ -135,7 +143,7 @@ internal sealed partial class MinutesDraft(MeetingView view, MinutesNames names)
             case Adjourned:
                 WriteAdjournment(step);
                 break;
-            case Reported e when IsElection(step) && Session.MinutesForm >= MinutesForm.Fifth:
+            case Reported e when IsElection(step) && HasElectionSection:
                 elections.Add(new(new(step.Version), MinutesBlockKind.Result, [new(Ended(e.Words))]));
                 hasMotion = true;
                 break;
@@ -147,7 +155,7 @@ internal sealed partial class MinutesDraft(MeetingView view, MinutesNames names)
 
     private void WriteSentence(Proceeding step)
     {
-        if (sentences.Of(step, justMoved, log[step.Version].FirstOrDefault()) is not { } sentence)
+        if (SentenceOf(step, log[step.Version].FirstOrDefault()) is not { } sentence)
             return;
         var kind = MinutesFold.IsCorrectable(step.Event) ? MinutesBlockKind.Paragraph : MinutesBlockKind.Result;
         blocks.Add(new(new(step.Version), kind, [new(Ended(sentence))]));
@@ -210,7 +218,7 @@ internal sealed partial class MinutesDraft(MeetingView view, MinutesNames names)
     {
         var noAction = hasMotion || IsForPublicComment() ? null : "No action was taken.";
         var isResumed = view.Proceedings.Exists(later => later.Version > step.Version && (later.Event as ItemCalled)?.Item == e.Item);
-        var isImplied = IsSixthForm && !isResumed && !isCalendar && !IsForPublicComment();
+        var isImplied = !isResumed && !isCalendar && !IsForPublicComment();
         return (e.Ending ?? (isImplied ? ItemEndings.Of(Session, e.Item) : null)) switch
         {
             ItemEnding.Received when e.Ending is null && hasMotion => null,
@@ -255,9 +263,9 @@ internal sealed partial class MinutesDraft(MeetingView view, MinutesNames names)
 
     private void WriteRecusal(Proceeding step)
     {
-        if (unused.ContainsValue(step.Version))
+        if (Unused.ContainsValue(step.Version))
             return;
-        if (step.Event is Recused undone && unused.ContainsKey(step.Version))
+        if (step.Event is Recused undone && Unused.ContainsKey(step.Version))
         {
             Wait(undone.Item, $"A recusal from item {Plan.NumberOf(undone.Item)} was entered and taken back before any vote.");
         }
@@ -311,6 +319,7 @@ internal sealed partial class MinutesDraft(MeetingView view, MinutesNames names)
 
     private void WriteResult(Proceeding step, VoteDone done)
     {
+        var votes = new VoteMinutes(view, names, ListsAbsentCitiesOnce);
         var isAsJustRead = justMoved?.Motion == done.Motion.Motion && justMoved.Covers.SequenceEqual(done.Motion.Covers);
         ImmutableArray<MinutesRun> motion = isAsJustRead ? [] : [.. motions.Restated(done), new(" ")];
         blocks.Add(new(new(step.Version), MinutesBlockKind.Result, [.. motion, .. votes.Of(done, step.Unfilled)]));
@@ -323,10 +332,7 @@ internal sealed partial class MinutesDraft(MeetingView view, MinutesNames names)
 
     /// <summary>A line that the clerk corrected in the log keeps its corrected words, at its place.</summary>
     private void WriteCorrection(RecordLine line) => blocks.Add(
-        new(new(line.Version, ParagraphKey.CorrectionPart), MinutesBlockKind.Paragraph, Labeled("Correction:", line.Reads))
-        {
-            Repeats = line,
-        });
+        new(new(line.Version, ParagraphKey.CorrectionPart), MinutesBlockKind.Paragraph, Labeled("Correction:", line.Reads)));
 
     private static bool IsElection(Proceeding step) => step.Event is Reported { Subject: CredentialRules.Election };
 

@@ -68,7 +68,7 @@ internal static class MinutesRules
         return new MeetingEvent.MinutesApproved(c.In, c.Vote, c.Title, c.Adopted, corrections)
         {
             AsCorrected = c.AsCorrected,
-            Form = MinutesForm.Third,
+            Form = MinutesForms.OfNewApproval,
         };
     }
 
@@ -83,6 +83,19 @@ internal static class MinutesRules
         if (!turn.Plan.Minutes.Proposed.IsEmpty)
             return MinutesRefusals.CorrectionWaits;
         return new MeetingEvent.CorrectionsFinished(turn.Byline);
+    }
+
+    /// <summary>If they were reopened since that line, the text may be outdated. A later command stores them.</summary>
+    public static Decision<MeetingEvent> StoreMinutes(Meeting meeting, MeetingCommand.StoreMinutes c, Circumstances given)
+    {
+        if (MeetingRights.Approve.Against(Relations.Of(given.Actor)) is { } refusal)
+            return refusal;
+        var last = meeting.Journal.Steps.FindLast(step => step.Event is MeetingEvent.MinutesApproved or MeetingEvent.CorrectionsFinished);
+        if (last?.Version != c.Line || meeting.ItsPlan.Minutes is not { AreFinal: true, AreTheLog: false })
+            return Decision<MeetingEvent>.Accept();
+        return given.Fact<WrittenMinutes>(given.To) is { } written
+            ? new MeetingEvent.MinutesStored(written.Document)
+            : MeetingRefusals.NoMinutesYet;
     }
 
     public static Decision<MeetingEvent> UndoApproval(Meeting meeting, MeetingCommand.UndoApproval c, Circumstances given)

@@ -36,7 +36,7 @@ public sealed record MinutesState(ImmutableSortedSet<long> Lines, ImmutableSorte
     public bool ArePublic => Publication == Publication.AlsoAsDraft || (Publication == Publication.OnceFinal && AreFinal);
 
     /// <summary>The body approved the log, line by line, before there were action minutes. That text stays its minutes.</summary>
-    public bool AreTheLog => Approved is { Form: < MinutesForm.Third };
+    public bool AreTheLog => Approved?.IsOfTheLog() == true;
 
     /// <summary>Approved, with no corrections left to enter: they don't change anymore.</summary>
     public bool AreFinal => Approved is { AwaitsCorrections: false };

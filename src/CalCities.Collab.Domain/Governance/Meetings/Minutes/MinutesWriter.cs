@@ -8,7 +8,7 @@ using static CalCities.Collab.Meetings.MeetingEvent;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>Writes one event into the record, in words. View: with the event; before: the session without it.</summary>
-internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<MeetingEvent> recorded)
+internal class MinutesWriter(MeetingView view, Session? before, Recorded<MeetingEvent> recorded)
 {
     private Session Session => view.Session!;
 
@@ -116,9 +116,9 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         RecordCorrected { Confirmed: { } confirmed } e =>
             Line($"{confirmed.By.DisplayName} confirmed a correction: {e.What} Reason: {confirmed.Reason}"),
         RecordCorrected e => Line($"{e.By.DisplayName}: {e.What}"),
-        VoteCorrected e => Line($"Vote {e.Vote} as corrected. {string.Join(" ", ResultText.Why(Session, e.Why).Take(2))}", e.Vote),
+        VoteCorrected e => Line($"Vote {e.Vote} as corrected. {string.Join(" ", Session.Wording().Why(e.Why).Take(2))}", e.Vote),
         SourceChanged { AreMinutesFinal: false } e => Line($"“{e.Title}” was changed or withdrawn after the vote on it"),
-        ResultRetracted or BusinessRestated or SourceChanged => [],
+        ResultRetracted or BusinessRestated or SourceChanged or MinutesStored => [],
 
         ItemSent { To.Meeting: null } e => Line($"“{e.Item.Text.Title}” is referred to {e.To.Name}", e.Vote),
         ItemSent e => Line($"“{e.Item.Text.Title}” is postponed to {e.To.Name}", e.Vote),
@@ -165,10 +165,8 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         CallToOrderUndone or Recessed or Resumed or Adjourned or ItemCalled or ItemFinished or SpeechesLimited or ListClosed or ListOpened
             or TakenUpWithoutSecond or DiedForWantOfSecond or NominationsOpened or NominationsClosed or PointRuledOn or RuledInOrder
             or ActRuledInOrder or RollCallDemanded { Seat: null } or VoteOpened { TakenOnPaper: null }
-            when before is { MinutesForm: >= MinutesForm.Fifth, Roll.Presiding: { } officer } && recorded.Actor.Member != officer =>
-            $" (entered by the {Operator})",
-        VoteVoided e when before is { MinutesForm: >= MinutesForm.Fifth, Roll: var roll }
-            && e.By == roll.PresidingAs && recorded.Actor.Member != roll.Presiding => $" (entered by the {Operator})",
+            when before is { Roll.Presiding: { } officer } && recorded.Actor.Member != officer => ByOperator,
+        VoteVoided e when before is { Roll: var roll } && e.By == roll.PresidingAs && recorded.Actor.Member != roll.Presiding => ByOperator,
         _ => "",
     };
 
@@ -180,7 +178,9 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
         _ => "clerk",
     };
 
-    private bool IsCalendar(Session session) => session.MinutesForm != MinutesForm.First && !Plan.CalendarUp(session).IsEmpty;
+    protected virtual string ByOperator => $" (entered by the {Operator})";
+
+    protected virtual bool IsCalendar(Session session) => !Plan.CalendarUp(session).IsEmpty;
 
     /// <summary>By number and title while the clerk could still retype the line, and by number alone beyond that.</summary>
     private string Calendar(Session session)
@@ -225,10 +225,10 @@ internal sealed class MinutesWriter(MeetingView view, Session? before, Recorded<
 
     private IEnumerable<string> Result(VoteClosed e)
     {
-        var (done, why) = (Session.Results[^1], ResultText.Why(Session, e.Why));
+        var (done, why) = (Session.Results[^1], Session.Wording().Why(e.Why));
         yield return $"Vote {e.Vote} closed. {why[0]} {MotionEffects.Meaning(Plan, Session, done)} {why[1]}";
         foreach (var apart in done.Apart)
-            yield return $"Item {Number(apart.Item)}, {Title(apart.Item)}: {string.Join(" ", ResultText.Why(Session, apart.Why).Take(2))}";
+            yield return $"Item {Number(apart.Item)}, {Title(apart.Item)}: {string.Join(" ", Session.Wording().Why(apart.Why).Take(2))}";
     }
 
     /// <summary>Who leaves before the call to order, or was never there, is named on no roll afterwards.</summary>

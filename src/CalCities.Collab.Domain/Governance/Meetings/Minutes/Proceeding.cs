@@ -62,9 +62,7 @@ internal sealed record Proceeding(long Version, DateTimeOffset At, MeetingEvent 
             Pending = before.Top,
             Stage = before.Business.Stage,
             IsLate = session.Roll.IsEnteredLater,
-            Quorum = session is { Phase: Phase.InSession, MinutesForm: >= MinutesForm.Fifth }
-                ? (session.Roll.Occupancy.Present, session.QuorumNeeded)
-                : null,
+            Quorum = session.Phase == Phase.InSession ? (session.Roll.Occupancy.Present, session.QuorumNeeded) : null,
         };
         return recorded.Event switch
         {

@@ -12,8 +12,6 @@ internal sealed class StepSentences(MeetingView view)
 
     private MeetingPlan Plan => view.Plan!;
 
-    private bool IsFourthForm => view.Session?.MinutesForm >= MinutesForm.Fourth;
-
     /// <summary>Null for what other paragraphs tell, or only the log. An event without words here is told as the log tells it.</summary>
     public string? Of(Proceeding step, Moved? justMoved, RecordLine? logged) => step.Event switch
     {
@@ -41,10 +39,10 @@ internal sealed class StepSentences(MeetingView view)
         ItemPulled e => $"{AsSubject(step.Who)} pulled {ItemOf(Plan, e.Item)} from the consent calendar",
         ItemTabled e => $"“{TitleOf(Plan, e.Item.Item)}” was continued to {Quoted(e.ToTitle)}",
         DiedForWantOfSecond => $"The {MotionMinutes.NameOf(step.Pending!.Kind)} died for lack of a second",
-        MotionWithdrawn e when IsFourthForm && justMoved?.Motion != e.Motion =>
+        MotionWithdrawn e when justMoved?.Motion != e.Motion =>
             $"The {MotionMinutes.NameOf(step.Pending!.Kind)} “{MotionText.Of(step.Pending.Words).TrimEnd('.')}” was withdrawn",
-        BusinessReopened when IsFourthForm && step.Undecided.IsEmpty => "A corrected ballot voided an earlier vote",
-        BusinessReopened when IsFourthForm =>
+        BusinessReopened when step.Undecided.IsEmpty => "A corrected ballot voided an earlier vote",
+        BusinessReopened =>
             $"A corrected ballot voided an earlier vote, and left {And([.. step.Undecided.Select(item => ItemOf(Plan, item))])} undecided",
         MotionWithdrawn => $"The {MotionMinutes.NameOf(step.Pending!.Kind)} was withdrawn",
         AmendedByConsent e => $"The mover{(step.Pending!.Second is null ? "" : " and the seconder")} accepted a friendly amendment "

@@ -12,8 +12,6 @@ internal static class UnusedRecusals
     public static Dictionary<long, long> Of(MeetingView view)
     {
         Dictionary<long, long> unused = [];
-        if (view.Session is not { MinutesForm: >= MinutesForm.Fifth })
-            return unused;
         List<Proceeding> entered = [];
         foreach (var step in view.Proceedings)
         {

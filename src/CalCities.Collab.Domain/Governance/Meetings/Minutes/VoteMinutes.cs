@@ -9,7 +9,7 @@ using static CalCities.Collab.Meetings.MinutesWords;
 namespace CalCities.Collab.Meetings;
 
 /// <summary>Results as the action minutes state them: "Carried 27–8–2 by roll call", then the names in running text.</summary>
-internal sealed class VoteMinutes(MeetingView view, MinutesNames names)
+internal sealed class VoteMinutes(MeetingView view, MinutesNames names, bool listsAbsentCitiesOnce)
 {
     private static readonly ImmutableArray<SeatVote> Listed =
         [SeatVote.Yes, SeatVote.No, SeatVote.Abstain, SeatVote.NotVoting, SeatVote.Unreachable, SeatVote.Recused, SeatVote.Absent];
@@ -101,7 +101,7 @@ internal sealed class VoteMinutes(MeetingView view, MinutesNames names)
             return isRollCall && (isBallot || vote == SeatVote.Absent) ? [new(" "), .. Labeled($"{label}:", "None.")] : [];
         if (!isRollCall && (vote == SeatVote.Yes || (isBallot && portion.Names.IsEmpty)))
             return [];
-        if (vote == SeatVote.Absent && view.Session is { Roll.IsByCity: true, MinutesForm: >= MinutesForm.Fifth })
+        if (vote == SeatVote.Absent && listsAbsentCitiesOnce)
             return [new(" "), .. Labeled($"{label} ({portion.Seats}):", AbsentCities(portion, unfilled))];
         var listed = portion.Names.Select(names.InVote).Concat(vote == SeatVote.Absent ? unfilled.Select(names.InVote) : [])
             .Order(SearchText.Alphabetical).ToList();

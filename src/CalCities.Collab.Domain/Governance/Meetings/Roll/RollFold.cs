@@ -43,7 +43,7 @@ internal static class RollFold
             Alternates = e.Alternates,
             Vacancies = e.Vacancies,
             Recusals = before.Recusals,
-            TellsOfficers = e.MinutesForm >= MinutesForm.Fifth,
+            TellsOfficers = e.TellsOfficers(),
         };
 
         MeetingSeat TakenOver(RollSeat seat) =>

@@ -21,7 +21,7 @@ internal static class RollRules
         return new MeetingEvent.RollOpened(seats, alternates, group.Vacancies, group.Rules, group.Power, turn.Byline)
         {
             Group = c.Group,
-            MinutesForm = MinutesForm.Sixth,
+            MinutesForm = MinutesForms.OfNewRoll,
             League = LetterheadFact.In(turn.Given)?.League,
         };
     }

@@ -85,7 +85,7 @@ public static class Teller
 
     private static Derivation AsRecorded(Session session, BallotBox vote, Derivation why)
     {
-        if (session.MinutesForm == MinutesForm.First)
+        if (!session.DetailsResults())
             return why;
         if (vote.Method == VoteMethod.UnanimousConsent)
             return why.ByConsent();

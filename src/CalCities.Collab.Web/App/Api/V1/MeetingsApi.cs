@@ -53,7 +53,7 @@ internal static class MeetingsApi
                 view.Meeting.Value, version, plan.Title, plan.Group.Value, plan.GroupName, plan.IsSpecial, plan.Starts,
                 StageOf(view).ToString(), plan.Revision, plan.InTime, [.. plan.Items.Select(item => Of(view, item, debates, standing))],
                 view.Session is { } session ? Of(session) : null, [.. (view.Session?.Business.Motions ?? []).Select(Of)],
-                MinutesText.StateOf(view)));
+                ActionMinutes.StateOf(view)));
     }
 
     /// <summary>The ETag changes when a brief does, and not with the posts of a thread that the reader may not know of.</summary>

@@ -13,22 +13,19 @@ namespace CalCities.Collab.Meetings;
 /// </summary>
 internal sealed class MinutesPaper
 {
-    private const string Blank = "______________________________";
-
     private readonly ImmutableArray<MinutesBlock> changed;
+    private readonly List<RecordLine> correctedLines;
 
     /// <param name="isClean">Without the list of changes, which holds words that the clerk took out.</param>
     public MinutesPaper(MeetingView view, IReadOnlyDictionary<MemberId, Byline> holders, bool isClean = false)
     {
-        var blocks = ActionMinutes.Of(view, holders);
-        changed = blocks.RemoveAll(block => isClean || (block.Changes.IsEmpty && block.Repeats is null));
-        Head = [.. HeadOf(view)];
-        Body = [.. BodyOf(blocks)];
-        End = [.. SignaturesOf(view), .. Changes()];
-        Paper = new($"{view.Plan!.GroupName}: Action Minutes", [.. Head, .. Body.Select(row => row.Part).OfType<PaperPart>(), .. End])
-        {
-            IsCompact = true,
-        };
+        var minutes = ActionMinutes.DocumentOf(view, holders);
+        correctedLines = [.. view.Record.Where(line => !line.Corrections.IsEmpty)];
+        changed = minutes.Body.RemoveAll(block => isClean || (block.Changes.IsEmpty && !correctedLines.Exists(block.Repeats)));
+        Head = [.. minutes.Head.Select(line => new PaperPart.Paragraph([RunOf(line)]))];
+        Body = [.. BodyOf(minutes.Body)];
+        End = [.. SignaturesOf(minutes), .. Changes()];
+        Paper = new(minutes.Title, [.. Head, .. Body.Select(row => row.Part).OfType<PaperPart>(), .. End]) { IsCompact = true };
     }
 
     public Paper Paper { get; }
@@ -40,11 +37,12 @@ internal sealed class MinutesPaper
 
     public ImmutableArray<PaperPart> End { get; }
 
-    public static async Task<MinutesPaper> Of(MeetingView view, LiveTopics topics, Viewer? viewer, CancellationToken cancel) =>
-        new(view, await HoldersOf(view, topics, viewer, cancel));
+    public static async Task<MinutesPaper> Of(
+        MeetingView view, LiveTopics topics, Viewer? viewer, CancellationToken cancel, bool isClean = false) =>
+        new(view, view.StoredMinutes is null ? await HoldersOf(view, topics, viewer, cancel) : [], isClean);
 
     public static async Task<Paper> Clean(MeetingView view, LiveTopics topics, CancellationToken cancel) =>
-        new MinutesPaper(view, await HoldersOf(view, topics, PastViews.AnyMember, cancel), isClean: true).Paper;
+        (await Of(view, topics, PastViews.AnyMember, cancel, isClean: true)).Paper;
 
     /// <summary>How the log and the roll call those who never checked in, by member.</summary>
     public static async Task<IReadOnlyDictionary<string, string>> NamesOf(MeetingView view, LiveTopics topics, CancellationToken cancel)
@@ -71,28 +69,6 @@ internal sealed class MinutesPaper
         }
 
         return names;
-    }
-
-    private static IEnumerable<PaperPart> HeadOf(MeetingView view)
-    {
-        var (plan, place) = (view.Plan!, view.Plan!.Place);
-        var day = FormattableString.Invariant($"{California.Day(ActionMinutes.Began(view)):dddd, MMMM d, yyyy}");
-        string[] where =
-            [place.Room, place.Address, place.Video.Length > 0 ? "by video" : "", place.Telephone.Length > 0 ? "by phone" : ""];
-        if (view.Session?.League is { } league)
-            yield return PaperPart.Bold(league);
-        yield return PaperPart.Plain(plan.Title);
-        yield return PaperPart.Plain($"{(plan.IsSpecial ? "Special" : "Regular")} meeting · {day}");
-        yield return PaperPart.Plain(string.Join(" · ", where.Where(part => part.Length > 0)));
-        if (view.Session?.League is not null && plan.Postings is [var first, ..])
-        {
-            var isEarly = view.Session is { MinutesForm: >= MinutesForm.Sixth, Business.BeganEarly: not null };
-            var noticed = isEarly ? $", for a meeting on {California.DateAndTime(plan.Starts)}" : "";
-            yield return PaperPart.Plain($"Agenda posted {California.DateAndTime(first.At)}{noticed}");
-        }
-
-        var state = MinutesText.StateOf(view) + (view.IsSitting ? ". The meeting is still under way." : ".");
-        yield return new PaperPart.Paragraph([new(state, PaperLook.Bold)]);
     }
 
     private IEnumerable<(MinutesBlock, PaperPart?)> BodyOf(ImmutableArray<MinutesBlock> blocks)
@@ -123,22 +99,14 @@ internal sealed class MinutesPaper
 
     private ImmutableArray<PaperRun> RunsOf(MinutesBlock block)
     {
-        var runs = block.Runs.Select(run => new PaperRun(run.Text, run.IsBold ? PaperLook.Bold : PaperLook.Plain)).ToImmutableArray();
+        var runs = block.Runs.Select(RunOf).ToImmutableArray();
         return changed.IndexOf(block) is >= 0 and var note ? runs.Add(new($" [{note + 1}]")) : runs;
     }
 
-    private static PaperPart[] SignaturesOf(MeetingView view)
-    {
-        if (view.State is not Meeting.Adjourned(_, var session))
-            return [];
-        var (officer, clerk) = session.MinutesForm >= MinutesForm.Fifth ? ActionMinutes.Signers(view) : default;
-        return
-        [
-            new PaperPart.Heading(2, "Attest"),
-            PaperPart.Plain(officer is null ? $"Chair: {Blank}" : $"{officer.DisplayName}, presiding: {Blank}"),
-            PaperPart.Plain($"{clerk?.DisplayName ?? "Clerk"}: {Blank}"),
-        ];
-    }
+    private static PaperRun RunOf(MinutesRun run) => new(run.Text, run.IsBold ? PaperLook.Bold : PaperLook.Plain);
+
+    private static PaperPart[] SignaturesOf(MinutesDocument minutes) =>
+        minutes.Signatures.IsEmpty ? [] : [new PaperPart.Heading(2, "Attest"), .. minutes.Signatures.Select(PaperPart.Plain)];
 
     private IEnumerable<PaperPart> Changes()
     {
@@ -146,7 +114,8 @@ internal sealed class MinutesPaper
             yield return new PaperPart.Heading(1, "Changes by the clerk");
         foreach (var (note, block) in changed.Index())
         {
-            ImmutableArray<PaperRun> corrected = block.Repeats is { } line ? [new(" The log "), .. MinutesText.RunsOf(line)] : [];
+            ImmutableArray<PaperRun> corrected =
+                correctedLines.Find(block.Repeats) is { } line ? [new(" The log "), .. MinutesText.RunsOf(line)] : [];
             var changes = block.Changes.SelectMany((change, place) => RunsOf(change, place == 0));
             yield return new PaperPart.Paragraph([new($"[{note + 1}]"), .. corrected, .. changes]);
         }

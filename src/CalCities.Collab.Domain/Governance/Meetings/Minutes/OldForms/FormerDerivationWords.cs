@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Voting;
 
-namespace CalCities.Collab.Voting;
+namespace CalCities.Collab.Meetings;
 
 /// <summary>A derivation as the first two forms of minutes word it. Bodies have approved these sentences, so they never change.</summary>
 internal static class FormerDerivationWords

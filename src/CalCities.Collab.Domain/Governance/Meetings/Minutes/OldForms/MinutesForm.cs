@@ -1,8 +1,8 @@
 namespace CalCities.Collab.Meetings;
 
 /// <summary>
-/// How a meeting's record is worded. It is written from the events at each read, so the log keeps the form that the roll was opened with,
-/// and the minutes the one that they were approved in. Any change of wording is a new form.
+/// How a meeting's record is worded: the form that its roll was opened with. Earlier releases stored no text of their minutes, so this
+/// folder keeps what they worded differently. Approved minutes are now stored, and new wording needs no new form.
 /// </summary>
 [GenerateSerializer, Alias("meetings.minutes-form")]
 public enum MinutesForm
@@ -32,8 +32,8 @@ public enum MinutesForm
     Fifth = 4,
 
     /// <summary>
-    /// Only a roll is opened in this form. Each item ends in a stated way, and what isn't decided waits. The minutes tell what left the
-    /// posted agenda, who was named to preside, and that there was no quorum.
+    /// Today's form. Each item ends in a stated way, and what isn't decided waits. The minutes tell what left the posted agenda,
+    /// who was named to preside, and that there was no quorum.
     /// </summary>
     Sixth = 5,
 }
