@@ -200,5 +200,5 @@ public sealed partial class RoomTests
 
     private sealed class BesideTheTally() : SomeCards(
         typeof(MeetingState), typeof(AgendaCard), typeof(Whereabouts), typeof(Interests), typeof(MyPlace), typeof(QuorumLost),
-        typeof(ProTem), typeof(OpenedByMistake), typeof(FloorCard), typeof(SpeakersCard), typeof(ResultCards));
+        typeof(ProTem), typeof(FloorCard), typeof(SpeakersCard), typeof(ResultCards));
 }
