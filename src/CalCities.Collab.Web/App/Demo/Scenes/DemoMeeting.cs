@@ -12,7 +12,7 @@ namespace CalCities.Collab.Demo;
 internal sealed record DemoMeeting(
     MeetingId Id, GroupId Group, MemberId? Chair, string Title, bool IsSpecial, DateTimeOffset Starts, DateTimeOffset? Scheduled,
     DateTimeOffset? Posted, Meetings.Place Place, ImmutableArray<DemoItem> Items, ImmutableArray<ScriptedAct> Acts, int Every,
-    int Coming = 0) : IRecurringScene
+    int Coming = 0, DemoCorrection? Correction = null) : IRecurringScene
 {
     public StreamId Stream => Id.Stream;
 
@@ -85,7 +85,16 @@ internal sealed record DemoMeeting(
             acts.Add(ByChair(at, new MeetingCommand.PublishMinutes(IncludesDraft: false)));
         }
 
+        if (Correction is var (vote, reason))
+            acts.Add(Proposed(vote, reason, at.AddMinutes(20), present.Length));
         return acts;
+    }
+
+    private DemoAct Proposed(int vote, string reason, DateTimeOffset at, int present)
+    {
+        var item = Items.Where(one => one.Words is not null).ElementAt(vote - 1);
+        var hands = new FactCorrection.Hands(vote, present - item.No - item.Abstain - 1, item.No, item.Abstain + 1);
+        return ByChair(at, new MeetingCommand.ProposeCorrection(hands, reason));
     }
 
     private IEnumerable<DemoAct> Decided(DemoItem item, int motion, DateTimeOffset at, ImmutableArray<MemberId> present)
@@ -123,6 +132,9 @@ internal sealed record DemoMeeting(
     private DemoAct ByEach(DateTimeOffset at, MemberId member, MeetingCommand command) =>
         new(at, member, Stream, command) { IsOneOfMany = true };
 }
+
+/// <summary>The chair proposes that one Yes in this show of hands was an abstention. A visitor can confirm it.</summary>
+internal sealed record DemoCorrection(int Vote, string Reason);
 
 /// <summary>An agenda item, and how the vote on it went. Docket: the hub's own rule puts it on the agenda.</summary>
 internal sealed record DemoItem(

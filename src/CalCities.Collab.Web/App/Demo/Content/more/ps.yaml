@@ -124,6 +124,7 @@ meetings:
     no: 1
 - id: ps-second
   group: ps
+  correction: { vote: 1, reason: "A member who missed the last meeting abstained, and was counted as a Yes" }
   title: Public Safety Policy Committee meeting
   starts: -32 10:00
   place: { address: "1400 K Street, Sacramento", room: Board room }
