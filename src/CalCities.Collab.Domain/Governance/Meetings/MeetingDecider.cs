@@ -8,7 +8,7 @@ namespace CalCities.Collab.Meetings;
 public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEvent>
 {
     public static Meeting Initial => new Meeting.Unscheduled();
-    public static int FoldVersion => 24;
+    public static int FoldVersion => 25;
 
     public static Fact? Tell(Meeting state) => state is Meeting.Unscheduled ? null : MeetingFact.Of(state);
 
@@ -98,6 +98,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         MeetingCommand.ChangeItem c => AgendaRules.ChangeItem(turn, c),
         MeetingCommand.MoveItem c => AgendaRules.MoveItem(turn, c),
         MeetingCommand.RemoveItem c => AgendaRules.RemoveItem(turn, c),
+        MeetingCommand.RestoreItem c => AgendaRules.RestoreItem(turn, c),
         MeetingCommand.AttachFile c => FileRules.Attach(turn, c),
         MeetingCommand.ChangeFile c => FileRules.Change(turn, c),
         MeetingCommand.ReplaceFile c => FileRules.Replace(turn, c),

@@ -27,7 +27,8 @@ public sealed class MeetingRights : IRights
     public static readonly Right Keep = new("planned or under way", Chairs | Clerks | ActorKinds.Staff,
         MeetingRefusals.NotYourMeeting,
         "meetings.schedule", "meetings.rearrange", "meetings.cancel", "meetings.add-item", "meetings.change-item", "meetings.move-item",
-        "meetings.remove-item", "meetings.table-item", "meetings.post-agenda", "meetings.add-items", "meetings.send-reminder")
+        "meetings.remove-item", "meetings.table-item", "meetings.post-agenda", "meetings.add-items", "meetings.send-reminder",
+        "meetings.restore-item")
     { Never = Apart };
 
     /// <summary>What waits on the body's docket is put on its next agenda by the hub.</summary>

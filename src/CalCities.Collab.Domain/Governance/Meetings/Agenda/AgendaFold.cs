@@ -31,7 +31,8 @@ internal static class AgendaFold
         _ => throw MeetingFold.CannotFollow(recorded),
     });
 
-    private static MeetingPlan Added(MeetingPlan plan, AgendaItem item) => With(plan, plan.Items.Add(item)) with { LastItem = item.Item };
+    private static MeetingPlan Added(MeetingPlan plan, AgendaItem item) =>
+        With(plan, plan.Items.Add(item)) with { LastItem = Math.Max(plan.LastItem, item.Item) };
 
     private static MeetingPlan Removed(MeetingPlan plan, int number) => With(plan, plan.Items.Where(item => item.Item != number));
 

@@ -80,6 +80,21 @@ internal static class AgendaRules
         return Decision<MeetingEvent>.Accept(removed, new MeetingEvent.ItemDeferred(item.Source, turn.Plan.Group));
     }
 
+    public static Decision<MeetingEvent> RestoreItem(Turn turn, MeetingCommand.RestoreItem c)
+    {
+        var plan = turn.Plan;
+        if (turn.LacksInGroup(MeetingRights.Keep) is { } refusal)
+            return refusal;
+        if (plan.Find(c.Item) is not null)
+            return Decision<MeetingEvent>.Accept();
+        if (plan.Restorable().FirstOrDefault(item => item.Item == c.Item) is not { } posted)
+            return MeetingRefusals.NoSuchItem;
+        if (plan.Items.Length >= MeetingLimits.MaxItems)
+            return MeetingRefusals.TooManyItems;
+        var place = plan.Items.TakeWhile(item => plan.NumberOf(item.Item) < plan.NumberOf(c.Item)).Count() + 1;
+        return Decision<MeetingEvent>.Accept(new MeetingEvent.ItemAdded(posted, turn.Byline), new MeetingEvent.ItemMoved(c.Item, place));
+    }
+
     public static Decision<MeetingEvent> PostAgenda(Turn turn, MeetingCommand.PostAgenda c)
     {
         var plan = turn.Plan;

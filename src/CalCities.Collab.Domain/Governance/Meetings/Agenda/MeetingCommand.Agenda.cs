@@ -40,4 +40,8 @@ public abstract partial record MeetingCommand
         [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? Source { get; init; }
     }
+
+    /// <summary>Puts a removed item back as it was last posted, so that it keeps its number and its notice.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.restore-item")]
+    public sealed record RestoreItem(int Item) : MeetingCommand;
 }

@@ -82,6 +82,9 @@ public sealed record MeetingPlan(
     /// </summary>
     public int NumberOf(int item) => Published.Concat(Items).Select(known => known.Item).Distinct().ToList().IndexOf(item) + 1;
 
+    /// <summary>Posted items that were removed and can be put back. One that came from elsewhere has gone back there.</summary>
+    public IEnumerable<AgendaItem> Restorable() => Published.Where(item => Subject(item.Item) is null && item.Sources().IsEmpty);
+
     public AgendaItem? Find(int item) => Items.FirstOrDefault(known => known.Item == item);
 
     /// <summary>What a result is about: the item may have gone to a later meeting since.</summary>
