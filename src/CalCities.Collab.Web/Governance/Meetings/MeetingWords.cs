@@ -33,7 +33,7 @@ internal static class MeetingWords
             return $", {(to.Meeting is null ? "referred" : "postponed")} to {to.Name}";
         if (Decisions.WasLeftUndecided(session, item))
             return ", not decided";
-        return session.IsPutOff(item) ? ", postponed" : ", done";
+        return session.IsPutOff(item) ? ", continued" : ", done";
     }
 
     public static string Of(Referral referral) =>

@@ -59,11 +59,39 @@ public sealed class ItemEndingTests
         var roll = new[] { Ana, Ben, Cal }.Aggregate(RollOpen, (now, one) => now.Do(one, new CheckIn(one.Member, one.Member, false)));
         var held = roll.Do(Clerk, new RemoveItem(4)).Do(Clerk, new NameProTem(Ana.Member)).Do(Ana, new CallToOrder());
 
-        Assert.Equal(
-        [
-            "As neither the chair nor the vice chair could preside, the members named Mayor, Arcata, to do so.",
-            "Removed from the agenda: item 4 (SB 54: Solid waste).",
-        ], ActionMinutesTests.Read(held)[^2..]);
+        var minutes = ActionMinutesTests.Read(held);
+        Assert.Equal("As neither the chair nor the vice chair could preside, the members named Mayor, Arcata, to do so.", minutes[1]);
+        Assert.Equal("Removed from the agenda: item 4 (SB 54: Solid waste).", minutes[^1]);
+    }
+
+    [Fact]
+    public void An_item_that_is_left_and_resumed_was_only_set_aside() => Assert.Contains(
+        "The item was set aside until later in the meeting.",
+        ActionMinutesTests.Read(OnSb54.Do(Chair, new FinishItem()).Do(Chair, new CallItem(4))));
+
+    [Fact]
+    public void A_posted_item_that_was_removed_by_mistake_comes_back_in_its_place_with_its_notice()
+    {
+        var removed = InSession.Do(Clerk, new RemoveItem(3)).Do(Clerk, new RemoveItem(5));
+        var restored = removed.Do(Clerk, new RestoreItem(3)).Do(Clerk, new AddItem(Item(ItemKind.Action, "Another")));
+
+        Assert.Equal([1, 2, 3, 4, 6], restored.Plan().Items.Select(item => item.Item));
+        Assert.Equal([1, 2, 3, 4], restored.Plan().Posted.Order());
+        Assert.Equal(ActionMinutesTests.Read(InSession), ActionMinutesTests.Read(restored));
+        restored.When(new RestoreItem(3), Clerk).ThenNothing();
+        removed.When(new RestoreItem(5), Clerk).ThenRefused(MeetingRefusals.NoSuchItem);
+        removed.When(new RestoreItem(3), Ana).ThenRefused(InSession.RefusalOf(Ana, new RemoveItem(3))!);
+    }
+
+    [Theory]
+    [InlineData("Women's", "The group")]
+    [InlineData("Coastal Cities Group", "The Coastal Cities Group")]
+    public void A_result_calls_a_group_by_its_name_only_where_that_makes_a_sentence(string name, string called)
+    {
+        var voted = Opened(RollOf(EqGroup with { Name = name, Power = GroupPower.Discusses })).Do(Chair, new CallItem(4))
+            .WithMotion(Moves(Ana, MotionKind.Main)).VotedBy(Choice.Yes).After;
+
+        Assert.Equal($"{called} adopts the motion: “so ordered”.", voted.Meaning());
     }
 
     [Fact]
@@ -105,7 +133,11 @@ public sealed class ItemEndingTests
         Assert.Equal([3], Waiting(over));
         Assert.Equal(3, closed.After.Do(Chair, new FinishItem()).Plan().Next(closed.After.Do(Chair, new FinishItem()).Now())!.Item);
         Assert.False(closed.After.Do(Chair, new VoidVote(1, "Miscounted")).Now().Business.IsFinished(2));
-        Assert.True(up.Do(Cal, new Recuse(Cal.Member, 2, "A contract")).WithMotion(motion).Now().IsOut(Cal.Member));
+        var recused = up.Do(Cal, new Recuse(Cal.Member, 2, "A contract")).WithMotion(motion);
+        Assert.True(recused.Now().IsOut(Cal.Member));
+        Assert.Equal(
+            ["Taken up together with item 2. AB 1: Rates.", "Recusal. Council Member, Colusa, was recused from item 2: “A contract.”"],
+            ActionMinutesTests.Read(recused)[^3..^1]);
         up.When(motion with { AlsoOn = [3] }, Ana).ThenRefused(JoinedItems.NotAlike);
     }
 

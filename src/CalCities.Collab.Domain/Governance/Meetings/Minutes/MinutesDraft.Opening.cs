@@ -56,7 +56,11 @@ internal partial class MinutesDraft
     {
         var proTem = view.Proceedings.FindLast(step => step.Event is ProTemNamed && step.Version < call?.Version);
         if (proTem is not null && call!.Roll!.ProTem is not null)
-            Paragraph(proTem, Ended(sentences.Of(proTem, null, null)!));
+        {
+            var named = new MinutesBlock(new(proTem.Version), MinutesBlockKind.Paragraph, [new(Ended(SentenceOf(proTem, null)!))]);
+            blocks.Insert(blocks.FindIndex(block => block.Key == new ParagraphKey(call.Version)), named);
+        }
+
         var gone = Plan.Published.Where(item => Plan.Subject(item.Item) is null)
             .Select(item => $"item {Plan.NumberOf(item.Item)} ({TitleOf(item)})").ToList();
         if (gone.Count > 0)

@@ -12,6 +12,8 @@ namespace CalCities.Collab.Meetings;
 /// <remarks>What is virtual here, <see cref="OldMinutesDraft"/> words as earlier releases did.</remarks>
 internal partial class MinutesDraft(MeetingView view, MinutesNames names)
 {
+    protected const string NoAction = "No action was taken.";
+
     private const string PublicComment = "Public comment.";
 
     private readonly List<MinutesBlock> blocks = [];
@@ -49,6 +51,8 @@ internal partial class MinutesDraft(MeetingView view, MinutesNames names)
     protected virtual bool ListsAbsentCitiesOnce => Session.Roll.IsByCity;
 
     protected virtual bool HasElectionSection => true;
+
+    protected virtual string SetAside => "The item was set aside until later in the meeting.";
 
     private Dictionary<long, long> Unused => field ??= FindUnusedRecusals();
 
@@ -169,11 +173,7 @@ internal partial class MinutesDraft(MeetingView view, MinutesNames names)
         {
             Heading(step.Version, "Consent calendar");
             (sectionItems, isCalendar) = (step.Calendar, true);
-            foreach (var (place, item) in step.Calendar.Index())
-            {
-                var text = string.Join(' ', Background(item).Prepend(Ended(TitleOf(Plan, item))));
-                Paragraph(new ParagraphKey(step.Version, place + 1), Labeled($"Item {Plan.NumberOf(item)}.", text));
-            }
+            ListItems(step, "Item", step.Calendar);
         }
         else
         {
@@ -187,6 +187,15 @@ internal partial class MinutesDraft(MeetingView view, MinutesNames names)
 
         takenUp.UnionWith(sectionItems);
         WriteWaitingRecusals();
+    }
+
+    private void ListItems(Proceeding step, string label, ImmutableArray<int> items)
+    {
+        foreach (var (place, item) in items.Index())
+        {
+            var text = string.Join(' ', Background(item).Prepend(Ended(TitleOf(Plan, item))));
+            Paragraph(new ParagraphKey(step.Version, place + 1), Labeled($"{label} {Plan.NumberOf(item)}.", text));
+        }
     }
 
     /// <summary>What the agenda put before the body. The hub does not hear what was said, so that is the clerk's to add.</summary>
@@ -216,7 +225,6 @@ internal partial class MinutesDraft(MeetingView view, MinutesNames names)
 
     private string? EndingOf(Proceeding step, ItemFinished e)
     {
-        var noAction = hasMotion || IsForPublicComment() ? null : "No action was taken.";
         var isResumed = view.Proceedings.Exists(later => later.Version > step.Version && (later.Event as ItemCalled)?.Item == e.Item);
         var isImplied = !isResumed && !isCalendar && !IsForPublicComment();
         return (e.Ending ?? (isImplied ? ItemEndings.Of(Session, e.Item) : null)) switch
@@ -226,7 +234,8 @@ internal partial class MinutesDraft(MeetingView view, MinutesNames names)
             ItemEnding.Consensus => $"Direction by consensus, without a vote: {Ended(e.Direction ?? "")}",
             ItemEnding.Continued => "Nothing was decided, and the item was continued.",
             ItemEnding.Withdrawn => "The item was withdrawn.",
-            _ => noAction,
+            _ when hasMotion || IsForPublicComment() => null,
+            _ => isResumed ? SetAside : NoAction,
         };
     }
 
@@ -312,7 +321,10 @@ internal partial class MinutesDraft(MeetingView view, MinutesNames names)
             Heading(step.Version, "Other business");
         }
 
-        takenUp.UnionWith(e.AlsoOn ?? []);
+        ListItems(step, "Taken up together with item", [.. (e.AlsoOn ?? []).Except(sectionItems)]);
+        sectionItems = [.. sectionItems.Union(e.AlsoOn ?? [])];
+        takenUp.UnionWith(sectionItems);
+        WriteWaitingRecusals();
         Paragraph(new ParagraphKey(step.Version), motions.Made(step, e));
         (justMoved, hasMotion) = (e, true);
     }

@@ -62,7 +62,12 @@ public class ResultText
         return couldTakeOne && motion.Words.Position is null ? $"{it} takes no position on the bill." : "";
     }
 
-    /// <summary>How a body is called where it acts.</summary>
-    internal virtual string BodyOf(MeetingPlan plan, Session session) =>
-        session.Power == GroupPower.Recommends ? "The committee" : $"The {plan.GroupName}";
+    /// <summary>How a body is called where it acts. A name such as "Women's" or "Fire Chiefs" can't be the subject.</summary>
+    internal virtual string BodyOf(MeetingPlan plan, Session session)
+    {
+        if (session.Power == GroupPower.Recommends)
+            return "The committee";
+        var saysItsKind = plan.GroupName.Split(' ')[^1] is "Committee" or "Caucus" or "Division" or "Department" or "Group" or "Exchange";
+        return saysItsKind || session.Power == GroupPower.Decides ? $"The {plan.GroupName}" : "The group";
+    }
 }
