@@ -14,6 +14,10 @@ public sealed record Resolution(int Item, BillId Bill, string BillNumber, Motion
     /// </summary>
     [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? TakenOnPaper { get; init; }
+
+    /// <summary>A correction changed nothing but when it was decided.</summary>
+    [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRedated { get; init; }
 }
 
 /// <summary>
