@@ -20,6 +20,10 @@ public abstract record DocketCommand : ICommand
         /// <summary>The committee whose recommendation it is: its later one on the same bill takes this one's place.</summary>
         [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public GroupId? From { get; init; }
+
+        /// <summary>It was sent before, and doesn't come back if the body is done with it.</summary>
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool StandsAgain { get; init; }
     }
 
     /// <summary>What brought it here stands no more, or is answered. OnAgenda: how it reads on the agenda of a meeting that it went to already.</summary>

@@ -18,16 +18,18 @@ internal static class DocketCorrections
         return [.. view.Past.Concat(done).TakeLast(MaxPast)];
     }
 
-    /// <summary>A committee's later recommendation on a bill keeps its earlier ones from coming back.</summary>
-    public static ImmutableList<DocketEntry> PastAfter(DocketView view, DocketEvent.Entered e) => view.Past
-        .RemoveAll(past => past.Source == e.Source)
-        .ConvertAll(past => e is { From: not null, Item.Referral: null } && past.Item.Referral is null
-            && (past.From, past.Item.Bill) == (e.From, e.Item.Bill) ? past with { IsWithdrawn = true } : past);
+    /// <summary>What a person took off is remembered too, without a meeting.</summary>
+    public static ImmutableList<DocketEntry> PastAfter(DocketView view, DocketEvent.Struck e) => e.By is null
+        ? PastWith(view, entry => entry.Entry == e.Entry, e.SettledIn)
+        : [.. view.Past.Concat(view.Entries.Where(entry => entry.Entry == e.Entry)).TakeLast(MaxPast)];
+
+    /// <summary>A meeting dealt with it while it stood, or a person took it off.</summary>
+    public static bool IsDone(DocketView state, string source) => state.Past.Exists(past => past.Source == source && !past.IsWithdrawn);
 
     /// <summary>Tells the meeting that dealt with this source, if one has.</summary>
     public static IEnumerable<DocketEvent.Outdated> Outdate(DocketView state, string source, bool isResult = false) =>
         from past in state.Past
-        where past.Source == source && !past.IsWithdrawn
+        where past.Source == source && past is { IsWithdrawn: false, Meeting: not null }
         select new DocketEvent.Outdated(source, past.Meeting!.Value, past.Item, isResult || past.From is not null);
 
     public static ImmutableArray<DocketEvent> Of(DocketView state, DocketCommand.CorrectMeeting c)
@@ -39,7 +41,7 @@ internal static class DocketCorrections
         List<DocketEvent.Entered> again =
         [
             .. from entry in past
-               where left.Contains(entry.Source) || entry.WasSettled
+               where (left.Contains(entry.Source) || entry.WasSettled) && !IsReplaced(state, entry)
                let item = c.Left.FirstOrDefault(one => one.Source == entry.Source)?.Text ?? entry.Item
                select new DocketEvent.Entered(0, entry.Source, item) { From = entry.From },
             .. fresh.Select(item => new DocketEvent.Entered(0, item.Source!, item.Text)),
@@ -69,4 +71,9 @@ internal static class DocketCorrections
             return DocketMoves.Forget(entry, settledIn: null);
         }
     }
+
+    /// <summary>A committee's later recommendation on a bill keeps its earlier ones from coming back, for as long as it stands.</summary>
+    private static bool IsReplaced(DocketView state, DocketEntry entry) => entry is { From: not null, Item.Referral: null }
+        && state.Past.Concat(state.Entries).Any(later => later.Entry > entry.Entry && later is { IsWithdrawn: false, Item.Referral: null }
+            && (later.From, later.Item.Bill) == (entry.From, entry.Item.Bill));
 }

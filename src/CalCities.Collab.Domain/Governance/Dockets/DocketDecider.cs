@@ -16,7 +16,7 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
 
     public static DocketView Initial => DocketView.Nothing;
 
-    public static int FoldVersion => 6;
+    public static int FoldVersion => 7;
 
     public static Decision<DocketEvent> Decide(DocketView state, DocketCommand command, Circumstances given)
     {
@@ -29,6 +29,8 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
 
             case not DocketCommand.Strike when DocketRights.Keep.Against(Relations.Of(given.Actor)) is { } refusal:
                 return refusal;
+            case DocketCommand.Enter { StandsAgain: true } c when DocketCorrections.IsDone(state, c.Source):
+                return Decision<DocketEvent>.Accept([.. Replaced(state, c)]);
             // An open agenda is told again: its keepers may have taken it off there.
             case DocketCommand.Enter c when state.Entries.Any(entry => entry.Source == c.Source && !entry.IsWithdrawn && IsSame(entry.Item, c.Item) && !(entry.Meeting is { } on && state.Agendas.ContainsKey(on.Value))):
                 return Decision<DocketEvent>.Accept();

@@ -43,7 +43,7 @@ public sealed record DocketView(ImmutableArray<DocketEntry> Entries, int LastEnt
     [Id(3)]
     public ImmutableSortedDictionary<string, DateTimeOffset> Posted { get; init; } = Agendas.Clear();
 
-    /// <summary>The latest entries that meetings have dealt with, each with its meeting. A correction may reach them.</summary>
+    /// <summary>The latest finished entries, each with the meeting that dealt with it, if any. A correction may reach them.</summary>
     [Id(4)]
     public ImmutableList<DocketEntry> Past { get; init; } = [];
 
@@ -70,12 +70,12 @@ public sealed record DocketView(ImmutableArray<DocketEntry> Entries, int LastEnt
             Entries = view.Entries.RemoveAll(known => known.Meeting is null && known.Source == e.Source)
                 .Add(new(e.Entry, e.Source, e.Item, recorded.Time, e.Meeting) { From = e.From, IsPutOff = e.Meeting is not null }),
             LastEntry = e.Entry,
-            Past = DocketCorrections.PastAfter(view, e),
+            Past = view.Past.RemoveAll(past => past.Source == e.Source),
         },
         DocketEvent.Struck e => view with
         {
             Entries = view.Entries.RemoveAll(known => known.Entry == e.Entry),
-            Past = DocketCorrections.PastWith(view, known => known.Entry == e.Entry, e.SettledIn),
+            Past = DocketCorrections.PastAfter(view, e),
         },
         DocketEvent.EndedWithoutVote => view,
         DocketEvent.Outdated e => view with

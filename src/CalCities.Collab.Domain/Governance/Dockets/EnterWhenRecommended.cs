@@ -18,7 +18,7 @@ public sealed class EnterWhenRecommended : IPolicy<PositionEvent, DocketCommand>
         var bill = new BillId(recorded.Stream.Key);
         return recorded.Event switch
         {
-            PositionEvent.Resolved { IsOutdated: true } => [],
+            PositionEvent.Resolved { IsRedated: true } e => Again(e.Number, bill, e.StandsAgain),
             PositionEvent.Resolved { By.Power: GroupPower.Recommends } e => [.. To(GroupId.Board, OfCommittee(bill, e)), .. Again(e.Number, bill, e.StandsAgain)],
             // The body has decided: what its chair had asked is answered.
             PositionEvent.Resolved { By.Power: GroupPower.Decides, Standing: ResolutionStanding.Adopted } e => To(e.By.Group, Answered(e.Number, bill) with { DecidedIn = e.By.Meeting }),
@@ -44,7 +44,8 @@ public sealed class EnterWhenRecommended : IPolicy<PositionEvent, DocketCommand>
         var source = Voted(bill, e.By);
         return e.Standing switch
         {
-            ResolutionStanding.Adopted => Enter(source, e.By.Group, Recommended(e.Number, e.By.Name, bill, e.Words, e.Print)),
+            ResolutionStanding.Adopted when !e.IsOutdated =>
+                Enter(source, e.By.Group, Recommended(e.Number, e.By.Name, bill, e.Words, e.Print)),
             // Nothing is recommended to the Board for as long as the committee reconsiders.
             ResolutionStanding.Suspended => new DocketCommand.Withdraw(source, Item($"{e.Number}: recommendation of {e.By.Name}, suspended while it is reconsidered", bill, null)),
             _ => new DocketCommand.Withdraw(source, TakenBack(e.Number, e.By.Name, bill)),
@@ -52,10 +53,14 @@ public sealed class EnterWhenRecommended : IPolicy<PositionEvent, DocketCommand>
     }
 
     /// <summary>A committee's earlier recommendation, whose place its later one had taken.</summary>
-    private static ImmutableArray<PolicyCommand<DocketCommand>> Again(string number, BillId bill, Earlier? earlier) =>
-        earlier is null ? []
-        : To(GroupId.Board, Enter(earlier.By.Motion == 0 ? Entered(bill, earlier.Said) : Voted(bill, earlier.By), earlier.By.Group,
-            Recommended(number, earlier.By.Name, bill, earlier.Words, earlier.Print)));
+    private static ImmutableArray<PolicyCommand<DocketCommand>> Again(string number, BillId bill, Earlier? earlier)
+    {
+        if (earlier is null)
+            return [];
+        var source = earlier.By.Motion == 0 ? Entered(bill, earlier.Said) : Voted(bill, earlier.By);
+        var item = Recommended(number, earlier.By.Name, bill, earlier.Words, earlier.Print);
+        return To(GroupId.Board, Enter(source, earlier.By.Group, item) with { StandsAgain = true });
+    }
 
     private static DocketCommand.Enter Enter(string source, GroupId committee, ItemText item) => new(source, item) { From = committee };
 

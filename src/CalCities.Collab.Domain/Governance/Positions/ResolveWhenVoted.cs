@@ -14,7 +14,9 @@ public sealed class ResolveWhenVoted : IPolicy<MeetingEvent, PositionCommand>
         :
         [
             .. from decided in e.On
-               select new PolicyCommand<PositionCommand>(PositionId.Of(decided.Bill).Stream, new PositionCommand.Resolve(
-                   new BodyMotion(e.Group, e.GroupName, e.Power, new MeetingId(recorded.Stream.Key), e.Motion, decided.Item, e.Vote), decided.Words, decided.Standing, decided.TakenOnPaper ?? recorded.Time)),
+               let motion = new BodyMotion(e.Group, e.GroupName, e.Power, new(recorded.Stream.Key), e.Motion, decided.Item, e.Vote)
+               let resolve = new PositionCommand.Resolve(motion, decided.Words, decided.Standing, decided.TakenOnPaper ?? recorded.Time)
+               select new PolicyCommand<PositionCommand>(
+                   PositionId.Of(decided.Bill).Stream, resolve with { IsRedated = decided.IsRedated }),
         ];
 }

@@ -42,7 +42,12 @@ public abstract record PositionCommand : ICommand
 
     /// <summary>What a body's motion means for the measure from now on; by the hub's rule alone. At: when it was decided.</summary>
     [GenerateSerializer, Immutable, Alias("positions.resolve")]
-    public sealed record Resolve(BodyMotion By, MotionWords Words, ResolutionStanding Standing, DateTimeOffset At) : PositionCommand;
+    public sealed record Resolve(BodyMotion By, MotionWords Words, ResolutionStanding Standing, DateTimeOffset At) : PositionCommand
+    {
+        /// <inheritdoc cref="PositionEvent.Resolved.IsRedated" />
+        [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsRedated { get; init; }
+    }
 
     /// <summary>The measure has reached its end, in the Legislature's words; by the hub's rule alone.</summary>
     [GenerateSerializer, Immutable, Alias("positions.conclude")]

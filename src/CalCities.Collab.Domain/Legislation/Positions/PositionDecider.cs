@@ -28,7 +28,7 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
 
     public static PositionView Initial => PositionView.Nothing;
 
-    public static int FoldVersion => 11;
+    public static int FoldVersion => 12;
 
     public static Decision<PositionEvent> Decide(PositionView state, PositionCommand command, Circumstances given) =>
         command switch
@@ -128,15 +128,26 @@ public sealed class PositionDecider : IDecider<PositionView, PositionCommand, Po
     private static Decision<PositionEvent> Resolve(PositionView state, PositionCommand.Resolve c, BillFact bill)
     {
         var known = state.Words.FirstOrDefault(word => word.By?.IsSameAs(c.By) == true);
-        return (known?.Standing ?? ResolutionStanding.TakenBack) == c.Standing && (known is null || (known.Words == c.Words && known.By == c.By)) ? Decision<PositionEvent>.Accept()
-            : new PositionEvent.Resolved(bill.Number, c.By, c.Words, c.Standing, FreshnessOf.KnownAt(c.At, bill.Prints), c.At)
-            {
-                StandsAgain = c.Standing is ResolutionStanding.Rejected or ResolutionStanding.TakenBack ? state.Before(known) : null,
-                IsOutdated = c.Standing == ResolutionStanding.Adopted && state.OfCommittees.Any(IsLater),
-            };
+        var resolved = new PositionEvent.Resolved(bill.Number, c.By, c.Words, c.Standing, FreshnessOf.KnownAt(c.At, bill.Prints), c.At);
+        if (known is null && c.Standing == ResolutionStanding.TakenBack)
+            return Decision<PositionEvent>.Accept();
+        if (known is not null && (known.Standing, known.Words) == (c.Standing, c.Words) && (c.IsRedated || known.By == c.By))
+            return c.IsRedated && known.At != c.At ? Redate(state, resolved) : Decision<PositionEvent>.Accept();
+        return resolved with
+        {
+            StandsAgain = c.Standing is ResolutionStanding.Rejected or ResolutionStanding.TakenBack ? state.Before(known) : null,
+            IsOutdated = c.Standing == ResolutionStanding.Adopted && state.OfCommittees.Any(IsLater),
+        };
 
         bool IsLater(PositionWord word) => word is { IsEntered: false, Standing: ResolutionStanding.Adopted }
             && word.By!.Group == c.By.Group && !word.By.IsSameAs(c.By) && word.At > c.At;
+    }
+
+    /// <summary>Another date can change which recommendation is a committee's last, or the print that it is about.</summary>
+    private static PositionEvent.Resolved Redate(PositionView state, PositionEvent.Resolved e)
+    {
+        var (was, now) = (state.ForBoard(e.By.Group), state.Redated(e).ForBoard(e.By.Group));
+        return e with { IsRedated = true, StandsAgain = now == was ? null : now };
     }
 
     /// <summary>

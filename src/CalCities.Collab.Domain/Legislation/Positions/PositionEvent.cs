@@ -33,6 +33,10 @@ public abstract record PositionEvent
         /// <summary>It was corrected or entered late, and the committee has voted for another recommendation since.</summary>
         [Id(7), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsOutdated { get; init; }
+
+        /// <summary>Only its date was corrected, and with that perhaps its print. It is no new decision.</summary>
+        [Id(8), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsRedated { get; init; }
     }
 
     /// <summary>What a body decided elsewhere on that day, as staff entered it. By: the body, with no motion of the hub; Source: where it is written; ForBoard: it goes on the Board's next agenda.</summary>

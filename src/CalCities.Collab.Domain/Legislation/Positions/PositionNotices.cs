@@ -32,7 +32,7 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
         {
             PositionEvent.TakenUnderPolicy e => ShowInForce(e.Words, PositionWord.Basis(e.Words, body: null)),
             PositionEvent.Resolved { By.Power: GroupPower.Decides } e =>
-                ShowInForce(e.Standing == ResolutionStanding.Adopted ? e.Words : null, e.By.Name),
+                ShowInForce(e is { Standing: ResolutionStanding.Adopted, IsRedated: false } ? e.Words : null, e.By.Name),
             PositionEvent.DecisionEntered { By.Power: GroupPower.Decides } e => ShowInForce(e.Day >= oldest ? e.Words : null, e.By.Name),
             PositionEvent.EntryTakenBack => ShowInForce(null, ""),
             PositionEvent.WentStale e => [new Retract(subject, StaleKey), AskForReview(bill, view, e)],

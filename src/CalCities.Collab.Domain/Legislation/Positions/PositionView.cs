@@ -95,6 +95,7 @@ public sealed record PositionView(string Number, ImmutableArray<PositionWord> Wo
     {
         PositionEvent.Recommended e => view.Say(e.Number, new(recorded.Version, WordKind.Recommendation, e.Words, e.Analysis, e.Print, recorded.Time, e.By, null, ResolutionStanding.Adopted)),
         PositionEvent.TakenUnderPolicy e => view.Say(e.Number, new(recorded.Version, WordKind.UnderPolicy, e.Words, e.Policy, e.Print, recorded.Time, e.By, null, ResolutionStanding.Adopted)),
+        PositionEvent.Resolved { IsRedated: true } e => view.Redated(e),
         PositionEvent.Resolved e => view.Say(e.Number, new(recorded.Version, WordKind.OfABody, e.Words, "", e.Print, e.At, null, e.By, e.Standing) { IsForBoard = e.By.Power == GroupPower.Recommends, Heard = recorded.Time }),
         PositionEvent.DecisionEntered e => view.Say(e.Number, new(recorded.Version, WordKind.OfABody, e.Words, e.Source, e.Print, PositionWord.On(e.Day), e.Line,
             new(e.By.Group, e.By.Name, e.By.Power, new MeetingId(""), 0, 0, 0), ResolutionStanding.Adopted)
@@ -127,8 +128,20 @@ public sealed record PositionView(string Number, ImmutableArray<PositionWord> Wo
     /// <summary>What the Board is to be asked again when this word of a committee's goes: its recommendation before, unless the Board has decided since.</summary>
     internal Earlier? Before(PositionWord? gone) =>
         gone is { IsForBoard: true, Standing: ResolutionStanding.Adopted or ResolutionStanding.Suspended }
-        && Words.Where(word => word.Said != gone.Said && word is { IsForBoard: true, Standing: ResolutionStanding.Adopted } && word.By!.Group == gone.By!.Group).OrderBy(word => word.At).LastOrDefault() is { } last
-        && last.At < gone.At && !(Decided?.At >= last.At) ? new(last.Said, last.By!, last.Words, last.Print) : null;
+        && (this with { Words = Words.Remove(gone) }).ForBoard(gone.By!.Group) is { } last
+        && Words.First(word => word.Said == last.Said).At < gone.At ? last : null;
+
+    /// <summary>A committee's last recommendation for the Board, unless the Board has decided since.</summary>
+    internal Earlier? ForBoard(GroupId committee)
+    {
+        var last = Words.Where(word => word is { IsForBoard: true, Standing: ResolutionStanding.Adopted } && word.By!.Group == committee)
+            .OrderBy(word => word.At).LastOrDefault();
+        return last is null || Decided?.At >= last.At ? null : new(last.Said, last.By!, last.Words, last.Print);
+    }
+
+    /// <summary>It stays the same word, so that staff's confirmations of it hold.</summary>
+    internal PositionView Redated(PositionEvent.Resolved e) =>
+        this with { Words = [.. Words.Select(word => word.By?.IsSameAs(e.By) == true ? word with { At = e.At, Print = e.Print } : word)] };
 
     private PositionView Settled() => Staleness is null ? this : this with { Staleness = Staleness with { IsSettled = true } };
 

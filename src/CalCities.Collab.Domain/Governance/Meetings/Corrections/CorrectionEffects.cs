@@ -38,9 +38,10 @@ internal static class CorrectionEffects
         return from position in gone.Concat(stands)
                let was = stood.GetValueOrDefault(position.Key)?.On[0]
                let now = position.Value.On[0]
-               where now.Standing != (was?.Standing ?? ResolutionStanding.TakenBack)
+               let isNew = now.Standing != (was?.Standing ?? ResolutionStanding.TakenBack)
                    || (now.Standing != ResolutionStanding.TakenBack && now.Words != was!.Words)
-               select position.Value;
+               where isNew || (now.Standing != ResolutionStanding.TakenBack && now.TakenOnPaper != was!.TakenOnPaper)
+               select position.Value with { On = [now with { IsRedated = !isNew }] };
     }
 
     private static Dictionary<(int Motion, int Item), Resolved> PositionsOf(Meeting meeting)
