@@ -57,7 +57,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
         MeetingEvent.VoteOpened { Method: VoteMethod.RollCall, TakenOnPaper: null } or MeetingEvent.Objected
             or MeetingEvent.RollCallDemanded => [CallToVote(view)],
         MeetingEvent.VoteClosed e => [.. Closed(view, e), StopCalling(view)],
-        MeetingEvent.ItemSent e => [Announce(view, view.Session!.Votes.ResultOf(e.Vote)!)],
+        MeetingEvent.ItemSent e => [new Retract(SubjectOf(view), KeyOf(e.Vote)), Announce(view, view.Session!.Votes.ResultOf(e.Vote)!)],
         MeetingEvent.VoteVoided e => [new Retract(SubjectOf(view), KeyOf(e.Vote)), .. StandsAgain(view, e), StopCalling(view)],
         MeetingEvent.BallotCorrected e => Corrected(view, e),
         MeetingEvent.VoteCorrected e => Recounted(view, e),
