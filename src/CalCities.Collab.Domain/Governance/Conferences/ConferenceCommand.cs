@@ -79,7 +79,12 @@ public abstract record ConferenceCommand : ICommand
 
     /// <summary>What a meeting has done with it now; null if nothing stands any more. By the hub's rule alone.</summary>
     [GenerateSerializer, Immutable, Alias("conferences.record-action")]
-    public sealed record RecordAction(int Number, MeetingId Meeting, BodyAction? Action) : ConferenceCommand;
+    public sealed record RecordAction(int Number, MeetingId Meeting, BodyAction? Action) : ConferenceCommand
+    {
+        /// <summary>The action has the time of its vote, which replaces any earlier one.</summary>
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsDated { get; init; }
+    }
 
     /// <summary>It has entered this body's docket, and is recalled if it is decided already. By the hub's rule alone.</summary>
     [GenerateSerializer, Immutable, Alias("conferences.recheck")]

@@ -15,13 +15,14 @@ public sealed class RecordWhenDecided : IPolicy<MeetingEvent, ConferenceCommand>
             return [];
         var meeting = new MeetingId(recorded.Stream.Key);
         var referredTo = e.Result?.ReferredTo is { } to ? new NamedBody(to.Group, to.Name) : null;
+        var at = e.At ?? recorded.Time;
         var action = e.Result is { } result
-            ? new BodyAction(new(e.Group, e.GroupName), meeting, recorded.Time, result.Verdict, result.Changes, referredTo, result.Votes)
+            ? new BodyAction(new(e.Group, e.GroupName), meeting, at, result.Verdict, result.Changes, referredTo, result.Votes)
             {
                 IsReferredAsAmended = result.IsReferredAsAmended,
                 IsPutOff = result.IsPutOff,
             }
             : null;
-        return [new(e.Conference.Stream, new ConferenceCommand.RecordAction(e.Number, meeting, action))];
+        return [new(e.Conference.Stream, new ConferenceCommand.RecordAction(e.Number, meeting, action) { IsDated = e.At is not null })];
     }
 }

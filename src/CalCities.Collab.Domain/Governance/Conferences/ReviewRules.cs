@@ -92,7 +92,7 @@ public static class ReviewRules
             return ConferenceRefusals.NoSuchResolution;
         var (was, now) = (resolution.Actions.Find(action => action.Meeting == c.Meeting), c.Action);
         // A corrected count leaves the time of the decision as it was.
-        if (was is not null && now is not null && (was.Verdict, was.ReferredTo) == (now.Verdict, now.ReferredTo))
+        if (!c.IsDated && was is not null && now is not null && (was.Verdict, was.ReferredTo) == (now.Verdict, now.ReferredTo))
             now = now with { At = was.At };
         return now == was ? ConferenceDecider.Unchanged : new ConferenceEvent.ActionRecorded(c.Number, c.Meeting, now);
     }

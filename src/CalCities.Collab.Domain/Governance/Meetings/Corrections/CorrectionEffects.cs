@@ -53,7 +53,7 @@ internal static class CorrectionEffects
             var votes = session.Results.Where(done => done.Motion.Motion == one.Motion).ToList();
             var vote = (votes.FindLast(done => done is { Voided: null, Why.IsDecided: true }) ?? votes[^1]).Vote;
             var on = meeting is Meeting.Adjourned && one.On.Standing == ResolutionStanding.Suspended ? TakenBack(one.On) : one.On;
-            var closed = meeting.Journal.Steps.FindLast(step => (step.Event as VoteClosed)?.Vote == vote.Vote)?.Time;
+            var closed = ClosedAt(meeting, vote.Vote);
             return new Resolved(
                 vote.Vote, one.Motion, plan.Group, plan.GroupName, session.Power, [on with { TakenOnPaper = on.TakenOnPaper ?? closed }]);
         });
@@ -66,8 +66,22 @@ internal static class CorrectionEffects
         let text = item.Text.Resolution
         where text is not null
         let result = ResultOn(after, item)
-        where result != ResultOn(before, item)
-        select new ResolutionDecided(text.Conference, text.Number, after.ItsPlan.Group, after.ItsPlan.GroupName, result);
+        let at = DecidedAt(after, item.Item)
+        where result != ResultOn(before, item) || at != DecidedAt(before, item.Item)
+        select new ResolutionDecided(text.Conference, text.Number, after.ItsPlan.Group, after.ItsPlan.GroupName, result) { At = at };
+
+    /// <summary>The time of the vote that gave a resolution its result; null while it has none.</summary>
+    private static DateTimeOffset? DecidedAt(Meeting meeting, int item)
+    {
+        if (meeting.ItsSession is not { } session || ResolutionMotionRules.ResultOn(session, item) is null)
+            return null;
+        var last = session.Results.Last(done => done.Stands && done.Motion.Item == item
+            && (Decisions.Decides(session, done) || done is { IsAdopted: true, Motion.To: not null }));
+        return last.Vote.TakenOnPaper ?? ClosedAt(meeting, last.Vote.Vote);
+    }
+
+    private static DateTimeOffset? ClosedAt(Meeting meeting, int vote) =>
+        meeting.Journal.Steps.FindLast(step => (step.Event as VoteClosed)?.Vote == vote)?.Time;
 
     private static ResolutionResult? ResultOn(Meeting meeting, AgendaItem item)
     {

@@ -33,7 +33,12 @@ public abstract partial record MeetingEvent
     /// <summary>News for a conference. Result: null when the vote that decided it was voided or is being reconsidered.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.resolution-decided.v1")]
     public sealed record ResolutionDecided(
-        ConferenceId Conference, int Number, GroupId Group, string GroupName, ResolutionResult? Result) : MeetingEvent;
+        ConferenceId Conference, int Number, GroupId Group, string GroupName, ResolutionResult? Result) : MeetingEvent
+    {
+        /// <summary>When it was decided, if a correction tells of it later.</summary>
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public DateTimeOffset? At { get; init; }
+    }
 }
 
 /// <summary>Motions on a conference's resolution, and what their votes mean for it.</summary>
