@@ -31,6 +31,29 @@ internal static class DebatedMotionRules
         return Change(meeting, there, others);
     }
 
+    /// <summary>
+    /// After these changes by the hub, motions that have a draft item of their own join a carried-over item on their bill. So the agenda
+    /// is the same whichever came first, which a correction can change.
+    /// </summary>
+    public static Decision<MeetingEvent> Regrouped(Meeting meeting, Decision<MeetingEvent> changes)
+    {
+        if (changes.Refusal is not null || changes.Events.IsEmpty)
+            return changes;
+        var after = changes.Events.Aggregate(meeting,
+            (now, next) => MeetingDecider.FoldStep(now, new(default, 0, 0, default, 0, new(null, null), default, next)));
+        var plan = after.ItsPlan;
+        var pairs = from own in plan.Items
+                    where own is { Source: null, Text: { Files: null, Proposed: not null } } && IsDraft(after, own)
+                        && plan.TakenOver.All(taken => taken.Here != own.Item)
+                    from other in plan.Items
+                    where other.Item != own.Item && other.Text is { Print: null, Referral: null } && MayJoin(after, other, own.Text)
+                        && (other.Source is not null || other.IsForMotions)
+                    let motions = other.Text.Motions().AddRange(own.Text.Motions())
+                    where motions.Length <= MeetingLimits.MaxProposedMotions
+                    select Change(after, other, motions).Events.Add(new MeetingEvent.ItemRemoved(own.Item));
+        return Decision<MeetingEvent>.Accept([.. changes.Events, .. pairs.FirstOrDefault([])]);
+    }
+
     public static AgendaItem? Holding(MeetingPlan plan, string source) =>
         plan.Items.FirstOrDefault(item => item.MotionOf(source) is not null);
 

@@ -25,7 +25,8 @@ internal static class DocketItemRules
             return DebatedMotionRules.Place(meeting, c.Item, motion, given);
         if (Placed(meeting, c.Source) is { } there)
             return Revise(meeting, there, c.Item);
-        return AgendaRules.Add(meeting.ItsPlan, FileRules.ForMembers(c.Item), c.Source, ByTheHub, given);
+        var added = AgendaRules.Add(meeting.ItsPlan, FileRules.ForMembers(c.Item), c.Source, ByTheHub, given);
+        return DebatedMotionRules.Regrouped(meeting, added);
     }
 
     public static Decision<MeetingEvent> ReviseItem(Meeting meeting, MeetingCommand.ReviseItem c)
@@ -49,7 +50,8 @@ internal static class DocketItemRules
         if (there.Text.Motions() is not [var first, ..])
             return new MeetingEvent.ItemRemoved(there.Item);
         var forMotions = first.AsItem(there.Text.Bill) with { Proposed = there.Text.Proposed, Files = there.Text.Files };
-        return new MeetingEvent.ItemChanged(there with { Text = forMotions, Source = null, IsForMotions = true }, ByTheHub);
+        return DebatedMotionRules.Regrouped(
+            meeting, new MeetingEvent.ItemChanged(there with { Text = forMotions, Source = null, IsForMotions = true }, ByTheHub));
     }
 
     /// <summary>An item that arrives after its meeting has ended goes to the docket.</summary>

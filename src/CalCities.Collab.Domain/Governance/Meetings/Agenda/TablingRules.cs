@@ -34,10 +34,8 @@ internal static class TablingRules
             return Decision<MeetingEvent>.Accept();
         if (plan.Items.Length >= MeetingLimits.MaxItems)
             return MeetingRefusals.TooManyItems;
-        return new MeetingEvent.ItemTakenOver(item with { Item = plan.LastItem + 1 }, c.From, c.Item.Item, c.By)
-        {
-            IsPostponed = c.IsPostponed,
-        };
+        var taken = new MeetingEvent.ItemTakenOver(item with { Item = plan.LastItem + 1 }, c.From, c.Item.Item, c.By);
+        return DebatedMotionRules.Regrouped(meeting, taken with { IsPostponed = c.IsPostponed });
     }
 
     public static Decision<MeetingEvent> HandBack(Meeting meeting, MeetingCommand.HandBack c)
@@ -55,7 +53,8 @@ internal static class TablingRules
             return Decision<MeetingEvent>.Accept([.. removed]);
         var text = joined[0].AsItem(item!.Text.Bill) with { Proposed = joined };
         var kept = new AgendaItem(plan.LastItem + 1, text, item.BillNumber) { IsForMotions = true };
-        return Decision<MeetingEvent>.Accept([.. removed, new MeetingEvent.ItemAdded(kept, DocketItemRules.ByTheHub)]);
+        return DebatedMotionRules.Regrouped(
+            meeting, Decision<MeetingEvent>.Accept([.. removed, new MeetingEvent.ItemAdded(kept, DocketItemRules.ByTheHub)]));
     }
 
     /// <summary>That meeting, if it is one of the same group that is still to come.</summary>
