@@ -43,13 +43,17 @@ internal static class DocketCorrections
             .. from entry in past
                where (left.Contains(entry.Source) || entry.WasSettled) && !IsReplaced(state, entry)
                let item = c.Left.FirstOrDefault(one => one.Source == entry.Source)?.Text ?? entry.Item
-               select new DocketEvent.Entered(0, entry.Source, item) { From = entry.From },
+               select new DocketEvent.Entered(0, entry.Source, item) { From = entry.From, Since = entry.At },
             .. fresh.Select(item => new DocketEvent.Entered(0, item.Source!, item.Text)),
         ];
         var recalled = was.Where(source => c.IsResumed || !left.Contains(source)).ToList();
         var settled = state.Entries.Where(entry => !entry.IsWithdrawn && IsSettled(entry) && !recalled.Contains(entry.Source));
+        // A postponement that no longer stands has handed these back to the meeting, which is over.
+        var handedBack = state.Entries.Except(settled)
+            .Where(entry => !c.IsResumed && entry.Meeting == c.Meeting && !entry.IsWithdrawn && left.Contains(entry.Source));
         return
         [
+            .. handedBack.SelectMany(DocketMoves.TakeOff),
             .. recalled.SelectMany(Recall),
             .. settled.SelectMany(entry => DocketMoves.Forget(entry, settledIn: c.Meeting)),
             .. again.Select((entered, i) => entered with

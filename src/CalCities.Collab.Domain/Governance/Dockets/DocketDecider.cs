@@ -162,7 +162,7 @@ public sealed class DocketDecider : IDecider<DocketView, DocketCommand, DocketEv
         var (known, text) = (state.OnAgenda(left.Source!), left.Text);
         if (known is not null && text.Recommends is null)
             text = text with { Recommends = known.Item.Recommends, Print = known.Item.Print };
-        return new(entry, left.Source!, text) { From = known?.From };
+        return new(entry, left.Source!, text) { From = known?.From, Since = known?.At };
     }
 
     private static bool IsSame(ItemText one, ItemText other) => Kinds.Write(one) == Kinds.Write(other);

@@ -21,6 +21,10 @@ public abstract record DocketEvent
         /// <summary>The meeting to which it was put off, and which has it already; null if it waits.</summary>
         [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public MeetingId? Meeting { get; init; }
+
+        /// <summary>When it first came, if it comes back. Any vote since then can settle it.</summary>
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public DateTimeOffset? Since { get; init; }
     }
 
     /// <summary>It waits no longer: it was on no agenda, or its meeting has decided it. By: null when what brought it here went, or a later one took its place.</summary>

@@ -40,14 +40,19 @@ internal static class DocketMoves
             return entry.Meeting == c.To ? Decision<DocketEvent>.Accept() : new DocketEvent.Moved(entry.Entry, c.To);
         if (c.Item is null)
             return Decision<DocketEvent>.Accept();
-        return new DocketEvent.Entered(state.LastEntry + 1, c.Source, c.Item) { Meeting = c.To };
+        var past = state.Past.Find(known => known.Source == c.Source);
+        return new DocketEvent.Entered(state.LastEntry + 1, c.Source, c.Item) { Meeting = c.To, From = past?.From, Since = past?.At };
     }
 
     /// <summary>The later meeting hands it back by itself, unless the item has left that agenda since.</summary>
     public static Decision<DocketEvent> RecallItem(DocketView state, DocketCommand.RecallItem c)
     {
         if (state.Entries.FirstOrDefault(known => known.Source == c.Source) is not { } entry)
-            return Decision<DocketEvent>.Accept([.. DocketCorrections.Outdate(state, c.Source, isResult: true)]);
+        {
+            var outdated = DocketCorrections.Outdate(state, c.Source, isResult: true);
+            return Decision<DocketEvent>.Accept([.. outdated.Where(news => news.Meeting != c.To)]);
+        }
+
         if (c.To is not null && entry.Meeting == c.To)
             return Decision<DocketEvent>.Accept();
         DocketEvent back = c.To is { } meeting ? new DocketEvent.Moved(entry.Entry, meeting) : new DocketEvent.Struck(entry.Entry, null);

@@ -68,7 +68,11 @@ public sealed record DocketView(ImmutableArray<DocketEntry> Entries, int LastEnt
         DocketEvent.Entered e => view with
         {
             Entries = view.Entries.RemoveAll(known => known.Meeting is null && known.Source == e.Source)
-                .Add(new(e.Entry, e.Source, e.Item, recorded.Time, e.Meeting) { From = e.From, IsPutOff = e.Meeting is not null }),
+                .Add(new(e.Entry, e.Source, e.Item, e.Since ?? recorded.Time, e.Meeting)
+                {
+                    From = e.From,
+                    IsPutOff = e.Meeting is not null,
+                }),
             LastEntry = e.Entry,
             Past = view.Past.RemoveAll(past => past.Source == e.Source),
         },

@@ -36,7 +36,17 @@ internal static class CorrectedRecord
             Status = StatusOf(before, after),
         };
         var ofVotes = votes.Select(one => EventOf(one.Was, one.Now, edit.What)).OfType<MeetingEvent>();
-        return Decision<MeetingEvent>.Accept([corrected, .. ofVotes, .. voided, .. CorrectionEffects.Of(turn, before, after, by)]);
+        return Decision<MeetingEvent>.Accept(
+            [corrected, .. ofVotes, .. voided, .. CorrectionEffects.Of(turn, before, after, by), .. EndOfItem(before, after)]);
+    }
+
+    /// <summary>A motion to refer, postpone or table that turns out to have just carried ends its item.</summary>
+    private static MeetingEvent[] EndOfItem(Meeting before, Meeting after)
+    {
+        if (after is not Meeting.Sitting { Session: { Item: { } item, Top: null, Results: [.., { IsOverturned: false } last] } })
+            return [];
+        var hadFailed = before.ItsSession!.Votes.ResultOf(last.Vote.Vote) is { IsAdopted: false };
+        return hadFailed && last.Stands && last.PutsOff == item ? [new ItemFinished(item)] : [];
     }
 
     /// <summary>The last vote's motion is pending again, if nothing has happened since.</summary>

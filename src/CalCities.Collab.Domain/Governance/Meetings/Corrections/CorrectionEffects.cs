@@ -13,6 +13,7 @@ internal static class CorrectionEffects
         var (plan, was) = (after.ItsPlan, before.ItsSession!);
         var now = after.ItsSession ?? new(was.Rules, was.Power);
         var (wasSent, isSent) = (Sent(before, by).ToList(), Sent(after, by).ToList());
+        var sentNow = isSent.ExceptBy(wasSent.Select(Kinds.Write), Kinds.Write, StringComparer.Ordinal).ToList();
         return
         [
             .. Positions(before, after),
@@ -22,7 +23,8 @@ internal static class CorrectionEffects
             .. wasSent.ExceptBy(isSent.Select(Kinds.Write), Kinds.Write, StringComparer.Ordinal)
                 .Select(sent => new ItemRecalled(sent.Vote, sent.Item, sent.To, sent.Group)),
             .. Business(MeetingId.Of(turn.Given.To), before, after),
-            .. isSent.ExceptBy(wasSent.Select(Kinds.Write), Kinds.Write, StringComparer.Ordinal),
+            .. sentNow,
+            .. sentNow.Exists(sent => sent.To.Meeting is not null) ? SettledAgain(after) : None,
             .. after is not Meeting.Adjourned && plan.Minutes.Publication != Publication.Never ? [new MinutesWithdrawn(by)] : None,
         ];
     }
@@ -98,6 +100,12 @@ internal static class CorrectionEffects
         where done.Stands && (!done.IsOverturned || meeting.ItsSession!.SentOn(done.Motion.Item ?? 0)?.Motion == done.Motion.Motion)
         from sent in ReferralRules.Changed(meeting.ItsPlan, done, officer).OfType<ItemSent>()
         select sent;
+
+    /// <summary>What the meeting adopted on a bill also settles what it postponed, as it does at the adjournment.</summary>
+    private static MeetingEvent[] SettledAgain(Meeting meeting) =>
+        meeting is Meeting.Adjourned(var plan, var session) && BillDecision.AllOf(plan, session) is [_, ..] adopted
+            ? [new BusinessRestated(plan.Group, [], [], adopted, IsResumed: false)]
+            : [];
 
     private static IEnumerable<MeetingEvent> Business(MeetingId id, Meeting before, Meeting after)
     {

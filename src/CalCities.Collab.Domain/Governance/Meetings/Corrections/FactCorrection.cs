@@ -1,3 +1,4 @@
+using CalCities.Collab.Groups;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Meetings;
@@ -39,9 +40,21 @@ public abstract record FactCorrection
     [GenerateSerializer, Immutable, Alias("facts.voice-result")]
     public sealed record VoiceResult(int Vote, bool AyesHaveIt) : FactCorrection;
 
-    /// <summary>What follows the call of an item was about this one.</summary>
+    /// <summary>What follows the call of an item was about this one, or this one was pulled from the consent calendar.</summary>
     [GenerateSerializer, Immutable, Alias("facts.other-item")]
     public sealed record OtherItem(long Line, int Item) : FactCorrection;
+
+    /// <summary>The body that a motion to refer names, or the meeting that a motion to postpone names.</summary>
+    [GenerateSerializer, Immutable, Alias("facts.sent-to")]
+    public sealed record SentTo(long Line, GroupId? Group, MeetingId? Meeting) : FactCorrection;
+
+    /// <summary>The member was recused from the item for this interest. Null: she was not recused from it.</summary>
+    [GenerateSerializer, Immutable, Alias("facts.recusal")]
+    public sealed record Recusal(MemberId Seat, int Item, string? Interest) : FactCorrection;
+
+    /// <summary>Who called the meeting to order, took the chair, or was named chair pro tem.</summary>
+    [GenerateSerializer, Immutable, Alias("facts.presided")]
+    public sealed record Presided(long Line, MemberId Seat) : FactCorrection;
 
     /// <summary>How an item ended that no vote decided.</summary>
     [GenerateSerializer, Immutable, Alias("facts.ending")]

@@ -43,8 +43,13 @@ internal sealed partial class FactEditor
             && (arrived, fact.Left) is (null, null) && (PlaceOfCall < 0 || Steps.IndexOf(first!) < PlaceOfCall);
         if (wasSo)
             return FactRefusals.NothingToCorrect;
+        // A check-in before the call to order keeps its place, since a recusal may follow it.
+        var early = first is not null && (PlaceOfCall < 0 || Steps.IndexOf(first) < PlaceOfCall) ? Steps.IndexOf(first) : -1;
         RemoveAttendance(fact.Seat);
-        Edit.Insert(arrived is null && PlaceOfCall >= 0 ? PlaceOfCall : PlaceAt(arrived ?? now), checkIn, proposal.Member, arrived);
+        if (arrived is null && early > Steps.FindLastIndex(step => step.Event is RollOpened))
+            Steps.Insert(early, first! with { Actor = new(proposal.Member, null), Event = checkIn });
+        else
+            Edit.Insert(arrived is null && PlaceOfCall >= 0 ? PlaceOfCall : PlaceAt(arrived ?? now), checkIn, proposal.Member, arrived);
         if (fact.Left is { } left)
             Edit.Insert(PlaceAt(left), new Left(fact.Seat), proposal.Member, left);
         Edit.Members.Add(fact.Occupant);
@@ -77,6 +82,86 @@ internal sealed partial class FactEditor
 
         Edit.Members.AddRange([wrong, fact.Meant]);
         return Done($"{AsSubject(meant.Called!)} attended and did what was entered for {AsSubject(seat.Called!)} who was absent");
+    }
+
+    private Refusal? Recusal(FactCorrection.Recusal fact)
+    {
+        if (Session.Roll.FindEver(fact.Seat) is not { Occupant: not null })
+            return MeetingRefusals.NoSuchSeat;
+        var interest = fact.Interest is null ? null : Cleaned.Reason(fact.Interest);
+        if (fact.Interest is not null && interest is null)
+            return MeetingRefusals.BadReason;
+        var entered = Steps.FindLastIndex(step => step.Event is Recused e && (e.Seat, e.Item) == (fact.Seat, fact.Item));
+        if (entered < 0)
+            return interest is null ? FactRefusals.NothingToCorrect : AddRecusal(new(fact.Seat, fact.Item, interest, IsLate: false));
+
+        var (was, seat) = ((Recused)Steps[entered].Event, Before(entered).Roll.FindEver(fact.Seat)!);
+        var back = Steps.FindIndex(entered, step => step.Event is RecusalTakenBack e && e.Member == seat.Occupant && e.Item == fact.Item);
+        if (back < 0 && interest == was.Interest)
+            return FactRefusals.NothingToCorrect;
+        if (back >= 0)
+            Steps.RemoveAt(back);
+        if (interest is null)
+            Steps.RemoveAt(entered);
+        else
+            Edit.Replace(entered, was with { Interest = interest });
+        return RecusalDone(seat, fact.Item, interest);
+    }
+
+    /// <summary>It holds from the item's call, or from her arrival if that was later.</summary>
+    private Refusal? AddRecusal(Recused recused)
+    {
+        var first = Steps.FindIndex(step => (step.Event as ItemCalled)?.Item == recused.Item
+            || (step.Event is Moved e && e.Covers.Except(Plan.Pulled).Concat(e.AlsoOn ?? []).Contains(recused.Item)));
+        if (first < 0)
+            return FactRefusals.NoSuchFact;
+        var place = Steps.FindLastIndex(first, step => step.Event is ItemCalled);
+        if (Before(place).Roll.Find(recused.Seat) is not { IsOccupied: true })
+            place = Steps.FindIndex(place, step => (step.Event as CheckedIn)?.Seat == recused.Seat);
+        if (place < 0)
+            return FactRefusals.NotThere(Session.Roll.FindEver(recused.Seat)!.Called!, "be recused");
+        Steps.Insert(place + 1, Steps[place] with { Actor = new(proposal.Member, null), Event = recused });
+        return RecusalDone(Before(place + 1).Roll.Find(recused.Seat)!, recused.Item, recused.Interest);
+    }
+
+    private Refusal? RecusalDone(MeetingSeat seat, int item, string? interest)
+    {
+        var (who, from) = (AsSubject(seat.Called!), MinutesWords.ItemOf(Plan, item));
+        Edit.Members.Add(seat.Occupant!.Value);
+        if (interest is null)
+            return Done($"{who} was not recused from {from}");
+        return Done($"{who} was recused from {from}: {MinutesWords.Quoted(interest)}");
+    }
+
+    private Refusal? Presided(FactCorrection.Presided fact)
+    {
+        var place = Edit.PlaceOf(fact.Line);
+        if (place < 0 || Facts.PresidingAct(Steps[place].Event) is not { } act)
+            return FactRefusals.NoSuchFact;
+        var (step, roll) = (Steps[place].Event, Before(place + 1).Roll);
+        var was = (step as ProTemNamed)?.Member ?? roll.Presiding!.Value;
+        if (roll.Find(fact.Seat) is not { IsPresent: true, Occupant: { } officer, Name: { } name } seat)
+            return FactRefusals.NotThere(Session.Roll.Find(fact.Seat)?.Called ?? "That member", "preside");
+        if (officer == was)
+            return FactRefusals.NothingToCorrect;
+        if (roll.ProTem != was && !roll.HoldsOffice(seat))
+            return FactRefusals.CouldNotPreside;
+
+        // A chair pro tem who is named before the meeting also calls it to order.
+        var first = roll.ProTem == was ? Steps.FindLastIndex(place, one => one.Event is ProTemNamed) : place;
+        var last = place < PlaceOfCall && Before(PlaceOfCall + 1).Roll.Presiding == was ? PlaceOfCall : place;
+        foreach (var at in new[] { first, last })
+        {
+            Edit.Replace(at, Steps[at].Event switch
+            {
+                CalledToOrder e => new CalledToOrder(name) { Entered = new(officer, e.Entered?.Clerk ?? proposal.By) },
+                ChairTaken e => new ChairTaken(name) { Entered = new(officer, e.Entered?.Clerk ?? proposal.By) },
+                var named => StepSeats.With(named, seat),
+            });
+        }
+
+        Edit.Members.AddRange([was, officer]);
+        return Done($"{AsSubject(seat.Called!)} {act}, not {roll.PresidingAs!.DisplayName}");
     }
 
     /// <summary>The ballots and recusals of the seat go in the replay, unless it is occupied again by then.</summary>

@@ -11,29 +11,40 @@ internal sealed partial class FactEditor
     private Refusal? OtherItem(FactCorrection.OtherItem fact)
     {
         var place = Edit.PlaceOf(fact.Line);
+        if (place >= 0 && Steps[place].Event is ItemPulled pull)
+            return OtherPull(place, pull, fact.Item);
         if (place < 0 || Steps[place].Event is not ItemCalled { Item: var was })
             return FactRefusals.NoSuchFact;
         if (was == fact.Item)
             return FactRefusals.NothingToCorrect;
         if (Plan.Find(fact.Item) is not { } meant || Plan.Subject(was) is not { } called)
             return MeetingRefusals.NoSuchItem;
-        var places = Enumerable.Range(place, EndOfItem(place) - place).ToList();
-        var motions = places.Select(at => Steps[at].Event).OfType<Moved>().ToList();
-        var isNoticed = Plan.Posted.Contains(fact.Item) && meant.Text.Kind is ItemKind.Action or ItemKind.Consent;
-        if (IsOnCalendar(meant) || IsOnCalendar(called) || (motions.Count > 0 && !isNoticed)
-            || motions.Exists(motion => motion is { AlsoOn: not null } or { Words: { Resolution: not null } or { Approves: not null } }))
+        if (IsOnCalendar(meant) || IsOnCalendar(called))
             return FactRefusals.NotThatItem;
-
-        foreach (var at in places)
-        {
-            if (OnItem(Steps[at].Event, called, meant) is { } step)
-                Edit.Replace(at, step);
-        }
-
+        if (MoveSteps(place, called, meant, withRecusals: true) is { } refusal)
+            return refusal;
         Edit.Needs = (Steps[place].Event, FactRefusals.NotThatItem);
         return Done($"The body took up {ItemOf(Plan, fact.Item)}, not {ItemOf(Plan, was)}");
 
         bool IsOnCalendar(AgendaItem item) => item.Text.Kind == ItemKind.Consent && !Plan.Pulled.Contains(item.Item);
+    }
+
+    /// <summary>All that was done from this call to the item's end goes to the other item.</summary>
+    private Refusal? MoveSteps(int call, AgendaItem was, AgendaItem meant, bool withRecusals)
+    {
+        var places = Enumerable.Range(call, EndOfItem(call) - call).ToList();
+        var motions = places.Select(at => Steps[at].Event).OfType<Moved>().ToList();
+        var isNoticed = Plan.Posted.Contains(meant.Item) && meant.Text.Kind is ItemKind.Action or ItemKind.Consent;
+        if ((motions.Count > 0 && !isNoticed)
+            || motions.Exists(motion => motion is { AlsoOn: not null } or { Words: { Resolution: not null } or { Approves: not null } }))
+            return FactRefusals.NotThatItem;
+        foreach (var at in places)
+        {
+            if (OnItem(Steps[at].Event, was, meant) is { } step && (withRecusals || step is not (Recused or RecusalTakenBack)))
+                Edit.Replace(at, step);
+        }
+
+        return null;
     }
 
     /// <summary>Null for a step that names no item. A motion to refer or postpone names its item in its words too.</summary>
@@ -55,6 +66,26 @@ internal sealed partial class FactEditor
         },
         _ => null,
     };
+
+    private Refusal? SentTo(FactCorrection.SentTo fact)
+    {
+        var place = Edit.PlaceOf(fact.Line);
+        if (place < 0 || Steps[place].Event is not Moved { To: { } was } moved)
+            return FactRefusals.NoSuchFact;
+        if (proposal.To is not { } to)
+            return was.Meeting is null ? MeetingRefusals.NoSuchBody : MeetingRefusals.NoSuchLaterMeeting;
+        if ((to.Group, to.Meeting) == (was.Group, was.Meeting))
+            return FactRefusals.NothingToCorrect;
+
+        // The item's title and the mover's instructions may name the same body.
+        var item = MeetingBefore(place).ItsPlan.Find(moved.Item!.Value)!;
+        var subject = item.BillNumber ?? item.Text.Title;
+        var text = moved.Words.Text.Replace($" {subject} to {was.Name}", $" {subject} to {to.Name}", StringComparison.Ordinal);
+        Edit.Replace(place, moved with { To = to, Words = moved.Words with { Text = text } });
+        Edit.Members.Add(Before(place).Roll.FindEver(moved.Seat)!.Occupant!.Value);
+        return Done($"The motion was to {(to.Meeting is null ? "refer" : "postpone")} {ItemOf(Plan, item.Item)} to {to.Name}, "
+            + $"not to {was.Name}");
+    }
 
     private Refusal? Ending(FactCorrection.Ending fact)
     {

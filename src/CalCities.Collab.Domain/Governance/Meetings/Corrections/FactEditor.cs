@@ -30,6 +30,9 @@ internal sealed partial class FactEditor(Meeting meeting, ProposedCorrection pro
         FactCorrection.Hands fact => Hands(fact),
         FactCorrection.VoiceResult fact => VoiceResult(fact),
         FactCorrection.OtherItem fact => OtherItem(fact),
+        FactCorrection.SentTo fact => SentTo(fact),
+        FactCorrection.Recusal fact => Recusal(fact),
+        FactCorrection.Presided fact => Presided(fact),
         FactCorrection.Ending fact => Ending(fact),
         FactCorrection.ClosedSession fact => ClosedSession(fact),
         FactCorrection.Time fact => Time(fact),
@@ -173,6 +176,8 @@ internal sealed partial class FactEditor(Meeting meeting, ProposedCorrection pro
         if (place < 0 || !Facts.CanBeStruck(Steps[place].Event))
             return FactRefusals.NoSuchFact;
         var step = Steps[place].Event;
+        if (step is ItemPulled pull)
+            return NeverPulled(place, pull);
         var isBound = step is Adjourned ? Session.Roll.IsEnteredLater : Session.HasReport;
         if (step is CalledToOrder or Adjourned && (isBound || Plan.Minutes.Approved is not null))
             return FactRefusals.CannotPutBack;
@@ -184,6 +189,7 @@ internal sealed partial class FactEditor(Meeting meeting, ProposedCorrection pro
             CalledToOrder => "The meeting was begun by mistake, and was not held",
             Adjourned => "The meeting was adjourned by mistake, and goes on",
             ItemCalled e => $"{MotionEffects.Sentence(ItemOf(Plan, e.Item))} was called by mistake, and was not taken up",
+            ChairTaken e => $"{AsSubject(e.By.DisplayName)} did not take the chair",
             Recessed => "A recess was entered by mistake",
             AmendedByConsent => $"A friendly amendment{During(place)} was entered by mistake",
             Recognised e => $"{AsSubject(Before(place).Speakers.Find(e.Speaker)!.Name)} did not speak{During(place)}",
@@ -220,7 +226,9 @@ internal sealed partial class FactEditor(Meeting meeting, ProposedCorrection pro
         Steps[place] = Steps[place] with { Actor = new(proposal.Member, null), Event = StepSeats.With(Steps[place].Event, seat) };
 
     /// <summary>The session just before a step, which must come after the roll's opening.</summary>
-    private Session Before(int place) => Steps.Take(place).Aggregate(MeetingDecider.Initial, MeetingDecider.FoldStep).ItsSession!;
+    private Session Before(int place) => MeetingBefore(place).ItsSession!;
+
+    private Meeting MeetingBefore(int place) => Steps.Take(place).Aggregate(MeetingDecider.Initial, MeetingDecider.FoldStep);
 
     private int PlaceOfClose(int vote) => Steps.FindLastIndex(step => (step.Event as VoteClosed)?.Vote == vote);
 

@@ -39,6 +39,12 @@ public static class FactRefusals
     public static readonly Refusal NotThatItem = new("NotThatItem",
         "What was done can’t be moved to that item. Say that this item was never called, or void its vote, and take the other one up.");
 
+    public static readonly Refusal TakenUpByItself = new("TakenUpByItself",
+        "That item was then taken up by itself, so it can’t go back on the consent calendar. Correct that first, or void its vote.");
+
+    public static readonly Refusal CouldNotPreside = new("CouldNotPreside",
+        "That member was not the chair or a vice chair then. Choose one who was.");
+
     public static readonly Refusal CannotPutBack = new("CannotPutBack",
         "This meeting has an election, a record from paper or approved minutes, so it can’t be put back. Correct its steps one by one.");
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using static CalCities.Collab.Meetings.MeetingEvent;
@@ -26,17 +27,18 @@ public static class FactRules
         return meeting.ItsPlan.Minutes.FactsCorrected >= MeetingLimits.MaxCorrections ? MeetingRefusals.TooManyCorrections : null;
     }
 
-    /// <summary>The member whose name a correction needs, since the roll may not have it.</summary>
-    public static MemberId? Adds(FactCorrection? fact) =>
-        (fact as FactCorrection.Attended)?.Occupant ?? (fact as FactCorrection.OtherMember)?.Meant;
-
-    /// <summary>What would happen if this reader proposed it and another confirmed it. Added: the standing of <see cref="Adds"/>.</summary>
-    public static (CorrectionPreview? Preview, Refusal? Refusal) Preview(
-        MeetingView view, FactCorrection fact, Standing? added, Actor.Person reader, DateTimeOffset now)
+    /// <summary>The member, group or meeting that a correction names, and that the record may not know.</summary>
+    public static IEnumerable<StreamId> NeedsOf(FactCorrection? fact)
     {
-        var name = added is null ? null : Byline.Of(added, view.Plan!.Group);
-        return Preview(view, new(fact, "", reader.Member, Byline.Of(reader.Standing, view.Plan!.Group), false, name), reader, now);
+        var sent = fact as FactCorrection.SentTo;
+        StreamId?[] named = [Adds(fact)?.Stream, sent?.Group?.Stream, sent?.Meeting?.Stream];
+        return named.OfType<StreamId>().Where(stream => StreamId.TryParse(stream.ToString(), out _));
     }
+
+    /// <summary>What would happen if this reader proposed it and another confirmed it. Known: what <see cref="NeedsOf"/> names.</summary>
+    public static (CorrectionPreview? Preview, Refusal? Refusal) Preview(
+        MeetingView view, FactCorrection fact, ImmutableArray<KnownFact> known, Actor.Person reader, DateTimeOffset now) =>
+        Preview(view, ProposalOf(new(view.State, reader, new(reader, now, known)), fact, reason: ""), reader, now);
 
     /// <summary>What would happen if it were confirmed now.</summary>
     public static (CorrectionPreview? Preview, Refusal? Refusal) Preview(
@@ -65,10 +67,7 @@ public static class FactRules
         if (plan.Minutes.Proposed.Count >= MaxProposed)
             return FactRefusals.TooManyProposals;
 
-        var added = Adds(c.Fact) is { Value: not null } member ? turn.Given.Fact<MemberFact>(member.Stream) : null;
-        var isOfficer = MeetingRights.MayPreside(by.Member, by.Standing, plan.Group, session);
-        var proposal = new ProposedCorrection(
-            c.Fact, reason, by.Member, turn.Byline, isOfficer, added is null ? null : Byline.Of(added.Standing, plan.Group));
+        var proposal = ProposalOf(turn, c.Fact, reason);
         var tried = Apply(turn, proposal, number: 0);
         return tried.Refusal is { } against ? against : new CorrectionProposed(proposal, ((RecordCorrected)tried.Events[0]).What);
     }
@@ -116,6 +115,34 @@ public static class FactRules
         if (votes.IsEmpty)
             return Decision<MeetingEvent>.Accept();
         return new SourceChanged(c.Source, c.Title, votes, meeting.ItsPlan.Minutes.AreFinal);
+    }
+
+    private static MemberId? Adds(FactCorrection? fact) =>
+        (fact as FactCorrection.Attended)?.Occupant ?? (fact as FactCorrection.OtherMember)?.Meant;
+
+    private static ProposedCorrection ProposalOf(Turn turn, FactCorrection fact, string reason)
+    {
+        var (by, group) = (turn.By, turn.Plan.Group);
+        var added = Adds(fact) is { Value: not null } member ? turn.Given.Fact<MemberFact>(member.Stream) : null;
+        var isOfficer = MeetingRights.MayPreside(by.Member, by.Standing, group, turn.Meeting.ItsSession);
+        return new(fact, reason, by.Member, turn.Byline, isOfficer, added is null ? null : Byline.Of(added.Standing, group))
+        {
+            To = fact is FactCorrection.SentTo sent ? DestinationOf(turn, sent) : null,
+        };
+    }
+
+    /// <summary>The later meeting may be over by now. The item then waits on the docket.</summary>
+    private static Destination? DestinationOf(Turn turn, FactCorrection.SentTo fact)
+    {
+        var plan = turn.Plan;
+        if (turn.Meeting.Journal.At(fact.Line)?.Event is not Moved { To: { } was, Item: { } item })
+            return null;
+        if (was.Meeting is not null && fact.Meeting is { } meeting && turn.Given.Fact<MeetingFact>(meeting.Stream) is { } later)
+            return later.Group == plan.Group && later.Starts > plan.Starts ? ReferralRules.DestinationOf(meeting, later) : null;
+        if (was.Meeting is not null || fact.Group is not { } group || turn.Given.Fact<GroupFact>(group.Stream) is not { } body)
+            return null;
+        var mayGo = plan.Subject(item)?.Text.Resolution?.MayBeReferred(plan.Group, body.Kind) ?? true;
+        return mayGo ? ReferralRules.OtherBody(turn, group) : null;
     }
 
     private static Decision<MeetingEvent> Apply(Turn turn, ProposedCorrection proposal, long number)

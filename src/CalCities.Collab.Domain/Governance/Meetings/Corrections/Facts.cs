@@ -45,13 +45,25 @@ public static class Facts
     public static string? ClosedSessionWords(MeetingEvent step) => (step as Recessed)?.ClosedSessionOn ?? (step as Resumed)?.Report;
 
     public static bool CanBeStruck(MeetingEvent step) => step is CalledToOrder or Adjourned or Recessed or ItemCalled or Recognised
-        or Moved or AmendedByConsent or Excepted or PointRaised or Nominated or Recused or SteppedOut or Left { WasMistaken: false };
+        or Moved or AmendedByConsent or Excepted or PointRaised or Nominated or Recused or SteppedOut or Left { WasMistaken: false }
+        or ItemPulled or ChairTaken;
+
+    /// <summary>What an officer did, if this step says who presides.</summary>
+    public static string? PresidingAct(MeetingEvent step) => step switch
+    {
+        CalledToOrder => "called the meeting to order",
+        ChairTaken => "took the chair",
+        ProTemNamed => "was named to preside",
+        _ => null,
+    };
 
     /// <summary>Whether this paragraph of the minutes, which that step began, is the hub's statement of a fact.</summary>
     public static bool IsStatedBy(MeetingEvent step, int part) => step switch
     {
         _ when part == ParagraphKey.CorrectionPart => false,
         Scheduled => part <= AttendanceMinutes.LastPart,
+        // A recusal that a correction added shares the line of its item's call.
+        Recused => part == 0,
         _ => step is CalledToOrder or Adjourned or Recessed or Resumed or ChairTaken or ProTemNamed or ItemPulled or ItemFinished or Moved
             or AmendedByConsent or DiedForWantOfSecond or MotionWithdrawn or Recused or RecusalTakenBack,
     };

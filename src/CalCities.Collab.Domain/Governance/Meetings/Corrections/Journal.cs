@@ -6,7 +6,7 @@ namespace CalCities.Collab.Meetings;
 
 /// <summary>
 /// A meeting's events as they stand after all corrections. Its state is the fold of these steps. A line is a step's version, which a
-/// step that a correction added shares with the step after it.
+/// step that a correction added shares with the step after it, or a recusal with the call or check-in before it.
 /// </summary>
 /// <param name="LastMotion">The highest number given so far. A late second or ballot must not reach another motion or vote.</param>
 [GenerateSerializer, Immutable, Alias("meetings.state.journal")]
@@ -14,7 +14,11 @@ public sealed record Journal(ImmutableList<Recorded<MeetingEvent>> Steps, int La
 {
     public static Journal Empty { get; } = new([], 0, 0);
 
-    public Recorded<MeetingEvent>? At(long line) => Steps.FindLast(step => step.Version == line);
+    public Recorded<MeetingEvent>? At(long line) => StepAt(Steps, line);
+
+    /// <summary>The step that a line is named for.</summary>
+    internal static Recorded<MeetingEvent>? StepAt(IEnumerable<Recorded<MeetingEvent>> steps, long line) =>
+        steps.Where(step => step.Version == line).OrderBy(step => step.Event is ItemCalled).LastOrDefault();
 
     internal Journal After(Recorded<MeetingEvent> recorded) => recorded.Event switch
     {

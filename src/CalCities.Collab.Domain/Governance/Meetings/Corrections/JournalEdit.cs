@@ -27,7 +27,7 @@ internal sealed class JournalEdit(List<Recorded<MeetingEvent>> steps)
     public (MeetingEvent Step, Refusal Otherwise)? Needs { get; set; }
 
     /// <summary>-1 if there is no such line.</summary>
-    public int PlaceOf(long line) => steps.FindLastIndex(step => step.Version == line);
+    public int PlaceOf(long line) => Journal.StepAt(steps, line) is { } step ? steps.LastIndexOf(step) : -1;
 
     public void Replace(int place, MeetingEvent step) => steps[place] = steps[place] with { Event = step };
 

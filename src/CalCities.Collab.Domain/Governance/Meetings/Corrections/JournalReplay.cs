@@ -26,8 +26,17 @@ internal sealed class JournalReplay
     {
         (this.edit, this.original) = (edit, original);
         var lastBusiness = edit.Steps.FindLastIndex(step => IsBusiness(step.Event));
+        var endsByVote = lastBusiness >= 0 && edit.Steps[lastBusiness] is { Event: ItemFinished } end
+            && edit.Steps.Exists(step => step.Version == end.Version - end.Part && step.Event is VoteClosed or RecordCorrected);
+        if (endsByVote)
+            lastBusiness = edit.Steps.FindLastIndex(lastBusiness - 1, step => IsBusiness(step.Event));
         for (var at = 0; at < edit.Steps.Count && Refusal is null; at++)
+        {
+            // If the vote turns out to have failed, it didn't end its item.
+            if (endsByVote && at > lastBusiness && edit.Steps[at].Event is ItemFinished && HasLastVoteFailed)
+                continue;
             Play(edit.Steps[at], hasBusinessAfter: at < lastBusiness);
+        }
     }
 
     public Meeting Meeting { get; private set; } = MeetingDecider.Initial;
@@ -37,6 +46,8 @@ internal sealed class JournalReplay
     public Refusal? Refusal { get; private set; }
 
     private Session Session => Meeting.ItsSession!;
+
+    private bool HasLastVoteFailed => Meeting.ItsSession?.Results is [.., { IsAdopted: false }];
 
     public static JournalReplay Of(Journal journal, JournalEdit edit)
     {
@@ -118,7 +129,7 @@ internal sealed class JournalReplay
         if (vote.TakenOnPaper is not null)
             return;
         var below = motion.Kind == MotionKind.Amend ? Session.Business.Motions.ElementAtOrDefault(^2)?.Words : null;
-        var ballot = new OwnBallot(vote.Vote, seat, choice, isCounted, motion.Words, below, string.Join(',', motion.Items));
+        var ballot = new OwnBallot(vote.Vote, seat, choice, isCounted, motion.Words, below, string.Join(',', motion.Items), motion.To);
         ownBallots[ballot] = Session.Roll.FindEver(seat)!.Called!;
     }
 
@@ -169,5 +180,5 @@ internal sealed class JournalReplay
 
     /// <summary>A ballot that a member cast herself, with all that she saw.</summary>
     private sealed record OwnBallot(
-        int Vote, MemberId Seat, Choice Choice, bool IsCounted, MotionWords Words, MotionWords? Amends, string Items);
+        int Vote, MemberId Seat, Choice Choice, bool IsCounted, MotionWords Words, MotionWords? Amends, string Items, Destination? To);
 }

@@ -75,7 +75,12 @@ public sealed record CorrectedStep(
 /// <param name="Name">Of the member whom it adds to the roll, if it adds one.</param>
 [GenerateSerializer, Immutable, Alias("meetings.proposed-correction")]
 public sealed record ProposedCorrection([property: JsonConverter(typeof(KindJson<FactCorrection>))] FactCorrection Fact, string Reason,
-    MemberId Member, Byline By, bool IsByOfficer, Byline? Name);
+    MemberId Member, Byline By, bool IsByOfficer, Byline? Name)
+{
+    /// <summary>Where it says that a motion sent its item, if that body or meeting could take it.</summary>
+    [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Destination? To { get; init; }
+}
 
 [GenerateSerializer, Immutable, Alias("meetings.confirmation")]
 public sealed record Confirmation(long Proposal, string Reason, Byline By);

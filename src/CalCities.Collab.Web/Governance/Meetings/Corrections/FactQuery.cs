@@ -12,7 +12,8 @@ public sealed class FactQuery(MeetingView view, Func<string, string> asked)
 {
     public const string Absent = "absent", Attended = "attended", OtherMember = "other-member", Member = "member", Wording = "wording",
         Ballot = "ballot", Hands = "hands", Voice = "voice", Item = "item", Ending = "ending", Closed = "closed", Time = "time",
-        Never = "never", Void = "void", NoBallot = "none";
+        Never = "never", Void = "void", Refer = "refer", Postpone = "postpone", Recusal = "recusal", NoRecusal = "no-recusal",
+        Presided = "presided", NoBallot = "none";
 
     public string Kind => asked("fix");
 
@@ -33,6 +34,11 @@ public sealed class FactQuery(MeetingView view, Func<string, string> asked)
             new FactCorrection.Hands(vote, yes, no, abstain ?? 0),
         (Voice, _, { } vote, _) => new FactCorrection.VoiceResult(vote, asked("ayes") == "yes"),
         (Item, { } step, _, _) when Number("item") is { } item => new FactCorrection.OtherItem(step, item),
+        (Refer, { } step, _, _) => new FactCorrection.SentTo(step, new(asked("to")), null),
+        (Postpone, { } step, _, _) => new FactCorrection.SentTo(step, null, new(asked("to"))),
+        (Recusal or NoRecusal, _, _, { } seat) when Number("item") is { } item =>
+            new FactCorrection.Recusal(seat, item, Kind == Recusal ? asked("interest") : null),
+        (Presided, { } step, _, { } seat) => new FactCorrection.Presided(step, seat),
         (Ending, { } step, _, _) when Named<ItemEnding>("ending") is { } how => new FactCorrection.Ending(step, how, asked("direction")),
         (Closed, { } step, _, _) => new FactCorrection.ClosedSession(step, asked("words")),
         (Time, { } step, _, _) when At("day", "time") is { } at => new FactCorrection.Time(step, at),
