@@ -39,7 +39,7 @@ public abstract partial record MeetingCommand : ICommand
         TableItem { To.IsAcceptable: true } c => [c.To.Stream],
         MakeMotion c => [.. ReferralRules.NeedsOf(c)],
         CheckIn c => [.. NeedsOf(c.Seat), .. NeedsOf(c.Occupant)],
-        ProposeCorrection c => [.. NeedsOf(FactRules.Adds(c.Fact) ?? default)],
+        ProposeCorrection c => [.. FactRules.NeedsOf(c.Fact)],
         _ => [],
     };
 

@@ -66,18 +66,16 @@ internal static class ReferralRules
             : null,
     };
 
-    private static Destination? OtherBody(Turn turn, GroupId group)
+    public static Destination? OtherBody(Turn turn, GroupId group)
     {
         if (group == turn.Plan.Group || turn.Given.Fact<GroupFact>(group.Stream) is not { HasEnded: false } body)
             return null;
         return body.Power == GroupPower.Shares ? null : new(group, body.Name);
     }
 
-    private static Destination? LaterMeeting(Turn turn, MeetingId meeting)
-    {
-        if (TablingRules.LaterMeeting(turn, meeting) is not { } later)
-            return null;
-        var day = California.LongDate(California.Day(later.Starts));
-        return new(later.Group, $"the meeting of {day}") { Meeting = meeting };
-    }
+    private static Destination? LaterMeeting(Turn turn, MeetingId meeting) =>
+        TablingRules.LaterMeeting(turn, meeting) is { } later ? DestinationOf(meeting, later) : null;
+
+    public static Destination DestinationOf(MeetingId meeting, MeetingFact later) =>
+        new(later.Group, $"the meeting of {California.LongDate(California.Day(later.Starts))}") { Meeting = meeting };
 }

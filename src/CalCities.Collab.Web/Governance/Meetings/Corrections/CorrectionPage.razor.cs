@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -73,7 +74,7 @@ public sealed partial class CorrectionPage
         (query, names) = (new(view, Asked), await SeatNames.Read(Groups, Plan.Group, []));
         var reader = new Actor.Person(Viewer!.Member, Viewer.Standing);
         if (query.Fact is { } fact && Asked("change") == "")
-            (preview, refusal) = FactRules.Preview(view, fact, await StandingOf(FactRules.Adds(fact)), reader, Now);
+            (preview, refusal) = FactRules.Preview(view, fact, await FactsFor(fact), reader, Now);
         else if (query is { Kind: not "", Fact: null })
             refusal = FactRefusals.NothingToCorrect;
         foreach (var (number, proposed) in Plan.Minutes.Proposed.Where(_ => !Http.Request.Query.ContainsKey("line")))
@@ -92,8 +93,8 @@ public sealed partial class CorrectionPage
     private static bool IsAttendance(MeetingView view, MinutesBlock block) =>
         block is { IsFact: true, Key.Part: > 0 } && view.State.Journal.At(block.Key.Line)?.Event is MeetingEvent.Scheduled;
 
-    private async Task<Standing?> StandingOf(MemberId? member) =>
-        member is { } known && StreamId.TryParse(known.Stream.ToString(), out _) ? (await Grains.FactOf(known))?.Standing : null;
+    private async Task<ImmutableArray<KnownFact>> FactsFor(FactCorrection fact) =>
+        [.. await Task.WhenAll(FactRules.NeedsOf(fact).Select(stream => Grains.GrainOf(stream).Tell()))];
 
     private bool MayConfirm(MeetingEvent.CorrectionProposed proposed) =>
         FactRights.MayConfirm(Viewer!.Member, Viewer.Standing, Plan.Group, view!.Session, proposed.Proposal);
