@@ -208,7 +208,8 @@ public sealed class DocketDeciderTests
         foreach (var (before, first) in new[] { (earlier, EnterWhenRecommended.When(Recorded(june))), (earlier with { By = june.By with { Meeting = new(""), Motion = 0, Item = 0, Vote = 0 } }, entered) })
         {
             PositionEvent[] back = [june with { By = june.By with { Motion = 2 }, Standing = ResolutionStanding.TakenBack, StandsAgain = before }, new PositionEvent.EntryTakenBack("AB 831", 4, "Environmental Quality", "Another bill.", Line) { StandsAgain = before }];
-            Assert.All(back, gone => Assert.Equal(Assert.Single(first), EnterWhenRecommended.When(Recorded(gone))[1]));
+            var again = first.Single() with { Command = (DocketCommand.Enter)first[0].Command with { StandsAgain = true } };
+            Assert.All(back, gone => Assert.Equal(again, EnterWhenRecommended.When(Recorded(gone))[1]));
         }
     }
 

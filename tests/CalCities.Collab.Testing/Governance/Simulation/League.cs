@@ -133,6 +133,8 @@ public sealed partial class League
     {
         if (body == GroupId.Assembly)
             return Role.Delegate;
+        if (mayor == Mayors[1])
+            return Role.ViceChair;
         return mayor == Mayors[0] ? Role.Chair : Role.Member;
     }
 

@@ -1,8 +1,10 @@
 using AngleSharp.Dom;
 using CalCities.Collab.Front;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Security;
+using CalCities.Collab.Voting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace CalCities.Collab.Meetings;
@@ -76,6 +78,44 @@ public sealed class CorrectionPageTests : IAsyncLifetime
         Assert.Equal((yesterday, MeetingStage.InSession), await Listed());
         Assert.True(await host.Services.GetRequiredService<MeetingQueries>().IsCheckedIn(body.Ana));
         await body.Do(body.Chair, new MeetingCommand.Recess());
+    }
+
+    [Fact]
+    public async Task A_forgotten_recusal_is_added_and_can_be_taken_out_again()
+    {
+        (string, string)[] whose = [("seat", body.Chair.Value), ("item", "1")];
+
+        await Confirm(await Choose("1. ", "A recusal is missing, or its interest is wrong", [.. whose, ("interest", "Sells trees")]));
+        Assert.Matches("Recusal. Mayor, Davis.*Sells trees.*Carried 2–0", (await chairs.Read(Minutes)).Says(".minutes")[0]);
+
+        await Confirm(await Choose("Recusal", "A member was not recused", whose));
+        Assert.DoesNotContain("Recusal.", (await chairs.Read(Minutes)).Says(".minutes")[0], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_member_without_an_office_cannot_be_said_to_have_called_the_meeting_to_order()
+    {
+        var refused = await Choose("Mayor, Davis, called", "Someone else called the meeting to order", ("seat", body.Ben.Value));
+
+        Assert.Equal([FactRefusals.CouldNotPreside.Sentence], refused.Says(".refusal"));
+    }
+
+    [Fact]
+    public async Task A_motion_to_refer_gets_the_group_that_was_meant()
+    {
+        foreach (var name in new[] { "Parks", "Water" })
+        {
+            var found = new GroupCommand.Found(name, GroupKind.PolicyCommittee, "Its bills");
+            await host.Do(new GroupId(name.ToLowerInvariant()), found);
+        }
+
+        await Confirm(await Choose("The meeting was adjourned", "The meeting was adjourned by mistake"));
+        await Confirm(await Choose("Motion", "This motion was never made"));
+        await body.Do(clerk, new MeetingCommand.MakeMotion(body.Ana, MotionKind.Refer, new(null, "", "")) { RefersTo = new("parks") });
+
+        await Confirm(await Choose("Motion", "It was to another group", ("to", "water")));
+
+        Assert.Contains("to refer the item to Water", (await chairs.Read(Minutes)).Says(".minutes")[0], StringComparison.Ordinal);
     }
 
     private async Task<(DateOnly, MeetingStage)> Listed()

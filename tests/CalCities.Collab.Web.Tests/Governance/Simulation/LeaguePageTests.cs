@@ -1,4 +1,7 @@
+using System.Collections.Immutable;
 using System.Text;
+using Bunit;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Ledger;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Threads;
@@ -23,18 +26,39 @@ public sealed class LeaguePageTests
     }
 
     [Fact]
-    public void After_a_slip_is_corrected_the_export_and_the_ledger_read_as_they_do_without_it()
+    public void After_a_slip_is_corrected_the_export_the_ledger_the_result_cards_and_threads_read_as_they_do_without_it()
     {
-        var failures = SlipStories.Failures(Enumerable.Range(0, Effort.Of(33, 2_000)), (_, meeting) =>
+        var failures = SlipStories.Failures(Enumerable.Range(0, Effort.Of(35, 10_000)), (league, meeting) =>
         [
             .. Encoding.UTF8.GetString(VotesFile.Of(meeting)).Split('\n').Select(WithoutReceipt),
             .. meeting.Session!.Results.Select(done => MeetingEntries.OfVote(meeting, done.Vote.Vote, EntryKind.VoteClosed, default))
                 .SelectMany(entry => entry.Text.Prepend(entry.Title)),
+            .. Cards(meeting).Split('\n').Select(WithoutReceipt),
+            // A thread also tells the Board's votes, which stand as they were taken.
+            .. league.Model.Sent.Where(_ => !league.IsBoardFirst).SelectMany(sent => OutcomeOf(league, sent)),
         ]);
 
         Assert.True(failures.Length == 0, failures);
 
         static string WithoutReceipt(string row) => System.Text.RegularExpressions.Regex.Replace(row, "[0-9A-F]{4}-[0-9A-F]{4}", "");
+    }
+
+    private static string Cards(MeetingView meeting)
+    {
+        var reader = By.Person("ojai");
+        var room = new Room(meeting, reader.Member, reader.Standing, By.Start, SeatNames.None, ImmutableHashSet<string>.Empty,
+            (_, _) => throw new InvalidOperationException("The cards send nothing."));
+        using var context = new BunitContext();
+        return context.Render<ResultCards>(cards => cards.Add(one => one.Room, room)).Markup;
+    }
+
+    private static IEnumerable<string> OutcomeOf(League league, SentMotion sent)
+    {
+        var (thread, meetings) = (league.Hub.View<ThreadView, ThreadEvent>(sent.Thread.Stream), league.Meetings.ToList());
+        var place = new MotionPlaces(thread, league.Docket(sent.Body), meetings, new([])).Of(thread.Submissions[0], MotionReached.Agenda);
+        return OutcomeSteps.Of(thread, meetings, league.PositionOn(sent.Bill))
+            .Select(step => string.Join(' ', [step.Heading, step.Words, step.Source, step.Address, .. step.Notes]))
+            .Append($"{sent.Thread}: {place.Sentence}");
     }
 
     private static IEnumerable<Fault> Export(LeagueModel model, MeetingView meeting)
