@@ -13,6 +13,7 @@ internal static class CorrectionEffects
         var (plan, was) = (after.ItsPlan, before.ItsSession!);
         var now = after.ItsSession ?? new(was.Rules, was.Power);
         var (wasSent, isSent) = (Sent(before, by).ToList(), Sent(after, by).ToList());
+        var sentNow = isSent.ExceptBy(wasSent.Select(Kinds.Write), Kinds.Write, StringComparer.Ordinal).ToList();
         return
         [
             .. Positions(before, after),
@@ -22,7 +23,8 @@ internal static class CorrectionEffects
             .. wasSent.ExceptBy(isSent.Select(Kinds.Write), Kinds.Write, StringComparer.Ordinal)
                 .Select(sent => new ItemRecalled(sent.Vote, sent.Item, sent.To, sent.Group)),
             .. Business(MeetingId.Of(turn.Given.To), before, after),
-            .. isSent.ExceptBy(wasSent.Select(Kinds.Write), Kinds.Write, StringComparer.Ordinal),
+            .. sentNow,
+            .. sentNow.Exists(sent => sent.To.Meeting is not null) ? SettledAgain(after) : None,
             .. after is not Meeting.Adjourned && plan.Minutes.Publication != Publication.Never ? [new MinutesWithdrawn(by)] : None,
         ];
     }
@@ -38,9 +40,10 @@ internal static class CorrectionEffects
         return from position in gone.Concat(stands)
                let was = stood.GetValueOrDefault(position.Key)?.On[0]
                let now = position.Value.On[0]
-               where now.Standing != (was?.Standing ?? ResolutionStanding.TakenBack)
+               let isNew = now.Standing != (was?.Standing ?? ResolutionStanding.TakenBack)
                    || (now.Standing != ResolutionStanding.TakenBack && now.Words != was!.Words)
-               select position.Value;
+               where isNew || (now.Standing != ResolutionStanding.TakenBack && now.TakenOnPaper != was!.TakenOnPaper)
+               select position.Value with { On = [now with { IsRedated = !isNew }] };
     }
 
     private static Dictionary<(int Motion, int Item), Resolved> PositionsOf(Meeting meeting)
@@ -52,7 +55,7 @@ internal static class CorrectionEffects
             var votes = session.Results.Where(done => done.Motion.Motion == one.Motion).ToList();
             var vote = (votes.FindLast(done => done is { Voided: null, Why.IsDecided: true }) ?? votes[^1]).Vote;
             var on = meeting is Meeting.Adjourned && one.On.Standing == ResolutionStanding.Suspended ? TakenBack(one.On) : one.On;
-            var closed = meeting.Journal.Steps.FindLast(step => (step.Event as VoteClosed)?.Vote == vote.Vote)?.Time;
+            var closed = ClosedAt(meeting, vote.Vote);
             return new Resolved(
                 vote.Vote, one.Motion, plan.Group, plan.GroupName, session.Power, [on with { TakenOnPaper = on.TakenOnPaper ?? closed }]);
         });
@@ -65,8 +68,22 @@ internal static class CorrectionEffects
         let text = item.Text.Resolution
         where text is not null
         let result = ResultOn(after, item)
-        where result != ResultOn(before, item)
-        select new ResolutionDecided(text.Conference, text.Number, after.ItsPlan.Group, after.ItsPlan.GroupName, result);
+        let at = DecidedAt(after, item.Item)
+        where result != ResultOn(before, item) || at != DecidedAt(before, item.Item)
+        select new ResolutionDecided(text.Conference, text.Number, after.ItsPlan.Group, after.ItsPlan.GroupName, result) { At = at };
+
+    /// <summary>The time of the vote that gave a resolution its result; null while it has none.</summary>
+    private static DateTimeOffset? DecidedAt(Meeting meeting, int item)
+    {
+        if (meeting.ItsSession is not { } session || ResolutionMotionRules.ResultOn(session, item) is null)
+            return null;
+        var last = session.Results.Last(done => done.Stands && done.Motion.Item == item
+            && (Decisions.Decides(session, done) || done is { IsAdopted: true, Motion.To: not null }));
+        return last.Vote.TakenOnPaper ?? ClosedAt(meeting, last.Vote.Vote);
+    }
+
+    private static DateTimeOffset? ClosedAt(Meeting meeting, int vote) =>
+        meeting.Journal.Steps.FindLast(step => (step.Event as VoteClosed)?.Vote == vote)?.Time;
 
     private static ResolutionResult? ResultOn(Meeting meeting, AgendaItem item)
     {
@@ -83,6 +100,12 @@ internal static class CorrectionEffects
         where done.Stands && (!done.IsOverturned || meeting.ItsSession!.SentOn(done.Motion.Item ?? 0)?.Motion == done.Motion.Motion)
         from sent in ReferralRules.Changed(meeting.ItsPlan, done, officer).OfType<ItemSent>()
         select sent;
+
+    /// <summary>What the meeting adopted on a bill also settles what it postponed, as it does at the adjournment.</summary>
+    private static MeetingEvent[] SettledAgain(Meeting meeting) =>
+        meeting is Meeting.Adjourned(var plan, var session) && BillDecision.AllOf(plan, session) is [_, ..] adopted
+            ? [new BusinessRestated(plan.Group, [], [], adopted, IsResumed: false)]
+            : [];
 
     private static IEnumerable<MeetingEvent> Business(MeetingId id, Meeting before, Meeting after)
     {
