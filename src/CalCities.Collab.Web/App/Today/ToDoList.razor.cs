@@ -47,7 +47,8 @@ public sealed partial class ToDoList : LiveComponent, IWatching
                 found.AddRange(await source.For(viewer, this).ToListAsync(Gone));
         }
 
-        all = [.. found.DistinctBy(toDo => toDo.Key, StringComparer.Ordinal).OrderBy(toDo => toDo.Due ?? DateTimeOffset.MaxValue)];
+        all = [.. found.DistinctBy(toDo => toDo.Key, StringComparer.Ordinal)
+            .OrderByDescending(toDo => toDo.HoldsUpRecord).ThenBy(toDo => toDo.Due ?? DateTimeOffset.MaxValue)];
     }
 
     private List<ToDo> Current(bool isDismissed) => all.FindAll(toDo =>

@@ -12,6 +12,9 @@ public sealed record ToDo(string Key, string Title, string Details, string Actio
     /// <summary>After this it can't be done, and isn't shown.</summary>
     public DateTimeOffset? Due { get; init; }
 
+    /// <summary>The record is wrong or missing until this is done, so it is listed first.</summary>
+    public bool HoldsUpRecord { get; init; }
+
     /// <summary>The bill whose position is shown beside it.</summary>
     public BillId? Bill { get; init; }
 }

@@ -78,6 +78,7 @@ public sealed class ItemEndingTests
         Assert.Equal([1, 2, 3, 4, 6], restored.Plan().Items.Select(item => item.Item));
         Assert.Equal([1, 2, 3, 4], restored.Plan().Posted.Order());
         Assert.Equal(ActionMinutesTests.Read(InSession), ActionMinutesTests.Read(restored));
+        Assert.False(removed.Do(Clerk, new RestoreItem(3)).Plan().IsChanged);
         restored.When(new RestoreItem(3), Clerk).ThenNothing();
         removed.When(new RestoreItem(5), Clerk).ThenRefused(MeetingRefusals.NoSuchItem);
         removed.When(new RestoreItem(3), Ana).ThenRefused(InSession.RefusalOf(Ana, new RemoveItem(3))!);

@@ -15,7 +15,7 @@ internal static class AgendaFold
         MeetingEvent.ItemTakenOver e =>
             Added(plan, e.Item) with { TakenOver = plan.TakenOver.Add(new(e.From, e.FromItem, e.Item.Item)) },
         MeetingEvent.ItemChanged e => With(plan, plan.Items.Select(item => item.Item == e.Item.Item ? e.Item : item)),
-        MeetingEvent.ItemMoved e => With(plan, Removed(plan, e.Item).Items.Insert(e.Place - 1, plan.Find(e.Item)!)),
+        MeetingEvent.ItemMoved e => Moved(plan, e),
         MeetingEvent.ItemRemoved { IsHandedBack: true } e =>
             Removed(plan, e.Item) with { TakenOver = [.. plan.TakenOver.Where(taken => taken.Here != e.Item)] },
         MeetingEvent.ItemRemoved e => Removed(plan, e.Item),
@@ -33,6 +33,15 @@ internal static class AgendaFold
 
     private static MeetingPlan Added(MeetingPlan plan, AgendaItem item) =>
         With(plan, plan.Items.Add(item)) with { LastItem = Math.Max(plan.LastItem, item.Item) };
+
+    /// <summary>An item that goes back to its place can leave the agenda as it was posted.</summary>
+    private static MeetingPlan Moved(MeetingPlan plan, MeetingEvent.ItemMoved e)
+    {
+        var items = Removed(plan, e.Item).Items.Insert(e.Place - 1, plan.Find(e.Item)!);
+        var isAsPosted = plan.Postings is [.., var last] && (last.Title, last.Starts, last.Place) == (plan.Title, plan.Starts, plan.Place)
+            && Kinds.Write(last.Items) == Kinds.Write(items);
+        return plan with { Items = items, IsChanged = !isAsPosted };
+    }
 
     private static MeetingPlan Removed(MeetingPlan plan, int number) => With(plan, plan.Items.Where(item => item.Item != number));
 

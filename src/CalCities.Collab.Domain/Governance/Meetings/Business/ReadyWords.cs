@@ -24,7 +24,7 @@ public static class ReadyWords
 
     /// <summary>Those for an item that is not up, as when a vote is entered from paper.</summary>
     public static IEnumerable<ReadyMotion> Of(MeetingPlan plan, AgendaItem item, bool takesPositions) =>
-        item.Text.Resolution is { } resolution ? On(resolution, plan.Group) : On(item, takesPositions, [], []);
+        item.Text.Resolution is { } resolution ? On(resolution, plan.Group) : On(plan, item, takesPositions, [], []);
 
     /// <summary>The proposed motions that compete with the pending ones.</summary>
     public static IEnumerable<ReadyMotion> Substitutes(MeetingPlan plan, Session session, params IEnumerable<MotionWords> waiting) =>
@@ -40,12 +40,12 @@ public static class ReadyWords
         if (item.Text.Resolution is { } resolution)
             return On(resolution, plan.Group);
         if (!session.Business.IsOnCalendar)
-            return On(item, Parliamentarian.TakesPositions(session), session.Business.Nominees, waiting);
+            return On(plan, item, Parliamentarian.TakesPositions(session), session.Business.Nominees, waiting);
         return plan.OnCalendar(session).Any() ? [Said(OperativeWords.AdoptCalendar.Text)] : [];
     }
 
     private static List<ReadyMotion> On(
-        AgendaItem item, bool takesPositions, ImmutableArray<string> nominees, IEnumerable<MotionWords> waiting)
+        MeetingPlan plan, AgendaItem item, bool takesPositions, ImmutableArray<string> nominees, IEnumerable<MotionWords> waiting)
     {
         List<ReadyMotion> ready =
         [
@@ -53,7 +53,8 @@ public static class ReadyWords
                where words.Position is null || takesPositions
                select new ReadyMotion($"Move the proposed motion: {MotionText.Of(words)}", words) { IsProposed = true },
         ];
-        var (recommended, whose) = (item.Text.Recommends, item.IsWrittenByStaff() ? "staff " : "");
+        var hasStaff = takesPositions || !plan.Group.KeepsOwnRecord();
+        var (recommended, whose) = (item.Text.Recommends, hasStaff && item.IsWrittenByStaff() ? "staff " : "");
         if (recommended is not null && (recommended.Position is null || takesPositions))
             ready.Add(new($"Move the {whose}recommendation: {MotionText.Of(recommended)}", recommended));
         else if (recommended is not null)

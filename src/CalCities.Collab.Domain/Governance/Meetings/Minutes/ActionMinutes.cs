@@ -46,10 +46,11 @@ public static class ActionMinutes
     {
         if (view.Plan!.Minutes.Approved is not { } approved)
             return "Draft, not yet approved";
+        var entering = view.Plan.Group.KeepsOwnRecord() ? "the corrections are being entered" : "the clerk is entering the corrections";
         return $"Approved{(approved.IsAsCorrected ? " as corrected" : "")} on {California.Date(approved.Adopted)} at “{approved.Title}”, "
             + $"by vote {approved.Vote}"
             + string.Concat(approved.Amendments.Select(one => $"; amended on {California.Date(one.Adopted)} at “{one.Title}”"))
-            + (approved.AwaitsCorrections ? "; the clerk is entering the corrections" : "");
+            + (approved.AwaitsCorrections ? $"; {entering}" : "");
     }
 
     /// <summary>Holders of seats who never checked in, so that the meeting does not know their names.</summary>

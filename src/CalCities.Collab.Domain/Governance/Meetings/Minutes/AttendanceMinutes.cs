@@ -80,6 +80,7 @@ internal sealed class AttendanceMinutes(MeetingView view, MinutesNames names, Ro
         _ when seat.Occupant != seat.Holder => " (alternate)",
         { Seat.Role: Role.Chair } => " (Chair)",
         { Seat.Role: Role.ViceChair } => " (Vice Chair)",
+        { Seat.IsSecretary: true } => " (Secretary)",
         _ => "",
     };
 }

@@ -112,7 +112,7 @@ internal static class VoteScript
             return new(Say, close with { Label = $"{close.Label}: {MeetingWords.Of(hands)}" });
         return new(Say, close with { IsWaiting = true, Objection = MeetingRefusals.HandsMissing.Sentence })
         {
-            Note = "You or the clerk enter the count below.",
+            Note = "Enter the count below.",
         };
     }
 

@@ -110,8 +110,9 @@ internal sealed class MinutesPaper
 
     private IEnumerable<PaperPart> Changes()
     {
+        var isByMember = changed.SelectMany(block => block.Changes).Any(change => change.By is { Duty: Duty.None, Role: not Role.Clerk });
         if (!changed.IsEmpty)
-            yield return new PaperPart.Heading(1, "Changes by the clerk");
+            yield return new PaperPart.Heading(1, isByMember ? "Changes to the text" : "Changes by the clerk");
         foreach (var (note, block) in changed.Index())
         {
             ImmutableArray<PaperRun> corrected =

@@ -25,7 +25,10 @@ internal sealed class MinutesToDos(MeetingQueries meetings) : IToDoSource
                 || !LateRecordRights.MayConfirm(viewer.Member, viewer.Standing, plan))
                 continue;
             yield return new($"paper/{row.Meeting}", $"{row.Title}, {California.Date(row.Starts)}",
-                $"{record.EnteredBy()} entered it from paper. Read the record and confirm it.", "Read", $"/meetings/{row.Meeting}/paper");
+                $"{record.EnteredBy()} entered it from paper. Read the record and confirm it.", "Read", $"/meetings/{row.Meeting}/paper")
+            {
+                HoldsUpRecord = true,
+            };
         }
 
         var proposed = await page.List(MeetingQueries.TopicOfAll, "with-proposed-corrections", meetings.WithProposedCorrections,
@@ -34,7 +37,10 @@ internal sealed class MinutesToDos(MeetingQueries meetings) : IToDoSource
         foreach (var row in proposed?.Rows ?? [])
         {
             yield return new($"correction/{row.Meeting}", $"{row.Title}, {California.Date(row.Starts)}",
-                "Its record has one or more corrections to confirm or decline.", "Read", $"/meetings/{row.Meeting}/correct");
+                "Its record has one or more corrections to confirm or decline.", "Read", $"/meetings/{row.Meeting}/correct")
+            {
+                HoldsUpRecord = true,
+            };
         }
     }
 }
