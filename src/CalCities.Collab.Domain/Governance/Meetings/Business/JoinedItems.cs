@@ -22,7 +22,8 @@ public static class JoinedItems
                where item.Text.Resolution is null && SortOf(item.Text) == SortOf(own)
                select item;
 
-        static (bool, bool) SortOf(ItemText text) => (text.Bill is null, text.Recommends?.Approves is null);
+        static (bool, bool, bool) SortOf(ItemText text) =>
+            (text.Bill is null, text.Recommends?.Approves is null, text.Recommends?.AsCorrected == true);
     }
 
     /// <summary>Null if it can't cover those that it names. A substitute covers what the main motion does.</summary>
@@ -36,7 +37,22 @@ public static class JoinedItems
         return c.Kind == MotionKind.Main && named.All(joined.Contains) ? joined : null;
     }
 
+    /// <summary>A motion that approves several sets of minutes names each.</summary>
+    internal static MotionWords Worded(MeetingPlan plan, ImmutableArray<int> joined, MotionWords words)
+    {
+        foreach (var item in joined.Select(number => plan.Subject(number)?.Text))
+        {
+            if (words.Approves is null || item?.Recommends is not { } own)
+                continue;
+            var sentence = OperativeWords.Of(item, own with { AsCorrected = words.AsCorrected }).Text;
+            if (!words.Text.Contains(own.Text.TrimEnd('.'), StringComparison.OrdinalIgnoreCase))
+                words = words with { Text = MotionText.Joined(words.Text, sentence) };
+        }
+
+        return words;
+    }
+
     /// <summary>"SB 54", or "SB 54 and AB 1".</summary>
-    internal static string Names(MeetingPlan plan, StatedMotion motion) => MinutesWords.And(
+    public static string Names(MeetingPlan plan, StatedMotion motion) => MinutesWords.And(
         [.. motion.Items.Select(plan.Subject).OfType<AgendaItem>().Select(item => item.BillNumber ?? item.Text.Title)]);
 }

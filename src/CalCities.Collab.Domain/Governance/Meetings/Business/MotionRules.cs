@@ -40,7 +40,7 @@ internal static class MotionRules
             return c.Kind == MotionKind.Refer ? MeetingRefusals.NoSuchBody : MeetingRefusals.NoSuchLaterMeeting;
         if (ReferralRules.Against(turn, to) is { } misdirected)
             return misdirected;
-        var typed = to is null ? WordsOf(turn, c) : ReferralRules.WordsOf(turn, to, c.Words.Text);
+        var typed = to is null ? JoinedItems.Worded(turn.Plan, alsoOn, WordsOf(turn, c)) : ReferralRules.WordsOf(turn, to, c.Words.Text);
         if ((onResolution ?? Cleaned.Words(typed)) is not { } words)
             return MeetingRefusals.BadWords;
         if (ApprovesOtherMinutes(turn, c.Kind, words))

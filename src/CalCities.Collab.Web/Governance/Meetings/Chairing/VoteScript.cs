@@ -38,7 +38,7 @@ internal static class VoteScript
         var close = new Offer("Close the vote", new MeetingCommand.CloseVote(vote.Vote)) { IsWaiting = against is not null };
         var step = vote.Method switch
         {
-            VoteMethod.RollCall => WithDemand(room, vote, RollCall(room, Question(session), close)),
+            VoteMethod.RollCall => WithDemand(room, vote, RollCall(room, Question(room.Plan, session), close)),
             VoteMethod.HandCount => Hands(vote, close),
             VoteMethod.UnanimousConsent => Consent(room, name, vote, close),
             _ => new($"All in favor of the {name}, say aye. All opposed, say no.", null),
@@ -128,10 +128,12 @@ internal static class VoteScript
     }
 
     /// <summary>The pending motion with its words, if the bar has room for them. The ballot under it always has them.</summary>
-    private static string Question(Session session)
+    private static string Question(MeetingPlan plan, Session session)
     {
         const int MaxWords = 110;
         var (motions, name) = (session.Business.Motions, NameOf(session, session.Top!));
+        if (!session.Top!.AlsoOn.IsEmpty)
+            name += $" on {JoinedItems.Names(plan, session.Top)}";
         var words = motions switch
         {
             [.., var amended, { Kind: MotionKind.Amend } amendment] => $" {AmendmentWords.Of(amended.Words, amendment.Words)}",
