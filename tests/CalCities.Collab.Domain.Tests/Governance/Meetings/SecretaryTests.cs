@@ -67,6 +67,30 @@ public sealed class SecretaryTests
     }
 
     [Fact]
+    public void The_secretary_s_own_row_in_a_roll_that_she_called_can_be_corrected_by_her_alone()
+    {
+        var closed = Members.Aggregate(Open(), (meeting, one) => meeting.Do(Secretary, Aloud(one, Choice.Yes)))
+            .Do(Secretary, new CloseVote(1));
+        var onDevices = Open().AllVote(1, 1, [.. Members.Select(one => (one, Choice.Yes))]).Do(Secretary, new CloseVote(1));
+        var moved = closed.Log.Single(step => step.Event is MeetingEvent.Moved).Version;
+        var wording = new ProposeCorrection(new FactCorrection.Wording(moved, Trees with { Text = "plant oaks" }), "A slip");
+        var ballot = new ProposeCorrection(new FactCorrection.Ballot(1, Secretary.Member, Choice.No), "A slip");
+
+        Assert.Equal("plant oaks", Confirmed(wording, results: 1).Motion.Words.Text);
+        Assert.Equal(1, Confirmed(ballot, results: 0).Why!.Count.No);
+        closed.When(wording, President).ThenRefused(FactRefusals.OwnBallot("Mayor, Arcata", 1));
+        closed.When(ballot, President).ThenRefused(FactRefusals.OwnBallot("Mayor, Arcata", 1));
+        onDevices.When(ballot, Secretary).ThenRefused(FactRefusals.OwnBallot("Mayor, Arcata", 1));
+
+        VoteDone Confirmed(ProposeCorrection proposal, int results) => closed.Do(Secretary, proposal)
+            .Do(President, new ConfirmCorrection(closed.Log[^1].Version + 1, results)).Now().Results[0];
+    }
+
+    [Fact]
+    public void The_minutes_say_who_the_secretary_is() => Assert.Contains(
+        ActionMinutesTests.Read(Called()), text => text.Contains("Mayor, Arcata (Secretary)", StringComparison.Ordinal));
+
+    [Fact]
     public void The_log_says_that_the_secretary_entered_it()
     {
         var entered = Open().Do(Secretary, Aloud(Bea, Choice.Yes));

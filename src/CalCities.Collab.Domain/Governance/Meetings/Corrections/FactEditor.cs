@@ -1,4 +1,5 @@
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
 using static System.FormattableString;
 using static CalCities.Collab.Meetings.MeetingEvent;
@@ -10,7 +11,7 @@ namespace CalCities.Collab.Meetings;
 /// <summary>Turns a correction into an edit of the journal, and says it in a sentence.</summary>
 internal sealed partial class FactEditor(Meeting meeting, ProposedCorrection proposal, DateTimeOffset now)
 {
-    public JournalEdit Edit { get; } = new([.. meeting.Journal.Steps]);
+    public JournalEdit Edit { get; } = new([.. meeting.Journal.Steps]) { TypedByProposer = TypedBy(proposal.Member, meeting.Journal) };
 
     private List<Recorded<MeetingEvent>> Steps => Edit.Steps;
 
@@ -110,7 +111,8 @@ internal sealed partial class FactEditor(Meeting meeting, ProposedCorrection pro
             return MeetingRefusals.NoSuchSeat;
         var seat = done.Vote.CastBy(found);
         var (name, hasVoted) = (seat.Called ?? "That member", done.Vote.Ballots.TryGetValue(fact.Seat.Value, out var was));
-        if (hasVoted && !done.Vote.Entered.Contains(fact.Seat))
+        var isProposers = Edit.TypedByProposer.Contains((fact.Vote, fact.Seat));
+        if (hasVoted && !done.Vote.Entered.Contains(fact.Seat) && !isProposers)
             return FactRefusals.OwnBallot(name, fact.Vote);
         if (fact.Choice == (hasVoted ? was : null))
             return FactRefusals.NothingToCorrect;
@@ -118,7 +120,8 @@ internal sealed partial class FactEditor(Meeting meeting, ProposedCorrection pro
         Steps.RemoveAll(step => step.Event is BallotCorrected earlier && (earlier.Vote, earlier.Seat) == (fact.Vote, fact.Seat));
         if (fact.Choice is not { } choice)
         {
-            Steps.RemoveAll(step => IsItsBallot(step) && (step.Actor.Member != seat.Occupant || done.Vote.TakenOnPaper is not null));
+            Steps.RemoveAll(step => IsItsBallot(step)
+                && (isProposers || step.Actor.Member != seat.Occupant || done.Vote.TakenOnPaper is not null));
         }
         else
         {
@@ -238,6 +241,14 @@ internal sealed partial class FactEditor(Meeting meeting, ProposedCorrection pro
     private string VoteName(VoteDone done) => Invariant($"vote {done.Vote.Vote} ({Announcement.MatterOf(Plan, done.Motion)})");
 
     private string During(int place) => Before(place).Item is { } item ? $" on {ItemOf(Plan, item)}" : "";
+
+    private static HashSet<(int Vote, MemberId Seat)> TypedBy(MemberId member, Journal journal) =>
+    [
+        .. from vote in journal.Steps.Where(step => step.Actor.Member == member).Select(step => step.Event).OfType<Voted>()
+               .GroupBy(ballot => ballot.Vote, ballot => ballot.Seat)
+           where vote.Contains(member) && vote.Any(seat => seat != member)
+           select (vote.Key, member),
+    ];
 
     private static int? MotionOf(MeetingEvent step) => (step as Moved)?.Motion ?? (step as Seconded)?.Motion;
 

@@ -18,6 +18,11 @@ internal sealed class JournalEdit(List<Recorded<MeetingEvent>> steps)
     /// <inheritdoc cref="MeetingEvent.RecordCorrected.DaysMoved" />
     public int DaysMoved { get; set; }
 
+    /// <summary>
+    /// The proposer's own ballots in the roll calls that she entered. She typed them like the others, so she may correct them too.
+    /// </summary>
+    public IReadOnlySet<(int Vote, MemberId Seat)> TypedByProposer { get; init; } = new HashSet<(int, MemberId)>();
+
     public int? Voids { get; set; }
 
     /// <summary>What the chair really declared in a voice vote.</summary>

@@ -55,7 +55,8 @@ internal sealed class JournalReplay
         var replay = new JournalReplay(edit, original);
         if (edit.Needs is var (needed, otherwise) && !replay.Steps.Exists(step => ReferenceEquals(step.Event, needed)))
             replay.Refusal ??= otherwise;
-        if (original.ownBallots.Keys.FirstOrDefault(own => !replay.ownBallots.ContainsKey(own)) is { } changed)
+        var protectedBallots = original.ownBallots.Keys.Where(own => !edit.TypedByProposer.Contains((own.Vote, own.Seat)));
+        if (protectedBallots.FirstOrDefault(own => !replay.ownBallots.ContainsKey(own)) is { } changed)
             replay.Refusal ??= FactRefusals.OwnBallot(original.ownBallots[changed], changed.Vote);
         return replay;
     }
