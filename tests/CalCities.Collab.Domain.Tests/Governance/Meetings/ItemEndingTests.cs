@@ -148,7 +148,9 @@ public sealed class ItemEndingTests
         MeetingId[] earlier = [new("april"), new("may")];
         var fact = new MeetingFact(Eq, "Earlier", By.Start, false, true, null) { HasMinutes = true };
         ItemText[] items =
-            [.. earlier.Select(id => Item(ItemKind.Action, $"{id}") with { Recommends = new(null, "", $"Approve {id}") { Approves = id } })];
+        [
+            .. earlier.Select(id => Item(ItemKind.Action, $"{id}") with { Recommends = new(null, "", $"Approve {id}") { Approves = id } }),
+        ];
         var up = WithItems(earlier.Aggregate(Scheduled, (meeting, id) => meeting.Knowing(id.Stream, fact)), items);
 
         var closed = up.WithMotion(Moves(Ana, MotionKind.Main, items[0].Recommends) with { AlsoOn = [2] }).VotedBy(Choice.Yes);
