@@ -61,6 +61,11 @@ internal static class DocketCorrections
                 Entry = state.LastEntry + 1 + i,
                 Meeting = c.IsResumed && left.Contains(entered.Source) ? c.Meeting : null,
             }),
+            .. from one in again.Index()
+               let later = past.Find(entry => entry.Source == one.Item.Source && entry.WasSettled)?.WasPutOffTo
+               where later is { Value: var id } && (state.Agendas.ContainsKey(id) || state.Posted.ContainsKey(id))
+               where !left.Contains(one.Item.Source)
+               select new DocketEvent.Placed(state.LastEntry + 1 + one.Index, later!.Value, one.Item.Item) { Source = one.Item.Source },
         ];
 
         bool IsSettled(DocketEntry entry) => c.Adopted.Any(adopted => DocketDecider.Settles(adopted, entry));

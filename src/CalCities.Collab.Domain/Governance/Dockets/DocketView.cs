@@ -30,6 +30,10 @@ public sealed record DocketEntry(int Entry, string Source, ItemText Item, DateTi
     [Id(9)]
     public bool WasSettled { get; init; }
 
+    /// <summary>The meeting whose agenda it last left, if it had been put off to that one.</summary>
+    [Id(10)]
+    public MeetingId? WasPutOffTo { get; init; }
+
     internal bool IsPutOffTo(MeetingId meeting) => IsPutOff && Meeting == meeting;
 }
 
@@ -108,7 +112,8 @@ public sealed record DocketView(ImmutableArray<DocketEntry> Entries, int LastEnt
             known => known with { Meeting = e.Meeting, Item = e.Item, IsWithdrawn = false, IsPutOff = known.IsPutOffTo(e.Meeting) }),
         DocketEvent.Moved e => view.With(e.Entry, known => known with { Meeting = e.Meeting, IsPutOff = true }),
         DocketEvent.Deferred e => view.With(e.Entry, known => known with { Meeting = null, RemovedFrom = known.RemovedFrom.Add(e.From) }),
-        DocketEvent.TakenOff e => view.With(e.Entry, known => known with { Meeting = null }),
+        DocketEvent.TakenOff e =>
+            view.With(e.Entry, known => known with { Meeting = null, WasPutOffTo = known.IsPutOff ? e.Meeting : null }),
         DocketEvent.Withdrawn e => view.With(e.Entry, known => known with { Item = e.Item, IsWithdrawn = true }),
         _ => throw new UnreachableException($"No view of {recorded.Event.GetType().Name}."),
     };

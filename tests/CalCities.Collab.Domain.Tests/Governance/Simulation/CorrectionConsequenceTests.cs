@@ -12,7 +12,7 @@ namespace CalCities.Collab.Simulation;
 /// <summary>Short stories about what follows from a correction.</summary>
 public sealed class CorrectionConsequenceTests
 {
-    private const int Eq = 0, Board = 1, Assembly = 2, Support = 0, Oppose = 1, Petition = 0, ByOneVote = 1, Fails = 4;
+    private const int Eq = 0, Board = 1, Assembly = 2, Support = 0, Oppose = 1, Petition = 0, ByOneVote = 1, Fails = 4, OnConsent = 2;
 
     private static readonly Actor Clerk = By.Person("clerk", Duty.Clerk);
     private static readonly MemberId Davis = new("davis"), Ojai = new("ojai"), Arcata = new("arcata"), Biggs = new("biggs");
@@ -170,6 +170,16 @@ public sealed class CorrectionConsequenceTests
     }
 
     [Fact]
+    public void A_postponed_motion_goes_back_to_its_meeting_when_the_vote_that_settled_it_is_voided()
+    {
+        Play(Eq, (SendMotion, 0), (WriteItem, 0), (Postpone, 0), (Decide, Support), (Adjourn, 0), (Schedule, 0));
+
+        league.CorrectFact(OfEq, new FactCorrection.Void(2));
+
+        Assert.Equal(["Motion of thread-1 on eq-4", "Topic 1 on eq-5"], Waiting());
+    }
+
+    [Fact]
     public void A_proposed_motion_joins_the_item_on_its_bill_that_a_correction_carries_over()
     {
         Play(Eq, (Decide, Support), (Adjourn, 0), (Schedule, 40), (SendMotion, 0));
@@ -247,12 +257,25 @@ public sealed class CorrectionConsequenceTests
     [Fact]
     public void An_item_that_was_pulled_and_called_cannot_go_back_on_the_calendar()
     {
-        const int OnConsent = 2;
         league.Play(new(WriteItem, Eq, 0, OnConsent));
         OpenRoll(Davis, Ojai, Arcata);
         Enter(new MeetingCommand.CallToOrder(), new MeetingCommand.PullItem(1, Ojai), new MeetingCommand.CallItem(1));
 
         Assert.Equal(FactRefusals.TakenUpByItself, Against(new FactCorrection.NeverHappened(Line<MeetingEvent.ItemPulled>(OfEq))));
+    }
+
+    [Fact]
+    public void A_forgotten_recusal_from_a_pulled_item_stands_under_that_item_and_not_under_the_calendar()
+    {
+        league.Play(new(WriteItem, Eq, 0, OnConsent));
+        league.Play(new(WriteItem, Eq, 1, OnConsent));
+        OpenRoll(Davis, Ojai, Arcata, Biggs);
+        Enter(new MeetingCommand.CallToOrder(), new MeetingCommand.CallItem(1), new MeetingCommand.PullItem(1, Ojai),
+            new MeetingCommand.FinishItem(), new MeetingCommand.CallItem(1));
+
+        league.CorrectFact(OfEq, new FactCorrection.Recusal(Biggs, 1, "Owns land"));
+
+        Assert.Matches("pulled.* 1. AB 1: Topic 1.*Recusal. Mayor, Biggs", Minutes(OfEq));
     }
 
     private void Play(int body, params (Deed Deed, int Which)[] steps)

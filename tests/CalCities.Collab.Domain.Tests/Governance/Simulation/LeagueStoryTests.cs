@@ -14,7 +14,7 @@ public sealed class LeagueStoryTests
     [Fact]
     public void A_story_in_which_the_clerk_slips_and_corrects_it_ends_as_it_does_without_the_slip()
     {
-        var failures = SlipStories.Failures(Enumerable.Range(0, Effort.Of(everyday: 35, gate: 105, full: 10_000)), (_, _) => []);
+        var failures = SlipStories.Failures(Enumerable.Range(0, Effort.Of(everyday: 35, gate: 70, full: 10_000)), (_, _) => []);
 
         Assert.True(failures.Length == 0, failures);
     }

@@ -1,6 +1,5 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
-using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingCommand;
 
 namespace CalCities.Collab.Simulation;

@@ -45,7 +45,7 @@ public sealed class LeaguePageTests
 
     private static string Cards(MeetingView meeting)
     {
-        var reader = By.Person("ojai");
+        var reader = (Actor.Person)By.Person("ojai");
         var room = new Room(meeting, reader.Member, reader.Standing, By.Start, SeatNames.None, ImmutableHashSet<string>.Empty,
             (_, _) => throw new InvalidOperationException("The cards send nothing."));
         using var context = new BunitContext();

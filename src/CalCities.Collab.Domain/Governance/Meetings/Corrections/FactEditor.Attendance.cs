@@ -1,5 +1,6 @@
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
 using static CalCities.Collab.Meetings.MeetingEvent;
 using static CalCities.Collab.Meetings.MinutesNames;
 
@@ -111,8 +112,14 @@ internal sealed partial class FactEditor
     /// <summary>It holds from the item's call, or from her arrival if that was later.</summary>
     private Refusal? AddRecusal(Recused recused)
     {
-        var first = Steps.FindIndex(step => (step.Event as ItemCalled)?.Item == recused.Item
-            || (step.Event is Moved e && e.Covers.Except(Plan.Pulled).Concat(e.AlsoOn ?? []).Contains(recused.Item)));
+        var pull = Steps.FindIndex(step => (step.Event as ItemPulled)?.Item == recused.Item);
+        var first = Steps.FindIndex(pull + 1, step => step.Event switch
+        {
+            ItemCalled e => e.Item == recused.Item,
+            Moved { Kind: MotionKind.Main, Covers.IsEmpty: true } e => e.Item == recused.Item || (e.AlsoOn ?? []).Contains(recused.Item),
+            Moved e => e.Covers.Contains(recused.Item),
+            _ => false,
+        });
         if (first < 0)
             return FactRefusals.NoSuchFact;
         var place = Steps.FindLastIndex(first, step => step.Event is ItemCalled);
