@@ -69,7 +69,7 @@ public sealed record MeetingView(MeetingId Meeting, Meeting State, long Version,
     {
         var state = MeetingDecider.Fold(view.State, recorded);
         var next = recorded.Event is MeetingEvent.RecordCorrected e ? view.Replayed(state, e) : view.After(state, recorded);
-        if (recorded.Event is MeetingEvent.VoteCorrected { IsNewResult: true } recount)
+        if (recorded.Event is MeetingEvent.VoteCorrected recount)
             next = next with { Record = view.Superseding(view.LinesWithResultOf(recount.Vote)) };
         if (recorded.Event is not MeetingEvent.LineCorrected corrected)
             return next with { Record = next.Record.AddRange(MinutesForms.LogWriterOf(next, view.Session, recorded).Lines()) };

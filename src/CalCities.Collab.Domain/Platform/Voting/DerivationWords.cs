@@ -118,11 +118,12 @@ internal static class DerivationWords
             SeatVote.Absent => $"{Were(portion.Seats)} absent",
             _ => portion.Seats == 1 ? "1 seat was vacant" : $"{portion.Seats} seats were vacant",
         };
-        return $"{where}{(portion.Counted > 0 ? ", which has the effect of a No under this rule" : "")}{Named(portion)}";
+        var names = Named(portion, portion.Names.Length < portion.Seats ? "including " : "");
+        return $"{where}{(portion.Counted > 0 ? ", which has the effect of a No under this rule" : "")}{names}";
     }
 
-    public static string Named(Portion portion) =>
-        portion.Names.IsEmpty ? "." : $" ({string.Join("; ", portion.Names.Order(SearchText.Alphabetical))}).";
+    public static string Named(Portion portion, string prefix = "") =>
+        portion.Names.IsEmpty ? "." : $" ({prefix}{string.Join("; ", portion.Names.Order(SearchText.Alphabetical))}).";
 
     public static string Turn(Derivation why) => (why.Outcome, why.Flip) switch
     {

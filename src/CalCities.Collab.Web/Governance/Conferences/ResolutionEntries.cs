@@ -21,7 +21,8 @@ internal sealed class ResolutionEntries : ILedgerSource
             ? new(EntryKind.ResolutionDecided, subject, action.InWords(resolution.Name).TrimEnd('.'),
                 [about, .. LinesOf(resolution, action)], recorded.Time)
             : new(EntryKind.DecisionUndone, subject, $"{resolution.Name}: one body’s vote undone",
-                [about, "A vote on it was voided or reconsidered.", $"Its status after that: {status}."], recorded.Time);
+                [about, "A vote on it was voided, reconsidered or entered by mistake.", $"Its status after that: {status}."],
+                recorded.Time);
         return entry with { Address = Invariant($"/conferences/{recorded.Stream.Key}/{e.Number}") };
     }
 

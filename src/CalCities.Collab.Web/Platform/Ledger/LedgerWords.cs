@@ -8,7 +8,8 @@ internal static class LedgerWords
     public static string When(LedgerEntry entry) => entry.EnteredLater
         ? $"Entered later: it happened on {California.Date(entry.Happened)}, before the ledger began. "
             + $"The entry shows how the record read on {California.Date(entry.Entered)}."
-        : $"It happened on {California.DateAndTime(entry.Happened)} Pacific time.";
+        : $"It {(entry.Kind == EntryKind.VoteCorrected ? "was corrected" : "happened")} "
+            + $"on {California.DateAndTime(entry.Happened)} Pacific time.";
 
     /// <summary>What a printed record carries, so that a copy of the head exists outside the hub. Nothing without an entry.</summary>
     public static IEnumerable<PaperPart> OnPaper(LedgerRow? row) =>

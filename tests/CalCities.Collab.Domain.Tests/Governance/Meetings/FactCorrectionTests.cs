@@ -63,6 +63,24 @@ public sealed class FactCorrectionTests
     }
 
     [Fact]
+    public void A_corrected_result_that_is_corrected_again_says_so()
+    {
+        var twice = Corrected(Corrected(Over, CalWasAbsent), new FactCorrection.Ballot(1, Ana.Member, Choice.Abstain));
+
+        Assert.EndsWith("Vote 1 was corrected again afterward: see its item.", Minutes(twice)[1], StringComparison.Ordinal);
+        Assert.Equal([true, false], twice.View().Record
+            .Where(line => line.Text.StartsWith("Vote 1 as corrected", StringComparison.Ordinal)).Select(line => line.IsSuperseded));
+    }
+
+    [Fact]
+    public void A_departure_that_goes_to_another_member_stays_after_the_vote_that_it_followed()
+    {
+        var (wrong, truth) = (Narrowly.Do(Clerk, new Leave(Ben.Member)), Narrowly.Do(Clerk, new Leave(Cal.Member)));
+
+        Assert.Equal(Minutes(truth), Minutes(Corrected(wrong, new FactCorrection.Member(wrong.Log[^1].Version, Cal.Member)))[..^2]);
+    }
+
+    [Fact]
     public void It_takes_two_people_of_whom_one_presides_and_the_second_confirms_what_she_was_shown()
     {
         var proposed = Over.Do(Clerk, new ProposeCorrection(CalWasAbsent, "A slip"));

@@ -63,7 +63,7 @@ public sealed class GroupViewsTests : PagesOnAHub
 
         await As(president, Meeting, (MeetingCommand)new MeetingCommand.VoidVote(1, "No quorum"));
         await Shows(page, ".facts > :first-child, .warns",
-            "By its officers", "The vote on the motion it cites was voided or reconsidered.");
+            "By its officers", "The vote on the motion it cites was voided, reconsidered or entered by mistake.");
     }
 
     [Fact]

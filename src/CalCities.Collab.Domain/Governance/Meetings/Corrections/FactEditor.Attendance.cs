@@ -58,6 +58,8 @@ internal sealed partial class FactEditor
 
         var since = arrived is { } came ? $"from {California.Time(came)}" : "from the start";
         var until = fact.Left is { } went ? $" until {California.Time(went)}" : "";
+        if (fact.Left is null && seat is { Occupant: not null, IsOccupied: false })
+            until = " and did not leave";
         var instead = seat.Occupant is { } other && other != fact.Occupant ? $", not {seat.Called}" : "";
         var who = AsSubject((seat with { Name = name }).Called!);
         return Done($"{who} attended {(fact.IsRemote ? "remotely " : "")}{since}{until}{instead}");
