@@ -50,9 +50,11 @@ public sealed record Conference(
                 Instructions = e.Text == "" ? one.Instructions.Remove(e.City.Value) : one.Instructions.SetItem(e.City.Value, e.Text),
             }),
             ConferenceEvent.EditionRecorded e => view.With(e.Number, one => one with { Edition = new(e.Document, e.Edition) }),
-            ConferenceEvent.ActionRecorded { Action: { IsPutOff: true } left } e =>
-                view.With(e.Number, one => one with { PutOff = one.PutOff.Add(left) }),
-            ConferenceEvent.ActionRecorded e => view.With(e.Number, one => one with { Actions = Recorded(one.Actions, e) }),
+            ConferenceEvent.ActionRecorded e => view.With(e.Number, one => one with
+            {
+                Actions = Recorded(one.Actions, e.Action is { IsPutOff: false } ? e : e with { Action = null }),
+                PutOff = Recorded(one.PutOff, e.Action is { IsPutOff: true } ? e : e with { Action = null }),
+            }),
             ConferenceEvent.Placed e => view.With(e.Number,
                 one => one with { Placements = one.Placements.RemoveAll(placed => placed.Body == e.To.Body).Add(e.To) }),
             ConferenceEvent.Recalled e => view.With(e.Number,

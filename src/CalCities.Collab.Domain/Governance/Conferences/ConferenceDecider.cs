@@ -13,7 +13,7 @@ public sealed class ConferenceDecider : IDecider<Conference, ConferenceCommand, 
 
     public static Conference Initial => Conference.Unplanned;
 
-    public static int FoldVersion => 5;
+    public static int FoldVersion => 6;
 
     public static Fact? Tell(Conference state) => state.Plan is { } plan
         ? new ConferenceFact(plan.CommitteeMeeting, plan.AssemblyMeeting) { Meetings = state.Meetings }

@@ -91,6 +91,8 @@ public static class ReviewRules
         if (state.Find(c.Number) is not { } resolution)
             return ConferenceRefusals.NoSuchResolution;
         var (was, now) = (resolution.Actions.Find(action => action.Meeting == c.Meeting), c.Action);
+        if (c.IsDated)
+            was ??= resolution.PutOff.Find(left => left.Meeting == c.Meeting);
         // A corrected count leaves the time of the decision as it was.
         if (!c.IsDated && was is not null && now is not null && (was.Verdict, was.ReferredTo) == (now.Verdict, now.ReferredTo))
             now = now with { At = was.At };

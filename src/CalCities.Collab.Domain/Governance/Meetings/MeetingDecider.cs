@@ -205,7 +205,7 @@ public sealed class MeetingDecider : IDecider<Meeting, MeetingCommand, MeetingEv
         CorrectionProposed or CorrectionDropped or RecordCorrected => Parts.Minutes,
         BusinessReopened => Parts.Business,
         LineCorrected or MinutesApproved or CorrectionsFinished or ApprovalUndone => Parts.Minutes,
-        MinutesAmended or AmendmentUndone => Parts.Minutes,
+        MinutesAmended or AmendmentUndone or ApprovalRedated => Parts.Minutes,
         ParagraphAdded or ParagraphEdited or ParagraphRemoved or StaffListed or MinutesPublished or MinutesWithdrawn => Parts.Minutes,
         LateRecordBegun or LateAttendanceListed or LateItemEntered or LateItemRemoved => Parts.LateRecord,
         LateRecordDiscarded or LateRecordSubmitted => Parts.LateRecord,

@@ -376,14 +376,6 @@ public abstract partial record MeetingEvent
     [GenerateSerializer, Immutable, Alias("meetings.line-corrected.v1")]
     public sealed record LineCorrected(long Line, string Was, string Words, string Reason, Byline By) : MeetingEvent;
 
-    /// <summary>This meeting adopted another's minutes, on an item, by a vote; Group and Title are this meeting's.</summary>
-    [GenerateSerializer, Immutable, Alias("meetings.minutes-adopted.v1")]
-    public sealed record MinutesAdopted(MeetingId Of, int Item, int Vote, GroupId Group, string Title) : MeetingEvent
-    {
-        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-        public bool AsCorrected { get; init; }
-    }
-
     /// <summary>The vote that adopted another's minutes was voided or taken up again.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.adoption-undone.v1")]
     public sealed record AdoptionUndone(MeetingId Of, int Item, int Vote) : MeetingEvent;

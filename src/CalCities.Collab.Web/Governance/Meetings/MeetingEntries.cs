@@ -19,7 +19,7 @@ internal sealed class MeetingEntries(LiveTopics topics) : ILedgerSource
     public async Task<LedgerEntry?> EntryOf(Recorded<object> recorded, PastViews views)
     {
         if (recorded.Event is not (VoteClosed or BallotCorrected or VoteCorrected or VoteVoided or ResultRetracted
-                or MinutesApproved or CorrectionsFinished or ApprovalUndone)
+                or MinutesApproved or CorrectionsFinished or ApprovalUndone or ApprovalRedated)
             || await views.After<MeetingSight, MeetingView, MeetingEvent>(recorded) is not { } view)
             return null;
         var minutes = $"{recorded.Stream}/minutes";

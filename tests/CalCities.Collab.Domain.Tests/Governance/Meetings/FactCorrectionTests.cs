@@ -81,6 +81,24 @@ public sealed class FactCorrectionTests
     }
 
     [Fact]
+    public void The_date_on_which_earlier_minutes_were_approved_moves_with_the_meeting()
+    {
+        var (may, dayBefore) = (new MeetingId("may"), By.Start.AddDays(-1));
+        var words = new MotionWords(null, "", "Approve them") { Approves = may };
+        var posted = Scheduled.Knowing(may.Stream, MeetingDecider.Tell(Over.State)!)
+            .Do(Clerk, new AddItem(Item(ItemKind.Action, "Minutes") with { Recommends = words })).Do(Clerk, new PostAgenda());
+        var held = Opened(posted.Do(Clerk, new OpenRoll(Eq))).Do(Chair, new CallItem(1))
+            .WithMotion(Moves(Ana, MotionKind.Main, words)).VotedBy(Choice.Yes).After.Do(Chair, new Adjourn());
+        var moved = Corrected(held, new FactCorrection.Time(Line<MeetingEvent.CalledToOrder>(held), dayBefore));
+
+        var earlier = moved.Log.SelectMany(step => ApproveMinutesWhenAdopted.When(step))
+            .Aggregate(Over, (meeting, sent) => meeting.Do(By.Rule, sent.Command));
+
+        Assert.Equal($"Approved on {California.Date(dayBefore)} at “June meeting”, by vote 1", ActionMinutes.StateOf(earlier.View()));
+        Assert.Empty(Added(Over, earlier).OfType<MeetingEvent.ApprovalUndone>());
+    }
+
+    [Fact]
     public void It_takes_two_people_of_whom_one_presides_and_the_second_confirms_what_she_was_shown()
     {
         var proposed = Over.Do(Clerk, new ProposeCorrection(CalWasAbsent, "A slip"));

@@ -126,6 +126,19 @@ public sealed class CorrectionConsequenceTests
     }
 
     [Fact]
+    public void That_a_resolution_was_amended_and_left_moves_with_the_day_and_goes_if_it_never_happened()
+    {
+        Play(Assembly, (SubmitResolution, Petition), (Amend, 0), (Adjourn, 0));
+        var was = league.Conference.Resolutions[0].PutOff.Single();
+
+        MoveBack(was.Meeting, days: 1);
+        Assert.Equal([was with { At = was.At.AddDays(-1) }], league.Conference.Resolutions[0].PutOff);
+
+        league.CorrectFact(was.Meeting, new FactCorrection.NeverHappened(Line<MeetingEvent.Moved>(was.Meeting)));
+        Assert.Empty(league.Conference.Resolutions[0].PutOff);
+    }
+
+    [Fact]
     public void The_main_motion_is_pending_again_when_a_referral_that_was_just_announced_turns_out_to_have_failed()
     {
         Play(Eq, (Deed.Move, Support));

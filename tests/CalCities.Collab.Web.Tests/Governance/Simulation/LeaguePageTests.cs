@@ -52,13 +52,14 @@ public sealed class LeaguePageTests
         return context.Render<ResultCards>(cards => cards.Add(one => one.Room, room)).Markup;
     }
 
+    /// <summary>Without the number on a later agenda: a correction adds to its end, and doesn't reorder what is there.</summary>
     private static IEnumerable<string> OutcomeOf(League league, SentMotion sent)
     {
         var (thread, meetings) = (league.Hub.View<ThreadView, ThreadEvent>(sent.Thread.Stream), league.Meetings.ToList());
         var place = new MotionPlaces(thread, league.Docket(sent.Body), meetings, new([])).Of(thread.Submissions[0], MotionReached.Agenda);
         return OutcomeSteps.Of(thread, meetings, league.PositionOn(sent.Bill))
             .Select(step => string.Join(' ', [step.Heading, step.Words, step.Source, step.Address, .. step.Notes]))
-            .Append($"{sent.Thread}: {place.Sentence}");
+            .Append($"{sent.Thread}: {System.Text.RegularExpressions.Regex.Replace(place.Sentence, ", item [0-9]+", "")}");
     }
 
     private static IEnumerable<Fault> Export(LeagueModel model, MeetingView meeting)

@@ -19,7 +19,7 @@ internal static class CorrectionEffects
             .. Positions(before, after),
             .. Advice.Changed(plan, was, now),
             .. ResolutionsOf(before, after),
-            .. MinutesRules.Changed(plan, was, now),
+            .. MinutesRules.Changed(AdoptedMinutes(before), AdoptedMinutes(after)),
             .. wasSent.ExceptBy(isSent.Select(Kinds.Write), Kinds.Write, StringComparer.Ordinal)
                 .Select(sent => new ItemRecalled(sent.Vote, sent.Item, sent.To, sent.Group)),
             .. Business(MeetingId.Of(turn.Given.To), before, after),
@@ -61,6 +61,10 @@ internal static class CorrectionEffects
         });
     }
 
+    private static List<MinutesAdopted> AdoptedMinutes(Meeting meeting) => meeting.ItsSession is { } session
+        ? [.. MinutesRules.Adopted(meeting.ItsPlan, session).Select(e => e with { At = e.At ?? ClosedAt(meeting, e.Vote) })]
+        : [];
+
     private static Resolution TakenBack(Resolution resolution) => resolution with { Standing = ResolutionStanding.TakenBack };
 
     private static IEnumerable<MeetingEvent> ResolutionsOf(Meeting before, Meeting after) =>
@@ -68,16 +72,21 @@ internal static class CorrectionEffects
         let text = item.Text.Resolution
         where text is not null
         let result = ResultOn(after, item)
-        let at = DecidedAt(after, item.Item)
-        where result != ResultOn(before, item) || at != DecidedAt(before, item.Item)
-        select new ResolutionDecided(text.Conference, text.Number, after.ItsPlan.Group, after.ItsPlan.GroupName, result) { At = at };
+        let at = DecidedAt(after, item)
+        where result != ResultOn(before, item) || at != DecidedAt(before, item)
+        select new ResolutionDecided(text.Conference, text.Number, after.ItsPlan.Group, after.ItsPlan.GroupName, result)
+        {
+            At = at ?? DecidedAt(before, item),
+        };
 
-    /// <summary>The time of the vote that gave a resolution its result; null while it has none.</summary>
-    private static DateTimeOffset? DecidedAt(Meeting meeting, int item)
+    /// <summary>The time of the vote or adjournment that gave a resolution its result; null while it has none.</summary>
+    private static DateTimeOffset? DecidedAt(Meeting meeting, AgendaItem item)
     {
-        if (meeting.ItsSession is not { } session || ResolutionMotionRules.ResultOn(session, item) is null)
+        if (meeting.ItsSession is not { } session || ResultOn(meeting, item) is not { } result)
             return null;
-        var last = session.Results.Last(done => done.Stands && done.Motion.Item == item
+        if (result.IsPutOff)
+            return meeting.Journal.Steps.FindLast(step => step.Event is Adjourned)?.Time;
+        var last = session.Results.Last(done => done.Stands && done.Motion.Item == item.Item
             && (Decisions.Decides(session, done) || done is { IsAdopted: true, Motion.To: not null }));
         return last.Vote.TakenOnPaper ?? ClosedAt(meeting, last.Vote.Vote);
     }

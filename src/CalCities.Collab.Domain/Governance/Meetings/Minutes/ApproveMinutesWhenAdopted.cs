@@ -15,7 +15,7 @@ public sealed class ApproveMinutesWhenAdopted : IPolicy<MeetingEvent, MeetingCom
     {
         MeetingEvent.MinutesAdopted e =>
             [new(e.Of.Stream,
-                new MeetingCommand.ApproveMinutes(new MeetingId(recorded.Stream.Key), e.Vote, e.Group, e.Title, recorded.Time)
+                new MeetingCommand.ApproveMinutes(new MeetingId(recorded.Stream.Key), e.Vote, e.Group, e.Title, e.At ?? recorded.Time)
                 {
                     AsCorrected = e.AsCorrected,
                 })],

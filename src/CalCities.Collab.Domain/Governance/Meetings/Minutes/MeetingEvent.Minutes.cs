@@ -1,10 +1,23 @@
 using System.Text.Json.Serialization;
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Meetings;
 
 public abstract partial record MeetingEvent
 {
+    /// <summary>This meeting adopted another's minutes, on an item, by a vote; Group and Title are this meeting's.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.minutes-adopted.v1")]
+    public sealed record MinutesAdopted(MeetingId Of, int Item, int Vote, GroupId Group, string Title) : MeetingEvent
+    {
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool AsCorrected { get; init; }
+
+        /// <summary>When the vote was taken, if it was entered or corrected later.</summary>
+        [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public DateTimeOffset? At { get; init; }
+    }
+
     /// <summary>A later meeting approved these minutes, with so many corrections.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.minutes-approved.v1")]
     public sealed record MinutesApproved(MeetingId In, int Vote, string Title, DateTimeOffset Adopted, int Corrections) : MeetingEvent
@@ -24,6 +37,10 @@ public abstract partial record MeetingEvent
     /// <summary>That vote no longer stands. The minutes stay open, so that the clerk can take the amendment out again.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.amendment-undone.v1")]
     public sealed record AmendmentUndone(MeetingId In, int Vote) : MeetingEvent;
+
+    /// <summary>The vote that approved or amended these minutes was on another day than first recorded.</summary>
+    [GenerateSerializer, Immutable, Alias("meetings.approval-redated.v1")]
+    public sealed record ApprovalRedated(MeetingId In, int Vote, DateTimeOffset Adopted) : MeetingEvent;
 
     /// <summary>Line and Part name what it follows. The new paragraph is named by this event's version and part 0.</summary>
     [GenerateSerializer, Immutable, Alias("meetings.paragraph-added.v1")]

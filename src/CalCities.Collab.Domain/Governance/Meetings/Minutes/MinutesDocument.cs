@@ -3,7 +3,7 @@ using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Meetings;
 
-/// <summary>The whole text of a meeting's action minutes. Head and Signatures have one line in each element.</summary>
+/// <summary>The text of a meeting's action minutes. Head and Signatures have one line in each element.</summary>
 [GenerateSerializer, Immutable, Alias("meetings.minutes-document")]
 public sealed record MinutesDocument(
     string Title, ImmutableArray<MinutesRun> Head, ImmutableArray<MinutesBlock> Body, ImmutableArray<string> Signatures);

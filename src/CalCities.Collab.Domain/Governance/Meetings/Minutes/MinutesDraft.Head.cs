@@ -27,7 +27,6 @@ internal partial class MinutesDraft
         yield return new(string.Join(" · ", where.Where(part => part.Length > 0)));
         if (league is not null && Plan.Postings is [var first, ..])
             yield return new($"Agenda posted {California.DateAndTime(first.At)}{NoticedFor}");
-        yield return new(ActionMinutes.StateOf(view) + (view.IsSitting ? ". The meeting is still under way." : "."), IsBold: true);
     }
 
     public ImmutableArray<string> Signatures()

@@ -31,6 +31,7 @@ internal static class MinutesFold
         StaffListed e => minutes with { Staff = e.Names },
         MinutesPublished e => minutes with { Publication = e.IncludesDraft ? Publication.AlsoAsDraft : Publication.OnceFinal },
         MinutesWithdrawn => minutes with { Publication = Publication.Never },
+        ApprovalRedated e => minutes with { Approved = minutes.Approved!.Redated(e) },
         ApprovalUndone => minutes with { Approved = null },
         CorrectionProposed e => minutes with { Proposed = minutes.Proposed.SetItem(recorded.Version, e) },
         CorrectionDropped e => minutes with { Proposed = minutes.Proposed.Remove(e.Proposal) },

@@ -60,8 +60,12 @@ internal static class MinutesRules
         var minutes = meeting.ItsPlan.Minutes;
         if (c.Group != meeting.ItsPlan.Group)
             return MeetingRefusals.OfAnotherGroup;
-        if (IsApprovedBy(meeting, c.In, c.Vote) || IsAmendedBy(meeting, c.In, c.Vote))
-            return Decision<MeetingEvent>.Accept();
+        if (minutes.Approved?.TimeOf(c.In, c.Vote) is { } known)
+        {
+            var isSameDay = California.Day(known) == California.Day(c.Adopted);
+            return isSameDay ? Decision<MeetingEvent>.Accept() : new MeetingEvent.ApprovalRedated(c.In, c.Vote, c.Adopted);
+        }
+
         if (minutes.Approved is not null)
             return c.AsCorrected ? new MeetingEvent.MinutesAmended(c.In, c.Vote, c.Title, c.Adopted) : MeetingRefusals.MinutesApproved;
         var corrections = minutes.Corrections.Count(made => made <= c.Adopted);
@@ -121,13 +125,17 @@ internal static class MinutesRules
     public static MeetingId? MinutesOf(MeetingPlan plan, int? item) => item is { } at ? plan.Find(at)?.Text.Recommends?.Approves : null;
 
     /// <summary>What becomes of other meetings' minutes where a vote is closed or voided: adopted, or not any more.</summary>
-    public static IEnumerable<MeetingEvent> Changed(MeetingPlan plan, Session before, Session after)
+    public static IEnumerable<MeetingEvent> Changed(MeetingPlan plan, Session before, Session after) =>
+        Changed([.. Adopted(plan, before)], [.. Adopted(plan, after)]);
+
+    /// <summary>An adoption that only has another date is told again, and not undone.</summary>
+    public static IEnumerable<MeetingEvent> Changed(List<MeetingEvent.MinutesAdopted> stood, List<MeetingEvent.MinutesAdopted> stand)
     {
-        var (stood, stand) = (Adopted(plan, before).ToArray(), Adopted(plan, after).ToArray());
-        return [.. stood.Except(stand).Select(was => new MeetingEvent.AdoptionUndone(was.Of, was.Item, was.Vote)), .. stand.Except(stood)];
+        var undone = stood.Where(was => !stand.Exists(now => now with { At = was.At } == was));
+        return [.. undone.Select(was => new MeetingEvent.AdoptionUndone(was.Of, was.Item, was.Vote)), .. stand.Except(stood)];
     }
 
-    private static IEnumerable<MeetingEvent.MinutesAdopted> Adopted(MeetingPlan plan, Session session) =>
+    public static IEnumerable<MeetingEvent.MinutesAdopted> Adopted(MeetingPlan plan, Session session) =>
         from done in session.Results
         where done is { Stands: true, IsAdopted: true } && Parliamentarian.Disposes(session, done.Motion.Kind)
         from item in done.Motion.Items
@@ -137,6 +145,7 @@ internal static class MinutesRules
         select new MeetingEvent.MinutesAdopted(minutes.Value, item, done.Vote.Vote, plan.Group, plan.Title)
         {
             AsCorrected = (done.Motion.Covers.IsEmpty ? done.Motion.Words : plan.Find(item)!.Text.Recommends!).AsCorrected,
+            At = done.Vote.TakenOnPaper,
         };
 
     private static Refusal? NotToSettle(Meeting meeting, Circumstances given)

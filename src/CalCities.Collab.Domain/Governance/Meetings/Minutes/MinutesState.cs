@@ -66,6 +66,16 @@ public sealed record Approval(MeetingId In, int Vote, string Title, DateTimeOffs
     /// <summary>The later votes that amended them.</summary>
     [Id(101)]
     public ImmutableList<MeetingEvent.MinutesAmended> Amendments { get; init; } = [];
+
+    /// <summary>Null unless that vote approved or amended the minutes.</summary>
+    internal DateTimeOffset? TimeOf(MeetingId meeting, int vote) =>
+        (In, Vote) == (meeting, vote) ? Adopted : Amendments.Find(one => (one.In, one.Vote) == (meeting, vote))?.Adopted;
+
+    internal Approval Redated(MeetingEvent.ApprovalRedated e) => this with
+    {
+        Adopted = (In, Vote) == (e.In, e.Vote) ? e.Adopted : Adopted,
+        Amendments = Amendments.ConvertAll(one => (one.In, one.Vote) == (e.In, e.Vote) ? one with { Adopted = e.Adopted } : one),
+    };
 }
 
 /// <summary>When anyone may read a meeting's minutes.</summary>

@@ -130,6 +130,7 @@ internal class MinutesWriter(MeetingView view, Session? before, Recorded<Meeting
         AdoptionUndone e => Line($"The minutes of “{Title(e.Item)}” are not approved any more", e.Vote),
         MinutesApproved e => Line($"Minutes approved{If(e.Corrections > 0 || e.AsCorrected, " as corrected")} at “{e.Title}”"),
         MinutesAmended e => Line($"Minutes amended at “{e.Title}”"),
+        ApprovalRedated e => Line($"The date of a vote on these minutes was corrected to {California.Date(e.Adopted)}"),
         AmendmentUndone => Line("The vote that amended the minutes no longer stands"),
         Reported e => Line($"{e.Subject}. {e.Words}"),
         ParagraphAdded e => Line($"{e.By.DisplayName} added a paragraph to the minutes"),

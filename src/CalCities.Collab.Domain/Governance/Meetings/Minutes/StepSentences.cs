@@ -21,7 +21,7 @@ internal sealed class StepSentences(MeetingView view)
         ItemSent or ItemRecalled or MinutesAdopted or AdoptionUndone or MinutesApproved or CorrectionsFinished or ApprovalUndone => null,
         ParagraphAdded or ParagraphEdited or ParagraphRemoved or BallotCorrected or StaffListed => null,
         CorrectionProposed or CorrectionDropped or RecordCorrected or VoteCorrected or SourceChanged => null,
-        MinutesAmended or AmendmentUndone => null,
+        MinutesAmended or AmendmentUndone or ApprovalRedated => null,
         MinutesPublished or MinutesWithdrawn or LateRecordSubmitted or LateRecordEnded => null,
         LateRecordConfirmed e => (step.Version < call?.Version ? "This meeting" : "What follows")
             + $" was recorded on paper, and entered later by {Ended(e.Clerk.DisplayName)} "

@@ -22,7 +22,8 @@ internal sealed class MinutesPaper
         var minutes = ActionMinutes.DocumentOf(view, holders);
         correctedLines = [.. view.Record.Where(line => !line.Corrections.IsEmpty)];
         changed = minutes.Body.RemoveAll(block => isClean || (block.Changes.IsEmpty && !correctedLines.Exists(block.Repeats)));
-        Head = [.. minutes.Head.Select(line => new PaperPart.Paragraph([RunOf(line)]))];
+        var state = ActionMinutes.StateOf(view) + (view.IsSitting ? ". The meeting is still under way." : ".");
+        Head = [.. minutes.Head.Select(line => new PaperPart.Paragraph([RunOf(line)])), PaperPart.Bold(state)];
         Body = [.. BodyOf(minutes.Body)];
         End = [.. SignaturesOf(minutes), .. Changes()];
         Paper = new(minutes.Title, [.. Head, .. Body.Select(row => row.Part).OfType<PaperPart>(), .. End]) { IsCompact = true };
