@@ -358,7 +358,7 @@ public sealed class MeetingTests(DemonstrationHub hub, Chromium chromium) : ICla
     {
         var visitor = await chromium.Visit(hub.Address, settings);
         await visitor.SignIn(persona, at);
-        await visitor.Page.WaitForLoadStateAsync(LoadState.NetworkIdle);
+        await visitor.Page.Locator("main[data-live]").WaitForAsync();
         await Assertions.Expect(Part(visitor, "Agenda")).ToContainTextAsync(at == Meeting ? Landfills : "Resolution: ");
         return visitor;
     }
