@@ -18,4 +18,5 @@ public enum InboxKind
     Reviews = 10,
     Letters = 11,
     Searches = 12,
+    HearingResults = 13,
 }

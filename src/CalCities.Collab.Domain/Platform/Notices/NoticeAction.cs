@@ -24,7 +24,19 @@ public abstract record NoticeAction
 
         /// <summary>Set for news that later events may repeat.</summary>
         public ToldOnce? Once { get; init; }
+
+        /// <summary>
+        /// Set for a fact that may turn out wrong: what the notice says of the matter that its subject and key name, in any fixed form.
+        /// The same claim again tells nothing. Another one corrects it for everyone who was told, also if they have left the audience.
+        /// </summary>
+        public string? Claim { get; init; }
+
+        /// <summary>The earlier claim was true in its time, so this one is not called a correction.</summary>
+        public bool IsUpdate { get; init; }
     }
+
+    /// <summary>The notices under a key were wrong, and nothing takes their place yet. Everyone who was told is told so.</summary>
+    public sealed record Withdraw(SubjectId Subject, string Key) : NoticeAction;
 
     /// <summary>
     /// Puts a notice on a named list for <see cref="TellSaved"/>, until a time. It replaces the list's notice of the same subject.
