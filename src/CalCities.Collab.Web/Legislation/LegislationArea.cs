@@ -15,7 +15,7 @@ internal static class LegislationArea
         builder.AddExtracts();
         builder.Services.AddSingleton<PrintDesk>().AddSingleton<AnalysisReader>().AddSingleton<HearingBackgrounds>();
         builder.Services.AddSingleton<VotingRecords>().AddSingleton<OpenStatesDownload>();
-        builder.Services.AddWeekOfHearings().AddSingleton<Inbox.INoticeEmails, SuspenseEmails>();
+        builder.Services.AddWeekOfHearings().AddSingleton<Inbox.INoticeEmails, ResultEmails>();
         builder.Services.AddSingleton<Mail.IMailSource, WeeklyMailSource>().AddSingleton<Mail.IMailWriter, WeeklyMailWriter>();
         builder.Services.AddHostedService<SavedSearchChecker>();
         foreach (var type in BillEmails.SubjectTypes)

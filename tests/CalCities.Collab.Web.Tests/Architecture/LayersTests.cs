@@ -35,9 +35,12 @@ public sealed class LayersTests
         "FrontLayout → DemoBanner", "FrontLayout → MainLayout", "WelcomePage → Tours",
     ];
 
-    /// <summary>Pure rules that combine the views of several slices for pages, and the index of one. They record nothing.</summary>
+    /// <summary>Pure rules that combine the views of several slices for pages, and their indexes. They record nothing.</summary>
     private static readonly string[] Readers =
-        ["CityEffort", "CountRow", "LetterWay", "PublicBill", "PublicBillIndex", "RecordedVote", "Venue", "VoteCount", "VotingRecord"];
+    [
+        "BillMoveIndex", "CityEffort", "CountRow", "LetterWay", "PublicBill", "PublicBillIndex", "RecordedVote", "Venue", "VoteCount",
+        "VotingRecord",
+    ];
 
     /// <summary>Ids are everyone's, and an id names its own commands, events and views wherever they are.</summary>
     [Fact]
@@ -147,6 +150,7 @@ public sealed class LayersTests
                                                                       || type.Namespace is "CalCities.Collab.Notices"
                                                                       || type == typeof(BillSpelling) || type == typeof(SpelledBill)
                                                                       || type == typeof(Threads.PostWords) || type == typeof(RollCall)
+                                                                      || type == typeof(OfficialRecord) || type == typeof(RollCallMotions)
                                                                       || type == typeof(ElectedOfficer)
                                                                       || type == typeof(Legislators.Legislature)
                                                                   select type);

@@ -23,6 +23,15 @@ public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words,
         if (status.IsStopped && !Coming(hearings, now).Any())
             return new(null, null, $"{status.Words}. Nobody is deciding on it now. Follow the bill to hear if it moves again.", []);
         var way = ByPlace(bill, now, hearings, rules ?? LetterRules.Initial, calendar ?? LegislativeCalendar.Empty);
+        if (LastHearing(way.To, hearings, now) is { Bills: [{ Outcome: { } outcome }] } heard)
+        {
+            var words = $"The {way.To!.Name} heard it on {California.Date(heard.Hearing.Day)}: {outcome.WithCertainty()}.";
+            var advice = outcome.Kind is OutcomeKind.Passed or OutcomeKind.Referred
+                ? " A letter will do more once the next committee or the floor has the bill."
+                : "";
+            return new(way.To, null, words + advice, []);
+        }
+
         // The extract is a day behind the room, so it may have the bill somewhere else than where it is being heard.
         var today = Coming(hearings, now).Where(row => row.Hearing.Day <= California.Day(now)).ToList();
         if (today.Count == 0 || today.Exists(row => row.Hearing.Committee == way.To?.Code))
@@ -62,8 +71,15 @@ public sealed record LetterWay(Addressee? To, DateTimeOffset? Due, string Words,
     private static IEnumerable<HearingRow> Coming(HearingList? hearings, DateTimeOffset now) =>
         from row in hearings?.Rows ?? []
         where row.Hearing.Day >= California.Day(now) || row.IsLive(now)
-        where !row.Hearing.IsFloor && row is { IsCancelled: false, Bills: [{ Standing: HearingStanding.Set }] }
+        where !row.Hearing.IsFloor && row is { IsCancelled: false, Bills: [{ Standing: HearingStanding.Set, Outcome: null }] }
         select row;
+
+    /// <summary>The last hearing of the committee that has the bill, unless that was weeks ago.</summary>
+    private static HearingRow? LastHearing(Addressee? to, HearingList? hearings, DateTimeOffset now) =>
+        (from row in hearings?.Rows ?? []
+         where row.Hearing.Committee == to?.Code && !row.Hearing.IsFloor && row.Hearing.Day >= BillNews.OldestOn(California.Day(now))
+         where row.Bills is [{ Standing: HearingStanding.Set } or { Outcome: not null }]
+         select row).MaxBy(row => row.Hearing.Day);
 
     private static string Ending(BillView bill, BillState state) => state switch
     {

@@ -8,7 +8,7 @@ namespace CalCities.Collab.Bills;
 public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEvent>
 {
     public static BillView Initial => BillView.Unknown;
-    public static int FoldVersion => 11;
+    public static int FoldVersion => 12;
 
     public static Decision<BillEvent> Decide(BillView state, BillCommand command, Circumstances given) =>
         (state, command) switch
@@ -26,7 +26,7 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
                 Reopen(state, c),
             // An extract that is older than what is known tells nothing new.
             (_, BillCommand.Observe c) when c.Seen.AsOf < state.AsOf => Decision<BillEvent>.Accept(),
-            (_, BillCommand.Observe c) => Observe(state, c.Seen, c.Hearings),
+            (_, BillCommand.Observe c) => Observe(state, c.Seen, c.Hearings, California.Day(given.Time)),
         };
 
     public static BillView Fold(BillView state, Recorded<BillEvent> recorded) => BillView.Fold(state, recorded);
@@ -38,7 +38,7 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
         HasEnded = BillStatus.Of(state).HasEnded,
     };
 
-    private static Decision<BillEvent> Observe(BillView known, BillObservation seen, ImmutableArray<HearingId> hearings)
+    private static Decision<BillEvent> Observe(BillView known, BillObservation seen, ImmutableArray<HearingId> hearings, DateOnly today)
     {
         var events = ImmutableArray.CreateBuilder<BillEvent>();
 
@@ -88,9 +88,11 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
             var before = known.RollCalls.FirstOrDefault(rollCall.IsSameAs)
                 ?? known.RollCalls.FirstOrDefault(call => call.IsSameAs(rollCall with { MotionId = call.MotionId }) && !seen.RollCalls!.Value.Any(call.IsSameAs));
             var now = Complete(rollCall, before);
-            if (before is null || !AreEqual(now, before))
+            if (before is null || !now.SaysTheSameAs(before))
                 events.Add(new BillEvent.RollCalled(now) { Corrects = before is { MotionId: var motion } && motion != now.MotionId ? motion : null });
         }
+
+        AddResults(known, events, today);
 
         if (seen.Place != known.Place || (known.SessionEnd is not null && !historyEvents.IsEmpty))
         {
@@ -104,6 +106,21 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
         if (events.Count > 0)
             events.Add(new BillEvent.Observed(seen.AsOf, seen.Fingerprint()));
         return Decision<BillEvent>.Accept(events.ToImmutable());
+    }
+
+    /// <summary>Hands results to their hearings, which tell the followers. The history's rows on them then tell nobody again.</summary>
+    private static void AddResults(BillView known, ImmutableArray<BillEvent>.Builder events, DateOnly today)
+    {
+        var after = events.Where(happened => happened is BillEvent.HistoryTold or BillEvent.RollCalled or BillEvent.CommitteesNamed)
+            .Aggregate(known, (view, happened) => BillView.Fold(view, happened, default));
+        var records = OfficialRecords.Changes(known, after, today);
+        if (records.IsEmpty)
+            return;
+        events.Add(new BillEvent.Heard(records));
+        if (events.OfType<BillEvent.HistoryTold>().FirstOrDefault() is not { } told)
+            return;
+        var rows = OfficialRecords.Rows(after).Where(row => records.Any(record => record.Hearing == row.Hearing));
+        events.Replace(told, told with { AtHearings = [.. rows.Select(row => row.News.Key)] });
     }
 
     /// <summary>The demonstration keeps an imported bill open past its session's end, and changes nothing that the extract said.</summary>
@@ -143,7 +160,4 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
         Passed = seen.Passed ?? before.Passed,
         Votes = seen.Votes ?? before.Votes,
     };
-
-    private static bool AreEqual(RollCall a, RollCall b) =>
-        a with { Votes = null } == b with { Votes = null } && (a.Votes ?? []).SequenceEqual(b.Votes ?? []) && a.Votes.HasValue == b.Votes.HasValue;
 }

@@ -60,7 +60,15 @@ public abstract record BillEvent
         /// <summary>The rows that the Legislature has rescinded, which are no steps; null where there are none.</summary>
         [Id(2), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ImmutableArray<BillAction>? Rescinded { get; init; }
+
+        /// <summary>The keys of its news that a hearing tells instead.</summary>
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<string>? AtHearings { get; init; }
     }
+
+    /// <summary>The record of these hearings is new or changed. Each is whole, so a hearing never acts on half of a day's votes.</summary>
+    [GenerateSerializer, Immutable, Alias("bills.heard.v1")]
+    public sealed record Heard(ImmutableArray<OfficialRecord> Records) : BillEvent;
 
     /// <summary>Steps that the hub had reported were rescinded since, so this news no longer holds.</summary>
     [GenerateSerializer, Immutable, Alias("bills.news-retracted.v1")]

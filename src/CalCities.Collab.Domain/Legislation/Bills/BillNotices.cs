@@ -34,8 +34,13 @@ public sealed class BillNotices : INoticeRules<BillEvent>, INoticeRules<HearingE
 
         // What staff enter by hand is news however long ago it happened.
         var isByHand = recorded.Actor.Member is not null;
+        var atHearings = (recorded.Event as BillEvent.HistoryTold)?.AtHearings ?? [];
         foreach (var tell in news.SelectMany((one, item) => TellFollowers(bill, one, item)))
-            yield return isByHand || news[tell.Item].IsNewOn(today) ? tell : tell with { To = Audience.Nobody };
+        {
+            var isNews = (isByHand || news[tell.Item].IsNewOn(today)) && !atHearings.Contains(news[tell.Item].Key, StringComparer.Ordinal);
+            yield return isNews ? tell : tell with { To = Audience.Nobody };
+        }
+
         foreach (var retracted in recorded.Event is BillEvent.NewsRetracted e ? e.Retracted : [])
             yield return new Retract(SubjectId.Of(bill.Stream), retracted.Key);
     }

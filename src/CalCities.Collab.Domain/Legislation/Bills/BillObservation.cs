@@ -179,6 +179,9 @@ public sealed record RollCall(
 
     public bool IsSameAs(RollCall other) =>
         (Location, Date, Sequence, MotionId) == (other.Location, other.Date, other.Sequence, other.MotionId);
+
+    public bool SaysTheSameAs(RollCall other) => this with { Votes = null } == other with { Votes = null }
+        && Votes.HasValue == other.Votes.HasValue && (Votes ?? []).SequenceEqual(other.Votes ?? []);
 }
 
 /// <summary>The name behind a code that this bill's places use: "CX10" is the Assembly's "Housing and Community Development".</summary>

@@ -72,6 +72,10 @@ public sealed record BillView(
     public ImmutableSortedDictionary<string, BillEvent.RewriteRuled> Rulings { get; init; } =
         ImmutableSortedDictionary.Create<string, BillEvent.RewriteRuled>(StringComparer.Ordinal);
 
+    /// <summary>The hearings that were given their record. They get its corrections however late those come.</summary>
+    [Id(22)]
+    public ImmutableArray<Hearings.HearingId> Heard { get; init; } = [];
+
     /// <summary>The programs that tell of bills, as the log names them.</summary>
     public const string ImportProgram = "import", DemoProgram = "demo";
 
@@ -130,6 +134,7 @@ public sealed record BillView(
         BillEvent.DeadlineChecked e => view with { Missed = e.Missed },
         BillEvent.RewriteRuled e => view with { Rulings = view.Rulings.SetItem(e.Version, e) },
         BillEvent.NewsRetracted => view,
+        BillEvent.Heard e => view with { Heard = [.. view.Heard.Union(e.Records.Select(record => record.Hearing))] },
         BillEvent.RollCalled e => view with
         {
             RollCalls = [.. view.RollCalls.Where(r => !r.IsSameAs(e.RollCall) && !r.IsSameAs(e.RollCall with { MotionId = e.Corrects ?? e.RollCall.MotionId })).Append(e.RollCall)

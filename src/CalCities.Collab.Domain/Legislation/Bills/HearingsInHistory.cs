@@ -5,6 +5,7 @@ using System.Text.RegularExpressions;
 namespace CalCities.Collab.Bills;
 
 /// <summary>What became of a hearing, as far as the history says.</summary>
+[GenerateSerializer, Alias("bills.hearing-news")]
 public enum HearingNews
 {
     Set = 0,
@@ -32,9 +33,6 @@ public sealed record HistoricHearing(DateOnly Date, string? Committee, HearingNe
 /// </summary>
 public static partial class HearingsInHistory
 {
-    /// <summary>A committee that amends a bill may report it some days after its vote.</summary>
-    private const int MaxDaysToReport = 14;
-
     /// <summary>The latest word on each date and committee, in the order of their dates.</summary>
     public static ImmutableArray<HistoricHearing> Of(BillView bill)
     {
@@ -45,7 +43,8 @@ public static partial class HearingsInHistory
             // A report without a day came after a vote on another day, or without any hearing.
             var isUndated = report is { News: HearingNews.Passed, IsDated: false };
             var vote = bill.RollCalls.LastOrDefault(call => call.Location.StartsWith('C')
-                && (report.Date.DayNumber - call.Date.DayNumber) is var days and >= 0 && days <= (isUndated ? MaxDaysToReport : 0));
+                && (report.Date.DayNumber - call.Date.DayNumber) is var days and >= 0
+                && days <= (isUndated ? OfficialRecords.MaxDaysToReport : 0));
             if (isUndated && (vote is null || !report.Action.Text.Contains("(Ayes", StringComparison.Ordinal)))
                 continue;
             var date = vote?.Date ?? report.Date;

@@ -36,8 +36,42 @@ public static partial class RollCallMotions
     }
 
     /// <summary>The motion's words say "granted" even where it failed, so only its result tells.</summary>
-    public static bool GrantsReconsideration(RollCall call) =>
-        call.Passed == true && Reconsideration().IsMatch(BillAction.Collapse(call.Motion ?? call.Display ?? ""));
+    public static bool GrantsReconsideration(RollCall call) => call.Passed == true && Reconsideration().IsMatch(WordsOf(call));
+
+    /// <summary>A Senate committee takes back a passage, mostly to vote again on another motion.</summary>
+    public static bool UndoesPassage(RollCall call) => GrantsReconsideration(call) && Says(call, "favorable vote");
+
+    /// <summary>The Senate's motion names the failure of that day. The Assembly's says only "Reconsideration."</summary>
+    public static bool NamesFailure(RollCall call) => Says(call, "failed passage");
+
+    public static bool PlacesOnSuspense(RollCall call) => call.Passed == true && Suspense().IsMatch(WordsOf(call));
+
+    /// <summary>It sends the bill to another committee without a recommendation.</summary>
+    public static bool OnlyRefers(RollCall call) => call.Passed == true && Referral().IsMatch(WordsOf(call));
+
+    /// <summary>Null for words that are no motion to pass.</summary>
+    public static bool? Amends(string words) =>
+        ToPass().Match(BillAction.Collapse(words)) is { Success: true } match ? match.Groups["amended"].Success : null;
+
+    /// <summary>The committees that the motion sends the bill to; empty for none.</summary>
+    public static string GoesTo(RollCall call) =>
+        string.Join(", then ", NextCommittees().Match(WordsOf(call)).Groups["name"].Captures.Select(name => name.Value.Trim()));
+
+    public static string WordsOf(RollCall call) => BillAction.Collapse(call.Motion ?? call.Display ?? "");
+
+    private static bool Says(RollCall call, string part) => WordsOf(call).Contains(part, StringComparison.OrdinalIgnoreCase);
+
+    [GeneratedRegex(@"\b(placed on|referred to) [\w.& ]{0,20}suspense file", Options, Timeout.Infinite)]
+    private static partial Regex Suspense();
+
+    [GeneratedRegex(@"(\A|that the measure )be re-?referred to", Options, Timeout.Infinite)]
+    private static partial Regex Referral();
+
+    [GeneratedRegex(@"\b(do pass|be adopted)(?<amended>,? as amended)?", Options, Timeout.Infinite)]
+    private static partial Regex ToPass();
+
+    [GeneratedRegex(@"refer(red)? to (the )?committees? on (\[(?<name>[^\]]+)\](,? and |, )?)+", Options, Timeout.Infinite)]
+    private static partial Regex NextCommittees();
 
     [GeneratedRegex(@"\A(?!.*\b(table|amend by|amendments? set)\b).*\breconsider", Options, Timeout.Infinite)]
     private static partial Regex Reconsideration();

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
+using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Hearings;
 
@@ -12,8 +14,12 @@ public abstract record HearingCommand : ICommand
 
     public virtual ImmutableArray<StreamId> Needs => [];
 
-    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) =>
-        this is CheckLetters && new HearingId(to.Key) is { IsReal: true } hearing ? [new CommitteeId(hearing.Committee).Stream] : Needs;
+    ImmutableArray<StreamId> ICommand.NeedsAt(StreamId to) => this switch
+    {
+        CheckLetters when new HearingId(to.Key) is { IsReal: true } hearing => [new CommitteeId(hearing.Committee).Stream],
+        Report { Moment.Ayes: not null } or MarkVote or ReportRoll => [LegislatureId.California.Stream],
+        _ => Needs,
+    };
 
     /// <summary>What an extract of the Legislature says: the committee's name (empty: not told), its sittings (null: not told), and the bills that are new or gone.</summary>
     [GenerateSerializer, Immutable, Alias("hearings.observe")]
@@ -28,7 +34,11 @@ public abstract record HearingCommand : ICommand
     [GenerateSerializer, Immutable, Alias("hearings.tell")]
     public sealed record Tell(SeenBill Bill) : HearingCommand;
 
-    /// <summary>The official roll call of a bill; by the hub's rule alone.</summary>
+    /// <summary>All that the Legislature has published of a bill here; by the hub's rule alone.</summary>
+    [GenerateSerializer, Immutable, Alias("hearings.take-record")]
+    public sealed record TakeRecord(BillId Bill, OfficialRecord Record) : HearingCommand;
+
+    /// <summary>One official roll call, as the rule of released versions sends it.</summary>
     [GenerateSerializer, Immutable, Alias("hearings.take-roll")]
     public sealed record TakeRoll(BillId Bill, OfficialRoll Roll) : HearingCommand;
 
@@ -50,6 +60,23 @@ public abstract record HearingCommand : ICommand
     /// <summary>What happens in the room.</summary>
     [GenerateSerializer, Immutable, Alias("hearings.report")]
     public sealed record Report(BillId Bill, Moment Moment) : HearingCommand;
+
+    /// <summary>One member's answer as the roll is called. NotVoting takes an answer out.</summary>
+    /// <param name="Round">The bill's <see cref="BillHeard.Round"/> as the reporter saw it.</param>
+    /// <param name="Member">A <see cref="HearingMember.Key"/>.</param>
+    [GenerateSerializer, Immutable, Alias("hearings.mark-vote")]
+    public sealed record MarkVote(BillId Bill, int Round, string Member, Ballot Ballot) : HearingCommand;
+
+    /// <summary>Reports the marked roll as on call, passed or failed. The moment has the count that the reporter saw.</summary>
+    [GenerateSerializer, Immutable, Alias("hearings.report-roll")]
+    public sealed record ReportRoll(BillId Bill, int Round, Moment Moment) : HearingCommand;
+
+    /// <summary>One of the staff says that they will report from it.</summary>
+    [GenerateSerializer, Immutable, Alias("hearings.volunteer")]
+    public sealed record Volunteer : HearingCommand;
+
+    [GenerateSerializer, Immutable, Alias("hearings.remove-reporter")]
+    public sealed record RemoveReporter(MemberId Member) : HearingCommand;
 
     /// <summary>Staff report, correct or take back results of the suspense file, all at once.</summary>
     [GenerateSerializer, Immutable, Alias("hearings.report-results")]

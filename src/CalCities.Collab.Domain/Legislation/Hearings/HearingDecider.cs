@@ -15,6 +15,9 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
     /// <summary>Ten for each bill of an ordinary hearing, and room for the suspense file.</summary>
     public const int MaxEntries = 5_000;
 
+    /// <summary>Members' votes entered by name: a large committee's roll on several hundred bills.</summary>
+    public const int MaxMarks = 10_000;
+
     public const int MaxWordsLength = 300;
 
     /// <summary>Both houses together have 120 members.</summary>
@@ -22,7 +25,7 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
 
     public static HearingView Initial => HearingView.Nothing;
 
-    public static int FoldVersion => 8;
+    public static int FoldVersion => 9;
 
     public static Decision<HearingEvent> Decide(HearingView state, HearingCommand command, Circumstances given)
     {
@@ -32,29 +35,38 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
         {
             _ when !hearing.IsReal => HearingRefusals.NoSuchHearing,
             (HearingCommand.Observe, _) when HearingRights.Observe.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
-            (HearingCommand.Tell or HearingCommand.TakeRoll or HearingCommand.CheckLetters, _)
+            (HearingCommand.Tell or HearingCommand.TakeRoll or HearingCommand.TakeRecord or HearingCommand.CheckLetters, _)
                 when HearingRights.Tell.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
-            (HearingCommand.Arrange or HearingCommand.List or HearingCommand.Confirm or HearingCommand.ReportResults, _)
+            (HearingCommand.Arrange or HearingCommand.List or HearingCommand.Confirm or HearingCommand.ReportResults
+                or HearingCommand.Volunteer or HearingCommand.RemoveReporter, _)
                 when HearingRights.Keep.Against(Relations.Of(given.Actor)) is { } refusal => refusal,
 
             (HearingCommand.Observe c, _) => Observe(state, c),
             (HearingCommand.Tell c, _) => List(state, ListSource.History, [c.Bill], null),
             (HearingCommand.CheckLetters, _) => LetterReminder.Check(state, hearing, given),
+            (HearingCommand.TakeRecord c, _) => TakeRecord(state, c),
             (HearingCommand.TakeRoll c, _) => c.Bill.Number is not { } number ? HearingRefusals.NoSuchBill
-                : state.Find(c.Bill)?.Official == c.Roll ? Decision<HearingEvent>.Accept()
+                : state.Find(c.Bill)?.Record?.RollCalls.Contains(c.Roll.At(hearing)) is true ? Decision<HearingEvent>.Accept()
                 : new HearingEvent.RollCalled(c.Bill, number.ToString(), c.Roll),
 
-            (HearingCommand.Arrange or HearingCommand.List, _) when hearing.Day < today => HearingRefusals.InThePast,
+            (HearingCommand.Arrange or HearingCommand.List or HearingCommand.Volunteer, _) when hearing.Day < today =>
+                HearingRefusals.InThePast,
             (HearingCommand.Arrange c, Actor.Person by) => Arrange(state, c.Words, hearing, Line(by)),
             (HearingCommand.List c, Actor.Person by) => given.Fact<BillFact>(c.Bill.Bill.Stream) is null ? HearingRefusals.NoSuchBill
                 : !Enum.IsDefined(c.Bill.Says) || c.Bill.Item is < 1 or > MaxBills ? HearingRefusals.BadWords
                 : c.Bill.Says == HearingStanding.Moved && !(c.Bill.MovedTo > hearing.Day) ? HearingRefusals.DayMissing
                 : List(state, ListSource.Staff, [c.Bill], Line(by)),
 
-            (HearingCommand.Report c, Actor.Person by) => HearingRights.Report.Against(by.Standing.To(GroupId.Board))
-                ?? (hearing.Day > today ? HearingRefusals.NotYet
-                : !IsStaff(by) && hearing.Day.AddDays(1) < today ? HearingRefusals.Over   // a hearing may end after midnight
-                : Report(state, c, by, AgainstResult(state, hearing, by.Standing, given.Time))),
+            (HearingCommand.Volunteer, Actor.Person by) => state.Reporters.Any(one => one.Member == by.Member)
+                ? Decision<HearingEvent>.Accept()
+                : new HearingEvent.ReporterAdded(by.Member, Line(by)),
+            (HearingCommand.RemoveReporter c, Actor.Person by) => state.Reporters.Any(one => one.Member == c.Member)
+                ? new HearingEvent.ReporterRemoved(c.Member, Line(by))
+                : Decision<HearingEvent>.Accept(),
+
+            (HearingCommand.Report c, Actor.Person by) => new RoomReports(state, hearing, by, given).Report(c),
+            (HearingCommand.MarkVote c, Actor.Person by) => new RoomReports(state, hearing, by, given).MarkVote(c),
+            (HearingCommand.ReportRoll c, Actor.Person by) => new RoomReports(state, hearing, by, given).ReportRoll(c),
             (HearingCommand.ReportResults c, Actor.Person by) => hearing.Day > today
                 ? HearingRefusals.NotYet
                 : SuspenseResults.Decide(state, hearing, c.Marks, Line(by), given.Time),
@@ -64,7 +76,8 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
             (HearingCommand.Strike c, Actor.Person by) => Standing(state, c.Entry) is not { } entry ? HearingRefusals.NoSuchEntry
                 : !HearingRights.MayStrike(new Viewer(by.Member, by.Standing), entry) ? HearingRefusals.NotYours
                 : new HearingEvent.Struck(c.Entry, Line(by)),
-            (HearingCommand.Report or HearingCommand.Strike, _) => HearingRefusals.OnlyMembers,
+            (HearingCommand.Report or HearingCommand.MarkVote or HearingCommand.ReportRoll or HearingCommand.Strike, _) =>
+                HearingRefusals.OnlyMembers,
 
             _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
         };
@@ -128,7 +141,7 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
                 return HearingRefusals.NoSuchBill;
             var known = state.Find(bill.Bill);
             var listed = new ListedBill(bill.Bill, number.ToString(), bill.Item, bill.Says, bill.MovedTo, default);
-            var after = (known ?? BillHeard.New(bill.Bill, listed.Number)).Told(source, listed);
+            var after = (known ?? BillHeard.New(bill.Bill, listed.Number)).ListedBy(source, listed);
             // What comes late, or again, onto the list of a hearing that staff have called off is off with it, unless they said otherwise of this bill.
             if (after != known)
                 told.Add(listed with
@@ -159,33 +172,16 @@ public sealed class HearingDecider : IDecider<HearingView, HearingCommand, Heari
             where isCancelled ? bill.Standing == HearingStanding.Set : bill.IsOffWithHearing
             select new SeenBill(bill.Bill, null, isCancelled ? HearingStanding.Cancelled : HearingStanding.Set, null)], by);
 
-    /// <summary>Two who sit in the room tell the same: the second is a repeat, and from staff a confirmation. That a bill is up is news again once another was.</summary>
-    private static Decision<HearingEvent> Report(HearingView state, HearingCommand.Report c, Actor.Person by, Refusal? againstResult)
+    private static Decision<HearingEvent> TakeRecord(HearingView state, HearingCommand.TakeRecord c)
     {
-        if (state.Find(c.Bill) is not { } bill)
-            return HearingRefusals.NotListed;
-        if (c.Moment is not { } moment || !Enum.IsDefined(moment.Kind) || PlainText.Line(moment.Words) is var words && words.Length > MaxWordsLength)
-            return HearingRefusals.BadWords;
-        if (moment.Ayes is null != moment.Noes is null || moment.Ayes is < 0 or > MaxVotes || moment.Noes is < 0 or > MaxVotes || (moment is { Kind: MomentKind.VotesSoFar, Ayes: null }))
-            return HearingRefusals.VotesMissing;
-        if (moment.Kind == MomentKind.Passed && moment.Ayes <= moment.Noes)
-            return HearingRefusals.TooFewAyes;
-        if (BillHeard.Ends(moment.Kind) && againstResult is not null)
-            return againstResult;
-        moment = moment with { Words = words };
-        return bill.Last is { } last && last.Moment == moment && (moment.Kind != MomentKind.ItemUp || state.UpNow == bill)
-            ? IsStaff(by) && !last.IsConfirmed ? new HearingEvent.Confirmed(last.Entry, Line(by)) : Decision<HearingEvent>.Accept()
-            : moment.Kind == MomentKind.ReconsiderationGranted ? bill.Last?.Moment.Kind == MomentKind.Failed ? Record() : HearingRefusals.NothingToReconsider
-            : bill.IsDone ? HearingRefusals.ResultIsIn
-            : state.LastEntry >= MaxEntries ? HearingRefusals.TooMuch
-            : Record();
-
-        Decision<HearingEvent> Record() => new HearingEvent.Reported(state.LastEntry + 1, c.Bill, moment, IsStaff(by), Line(by));
+        if (c.Bill.Number is not { } number)
+            return HearingRefusals.NoSuchBill;
+        if (c.Record.SaysTheSameAs(state.Find(c.Bill)?.Record ?? OfficialRecord.Empty(c.Record.Hearing)))
+            return Decision<HearingEvent>.Accept();
+        return new HearingEvent.RecordTaken(c.Bill, number.ToString(), c.Record);
     }
 
     private static HearingEntry? Standing(HearingView state, int entry) => state.Bills.SelectMany(bill => bill.Entries).FirstOrDefault(known => known.Entry == entry && known.StruckBy is null);
-
-    private static bool IsStaff(Actor.Person by) => HearingRights.MayKeep(by.Standing);
 
     private static Byline Line(Actor.Person by) => Byline.Of(by.Standing, GroupId.Board);
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Hearings;
 
@@ -27,7 +28,29 @@ public abstract record HearingEvent
     public sealed record Listed(ListSource Source, ImmutableArray<ListedBill> Bills, Byline? By) : HearingEvent;
 
     [GenerateSerializer, Immutable, Alias("hearings.reported.v1")]
-    public sealed record Reported(int Entry, BillId Bill, Moment Moment, bool IsConfirmed, Byline By) : HearingEvent, ISigned;
+    public sealed record Reported(int Entry, BillId Bill, Moment Moment, bool IsConfirmed, Byline By) : HearingEvent, ISigned
+    {
+        /// <summary>The committee's size, where the report has a count and the hub knew the members.</summary>
+        [Id(5), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public int? Seats { get; init; }
+
+        /// <summary>Every member's vote, where the roll was entered by name.</summary>
+        [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ImmutableArray<MemberVote>? Votes { get; init; }
+    }
+
+    [GenerateSerializer, Immutable, Alias("hearings.vote-marked.v1")]
+    public sealed record VoteMarked(BillId Bill, RollMark Mark, Byline By) : HearingEvent, ISigned;
+
+    /// <summary>It replaces all that the Legislature had published of the bill here.</summary>
+    [GenerateSerializer, Immutable, Alias("hearings.record-taken.v1")]
+    public sealed record RecordTaken(BillId Bill, string Number, OfficialRecord Record) : HearingEvent;
+
+    [GenerateSerializer, Immutable, Alias("hearings.reporter-added.v1")]
+    public sealed record ReporterAdded(MemberId Member, Byline By) : HearingEvent;
+
+    [GenerateSerializer, Immutable, Alias("hearings.reporter-removed.v1")]
+    public sealed record ReporterRemoved(MemberId Member, Byline By) : HearingEvent;
 
     /// <summary>The results of one confirmation. Withdrawn: bills whose confirmed result was just struck and not replaced.</summary>
     [GenerateSerializer, Immutable, Alias("hearings.results-reported.v1")]
@@ -119,4 +142,7 @@ public enum MomentKind
 
 /// <summary>The Legislature's own count; passed and motion are null where not told.</summary>
 [GenerateSerializer, Immutable, Alias("hearings.official-roll")]
-public sealed record OfficialRoll(int Ayes, int Noes, int NotVoting, bool? Passed, string? Motion);
+public sealed record OfficialRoll(int Ayes, int Noes, int NotVoting, bool? Passed, string? Motion)
+{
+    internal RollCall At(HearingId hearing) => new(hearing.Committee, hearing.Day, 0, 0, Motion, null, Ayes, Noes, NotVoting, Passed, null);
+}

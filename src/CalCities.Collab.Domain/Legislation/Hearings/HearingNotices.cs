@@ -12,12 +12,6 @@ namespace CalCities.Collab.Hearings;
 /// <summary>Tells of reports from the hearing room, and of letters that are due soon.</summary>
 public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
 {
-    public static readonly NoticeType Result = new("hearing-result", InboxKind.Bills, NoticeType.AnyMember) { IsPushed = true };
-
-    /// <summary>Its subject is the hearing, so that a member's results are one entry of the inbox and of the digest.</summary>
-    public static readonly NoticeType Suspense =
-        new("suspense-result", InboxKind.Bills, NoticeType.AnyMember) { IsPushed = true, IsSentTogether = true };
-
     public static readonly NoticeType Next =
         new("bill-is-next", InboxKind.Bills, NoticeType.AnyMember) { IsPushed = true, IsFleeting = true };
 
@@ -29,7 +23,7 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
 
     public static readonly NoticeType LetterDue = new("letter-due", InboxKind.Letters, NoticeType.AnyMember);
 
-    public static int Version => 1;
+    public static int Version => 2;
 
     public static IEnumerable<NoticeAction> When(Recorded<HearingEvent> recorded, HearingView view)
     {
@@ -37,16 +31,13 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
         return recorded.Event switch
         {
             HearingEvent.Reported { IsConfirmed: false } e => [AskStaff(hearing, view, e), .. TellNext(hearing, view, e)],
-            HearingEvent.Reported e => [.. TellResult(hearing, view, e.Entry), .. TellNext(hearing, view, e)],
-            HearingEvent.ResultsReported e => TellSuspense(hearing, view, e),
+            HearingEvent.Reported e => [.. StopAsking(hearing, view.Find(e.Bill)!), .. TellNext(hearing, view, e)],
+            HearingEvent.ResultsReported or HearingEvent.RecordTaken =>
+                view.BillsOf(recorded.Event).SelectMany(bill => Settle(hearing, view, bill)),
             HearingEvent.Confirmed e =>
-                [new Retract(subject, ReportKey(hearing, view, e.Entry)), .. TellResult(hearing, view, e.Entry)],
+                [new Retract(subject, ReportKey(hearing, view, e.Entry)), .. StopAsking(hearing, view.BillOf(e.Entry))],
             HearingEvent.Struck e =>
-            [
-                .. from about in new[] { subject, SubjectOf(BillOf(view, e.Entry).Bill) }
-                   select new Retract(about, ReportKey(hearing, view, e.Entry)),
-                .. UndoNext(hearing, view, BillOf(view, e.Entry)),
-            ],
+                [new Retract(subject, ReportKey(hearing, view, e.Entry)), .. UndoNext(hearing, view, view.BillOf(e.Entry))],
             HearingEvent.LettersDueSoon e => e.Bills.SelectMany((bill, item) => Remind(hearing, view, e, view.Find(bill)!, item)),
             // A reminder that names another deadline, or a bill that won't be heard, would mislead.
             HearingEvent.LetterReminderSet => StopReminding(hearing, view, view.Bills.Select(bill => bill.Bill)),
@@ -54,32 +45,6 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
                 StopReminding(hearing, view, e.Bills.Where(bill => bill.Now != HearingStanding.Set).Select(bill => bill.Bill)),
             _ => [],
         };
-    }
-
-    /// <summary>The bill that a notice of <see cref="Suspense"/> is about.</summary>
-    public static BillId BillOf(Notice notice) => new(notice.Key.Split('/')[2]);
-
-    private static IEnumerable<NoticeAction> TellSuspense(HearingId hearing, HearingView view, HearingEvent.ResultsReported e)
-    {
-        var (subject, title) = (SubjectId.Of(hearing.Stream), TitleOf(hearing, view));
-        var told = e.Results
-            .Select(one => (one.Bill, one.Entry, Words: SuspenseResults.Of(one.Moment)?.InWords() ?? one.Moment.InWords()))
-            .Concat(e.Withdrawn.Select(bill => (Bill: bill, Entry: 0, Words: "No result yet")));
-        foreach (var (item, (id, entry, words)) in told.Index())
-        {
-            var bill = view.Find(id)!;
-            var corrects = bill.Entries.Any(one => one is { IsConfirmed: true, StruckBy: not null } && BillHeard.Ends(one.Moment.Kind));
-            var sentence = $"{bill.Number}: {words}{(corrects ? " (corrected)" : "")}.";
-            var notice = new Notice(Suspense, subject, $"Suspense results of the {title}", sentence, $"/hearings/{hearing}#bill-{id}")
-            {
-                Excerpt = $"Reported by league staff from the {title}.",
-                Key = FormattableString.Invariant($"{ReportsKey(hearing, id)}/{entry}"),
-            };
-            yield return new Retract(subject, ReportsKey(hearing, id));
-            if (view.Bills.Any(one => one.CameUp is not null))
-                yield return new Retract(SubjectOf(id), NextKey(hearing));
-            yield return new Tell(Audiences.FollowersOf(id.Stream), notice) { Item = item };
-        }
     }
 
     private static Tell AskStaff(HearingId hearing, HearingView view, HearingEvent.Reported e)
@@ -114,22 +79,14 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
 
     private static string NextKey(HearingId hearing) => $"next/{hearing}";
 
-    /// <summary>Once a result is confirmed, earlier reports on the bill no longer need staff.</summary>
-    private static NoticeAction[] TellResult(HearingId hearing, HearingView view, int entry)
-    {
-        var bill = BillOf(view, entry);
-        var moment = bill.Entries.First(known => known.Entry == entry).Moment;
-        if (!BillHeard.Ends(moment.Kind))
-            return [];
-        var sentence = $"{bill.Number} {OutcomeOf(moment.Kind)} at the {TitleOf(hearing, view)}. Read the report.";
-        var notice = new Notice(Result, SubjectOf(bill.Bill), bill.Number, sentence, $"/hearings/{hearing}")
-        {
-            Excerpt = moment.InWords(),
-            Key = ReportKey(hearing, view, entry),
-        };
-        var stopAsking = new Retract(SubjectId.Of(hearing.Stream), ReportsKey(hearing, bill.Bill));
-        return [stopAsking, new Tell(Audiences.FollowersOf(bill.Bill.Stream), notice)];
-    }
+    /// <summary>Once a result is settled, earlier reports on the bill no longer need staff.</summary>
+    private static NoticeAction[] StopAsking(HearingId hearing, BillHeard bill) =>
+        bill.NeedsNoConfirming ? [new Retract(SubjectId.Of(hearing.Stream), ReportsKey(hearing, bill.Bill))] : [];
+
+    /// <summary>A result that comes without the bill's having been up also ends its being next.</summary>
+    private static NoticeAction[] Settle(HearingId hearing, HearingView view, BillId bill) => view.Bills.Any(one => one.CameUp is not null)
+        ? [.. StopAsking(hearing, view.Find(bill)!), new Retract(SubjectOf(bill), NextKey(hearing))]
+        : StopAsking(hearing, view.Find(bill)!);
 
     private static NoticeAction[] Remind(HearingId hearing, HearingView view, HearingEvent.LettersDueSoon e, BillHeard bill, int item)
     {
@@ -150,19 +107,8 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
     private static IEnumerable<NoticeAction> StopReminding(HearingId hearing, HearingView view, IEnumerable<BillId> bills) =>
         view.Reminder is { WasEverSent: true } ? bills.Select(bill => new Retract(SubjectOf(bill), ReminderKey(hearing))) : [];
 
-    private static string OutcomeOf(MomentKind kind) => kind switch
-    {
-        MomentKind.Passed => "passed",
-        MomentKind.Failed => "failed",
-        MomentKind.TestimonyOnly => "had testimony but no vote",
-        MomentKind.PulledByAuthor => "was pulled by its author",
-        MomentKind.Held => "was held",
-        MomentKind.TwoYearBill => "was made a two-year bill",
-        _ => "went to the suspense file",
-    };
-
     /// <summary>"January 14 Assembly Local Government hearing".</summary>
-    private static string TitleOf(HearingId hearing, HearingView view)
+    internal static string TitleOf(HearingId hearing, HearingView view)
     {
         var namesHouse = view.Committee.StartsWith(hearing.House, StringComparison.Ordinal);
         var body = namesHouse ? view.Committee : $"{hearing.House} {view.Committee}";
@@ -170,14 +116,12 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
         return string.Create(CultureInfo.InvariantCulture, $"{hearing.Day:MMMM d} {meeting}");
     }
 
-    private static BillHeard BillOf(HearingView view, int entry) => view.Bills.First(bill => bill.Entries.Any(one => one.Entry == entry));
-
     private static SubjectId SubjectOf(BillId bill) => SubjectId.Of(bill.Stream);
 
     private static string ReportsKey(HearingId hearing, BillId bill) => $"report/{hearing}/{bill}";
 
     private static string ReportKey(HearingId hearing, HearingView view, int entry) =>
-        FormattableString.Invariant($"{ReportsKey(hearing, BillOf(view, entry).Bill)}/{entry}");
+        FormattableString.Invariant($"{ReportsKey(hearing, view.BillOf(entry).Bill)}/{entry}");
 
     private static string ReminderKey(HearingId hearing) => $"{NoticeKeys.LetterRemindersFor(hearing.Committee)}/{hearing}";
 }

@@ -37,5 +37,22 @@ public static class HearingRefusals
     public static readonly Refusal NoSuchCommittee = new("NoSuchCommittee", "The Legislature has no committee with this code. Choose one from the list of committees.");
     public static readonly Refusal BadRule = new("BadRule", "Choose a day from the list, and enter a link to the committee’s page. It begins with https://.");
     public static readonly Refusal TooMuch = new("TooMuch",
-        $"A hearing can have up to {HearingDecider.MaxBills} bills and {HearingDecider.MaxEntries} reports. Tell league staff.");
+        $"A hearing can have up to {HearingDecider.MaxBills} bills, {HearingDecider.MaxEntries} reports and "
+        + $"{HearingDecider.MaxMarks} votes by name. Tell league staff.");
+    public static readonly Refusal NotOnCommittee = new("NotOnCommittee",
+        "The hub doesn’t list this member on the committee. Report the totals, or ask league staff to correct the members.");
+    public static readonly Refusal RollChanged = new("RollChanged", "The roll changed before this arrived. Check it, and press again.");
+    public static readonly Refusal NoVotesYet = new("NoVotesYet", "No vote is entered yet. Press Aye or No beside each member first.");
+    public static readonly Refusal IsOfficial = new("IsOfficial", "The official result is in, so there is nothing more to enter.");
+
+    private const string IfCountIsRight = "If it is right, report the result without a count, and have league staff correct the members.";
+
+    public static Refusal TooManyVotes(int seats) =>
+        new("TooManyVotes", FormattableString.Invariant($"At most {seats} members can vote here. Check the count. {IfCountIsRight}"));
+
+    public static Refusal NoMajority(int needed, int seats) => new("NoMajority", FormattableString.Invariant(
+        $"A bill needs {needed} ayes in this committee of {seats}. Is it on call, or did it fail? Check the count. {IfCountIsRight}"));
+
+    public static Refusal EnoughAyes(int needed) => new("EnoughAyes",
+        FormattableString.Invariant($"A bill passes this committee with {needed} ayes. Did it pass? Check the count. {IfCountIsRight}"));
 }

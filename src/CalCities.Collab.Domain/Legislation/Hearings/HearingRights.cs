@@ -15,13 +15,17 @@ public sealed class HearingRights : IRights
     public static readonly Right Observe = new("any", ActorKinds.Program, HearingRefusals.OnlyTheHub, "hearings.observe");
 
     public static readonly Right Tell = new("any", ActorKinds.Rule, HearingRefusals.OnlyTheHub,
-        "hearings.tell", "hearings.take-roll", "hearings.check-letters");
+        "hearings.tell", "hearings.take-roll", "hearings.take-record", "hearings.check-letters");
 
     public static readonly Right Keep = new("any", ActorKinds.Staff, HearingRefusals.OnlyStaff,
-        "hearings.arrange", "hearings.list", "hearings.confirm", "hearings.report-results", "hearings.set-letter-rule")
+        "hearings.arrange", "hearings.list", "hearings.confirm", "hearings.report-results", "hearings.set-letter-rule",
+        "hearings.volunteer", "hearings.remove-reporter")
     { Never = Apart };
 
-    public static readonly Right Report = new("on its day", ActorKinds.Staff | ActorKinds.CommitteeClerk | ActorKinds.BoardMember | ActorKinds.OtherMember, HearingRefusals.OnlyMembers, "hearings.report") { Never = Apart };
+    public static readonly Right Report = new("on its day",
+        ActorKinds.Staff | ActorKinds.CommitteeClerk | ActorKinds.BoardMember | ActorKinds.OtherMember, HearingRefusals.OnlyMembers,
+        "hearings.report", "hearings.mark-vote", "hearings.report-roll")
+    { Never = Apart };
 
     public static readonly Right Strike = new("a report", ActorKinds.Staff | ActorKinds.Oneself, HearingRefusals.NotYours, "hearings.strike") { Never = Apart };
 

@@ -13,8 +13,11 @@ public sealed record HearingBillRow(
     /// <summary>Since when its standing is told; null where only a roll call named the bill.</summary>
     public DateTimeOffset? Told { get; init; }
 
-    /// <summary>Something was told of it from the room.</summary>
+    /// <summary>The room or the Legislature has said what happened to it.</summary>
     public bool IsHeard { get; init; }
+
+    /// <summary>Its <see cref="BillHeard.Settled"/> outcome, without the members' names.</summary>
+    public HearingOutcome? Outcome { get; init; }
 
     /// <summary>Empty where the hub doesn't have the bill.</summary>
     public string Subject { get; init; } = "";

@@ -15,7 +15,11 @@ public sealed class TellHearingsWhenBillsTold : IPolicy<BillEvent, HearingComman
         var since = BillNews.OldestOn(California.Day(recorded.Time));
         return recorded.Event switch
         {
-            BillEvent.RollCalled { RollCall: var roll } when roll.Date >= since => To(roll.Location, roll.Date, new HearingCommand.TakeRoll(bill, new(roll.Ayes, roll.Noes, roll.NotVoting, roll.Passed, roll.Motion))),
+            BillEvent.Heard e =>
+            [
+                .. from record in e.Records
+                   select new PolicyCommand<HearingCommand>(record.Hearing.Stream, new HearingCommand.TakeRecord(bill, record)),
+            ],
             BillEvent.HistoryTold e =>
             [
                 // The last word on a day counts: set, postponed, set again.

@@ -8,15 +8,23 @@ using Dapper;
 namespace CalCities.Collab.Bills;
 
 /// <summary>When the hub last recorded anything that can be news of a bill, so that Today reads only the bills that have moved.</summary>
-internal sealed class BillMoveIndex : IIndex
+internal sealed class BillMoveIndex(IEventStore store, Kinds kinds) : IIndex
 {
     public const string IndexName = "bill-moves", Key = "all";
+
+    private readonly ViewCache views = new(store, kinds);
 
     public string Name => IndexName;
     public int Version => 1;
     public IReadOnlyList<string> Tables => ["bill_moves"];
 
-    public void Project(Recorded<object> recorded, IndexBatch batch)
+    public async Task Project(IReadOnlyList<Recorded<object>> events, IndexBatch batch, CancellationToken cancel)
+    {
+        foreach (var recorded in events)
+            await Add(recorded, batch, cancel);
+    }
+
+    private async ValueTask Add(Recorded<object> recorded, IndexBatch batch, CancellationToken cancel)
     {
         IEnumerable<string> bills = recorded.Event switch
         {
@@ -24,6 +32,8 @@ internal sealed class BillMoveIndex : IIndex
             BillEvent.Observed or BillEvent.SessionEnded or BillEvent.DeadlineChecked or PositionEvent => [recorded.Stream.Key],
             BillEvent when recorded.Actor.Member is not null => [recorded.Stream.Key],
             HearingEvent.Listed e => e.Bills.Select(listed => listed.Bill.Value),
+            HearingEvent e =>
+                (await views.After<HearingView, HearingEvent>(recorded.With(e), cancel)).BillsOf(e).Select(bill => bill.Value),
             _ => [],
         };
         foreach (var bill in bills)

@@ -1,16 +1,18 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text.Json;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Following;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
+using CalCities.Collab.Kernel.Log;
 using CalCities.Collab.Meetings;
 using CalCities.Collab.Positions;
 
 namespace CalCities.Collab.Hearings;
 
 /// <summary>Hearings by day and by bill, and which bills matter to someone here. Topics: <see cref="HearingQueries"/>.</summary>
-internal sealed class HearingIndex : IIndex
+internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
 {
     public const string AnyHearing = "all";
 
@@ -22,13 +24,41 @@ internal sealed class HearingIndex : IIndex
     /// <summary>Minds the bills on which the league has had a position that asks for letters.</summary>
     public const string Letters = "*";
 
+    private readonly ViewCache views = new(store, kinds);
+
     public string Name => "hearings";
 
-    public int Version => 10;
+    public int Version => 11;
 
     public IReadOnlyList<string> Tables => ["hearings_list", "hearing_bills", "hearing_reports", "hearing_minded", "letter_rules"];
 
-    public void Project(Recorded<object> recorded, IndexBatch batch)
+    public async Task Project(IReadOnlyList<Recorded<object>> events, IndexBatch batch, CancellationToken cancel)
+    {
+        foreach (var recorded in events)
+        {
+            List(recorded, batch);
+            if (recorded.Event is not HearingEvent happened)
+                continue;
+            var view = await views.After<HearingView, HearingEvent>(recorded.With(happened), cancel);
+            foreach (var bill in view.BillsOf(happened))
+                SaveOutcome(recorded.Stream.Key, view.Find(bill)!, batch);
+        }
+    }
+
+    /// <summary>The Legislature's record may name a bill that no list had.</summary>
+    private static void SaveOutcome(string hearing, BillHeard heard, IndexBatch batch)
+    {
+        var outcome = heard.Settled() is { } one ? JsonSerializer.Serialize(one with { Roll = null, Votes = [] }, Kinds.Json) : null;
+        batch.Run(
+            """
+            insert into hearing_bills (hearing, bill, number, standing, listed, outcome) values (@hearing, @bill, @number, 0, 0, @outcome)
+            on conflict (hearing, bill) do update set outcome = excluded.outcome
+            """, new { hearing, bill = heard.Bill.Value, number = heard.Number, outcome });
+        batch.Touch(AnyHearing);
+        batch.Touch($"bill/{heard.Bill}");
+    }
+
+    private static void List(Recorded<object> recorded, IndexBatch batch)
     {
         switch (recorded.Event)
         {
@@ -130,10 +160,6 @@ internal sealed class HearingIndex : IIndex
                 break;
             case HearingEvent.Struck e:
                 batch.Run("delete from hearing_reports where hearing = @id and entry = @entry", new { id, entry = e.Entry });
-                break;
-            case HearingEvent.RollCalled e:
-                batch.Run("insert into hearing_bills (hearing, bill, number, standing, listed) values (@id, @bill, @number, 0, 0) on conflict (hearing, bill) do nothing",
-                    new { id, bill = e.Bill.Value, number = e.Number });
                 break;
             default:
                 return;   // no list shows it

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Data.Common;
 using System.Globalization;
+using System.Text.Json;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel.Log;
@@ -105,7 +106,7 @@ public sealed class HearingQueries(IHubDatabase database)
             $"""
             select b.hearing as Hearing, b.bill as Bill, b.number as Number, b.standing as Standing, b.moved_to as MovedTo, b.told as Told, case when m.bill is null then 0 else 1 end as ByLeague,
                 case when l.bill is null then 0 else 1 end as ForLetters,
-                (select count(*) from hearing_reports r where r.hearing = b.hearing and r.bill = b.bill) as Reports,
+                (select count(*) from hearing_reports r where r.hearing = b.hearing and r.bill = b.bill) as Reports, b.outcome as Outcome,
                 coalesce((select subject from bills where bills.bill = b.bill), '') as Subject,
                 coalesce((select authors from bills where bills.bill = b.bill), '') as Authors
             from hearing_bills b join hearings_list h on h.id = b.hearing
@@ -168,6 +169,7 @@ public sealed class HearingQueries(IHubDatabase database)
         public int ByLeague { get; init; }
         public int ForLetters { get; init; }
         public long Reports { get; init; }
+        public string? Outcome { get; init; }
         public string Subject { get; init; } = "";
         public string Authors { get; init; } = "";
 
@@ -175,7 +177,8 @@ public sealed class HearingQueries(IHubDatabase database)
             MovedTo is { } day ? DateOnly.ParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture) : null, ByLeague == 1, ForLetters == 1)
         {
             Told = Told is { } told ? DateTimeOffset.FromUnixTimeMilliseconds(told) : null,
-            IsHeard = Reports > 0,
+            IsHeard = Reports > 0 || Outcome is not null,
+            Outcome = Outcome is null ? null : JsonSerializer.Deserialize<HearingOutcome>(Outcome, Kernel.Kinds.Json),
             Subject = Subject,
             Authors = Authors,
         };

@@ -55,6 +55,9 @@ internal static class ChangeWords
     {
         if (IsAction(news, bill))
             return Action(news, bill, without: "");
+        // So does the outcome of a hearing.
+        if (news is { Committee: not null, Hearing: null })
+            return news.Words;
         var details = Details(news, bill);
         return details.StartsWith("In the ", StringComparison.Ordinal)
             ? $"{Of(news.Kind)} in{details["In".Length..]}"

@@ -13,7 +13,13 @@ internal sealed record WatchedBill(BillView Bill, PositionView? League, Immutabl
     /// <summary>Enough to hide each read's wait, and few enough to leave the database to others.</summary>
     private const int AtOnce = 8;
 
+    /// <summary>A monthly report's period. Before that, the Legislature's own record has every result.</summary>
+    private const int RecentDays = 45;
+
     private static readonly Memo<BillView, IReadOnlyList<BillNews>> OwnChanges = new();
+
+    /// <summary>Its hearings of the last weeks, which may have results that the Legislature hasn't published.</summary>
+    public ImmutableArray<HearingRow> Recent { get; init; } = [];
 
     public BillId Id => Bill.Number!.Id;
 
@@ -21,10 +27,8 @@ internal sealed record WatchedBill(BillView Bill, PositionView? League, Immutabl
     public static async Task<ImmutableArray<WatchedBill>> Read(
         IReadOnlyList<BillId> ids, Viewer viewer, DateOnly today, LiveTopics topics, HearingQueries hearings, CancellationToken cancel)
     {
-        var heard = (from row in (await hearings.Coming(ids, today, cancel)).Rows
-                     where !row.Hearing.IsFloor && !row.IsCancelled
-                     from bill in row.Bills
-                     select row with { Bills = [bill] }).ToLookup(row => row.Bills[0].Bill);
+        var heard = ByBill((await hearings.Coming(ids, today, cancel)).Rows.Where(row => !row.Hearing.IsFloor && !row.IsCancelled));
+        var recent = ByBill((await hearings.Of(ids, today.AddDays(-RecentDays), today, cancel)).Rows);
         var read = new WatchedBill?[ids.Count];
         var options = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancel };
         await Parallel.ForAsync(0, ids.Count, options, async (at, stop) =>
@@ -32,14 +36,31 @@ internal sealed record WatchedBill(BillView Bill, PositionView? League, Immutabl
             if ((await topics.Read(ids[at], viewer, stop)).View is not { Number: not null } bill)
                 return;
             var league = await topics.Read(PositionId.Of(ids[at]), viewer, stop);
-            read[at] = new(bill, league.View, [.. heard[ids[at]]]);
+            read[at] = new(bill, league.View, [.. heard[ids[at]].Where(row => row.Bills[0].Outcome is null)])
+            {
+                Recent = [.. recent[ids[at]]],
+            };
         });
         return [.. read.OfType<WatchedBill>()];
     }
 
     /// <summary>All its changes, oldest first.</summary>
-    public ImmutableArray<BillNews> Changes(DateOnly today) =>
-        BillChanges.With(OwnChanges.Get(Bill, bill => BillChanges.Of(bill)), [.. OfPosition(), .. Hearings.SelectMany(OfHearing)], today);
+    public ImmutableArray<BillNews> Changes(DateOnly today)
+    {
+        var outcomes = BillOutcomes.Of(Bill, Recent);
+        var own = OwnChanges.Get(Bill, OutcomeChanges.WithoutResults);
+        var results = outcomes.SelectMany(one => OutcomeChanges.Of(one.Key, one.Value, BodyOf(one.Key), own));
+        // That a hearing is set is no news once it has a result.
+        var open = own.Where(news => news.Hearing != today || !outcomes.Keys.Any(hearing => hearing.Day == today));
+        return BillChanges.With([.. open], [.. OfPosition(), .. Hearings.SelectMany(OfHearing), .. results], today);
+    }
+
+    private static ILookup<BillId, HearingRow> ByBill(IEnumerable<HearingRow> rows) =>
+        rows.SelectMany(row => row.Bills, (row, bill) => row with { Bills = [bill] }).ToLookup(row => row.Bills[0].Bill);
+
+    private string BodyOf(HearingId hearing) => !hearing.IsFloor && Recent.FirstOrDefault(row => row.Hearing == hearing) is { } listed
+        ? $"{listed.Committee} Committee"
+        : Legislators.District.BodyName(hearing.Committee, Bill.NameOf(hearing.Committee));
 
     private IEnumerable<BillNews> OfPosition()
     {

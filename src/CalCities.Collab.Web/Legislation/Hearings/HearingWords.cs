@@ -16,11 +16,19 @@ internal static class HearingWords
     /// <summary>The same of a report; one that staff haven’t confirmed says so.</summary>
     public static string Of(HearingEntry entry) => $"{Of(entry.Moment)}{(entry.IsConfirmed ? "" : " (reported, not confirmed)")}";
 
-    /// <summary>The last word on a bill, the Legislature’s own before the room’s; empty where there is none.</summary>
-    public static string LastOf(BillHeard heard) => heard.Official is { } roll ? $"Official: {Of(roll)}" : heard.Last is { } last ? Of(last) : "";
+    /// <summary>How a bill stands: its outcome, or what is going on with it. Empty where nothing is known.</summary>
+    public static string LastOf(BillHeard heard)
+    {
+        if (ResultOf(heard) is { } outcome)
+            return outcome.WithCertainty();
+        if (OpenRoll.Of(heard) is { IsOnCall: true } roll)
+            return $"On call {Tally(roll.Ayes, roll.Noes)}{(roll.IsConfirmed ? "" : " (reported, not confirmed)")}";
+        return heard.Last is { } last ? Of(last) : "";
+    }
 
-    public static string Of(OfficialRoll roll) =>
-        $"{roll.Passed switch { true => "Passed ", false => "Failed ", _ => "" }}{Votes(roll.Ayes, roll.Noes)}{(roll.NotVoting > 0 ? $", {roll.NotVoting} not voting" : "")}{(roll.Motion is { Length: > 0 } motion ? $": {motion}" : "")}";
+    /// <summary>Its outcome, unless the committee has taken it up again since.</summary>
+    public static HearingOutcome? ResultOf(BillHeard heard) =>
+        heard.IsOfficial || heard.IsDone || heard.Last?.Entry == heard.Round ? heard.Outcome : null;
 
     /// <summary>What became of a hearing; empty while it stands.</summary>
     public static string Of(HearingStanding standing, DateOnly? movedTo) => standing switch
@@ -98,5 +106,5 @@ internal static class HearingWords
         _ => null,
     };
 
-    private static string Votes(int ayes, int noes) => string.Create(CultureInfo.InvariantCulture, $"{ayes}–{noes}");
+    public static string Tally(int ayes, int noes) => string.Create(CultureInfo.InvariantCulture, $"{ayes}–{noes}");
 }

@@ -7,7 +7,7 @@
 //   draft <member>:suspense <hearing>   the marks on a suspense sheet (suspense.js)
 //   letter <member>:<place>[ was]  the fields of a letter, and what they held before (letters.js)
 //   unanswered <member> <place>    a post or ballot that was sent and has no answer (unanswered.js); a secret ballot only encrypted
-//   unanswered <member> roll-call <place>   the clerk's entries that have no answer (roll-entries.js); never copied
+//   unanswered <member> roll-call <place>   a roll's entries that have no answer (roll-entries.js); never copied
 //   typed                          the text fields of every SendForm (below); copied one by one, as "field <name>"
 //   copy <member> <key>            on the device: { at, value }, a draft and when it was written
 //   owner                          in the tab and on the device: the member whose drafts these are

@@ -50,7 +50,10 @@ internal static class HearingsApi
 
     private static HeardBillAnswer Shown(BillHeard heard) => new(
         heard.Bill.Value, heard.Number, heard.Item, heard.Standing.ToString(), heard.MovedTo, [.. heard.Entries.Select(Shown)],
-        heard.Official is { } roll ? new(roll.Ayes, roll.Noes, roll.NotVoting, roll.Passed, roll.Motion) : null);
+        (heard.Outcome?.Roll ?? heard.Record?.RollCalls.LastOrDefault()) is { } roll
+            ? new(roll.Ayes, roll.Noes, roll.NotVoting, roll.Passed, roll.Motion)
+            : null,
+        heard.Outcome is { } outcome ? new(outcome.Kind.ToString(), outcome.Certainty.ToString(), outcome.InWords()) : null);
 
     private static ReportAnswer Shown(HearingEntry entry) => new(
         entry.Entry, entry.Moment.Kind.ToString(), entry.Moment.Ayes, entry.Moment.Noes, entry.Moment.Words, entry.At,
@@ -79,7 +82,15 @@ public sealed record HeardBillAnswer(
     string Bill, string Number, int? Item,
     [property: Description("\"Set\", \"Postponed\", \"Cancelled\", \"Moved\" or \"Gone\".")] string Standing,
     DateOnly? MovedTo, IReadOnlyList<ReportAnswer> Reports,
-    [property: Description("The Legislature's own roll call, once it is published.")] OfficialRollAnswer? Official);
+    [property: Description("The Legislature's deciding roll call, once it is published. Passed is said of its motion.")]
+    OfficialRollAnswer? Official,
+    HearingOutcomeAnswer? Outcome);
+
+/// <summary>What became of a bill at a hearing.</summary>
+public sealed record HearingOutcomeAnswer(
+    [property: Description("Such as \"Passed\", \"Failed\", \"OnSuspense\" or \"Held\".")] string Kind,
+    [property: Description("\"Reported\", \"Confirmed\" or \"Official\".")] string Certainty,
+    string Words);
 
 /// <summary>What someone reported from the room. It is hearsay until it is confirmed, and was not so if it is struck.</summary>
 public sealed record ReportAnswer(

@@ -108,7 +108,8 @@ internal sealed class DemoActors(
                 return;
             }
 
-            if (HearingCues.Next(hearing.Id, view, moment) is { } cue)
+            var (legislature, _, _) = await stage.Read(Legislators.LegislatureId.California, cancel);
+            if (HearingCues.Next(hearing.Id, view, DemoLegislature.MembersAt(hearing.Id, view, legislature), moment) is { } cue)
             {
                 await stage.Play(cue, hearing.Stream, version, $"/hearings/{hearing.Id}", moment, cancel);
                 return;

@@ -1,3 +1,4 @@
+using CalCities.Collab.Bills;
 using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -11,29 +12,54 @@ internal static class HearingCues
     private static readonly TimeSpan Longest = TimeSpan.FromHours(3);
 
     /// <summary>Null when the hearing is over.</summary>
-    public static DemoCue? Next(HearingId hearing, HearingView view, DemoMoment moment)
+    /// <param name="members">Null unless they are the demonstration's own: no real legislator gets a made-up vote.</param>
+    public static DemoCue? Next(HearingId hearing, HearingView view, HearingMembers? members, DemoMoment moment)
     {
         var began = California.At(hearing.Day, view.When.Min(sitting => HearingClock.In(sitting.Time)) ?? TimeOnly.MinValue);
         var bill = view.UpNow ?? view.Bills.FirstOrDefault(one => one is { IsDone: false, Standing: HearingStanding.Set });
         if (bill is null || view.IsCancelled || moment.Now - began > Longest)
             return null;
 
-        var item = bill.Item ?? 1;
-        var isAmended = bill.Entries.Any(entry => entry.Moment.Kind == MomentKind.AmendmentAccepted);
-        Moment next = bill.Last?.Moment.Kind switch
-        {
-            null => new(MomentKind.ItemUp, null, null, ""),
-            MomentKind.ItemUp => new(MomentKind.AuthorPresents, null, null, ""),
-            MomentKind.AuthorPresents when item % 3 == 2 => new(MomentKind.AmendmentAccepted, null, null, ""),
-            MomentKind.RollOpened => new(MomentKind.VotesSoFar, 3, item % 2, ""),
-            MomentKind.VotesSoFar => new(MomentKind.Passed, 5 + (item % 2), item % 2, isAmended ? "Do pass as amended" : "Do pass"),
-            _ => new(MomentKind.RollOpened, null, null, ""),
-        };
         var reporter = moment.IsVisitor(Cast.Staff) ? Cast.Of(new("eq"), Role.Member).First(moment.IsFree) : Cast.Staff;
         var isWatched = new[] { "/", "/hearings", $"/hearings/{hearing}", $"/hearings/{hearing}/report" }.Any(moment.IsOpen);
-        return DemoCue.Of(reporter, new HearingCommand.Report(bill.Bill, next), rest: isWatched ? 12 : 30) with
+        var roll = OpenRoll.Of(bill);
+        if (roll is not null && members is not null && NextVote(bill, members, roll.IsOnCall) is { } vote)
+            return DemoCue.Of(reporter, vote, rest: isWatched ? 2 : 6);
+
+        var next = roll is null ? new(StepAfter(bill), null, null, "") : Result(bill, members);
+        HearingCommand report = next.Ayes is null
+            ? new HearingCommand.Report(bill.Bill, next)
+            : new HearingCommand.ReportRoll(bill.Bill, bill.Round, next);
+        return DemoCue.Of(reporter, report, rest: isWatched && next.Kind != MomentKind.OnCall ? 12 : 30) with
         {
             News = $"{bill.Number} in {view.Committee}: {next.InWords()}",
         };
+    }
+
+    private static MomentKind StepAfter(BillHeard bill) => bill.Last?.Moment.Kind switch
+    {
+        null => MomentKind.ItemUp,
+        MomentKind.ItemUp => MomentKind.AuthorPresents,
+        MomentKind.AuthorPresents when bill.Item % 3 == 2 => MomentKind.AmendmentAccepted,
+        _ => MomentKind.RollOpened,
+    };
+
+    /// <summary>Every fourth member votes no. On every other bill, a third are away until it has been on call.</summary>
+    private static HearingCommand.MarkVote? NextVote(BillHeard bill, HearingMembers members, bool isOnCall) =>
+        (from member in members.All.Index()
+         where member.Item.BallotIn(RollMark.VotesOn(bill)) == Ballot.NotVoting
+         where isOnCall || bill.Item % 2 == 0 || member.Index % 3 != 2
+         let ballot = (member.Index + bill.Item) % 4 == 0 ? Ballot.No : Ballot.Aye
+         select new HearingCommand.MarkVote(bill.Bill, bill.Round, member.Item.Key, ballot)).FirstOrDefault();
+
+    private static Moment Result(BillHeard bill, HearingMembers? members)
+    {
+        var words = bill.Entries.Any(entry => entry.Moment.Kind == MomentKind.AmendmentAccepted) ? "Do pass as amended" : "";
+        if (members is null)
+            return new(MomentKind.Passed, null, null, words);
+        var votes = RollMark.VotesOn(bill);
+        var ayes = votes.Count(vote => vote.Ballot == Ballot.Aye);
+        var kind = votes.Length < members.All.Length ? MomentKind.OnCall : ayes < members.Needed ? MomentKind.Failed : MomentKind.Passed;
+        return new(kind, ayes, votes.Length - ayes, kind == MomentKind.Passed ? words : "");
     }
 }

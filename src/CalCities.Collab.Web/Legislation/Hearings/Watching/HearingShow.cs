@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using CalCities.Collab.SignIn;
@@ -9,24 +10,45 @@ internal sealed record HearingShow(HearingId Hearing, HearingBackgrounds Backgro
 {
     private const int RowsInAPart = 25;
 
+    private static readonly Memo<HearingBackground, OwnVotes> Own = new(capacity: 1);
+
     public StreamId Stream => Hearing.Stream;
 
-    /// <summary>The part with what is up now comes first, and those of the file follow.</summary>
-    public static Part[] PartsOf(HearingId id, HearingAudience audience, HearingView view, WatchedHearing watched)
+    public static OwnVotes OwnVotesOf(HearingId id, HearingView view, HearingBackground background, DateTimeOffset now) =>
+        Own.Get(view, background, _ => new(id, view, background, WatchedHearing.Of(view, background, now).IsLive));
+
+    /// <summary>A member's vote changes only "now" and "members", which are small.</summary>
+    public static IEnumerable<Part> PartsOf(
+        HearingId id, HearingAudience audience, HearingView view, HearingBackground background, DateTimeOffset now)
     {
+        var watched = WatchedHearing.Of(view, background, now);
+        var (featured, source) = (watched.Featured?.Heard, HearingSource.Of(id, view, watched, now));
         var toConfirm = audience == HearingAudience.Staff ? view.Unconfirmed().Count() : 0;
-        var now = Part.Of<HearingNowPart>("now", (view, watched.UpNow, watched.Next, watched.IsLive, toConfirm),
-            (nameof(HearingNowPart.Id), id), (nameof(HearingNowPart.View), view), (nameof(HearingNowPart.Watched), watched),
-            (nameof(HearingNowPart.ToConfirm), toConfirm));
-        var file = watched.Bills.Chunk(RowsInAPart).Select(rows => Part.Of<HearingFilePart>(
-            $"file-{rows[0].Item}", new Meetings.Block<BillInFile>(0, [.. rows]), (nameof(HearingFilePart.Rows), rows)));
-        return [now, .. file];
+        var tiles = ShownRoll.Tiles(featured, id, background).ToImmutableArray();
+        yield return Part.Of<HearingSittingPart>("sitting", (view, watched.IsLive, source, toConfirm),
+            (nameof(HearingSittingPart.Id), id), (nameof(HearingSittingPart.View), view), (nameof(HearingSittingPart.Watched), watched),
+            (nameof(HearingSittingPart.Source), source), (nameof(HearingSittingPart.ToConfirm), toConfirm));
+        yield return Part.Of<HearingNowPart>("now", (view, background, watched.IsLive),
+            (nameof(HearingNowPart.Watched), watched), (nameof(HearingNowPart.Members), background.Members));
+        yield return Part.Of<HearingMembersPart>("members", (featured, background), (nameof(HearingMembersPart.Tiles), tiles));
+        yield return Part.Of<HearingNextPart>("next", (id, watched.Next), (nameof(HearingNextPart.Next), watched.Next));
+        yield return Part.Of<HearingLogPart>("log", (id, featured), (nameof(HearingLogPart.Heard), featured));
+        foreach (var rows in watched.Bills.Chunk(RowsInAPart))
+        {
+            var shows = new Meetings.Block<BillInFile>(0, [.. rows]);
+            yield return Part.Of<HearingFilePart>($"file-{rows[0].Item}", shows, (nameof(HearingFilePart.Rows), rows));
+        }
     }
 
     public HearingAudience? AudienceOf(Actor? who, HearingView view) => HearingSight.AudienceOf(who);
 
     public async ValueTask<IEnumerable<Part>> PartsFor(HearingAudience audience, HearingView view, DateTimeOffset now) =>
-        PartsOf(Hearing, audience, view, WatchedHearing.Of(view, await Backgrounds.Of(Hearing, view), now));
+        PartsOf(Hearing, audience, view, await Backgrounds.Of(Hearing, view, now), now);
+
+    public Part? OwnPart(Actor? who, HearingView view, DateTimeOffset now) =>
+        who is Actor.Person person && Backgrounds.Of(Hearing, view, now) is { IsCompletedSuccessfully: true, Result: var background }
+            ? OwnVotesOf(Hearing, view, background, now).PartFor(person.Standing)
+            : null;
 }
 
 internal static class WatchingHearings

@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using CalCities.Collab.Bills;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Positions;
 
 namespace CalCities.Collab.Hearings;
@@ -13,11 +14,18 @@ public sealed record BillInFile(BillHeard Heard, int Item, string Subject, strin
 }
 
 /// <summary>The league's position on a bill, with the bill's versions, which say whether it was amended since.</summary>
-public sealed record WatchedPosition(PositionView View, ImmutableArray<BillPrint> Prints);
+public sealed record WatchedPosition(PositionView View, ImmutableArray<BillPrint> Prints)
+{
+    /// <summary>Null unless cities may be asked to call for a vote: the position holds on this text, and it is no ballot measure.</summary>
+    public bool? AsksForAye() =>
+        PositionDecider.Tell(View) is PositionFact { OnBallot: "", IsDeclined: false, Words.Position: { } position } league
+        && league.IsFreshOn(Prints) ? PositionFact.AsksForAye(position) : null;
+}
 
 /// <summary>What is known of a hearing's bills beside the hearing itself. Row is null for a hearing that no list has.</summary>
 internal sealed record HearingBackground(
-    HearingRow? Row, FrozenDictionary<BillId, string> Subjects, FrozenDictionary<BillId, WatchedPosition> Positions);
+    HearingRow? Row, FrozenDictionary<BillId, string> Subjects, FrozenDictionary<BillId, WatchedPosition> Positions,
+    Legislature Legislature, HearingMembers? Members);
 
 /// <summary>A hearing as every watcher sees it.</summary>
 public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile? UpNow, BillInFile? Next, bool IsLive, bool IsOver)
@@ -28,10 +36,13 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
     /// <summary>The bill with the latest report.</summary>
     public BillInFile? Latest => Bills.Where(bill => bill.Heard.Last is not null).MaxBy(bill => bill.Heard.Last!.Entry);
 
+    /// <summary>The bill at the top of the page. A result stays there until the next bill comes up.</summary>
+    public BillInFile? Featured => UpNow ?? Latest;
+
     internal static WatchedHearing Of(HearingView view, HearingBackground background, DateTimeOffset now)
     {
-        var isOver = view.Bills.Any(bill => bill.Last is not null || bill.Official is not null)
-            && view.Bills.All(bill => bill.Standing != HearingStanding.Set || bill.IsDone || bill.Official is not null);
+        var isOver = view.Bills.Any(bill => bill.Last is not null || bill.IsOfficial)
+            && view.Bills.All(bill => bill.Standing != HearingStanding.Set || bill.IsDone || bill.IsOfficial);
         var heard = view.Bills.Where(bill => bill.Standing == HearingStanding.Set).Max(bill => bill.Last?.At);
         var isLive = background.Row is { } row && (row with { Heard = heard, IsOver = isOver }).IsLive(now);
         var up = isLive ? view.UpNow : null;
@@ -52,7 +63,7 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
         0 => "Next",
         > 0 and < MaxCounted => $"{waitingBefore + 1} bills away",
         >= MaxCounted => $"More than {MaxCounted} bills away",
-        _ when bill.Standing != HearingStanding.Set => HearingWords.Of(bill.Standing, bill.MovedTo),
+        _ when bill is { Standing: not HearingStanding.Set, Outcome: null } => HearingWords.Of(bill.Standing, bill.MovedTo),
         _ => HearingWords.LastOf(bill),
     };
 }

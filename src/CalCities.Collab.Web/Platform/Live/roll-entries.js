@@ -1,17 +1,26 @@
-// The clerk's entries on their way to the hub. They go in the order in which they were made, and each stays in the tab, over reloads too,
+// A roll's entries on their way to the hub. They go in the order in which they were made, and each stays in the tab, over reloads too,
 // until the hub has answered it. An entry's id is its command's, so one that is sent twice is recorded once.
-// They end with the tab: sent later, they could replace what the clerk has entered on another device since.
+// They end with the tab: sent later, they could replace what was entered on another device since.
 import { tabDraft, unansweredPrefix } from './drafts.js';
 import { after, call, line } from './unanswered.js';
 
 // A circuit takes 32 KB at once.
 const mostAtOnce = 50, retryAfter = 1000;
 
-/** `owner` is the grid's component on the server. `changed` is called whenever `waiting` or `isStalled` may have changed. */
+/**
+ * @template Entry
+ * @param {object} owner The component on the server that takes the entries.
+ * @param {string} member
+ * @param {string} topic
+ * @param {() => void} changed Called whenever `waiting` or `isStalled` may have changed.
+ */
 export function entryQueue(owner, member, topic, changed) {
     const stored = tabDraft(`${unansweredPrefix}${member} roll-call ${topic}`), later = after(retryAfter, deliver);
-    let waiting = stored.read() ?? [], isSending = false, isStalled = false, isStopped = false;
+    /** @type {Entry[]} */
+    let waiting = stored.read() ?? [];
+    let isSending = false, isStalled = false, isStopped = false;
 
+    /** @param {Entry[]} entries */
     function save(entries) {
         waiting = entries;
         // Where the store is full they last as long as the page. An older list must not be sent in their place.
@@ -36,6 +45,7 @@ export function entryQueue(owner, member, topic, changed) {
     return {
         get waiting() { return waiting; },
         get isStalled() { return isStalled; },
+        /** @param {Entry} entry */
         add(entry) {
             save([...waiting, entry]);
             deliver();

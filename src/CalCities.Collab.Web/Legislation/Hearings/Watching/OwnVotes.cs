@@ -1,0 +1,71 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
+using CalCities.Collab.Live;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Hearings;
+
+/// <param name="Call">The address of the call card, where one is offered.</param>
+public sealed record OwnVoteLine(string Words, string? Call);
+
+/// <summary>What a hearing's page says of each city's own legislators. It is worked out once for a city.</summary>
+internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackground background, bool isLive)
+{
+    /// <summary>A suspense file or a floor has hundreds. Bills with a league position come first.</summary>
+    private const int MaxBills = 12;
+
+    private readonly ConcurrentDictionary<(CityId, bool), Part?> parts = [];
+
+    private readonly ILookup<LegislatorId?, (BillHeard Bill, Ballot Ballot)> votes =
+        (from bill in view.Bills
+         orderby background.Positions.ContainsKey(bill.Bill) descending
+         from vote in ShownRoll.VotesOn(bill, hearing, background)
+         select (bill, vote)).ToLookup(one => one.vote.Legislator, one => (one.bill, one.vote.Ballot));
+
+    public static bool MayCall(Standing standing) => standing.Home is { } city && standing.To(city).HasFlag(ActorKinds.CityOfficial);
+
+    /// <summary>Null for someone who has no legislator here.</summary>
+    public Part? PartFor(Standing standing) => standing.Home is { } city
+        ? parts.GetOrAdd((city, MayCall(standing)), static (key, own) => own.Make(key.Item1, key.Item2), this)
+        : null;
+
+    /// <summary>Those of the city's legislators who haven't voted on a bill that is on call, if the league asks for a vote on it.</summary>
+    public IEnumerable<Legislator> ToCall(CityId city, BillHeard bill)
+    {
+        if (!isLive || OpenRoll.Of(bill) is not { IsOnCall: true })
+            return [];
+        if (background.Positions.GetValueOrDefault(bill.Bill)?.AsksForAye() is null)
+            return [];
+        return background.Legislature.Representing(city).Where(person => votes[person.Id].Contains((bill, Ballot.NotVoting)));
+    }
+
+    private Part? Make(CityId city, bool mayCall)
+    {
+        ImmutableArray<OwnVoteLine> lines =
+        [
+            .. from bill in view.Bills
+               where mayCall
+               from person in ToCall(city, bill)
+               select new OwnVoteLine(
+                   $"{bill.Number} is on call, and your {person.TitledName} hasn’t voted yet.", $"/hearings/{hearing}/call/{bill.Bill}"),
+            .. from person in background.Legislature.Representing(city)
+               where votes.Contains(person.Id) || background.Members?.All.Any(member => member.Legislator == person.Id) is true
+               select new OwnVoteLine($"Your {person.TitledName} {Record(person)}.", null),
+        ];
+        return lines.IsEmpty ? null : Part.Of<OwnVotesPart>("own-votes", string.Concat(lines), (nameof(OwnVotesPart.Lines), lines));
+    }
+
+    private string Record(Legislator person)
+    {
+        var cast = votes[person.Id].Where(vote => vote.Ballot != Ballot.NotVoting || OpenRoll.Of(vote.Bill) is null).ToList();
+        if (cast.Count == 0)
+            return "sits on this committee";
+        var byBallot = cast.Take(MaxBills).GroupBy(vote => vote.Ballot, vote => vote.Bill.Number).OrderBy(bills => bills.Key);
+        var rest = cast.Count > MaxBills ? ". The other votes are under each bill" : "";
+        return string.Join("; ", byBallot.Select(bills => $"{bills.Key.AsVerb()} on {string.Join(", ", bills)}")) + rest;
+    }
+}
