@@ -38,20 +38,20 @@ public interface IImportGrain : IGrainWithStringKey
     [Alias("State")]
     Task<ImportState> State();
 
-    /// <summary>Takes note that something is fetched now (a day's extract), so that of all hosts one does it. False: one did, or tries, less than an hour ago.</summary>
+    /// <summary>Claims one hour's check for a day's extract. False if a host already has, or if that day needs no more checks.</summary>
     [Alias("Claim")]
-    Task<bool> Claim(string what);
+    Task<bool> Claim(string day, int hour);
 
-    /// <summary>It is done: nobody else needs to. Null: what came last was damaged, and is still to be fetched.</summary>
+    /// <summary>Ends the checks for that day's extract.</summary>
     [Alias("Fetched")]
-    Task Fetched(string? what);
+    Task Fetched(string day);
 }
 
 /// <inheritdoc cref="IImportGrain"/>
 [GrainType("import")]
 internal sealed class ImportGrain([PersistentState("imports", GrainLog.StorageName)] IPersistentState<ImportBook> book, TimeProvider clock) : Grain, IImportGrain
 {
-    /// <summary>A week of nights.</summary>
+    /// <summary>Enough to look back over a weekend.</summary>
     private const int MaxLast = 7;
 
     /// <summary>What one reads on a page; the program's command prints more.</summary>
@@ -91,18 +91,19 @@ internal sealed class ImportGrain([PersistentState("imports", GrainLog.StorageNa
 
     public Task<ImportState> State() => Task.FromResult(new ImportState(Now, book.State.Last));
 
-    public async Task<bool> Claim(string what)
+    public async Task<bool> Claim(string day, int hour)
     {
-        if (book.State.Fetched == what || book.State.Claimed == what && clock.GetUtcNow() - book.State.ClaimedAt < TryAgainAfter)
+        var check = FormattableString.Invariant($"{day}/{hour}");
+        if (book.State.Fetched == day || book.State.Claimed == check && clock.GetUtcNow() - book.State.ClaimedAt < TryAgainAfter)
             return false;
-        book.State = book.State with { Claimed = what, ClaimedAt = clock.GetUtcNow() };
+        book.State = book.State with { Claimed = check, ClaimedAt = clock.GetUtcNow() };
         await book.WriteStateAsync();
         return true;
     }
 
-    public Task Fetched(string? what)
+    public Task Fetched(string day)
     {
-        book.State = book.State with { Fetched = what };
+        book.State = book.State with { Fetched = day };
         return book.WriteStateAsync();
     }
 

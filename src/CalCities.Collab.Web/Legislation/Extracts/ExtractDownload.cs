@@ -25,7 +25,10 @@ internal sealed class ExtractDownload(HttpClient http, TimeProvider clock)
     /// <summary>Gives the new file, named and dated by the server's Last-Modified if it has one, or null when there is none.</summary>
     /// <exception cref="HttpRequestException">The server refused, or doesn't answer.</exception>
     /// <exception cref="IOException">The line broke again and again; what has come is kept for the next time.</exception>
-    public async Task<string?> Fetch(Uri address, string folder, CancellationToken cancel)
+    public Task<string?> Fetch(Uri address, string folder, CancellationToken cancel) => Fetch(address, folder, null, cancel);
+
+    /// <summary>The same, but only if the server dates the file after this time.</summary>
+    public async Task<string?> Fetch(Uri address, string folder, DateTimeOffset? changedAfter, CancellationToken cancel)
     {
         Directory.CreateDirectory(folder);
         var (part, partMark) = (Path.Combine(folder, "download.part"), Path.Combine(folder, "download.part.mark"));
@@ -39,6 +42,8 @@ internal sealed class ExtractDownload(HttpClient http, TimeProvider clock)
                 (request.Headers.Range, request.Headers.IfRange) = (new RangeHeaderValue(had, null), RangeConditionHeaderValue.Parse(MarkIn(partMark, address)!));
             else if (MarkIn(lastMark, address) is { } last)
                 request.Headers.TryAddWithoutValidation(last.StartsWith('"') ? "If-None-Match" : "If-Modified-Since", last);
+            else
+                request.Headers.IfModifiedSince = changedAfter;
 
             using var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancel);
             if (response.StatusCode == HttpStatusCode.NotModified)
@@ -54,6 +59,8 @@ internal sealed class ExtractDownload(HttpClient http, TimeProvider clock)
             response.EnsureSuccessStatusCode();
             // Not every server honors a conditional request; its headers still show that the file is the same.
             if (had == 0 && MarkOf(response) == MarkIn(lastMark, address))
+                return null;
+            if (response.StatusCode == HttpStatusCode.OK && response.Content.Headers.LastModified.GetValueOrDefault() <= changedAfter)
                 return null;
             if (response.Content.Headers.ContentLength > MaxBytes)
                 throw new HttpRequestException(TooLarge);

@@ -14,8 +14,8 @@ using Polly;
 namespace CalCities.Collab.Extracts;
 
 /// <summary>
-/// Settings "Extracts": Folder, whose zips are brought in by themselves (beside SQLite's file without it, else data/extracts); Address and At, what is downloaded
-/// into it each day from that time on in Sacramento ({day} in the address becomes Mon, Tue …). Without an address nothing is.
+/// Settings "Extracts". Folder: its zips are imported automatically (by default beside SQLite's file, else data/extracts).
+/// Address: the zip to download whenever it changes ({day} becomes Mon, Tue …). At: when a day's file is due, in Sacramento.
 /// </summary>
 internal sealed class ExtractOptions
 {

@@ -55,9 +55,6 @@ internal sealed class ExtractInbox(IServiceProvider services, IOptions<ExtractOp
                     file.Refresh();
                     if ((file.Length, file.LastWriteTimeUtc) != now)
                         continue;   // its copying had only stalled
-                    // The day's extract is still missing. The mark stays, so only a different file is downloaded.
-                    if (ExtractDownload.HasMark(file))
-                        await turns.Fetched(null);
                 }
 
                 seen.Remove(file.Name);

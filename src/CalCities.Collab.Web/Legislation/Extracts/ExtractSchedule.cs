@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using Microsoft.Extensions.Options;
@@ -6,12 +7,14 @@ using Microsoft.Extensions.Options;
 namespace CalCities.Collab.Extracts;
 
 /// <summary>
-/// Downloads the day's extract into the folder from which it is brought in, once a day and cluster. Until it has come it is asked for every hour, also after
-/// midnight: the next day's takes its place.
+/// Asks the server once an hour and cluster whether the extract has changed, and downloads it into the import folder if so.
+/// A day's file is due from Extracts:At until the next day's is, and may change more than once.
 /// </summary>
 internal sealed class ExtractSchedule(IGrainFactory grains, ExtractDownload download, IOptions<ExtractOptions> options, TimeProvider clock, ILogger<ExtractSchedule> logger) : BackgroundService
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromMinutes(1);
+
+    private IImportGrain Imports => grains.GetGrain<IImportGrain>(IImportGrain.Key);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -31,27 +34,41 @@ internal sealed class ExtractSchedule(IGrainFactory grains, ExtractDownload down
         }
     }
 
-    /// <summary>Fetches what is due; gives the file that is new.</summary>
+    /// <summary>Makes this hour's check unless a host already has. Returns the newest file that it downloaded, or null.</summary>
     internal async Task<string?> Look(CancellationToken cancel)
     {
         var now = clock.GetUtcNow();
-        var due = California.Day(now).AddDays(California.TimeOf(now) < options.Value.Time ? -1 : 0);
+        var (today, time, dueAt) = (California.Day(now), California.TimeOf(now), options.Value.Time!.Value);
+        var due = time < dueAt ? today.AddDays(-1) : today;
         var day = due.ToString("o", CultureInfo.InvariantCulture);
-        var turns = grains.GetGrain<IImportGrain>(IImportGrain.Key);
-        if (!await turns.Claim(day))
+        if (!await Imports.Claim(day, (time - dueAt).Hours))
             return null;
-        var address = new Uri(options.Value.Address!.Replace("{day}", due.ToString("ddd", CultureInfo.InvariantCulture), StringComparison.Ordinal));
+        var file = await Fetch(AddressOf(due), null, cancel);
+        // A server that sends neither an ETag nor a date would send the whole file every hour.
+        if (file is not null && !ExtractDownload.HasMark(new FileInfo(file)))
+            await Imports.Fetched(day);
+        if (AddressOf(today) == AddressOf(due))
+            return file;
+        // Today's address has either a morning build or last week's file.
+        return await Fetch(AddressOf(today), California.At(today, TimeOnly.MinValue), cancel) ?? file;
+    }
+
+    private Uri AddressOf(DateOnly day) =>
+        new(options.Value.Address!.Replace("{day}", day.ToString("ddd", CultureInfo.InvariantCulture), StringComparison.Ordinal));
+
+    private async Task<string?> Fetch(Uri address, DateTimeOffset? changedAfter, CancellationToken cancel)
+    {
         try
         {
-            var file = await download.Fetch(address, options.Value.Folder!, cancel);
-            // The server may still have the file of the day before, or of the same weekday a week ago.
-            if (file is not null && California.Day(new DateTimeOffset(File.GetLastWriteTimeUtc(file))) >= due)
-                await turns.Fetched(day);
-            return file;
+            return await download.Fetch(address, options.Value.Folder!, changedAfter, cancel);
+        }
+        catch (HttpRequestException failure) when (changedAfter is not null && failure.StatusCode == HttpStatusCode.NotFound)
+        {
+            return null;   // it isn't due yet
         }
         catch (Exception failure) when (!cancel.IsCancellationRequested)
         {
-            await turns.End("", new ImportEnded(address.ToString(), clock.GetUtcNow(),
+            await Imports.End("", new ImportEnded(address.ToString(), clock.GetUtcNow(),
                 new ImportResult(0, 0, 0, 0, 0, 0, 0, [], $"It could not be downloaded ({failure.Message}). The hub tries again in an hour and resumes where it stopped.")));
             throw;
         }

@@ -85,10 +85,10 @@ internal static class HubSettings
             "https://data.openstates.org/people/current/ca.csv", "The zip of Open States’ repository of people.") { Form = Form.Link },
         new("Extracts:Folder", "The folder whose zips of the Legislature’s extract are imported.", "/var/lib/collab/extracts",
             "extracts beside the SQLite file, else data/extracts."),
-        new("Extracts:Address", "The zip to download each day. {day} stands for Mon, Tue and so on.",
+        new("Extracts:Address", "The zip to check every hour and download when it has changed. {day} stands for Mon, Tue and so on.",
             "https://downloads.leginfo.legislature.ca.gov/pubinfo_daily_{day}.zip", "Bills change only when someone uploads an extract.")
         { Form = Form.Link, IsExpected = true },
-        new("Extracts:At", "From when on, in California time.", "22:30", "21:45") { Form = Form.Time },
+        new("Extracts:At", "When the evening’s file is due, in California time.", "22:30", "21:45") { Form = Form.Time },
 
         new("Cluster:Address", "Where other hosts on the same PostgreSQL reach this one. They ask for no password: keep it private.",
             "10.0.0.11", "127.0.0.1") { Form = Form.IpAddress },

@@ -548,19 +548,16 @@ public sealed class ImportGrainTests
     }
 
     [Fact]
-    public async Task A_days_extract_is_fetched_once_and_tried_again_after_an_hour()
+    public async Task Each_hours_check_is_claimed_once_until_the_day_needs_no_more()
     {
-        var clock = new LaterClock();
-        await using var hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
+        await using var hub = await TestHub.Start();
         var turns = hub.Grains.GetGrain<IImportGrain>(IImportGrain.Key);
 
-        Assert.True(await turns.Claim("2026-12-17"));
-        Assert.False(await turns.Claim("2026-12-17"));
-        clock.Later += TimeSpan.FromHours(1);
-        Assert.True(await turns.Claim("2026-12-17"));
+        Assert.True(await turns.Claim("2026-12-17", 0));
+        Assert.False(await turns.Claim("2026-12-17", 0));
+        Assert.True(await turns.Claim("2026-12-17", 1));
         await turns.Fetched("2026-12-17");
-        clock.Later += TimeSpan.FromHours(2);
-        Assert.False(await turns.Claim("2026-12-17"));
-        Assert.True(await turns.Claim("2026-12-18"));
+        Assert.False(await turns.Claim("2026-12-17", 2));
+        Assert.True(await turns.Claim("2026-12-18", 0));
     }
 }

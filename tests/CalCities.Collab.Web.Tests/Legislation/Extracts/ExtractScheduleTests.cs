@@ -1,4 +1,3 @@
-using System.Globalization;
 using CalCities.Collab.Bills;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Testing;
@@ -12,82 +11,123 @@ using Microsoft.Extensions.Options;
 
 namespace CalCities.Collab.Extracts;
 
-/// <summary>The day's download at its time, from a server of this computer.</summary>
-public sealed class ExtractScheduleTests
+/// <summary>The hourly check, against a local server with a file for each weekday.</summary>
+public sealed class ExtractScheduleTests : IAsyncLifetime
 {
-    [Fact]
-    public async Task Each_days_extract_is_asked_for_from_its_time_on_every_hour_until_it_has_come_also_after_midnight()
+    private static readonly DateOnly Monday = new(2025, 3, 17), Tuesday = Monday.AddDays(1), Wednesday = Monday.AddDays(2);
+
+    private readonly LaterClock clock = new() { Later = California.At(Monday, TimeOnly.MinValue) - TestClock.Now };
+    private readonly DirectoryInfo folder = Directory.CreateTempSubdirectory("collab-schedule-");
+    private readonly HttpClient http = new();
+    private readonly Dictionary<string, IResult> files = new(StringComparer.Ordinal);
+    private readonly List<string> answers = [];
+    private TestHub hub = null!;
+    private WebApplication server = null!;
+
+    private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
     {
-        var cancel = Xunit.TestContext.Current.CancellationToken;
-        var clock = new LaterClock();
-        await using var hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
-        var (asked, answer) = (new List<string>(), Results.Bytes("PK of the day before"u8.ToArray()));
+        hub = await TestHub.Start(configure: builder => builder.Services.AddSingleton<TimeProvider>(clock));
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
-        await using var server = builder.Build();
-        server.MapGet("/{day}.zip", (string day) =>
+        server = builder.Build();
+        server.MapGet("/silent", (HttpContext context) => new TaskCompletionSource().Task.WaitAsync(context.RequestAborted));
+        server.MapGet("/{day}.zip", (string day, HttpResponse response) =>
         {
-            asked.Add(day);
-            return answer;
+            response.OnStarting(() =>
+            {
+                answers.Add(FormattableString.Invariant($"{day} {response.StatusCode}"));
+                return Task.CompletedTask;
+            });
+            return files.GetValueOrDefault(day) ?? Results.NotFound();
         });
-        await server.StartAsync(cancel);
-        var folder = Directory.CreateTempSubdirectory("collab-schedule-");
-        using var http = new HttpClient();
-        using var schedule = new ExtractSchedule(hub.Grains, new ExtractDownload(http, clock), Options.Create(new ExtractOptions { Address = server.Urls.Single() + "/{day}.zip", At = "21:45", Folder = folder.FullName }), clock, NullLogger<ExtractSchedule>.Instance);
-        var today = California.Day(TestClock.Now);
+        await server.StartAsync(Cancel);
+    }
 
-        clock.Later = California.At(today.AddDays(1), new TimeOnly(21, 40)) - TestClock.Now;
-        Assert.Equal("PK of the day before", await File.ReadAllTextAsync((await schedule.Look(cancel))!, cancel));
-        Assert.Null(await schedule.Look(cancel));
-
-        clock.Later += TimeSpan.FromMinutes(5);
-        answer = Results.NotFound();
-        await Assert.ThrowsAsync<HttpRequestException>(() => schedule.Look(cancel));
-        Assert.StartsWith("It could not be downloaded", (await hub.Grains.GetGrain<IImportGrain>(IImportGrain.Key).State()).Last[0].Result!.NotAnExtract, StringComparison.Ordinal);
-        Assert.Null(await schedule.Look(cancel));
-
-        // The server still has the file of the day before.
-        answer = Results.StatusCode(StatusCodes.Status304NotModified);
-        clock.Later += TimeSpan.FromHours(1);
-        Assert.Null(await schedule.Look(cancel));
-
-        answer = Results.Bytes("PK of the day"u8.ToArray(), entityTag: new("\"one\""));
-        clock.Later += TimeSpan.FromHours(2);
-        Assert.Equal("PK of the day", await File.ReadAllTextAsync((await schedule.Look(cancel))!, cancel));
-        clock.Later += TimeSpan.FromHours(2);
-        Assert.Null(await schedule.Look(cancel));
-
-        // What came was no extract: the server is asked for another file, and this one is not fetched again.
-        using var inbox = new ExtractInbox(hub.Services, Options.Create(new ExtractOptions { Folder = folder.FullName }), clock, NullLogger<ExtractInbox>.Instance);
-        await inbox.Look(cancel);
-        await inbox.Look(cancel);
-        Assert.Null(await schedule.Look(cancel));
-        answer = Results.Bytes("PK repaired"u8.ToArray(), entityTag: new("\"two\""));
-        clock.Later += TimeSpan.FromHours(1);
-        Assert.Equal("PK repaired", await File.ReadAllTextAsync((await schedule.Look(cancel))!, cancel));
-        Assert.Equal([0, 1, 1, 1, 1, 1], asked.Select(day => Enumerable.Range(0, 7).Single(days => day == today.AddDays(days).ToString("ddd", CultureInfo.InvariantCulture))));
+    public async ValueTask DisposeAsync()
+    {
+        http.Dispose();
+        await server.DisposeAsync();
+        await hub.DisposeAsync();
         folder.Delete(recursive: true);
     }
 
     [Fact]
-    public async Task A_server_that_never_answers_is_told_of_too()
+    public async Task The_morning_file_and_the_evening_file_are_each_downloaded_once_and_last_weeks_is_not()
     {
-        var cancel = Xunit.TestContext.Current.CancellationToken;
-        await using var hub = await TestHub.Start();
-        var builder = WebApplication.CreateSlimBuilder();
-        builder.Logging.ClearProviders();
-        builder.WebHost.UseUrls("http://127.0.0.1:0");
-        await using var server = builder.Build();
-        server.MapGet("/day.zip", (HttpContext http) => new TaskCompletionSource().Task.WaitAsync(http.RequestAborted));
-        await server.StartAsync(cancel);
-        using var http = new HttpClient { Timeout = TimeSpan.FromMilliseconds(100) };
-        var folder = Directory.CreateTempSubdirectory("collab-schedule-");
-        using var schedule = new ExtractSchedule(hub.Grains, new ExtractDownload(http, TestClock.Shared), Options.Create(new ExtractOptions { Address = server.Urls.Single() + "/day.zip", Folder = folder.FullName }), TestClock.Shared, NullLogger<ExtractSchedule>.Instance);
+        Publish(Tuesday.AddDays(-7), 21, "last week");
+        Publish(Monday, 21, "Monday evening");
+        Assert.Equal("Monday evening", await Check(Monday, 21));
+        Assert.Null(await Check(Tuesday, 3));
 
-        await Assert.ThrowsAsync<TaskCanceledException>(() => schedule.Look(cancel));
+        Publish(Tuesday, 4, "Tuesday morning");
+        Assert.Equal("Tuesday morning", await Check(Tuesday, 4));
+        Assert.Null(await Check(Tuesday, 5));
 
-        Assert.StartsWith("It could not be downloaded", (await hub.Grains.GetGrain<IImportGrain>(IImportGrain.Key).State()).Last[0].Result!.NotAnExtract, StringComparison.Ordinal);
-        folder.Delete(recursive: true);
+        Publish(Tuesday, 21, "Tuesday evening");
+        Assert.Equal("Tuesday evening", await Check(Tuesday, 21));
+        Assert.Equal(["Mon 200", "Mon 304", "Tue 304", "Mon 304", "Tue 200", "Mon 304", "Tue 304", "Tue 200"], answers);
     }
+
+    [Fact]
+    public async Task A_morning_file_does_not_hide_an_evening_file_that_comes_after_midnight()
+    {
+        Publish(Tuesday, 4, "morning");
+        Assert.Equal("morning", await Check(Tuesday, 21));
+
+        Publish(Tuesday, 25, "evening");
+
+        Assert.Equal("evening", await Check(Wednesday, 1));
+        Assert.Empty(await Failures());
+    }
+
+    [Fact]
+    public async Task A_server_that_cannot_say_whether_its_file_changed_is_asked_once_a_day()
+    {
+        files["Mon"] = files["Tue"] = Results.Text("undated");
+
+        Assert.Equal("undated", await Check(Monday, 21));
+        Assert.Null(await Check(Tuesday, 20));
+        Assert.Equal("undated", await Check(Tuesday, 21));
+        Assert.Equal(["Mon 200", "Tue 200"], answers);
+    }
+
+    [Fact]
+    public async Task A_failed_download_is_reported_and_tried_again_after_an_hour()
+    {
+        await Assert.ThrowsAsync<HttpRequestException>(() => Check(Monday, 21));
+        Assert.StartsWith("It could not be downloaded", Assert.Single(await Failures()), StringComparison.Ordinal);
+
+        Publish(Monday, 22, "late");
+
+        Assert.Null(await Check(Monday, 22, minute: 40));
+        Assert.Equal("late", await Check(Monday, 22));
+    }
+
+    [Fact]
+    public async Task A_server_that_never_answers_is_reported_too()
+    {
+        http.Timeout = TimeSpan.FromMilliseconds(100);
+
+        await Assert.ThrowsAsync<TaskCanceledException>(() => Check(Monday, 21, path: "/silent"));
+
+        Assert.StartsWith("It could not be downloaded", Assert.Single(await Failures()), StringComparison.Ordinal);
+    }
+
+    private void Publish(DateOnly day, int hour, string content) => files[day.DayOfWeek.ToString()[..3]] =
+        Results.Bytes(System.Text.Encoding.UTF8.GetBytes(content), lastModified: California.At(day, new(0, 23)).AddHours(hour));
+
+    /// <summary>Returns the content of the file that a check at this time downloads.</summary>
+    private async Task<string?> Check(DateOnly day, int hour, int minute = 46, string path = "/{day}.zip")
+    {
+        clock.Later = California.At(day, new(hour, minute)) - TestClock.Now;
+        var options = Options.Create(new ExtractOptions { Address = server.Urls.Single() + path, Folder = folder.FullName });
+        using var schedule = new ExtractSchedule(hub.Grains, new(http, clock), options, clock, NullLogger<ExtractSchedule>.Instance);
+        return await schedule.Look(Cancel) is { } file ? await File.ReadAllTextAsync(file, Cancel) : null;
+    }
+
+    private async Task<IEnumerable<string?>> Failures() =>
+        (await hub.Grains.GetGrain<IImportGrain>(IImportGrain.Key).State()).Last.Select(ended => ended.Result?.NotAnExtract);
 }

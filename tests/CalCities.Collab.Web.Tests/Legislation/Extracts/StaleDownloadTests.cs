@@ -62,7 +62,7 @@ public sealed class StaleDownloadTests : IAsyncLifetime
         lastModified = Published;
         Assert.Equal("download-20260310-042500.zip", await LookAnHourLater());
         Assert.Null(await LookAnHourLater());
-        Assert.Equal(3, requests);
+        Assert.Equal(4, requests);
     }
 
     [Theory]
