@@ -29,6 +29,10 @@ public sealed record ImportResult(int Bills, int New, int Changed, int Unchanged
     [Id(11)]
     public bool IsOlder { get; init; }
 
+    /// <summary>Null if nothing was read, and in results that an earlier version stored.</summary>
+    [Id(12)]
+    public ImmutableArray<UnknownValue>? UnknownValues { get; init; }
+
     public const string OlderNote = "The hub already has later data, so this extract’s hearings and legislators were skipped.";
 }
 
@@ -161,7 +165,7 @@ public sealed class BillImport
             return new(0, 0, 0, 0, 0, 0, Seconds(since), [], refusal.Message);
         }
 
-        var (extract, texts, analyses, others) = read;
+        var (extract, texts, analyses, others, unknown) = read;
         var (tally, marks) = (new Tally(), new ExtractMarks(database));
         var rows = extract.RefusedRows.ToBuilder();
         rows.AddRange(texts.Refused.Take(MaxReported));
@@ -204,6 +208,7 @@ public sealed class BillImport
             LatestChange = latest,
             AnalysesWithoutFiles = analyses.WithoutFiles,
             IsOlder = IsOld(extract, observed),
+            UnknownValues = unknown,
         };
     }
 
@@ -221,7 +226,7 @@ public sealed class BillImport
         await texts.Keep(source, extract.Texts, (done, of) => progress(new("Reading texts", done, of)), cancel);
         var analyses = new ExtractAnalyses(database, files);
         await analyses.Read(source, extract, (done, of) => progress(new("Reading analyses", done, of)), cancel);
-        return new(extract, texts, analyses, others);
+        return new(extract, texts, analyses, others, source.Unknown.All);
     }
 
     /// <summary>The observation with the words that are kept; a message without any isn't told.</summary>
@@ -284,7 +289,8 @@ public sealed class BillImport
     private double Seconds(long since) => Math.Round(clock.GetElapsedTime(since).TotalSeconds, 1);
 
     private sealed record ExtractRead(
-        Extract Extract, PrintTexts Texts, ExtractAnalyses Analyses, List<Func<CancellationToken, Task<ExtractTold>>> Others);
+        Extract Extract, PrintTexts Texts, ExtractAnalyses Analyses, List<Func<CancellationToken, Task<ExtractTold>>> Others,
+        ImmutableArray<UnknownValue> Unknown);
 
     private sealed class Tally
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text.RegularExpressions;
@@ -146,20 +147,18 @@ internal sealed partial class ExtractReader
 
     private string? TakeAuthor(ExtractRow row)
     {
-        Authorship? authorship = row.Text("contribution") switch
+        var authorship = row.Text("contribution") switch
         {
             "LEAD_AUTHOR" => Authorship.Author,
             "PRINCIPAL_COAUTHOR" => Authorship.PrincipalCoauthor,
             "COAUTHOR" => Authorship.Coauthor,
-            _ => null,
+            var other => throw new UnreachableException($"No rule for contribution {other}."),
         };
-        if (authorship is null)
-            return $"contribution '{row.Text("contribution")}' is none that the hub knows";
         if (!row.IsActive)
             return null;
         var house = row.OptionalText("house") switch { "ASSEMBLY" => "Assembly", "SENATE" => "Senate", var other => other ?? "" };
-        Of(authorsOfVersion, row.Text("bill_version_id"))
-            .Add(new BillAuthor(Once(row.Text("name")), Once(house), authorship.Value, row.OptionalText("primary_author_flg") == "Y", null, null));
+        Of(authorsOfVersion, row.Text("bill_version_id")).Add(new BillAuthor(
+            Once(row.Text("name")), Once(house), authorship, row.OptionalText("primary_author_flg") == "Y", null, null));
         return null;
     }
 
@@ -170,7 +169,7 @@ internal sealed partial class ExtractReader
         history[row.Number("bill_history_id")] = new BillAction(
             row.Day("action_date"), row.OptionalCount("action_sequence"), Once(BillAction.Collapse(row.Text("action"))), Once(row.OptionalText("action_code")),
             Once(row.OptionalText("primary_location")), Once(row.OptionalText("secondary_location")), Once(row.OptionalText("ternary_location")), Once(row.OptionalText("end_status")));
-        if (string.Equals(row.OptionalText("action_status"), "Rescinded", StringComparison.OrdinalIgnoreCase))
+        if (row.OptionalText("action_status") is "Rescinded" or "Reconsidered")
             rescinded.Add((row.Text("bill_id"), row.Number("bill_history_id")));
         return null;
     }
@@ -225,16 +224,20 @@ internal sealed partial class ExtractReader
 
     private string? TakeVote(ExtractRow row)
     {
-        Ballot? ballot = row.Text("vote_code") switch { "AYE" => Ballot.Aye, "NOE" => Ballot.No, "ABS" => Ballot.NotVoting, _ => null };
-        if (ballot is null)
-            return $"vote_code '{row.Text("vote_code")}' is none of AYE, NOE and ABS";
+        var ballot = row.Text("vote_code") switch
+        {
+            "AYE" => Ballot.Aye,
+            "NOE" => Ballot.No,
+            "ABS" => Ballot.NotVoting,
+            var other => throw new UnreachableException($"No rule for vote_code {other}."),
+        };
         if (!rollCalls.TryGetValue(row.Text("bill_id"), out var ofBill))
             return null;
         var (location, at, sequence, motion) = (row.Text("location_code"), row.Moment("vote_date_time"), row.Count("vote_date_seq"), row.Number("motion_id"));
         // Old sessions tell the time of the votes but not of their roll call, so the day must do; where a day has two, the time tells.
         RollCallRow[] sameDay = [.. ofBill.Where(r => (r.Location, r.At.Date, r.Sequence, r.MotionId) == (location, at.Date, sequence, motion))];
         // 120 legislators cast a million votes: each of their three is held once.
-        var vote = new RollCallVote(row.Text("legislator_name"), ballot.Value);
+        var vote = new RollCallVote(row.Text("legislator_name"), ballot);
         if (!votes.TryGetValue(vote, out var held))
             votes[vote] = held = vote;
         (sameDay.FirstOrDefault(r => r.At == at) ?? sameDay.FirstOrDefault())?.Votes.Add((row.OptionalCount("member_order") ?? int.MaxValue, held));

@@ -31,6 +31,7 @@ internal sealed record ExtractLimits(long MaxTableBytes, int MaxLineBytes, int M
 internal sealed class ExtractSource : IDisposable
 {
     private readonly Dictionary<string, Packed> files = new(StringComparer.OrdinalIgnoreCase);
+    private readonly HashSet<ExtractTable> tablesRead = [];
     private readonly ZipArchive? zip;
     private readonly ExtractLimits limits;
 
@@ -62,6 +63,9 @@ internal sealed class ExtractSource : IDisposable
             throw;
         }
     }
+
+    /// <summary>The unknown values in the tables that were read so far.</summary>
+    public UnknownValues Unknown { get; } = new();
 
     public bool Has(ExtractTable table) => Has(table.FileName);
 
@@ -111,8 +115,10 @@ internal sealed class ExtractSource : IDisposable
     {
         if (!Has(table))
             return;
-        // Rows of the hearings' tables have never been seen, so what can't be taken there may still be the Legislature's.
+        // Few rows of the hearings' tables have been seen, so what can't be taken there may still be the Legislature's.
         var formTells = !ExtractTable.OfBills.Contains(table);
+        var enumerated = EnumeratedColumn.Of(table);
+        var unknown = tablesRead.Add(table) ? Unknown : null;   // some tables have two readers
         var (taken, lines) = (0, 0);
         string? first = null;
         foreach (var (number, text, isCut) in Lines(table))
@@ -122,8 +128,10 @@ internal sealed class ExtractSource : IDisposable
             wrong ??= ExtractRow.Wrong(table, fields);
             if (wrong is not null && isCut)
                 throw new NotAnExtractException($"{table.FileName} breaks off in line {number}. The download was cut short: fetch it again.");
-            var isRow = wrong is null && formTells;
-            wrong ??= take(new ExtractRow(table, fields));
+            var row = new ExtractRow(table, fields);
+            var unknownValue = wrong is null ? EnumeratedColumn.Check(enumerated, row, unknown) : null;
+            var isRow = wrong is null && (formTells || unknownValue is not null);
+            wrong ??= unknownValue ?? take(row);
             if (wrong is null || isRow)
                 taken++;
             if (wrong is not null)

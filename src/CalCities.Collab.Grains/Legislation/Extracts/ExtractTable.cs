@@ -110,7 +110,7 @@ internal sealed class ExtractTable
         committee_code!:V200 committee_desc:V1000 agenda_date!:D agenda_time:V200 line1:V500 line2:V500 line3:V500 building_type:V200 room_num:V100
         """);
 
-    /// <summary>The floor's file of a day.</summary>
+    /// <summary>The floor's file of a day: location_code is the section, file_location the item's number.</summary>
     public static readonly ExtractTable DailyFile = new("DAILY_FILE_TBL", """
         bill_id!:V20 location_code!:V6 consent_calendar_code:I file_location:V6 publication_date!:D floor_manager:V100 trans_uid:V20
         trans_update_date:D session_num:V2 status:V200

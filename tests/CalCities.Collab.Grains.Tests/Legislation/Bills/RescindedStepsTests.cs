@@ -9,13 +9,13 @@ public abstract class RescindedStepsContract(string database) : LaterExtractsHub
 {
     private const string Set = "Set for hearing October 7.", Died = "Died pursuant to Joint Rule 56.";
 
-    [Fact]
-    public async Task A_rescinded_row_is_no_step_no_hearing_no_end_and_no_news()
+    [Theory, InlineData("Rescinded"), InlineData("Reconsidered")]
+    public async Task An_undone_row_is_no_step_no_hearing_no_end_and_no_news(string status)
     {
-        AddStep("2026-09-29", Set, applied: "Rescinded");
-        AddStep("2026-09-30", Died, "Died", "Rescinded");
+        AddStep("2026-09-29", Set, applied: status);
+        AddStep("2026-09-30", Died, "Died", status);
 
-        await Import();
+        Assert.Equal(0, (await Import()).Refused);
 
         Assert.Equal("Referred to Com. on L. GOV.", (await Row(Trees)).LastAction);
         Assert.Null((await View<BillView, BillEvent>(Trees.Stream)).End);

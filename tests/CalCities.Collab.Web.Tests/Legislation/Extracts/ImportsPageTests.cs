@@ -46,6 +46,18 @@ public sealed class ImportsPageTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Staff_see_each_unknown_value_with_its_table_column_count_and_effect()
+    {
+        using var staff = await host.Browser(await host.Join("staff", "Staff", null, Duty.Staff));
+        extract.With("BILL_SUMMARY_VOTE_TBL", text => text.Replace("(PASS)", "(CALL)", StringComparison.Ordinal));
+
+        await BillImport.Of(host.Services).Run(extract.Path, cancel: Xunit.TestContext.Current.CancellationToken);
+
+        Assert.Contains("BILL_SUMMARY_VOTE_TBL, vote_result: “(CALL)” in 3 rows. The roll call was stored without a result.",
+            await Page(staff), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task After_a_session_has_ended_the_admin_is_told_to_import_a_later_extract()
     {
         extract.InSession("20232024").With("BILL_TBL", text => text.Replace("\t2025-", "\t2023-", StringComparison.Ordinal));
