@@ -12,13 +12,13 @@ public static partial class HearingClock
         [.. sittings.Distinct().OrderBy(sitting => In(sitting.Time) ?? TimeOnly.MaxValue).ThenBy(sitting => sitting.ToString(), StringComparer.Ordinal)];
 
     /// <summary>Whether the words look like a clock time and can't be read as one: "25:00", "7:30".</summary>
-    public static bool IsUnclear(string words) => In(words) is null && words.Any(char.IsDigit) && !After().IsMatch(words);
+    public static bool IsUnclear(string words) => In(words) is null && words.Any(char.IsDigit) && !Relative().IsMatch(words);
 
     public static TimeOnly? In(string words)
     {
         if (Bare().Match(words) is { Success: true } bare)
             return InWorkingHours(bare);
-        if (Time().Match(words) is not { Success: true } match || After().IsMatch(words))
+        if (Time().Match(words) is not { Success: true } match || Relative().IsMatch(words))
             return null;
         if (!match.Groups["hour"].Success)
             return new TimeOnly(12, 0);
@@ -46,8 +46,8 @@ public static partial class HearingClock
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, Timeout.Infinite)]
     private static partial Regex Time();
 
-    /// <summary>"Upon adjournment of the 9 a.m. hearing" is not at nine.</summary>
-    [GeneratedRegex(@"\A\s*(?:[0-9]+ minutes )?(?:upon|after|following)\b",
+    /// <summary>"Upon adjournment of the 9 a.m. hearing" is not at nine, nor is "10 minutes prior to the 9 a.m. Session".</summary>
+    [GeneratedRegex(@"\A\s*(?:[0-9]+ minutes )?(?:upon|after|following|before|prior to)\b",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase, Timeout.Infinite)]
-    private static partial Regex After();
+    private static partial Regex Relative();
 }

@@ -48,8 +48,8 @@ public abstract class HearingImportContract(string database) : IAsyncLifetime
             "`CX15`\t`Asm. L. Gov.`\t2025-10-15 00:00:00\t`Upon call of the chair`\tNULL\tNULL\tNULL\t`1021 O Street`\t`1100`",
             "`JT12`\t`Joint Hearing`\t2025-10-15 00:00:00\t`9 a.m.`\tNULL\tNULL\tNULL\tNULL\tNULL");
         Write("DAILY_FILE_TBL",
-            "`202520260SB9002`\t`AFLOOR`\tNULL\t`AF0250`\t2025-10-14 00:00:00\t`Primero`\t`x`\t2025-10-13 20:00:00\t`0`\tNULL",
-            "`202520260AB9001`\t`AFLOOR`\tNULL\t`AF0250`\t2025-10-14 00:00:00\tNULL\t`x`\t2025-10-13 20:00:00\t`0`\tNULL");
+            "`202520260SB9002`\t`AF0250`\tNULL\t`7`\t2025-10-14 00:00:00\t`Primero`\t`x`\t2025-10-13 20:00:00\t`0`\tNULL",
+            "`202520260AB9001`\t`AF0240`\tNULL\t`8`\t2025-10-14 00:00:00\tNULL\t`x`\t2025-10-13 20:00:00\t`0`\tNULL");
 
         Assert.Equal(0, (await Import()).Refused);
 
