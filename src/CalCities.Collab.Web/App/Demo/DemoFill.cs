@@ -113,8 +113,7 @@ internal sealed class DemoFill(
     /// <summary>False where an extract was imported first: the ids would be those of real legislators.</summary>
     private async Task<bool> SeatLegislators(DemoContent content, CancellationToken cancel)
     {
-        var known = ((await player.Ask(LegislatureId.California.Stream)).Fact as LegislatureFact)?.View.Legislators ?? [];
-        if (known.Any(person => person.Latest.First.Length > 0))
+        if (await player.MadeUpLegislature() is null)
             return false;
         await Send(LegislatureId.California, "seats", DemoLegislature.Members, cancel);
         await Send(LegislatureId.California, "details", DemoLegislature.Details(content), cancel);

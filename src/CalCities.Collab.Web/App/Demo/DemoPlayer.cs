@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Reflection;
+using CalCities.Collab.Hearings;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Kernel.Files;
+using CalCities.Collab.Legislators;
 using CalCities.Collab.Security;
 
 namespace CalCities.Collab.Demo;
@@ -24,6 +26,13 @@ internal sealed class DemoPlayer(IDoor door, IGrainFactory grains, FileStore sto
     public DemoFiles Files => files;
 
     public Task<KnownFact> Ask(StreamId stream) => grains.GrainOf(stream).Tell();
+
+    /// <summary>Null once an import has brought real legislators.</summary>
+    public async Task<Legislature?> MadeUpLegislature()
+    {
+        var view = ((await Ask(LegislatureId.California.Stream)).Fact as LegislatureFact)?.View ?? LegislatureView.Empty;
+        return view.Legislators.Any(person => person.Latest.First.Length > 0) ? null : view.Lookup();
+    }
 
     /// <summary>Sends each stream's acts in order, and the streams side by side. Returns a sentence for each refusal.</summary>
     /// <exception cref="StartRefusedException">Nobody knows what became of one.</exception>
@@ -56,6 +65,9 @@ internal sealed class DemoPlayer(IDoor door, IGrainFactory grains, FileStore sto
             if (act.WaitsForRules)
                 await CatchUp(cancel);
             var command = await act.Command(this);
+            // No real legislator gets a made-up vote.
+            if (command is HearingCommand.MarkVote or HearingCommand.ReportRoll && await MadeUpLegislature() is null)
+                return;
             var send = Senders.GetOrAdd(
                 command.GetType().BaseType!, family => SendOfFamily.MakeGenericMethod(family).CreateDelegate<Sender>());
             var outcome = await send(door, act, command, cancel);

@@ -108,8 +108,7 @@ internal sealed class DemoActors(
                 return;
             }
 
-            var (legislature, _, _) = await stage.Read(Legislators.LegislatureId.California, cancel);
-            if (HearingCues.Next(hearing.Id, view, DemoLegislature.MembersAt(hearing.Id, view, legislature), moment) is { } cue)
+            if (HearingCues.Next(hearing.Id, view, await stage.MadeUpLegislature(), moment) is { } cue)
             {
                 await stage.Play(cue, hearing.Stream, version, $"/hearings/{hearing.Id}", moment, cancel);
                 return;

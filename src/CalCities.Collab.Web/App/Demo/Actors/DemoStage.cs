@@ -45,4 +45,6 @@ internal sealed class DemoStage(
         restsUntil[stream] = moment.Now.AddSeconds(RestWhenRefused);
         return false;
     }
+
+    public Task<Legislators.Legislature?> MadeUpLegislature() => player.MadeUpLegislature();
 }

@@ -12,8 +12,8 @@ internal static class HearingCues
     private static readonly TimeSpan Longest = TimeSpan.FromHours(3);
 
     /// <summary>Null when the hearing is over.</summary>
-    /// <param name="members">Null unless they are the demonstration's own: no real legislator gets a made-up vote.</param>
-    public static DemoCue? Next(HearingId hearing, HearingView view, HearingMembers? members, DemoMoment moment)
+    /// <param name="legislature">Null unless it is the demonstration's own: no real legislator gets a made-up vote.</param>
+    public static DemoCue? Next(HearingId hearing, HearingView view, Legislators.Legislature? legislature, DemoMoment moment)
     {
         var began = California.At(hearing.Day, view.When.Min(sitting => HearingClock.In(sitting.Time)) ?? TimeOnly.MinValue);
         var bill = view.UpNow ?? view.Bills.FirstOrDefault(one => one is { IsDone: false, Standing: HearingStanding.Set });
@@ -22,6 +22,7 @@ internal static class HearingCues
 
         var reporter = moment.IsVisitor(Cast.Staff) ? Cast.Of(new("eq"), Role.Member).First(moment.IsFree) : Cast.Staff;
         var isWatched = new[] { "/", "/hearings", $"/hearings/{hearing}", $"/hearings/{hearing}/report" }.Any(moment.IsOpen);
+        var members = legislature is null ? null : HearingMembers.Of(hearing, view.Committee, legislature);
         var roll = OpenRoll.Of(bill);
         if (roll is not null && members is not null && NextVote(bill, members, roll.IsOnCall) is { } vote)
             return DemoCue.Of(reporter, vote, rest: isWatched ? 2 : 6);

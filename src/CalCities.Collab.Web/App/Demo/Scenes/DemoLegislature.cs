@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Bills;
-using CalCities.Collab.Hearings;
 using CalCities.Collab.Legislators;
 using static System.FormattableString;
 
@@ -59,11 +58,6 @@ internal static class DemoLegislature
         return new(committee?.Code ?? $"{house[0]}FLOOR", day, 1, Bills.RollCall.MadeUp, motion, null, ayes, noes,
             votes.Length - ayes - noes, Passed: true, votes);
     }
-
-    /// <summary>Null once an import has brought real legislators.</summary>
-    public static HearingMembers? MembersAt(HearingId hearing, HearingView view, LegislatureView? legislature) =>
-        HearingMembers.Of(hearing, view.Committee, (legislature ?? LegislatureView.Empty).Lookup()) is { } members
-        && members.All.All(member => Seats.Any(seat => NameOf(seat) == member.Name)) ? members : null;
 
     private static IEnumerable<District> MembersOf(DemoCommittee committee)
     {

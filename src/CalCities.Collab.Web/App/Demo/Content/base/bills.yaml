@@ -1,12 +1,12 @@
 # Real bills, from the California Legislature's public data. AB 1018's texts and analyses are made up.
 committees:
-- { code: CX25, name: Appropriations, short: APPR. }
+- { code: CX25, name: Appropriations, short: APPR., districts: [12, 17, 21, 23, 28, 34, 4, 41, 52, 60, 71, 78] }
 - { code: CX09, name: Higher Education, short: HIGHER ED. }
 - { code: CX10, name: Housing and Community Development, short: H. & C.D.,
     districts: [4, 27, 36, 30, 47, 74, 2, 12, 21, 41, 1, 32] }
 - { code: CX13, name: Judiciary, short: JUD. }
 - { code: CX15, name: Local Government, short: L. GOV. }
-- { code: CX16, name: Natural Resources, short: NAT. RES. }
+- { code: CX16, name: Natural Resources, short: NAT. RES., districts: [17, 23, 30, 4, 43, 56, 69, 2, 15, 28, 41, 54] }
 - { code: CX32, name: Privacy and Consumer Protection, short: P. & C.P. }
 - { code: CX19, name: Revenue and Taxation, short: REV. & TAX. }
 - { code: CX05, name: Environmental Safety and Toxic Materials, short: E.S. & T.M. }

@@ -21,6 +21,17 @@ hearings:
   bills: [SB 601, SB 74, SB 329]
   acts:
   - { by: eq-member-03, do: hearings.report, with: { bill: SB 601, moment: { kind: ItemUp } } }
+  - { by: staff, do: hearings.report, with: { bill: SB 601, moment: { kind: LeagueTestifies } } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "12", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "17", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "21", ballot: "No" } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "28", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "34", ballot: "No" } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "41", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "52", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "71", ballot: "No" } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "78", ballot: Aye } }
+  - { by: staff, do: hearings.report-roll, with: { bill: SB 601, moment: { kind: OnCall, ayes: 6, noes: 3 } } }
 - { committee: CS75, day: today, time: now, room: "1021 O Street, Room 1200", bills: [AB 956, AB 11, AB 557, AB 736, AB 748] }
 - { committee: CS61, day: today, time: now, room: "1021 O Street, Room 2200", bills: [AB 891, AB 300, AB 654, AB 1109, AB 340] }
 - { committee: CS64, day: today, time: now, room: "State Capitol, Room 112", bills: [AB 762, AB 1153, AB 609] }

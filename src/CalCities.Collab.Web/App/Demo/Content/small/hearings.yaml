@@ -10,7 +10,7 @@ hearings:
   - { by: eq-member-03, do: hearings.report, with: { bill: SB 72, moment: { kind: AuthorPresents } } }
   - by: staff
     do: hearings.report
-    with: { bill: SB 72, moment: { kind: Passed, ayes: 10, noes: 3, words: Do pass and re-refer to Appropriations } }
+    with: { bill: SB 72, moment: { kind: Passed, ayes: 9, noes: 3, words: Do pass and re-refer to Appropriations } }
   - { by: eq-member-03, do: hearings.report, with: { bill: SB 594, moment: { kind: ItemUp } } }
   - { by: eq-member-03, do: hearings.report, with: { bill: SB 594, moment: { kind: AuthorPresents } } }
   - { by: staff, do: hearings.report, with: { bill: SB 594, moment: { kind: AmendmentAccepted } } }
