@@ -33,9 +33,14 @@ public sealed record BillHeard(
     /// Staff know best, until the Legislature calls off anew what they said is set. A hearing that the history calls off is often still in
     /// the table (docs/domain/legislature.md). Otherwise the table is right, where the bill ever stood in it, and then what was said last.
     /// </summary>
-    public HearingStanding Standing => ByStaff ?? (ByHistory is HearingStanding.Postponed or HearingStanding.Cancelled
-        ? ByHistory.Value
-        : ByExtract ?? ByHistory ?? HearingStanding.Set);
+    public HearingStanding Standing => this switch
+    {
+        // Whatever the lists say, a bill that was voted on was heard.
+        { Record.RollCalls.IsEmpty: false } => HearingStanding.Set,
+        { ByStaff: { } staff } => staff,
+        { ByHistory: HearingStanding.Postponed or HearingStanding.Cancelled } => ByHistory.Value,
+        _ => ByExtract ?? ByHistory ?? HearingStanding.Set,
+    };
 
     /// <summary>What happened last, without what was taken back.</summary>
     public HearingEntry? Last => Entries.LastOrDefault(entry => entry.StruckBy is null);

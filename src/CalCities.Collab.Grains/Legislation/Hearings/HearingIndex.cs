@@ -52,8 +52,8 @@ internal sealed class HearingIndex(IEventStore store, Kinds kinds) : IIndex
         batch.Run(
             """
             insert into hearing_bills (hearing, bill, number, standing, listed, outcome) values (@hearing, @bill, @number, 0, 0, @outcome)
-            on conflict (hearing, bill) do update set outcome = excluded.outcome
-            """, new { hearing, bill = heard.Bill.Value, number = heard.Number, outcome });
+            on conflict (hearing, bill) do update set outcome = excluded.outcome, standing = @standing
+            """, new { hearing, bill = heard.Bill.Value, number = heard.Number, outcome, standing = (int)heard.Standing });
         batch.Touch(AnyHearing);
         batch.Touch($"bill/{heard.Bill}");
     }

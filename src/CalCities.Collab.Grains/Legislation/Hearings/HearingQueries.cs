@@ -24,6 +24,9 @@ public sealed class HearingQueries(IHubDatabase database)
     /// <summary>A month has some 250 hearings; a bill sees a dozen.</summary>
     private const int MaxRows = 500;
 
+    /// <summary>A bill that is gone from a floor's file had no hearing that could be called off.</summary>
+    private const string IsListed = "not (b.hearing like '_FLOOR-%' and b.standing = 4)";
+
     /// <summary>Told when anything is said of a hearing that has this bill.</summary>
     public static string TopicOf(BillId bill) => $"hearings/bill/{bill}";
 
@@ -33,7 +36,8 @@ public sealed class HearingQueries(IHubDatabase database)
 
     /// <summary>All hearings of a bill; each holds that bill alone.</summary>
     public Task<HearingList> Of(BillId bill, CancellationToken cancel = default) =>
-        List("h.id in (select hearing from hearing_bills where bill = @bill)", "b.bill = @bill", new { bill = bill.Value, limit = MaxRows }, cancel);
+        List($"h.id in (select hearing from hearing_bills b where bill = @bill and {IsListed})", "b.bill = @bill",
+            new { bill = bill.Value, limit = MaxRows }, cancel);
 
     /// <summary>The hearings of these bills from a day on; each holds those bills alone.</summary>
     public Task<HearingList> Coming(IEnumerable<BillId> bills, DateOnly from, CancellationToken cancel = default) =>
@@ -42,7 +46,7 @@ public sealed class HearingQueries(IHubDatabase database)
     /// <summary>The same up to a day, which is included.</summary>
     public Task<HearingList> Of(IEnumerable<BillId> bills, DateOnly from, DateOnly to, CancellationToken cancel = default) => List(
         "h.day between @from and @to and h.id in "
-        + $"(select hearing from hearing_bills where {Dialect.Among(database.IsPostgres, "bill", "@bills")})",
+        + $"(select hearing from hearing_bills b where {Dialect.Among(database.IsPostgres, "bill", "@bills")} and {IsListed})",
         Dialect.Among(database.IsPostgres, "b.bill", "@bills"),
         new { from = HearingIndex.Day(from), to = HearingIndex.Day(to), bills = bills.Select(id => id.Value).ToArray(), limit = MaxRows },
         cancel);
@@ -100,7 +104,10 @@ public sealed class HearingQueries(IHubDatabase database)
                 )) as Results,
                 (select count(*) from hearing_bills b where b.hearing = h.id and b.standing = 0) as Bills
             from hearings_list h left join {BillQueries.LatestCommittees} c on c.code = h.code
-            where {hearings} order by h.day, coalesce(case when h.staff_clock >= 0 then h.staff_clock when h.staff_clock is null then h.clock end, 1440), h.id limit @limit
+            where {hearings} and (h.code not like '_FLOOR' or h.cancelled = 1
+                or exists (select 1 from hearing_bills b where b.hearing = h.id and {IsListed}))
+            order by h.day, coalesce(case when h.staff_clock >= 0 then h.staff_clock when h.staff_clock is null then h.clock end, 1440),
+                h.id limit @limit
             """, parameters, cancellationToken: cancel))).ToList();
         var named = (await connection.QueryAsync<BillRow>(new CommandDefinition(
             $"""
@@ -111,7 +118,7 @@ public sealed class HearingQueries(IHubDatabase database)
                 coalesce((select authors from bills where bills.bill = b.bill), '') as Authors
             from hearing_bills b join hearings_list h on h.id = b.hearing
                 left join hearing_minded m on m.bill = b.bill and m.by = '{HearingIndex.League}' left join hearing_minded l on l.bill = b.bill and l.by = '{HearingIndex.Letters}'
-            where {hearings} and {bills} order by b.hearing, coalesce(b.item, 100000), b.bill
+            where {hearings} and {bills} and {IsListed} order by b.hearing, coalesce(b.item, 100000), b.bill
             """, parameters, cancellationToken: cancel))).ToLookup(row => row.Hearing, StringComparer.Ordinal);
         var rules = await RulesIn(connection, cancel);
         return new HearingList([.. rows.Select(row => row.ToHearingRow(rules, named[row.Id]))]);

@@ -23,16 +23,16 @@ internal sealed class ResultEmails(BillQueries bills, LiveTopics topics) : INoti
         foreach (var (row, bill) in rows.Zip(ids))
         {
             var own = await OwnLegislators.InNotice(row, reader.Viewer, topics, CancellationToken.None);
-            string[] parts = [$"{row.Notice.Sentence} {own}".Trim(), subjects.GetValueOrDefault(bill, ""), hasOneSource ? "" : row.Excerpt];
+            // A single result is the heading.
+            var sentence = rows.Length > 1 ? row.Notice.Sentence : "";
+            string[] parts = [sentence, subjects.GetValueOrDefault(bill, ""), own, hasOneSource ? "" : row.Excerpt];
             lines.Add(string.Join('\n', parts.Where(part => part.Length > 0)));
         }
 
         var note = $"{(hasOneSource ? rows[0].Excerpt : "")} If a result is corrected, you will be told.".TrimStart();
         return plain with
         {
-            Subject = plain.Heading,
-            Heading = rows[0].Notice.Title,
-            Blocks = [MailBlock.Bullets([.. lines]), MailBlock.Note(note)],
+            Blocks = [lines is [var only] ? MailBlock.Paragraph(only) : MailBlock.Bullets([.. lines]), MailBlock.Note(note)],
             Button = reader.Link("Open the hearing", $"/hearings/{rows[0].Notice.Subject.Key}"),
         };
     }

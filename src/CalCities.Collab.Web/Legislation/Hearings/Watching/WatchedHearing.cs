@@ -47,9 +47,10 @@ public sealed record WatchedHearing(ImmutableArray<BillInFile> Bills, BillInFile
         var isLive = background.Row is { } row && (row with { Heard = heard, IsOver = isOver }).IsLive(now);
         var up = isLive ? view.UpNow : null;
         var places = (isLive ? view.Waiting() : []).Index().ToDictionary(waiting => waiting.Item.Bill, waiting => waiting.Index);
+        var listed = view.Bills.Where(bill => bill.Standing != HearingStanding.Gone || background.Row is not { Hearing.IsFloor: true });
         ImmutableArray<BillInFile> bills =
         [
-            .. view.Bills.Select((bill, place) => new BillInFile(
+            .. listed.Select((bill, place) => new BillInFile(
                 bill, place + 1, background.Subjects.GetValueOrDefault(bill.Bill, ""),
                 bill == up ? "Up now" : StatusOf(bill, places.GetValueOrDefault(bill.Bill, -1)),
                 background.Positions.GetValueOrDefault(bill.Bill))),
