@@ -1,5 +1,5 @@
+using System.Buffers.Text;
 using System.Diagnostics;
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
@@ -49,13 +49,14 @@ internal sealed class Gallery : IDisposable
 
     public void Dispose() => Array.ForEach(seats, seat => seat?.Socket.Dispose());
 
-    /// <summary>The number in the tally's first bold element; null in other events.</summary>
+    /// <summary>The first number of a meeting's or a hearing's tally; null in other events.</summary>
     private static int? YesIn(ReadOnlySpan<byte> events)
     {
-        if (events.LastIndexOf("green"u8) is not (>= 0 and var from) || events[from..].IndexOf("</b>"u8) is not (>= 0 and var length))
+        var from = Math.Max(events.LastIndexOf("green"u8), events.LastIndexOf("score"u8));
+        if (from < 0 || events[from..].IndexOf("</b>"u8) is not (>= 0 and var length))
             return null;
         var before = events.Slice(from, length);
-        return int.Parse(before[(before.LastIndexOf((byte)'>') + 1)..], CultureInfo.InvariantCulture);
+        return Utf8Parser.TryParse(before[(before.LastIndexOf((byte)'>') + 1)..], out int yes, out _) ? yes : null;
     }
 
     private async Task Listen(Seat seat)

@@ -34,8 +34,9 @@ internal static class Watchers
     private static async Task<(int Bytes, string Memory)> OfTheHub(Table table, string database, int watchers)
     {
         Electorate all;
+        HearingRoll hearing;
         await using (var hub = await Electorate.Hub(database))
-            all = await Electorate.Assemble(hub, Ballots.Usual, watchers);
+            (hearing, all) = (await HearingRoll.Prepare(hub), await Electorate.Assemble(hub, Ballots.Usual, watchers));
         await using var host = await Electorate.Host(database);
         var clients = await Electorate.Open(host, all.Electors, session => session.Connect());
         await all.Cast(clients[0], 0, round: 0, Choice.No);
@@ -46,6 +47,8 @@ internal static class Watchers
         await OneByOne(table, "The hub, one ballot at a time", gallery, yes => all.Cast(clients[yes], yes, round: 0, Choice.Yes));
         await AllAtOnce(table, gallery, all, clients);
         await Electorate.Close(clients);
+        gallery.Dispose();
+        await hearing.Measure(table, host, all.Guests, SingleEvery);
         return (gallery.LastEvent.Length, $"A watcher takes {Each(after.Heap - before.Heap)} KB of heap "
             + $"and {Each(after.WorkingSet - before.WorkingSet)} KB of working set.");
 
