@@ -38,26 +38,34 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
         await Assertions.Expect(watching.Page.Locator("#said")).ToContainTextAsync("AB 306: Item is up");
         await Assertions.Expect(stream).ToBeFocusedAsync();
 
-        await Tap("Roll opened");
-        await OnPage.Press(desk, "Votes so far");
-        await report.GetByLabel("Ayes").FillAsync("6");
-        await report.GetByLabel("Noes").FillAsync("4");
-        await OnPage.Press(desk, "Yes, report it");
-        await Assertions.Expect(hearings).ToContainTextAsync("Votes so far 6–4");
-        await OnPage.Press(desk, "On call: roll held open");
-        await OnPage.Press(desk, "Yes, report it");
-        await OnPage.Press(desk, "Passed");
-        await report.GetByLabel("Ayes").FillAsync("9");
-        await desk.Picture("hearing-asked-390");
-        await OnPage.Press(desk, "Yes, report it");
+        // Fourteen presses: the roll, twelve members and the result. The connection is lost after the fifth member.
+        await report.GetByText("Enter the roll call by name").ClickAsync();
+        await Vote("Aye", 17, 15, 2, 23, 28);
+        await Assertions.Expect(OnPage.Part(watching, "Now")).ToContainTextAsync("5–0 The roll is open. It needs 7");
+        await Assertions.Expect(watching.Page.Locator("[data-of='23']")).ToHaveTextAsync("District 23 Aye");
+        Assert.Empty(await desk.SeriousBarriers());
+        var isBack = new TaskCompletionSource();
+        await desk.Page.RouteAsync("**/_blazor/negotiate*", async route =>
+        {
+            await isBack.Task.WaitAsync(Effort.Patience);
+            await route.ContinueAsync();
+        });
+        await desk.DropConnection();
+        await Vote("Aye", 30, 4, 41, 43);
+        await Vote("No", 54, 56, 69);
+        await Assertions.Expect(report.Locator(".count")).ToHaveTextAsync("9–3");
+        await OnPage.Press(desk, "It passed");
+        await Assertions.Expect(desk.Page.Locator(".unsent")).ToContainTextAsync("8 presses are waiting");
+        await desk.Picture("hearing-roll-390");
+        isBack.SetResult();
 
         foreach (var told in new[] { hearings, board, OnPage.Part(watching, "Bills in file order") })
         {
-            await Assertions.Expect(told).ToContainTextAsync("Passed 9–4");
+            await Assertions.Expect(told).ToContainTextAsync("Passed 9–3");
         }
 
         await Assertions.Expect(hearings).ToContainTextAsync("Reported, not confirmed");
-        await Assertions.Expect(report).ToContainTextAsync("The result is in: Passed 9–4 (reported, not confirmed).");
+        await Assertions.Expect(report).ToContainTextAsync("The result is in: Passed 9–3 (reported, not confirmed).");
         await Assertions.Expect(report).ToBeFocusedAsync();
         await onBill.Picture("hearing-bill");
         await onBoard.Picture("hearing-board");
@@ -66,6 +74,12 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
         {
             Assert.Empty(await visitor.SeriousBarriers());
             await visitor.Leave();
+        }
+
+        async Task Vote(string answer, params int[] districts)
+        {
+            foreach (var district in districts)
+                await OnPage.Press(desk, FormattableString.Invariant($"District {district}: {answer}"));
         }
 
         async Task Tap(string what)
@@ -80,7 +94,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
     {
         await using var member = await Enter("eq-member-13", $"{LiveHearing}/report", new());
         var heard = member.Page.Locator("ol.agenda > li").Filter(new() { Has = member.Page.GetByRole(AriaRole.Link, new() { Name = "SB 594" }) });
-        await member.Page.WaitForLoadStateAsync(LoadState.NetworkIdle);
+        await member.Page.Locator("main[data-live]").WaitForAsync();
         await heard.Locator("details").EvaluateAsync("details => details.open = true");   // open already while the bill is up
         await heard.GetByRole(AriaRole.Button, new() { Name = "Discuss SB 594: Item is up" }).ClickAsync();
 
@@ -108,7 +122,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
 
         async Task Open()
         {
-            await member.Page.WaitForLoadStateAsync(LoadState.NetworkIdle);
+            await member.Page.Locator("main[data-live]").WaitForAsync();
             await heard.Locator("details").EvaluateAsync("details => details.open = true");
             await heard.GetByRole(AriaRole.Button, new() { Name = "Note on SB 594: Item is up" }).ClickAsync();
             await Assertions.Expect(heard.GetByLabel("Only you see this")).ToBeFocusedAsync();

@@ -322,13 +322,15 @@ public sealed class HearingDeciderTests
 
         told.When(new HearingCommand.TakeRoll(Trees, roll), Staff).ThenRefused(HearingRefusals.OnlyTheHub);
         var official = told.When(new HearingCommand.TakeRoll(Trees, roll), By.Rule).ThenRecorded(new HearingEvent.RollCalled(Trees, "AB 9001", roll));
-        Assert.Equal(1, official.State.Find(Trees)!.Differs!.Entry);
+        Assert.Equal(told.State.Find(Trees)!.Outcome, official.State.Find(Trees)!.Overruled());
         official.When(new HearingCommand.TakeRoll(Trees, roll), By.Rule).ThenNothing();
 
-        Assert.Null(Open.Do(Mayor, Report(Trees, MomentKind.Passed, 8, 1)).Do(By.Rule, new HearingCommand.TakeRoll(Trees, roll)).State.Find(Trees)!.Differs);
-        Assert.Null(Open.Do(Mayor, Report(Trees, MomentKind.Passed)).Do(By.Rule, new HearingCommand.TakeRoll(Trees, roll)).State.Find(Trees)!.Differs);
-        Assert.NotNull(Open.Do(Mayor, Report(Trees, MomentKind.Failed)).Do(By.Rule, new HearingCommand.TakeRoll(Trees, roll)).State.Find(Trees)!.Differs);
-        Assert.Equal(roll, Known(Today).Do(By.Rule, new HearingCommand.TakeRoll(Trees, roll)).State.Find(Trees)!.Official);   // told before the list
+        Assert.Null(After(Open.Do(Mayor, Report(Trees, MomentKind.Passed, 8, 1))).Overruled());
+        Assert.Null(After(Open.Do(Mayor, Report(Trees, MomentKind.Passed))).Overruled());
+        Assert.NotNull(After(Open.Do(Mayor, Report(Trees, MomentKind.Failed))).Overruled());
+        Assert.Equal("Passed 8–1 (official)", After(Known(Today)).Outcome!.WithCertainty());   // told before the list
+
+        BillHeard After(FakeHearing room) => room.Do(By.Rule, new HearingCommand.TakeRoll(Trees, roll)).State.Find(Trees)!;
     }
 
     [Fact]

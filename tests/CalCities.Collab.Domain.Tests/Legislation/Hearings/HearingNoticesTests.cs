@@ -34,7 +34,7 @@ public sealed class HearingNoticesTests
         Assert.Equal(
             [
                 $"retract report/{Id}/{Trees}/1", $"retract report/{Id}/{Trees}",
-                $"tell followers/bill/{Trees}: AB 9001 passed at the {Hearing}. Read the report.",
+                $"tell followers/bill/{Trees}: AB 9001: Passed 7–1.",
             ],
             Lines(reported.Given(new HearingEvent.Confirmed(1, Mayor))));
     }
@@ -106,5 +106,8 @@ public sealed class HearingNoticesTests
         hearing.When(new HearingCommand.Observe("Local Government", null, [new(bill, null, standing, null)]), By.TheHub).After;
 
     private static string[] Lines(FakeHearing hearing) =>
-        NoticeLines.ActionsFor<HearingNotices, HearingEvent, HearingView>(hearing.Log).Lines();
+    [
+        .. NoticeLines.ActionsFor<HearingNotices, HearingEvent, HearingView>(hearing.Log).Lines(),
+        .. NoticeLines.ActionsFor<ResultNotices, HearingEvent, HearingView>(hearing.Log).Lines().Take(1),
+    ];
 }

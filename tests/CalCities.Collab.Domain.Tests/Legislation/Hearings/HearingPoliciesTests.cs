@@ -26,13 +26,14 @@ public sealed class HearingPoliciesTests
     public void What_is_long_over_or_heard_elsewhere_or_no_hearing_reaches_none() =>
         Assert.Empty(After(Told("Set for hearing February 3.", "Set for hearing March 21 in HOUSING pending receipt.", "Referred to Com. on L. GOV.")));
 
-    [Fact]
-    public void A_roll_call_reaches_its_committee_s_hearing_or_the_floor_while_it_is_news()
+    [Theory]
+    [InlineData("CX15", true), InlineData("SFLOOR", true), InlineData("CONFCM", false)]
+    public void A_roll_call_reaches_its_committees_hearing_or_the_floor(string location, bool reaches)
     {
-        Assert.Equal([(new HearingId("CX15-2025-03-11").Stream, (HearingCommand)new HearingCommand.TakeRoll(Trees, new(7, 2, 1, true, "Do pass")))], After(Roll("CX15", 11)));
-        Assert.Equal([new HearingId("SFLOOR-2025-03-11").Stream], After(Roll("SFLOOR", 11)).Select(command => command.To));
-        Assert.Empty(After(Roll("CONFCM", 11)));
-        Assert.Empty(After(new BillEvent.RollCalled(new("CX15", new(2025, 2, 1), 1, 1, null, null, 7, 2, 1, true, null))));
+        var roll = SomeCommittee.Roll(new(2025, 3, 11), 1, "Do pass", 7, 2) with { Location = location };
+        var heard = new BillEvent.Heard(OfficialRecords.Of(BillView.Unknown with { RollCalls = [roll] }));
+
+        Assert.Equal(reaches ? [HearingId.Of(location, roll.Date).Stream] : [], After(heard).Select(command => command.To));
     }
 
     [Fact]
@@ -50,8 +51,6 @@ public sealed class HearingPoliciesTests
 
     private static BillEvent.HistoryTold Told(params string[] words) =>
         new BillEvent.HistoryTold([.. words.Select((text, i) => SomeBills.Action(2025, 3, i + 1, i + 1, text, "Assembly", "Committee", "CX15", "In Committee Process"))]);
-
-    private static BillEvent.RollCalled Roll(string location, int day) => new BillEvent.RollCalled(new(location, new(2025, 3, day), 1, 1, "Do pass", null, 7, 2, 1, true, null));
 
     private static IEnumerable<(StreamId To, HearingCommand Command)> After(BillEvent happened) => TellHearingsWhenBillsTold.When(Recorded(Trees.Stream, happened)).Select(command => (command.To, command.Command));
 

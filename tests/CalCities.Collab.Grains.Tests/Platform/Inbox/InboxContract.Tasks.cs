@@ -28,14 +28,11 @@ public abstract partial class InboxContract
         await Do(member, hearing, new HearingCommand.Report(Trees, new(MomentKind.ItemUp, null, null, "")));
         await Do(member, hearing, new HearingCommand.Report(Trees, new(MomentKind.Passed, 7, 1, "Do pass")));
         Assert.Equal(["AB 9001: Passed 7–1: Do pass", "AB 9001: Item is up"], await Excerpts(staff, HearingNotices.ReportWaits));
-        Assert.Empty(await Excerpts(oakland, HearingNotices.Result));
+        Assert.Empty(await Excerpts(oakland, ResultNotices.Result));
 
         await Do(staff, hearing, new HearingCommand.Confirm(2));
         Assert.Empty(await Excerpts(staff, HearingNotices.ReportWaits));
-        Assert.Equal(["Passed 7–1: Do pass"], await Excerpts(oakland, HearingNotices.Result));
-
-        await Do(staff, hearing, new HearingCommand.Strike(2));
-        Assert.Empty(await Excerpts(oakland, HearingNotices.Result));
+        Assert.StartsWith("Confirmed by", Assert.Single(await Excerpts(oakland, ResultNotices.Result)), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -28,7 +28,10 @@ public abstract class HearingMailHost : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         Host = await WholeHost.StartWith(all => all.AddSingleton<TimeProvider>(Clock),
-            [.. server.Settings.Select(setting => $"--{setting.Key}={setting.Value}"), "--Mail:Links=https://hub.example"]);
+        [
+            .. server.Settings.Select(setting => $"--{setting.Key}={setting.Value}"), "--Mail:Links=https://hub.example",
+            "--Mail:MentionWaitSeconds=0",
+        ]);
         Staff = await Host.Join("staff", "Legislative staff", null, Duty.Staff);
         await Sent();
     }

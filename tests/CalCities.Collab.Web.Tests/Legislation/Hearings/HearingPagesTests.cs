@@ -257,8 +257,8 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Say("Passed (reported, not confirmed)");
         await Report(Bill, MomentKind.Passed);
         await Say("Passed");
-        await Hub.ByRule("test", Today, "roll", (HearingCommand)new HearingCommand.TakeRoll(Bill, new(8, 1, 0, true, null)));
-        await Say("Official: Passed 8–1");
+        await Hub.ByRule("test", Today, "roll", (HearingCommand)new HearingCommand.TakeRoll(Bill, new(8, 1, 0, true, "Do pass")));
+        await Say("Passed 8–1 (official)");
 
         async Task Say(string word)
         {

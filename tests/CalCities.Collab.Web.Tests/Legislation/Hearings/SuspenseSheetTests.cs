@@ -12,6 +12,9 @@ namespace CalCities.Collab.Hearings;
 public sealed class SuspenseSheetTests : HearingMailHost
 {
     private static readonly string[] Results = ["Do pass", "Do pass as amended", "Held under submission", "Two-year bill"];
+    private static readonly string[] Told =
+        ["Passed: Do pass", "Passed: Do pass as amended", "Held in committee: Under submission", "Made a two-year bill"];
+
     private static readonly HearingId Hearing = HearingId.Of("CX25", Monday);
     private static readonly string Sheet = $"/hearings/{Hearing}/suspense";
 
@@ -20,11 +23,11 @@ public sealed class SuspenseSheetTests : HearingMailHost
     {
         var bills = await Task.WhenAll(Enumerable.Range(1, 61).Select(Bill));
         await List(Hearing, "Appropriations", "Upon adjournment of Session", bills);
-        var atOnce = MailChoices.Usual with { Ways = MailChoices.Usual.Ways.Add(InboxKind.Bills, MailWay.AtOnce) };
+        var atOnce = MailChoices.Usual;
         Members.MemberId[] followers =
         [
             await Mayor("Arcata", atOnce),
-            await Mayor("Biggs", MailChoices.Usual),
+            await Mayor("Biggs", atOnce with { Ways = atOnce.Ways.Add(InboxKind.HearingResults, MailWay.InDigest) }),
             await Mayor("Colma", atOnce with { QuietFrom = 8, QuietUntil = 12 }),
             await Mayor("Davis", MailChoices.Usual.Without(InboxKind.Bills)),
         ];
@@ -48,8 +51,8 @@ public sealed class SuspenseSheetTests : HearingMailHost
         Assert.Equal(["arcata@city.example", "biggs@city.example", "colma@city.example"], mails.Select(mail => mail.To));
         Assert.All(mails, mail =>
         {
-            Assert.Equal("Suspense results of the December 28 Assembly Appropriations hearing: 60 updates", mail.Subject);
-            Assert.Equal(Enumerable.Range(0, 60).Select(place => $"- AB {place + 1}: {Results[place % 4]}. Street trees: grants."),
+            Assert.Equal("Results of the December 28 Assembly Appropriations hearing: 60 updates", mail.Subject);
+            Assert.Equal(Enumerable.Range(0, 60).Select(place => $"- AB {place + 1}: {Told[place % 4]}."),
                 mail.Text.ReplaceLineEndings("\n").Split('\n').Where(line => line.StartsWith("- ", StringComparison.Ordinal)));
         });
     }

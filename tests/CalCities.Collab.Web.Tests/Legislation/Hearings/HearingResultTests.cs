@@ -1,0 +1,194 @@
+using CalCities.Collab.Bills;
+using CalCities.Collab.Front;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Legislators;
+using CalCities.Collab.Letters;
+using CalCities.Collab.Live;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Positions;
+
+namespace CalCities.Collab.Hearings;
+
+/// <summary>A committee's vote, from the room and the extract to followers' pages and mailboxes.</summary>
+public sealed class HearingResultTests : HearingMailHost
+{
+    private static readonly HearingId Hearing = HearingId.Of(SomeCommittee.Code, Monday);
+    private static readonly string Page = $"/hearings/{Hearing}";
+
+    [Fact]
+    public async Task A_follower_is_emailed_a_result_with_her_legislators_vote_then_that_it_was_undone_then_the_true_one()
+    {
+        var (bill, _) = await OnCall();
+
+        await Do(Staff, Hearing, new HearingCommand.ReportRoll(bill, 0, new(MomentKind.Failed, 2, 1, "")));
+        var failed = Assert.Single(await Sent());
+        Assert.Equal("AB 9001: Failed 2–1; it needed 7.", failed.Subject);
+        Assert.Contains("Your Assemblymember for District 4 didn’t vote.", failed.Text, StringComparison.Ordinal);
+
+        await Do(Staff, Hearing, new HearingCommand.Strike(3));
+        Assert.Equal($"An earlier notice was taken back: “{failed.Subject}”", Assert.Single(await Sent()).Subject);
+
+        await Publish(SomeCommittee.Roll(Monday, 1, "Do pass.", 9, 2));
+        var passed = Assert.Single(await Sent());
+        Assert.Equal("Correction: AB 9001: Passed 9–2.", passed.Subject);
+        Assert.Contains("Your Assemblymember for District 4 voted aye.", passed.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task In_any_order_a_followers_last_email_is_what_the_hearing_told_last_and_none_comes_twice()
+    {
+        var stories = Enumerable.Range(0, Effort.Of(10, 100)).Select(seed => new HearingStory(seed, Monday)).ToList();
+        await Seat(await Task.WhenAll(stories.Select(story => Bill(story.Seen.Number.Number))));
+        foreach (var story in stories)
+            await Follow(await Mayor(story.Bill.Value, MailChoices.Usual), story.Bill);
+        var last = stories.ToDictionary(story => $"{story.Bill}@city.example", _ => "", StringComparer.OrdinalIgnoreCase);
+
+        while (!stories.TrueForAll(story => story.IsPublished))
+        {
+            foreach (var story in stories.Concat(stories.Where(one => one.OneIn(2))))
+                await Step(story);
+            await CaughtUp();
+            foreach (var mail in await Sent())
+            {
+                var words = mail.Subject.Replace("Correction: ", "", StringComparison.Ordinal);
+                Assert.NotEqual(last[mail.To], words, StringComparer.Ordinal);
+                last[mail.To] = words;
+            }
+
+            foreach (var bill in (await View()).Bills)
+            {
+                var (words, told) = (last[$"{bill.Bill}@city.example"], bill.Told?.Outcome);
+                var standing = words.StartsWith("An earlier notice was taken back", StringComparison.Ordinal) ? "" : words;
+                Assert.Equal(told is null ? "" : $"{bill.Number}: {told.InWords()}.", standing);
+            }
+        }
+
+        Assert.Equal(stories.Select(story => story.Truth), (await View()).Bills.Select(bill => bill.Outcome!.InWords()));
+    }
+
+    [Fact]
+    public async Task On_call_an_official_is_offered_a_call_until_her_legislator_votes_and_the_official_roll_replaces_the_rooms()
+    {
+        var (bill, mayor) = await OnCall(Position.Oppose);
+        using HttpClient davis = await Host.Browser(mayor), arcata = await Host.Browser(await Mayor("Arcata", MailChoices.Usual));
+
+        var page = await davis.Read(Page);
+        Assert.Equal(["2–1 On call. It needs 7, and 9 members haven’t voted."], page.Says("#now p.row"));
+        Assert.Equal(["AB 9001 is on call, and your Assemblymember for District 4 hasn’t voted yet."], page.Says("#own-votes b"));
+        Assert.Equal(["Your Assemblymember for District 2 voted aye on AB 9001."], (await arcata.Read(Page)).Says("#own-votes p"));
+        Assert.Equal(["Call the Capitol: (916) 555-0104", "I’m calling as Mayor of Davis about AB 9001. Please vote no."],
+            (await davis.Read($"{Page}/call/{bill}")).Says(".dial a, main ol li:first-child"));
+
+        using var watched = await HeardStream.Open(davis, $"{Page}/watch/events");
+        await Do(Staff, Hearing, new HearingCommand.MarkVote(bill, 0, "4", Ballot.No));
+        Assert.DoesNotContain("Call the office", await watched.Until("voted no on AB 9001"), StringComparison.Ordinal);
+        Assert.Empty((await davis.Read($"{Page}/call/{bill}")).Says(".dial"));
+
+        await Publish(SomeCommittee.Roll(Monday, 1, "Do pass.", 4, 3), SomeCommittee.Roll(Monday, 2, "Reconsideration.", 9, 0));
+        Assert.Equal(["Failed 4–3; it needed 7. It may be voted on again (official)", "District 4 Aye"],
+            (await davis.Read(Page)).Says("#now p > b, [data-of='4']"));
+    }
+
+    [Fact]
+    public async Task A_position_that_asks_for_no_vote_offers_no_call()
+    {
+        using var davis = await Host.Browser((await OnCall(Position.Watch)).Mayor);
+        Assert.Equal(["Your Assemblymember for District 4 sits on this committee."], (await davis.Read(Page)).Says("#own-votes p"));
+    }
+
+    [Fact]
+    public async Task A_confirmed_result_is_in_a_bills_changes_and_its_letters_until_it_is_undone()
+    {
+        const string Failed = "Failed 2–1; it needed 7 (confirmed by staff).";
+        var (bill, mayor) = await OnCall();
+
+        await Do(Staff, Hearing, new HearingCommand.ReportRoll(bill, 0, new(MomentKind.Failed, 2, 1, "")));
+        Assert.All(await Sentences(), words => Assert.EndsWith(Failed, words, StringComparison.Ordinal));
+
+        await Do(Staff, Hearing, new HearingCommand.Strike(3));
+        Assert.All(await Sentences(), words => Assert.DoesNotContain("Failed", words, StringComparison.Ordinal));
+
+        async Task<string[]> Sentences()
+        {
+            await CaughtUp();
+            var hearings = Get<HearingQueries>();
+            var watched = (await Changes.WatchedBill.Read([bill], await ViewerOf(mayor), Monday, Get<LiveTopics>(), hearings, default))[0];
+            return
+            [
+                Changes.ChangeWords.Sentence(watched.Changes(Monday)[^1], watched.Bill),
+                LetterWay.Now(watched.Bill, Clock.GetUtcNow(), await hearings.Of(bill)).Words,
+            ];
+        }
+    }
+
+    [Fact]
+    public async Task The_page_says_that_nobody_reports_until_staff_take_the_hearing()
+    {
+        var bill = await Bill(9001);
+        await Take(bill, Position.Support);
+        await Seat(bill);
+        using var desk = await Host.Browser(Staff);
+        const string Expected = "Official results are expected late tonight or tomorrow.";
+        Assert.Equal([$"Nobody is reporting from the room. {Expected}"], (await desk.Read(Page)).Says("#source"));
+        var list = await desk.Read("/hearings/reporters");
+        Assert.Equal(["No reporter"], list.Says("main .chip"));
+
+        list = await desk.Press(list, "I’ll report from Mon, Dec 28: Assembly Local Government");
+
+        Assert.Equal(["You will report."], list.Says("main .chip, main form > span"));
+        Assert.Equal(
+            [$"League staff plan to report from the room. There is no report yet. {Expected}"], (await desk.Read(Page)).Says("#source"));
+    }
+
+    private async Task Step(HearingStory story)
+    {
+        Get<TokenBuckets>().Refill();
+        if (!story.IsPublished && story.OneIn(4))
+        {
+            await Host.Do(story.Bill, story.NextExtract());
+            await CaughtUp();
+            return;
+        }
+
+        var command = story.NextInRoom((await View()).Find(story.Bill)!);
+        await Host.Door.Execute(Caller.InProcess(Staff), Hearing, new($"{Guid.NewGuid():N}"), command);
+    }
+
+    private async Task<Viewer> ViewerOf(MemberId member) => new(member, (await SignIn.Presence.StandingOf(Host.Grains, member))!);
+
+    private async Task<HearingView> View() => (await Get<LiveTopics>().Read(Hearing, await ViewerOf(Staff))).View!;
+
+    private Task Take(BillId bill, Position position) =>
+        Do(Staff, PositionId.Of(bill), new PositionCommand.TakeUnderPolicy(new(position, "", ""), "Existing policy"));
+
+    private async Task Seat(params IEnumerable<BillId> bills)
+    {
+        foreach (var command in SomeCommittee.Commands)
+            await Host.Do(LegislatureId.California, command);
+        await List(Hearing, SomeCommittee.Name, "8 a.m.", bills);
+        await CaughtUp();
+    }
+
+    /// <summary>Districts 1 to 3 have voted on a bill that Davis's mayor follows.</summary>
+    private async Task<(BillId Bill, MemberId Mayor)> OnCall(Position? position = null)
+    {
+        var (bill, mayor) = (await Bill(9001), await Mayor("Davis", MailChoices.Usual));
+        if (position is { } taken)
+            await Take(bill, taken);
+        await Seat(bill);
+        await Follow(mayor, bill);
+        foreach (var mark in SomeCommittee.Marks(bill, 2, 1))
+            await Do(Staff, Hearing, mark);
+        await Do(Staff, Hearing, new HearingCommand.ReportRoll(bill, 0, new(MomentKind.OnCall, 2, 1, "")));
+        await CaughtUp();
+        return (bill, mayor);
+    }
+
+    private async Task Publish(params IEnumerable<RollCall> rolls)
+    {
+        await Host.Do(SomeBills.Number.Id, new BillCommand.Observe(SomeBills.Observed with { RollCalls = [.. rolls] }));
+        await CaughtUp();
+    }
+}
