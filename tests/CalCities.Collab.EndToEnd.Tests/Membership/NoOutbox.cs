@@ -14,7 +14,8 @@ internal sealed class NoOutbox : INoticeOutbox
 
     public Task<ImmutableArray<InboxRow>> Unread(MemberId member, InboxList list) => throw new UnreachableException();
 
-    public Task QueueNotice(MemberId member, string id, ImmutableArray<InboxRow> rows) => throw new UnreachableException();
+    public Task QueueNotices(MemberId member, IReadOnlyList<(string Id, ImmutableArray<InboxRow> Rows)> emails) =>
+        throw new UnreachableException();
 
     public Task QueueDigest(MemberId member, string id, ImmutableArray<InboxRow> rows) => throw new UnreachableException();
 

@@ -14,6 +14,18 @@ public sealed record InboxRow(long Position, int Item, long Version, DateTimeOff
     /// <summary>It is the oldest that was loaded of its <see cref="ReadKey"/>, and there may be older ones.</summary>
     public bool HasEarlier { get; init; }
 
+    /// <summary>Null for a notice that was told without a claim.</summary>
+    public ToldClaim? Claim { get; init; }
+
+    /// <summary>It takes the place of a notice that the member had.</summary>
+    public bool IsReplacement { get; init; }
+
+    /// <summary>It takes back an earlier notice, and has that one's type and key.</summary>
+    public bool IsWithdrawal { get; init; }
+
+    /// <summary>The channel that is about to send it has sent an earlier notice of the same matter (<see cref="After"/>).</summary>
+    public bool IsFollowUp { get; init; }
+
     public NoticeType Type => Notice.Type;
 
     public InboxKind Kind => Type.Kind;
@@ -33,11 +45,41 @@ public sealed record InboxRow(long Position, int Item, long Version, DateTimeOff
     public bool IsForSeatOf(Standing reader) =>
         Type.CalendarEffect == CalendarEffect.Uninvites || (Group is { } group && reader.RoleIn(group) is not null);
 
+    public bool IsEmailedEvenIfRead(Standing reader) => IsFollowUp || Type.IsEmailOnly || (Type.IsForCalendar && IsForSeatOf(reader));
+
+    /// <summary>This notice as a channel sends it, after what it last sent on the same matter. Null if it has nothing to add.</summary>
+    public InboxRow? After(SentClaim? last)
+    {
+        if (IsWithdrawal)
+        {
+            return last is { IsWrong: true, IsWithdrawal: false }
+                ? this with { Notice = (Notice with { Sentence = last.Sentence }).AsWithdrawal(), IsFollowUp = true }
+                : null;
+        }
+
+        if (Claim is null)
+            return this;
+        var plain = Notice with { Sentence = Claim.Sentence };
+        if (last is null)
+            return this with { Notice = plain };
+        if (last.IsWithdrawal)
+            return this with { IsFollowUp = true };
+        if (last.Value == Claim.Value)
+            return null;
+        return this with { Notice = last.IsWrong ? plain.AsCorrection() : plain, IsFollowUp = true };
+    }
+
     /// <summary>Notices with the same key are shown and marked read together. Members' marks are stored under it.</summary>
     public static string ReadKeyOf(Notice notice, long position) => notice.Type.StandsAlone
         ? FormattableString.Invariant($"{notice.Subject}/{notice.Type.Kind}/{position}")
         : $"{notice.Subject}/{notice.Type.Kind}";
 }
+
+/// <summary>A notice's <see cref="NoticeAction.Tell.Claim"/>, and its sentence as the rule wrote it.</summary>
+public sealed record ToldClaim(string Value, string Sentence);
+
+/// <summary>A claim that a channel sent or took back, and whether it is now known to be wrong.</summary>
+public sealed record SentClaim(string Value, string Sentence, bool IsWrong, bool IsWithdrawal);
 
 /// <summary>Some of a member's notices.</summary>
 public sealed record InboxList(ImmutableArray<InboxRow> Rows) : ICostlyList
@@ -90,7 +132,7 @@ public sealed record InboxEntry(ImmutableArray<InboxRow> Rows, bool IsUnread)
     public InboxRow Oldest => Rows[^1];
 
     /// <summary>It shows each of its notices. Otherwise it has only one, or counts them.</summary>
-    public bool IsList => Rows.Length > 1 && Rows.Any(row => row.Type.Counted is null);
+    public bool IsList => Rows.Length > 1 && Rows.Any(row => row.Type.Counted is null || row.IsReplacement);
 
     /// <summary>Groups rows by their read key, unread ones apart from the rest; newest first.</summary>
     public static ImmutableArray<InboxEntry> Of(InboxList list, InboxMarks marks, IReadOnlyDictionary<ThreadId, Versions> threads) =>

@@ -36,10 +36,20 @@ public sealed record MailChoices(ImmutableDictionary<InboxKind, MailWay> Ways, b
         DigestHour is >= 0 and < 24 && QuietFrom is >= 0 and < 24 && QuietUntil is >= 0 and < 24
         && Ways is not null && Ways.All(way => Enum.IsDefined(way.Key) && Enum.IsDefined(way.Value));
 
-    public MailWay WayOf(InboxKind kind) => Ways.GetValueOrDefault(kind,
-        kind is InboxKind.Meetings or InboxKind.Mentions or InboxKind.Replies or InboxKind.Alerts or InboxKind.Applications
-            ? MailWay.AtOnce
-            : MailWay.InDigest);
+    public MailWay WayOf(InboxKind kind) => Ways.GetValueOrDefault(kind, kind switch
+    {
+        InboxKind.Meetings or InboxKind.Mentions or InboxKind.Replies or InboxKind.Alerts or InboxKind.Applications => MailWay.AtOnce,
+        InboxKind.HearingResults => DefaultForHearingResults(),
+        _ => MailWay.InDigest,
+    });
+
+    /// <summary>For someone who turned bills off or chose the least mail, hearing results go the way of other news of bills.</summary>
+    private MailWay DefaultForHearingResults()
+    {
+        var bills = WayOf(InboxKind.Bills);
+        var choseLeast = !HasDigest && MailPreset.Least.Ways.All(way => WayOf(way.Key) == way.Value);
+        return choseLeast || bills == MailWay.Never ? bills : MailWay.AtOnce;
+    }
 
     /// <summary>How this row goes: at once only what needs the member now, so of meetings those of a body that they sit in, and what would be too late in the digest.</summary>
     public MailWay WayOf(InboxRow row, bool sits, GroupMail? chosen = null)
@@ -75,7 +85,8 @@ public sealed record MailChoices(ImmutableDictionary<InboxKind, MailWay> Ways, b
 
     /// <summary>Whether this row goes to the member's devices now. What falls in quiet hours would be old when they end.</summary>
     public bool Pushes(InboxRow row, DateTimeOffset now) =>
-        row.Type.IsPushed && !(row.Due <= now) && WayOf(row.Kind) != MailWay.Never && MailTimes.AtOnce(now, this) == now;
+        (row.Type.IsPushed || row.IsFollowUp) && !(row.Due <= now)
+        && WayOf(row.Kind) != MailWay.Never && MailTimes.AtOnce(now, this) == now;
 
     /// <summary>One click turns a kind off, and nothing else.</summary>
     public MailChoices Without(InboxKind kind) => this with { Ways = Ways.SetItem(kind, MailWay.Never) };

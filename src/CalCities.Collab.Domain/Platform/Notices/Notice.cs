@@ -30,6 +30,11 @@ public sealed record Notice(NoticeType Type, SubjectId Subject, string Title, st
     /// <summary>Until when the reader can act on it. It is emailed in time for that, and not after.</summary>
     public DateTimeOffset? Due { get; init; }
 
+    public Notice AsCorrection() => this with { Sentence = $"Correction: {Sentence}" };
+
+    /// <summary>Says that this notice no longer holds, which is news even after it was due.</summary>
+    public Notice AsWithdrawal() => this with { Sentence = $"An earlier notice was taken back: “{Sentence}”", Excerpt = "", Due = null };
+
     /// <summary>Cuts a text to the length of an excerpt, never inside a character.</summary>
     public static string Shorten(string text)
     {

@@ -28,6 +28,7 @@ public abstract record NoticeAction
         /// <summary>
         /// Set for a fact that may turn out wrong: what the notice says of the matter that its subject and key name, in any fixed form.
         /// The same claim again tells nothing. Another one corrects it for everyone who was told, also if they have left the audience.
+        /// Audiences that get different words need different keys. With <see cref="Once"/>, that decides what is news to the audience.
         /// </summary>
         public string? Claim { get; init; }
 
@@ -35,7 +36,10 @@ public abstract record NoticeAction
         public bool IsUpdate { get; init; }
     }
 
-    /// <summary>The notices under a key were wrong, and nothing takes their place yet. Everyone who was told is told so.</summary>
+    /// <summary>
+    /// The notices under a key were wrong, and nothing takes their place yet. Everyone who was told is told so. Give them a
+    /// <see cref="Tell.Claim"/>, or the withdrawal is never emailed or pushed.
+    /// </summary>
     public sealed record Withdraw(SubjectId Subject, string Key) : NoticeAction;
 
     /// <summary>
@@ -63,7 +67,7 @@ public abstract record NoticeAction
         public NoticeType? Except { get; init; }
     }
 
-    /// <summary>Shows notices again that were retracted from all.</summary>
+    /// <summary>Shows notices again that were retracted from all, and tells again those that were withdrawn.</summary>
     public sealed record Restore(SubjectId Subject, string Key) : NoticeAction;
 
     public sealed record Join(Audience.Named Audience, Audience Who) : NoticeAction;

@@ -26,7 +26,10 @@ public sealed record NoticeType(string Name, InboxKind Kind, Func<Standing, Noti
     /// <summary>It also goes to the devices on which the member has turned notifications on.</summary>
     public bool IsPushed { get; init; }
 
-    /// <summary>One event may tell a member of many. They share one email and one push, so they need the same subject.</summary>
+    /// <summary>
+    /// One event may tell a member of many. They share one email and one push, so they need the same subject. Later events' notices of
+    /// that subject join an email that still waits.
+    /// </summary>
     public bool IsSentTogether { get; init; }
 
     /// <summary>It is over before an email would be read, so none is sent.</summary>

@@ -8,7 +8,7 @@ namespace CalCities.Collab.Inbox;
 internal sealed class InboxIndex(IEventStore store, IHubDatabase database, Kinds kinds) : IIndex
 {
     /// <summary>Raised when the index itself stores something else. The rules' own versions are added to it.</summary>
-    private const int StorageVersion = 100;
+    private const int StorageVersion = 101;
 
     private static readonly ImmutableArray<NoticeRuleRunner> Rules = NoticeRuleRunner.All(typeof(Kinds).Assembly);
 

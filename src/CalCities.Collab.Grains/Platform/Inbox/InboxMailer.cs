@@ -20,8 +20,8 @@ public interface INoticeOutbox
     /// <summary>The rows that the member has read neither in the inbox nor in their thread, oldest first.</summary>
     Task<ImmutableArray<InboxRow>> Unread(MemberId member, InboxList list);
 
-    /// <summary>One email: of one notice, or of those that are sent together.</summary>
-    Task QueueNotice(MemberId member, string id, ImmutableArray<InboxRow> rows);
+    /// <summary>Each email is of one notice, or of an event's notices that are sent together.</summary>
+    Task QueueNotices(MemberId member, IReadOnlyList<(string Id, ImmutableArray<InboxRow> Rows)> emails);
 
     Task QueueDigest(MemberId member, string id, ImmutableArray<InboxRow> rows);
 
@@ -136,16 +136,18 @@ internal sealed class InboxMailer(InboxQueries queries, IGrainFactory grains, IN
 
         async Task QueueEach(IEnumerable<InboxRow> rows)
         {
-            foreach (var message in InboxList.Messages(rows))
-                await outbox.QueueNotice(member, IdOf(member, "now", message[0].Position, message[0].MessageItem), message);
+            var emails = InboxList.Messages(rows).Select(one => (IdOf(member, "now", one[0].Position, one[0].MessageItem), one)).ToList();
+            if (emails.Count > 0)
+                await outbox.QueueNotices(member, emails);
         }
 
         async Task<ImmutableArray<InboxRow>> Unread(long after, MailWay way)
         {
             var visible = await Visible(after);
             var unread = (await outbox.Unread(member, visible)).Select(row => (row.Position, row.Item)).ToHashSet();
+            // Whether a replacement is owed is decided when its email is written: the earlier email may be going out right now.
             return visible.Rows.RemoveAll(row => row.Due <= now || choices.WayOf(row, HasSeat(row), subscriptions.For(row.Group)) != way
-                || !(unread.Contains((row.Position, row.Item)) || row.Type.IsEmailOnly || (row.Type.IsForCalendar && HasSeat(row))));
+                || !(unread.Contains((row.Position, row.Item)) || row.IsReplacement || row.IsEmailedEvenIfRead(standing)));
         }
 
         async Task<InboxList> Visible(long after)

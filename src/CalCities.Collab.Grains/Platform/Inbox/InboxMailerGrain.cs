@@ -84,7 +84,7 @@ public static class InboxMailerHosting
     public static IHostApplicationBuilder AddInboxMailer<TOutbox>(this IHostApplicationBuilder builder) where TOutbox : class, INoticeOutbox
     {
         builder.Services.AddSingleton<INoticeOutbox, TOutbox>();
-        builder.Services.AddSingleton<InboxMailer>();
+        builder.Services.AddSingleton<InboxMailer>().AddSingleton<SentNotices>();
         return builder;
     }
 }

@@ -22,10 +22,12 @@ public sealed class InboxQueries(IHubDatabase database)
         """
         i.position as Position, i.item as Item, n.type as Type, n.subject as Subject, n.path as Path, n.title as Title,
         n.sentence as Sentence, n.excerpt as Excerpt, n.address as Address, n.group_slug as GroupSlug, n.group_only as GroupOnly,
-        n.due as Due, n.version as Version, n.at as At
+        n.due as Due, n.version as Version, n.at as At, n.claim as Claim, n.withdrawal as Withdrawal, i.replaces as Replaces,
+        i.corrects as Corrects
         """;
 
-    private const string IsShown = "i.position = n.position and i.member = @member and i.notice = n.number and n.retracted = 0";
+    private const string IsShown =
+        "i.position = n.position and i.member = @member and i.notice = n.number and n.retracted = 0 and n.replaced = 0";
 
     /// <summary>Changes when this member's notices do.</summary>
     public static string TopicOf(MemberId member) => $"inbox/{member.Value}";
@@ -99,15 +101,16 @@ public sealed class InboxQueries(IHubDatabase database)
             return rows.Select(row => (new MemberId(row.Member), row.First)).ToImmutableArray();
         }, cancel);
 
-    /// <summary>Who got a notice of a type that is pushed, between two positions.</summary>
+    /// <summary>Who got a notice of a type that is pushed, or one that may correct a push, between two positions.</summary>
     internal Task<ImmutableArray<MemberId>> ToPush(long after, long until) => database.Read(async connection =>
     {
         var types = NoticeTypes.ByName.Values.Where(type => type.IsPushed).Select(type => type.Name).ToArray();
+        var isPushed = Dialect.Among(database.IsPostgres, "n.type", "@types");
         var members = await connection.QueryAsync<string>(
             $"""
             select distinct i.member from inbox_notices n cross join inbox i
-            where n.position > @after and n.position <= @until and {Dialect.Among(database.IsPostgres, "n.type", "@types")}
-                and i.position = n.position and i.notice = n.number
+            where n.position > @after and n.position <= @until and ({isPushed} or n.claim is not null)
+                and i.position = n.position and i.notice = n.number and ({isPushed} or i.replaces = 1)
             """, new { after, until, types });
         return members.Select(member => new MemberId(member)).ToImmutableArray();
     });
@@ -141,6 +144,10 @@ public sealed class InboxQueries(IHubDatabase database)
         public long Version { get; init; }
         public long At { get; init; }
         public long Cutoff { get; init; }
+        public string? Claim { get; init; }
+        public int Withdrawal { get; init; }
+        public int Replaces { get; init; }
+        public int Corrects { get; init; }
 
         public InboxRow ToInboxRow()
         {
@@ -152,7 +159,17 @@ public sealed class InboxQueries(IHubDatabase database)
                 IsForGroupOnly = GroupOnly == 1,
                 Due = Due is { } due ? DateTimeOffset.FromUnixTimeMilliseconds(due) : null,
             };
-            return new(Position, Item, Version, DateTimeOffset.FromUnixTimeMilliseconds(At), notice) { HasEarlier = Cutoff > 0 };
+            if (Withdrawal == 1)
+                notice = notice.AsWithdrawal();
+            else if (Corrects == 1 && Claim is not null)
+                notice = notice.AsCorrection();
+            return new(Position, Item, Version, DateTimeOffset.FromUnixTimeMilliseconds(At), notice)
+            {
+                HasEarlier = Cutoff > 0,
+                Claim = Claim is null ? null : new(Claim, Sentence),
+                IsReplacement = Replaces == 1,
+                IsWithdrawal = Withdrawal == 1,
+            };
         }
     }
 }

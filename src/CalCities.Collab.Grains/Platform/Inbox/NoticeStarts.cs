@@ -10,6 +10,8 @@ namespace CalCities.Collab.Inbox;
 /// </summary>
 internal sealed class NoticeStarts(IReadOnlyDictionary<string, long> checkpoints)
 {
+    private const string Corrections = "notice:corrections";
+
     public static Task<NoticeStarts> Read(IHubDatabase database, CancellationToken cancel) => database.Read(async connection =>
     {
         var rows = await connection.QueryAsync<(string Name, long Position)>(
@@ -23,13 +25,19 @@ internal sealed class NoticeStarts(IReadOnlyDictionary<string, long> checkpoints
         const string Insert = "insert into checkpoints (name, version, position) values (@name, 1, @head) on conflict (name) do nothing";
         var known = await Read(database, cancel);
         var names = NoticeTypes.ByName.Values.Where(type => !known.Covers(type, long.MaxValue)).Select(NameOf);
+        if (!known.CoversCorrections(long.MaxValue))
+            names = names.Append(Corrections);
         var rows = names.Order(StringComparer.Ordinal).Select(name => new { name, head }).ToArray();
         if (rows.Length > 0)
             await database.Write((connection, transaction) => connection.ExecuteAsync(Insert, rows, transaction), cancel);
     }
 
-    public bool Covers(NoticeType type, long position) =>
-        type.CoversWholeLog || (checkpoints.TryGetValue(NameOf(type), out var start) && position > start);
+    public bool Covers(NoticeType type, long position) => type.CoversWholeLog || HasBegun(NameOf(type), position);
+
+    /// <summary>Before this, a wrong notice is replaced or removed without a word.</summary>
+    public bool CoversCorrections(long position) => HasBegun(Corrections, position);
+
+    private bool HasBegun(string name, long position) => checkpoints.TryGetValue(name, out var start) && position > start;
 
     private static string NameOf(NoticeType type) => $"notice:{type.Name}";
 }

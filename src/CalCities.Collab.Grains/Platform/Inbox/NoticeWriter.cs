@@ -8,7 +8,7 @@ using static CalCities.Collab.Inbox.NoticeSql;
 namespace CalCities.Collab.Inbox;
 
 /// <summary>Turns one event's notice actions into statements.</summary>
-internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, NoticeStarts starts)
+internal sealed partial class NoticeWriter(Recorded<object> recorded, IndexBatch batch, NoticeStarts starts)
 {
     private const string KeyWasTold = "exists (select 1 from inbox_told where path = @path and scope = @scope)";
 
@@ -48,8 +48,10 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
                 RetractFrom(members, PathOf(retract.Subject, retract.Key));
                 break;
             case NoticeAction.Retract retract:
-                Change(retract.Subject, retract.Key, "retracted = 1");
-                batch.Run($"delete from inbox_told where {IsAtPath}", new { path = PathOf(retract.Subject, retract.Key) });
+                Retract(retract.Subject, retract.Key);
+                break;
+            case NoticeAction.Withdraw withdraw:
+                Withdraw(withdraw.Subject, withdraw.Key);
                 break;
             case NoticeAction.Expire expire:
                 // Nothing past due is sent.
@@ -57,7 +59,7 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
                     new { path = PathOf(expire.Subject, expire.Key), position = recorded.Position, spared = expire.Except?.Name ?? "" });
                 break;
             case NoticeAction.Restore restore:
-                Change(restore.Subject, restore.Key, "retracted = 0");
+                Restore(restore.Subject, restore.Key);
                 break;
             case NoticeAction.Join join:
                 Join(join);
@@ -84,11 +86,14 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
             actor = tell.IncludesActor ? "" : recorded.Actor.Member?.Value ?? "",
             path = PathOf(notice.Subject, notice.Key),
             scope = tell.Once?.Scope ?? "",
+            claim = tell.Claim,
             topic,
             vaguerTopic = topic[..Math.Max(0, topic.LastIndexOf('/'))],
             state = tell.Once?.Topic?.State ?? "",
         });
-        if (!tell.To.IsNobody && starts.Covers(notice.Type, recorded.Position))
+        if (tell.Claim is not null)
+            TellClaim(tell, sql);
+        else if (!tell.To.IsNobody && starts.Covers(notice.Type, recorded.Position))
             Deliver(tell, sql);
         if (tell.Once is not null)
             Remember(notice, tell.Once, sql);
@@ -96,22 +101,39 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
 
     private void Deliver(NoticeAction.Tell tell, NoticeSql sql)
     {
-        var notice = tell.Notice;
-        var isNews = tell.Once is not null && notice.Key.Length > 0 ? $"and not {KeyWasTold}" : "";
+        AddAudience(tell, sql);
+        Store(tell);
+    }
+
+    private void AddAudience(NoticeAction.Tell tell, NoticeSql sql)
+    {
+        var isNews = tell.Once is not null && tell.Notice.Key.Length > 0 ? $"and not {KeyWasTold}" : "";
         if (tell.Once?.Topic is not null)
             isNews += $" and not exists ({TopicsInState} and ({IsAtOrBelow("path", "@topic")} or path = @vaguerTopic))";
+        if (tell is { Claim: not null, Once: null })
+            isNews = $"and {ClaimIsNew}";
+        AddRecipients($"({sql.Members(tell.To)}) audience where member <> @actor {isNews}", sql);
+    }
+
+    private void AddRecipients(string source, NoticeSql sql) =>
         batch.Run(
             $"""
             insert into inbox (position, member, item, notice)
-            select distinct @position, member, @item, @number from ({sql.Members(tell.To)}) audience where member <> @actor {isNews}
-            on conflict (position, member, item) do update set fallback = excluded.notice where inbox.fallback < 0
+            select distinct @position, member, @item, @number from {source}
+            on conflict (position, member, item) do update set fallback = excluded.notice
+            where inbox.fallback < 0 and inbox.notice <> excluded.notice
             """, sql.Parameters);
 
+    /// <summary>A new claim is stored even if nobody gets it, so that repeating it tells nobody later.</summary>
+    private void Store(NoticeAction.Tell tell)
+    {
+        var notice = tell.Notice;
         const string Recipients = "from inbox where position = @position and @number in (notice, fallback)";
         var values = new
         {
             position = recorded.Position,
             number = number - 1,
+            claim = tell.Claim,
             type = notice.Type.Name,
             kind = (int)notice.Type.Kind,
             subject = notice.Subject.Value,
@@ -130,10 +152,10 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
         batch.Run(
             $"""
             insert into inbox_notices (position, number, type, subject, path, read_key, title, sentence, excerpt, address,
-                group_slug, group_only, due, version, at)
+                group_slug, group_only, due, version, at, claim)
             select @position, @number, @type, @subject, @path, @readKey, @title, @sentence, @excerpt, @address,
-                @groupSlug, @groupOnly, @due, @version, @at
-            where exists (select 1 {Recipients})
+                @groupSlug, @groupOnly, @due, @version, @at, @claim
+            where exists (select 1 {Recipients}) {(tell is { Claim: not null, Once: null } ? $"or {ClaimIsNew}" : "")}
             """, values);
         if (notice.Type.IsEmailOnly)
             return;
@@ -197,7 +219,7 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
             $"""
             insert into inbox (position, member, item, notice)
             select distinct n.position, audience.member, n.number, n.number from inbox_notices n cross join ({members}) audience
-            where n.position = @position and n.number > @first
+            where n.position = @position and n.number > @first and n.source_position is null
             """, sql.Parameters);
     }
 
@@ -242,6 +264,14 @@ internal sealed class NoticeWriter(Recorded<object> recorded, IndexBatch batch, 
             """, new { path = to.Subject.Value, to.Title, quoted = $"“{to.Title}”", groupOnly = to.IsForGroupOnly ? 1 : 0 });
         TouchRecipientsOf(to.Subject.Value);
     }
+
+    private void Retract(SubjectId subject, string key)
+    {
+        Change(subject, key, "retracted = 1");
+        ForgetTold(PathOf(subject, key));
+    }
+
+    private void ForgetTold(string path) => batch.Run($"delete from inbox_told where {IsAtPath}", new { path });
 
     private void RetractFrom(Audience members, string path)
     {

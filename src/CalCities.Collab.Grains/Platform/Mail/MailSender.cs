@@ -64,7 +64,7 @@ internal sealed class MailSender(
     private const int AtOnce = 20;
 
     /// <summary>Gmail cuts off an email at about 100 KB.</summary>
-    private const int MaxBatch = 25;
+    private const int MaxBatch = 25, MaxWholeBatch = 250;
 
     private const int MaxWhy = 400;
 
@@ -101,6 +101,8 @@ internal sealed class MailSender(
                 }
                 await sent.Record(written);
                 await Offer(mail, server, one.Id, written);
+                if (written.OnSent is { } onSent)
+                    await onSent();
                 await outbox.MarkSent(one);
             }
             catch (MailSetupException failure)
@@ -131,9 +133,9 @@ internal sealed class MailSender(
         var message = codec.Read(first);
         if (message is not IBatchedMessage { Batch: { } batch } own)
             return message;
-        var others = (await outbox.DueTo(first.Member)).Where(other => other.Id != first.Id)
+        var others = (await outbox.DueTo(first.Member, includeLater: own.TakesWholeBatch)).Where(other => other.Id != first.Id)
             .Select(other => (other.Id, Message: codec.ReadBatched(other))).Where(other => other.Message?.Batch == batch)
-            .Take(MaxBatch - 1).ToList();
+            .Take((own.TakesWholeBatch ? MaxWholeBatch : MaxBatch) - 1).ToList();
         var combined = own.Combine([own, .. others.Select(other => other.Message!)]);
         await outbox.Merge(first, combined, [.. others.Select(other => other.Id)]);
         merged.UnionWith(others.Select(other => other.Id));

@@ -32,6 +32,9 @@ public interface IOutbox
     /// <summary>Puts a mail in; it is sent by itself, and again until the server takes it.</summary>
     Task Send(OutgoingMail mail);
 
+    /// <summary>Puts them in at one moment, so that the sender sees all that belong in one email.</summary>
+    Task SendAll(IReadOnlyList<OutgoingMail> mails);
+
     /// <summary>Those that were given up, newest first.</summary>
     Task<ImmutableArray<MailRow>> Failed(int count = 200, CancellationToken cancel = default);
 
@@ -60,18 +63,21 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
     private const string DueColumns =
         "id as Id, member as Member, kind as Kind, recipient as Recipient, subject as Subject, body as Body, tries as Tries";
 
-    public async Task Send(OutgoingMail mail)
+    public Task Send(OutgoingMail mail) => SendAll([mail]);
+
+    public async Task SendAll(IReadOnlyList<OutgoingMail> mails)
     {
         var now = clock.GetUtcNow();
         await using (var connection = await state.Connections.OpenConnectionAsync())
         {
+            await using var transaction = await connection.BeginTransactionAsync();
             await connection.ExecuteAsync(
                 """
                 insert into outbox (id, member, kind, recipient, subject, body, made, until, due, tries)
                 values (@id, @member, @kind, @to, '', @body, @made, @until, @due, 0)
                 on conflict (id) do nothing
                 """,
-                new
+                mails.Select(mail => new
                 {
                     id = mail.Id ?? Guid.NewGuid().ToString("N"),
                     member = mail.Member?.Value ?? "",
@@ -81,7 +87,8 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
                     made = now.ToUnixTimeMilliseconds(),
                     due = (mail.NotBefore ?? now).ToUnixTimeMilliseconds(),
                     until = (mail.Until < now + TryFor ? mail.Until : now + TryFor).ToUnixTimeMilliseconds(),
-                });
+                }), transaction);
+            await transaction.CommitAsync();
         }
 
         await grains.GetGrain<IMailSenderGrain>(IMailSenderGrain.Key).Poke();
@@ -135,11 +142,14 @@ internal sealed class Outbox(StateSource state, IGrainFactory grains, TimeProvid
     }
 
     /// <summary>Those that are due to one member, the first queued first.</summary>
-    internal async Task<ImmutableArray<DueMail>> DueTo(string member)
+    internal async Task<ImmutableArray<DueMail>> DueTo(string member, bool includeLater = false)
     {
         await using var connection = await state.Connections.OpenConnectionAsync();
         return [.. await connection.QueryAsync<DueMail>(
-            $"select {DueColumns} from outbox where due is not null and due <= @now and until > @now and member = @member order by made",
+            $"""
+            select {DueColumns} from outbox
+            where due is not null {(includeLater ? "" : "and due <= @now")} and until > @now and member = @member order by made, due
+            """,
             new { now = clock.GetUtcNow().ToUnixTimeMilliseconds(), member })];
     }
 

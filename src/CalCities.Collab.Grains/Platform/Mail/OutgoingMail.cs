@@ -47,6 +47,9 @@ public interface IBatchedMessage : IMailMessage
     /// <summary>Messages with the same batch go together. Null goes alone.</summary>
     string? Batch { get; }
 
+    /// <summary>For messages of a line or two: the first that is due takes all of its batch along, due or not.</summary>
+    bool TakesWholeBatch => false;
+
     /// <summary>One message for these, of which this is the first. The result must not be batched again.</summary>
     IMailMessage Combine(IEnumerable<IBatchedMessage> messages);
 }

@@ -27,9 +27,13 @@ internal sealed record NoticeMail(MemberId Member, NoticeKey Notice, InboxKind K
     /// <summary>The message of one notice, or of several that are sent together.</summary>
     public static IMailMessage Of(MemberId member, ImmutableArray<InboxRow> rows)
     {
-        if (rows is not [var row])
-            return new NoticeBatch([.. rows.Select(one => new NoticeMail(member, NoticeKey.Of(one), one.Kind))]);
-        var subject = row.Notice.Subject;
+        var (row, subject) = (rows[0], rows[0].Notice.Subject);
+        if (row.Type.IsSentTogether)
+        {
+            var notices = rows.Select(one => new NoticeMail(member, NoticeKey.Of(one), one.Kind));
+            return new NoticeBatch([.. notices]) { Batch = $"together/{subject}" };
+        }
+
         return new NoticeMail(member, NoticeKey.Of(row), row.Kind) { Batch = subject.Type == SubjectId.Thread ? subject.Value : null };
     }
 
@@ -38,9 +42,18 @@ internal sealed record NoticeMail(MemberId Member, NoticeKey Notice, InboxKind K
     public IMailMessage Combine(IEnumerable<IBatchedMessage> messages) => new NoticeBatch([.. messages.Cast<NoticeMail>()]);
 }
 
-/// <summary>One email about one member's notices of a thread, or those that one event tells together.</summary>
+/// <summary>One email about one member's notices of a thread, or those that are sent together.</summary>
 [MailType("inbox.batch.v1")]
-internal sealed record NoticeBatch(ImmutableArray<NoticeMail> Notices) : IMailMessage;
+internal sealed record NoticeBatch(ImmutableArray<NoticeMail> Notices) : IBatchedMessage
+{
+    /// <summary>Set while other events' notices of the same subject may still join it.</summary>
+    public string? Batch { get; init; }
+
+    bool IBatchedMessage.TakesWholeBatch => true;
+
+    public IMailMessage Combine(IEnumerable<IBatchedMessage> messages) =>
+        new NoticeBatch([.. messages.Cast<NoticeBatch>().SelectMany(batch => batch.Notices)]);
+}
 
 /// <summary>A daily digest of these notices, oldest first.</summary>
 [MailType("inbox.digest.v1")]

@@ -32,6 +32,7 @@ internal static class InboxWords
         InboxKind.Replies => ("Replies to your posts", "Reply"),
         InboxKind.Threads => ("Posts and discussions that you follow", "Discussion"),
         InboxKind.Bills => ("Bills that you follow", "Bill"),
+        InboxKind.HearingResults => ("Hearing results of bills that you follow", "Hearing result"),
         InboxKind.Alerts => ("Action alerts", "Action alert"),
         InboxKind.Applications => ("Your applications", "Application"),
         InboxKind.Outcomes => ("Outcomes of bills you worked on", "Outcome"),

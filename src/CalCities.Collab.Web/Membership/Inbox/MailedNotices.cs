@@ -26,10 +26,11 @@ internal sealed record Addressee(MailReader Reader, MailChoices Choices, Subscri
 /// <summary>Reads the notices of an email that is about to be sent, and has their slices write them.</summary>
 internal sealed class MailedNotices(
     InboxQueries queries, IAccountBook book, IGrainFactory grains, IEnumerable<INoticeEmails> slices, LedgerReader ledger, MailLinks links,
-    TimeProvider clock)
+    SentNotices sent, InboxReader inbox, TimeProvider clock)
 {
-    /// <summary>Null if the member can't be emailed, or may read none of the notices that are not past due.</summary>
-    public async Task<Addressee?> Read(MemberId member, IReadOnlyCollection<NoticeKey> notices, MailPurpose purpose)
+    /// <summary>Null if the member can't be emailed, or none of the notices is readable, still due and news by email.</summary>
+    public async Task<Addressee?> Read(
+        MemberId member, IReadOnlyCollection<NoticeKey> notices, MailPurpose purpose, string? assistant = null)
     {
         var list = await queries.Within(member, notices.Min(key => key.Position), notices.Max(key => key.Position))
             ?? throw new InvalidOperationException("The inbox is being rebuilt.");
@@ -39,15 +40,35 @@ internal sealed class MailedNotices(
             return null;
         var (viewer, keys, now) = (new Viewer(member, standing), notices.ToHashSet(), clock.GetUtcNow());
         var rows = InboxList.For(viewer, list).Rows.RemoveAll(row => !keys.Contains(NoticeKey.Of(row)) || row.Due <= now);
+        var reader = new MailReader(viewer, assistant ?? to, links.RequiredOrigin, purpose);
+        rows = await sent.ToSend(member, reader.Channel, rows);
+        // The mailer queues every replacement, read or not.
+        rows = rows.RemoveRange(await AlreadyRead(member, [.. rows.Where(row => row.IsReplacement && !row.IsEmailedEvenIfRead(standing))]));
         if (rows.IsEmpty)
             return null;
         var choices = await grains.GetGrain<IInboxGrain>(member.Value).Choices();
         var subscriptions = await grains.FactOf(FollowingId.Of(member)) ?? Subscriptions.None;
-        return new(new(viewer, to, links.RequiredOrigin, purpose), choices, subscriptions, rows);
+        return new(reader, choices, subscriptions, rows);
     }
 
-    /// <summary>Rows are of one subject, oldest first.</summary>
-    public async Task<NoticeEmail?> Write(MailReader reader, ImmutableArray<InboxRow> rows) =>
+    public async Task<IEnumerable<InboxRow>> AlreadyRead(MemberId member, ImmutableArray<InboxRow> rows) =>
+        rows.IsEmpty ? [] : (await inbox.Read(member, new(rows))).Where(entry => !entry.IsUnread).SelectMany(entry => entry.Rows);
+
+    /// <summary>Rows are of one subject, oldest first. Withdrawals are written here, since a slice writes only what holds.</summary>
+    public async Task<NoticeEmail?> Write(MailReader reader, ImmutableArray<InboxRow> rows)
+    {
+        var (news, withdrawals) = (rows.RemoveAll(row => row.IsWithdrawal), rows.RemoveAll(row => !row.IsWithdrawal));
+        if (news.IsEmpty || await WriteNews(reader, news) is not { } email)
+            return withdrawals.IsEmpty ? null : NoticeEmail.Of(reader, withdrawals) with { Rows = withdrawals };
+        var takenBack = withdrawals.Select(row => MailBlock.Paragraph(row.Notice.Sentence));
+        return email with { Blocks = [.. email.Blocks, .. takenBack], Rows = rows };
+    }
+
+    /// <summary>For <see cref="WrittenMail.OnSent"/>: records what an email told, so that its corrections follow it.</summary>
+    public Func<Task> Recorder(MailReader reader, params IEnumerable<NoticeEmail> parts) =>
+        () => sent.Record(reader.Viewer.Member, reader.Channel, parts.SelectMany(part => part.Rows));
+
+    private async Task<NoticeEmail?> WriteNews(MailReader reader, ImmutableArray<InboxRow> rows) =>
         slices.FirstOrDefault(slice => slice.SubjectType == rows[0].Notice.Subject.Type) is { } own
             ? await own.Write(reader, rows)
             : NoticeEmail.Of(reader, rows);

@@ -16,6 +16,8 @@ internal enum MailPurpose
 /// <summary>The member whose rights an email is written by, and the address that it goes to.</summary>
 internal sealed record MailReader(Viewer Viewer, string Address, string Origin, MailPurpose Purpose)
 {
+    public NoticeChannel Channel => Purpose == MailPurpose.Assistant ? NoticeChannel.Assistant(Address) : NoticeChannel.Email;
+
     /// <summary>A browser doesn't send an address's anchor, so a sign-in would lose it. /go carries it along.</summary>
     public MailLink Link(string label, string path) => new(label, path.Contains('#', StringComparison.Ordinal)
         ? $"{Origin}/go?to={Uri.EscapeDataString(path).Replace("%2F", "/", StringComparison.Ordinal)}"
@@ -30,6 +32,9 @@ internal sealed record NoticeEmail(string Heading, ImmutableArray<MailBlock> Blo
 
     /// <summary>The group or bill that it is about.</summary>
     public string Context { get; init; } = "";
+
+    /// <summary>The notices that it tells. <see cref="MailedNotices"/> sets them.</summary>
+    public ImmutableArray<InboxRow> Rows { get; init; } = [];
 
     /// <summary>Adds what only some emails have: a reply address, a calendar entry.</summary>
     public Func<WrittenMail, WrittenMail> Finish { get; init; } = mail => mail;
@@ -53,6 +58,6 @@ internal interface INoticeEmails
     /// <summary>As in <see cref="Following.SubjectId.Type"/>.</summary>
     string SubjectType { get; }
 
-    /// <summary>Rows are oldest first. Null if nothing of them holds any more.</summary>
+    /// <summary>Rows are oldest first, and none is a withdrawal. Null if nothing of them holds any more.</summary>
     Task<NoticeEmail?> Write(MailReader reader, ImmutableArray<InboxRow> rows);
 }

@@ -15,8 +15,7 @@ internal sealed class NoticeMailWriter(NoticeBatchWriter batches) : MailWriter<N
             .Select(kind => new NoticeMail(new(mail.RecipientId), NoticeKey.Parse(mail.Arguments[0]), kind)).FirstOrDefault();
 }
 
-internal sealed class NoticeBatchWriter(MailedNotices notices, InboxReader inbox, StopLinks stopLinks, IGrainFactory grains)
-    : MailWriter<NoticeBatch>
+internal sealed class NoticeBatchWriter(MailedNotices notices, StopLinks stopLinks, IGrainFactory grains) : MailWriter<NoticeBatch>
 {
     public override async Task<WrittenMail?> Write(NoticeBatch message)
     {
@@ -28,17 +27,13 @@ internal sealed class NoticeBatchWriter(MailedNotices notices, InboxReader inbox
             to.WayOf(row) == MailWay.Never || (row.Kind != queued[NoticeKey.Of(row)].Kind && to.WayOf(row) != MailWay.AtOnce));
         // Whoever has the discussion open reads its posts while their emails wait.
         if (message.Notices[0].Batch is not null)
-        {
-            var read = (await inbox.Read(to.Member, new(rows))).Where(entry => !entry.IsUnread).SelectMany(entry => entry.Rows);
-            rows = rows.RemoveRange(read);
-        }
-
+            rows = rows.RemoveRange(await notices.AlreadyRead(to.Member, rows.RemoveAll(row => row.IsFollowUp)));
         if (rows.IsEmpty || await notices.Write(to.Reader, rows) is not { } email)
             return null;
         var (head, (why, stop)) = (await notices.LedgerHead(rows), await Reason(to, rows));
         var mail = MailLayout.Of(to.Reader.Address, email.Subject ?? email.Heading, email.Context, email.Heading,
             [.. email.Blocks, MailBlock.Button(email.Button)], MailedNotices.Footer(to.Reader, why, stop, head));
-        return email.Finish(mail with { Unsubscribe = stop.Address, Attachment = head });
+        return email.Finish(mail with { Unsubscribe = stop.Address, Attachment = head, OnSent = notices.Recorder(to.Reader, email) });
     }
 
     /// <summary>The link stops whichever setting brought the email.</summary>
@@ -75,7 +70,7 @@ internal sealed class DigestMailWriter(MailedNotices notices, StopLinks stopLink
         var rows = to.Rows.RemoveAll(row => to.WayOf(row) == MailWay.Never);
         var entries = InboxEntry.Of(new([.. rows.Reverse()]), InboxMarks.None, ImmutableDictionary<ThreadId, Versions>.Empty);
         List<NoticeEmail> parts = [];
-        foreach (var entry in entries.Take(MaxEntries))
+        foreach (var entry in entries.OrderByDescending(entry => entry.Rows.Any(row => row.IsFollowUp)).Take(MaxEntries))
         {
             if (await notices.Write(reader, [.. entry.Rows.Reverse()]) is { } part)
                 parts.Add(part);
@@ -91,7 +86,7 @@ internal sealed class DigestMailWriter(MailedNotices notices, StopLinks stopLink
         var mail = MailLayout.Of(reader.Address, subject, "", "Since your last digest",
             [.. blocks, MailBlock.Button(reader.Link("Open your inbox", "/inbox"))],
             MailedNotices.Footer(reader, "This is your daily digest.", stop, head));
-        return mail with { Unsubscribe = stop.Address, Attachment = head };
+        return mail with { Unsubscribe = stop.Address, Attachment = head, OnSent = notices.Recorder(reader, parts) };
     }
 
     public override IMailMessage? Upgrade(LegacyMail mail) =>
@@ -109,17 +104,17 @@ internal sealed class AssistantMailWriter(MailedNotices notices, StopLinks stopL
 {
     public override async Task<WrittenMail?> Write(AssistantMail message)
     {
-        if (await notices.Read(message.Member, [message.Notice], MailPurpose.Assistant) is not { Rows: [var row] } to)
+        if (await notices.Read(message.Member, [message.Notice], MailPurpose.Assistant, message.Assistant) is not { Rows: [var row] } to)
             return null;
         if (to.Choices.Assistant != message.Assistant || !row.Type.IsForCalendar || !to.HasSeat(row))
             return null;
-        var (reader, name) = (to.Reader with { Address = message.Assistant }, to.Reader.Viewer.Standing.DisplayName);
+        var (reader, name) = (to.Reader, to.Reader.Viewer.Standing.DisplayName);
         if (await notices.Write(reader, [row]) is not { } email)
             return null;
         var stop = reader.Link("No more of these emails", stopLinks.Of(new(message.Member) { Assistant = message.Assistant }));
         var mail = MailLayout.Of(reader.Address, email.Subject ?? email.Heading, $"For {name}", email.Heading,
             [.. email.Blocks, MailBlock.Button(email.Button)],
             MailBlock.Note($"You get this because {name} named you as their assistant."), MailBlock.Links(stop));
-        return email.Finish(mail with { Unsubscribe = stop.Address });
+        return email.Finish(mail with { Unsubscribe = stop.Address, OnSent = notices.Recorder(reader, email) });
     }
 }

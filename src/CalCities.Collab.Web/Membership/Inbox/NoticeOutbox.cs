@@ -28,16 +28,20 @@ internal sealed class NoticeOutbox(
             .OrderBy(row => row.Position).ThenBy(row => row.Item),
     ];
 
-    public async Task QueueNotice(MemberId member, string id, ImmutableArray<InboxRow> rows)
+    public async Task QueueNotices(MemberId member, IReadOnlyList<(string Id, ImmutableArray<InboxRow> Rows)> emails)
     {
-        if (!(await book.EmailsOf([member])).TryGetValue(member, out var to))
-            return;
+        if ((await book.EmailsOf([member])).TryGetValue(member, out var to))
+            await outbox.SendAll([.. emails.Select(email => MailOf(member, to, email.Id, email.Rows))]);
+    }
+
+    private OutgoingMail MailOf(MemberId member, string to, string id, ImmutableArray<InboxRow> rows)
+    {
         var (row, message) = (rows[0], NoticeMail.Of(member, rows));
-        await outbox.Send(new(member, NoticeMail.MailKindOf(row.Kind), to, message, row.Due ?? DateTimeOffset.MaxValue)
+        return new(member, NoticeMail.MailKindOf(row.Kind), to, message, row.Due ?? DateTimeOffset.MaxValue)
         {
             Id = id,
             NotBefore = row.Type.WaitsForEdits ? MailTimes.AfterEdits(row, TimeSpan.FromSeconds(settings.Value.MentionWaitSeconds)) : null,
-        });
+        };
     }
 
     public async Task QueueDigest(MemberId member, string id, ImmutableArray<InboxRow> rows)

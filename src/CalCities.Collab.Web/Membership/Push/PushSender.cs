@@ -37,7 +37,8 @@ internal readonly record struct PushResult(bool IsTaken, TimeSpan? Pause = null)
 
 /// <summary>Sends new notices to members' devices, by their rights, choices and sessions at that moment.</summary>
 internal sealed class PushSender(
-    IGrainFactory grains, InboxQueries inbox, PushServices services, MailLinks links, TimeProvider clock, ILogger<PushSender> logger)
+    IGrainFactory grains, InboxQueries inbox, SentNotices sent, PushServices services, MailLinks links, TimeProvider clock,
+    ILogger<PushSender> logger)
     : PeriodicJob(TimeSpan.FromSeconds(1), clock, logger)
 {
     private const int AtOnce = 32;
@@ -141,17 +142,21 @@ internal sealed class PushSender(
             return;
         var choices = await grains.GetGrain<IInboxGrain>(member.Value).Choices();
         var notices = InboxList.For(new(member, standing), await inbox.Within(member, first, last, cancel) ?? new([]));
-        foreach (var rows in InboxList.Messages(notices.Rows.Where(row => delivery.Only is not { } only || row.MessageItem == only.Item)))
+        var news = (await sent.ToSend(member, NoticeChannel.Push, notices.Rows)).Where(row => choices.Pushes(row, Clock.GetUtcNow()));
+        foreach (var rows in InboxList.Messages(news.Where(row => delivery.Only is not { } only || row.MessageItem == only.Item)))
         {
             var (row, text, now) = (rows[0], PushText.Of(rows), Clock.GetUtcNow());
             var life = row.At + (row.Type.IsFleeting ? FleetingFor : OthersFor) - now;
-            if (life > TimeSpan.Zero && choices.Pushes(row, now))
-                await Task.WhenAll(devices.Select(device => SendOrRetry(device, row, text, life)));
+            if (life > TimeSpan.Zero)
+                await Task.WhenAll(devices.Select(device => SendOrRetry(device, rows, text, life)));
         }
 
-        async Task SendOrRetry(PushDevice device, InboxRow row, PushText text, TimeSpan life)
+        async Task SendOrRetry(PushDevice device, ImmutableArray<InboxRow> rows, PushText text, TimeSpan life)
         {
-            if ((await Send(member, device, text, life, cancel)).Pause is not { } asked)
+            var (row, result) = (rows[0], await Send(member, device, text, life, cancel));
+            if (result.IsTaken)
+                await sent.Record(member, NoticeChannel.Push, rows);
+            if (result.Pause is not { } asked)
                 return;
             var pause = TimeSpan.FromTicks(Math.Max(asked.Ticks, FirstPause.Ticks << delivery.Tries));
             var again = new PushDue(member, row.Position, row.Position);

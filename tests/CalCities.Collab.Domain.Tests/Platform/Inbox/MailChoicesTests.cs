@@ -101,6 +101,16 @@ public sealed class MailChoicesTests
             MailTimes.AfterEdits(Row(news) with { At = At($"2026-11-24T{posted}-08:00") }, TimeSpan.FromSeconds(wait)));
 
     [Fact]
+    public void Hearing_results_are_emailed_at_once_unless_bills_are_off_or_the_least_mail_was_chosen()
+    {
+        var type = new NoticeType("result", InboxKind.HearingResults, NoticeType.AnyMember);
+        var (usual, row) = (MailChoices.Usual, new InboxRow(1, 0, 0, By.Start, new(type, new("hearing/x"), "", "", "")));
+        MailChoices[] choices = [usual, usual.Without(InboxKind.Bills), MailPreset.Least.ApplyTo(usual)];
+
+        Assert.Equal([MailWay.AtOnce, MailWay.Never, MailWay.Never], choices.Select(one => one.WayOf(row, sits: false)));
+    }
+
+    [Fact]
     public void An_earlier_choice_for_discussions_holds_until_the_member_chooses_for_the_group()
     {
         var (choices, started) = (MailChoices.Usual.Without(InboxKind.Threads), Row("discussion-started"));

@@ -21,6 +21,7 @@ internal static class NoticeLines
         NoticeAction.Save save => $"save in {save.List}",
         NoticeAction.Revise revise => $"revise {revise.Key}: {revise.Excerpt}",
         NoticeAction.Retract retract => $"retract {retract.Key}{(retract.From is null ? "" : $" from {Of(retract.From)}")}",
+        NoticeAction.Withdraw withdraw => $"withdraw {withdraw.Key}",
         NoticeAction.Expire expire => $"expire {(expire.Key.Length == 0 ? "all" : expire.Key)}",
         NoticeAction.Restore restore => $"restore {restore.Key}",
         NoticeAction.Join join => $"{Of(join.Who)} join {join.Audience.Path}",

@@ -27,11 +27,16 @@ internal sealed class RecordingOutbox(IServiceProvider services) : INoticeOutbox
         return list.Rows.RemoveAll(row => marks.HasRead(row, ImmutableDictionary<ThreadId, Versions>.Empty));
     }
 
-    public Task QueueNotice(MemberId member, string id, ImmutableArray<InboxRow> rows) => Queue(member, id, rows, isDigest: false);
+    public async Task QueueNotices(MemberId member, IReadOnlyList<(string Id, ImmutableArray<InboxRow> Rows)> emails)
+    {
+        foreach (var (id, rows) in emails)
+            await Queue(member, id, rows, isDigest: false);
+    }
 
     public Task QueueDigest(MemberId member, string id, ImmutableArray<InboxRow> rows) => Queue(member, id, rows, isDigest: true);
 
-    public Task QueueForAssistant(MemberId member, string id, InboxRow row, string assistant) => QueueNotice(new(assistant), id, [row]);
+    public Task QueueForAssistant(MemberId member, string id, InboxRow row, string assistant) =>
+        Queue(new(assistant), id, [row], isDigest: false);
 
     private Task Queue(MemberId member, string id, ImmutableArray<InboxRow> rows, bool isDigest)
     {

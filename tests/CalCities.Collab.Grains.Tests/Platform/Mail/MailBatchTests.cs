@@ -74,9 +74,35 @@ public sealed class MailBatchTests
         }
     }
 
+    [Theory, InlineData("SQLite"), InlineData("PostgreSQL")]
+    public async Task Short_messages_join_the_first_of_their_batch_when_its_wait_ends(string kind)
+    {
+        await using var database = await KeptDatabase.New(kind);
+        await using var hub = await TestHub.Start(database.ConnectionString);
+        await using var server = new MailServer();
+        var outbox = new Outbox(hub.Services.GetRequiredService<StateSource>(), hub.Grains, clock);
+        var settings = new MailSettings { Host = "127.0.0.1", Port = server.Port, UseTls = false, From = "hub@league.example" };
+        var sender = new MailSender(outbox, new([new PostsWriter()]), hub.Services.GetRequiredService<SentLog>(),
+            Options.Create(settings), clock, NullLogger<MailSender>.Instance);
+        await outbox.SendAll([DueIn(60, "housing"), DueIn(90, "water"), DueIn(110, "housing")]);
+
+        clock.Advance(TimeSpan.FromSeconds(60));
+        await sender.SendDue();
+
+        Assert.Equal(("60 110", 1), ((await server.Next()).Text.Trim(), await outbox.Waiting()));
+
+        OutgoingMail DueIn(int seconds, string batch) =>
+            new(new MemberId("ana"), "result", "", new Told("ana", [seconds], batch) { TakesWholeBatch = true }, DateTimeOffset.MaxValue)
+            {
+                NotBefore = clock.GetUtcNow().AddSeconds(seconds),
+            };
+    }
+
     [MailType("test.posts.v1")]
     private sealed record Told(string Member, ImmutableArray<int> Posts, string? Batch) : IBatchedMessage
     {
+        public bool TakesWholeBatch { get; init; }
+
         public IMailMessage Combine(IEnumerable<IBatchedMessage> messages) =>
             new Told(Member, [.. messages.Cast<Told>().SelectMany(one => one.Posts)], Batch: null);
     }

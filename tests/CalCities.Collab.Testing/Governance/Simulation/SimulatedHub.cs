@@ -123,10 +123,14 @@ public sealed class SimulatedHub(Func<StreamId, Fact?> outside)
     {
         foreach (var action in actions)
         {
+            if (action is NoticeAction.Tell { Claim: not null, Notice: var claimed })
+                inbox.RemoveAll(one => (one.Tell.Notice.Subject, one.Tell.Notice.Key) == (claimed.Subject, claimed.Key));
             if (action is NoticeAction.Tell told)
                 inbox.Add((told, true));
             else if (action is NoticeAction.Retract { From: null } retract)
                 Change(retract.Subject, retract.Key, one => (one.Tell, false));
+            else if (action is NoticeAction.Withdraw withdraw)
+                Change(withdraw.Subject, withdraw.Key, one => (one.Tell, false));
             else if (action is NoticeAction.Restore restore)
                 Change(restore.Subject, restore.Key, one => (one.Tell, true));
             else if (action is NoticeAction.Revise revise)
