@@ -42,7 +42,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
         await report.GetByText("Enter the roll call by name").ClickAsync();
         await Vote("Aye", 17, 15, 2, 23, 28);
         await Assertions.Expect(OnPage.Part(watching, "Now")).ToContainTextAsync("5–0 The roll is open. It needs 7");
-        await Assertions.Expect(watching.Page.Locator("[data-of='23']")).ToHaveTextAsync("District 23 Aye");
+        await Assertions.Expect(watching.Page.Locator(".of-23")).ToHaveTextAsync("District 23 Aye");
         Assert.Empty(await desk.SeriousBarriers());
         var isBack = new TaskCompletionSource();
         await desk.Page.RouteAsync("**/_blazor/negotiate*", async route =>

@@ -114,13 +114,13 @@ public sealed partial class BillDecider : IDecider<BillView, BillCommand, BillEv
         var after = events.Where(happened => happened is BillEvent.HistoryTold or BillEvent.RollCalled or BillEvent.CommitteesNamed)
             .Aggregate(known, (view, happened) => BillView.Fold(view, happened, default));
         var records = OfficialRecords.Changes(known, after, today);
-        if (records.IsEmpty)
+        if (!records.IsEmpty)
+            events.Add(new BillEvent.Heard(records));
+        var heard = known.Heard.Concat(records.Select(record => record.Hearing)).ToHashSet();
+        if (heard.Count == 0 || events.OfType<BillEvent.HistoryTold>().FirstOrDefault() is not { } told)
             return;
-        events.Add(new BillEvent.Heard(records));
-        if (events.OfType<BillEvent.HistoryTold>().FirstOrDefault() is not { } told)
-            return;
-        var rows = OfficialRecords.Rows(after).Where(row => records.Any(record => record.Hearing == row.Hearing));
-        events.Replace(told, told with { AtHearings = [.. rows.Select(row => row.News.Key)] });
+        ImmutableArray<string> keys = [.. from row in OfficialRecords.Rows(after) where heard.Contains(row.Hearing) select row.News.Key];
+        events.Replace(told, told with { AtHearings = keys.IsEmpty ? null : keys });
     }
 
     /// <summary>The demonstration keeps an imported bill open past its session's end, and changes nothing that the extract said.</summary>

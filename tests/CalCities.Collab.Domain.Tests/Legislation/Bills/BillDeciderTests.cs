@@ -10,7 +10,9 @@ public sealed class BillDeciderTests
     private static readonly Actor Import = new Actor.Program("import");
     private static readonly BillObservation Seen = SomeBills.Observed;
 
-    private static FakeAggregate<BillDecider, BillView, BillCommand, BillEvent> Bill => new(Seen.Number.Id.Stream);
+    /// <summary>A month after its vote, which is then no news for a hearing.</summary>
+    private static FakeAggregate<BillDecider, BillView, BillCommand, BillEvent> Bill =>
+        new FakeAggregate<BillDecider, BillView, BillCommand, BillEvent>(Seen.Number.Id.Stream).At(By.Start.AddDays(30));
 
     private static FakeAggregate<BillDecider, BillView, BillCommand, BillEvent> Known => Bill.Given(EventsOf(Seen));
 

@@ -23,7 +23,7 @@ public sealed class RealOutcomesTests(ITestOutputHelper output)
                 output.WriteLine($"{name} | {rolls.Count} | {outcome.InWords()}");
         }
 
-        Assert.Equal("COUNTS",
+        Assert.Equal("16914 Passed, 175 Failed, 2419 OnSuspense, 31 Referred, 3 ReconsiderationGranted, 2 PassageUndone, 13 OtherMotion",
             string.Join(", ", Days().CountBy(day => day.Outcome.Kind).OrderBy(kind => kind.Key).Select(one => $"{one.Value} {one.Key}")));
     }
 
@@ -32,7 +32,7 @@ public sealed class RealOutcomesTests(ITestOutputHelper output)
     [InlineData("AB1337 2025-07-15", "Failed 6–2; it needed 7. It may be voted on again")]
     [InlineData("AB1577 2022-08-31", "Failed 2–3")]
     [InlineData("AB1611 2022-06-21", "Failed 4–0; it needed 6")]
-    [InlineData("AB1665 2022-03-08", "Failed 4–3")]
+    [InlineData("AB1665 2022-03-08", "Failed 4–3. It may be voted on again")]
     [InlineData("AB2011 2022-08-11", "Passed 5–1 as amended")]
     [InlineData("SB818 2025-04-22", "Passed 4–1 as amended, and goes to Appropriations")]
     [InlineData("AB1760 2022-06-20", "Put on the suspense file, to be decided later")]

@@ -32,13 +32,13 @@ public sealed class SuspenseResultsTests
             Results(new(1, Trees, SuspenseResult.Held.ToMoment()), new(2, Taxes, SuspenseResult.DoPass.ToMoment())));
 
     [Fact]
-    public void A_correction_strikes_the_wrong_result_and_its_notice_says_so()
+    public void A_correction_strikes_the_wrong_result_and_tells_the_right_one()
     {
         var corrected = Held.When(Marks(new SuspenseMark(Trees, SuspenseResult.DoPass, 1)), Staff)
             .ThenRecorded(new HearingEvent.Struck(1, Line), Results(new ReportedResult(2, Trees, SuspenseResult.DoPass.ToMoment())));
 
-        Assert.Equal(["AB 9001: Held under submission."], Told(Held));
-        Assert.Equal(["AB 9001: Do pass (corrected)."], Told(corrected));
+        Assert.Equal(["AB 9001: Held in committee: Under submission."], Told(Held));
+        Assert.Equal(["AB 9001: Passed: Do pass."], Told(corrected));
     }
 
     [Fact]
@@ -47,7 +47,7 @@ public sealed class SuspenseResultsTests
         var withdrawn = Held.When(Marks(new SuspenseMark(Trees, null, 1)), Staff)
             .ThenRecorded(new HearingEvent.Struck(1, Line), new HearingEvent.ResultsReported([], [Trees], Line));
 
-        Assert.Equal(["AB 9001: No result yet (corrected)."], Told(withdrawn));
+        Assert.IsType<Notices.NoticeAction.Withdraw>(ResultNotices.When(withdrawn.Log[^2], withdrawn.State).First());
     }
 
     [Fact]
@@ -114,5 +114,5 @@ public sealed class SuspenseResultsTests
     private static HearingEvent.ResultsReported Results(params ReportedResult[] results) => new([.. results], [], Line);
 
     private static IEnumerable<string> Told(FakeHearing hearing) =>
-        HearingNotices.When(hearing.Log[^1], hearing.State).OfType<Notices.NoticeAction.Tell>().Select(tell => tell.Notice.Sentence);
+        ResultNotices.When(hearing.Log[^1], hearing.State).OfType<Notices.NoticeAction.Tell>().Select(tell => tell.Notice.Sentence);
 }

@@ -88,7 +88,7 @@ public sealed class HearingResultTests : HearingMailHost
 
         await Publish(SomeCommittee.Roll(Monday, 1, "Do pass.", 4, 3), SomeCommittee.Roll(Monday, 2, "Reconsideration.", 9, 0));
         Assert.Equal(["Failed 4–3; it needed 7. It may be voted on again (official)", "District 4 Aye"],
-            (await davis.Read(Page)).Says("#now p > b, [data-of='4']"));
+            (await davis.Read(Page)).Says("#now p > b, .of-4"));
     }
 
     [Fact]
