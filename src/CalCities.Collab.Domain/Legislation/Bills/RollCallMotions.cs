@@ -70,7 +70,8 @@ public static partial class RollCallMotions
     [GeneratedRegex(@"\b(do pass|be adopted)(?<amended>,? as amended)?", Options, Timeout.Infinite)]
     private static partial Regex ToPass();
 
-    [GeneratedRegex(@"refer(red)? to (the )?committees? on (\[(?<name>[^\]]+)\](,? and |, )?)+", Options, Timeout.Infinite)]
+    [GeneratedRegex(@"refer(red)? to (the )?committees? on (\[(?<name>[^\]]+)\](,? and |, )?|(?<name>\w+)\.?\z)+",
+        Options, Timeout.Infinite)]
     private static partial Regex NextCommittees();
 
     [GeneratedRegex(@"\A(?!.*\b(table|amend by|amendments? set)\b).*\breconsider", Options, Timeout.Infinite)]

@@ -82,7 +82,7 @@ public sealed class HearingResultTests : HearingMailHost
             (await davis.Read($"{Page}/call/{bill}")).Says(".dial a, main ol li:first-child"));
 
         using var watched = await HeardStream.Open(davis, $"{Page}/watch/events");
-        await Do(Staff, Hearing, new HearingCommand.MarkVote(bill, 0, "4", Ballot.No));
+        await Do(Staff, Hearing, new HearingCommand.MarkVote(bill, 0, "4", Bills.Ballot.No));
         Assert.DoesNotContain("Call the office", await watched.Until("voted no on AB 9001"), StringComparison.Ordinal);
         Assert.Empty((await davis.Read($"{Page}/call/{bill}")).Says(".dial"));
 

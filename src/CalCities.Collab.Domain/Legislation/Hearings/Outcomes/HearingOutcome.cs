@@ -39,9 +39,9 @@ public sealed record MemberVote(LegislatorId? Legislator, string Name, Ballot Ba
 [GenerateSerializer, Immutable, Alias("hearings.outcome")]
 public sealed record HearingOutcome(OutcomeKind Kind, Certainty Certainty, int? Ayes, int? Noes)
 {
-    /// <summary>The ayes that it needed, where it failed although the noes didn't outnumber them.</summary>
+    /// <summary>The committee's size, where the bill failed for lack of a majority of it and the noes don't explain that.</summary>
     [Id(4)]
-    public int? Needed { get; init; }
+    public int? Seats { get; init; }
 
     /// <summary>It failed, and reconsideration was granted.</summary>
     [Id(5)]
@@ -69,7 +69,7 @@ public sealed record HearingOutcome(OutcomeKind Kind, Certainty Certainty, int? 
 
     /// <summary>Whether someone who was told the other now believes something false. More detail is no contradiction.</summary>
     public bool Contradicts(HearingOutcome told) =>
-        Kind != told.Kind || Differ(Ayes, told.Ayes) || Differ(Noes, told.Noes) || Differ(Needed, told.Needed)
+        Kind != told.Kind || Differ(Ayes, told.Ayes) || Differ(Noes, told.Noes) || Differ(Seats / 2, told.Seats / 2)
         || Differ(IsAmended, told.IsAmended) || (told.MayReturn && !MayReturn) || VotesThatDiffer(told).Any()
         || (Roll is not null && told is { Roll: not null, GoesTo: not "" } && GoesTo != told.GoesTo);
 

@@ -38,6 +38,14 @@ public static class OutcomeText
 
     private static string Prospect(HearingOutcome outcome) => outcome.MayReturn ? ". It may be voted on again" : "";
 
+    /// <summary>A vacant seat counts but isn't listed. Beside an odd number of members, one raises the majority.</summary>
+    private static string Shortfall(HearingOutcome outcome)
+    {
+        if (outcome.Seats is { } seats)
+            return Invariant($"; it needed {(seats % 2 == 1 ? "at least " : "")}{Outcomes.Majority(seats)}");
+        return outcome.Ayes > outcome.Noes ? "; it needed more ayes" : "";
+    }
+
     private static string ResultOf(HearingOutcome outcome)
     {
         var tally = outcome.Ayes is { } ayes ? Invariant($" {ayes}–{outcome.Noes}") : "";
@@ -46,7 +54,7 @@ public static class OutcomeText
         return outcome.Kind switch
         {
             OutcomeKind.Passed => $"Passed{tally}{amended}{details}{(outcome.GoesTo is "" ? "" : $", and goes to {outcome.GoesTo}")}",
-            OutcomeKind.Failed => $"Failed{tally}{details}{(outcome.Needed is { } needed ? Invariant($"; it needed {needed}") : "")}",
+            OutcomeKind.Failed => $"Failed{tally}{details}{Shortfall(outcome)}",
             OutcomeKind.OnSuspense => $"Put on the suspense file, to be decided later{details}",
             OutcomeKind.Held => MomentKind.Held.InWords() + details,
             OutcomeKind.TwoYearBill => MomentKind.TwoYearBill.InWords() + details,
@@ -54,7 +62,8 @@ public static class OutcomeText
             OutcomeKind.PulledByAuthor => MomentKind.PulledByAuthor.InWords() + details,
             OutcomeKind.Referred => $"Referred to {(outcome.GoesTo is "" ? "another committee" : outcome.GoesTo)}",
             OutcomeKind.ReconsiderationGranted => "Reconsideration granted. It may be voted on again",
-            OutcomeKind.PassageUndone => "A vote to pass it was taken back",
+            OutcomeKind.PassageUndone when outcome.Roll is null => "A vote to pass it was taken back",
+            OutcomeKind.PassageUndone => "The committee reopened its vote to pass it. No new vote has been published",
             _ => outcome.Roll!.AsMotion(),
         };
     }

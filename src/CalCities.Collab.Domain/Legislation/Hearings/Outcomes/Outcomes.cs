@@ -48,7 +48,7 @@ public static class Outcomes
         var certainty = result.IsConfirmed && granted is not { IsConfirmed: false } ? Certainty.Confirmed : Certainty.Reported;
         return new(KindOf(moment.Kind), certainty, moment.Ayes, moment.Noes)
         {
-            Needed = hasFailed ? Needed(moment.Ayes, moment.Noes, result.Seats) : null,
+            Seats = hasFailed ? SeatsIfShort(moment.Ayes, moment.Noes, result.Seats) : null,
             MayReturn = granted is not null,
             IsAmended = moment.Kind == MomentKind.Passed ? RollCallMotions.Amends(moment.Words) : null,
             Details = moment.Words,
@@ -115,7 +115,7 @@ public static class Outcomes
     /// <summary>A floor's threshold depends on the bill, and a committee's totals leave out some who were absent.</summary>
     private static HearingOutcome OfFailure(RollCall vote, OfficialRecord record) => OfVote(OutcomeKind.Failed, vote) with
     {
-        Needed = record.Hearing.IsFloor ? null : Needed(vote.Ayes, vote.Noes, vote.Votes?.Length),
+        Seats = record.Hearing.IsFloor ? null : SeatsIfShort(vote.Ayes, vote.Noes, vote.Votes?.Length),
         MayReturn = MayReturn(record),
     };
 
@@ -157,8 +157,8 @@ public static class Outcomes
     private static HearingOutcome OfMotion(OutcomeKind kind, RollCall call) => new(kind, Certainty.Official, null, null) { Roll = call };
 
     /// <summary>A vacant seat counts but isn't listed, so a failure with enough ayes gets no figure.</summary>
-    private static int? Needed(int? ayes, int? noes, int? seats) =>
-        seats is { } all && ayes >= noes && ayes + noes <= all && ayes < Majority(all) ? Majority(all) : null;
+    private static int? SeatsIfShort(int? ayes, int? noes, int? seats) =>
+        seats is { } all && ayes >= noes && ayes + noes <= all && ayes < Majority(all) ? all : null;
 
     private static OutcomeKind KindOf(MomentKind kind) => kind switch
     {
