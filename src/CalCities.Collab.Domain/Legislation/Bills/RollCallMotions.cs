@@ -70,7 +70,7 @@ public static partial class RollCallMotions
     [GeneratedRegex(@"\b(do pass|be adopted)(?<amended>,? as amended)?", Options, Timeout.Infinite)]
     private static partial Regex ToPass();
 
-    [GeneratedRegex(@"refer(red)? to (the )?committees? on (\[(?<name>[^\]]+)\](,? and |, )?|(?<name>\w+)\.?\z)+",
+    [GeneratedRegex(@"refer(red)? to (the )?committees? on (\[(?<name>[^\]]+)\](,? and |, )?|(?<name>\w+)(\.?\z| pursuant))+",
         Options, Timeout.Infinite)]
     private static partial Regex NextCommittees();
 
