@@ -96,7 +96,7 @@ public sealed partial class BillTable
         var coming = (from hearing in hearings?.Result?.Rows ?? []
                       where !hearing.IsCancelled
                       from bill in hearing.Bills
-                      where bill.Standing == HearingStanding.Set
+                      where bill is { Standing: HearingStanding.Set, Outcome: null }
                       select (bill.Bill, Hearing: hearing)).ToLookup(one => one.Bill, one => one.Hearing);
         return [.. Tracked().Select(RowOf).OrderBy(row => row.Order)];
 

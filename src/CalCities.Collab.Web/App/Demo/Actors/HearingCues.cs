@@ -25,7 +25,7 @@ internal static class HearingCues
         var members = legislature is null ? null : HearingMembers.Of(hearing, view.Committee, legislature);
         var roll = OpenRoll.Of(bill);
         if (roll is not null && members is not null && NextVote(bill, members, roll.IsOnCall) is { } vote)
-            return DemoCue.Of(reporter, vote, rest: isWatched ? 2 : 6);
+            return DemoCue.Of(reporter, vote, rest: roll.IsOnCall ? 20 : 2);
 
         var next = roll is null ? new(StepAfter(bill), null, null, "") : Result(bill, members);
         HearingCommand report = next.Ayes is null
@@ -50,6 +50,7 @@ internal static class HearingCues
         (from member in members.All.Index()
          where member.Item.BallotIn(RollMark.VotesOn(bill)) == Ballot.NotVoting
          where isOnCall || bill.Item % 2 == 0 || member.Index % 3 != 2
+         orderby isOnCall ? -member.Index : member.Index
          let ballot = (member.Index + bill.Item) % 4 == 0 ? Ballot.No : Ballot.Aye
          select new HearingCommand.MarkVote(bill.Bill, bill.Round, member.Item.Key, ballot)).FirstOrDefault();
 

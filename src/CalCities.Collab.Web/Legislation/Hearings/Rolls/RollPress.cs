@@ -3,7 +3,8 @@ using CalCities.Collab.Bills;
 namespace CalCities.Collab.Hearings;
 
 /// <summary>A press as hearing-roll.js queued it: a member's vote, or the roll's result with the count that was on the screen.</summary>
-public sealed record RollPress(string Id, string Bill, int Round, string Answer, string? Member, string? Name, int? Ayes, int? Noes)
+public sealed record RollPress(
+    string Id, string Bill, int Round, string Answer, string? Member, string? Name, int? Ayes, int? Noes, string? Words)
 {
     /// <summary>An answer that is none of the choices becomes a value that the hearing refuses.</summary>
     internal HearingCommand ToCommand() => Member is null
@@ -14,5 +15,5 @@ public sealed record RollPress(string Id, string Bill, int Round, string Answer,
 
     private Ballot Vote => Enum.TryParse<Ballot>(Answer, out var ballot) ? ballot : (Ballot)(-1);
 
-    private Moment Result => new(Enum.TryParse<MomentKind>(Answer, out var kind) ? kind : MomentKind.ItemUp, Ayes, Noes, "");
+    private Moment Result => new(Enum.TryParse<MomentKind>(Answer, out var kind) ? kind : MomentKind.ItemUp, Ayes, Noes, Words ?? "");
 }

@@ -12,6 +12,7 @@ import { after, newId } from './unanswered.js';
  * @property {string} [name]
  * @property {number} [ayes]
  * @property {number} [noes]
+ * @property {string} [words] What the desk's Details held.
  */
 
 // The hub's answer to a press can arrive before the page that shows it.
@@ -76,7 +77,8 @@ export function start(root, owner, { member, topic }) {
         const button = /** @type {Element} */ (target).closest('button'), sheet = button?.closest('[data-round]');
         if (!button || !(sheet instanceof HTMLElement)) return;
         const row = button.closest('li')?.dataset, { bill = '', round } = sheet.dataset;
-        const what = row ? { member: row.member, name: row.name } : count(sheet);
+        const words = /** @type {HTMLInputElement | null} */ (root.querySelector('#said'))?.value;
+        const what = row ? { member: row.member, name: row.name } : { ...count(sheet), words };
         const entry = { id: newId(), bill, round: Number(round), answer: button.value, ...what };
         [recent, pressed] = [[...recent, entry], button];
         queue.add(entry);

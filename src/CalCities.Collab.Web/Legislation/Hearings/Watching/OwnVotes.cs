@@ -45,26 +45,31 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
 
     private Part? Make(CityId city, bool mayCall)
     {
+        var calls = (from bill in view.Bills where mayCall from person in ToCall(city, bill) select (Bill: bill, Person: person)).ToList();
         ImmutableArray<OwnVoteLine> lines =
         [
-            .. from bill in view.Bills
-               where mayCall
-               from person in ToCall(city, bill)
-               select new OwnVoteLine(
-                   $"{bill.Number} is on call, and your {person.TitledName} hasn’t voted yet.", $"/hearings/{hearing}/call/{bill.Bill}"),
+            .. from call in calls
+               let words = $"{call.Bill.Number} is on call, and your {call.Person.TitledName} hasn’t voted yet."
+               select new OwnVoteLine(words, $"/hearings/{hearing}/call/{call.Bill.Bill}"),
             .. from person in background.Legislature.Representing(city)
-               where votes.Contains(person.Id) || background.Members?.All.Any(member => member.Legislator == person.Id) is true
-               select new OwnVoteLine($"Your {person.TitledName} {Record(person)}.", null),
+               let record = Record(person)
+               where record is not null || (Sits(person) && !calls.Exists(call => call.Person == person))
+               select new OwnVoteLine($"Your {person.TitledName} {record ?? "sits on this committee"}.", null),
         ];
         return lines.IsEmpty ? null : Part.Of<OwnVotesPart>("own-votes", string.Concat(lines), (nameof(OwnVotesPart.Lines), lines));
     }
 
-    private string Record(Legislator person)
+    private static string NameOf(BillHeard bill) =>
+        (OpenRoll.Of(bill)?.IsConfirmed ?? bill.Outcome!.IsSettled()) ? bill.Number : $"{bill.Number} (not confirmed)";
+
+    private bool Sits(Legislator person) => background.Members?.All.Any(member => member.Legislator == person.Id) is true;
+
+    private string? Record(Legislator person)
     {
         var cast = votes[person.Id].Where(vote => vote.Ballot != Ballot.NotVoting || OpenRoll.Of(vote.Bill) is null).ToList();
         if (cast.Count == 0)
-            return "sits on this committee";
-        var byBallot = cast.Take(MaxBills).GroupBy(vote => vote.Ballot, vote => vote.Bill.Number).OrderBy(bills => bills.Key);
+            return null;
+        var byBallot = cast.Take(MaxBills).GroupBy(vote => vote.Ballot, vote => NameOf(vote.Bill)).OrderBy(bills => bills.Key);
         var rest = cast.Count > MaxBills ? ". The other votes are under each bill" : "";
         return string.Join("; ", byBallot.Select(bills => $"{bills.Key.AsVerb()} on {string.Join(", ", bills)}")) + rest;
     }

@@ -1,6 +1,6 @@
 # Real bills, from the California Legislature's public data. AB 1018's texts and analyses are made up.
 committees:
-- { code: CX25, name: Appropriations, short: APPR., districts: [12, 17, 21, 23, 28, 34, 4, 41, 52, 60, 71, 78] }
+- { code: CX25, name: Appropriations, short: APPR., districts: [12, 17, 21, 23, 28, 34, 36, 41, 52, 60, 71, 78] }
 - { code: CX09, name: Higher Education, short: HIGHER ED. }
 - { code: CX10, name: Housing and Community Development, short: H. & C.D.,
     districts: [4, 27, 36, 30, 47, 74, 2, 12, 21, 41, 1, 32] }

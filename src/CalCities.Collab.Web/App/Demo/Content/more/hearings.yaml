@@ -22,7 +22,7 @@ hearings:
   acts:
   - { by: eq-member-03, do: hearings.report, with: { bill: SB 601, moment: { kind: ItemUp } } }
   - { by: staff, do: hearings.report, with: { bill: SB 601, moment: { kind: LeagueTestifies } } }
-  - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "12", ballot: Aye } }
+  - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "36", ballot: Aye } }
   - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "17", ballot: Aye } }
   - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "21", ballot: "No" } }
   - { by: staff, do: hearings.mark-vote, with: { bill: SB 601, member: "28", ballot: Aye } }
@@ -39,7 +39,7 @@ hearings:
 - { committee: CS59, day: today, time: now, room: "1021 O Street, Room 2100", bills: [AB 431, AB 1421] }
 
 - { committee: CX22, day: +1, time: Upon adjournment of Session, room: "1021 O Street, Room 1100", bills: [SB 569], every: 20 }
-- { committee: CX15, day: +2, time: "1:30 p.m.", room: "State Capitol, Room 447", bills: [AB 2002, SB 239], every: 20 }
+- { committee: CX15, day: +2, time: "1:30 p.m.", room: "State Capitol, Room 447", bills: [AB 2002, SB 239, SB 296], every: 20 }
 - { committee: CX13, day: +4, time: 9 a.m., room: "State Capitol, Room 437", bills: [SB 84], every: 20 }
 - { committee: CX10, day: +6, time: 9 a.m., room: "State Capitol, Room 437", bills: [AB 306, SB 16], every: 20 }
 - { committee: CS53, day: +7, time: "1:30 p.m.", room: "1021 O Street, Room 2100", bills: [AB 1337, AB 750], every: 20 }
