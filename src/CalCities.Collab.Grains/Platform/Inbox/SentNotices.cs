@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using CalCities.Collab.Kernel.Log;
-using CalCities.Collab.Mail;
 using CalCities.Collab.Members;
 using Dapper;
 
@@ -14,7 +13,7 @@ public sealed record NoticeChannel(string Name)
     public static NoticeChannel Push { get; } = new("push");
 
     /// <summary>Each assistant is a channel, since a new one never got the earlier emails.</summary>
-    public static NoticeChannel Assistant(string address) => new($"assistant/{OutgoingMail.IdOf(address)}");
+    public static NoticeChannel Assistant(string addressHash) => new($"assistant/{addressHash}");
 }
 
 /// <summary>Which claims each channel has sent to a member. It stores the notices' ids, and reads their words from the inbox.</summary>

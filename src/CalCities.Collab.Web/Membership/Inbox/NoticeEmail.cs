@@ -16,7 +16,8 @@ internal enum MailPurpose
 /// <summary>The member whose rights an email is written by, and the address that it goes to.</summary>
 internal sealed record MailReader(Viewer Viewer, string Address, string Origin, MailPurpose Purpose)
 {
-    public NoticeChannel Channel => Purpose == MailPurpose.Assistant ? NoticeChannel.Assistant(Address) : NoticeChannel.Email;
+    public NoticeChannel Channel =>
+        Purpose == MailPurpose.Assistant ? NoticeChannel.Assistant(OutgoingMail.IdOf(Address)) : NoticeChannel.Email;
 
     /// <summary>A browser doesn't send an address's anchor, so a sign-in would lose it. /go carries it along.</summary>
     public MailLink Link(string label, string path) => new(label, path.Contains('#', StringComparison.Ordinal)

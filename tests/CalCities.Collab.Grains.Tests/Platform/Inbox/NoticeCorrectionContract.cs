@@ -74,14 +74,14 @@ public abstract class NoticeCorrectionContract(string kind) : IAsyncLifetime
     {
         await Happen(Claim("Failed.", Ana));
         await Send(Ana);
-        await Send(Ana, NoticeChannel.Assistant("old@city.example"));
+        await Send(Ana, NoticeChannel.Assistant("old"));
         await Happen(Claim("Held.", Ana));
         await Happen(TakeBack);
 
         Assert.Equal(["An earlier notice was taken back: “Held.”"], await InboxOf(Ana));
         Assert.Equal([FailedIsTakenBack], await Send(Ana));
-        Assert.Equal([FailedIsTakenBack], await Send(Ana, NoticeChannel.Assistant("old@city.example")));
-        Assert.Empty(await Send(Ana, NoticeChannel.Assistant("new@city.example")));
+        Assert.Equal([FailedIsTakenBack], await Send(Ana, NoticeChannel.Assistant("old")));
+        Assert.Empty(await Send(Ana, NoticeChannel.Assistant("new")));
         Assert.Empty(await Send(Ana, NoticeChannel.Push));
         await Happen(TakeBack);
         Assert.Empty(await Send(Ana));
