@@ -16,7 +16,7 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
 
     public static readonly NoticeType Voted = new("legislator-voted", InboxKind.Alerts, NoticeType.AnyMember) { StandsAlone = true };
 
-    public static int Version => 1;
+    public static int Version => 2;
 
     public static IEnumerable<NoticeAction> When(Recorded<AlertEvent> recorded, AlertView view)
     {
@@ -60,14 +60,18 @@ public sealed class AlertNotices : INoticeRules<AlertEvent, AlertView>
         foreach (var (item, legislator) in e.Changed.Index())
         {
             var key = $"vote/{KeyOf(e.Alert)}/{legislator}";
-            yield return new Retract(subject, key);
             var callers = alert.Reports.Where(report => report.Legislator == legislator).Select(report => report.Member).ToList();
             if (callers.Count == 0 || e.Result.VoteOf(legislator) is not { } ballot)
+            {
+                yield return new Withdraw(subject, key);
                 continue;
+            }
+
             var name = alert.TargetsOf(callers[0]).First(target => target.Legislator == legislator).Name;
             var sentence = $"{name} {TargetVote.InWords(ballot)} on {view.Number}.";
             var notice = new Notice(Voted, subject, view.Number, sentence, $"/alerts/{bill}");
-            yield return new Tell(Audience.Of(callers), notice with { Excerpt = excerpt, Key = key }) { Item = item };
+            notice = notice with { Excerpt = excerpt, Key = key };
+            yield return new Tell(Audience.Of(callers), notice) { Item = item, Claim = sentence, IsUpdate = true };
         }
     }
 

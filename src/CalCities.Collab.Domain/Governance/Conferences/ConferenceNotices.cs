@@ -14,7 +14,7 @@ public sealed class ConferenceNotices : INoticeRules<ConferenceEvent, Conference
 
     public static readonly NoticeType Moved = new("resolution-moved", InboxKind.Results, NoticeType.AnyMember) { StandsAlone = true };
 
-    public static int Version => 3;
+    public static int Version => 4;
 
     public static IEnumerable<NoticeAction> When(Recorded<ConferenceEvent> recorded, Conference view)
     {
@@ -34,9 +34,9 @@ public sealed class ConferenceNotices : INoticeRules<ConferenceEvent, Conference
             ConferenceEvent.Withdrawn e =>
             [
                 Done(e.Number, "submit"), new Expire(subject, $"{e.Number}"),
-                Tell(e.Number, "withdrawn", Supporters(e.Number).Plus(Officers), Moved, "was withdrawn."),
+                Tell(e.Number, "withdrawn", Supporters(e.Number).Plus(Officers), Moved, "was withdrawn.") with { Claim = "withdrawn" },
             ],
-            ConferenceEvent.Restored e => [Done(e.Number, "withdrawn")],
+            ConferenceEvent.Restored e => [new Withdraw(subject, $"{e.Number}/withdrawn")],
             ConferenceEvent.ActionRecorded e => Acted(e),
             ConferenceEvent.EditionRecorded e => [Done(e.Number, "edition")],
             _ => [],
@@ -83,14 +83,18 @@ public sealed class ConferenceNotices : INoticeRules<ConferenceEvent, Conference
         IEnumerable<NoticeAction> Acted(ConferenceEvent.ActionRecorded e)
         {
             var key = $"action/{e.Meeting}";
-            yield return Done(e.Number, key);
             yield return Done(e.Number, "edition");
             if (EditionToDo(Of(e.Number), view) is { } toDo)
                 yield return Tell(e.Number, "edition", Audiences.Staff, ToDo, toDo);
             if (e.Action is not { } action)
+            {
+                yield return new Withdraw(subject, $"{e.Number}/{key}");
                 yield break;
+            }
+
             var to = action.ReferredTo is { } other ? Supporters(e.Number).Plus(Audiences.ChairsOf(other.Group)) : Supporters(e.Number);
-            yield return new Tell(to, About(e.Number, key, Moved, action.InWords(Of(e.Number).Name)));
+            var sentence = action.InWords(Of(e.Number).Name);
+            yield return new Tell(to, About(e.Number, key, Moved, sentence)) { Claim = sentence };
         }
     }
 

@@ -44,9 +44,9 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     /// <summary>Keys by which <see cref="OutdatedMeetingNotices"/> stops emails.</summary>
     internal const string AgendaKey = "agenda", ChangeKey = "change";
 
-    private const string OpenVote = "open-vote", VotesKey = "vote", MinutesKey = "minutes";
+    private const string OpenVote = "open-vote", VotesKey = "vote", MinutesKey = "minutes", SummaryKey = "decisions";
 
-    public static int Version => 2;
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view) => recorded.Event switch
     {
@@ -57,16 +57,17 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
         MeetingEvent.VoteOpened { Method: VoteMethod.RollCall, TakenOnPaper: null } or MeetingEvent.Objected
             or MeetingEvent.RollCallDemanded => [CallToVote(view)],
         MeetingEvent.VoteClosed e => [.. Closed(view, e), StopCalling(view)],
-        MeetingEvent.ItemSent e => [new Retract(SubjectOf(view), KeyOf(e.Vote)), Announce(view, view.Session!.Votes.ResultOf(e.Vote)!)],
-        MeetingEvent.VoteVoided e => [new Retract(SubjectOf(view), KeyOf(e.Vote)), .. StandsAgain(view, e), StopCalling(view)],
+        MeetingEvent.ItemSent e => [Announce(view, view.Session!.Votes.ResultOf(e.Vote)!) with { IsUpdate = true }],
+        MeetingEvent.VoteVoided e => [new Withdraw(SubjectOf(view), KeyOf(e.Vote)), .. StandsAgain(view, e), StopCalling(view)],
         MeetingEvent.BallotCorrected e => Corrected(view, e),
         MeetingEvent.VoteCorrected e => Recounted(view, e),
-        MeetingEvent.ResultRetracted e => [new Retract(SubjectOf(view), KeyOf(e.Vote))],
+        MeetingEvent.ResultRetracted e => [new Withdraw(SubjectOf(view), KeyOf(e.Vote))],
         MeetingEvent.RecordCorrected { Status.IsVoting: false } => [StopCalling(view)],
         MeetingEvent.Resolved e => e.On.Select(on => new Join(Audiences.ParticipantsIn(on.Bill), VotersOn(view, e.Vote, on.Item))),
         MeetingEvent.Adjourned => Summarize(view),
-        MeetingEvent.MinutesApproved { AsCorrected: false } or MeetingEvent.CorrectionsFinished => [Minutes(view)],
-        MeetingEvent.ApprovalUndone => [new Retract(SubjectOf(view), MinutesKey)],
+        MeetingEvent.MinutesApproved { AsCorrected: false } => [Minutes(view, "approved")],
+        MeetingEvent.CorrectionsFinished => [Minutes(view, FormattableString.Invariant($"corrected/{recorded.Version}"))],
+        MeetingEvent.ApprovalUndone => [new Withdraw(SubjectOf(view), MinutesKey)],
         _ => [],
     };
 
@@ -89,15 +90,23 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     private static NoticeAction[] Summarize(MeetingView view)
     {
         if (!DecisionsOf(view).Any())
-            return [];
-        var tell = TellBody(view, Decided, $"What was decided in “{view.Plan!.Title}”.", Schedule(view), "decisions");
-        return [new Expire(SubjectOf(view), VotesKey) { OnlyWith = Decided }, tell with { IncludesActor = true }];
+            return [new Withdraw(SubjectOf(view), SummaryKey)];
+        var tell = Summary(view, claim: string.Join('\n', DecisionsOf(view)), changes: "");
+        return [new Expire(SubjectOf(view), VotesKey) { OnlyWith = Decided }, tell with { IsUpdate = true }];
     }
 
-    private static Tell Minutes(MeetingView view)
+    /// <summary>Its email lists the decisions as they stand when it is sent, below what a correction changed.</summary>
+    internal static Tell Summary(MeetingView view, string claim, string changes) =>
+        TellBody(view, Decided, $"What was decided in “{view.Plan!.Title}”.", changes, SummaryKey) with
+        {
+            Claim = claim,
+            IncludesActor = true,
+        };
+
+    private static Tell Minutes(MeetingView view, string claim)
     {
         var tell = TellBody(view, MinutesFinal, $"The minutes of “{view.Plan!.Title}” are approved.", Schedule(view), MinutesKey);
-        return tell with { Notice = tell.Notice with { Address = $"/meetings/{view.Meeting}/record" } };
+        return tell with { Notice = tell.Notice with { Address = $"/meetings/{view.Meeting}/record" }, Claim = claim, IsUpdate = true };
     }
 
     private static Tell Agenda(MeetingView view, MeetingEvent.AgendaPosted e)
@@ -140,12 +149,18 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
         return
         [
             new Retract(SubjectOf(view), KeyOf(reopened.Vote.Vote)),
-            TellBody(view, Reconsidered, sentence, DecisionWords.CountOf(e.Why), KeyOf(e.Vote)),
+            TellBody(view, Reconsidered, sentence, DecisionWords.CountOf(e.Why), KeyOf(e.Vote)) with { Claim = sentence },
         ];
     }
 
-    private static Tell Announce(MeetingView view, VoteDone done) => TellBody(
-        view, Result, $"{Announcement.Of(view.Plan!, view.Session!, done)}.", DecisionWords.CountOf(done.Why!), KeyOf(done.Vote.Vote));
+    /// <summary>After adjournment the summary emails the results, so this notice is past due and only for the inbox.</summary>
+    private static Tell Announce(MeetingView view, VoteDone done)
+    {
+        var sentence = $"{Announcement.Of(view.Plan!, view.Session!, done)}.";
+        var tell = TellBody(view, Result, sentence, DecisionWords.CountOf(done.Why!), KeyOf(done.Vote.Vote));
+        var notice = tell.Notice with { Due = view.State is Meeting.Adjourned ? DateTimeOffset.UnixEpoch : null };
+        return tell with { Notice = notice, Claim = sentence + WordingOf(done.Motion) };
+    }
 
     /// <summary>When a reconsideration is void, the result that it had set aside is shown again.</summary>
     private static IEnumerable<NoticeAction> StandsAgain(MeetingView view, MeetingEvent.VoteVoided e)
@@ -173,11 +188,14 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     /// <summary>A new result takes the place of the old one's notice. Otherwise that gets the new count.</summary>
     private static IEnumerable<NoticeAction> Recounted(MeetingView view, MeetingEvent.VoteCorrected e)
     {
-        if (!e.IsNewResult)
-            return [new Revise(SubjectOf(view), KeyOf(e.Vote), DecisionWords.CountOf(e.Why))];
-        var done = view.Session!.Votes.ResultOf(e.Vote)!;
-        var retract = new Retract(SubjectOf(view), KeyOf(e.Vote));
-        return done.Stands && Parliamentarian.Disposes(view.Session, done.Motion.Kind) ? [retract, Announce(view, done)] : [retract];
+        if (e.IsNewResult)
+        {
+            var done = view.Session!.Votes.ResultOf(e.Vote)!;
+            var isTold = done.Stands && Parliamentarian.Disposes(view.Session, done.Motion.Kind);
+            yield return isTold ? Announce(view, done) : new Withdraw(SubjectOf(view), KeyOf(e.Vote));
+        }
+
+        yield return new Revise(SubjectOf(view), KeyOf(e.Vote), DecisionWords.CountOf(e.Why));
     }
 
     /// <summary>Only a roll call records names, so in any other vote everyone present counts as having voted.</summary>

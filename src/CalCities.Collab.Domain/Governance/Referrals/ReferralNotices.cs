@@ -25,7 +25,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
     public static readonly NoticeType Commented = new("committee-comment", InboxKind.Reviews, MayReadComments);
     public static readonly NoticeType Hidden = new("committee-comment-hidden", InboxKind.Reviews, NoticeType.AnyMember);
 
-    public static int Version => 2;
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<ReferralEvent> recorded, ReferralView view)
     {
@@ -44,7 +44,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
                 new Leave(InArea(recorded.Stream), Audiences.FollowersOf(SubjectId.OfArea(e.Committee)).Link()),
             ],
             ReferralEvent.Asked e => Ask(on, e, view),
-            ReferralEvent.RequestTakenBack e => [on.Retract($"asked/{e.Group}")],
+            ReferralEvent.RequestTakenBack e => [new Withdraw(on.Subject, $"asked/{e.Group}")],
             ReferralEvent.ViewSent e => Send(on, view, view.ViewOf(e.Group)!),
             ReferralEvent.ViewWithdrawn e =>
                 [on.Retract($"view/{e.Group}"), on.Retract($"answer/{e.Group}"), .. ReviseOutcomes(on, view, e.Group)],
@@ -61,7 +61,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
             ],
             ReferralEvent.CommentUnhidden e => [on.Retract($"hidden/{e.Committee}/{e.Author}")],
             ReferralEvent.OutcomeTold e => view.Views.Select((sent, item) => TellOutcome(on, sent, e.Decision) with { Item = item }),
-            ReferralEvent.OutcomeRetracted e => [on.Retract(OutcomeKey(e.Said))],
+            ReferralEvent.OutcomeRetracted e => [new Withdraw(on.Subject, OutcomeKey(e.Said))],
             _ => [],
         };
     }
@@ -75,7 +75,10 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
         yield return on.Retract(notice.Key);
         if (view.ViewOf(e.Group) is not null)
             notice = notice with { Excerpt = "The group has already sent a view. You can replace it or leave it as it is." };
-        yield return new Tell(Audience.Of(e.Officers), notice with { Due = California.At(e.Due.AddDays(1), TimeOnly.MinValue) });
+        yield return new Tell(Audience.Of(e.Officers), notice with { Due = California.At(e.Due.AddDays(1), TimeOnly.MinValue) })
+        {
+            Claim = due + notice.Excerpt,
+        };
     }
 
     /// <summary>The notice doesn't say how the view was adopted, since that can change.</summary>
@@ -124,6 +127,7 @@ public sealed class ReferralNotices : INoticeRules<ReferralEvent, ReferralView>
         return new(MembersOf(sent.Group), notice with { Excerpt = AnswersTo(sent), Address = $"/groups/{sent.Group}#views" })
         {
             IncludesActor = true,
+            Claim = result,
         };
     }
 

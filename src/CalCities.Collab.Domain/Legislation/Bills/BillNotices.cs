@@ -19,7 +19,7 @@ public sealed class BillNotices : INoticeRules<BillEvent>, INoticeRules<HearingE
     /// <summary>A gut-and-amend, for those who follow the bill itself.</summary>
     public static readonly NoticeType Replaced = Changed with { Name = "bill-replaced", IsPushed = true };
 
-    public static int Version => 3;
+    public static int Version => 4;
 
     public static IEnumerable<NoticeAction> When(Recorded<BillEvent> recorded)
     {
@@ -38,11 +38,16 @@ public sealed class BillNotices : INoticeRules<BillEvent>, INoticeRules<HearingE
         foreach (var tell in news.SelectMany((one, item) => TellFollowers(bill, one, item)))
         {
             var isNews = (isByHand || news[tell.Item].IsNewOn(today)) && !atHearings.Contains(news[tell.Item].Key, StringComparer.Ordinal);
-            yield return isNews ? tell : tell with { To = Audience.Nobody };
+            yield return isNews ? tell with { Claim = tell.Notice.Key } : tell with { To = Audience.Nobody };
         }
 
         foreach (var retracted in recorded.Event is BillEvent.NewsRetracted e ? e.Retracted : [])
-            yield return new Retract(SubjectId.Of(bill.Stream), retracted.Key);
+        {
+            // A coming hearing's own event says that it is off, or on again.
+            var isToldByHearing = retracted.Hearing >= today && retracted.Committee is not null;
+            var subject = SubjectId.Of(bill.Stream);
+            yield return isToldByHearing ? new Retract(subject, retracted.Key) : new Withdraw(subject, retracted.Key);
+        }
     }
 
     public static IEnumerable<NoticeAction> When(Recorded<HearingEvent> recorded)

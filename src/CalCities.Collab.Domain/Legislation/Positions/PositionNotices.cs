@@ -20,7 +20,7 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
 
     private const string PositionKey = "position", StaleKey = "stale", OutcomeKey = "outcome";
 
-    public static int Version => 2;
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<PositionEvent> recorded, PositionView view)
     {
@@ -28,6 +28,8 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
         var subject = SubjectId.Of(bill.Stream);
         // Staff may enter what was decided long ago, which is no news.
         var oldest = BillNews.OldestOn(California.Day(recorded.Time));
+        var said = recorded.Event is PositionEvent.EntryTakenBack taken ? taken.Said : recorded.Version;
+        var changed = view.Words.FirstOrDefault(word => word.Said == said);
         var actions = recorded.Event switch
         {
             PositionEvent.TakenUnderPolicy e => ShowInForce(e.Words, PositionWord.Basis(e.Words, body: null)),
@@ -39,48 +41,52 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
             PositionEvent.Concluded e => TellOutcome(bill, e, AreaFollowers(bill, view)),
             // That it had ended was a mistake. A bill's own notice of its end has the ending's name as its key.
             PositionEvent.Resumed =>
-                new[] { OutcomeKey, nameof(Ending.Adopted), nameof(Ending.NotAdopted) }.Select(key => new Retract(subject, key)),
+                new[] { OutcomeKey, nameof(Ending.Adopted), nameof(Ending.NotAdopted) }.Select(key => new Withdraw(subject, key)),
             _ => [],
         };
-        actions = TellCommittees(bill, view, recorded, oldest).Concat(actions);
+        actions = TellCommittees(bill, view, changed, oldest).Concat(actions);
         return view.Staleness is not null && !view.NeedsReview ? actions.Append(new Retract(subject, StaleKey)) : actions;
 
-        // Followers see only the position in force. When that is taken back, they see the one before it again.
+        // Followers see only the position in force. When that is taken back, they are told, and see the one before it again.
         IEnumerable<NoticeAction> ShowInForce(MotionWords? words, string by)
         {
             if (words?.Position is not null)
             {
                 var sentence = $"The league took a position on {view.Number}.";
                 var excerpt = Notice.Shorten($"{words.InWords()} ({by})");
-                var notice = About(bill, view.Number, Taken, sentence) with { Excerpt = excerpt, Key = KeyOf(recorded.Version) };
-                yield return new Tell(Audiences.FollowersOf(subject).Plus(AreaFollowers(bill, view)), notice) { IncludesActor = true };
+                var notice = About(bill, view.Number, Taken, sentence) with { Excerpt = excerpt, Key = KeyOf(changed!) };
+                var followers = Audiences.FollowersOf(subject).Plus(AreaFollowers(bill, view));
+                yield return new Tell(followers, notice) { IncludesActor = true, Claim = words.InWords() };
             }
 
-            yield return new Retract(subject, PositionKey);
+            if (changed is { Standing: not ResolutionStanding.Adopted })
+                yield return new Withdraw(subject, KeyOf(changed));
+            foreach (var replaced in view.Words.Where(word => word.Standing == ResolutionStanding.Adopted && word != view.InForce))
+                yield return new Retract(subject, KeyOf(replaced));
             if (view.InForce is { } inForce)
-                yield return new Restore(subject, KeyOf(inForce.Said));
+                yield return new Restore(subject, KeyOf(inForce));
         }
     }
 
-    /// <summary>A committee's chairs hear how the Board answered its recommendation, unless that answer is taken back.</summary>
-    private static IEnumerable<NoticeAction> TellCommittees(
-        BillId bill, PositionView view, Recorded<PositionEvent> recorded, DateOnly oldest)
+    /// <summary>A committee's chairs hear how the Board answered its recommendation, and if that answer is taken back.</summary>
+    private static IEnumerable<NoticeAction> TellCommittees(BillId bill, PositionView view, PositionWord? answer, DateOnly oldest)
     {
-        var said = recorded.Event is PositionEvent.EntryTakenBack taken ? taken.Said : recorded.Version;
-        if (view.Words.FirstOrDefault(word => word.Said == said) is not { By: { Power: GroupPower.Decides } by } answer)
+        if (answer is not { By: { Power: GroupPower.Decides } by })
             yield break;
-        var key = FormattableString.Invariant($"answer/{(answer.IsEntered ? $"{said}" : $"{by.Meeting}/{by.Motion}/{by.Item}")}");
+        var (subject, key) = (SubjectId.Of(bill.Stream), $"answer/{IdOf(answer)}");
         var isAdopted = answer.Standing == ResolutionStanding.Adopted;
-        yield return new Retract(SubjectId.Of(bill.Stream), key);
-        if ((!isAdopted && answer.Standing != ResolutionStanding.Rejected) || California.Day(answer.At) < oldest)
+        // Where the answer still stands, the claims below take the withdrawal's place.
+        yield return new Withdraw(subject, key);
+        if (!isAdopted && answer.Standing != ResolutionStanding.Rejected)
             yield break;
         var sentence = $"{DecisionWords.Of(by.Name, isAdopted, isPosition: true, isFinal: true)} "
             + $"“{InWords(answer.Words.Position!.Value)}” on {view.Number}.";
         foreach (var recommended in view.OfCommittees.Where(word => Answers(view, answer, word)))
         {
             var excerpt = Notice.Shorten($"{recommended.By!.Name} had recommended “{recommended.Words.InWords()}”.");
-            var notice = About(bill, view.Number, Answered, sentence) with { Excerpt = excerpt, Key = key };
-            yield return new Tell(Audiences.ChairsOf(recommended.By.Group), notice);
+            var notice = About(bill, view.Number, Answered, sentence) with { Excerpt = excerpt, Key = $"{key}/{recommended.By.Group}" };
+            var chairs = California.Day(answer.At) < oldest ? Audience.Nobody : Audiences.ChairsOf(recommended.By.Group);
+            yield return new Tell(chairs, notice) { Claim = sentence };
         }
     }
 
@@ -110,22 +116,25 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
             ? $"The league’s position was {InWords(asked)} ({PositionWord.Basis(e.Asked.Words, e.Asked.Body)})."
             : "The league had taken no position on its final text.";
         var sentence = $"{e.Number}, which you worked on, {InWords(e.End)}.";
-        var notice = About(bill, e.Number, Outcome, sentence) with { Key = OutcomeKey };
+        var notice = About(bill, e.Number, Outcome, sentence);
         yield return new Retract(notice.Subject, e.End.ToString(), participants);
         yield return new Retract(notice.Subject, NoticeKeys.LetterReminders);
         foreach (var position in Enum.GetValues<Position>())
         {
             var excerpt = $"{league} Your city’s was {InWords(position)}. {e.Words}";
-            yield return new Tell(Audiences.WritersOn(bill, position).Linked(), notice with { Excerpt = excerpt }) { IncludesActor = true };
+            yield return TellEnd(Audiences.WritersOn(bill, position).Linked(), position.ToString(), notice with { Excerpt = excerpt });
         }
 
-        yield return new Tell(participants, notice with { Excerpt = $"{league} {e.Words}" }) { IncludesActor = true };
+        yield return TellEnd(participants, "participants", notice with { Excerpt = $"{league} {e.Words}" });
         if (e.Asked is not null)
         {
             var inArea = About(bill, e.Number, Taken, $"{e.Number}, in an area that you follow, {InWords(e.End)}.");
-            yield return new Tell(
-                areaFollowers.Except(Audiences.FollowersOf(notice.Subject)), inArea with { Key = OutcomeKey, Excerpt = league });
+            var others = areaFollowers.Except(Audiences.FollowersOf(notice.Subject));
+            yield return TellEnd(others, "area", inArea with { Excerpt = league }) with { IncludesActor = false };
         }
+
+        Tell TellEnd(Audience to, string key, Notice worded) =>
+            new(to, worded with { Key = $"{OutcomeKey}/{key}" }) { IncludesActor = true, Claim = e.End.ToString(), IsUpdate = true };
     }
 
     /// <summary>A bill is also in the area of each committee that has voted on it.</summary>
@@ -146,5 +155,10 @@ public sealed class PositionNotices : INoticeRules<PositionEvent, PositionView>
     private static Notice About(BillId bill, string number, NoticeType type, string sentence) =>
         new(type, SubjectId.Of(bill.Stream), number, sentence, $"/bills/{bill}");
 
-    private static string KeyOf(long version) => FormattableString.Invariant($"{PositionKey}/{version}");
+    private static string KeyOf(PositionWord word) => $"{PositionKey}/{IdOf(word)}";
+
+    /// <summary>A motion keeps its id when its vote is corrected or taken again.</summary>
+    private static string IdOf(PositionWord word) => word is { IsEntered: false, By: { } by }
+        ? FormattableString.Invariant($"{by.Meeting}/{by.Motion}/{by.Item}")
+        : FormattableString.Invariant($"{word.Said}");
 }

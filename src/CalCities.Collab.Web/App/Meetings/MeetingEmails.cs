@@ -27,7 +27,8 @@ internal sealed class MeetingEmails(
         {
             var decisions = MeetingNotices.DecisionsOf(view).ToList();
             var minutes = reader.Link("Read the minutes", $"/meetings/{view.Meeting}/record");
-            return decisions.Count > 0 ? email with { Blocks = [MailBlock.Bullets(decisions)], Button = minutes } : null;
+            var blocks = decisions.Count > 0 ? email.Blocks.Add(MailBlock.Bullets(decisions)) : email.Blocks;
+            return blocks.IsEmpty ? null : email with { Blocks = blocks, Button = minutes };
         }
 
         if (rows[0].Type == MeetingNotices.MinutesFinal)

@@ -126,7 +126,7 @@ public sealed class AbsenceTests
         Assert.Equal(["tell chairs/eq: Mayor, Arcata can’t attend “June meeting”. You can excuse the absence."], Told(sent));
         Assert.Equal(["retract regrets-sent/m1"], Told(sent.Do(Ana, new MeetingCommand.TakeBackRegrets())));
         Assert.Equal(["tell m1: Your absence from “June meeting” is excused."], Told(sent.Do(Chair, ExcuseAna)));
-        Assert.Equal(["retract absence-excused/m1"], Told(sent.Do(Chair, ExcuseAna).Do(Chair, UndoAna)));
+        Assert.Equal(["withdraw absence-excused/m1"], Told(sent.Do(Chair, ExcuseAna).Do(Chair, UndoAna)));
     }
 
     private static string[] Told(FakeMeeting meeting) =>

@@ -55,7 +55,7 @@ public sealed class FactCorrectionTests
         Assert.Collection(told,
             clerk => Assert.Contains("Mayor, Davis, confirmed your correction", clerk, StringComparison.Ordinal),
             member => Assert.StartsWith("tell m3: The record of “June meeting” was corrected", member, StringComparison.Ordinal),
-            body => Assert.Contains("Correction in “June meeting”: Vote 1, as corrected:", body, StringComparison.Ordinal));
+            body => Assert.Contains("What was decided in “June meeting”.", body, StringComparison.Ordinal));
         Assert.Equal("Corrections to the record", Minutes(quiet)[^2]);
         Assert.StartsWith("Vice Mayor, Ojai, voted Abstain in vote 1 (SB 54, Solid waste), where No was entered.", Minutes(quiet)[^1],
             StringComparison.Ordinal);

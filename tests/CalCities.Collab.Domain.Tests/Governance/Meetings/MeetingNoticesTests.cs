@@ -19,12 +19,12 @@ public sealed class MeetingNoticesTests
             After<MeetingEvent.AgendaPosted>(Posted));
 
     [Fact]
-    public void A_result_names_its_item_and_is_retracted_when_the_vote_is_voided()
+    public void A_result_names_its_item_and_is_withdrawn_when_the_vote_is_voided()
     {
         var title = Adopted.Plan().Find(4)!.Text.Title;
         Assert.Equal([$"tell {Body}: Environmental Quality recommended “Support” on SB 54, {title}.", "retract open-vote"],
             After<MeetingEvent.VoteClosed>(Adopted));
-        Assert.Equal(["retract vote/1", "retract open-vote"],
+        Assert.Equal(["withdraw vote/1", "retract open-vote"],
             After<MeetingEvent.VoteVoided>(Adopted.Do(Chair, new MeetingCommand.VoidVote(1, "Miscounted"))));
     }
 

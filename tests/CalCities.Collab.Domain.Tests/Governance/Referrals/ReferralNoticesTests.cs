@@ -50,7 +50,7 @@ public sealed class ReferralNoticesTests
     [InlineData(ResolutionStanding.TakenBack)]
     [InlineData(ResolutionStanding.Suspended)]
     public void A_voided_or_reconsidered_vote_takes_its_notice_back(ResolutionStanding standing) =>
-        Assert.Equal(["retract outcome/1"], Actions(Told.After(Recommends(), Recommends(standing)).Do(By.Rule, Check)).Lines());
+        Assert.Equal(["withdraw outcome/1"], Actions(Told.After(Recommends(), Recommends(standing)).Do(By.Rule, Check)).Lines());
 
     [Fact]
     public void A_corrected_answer_is_corrected_in_the_outcomes_notice_too() => Assert.Equal(

@@ -30,7 +30,7 @@ public sealed class PositionNoticesTests
     public void Followers_see_only_the_position_in_force() => Assert.Equal(
         [
             $"tell (followers/bill/{Bill} and linked areas/{Bill}): The league took a position on AB 831.",
-            "retract position", "restore position/1",
+            "restore position/1",
         ], Lines(Taken));
 
     [Theory]

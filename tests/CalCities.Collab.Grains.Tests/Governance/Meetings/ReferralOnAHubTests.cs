@@ -55,12 +55,13 @@ public sealed class ReferralOnAHubTests : IAsyncLifetime
         await Do(chair, new MeetingCommand.VoidVote(3, "Miscounted"));
         Assert.Equal("", await Agenda(July));
         var told = (await hub.Services.GetRequiredService<InboxQueries>().Of(member, Cancel)).Rows;
+        Assert.Equal("vote/3", Assert.Single(told, row => row.IsWithdrawal).Notice.Key);
         Assert.Equal(
             [
                 "Environmental Quality referred “Sirens” to Public Safety. 2 Yes, 0 No.",
                 "Environmental Quality adopted its consent calendar. 2 Yes, 0 No.",
             ],
-            told.Where(row => row.Type == MeetingNotices.Result).Select(row => $"{row.Notice.Sentence} {row.Excerpt}"),
+            told.Where(row => row.Type == MeetingNotices.Result && !row.IsWithdrawal).Select(row => $"{row.Notice.Sentence} {row.Excerpt}"),
             StringComparer.Ordinal);
     }
 

@@ -40,7 +40,7 @@ public abstract class RescindedStepsContract(string database) : LaterExtractsHub
 
         Assert.Null(await Outcome());
         Assert.Equal([HearingStanding.Gone], await Hearings());
-        Assert.Equal(["October 7 hearing no longer scheduled."], await Notices());
+        Assert.Equal(["October 7 hearing no longer scheduled.", ""], await Notices());   // that it died is withdrawn, with no excerpt
 
         AddStep("2026-10-01", "From committee without further action.", "Died");
         await Import();

@@ -113,7 +113,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_result_is_told_to_the_body_by_what_it_was_about_and_no_more_once_it_is_void()
+    public async Task A_result_is_told_to_the_body_by_what_it_was_about_and_taken_back_once_it_is_void()
     {
         await Do(clerk, June, new MeetingCommand.Schedule(Eq, "June meeting", false, Soon, Hall));
         await Do(clerk, June, new MeetingCommand.AddItem(new ItemText(ItemKind.Action, "Bins", null, null, [])));
@@ -135,7 +135,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
             (result.Notice.Sentence, result.Excerpt));
 
         await Do(chair, June, new MeetingCommand.VoidVote(1, "Called wrongly"));
-        Assert.DoesNotContain(MeetingNotices.Result, (await Of(member)).Select(row => row.Type));
+        Assert.Equal(result.Notice.AsWithdrawal(), Assert.Single(await Of(member), row => row.Type == MeetingNotices.Result).Notice);
     }
 
     [Fact]
@@ -331,7 +331,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Equal(["Support if amended: fees stay (Board of Directors)"], await ToldOfBills(oakland));
 
         await Do(staff, position, new PositionCommand.TakeBackEntry(Mistaken, "Another bill's"));
-        Assert.Equal(["Watch (Board of Directors)"], await ToldOfBills(oakland));
+        Assert.Equal(["", "Watch (Board of Directors)"], await ToldOfBills(oakland));   // a withdrawal has no excerpt
 
         Task Decided(GroupId by, Position taken, int daysAgo) => Do(staff, position,
             new PositionCommand.EnterDecision(by, new MotionWords(taken, taken == Position.SupportIfAmended ? "fees stay" : "", ""), Today.AddDays(-daysAgo), SomeBills.Observed.Versions!.Value[0].Id, "Minutes, p. 2", false));
@@ -350,7 +350,7 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Equal(["Support (Board of Directors)"], await ToldOfBills(oakland));
 
         await Do(chair, June, new MeetingCommand.VoidVote(1, "Called wrongly"));
-        Assert.Empty(await ToldOfBills(oakland));
+        Assert.True(Assert.Single(await Of(oakland), row => row.Kind == InboxKind.Bills).IsWithdrawal);
     }
 
     /// <summary>With the host ended before the rule has followed, and the list made anew: told once, and to the same.</summary>
@@ -510,7 +510,6 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
         Assert.Empty(await Told("It was another rulemaking", MeasureEnd.TakenBack));
         Assert.Equal(["Adopted after all"], await Told("Adopted after all", MeasureEnd.Adopted));
 
-        // The same to who follows it as to who took part.
         async Task<IEnumerable<string>> Told(string words, MeasureEnd end)
         {
             await Do(staff, rule.Id, new BillCommand.Note(California.Day(TestClock.Now), words, end));
@@ -519,7 +518,8 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
             return followed;
         }
 
-        async Task<string[]> Ends(MemberId who) => [.. (await Of(who)).Where(IsEnd).Select(row => row.Excerpt)];
+        async Task<string[]> Ends(MemberId who) =>
+            [.. (await Of(who)).Where(row => IsEnd(row) && !row.IsWithdrawal).Select(row => row.Excerpt)];
     }
 
     /// <summary>With the host ended in between: nobody hears it twice, nobody misses it, and it goes when the position does.</summary>

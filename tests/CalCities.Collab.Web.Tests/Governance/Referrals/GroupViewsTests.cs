@@ -154,6 +154,6 @@ public sealed class GroupViewsTests : PagesOnAHub
     {
         await Hub.CaughtUp();
         var inbox = await Services.GetRequiredService<InboxQueries>().Of(president, Xunit.TestContext.Current.CancellationToken);
-        Assert.Equal(count, inbox.Rows.Count(row => row.Notice.Type == type));
+        Assert.Equal(count, inbox.Rows.Count(row => row.Notice.Type == type && !row.IsWithdrawal));
     }
 }

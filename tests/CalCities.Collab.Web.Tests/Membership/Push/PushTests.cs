@@ -5,6 +5,8 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using CalCities.Collab.Accounts;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Following;
 using CalCities.Collab.Front;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
@@ -105,6 +107,28 @@ public sealed class PushTests
 
         async Task<HttpStatusCode> Renew(HttpClient browser) => (await browser.PostAsJsonAsync("/me/devices/renew",
             new { endpoint = $"{service.Address}busy", key = PushService.PublicKey, secret = PushService.Secret })).StatusCode;
+    }
+
+    [Fact]
+    public async Task A_phone_that_heard_of_a_gut_and_amend_hears_that_it_was_taken_back()
+    {
+        await using var service = await PushService.Start();
+        await using var host = await WholeHost.StartWith(services => services.AddSingleton(new PushServices(service.Address)));
+        var (body, staff) = (await SittingBody.On(host), await host.Join("staff", "Lobbyist", null, Members.Duty.Staff));
+        var (bill, latest) = (SomeBills.Number.Id, "20250AB900198AMD");
+        var first = SomeBills.After(SomeBills.Observed).Versions[0];
+        var amended = SomeBills.Observed with { Versions = [first with { Id = latest, Order = 98 }, first] };
+        await host.Do(bill, new BillCommand.Observe(amended));
+        await body.Do(body.Ana, FollowingId.Of(body.Ana), new FollowingCommand.Follow(SubjectId.Of(bill.Stream)));
+        await host.Grains.GetGrain<IInboxGrain>(body.Ana.Value).Choose(NoQuietHours);
+        using var phone = await host.Browser(body.Ana);
+        await TurnOn(phone, $"{service.Address}phone");
+
+        await body.Do(staff, bill, new BillCommand.RuleOnRewrite(latest, IsRewrite: true, "It is about the coast now."));
+        var wrong = Read((await service.Next()).Text).Title;
+        await body.Do(staff, bill, new BillCommand.RuleOnRewrite(latest, IsRewrite: false, "That was another bill."));
+
+        Assert.Equal($"An earlier notice was taken back: “{wrong}”", Read((await service.Next()).Text).Title);
     }
 
     private static PushText Read(string json) => JsonSerializer.Deserialize<PushText>(json, JsonSerializerOptions.Web)!;

@@ -13,7 +13,7 @@ public sealed class AbsenceNotices : INoticeRules<MeetingEvent, MeetingView>
     public static readonly NoticeType Regrets = new("regrets-sent", InboxKind.Meetings, NoticeType.AnyMember);
     public static readonly NoticeType Excused = new("absence-excused", InboxKind.Meetings, NoticeType.AnyMember);
 
-    public static int Version => 2;
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view) => recorded.Event switch
     {
@@ -23,9 +23,14 @@ public sealed class AbsenceNotices : INoticeRules<MeetingEvent, MeetingView>
                 About(view, Regrets, e.Seat, $"{e.By.DisplayName} can’t attend “{view.Plan.Title}”. You can excuse the absence.")),
         ],
         MeetingEvent.Excused e =>
-            [new Tell(Audience.Of(e.Seat), About(view, Excused, e.Seat, $"Your absence from “{view.Plan!.Title}” is excused."))],
+        [
+            new Tell(Audience.Of(e.Seat), About(view, Excused, e.Seat, $"Your absence from “{view.Plan!.Title}” is excused."))
+            {
+                Claim = "excused",
+            },
+        ],
         MeetingEvent.RegretsTakenBack e => [new Retract(SubjectOf(view), KeyOf(Regrets, e.Seat))],
-        MeetingEvent.ExcuseUndone e => [new Retract(SubjectOf(view), KeyOf(Excused, e.Seat))],
+        MeetingEvent.ExcuseUndone e => [new Withdraw(SubjectOf(view), KeyOf(Excused, e.Seat))],
         MeetingEvent.Rearranged => new[] { Regrets, Excused }.Select(type => new Revise(SubjectOf(view), type.Name, Schedule(view))),
         _ => [],
     };

@@ -12,16 +12,15 @@ public sealed class FactNotices : INoticeRules<MeetingEvent, MeetingView>
     public static readonly NoticeType ToConfirm = LateRecordNotices.ToConfirm with { Name = "correction-to-confirm" };
     public static readonly NoticeType Answer = ToConfirm with { Name = "correction-answered" };
     public static readonly NoticeType OfYourName = MeetingNotices.BallotCorrected with { Name = "record-corrected" };
-    public static readonly NoticeType OfAResult = MeetingNotices.MinutesFinal with { Name = "result-corrected" };
     public static readonly NoticeType RestedOnIt = OfYourName with { Name = "source-changed" };
 
-    public static int Version => 1;
+    public static int Version => 2;
 
     public static IEnumerable<NoticeAction> When(Recorded<MeetingEvent> recorded, MeetingView view) => recorded.Event switch
     {
         CorrectionProposed e => [Ask(view, recorded.Version, e)],
         CorrectionDropped e => [Answered(view, e.Proposal), .. TellProposer(view, e.Proposal, e.By, "declined")],
-        RecordCorrected e => Corrected(view, e),
+        RecordCorrected e => Corrected(view, recorded.Version, e),
         SourceChanged e => [Rested(view, e)],
         _ => [],
     };
@@ -41,7 +40,7 @@ public sealed class FactNotices : INoticeRules<MeetingEvent, MeetingView>
         return [new Tell(Audience.Of(proposed.Proposal.Member), notice) { Item = 3 }];
     }
 
-    private static IEnumerable<NoticeAction> Corrected(MeetingView view, RecordCorrected e)
+    private static IEnumerable<NoticeAction> Corrected(MeetingView view, long version, RecordCorrected e)
     {
         var title = view.Plan!.Title;
         if (e.Confirmed is { } confirmed)
@@ -57,12 +56,11 @@ public sealed class FactNotices : INoticeRules<MeetingEvent, MeetingView>
             yield return new Tell(Audience.Of(e.Members), NoticeOf(view, OfYourName, sentence, e.What, "record")) { Item = 1 };
         }
 
-        if (e.Results.IsEmpty)
+        // Each vote's own event corrects its notice. That leaves the summary, which went out at adjournment.
+        if (e.Results.IsEmpty || view.State is not Meeting.Adjourned)
             yield break;
         var later = e.Rested.IsEmpty ? "" : " Later votes that rested on it stand as they were taken.";
-        var news = $"Correction in “{title}”: {e.Results[0]}{(e.Results.Length > 1 ? " Other results changed too." : "")}{later}";
-        var tell = MeetingNotices.TellBody(view, OfAResult, news, Notice.Shorten(e.What));
-        yield return tell with { Notice = tell.Notice with { Address = $"/meetings/{view.Meeting}/record" }, Item = 2 };
+        yield return MeetingNotices.Summary(view, claim: KeyOf(version), changes: string.Join(' ', e.Results) + later) with { Item = 2 };
     }
 
     private static Tell Rested(MeetingView view, SourceChanged e)

@@ -1,0 +1,72 @@
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Hearings;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Meetings;
+using CalCities.Collab.Members;
+using CalCities.Collab.Positions;
+using CalCities.Collab.Records;
+
+namespace CalCities.Collab.Inbox;
+
+public sealed class CorrectionMailTests : HearingMailHost
+{
+    private const string Taken = "The league took a position on AB 1.", TakenBack = $"An earlier notice was taken back: “{Taken}”";
+
+    private static readonly MailChoices AtOnce =
+        MailChoices.Usual with { Ways = MailChoices.Usual.Ways.Add(InboxKind.Bills, MailWay.AtOnce) };
+
+    [Fact]
+    public async Task A_withdrawal_is_emailed_to_whoever_was_emailed_even_if_she_read_it_or_left_unless_she_opted_out()
+    {
+        var bill = await Bill(1);
+        var (left, optedOut) = (await Mayor("Arcata", AtOnce), await Mayor("Biggs", AtOnce));
+        var (byDigest, neverEmailed) = (await Mayor("Colusa", MailChoices.Usual), await Mayor("Davis", MailChoices.Usual));
+        foreach (var member in new[] { left, optedOut, byDigest, neverEmailed })
+            await Follow(member, bill);
+        await Do(Staff, PositionId.Of(bill), new PositionCommand.TakeUnderPolicy(new(Position.Support, "", ""), "Urban forests, p. 4"));
+        await ReadAll(neverEmailed);
+        Assert.Equal([$"arcata: {Taken}", $"biggs: {Taken}", $"colusa: {Taken}"], await SentByDay(1));
+
+        await Unfollow(left, bill);
+        await InboxOf(optedOut).Stop(InboxKind.Bills);
+        await Do(Staff, PositionId.Of(bill), new PositionCommand.TakeBackEntry(1, "The wrong bill."));
+        await ReadAll(byDigest);
+
+        Assert.Equal([$"arcata: {TakenBack}", $"colusa: {TakenBack}"], await SentByDay(2));
+        Assert.Empty(await SentByDay(3));
+    }
+
+    [Fact]
+    public async Task A_result_that_is_corrected_after_adjournment_is_one_email_that_says_what_changed()
+    {
+        var (body, clerk) = (await SittingBody.On(Host), await Host.Join("clerk", "Clerk", null, Duty.Clerk));
+        await Get<IAccountBook>().Keep([(body.Ana, "ana@city.example")]);
+        await Get<AccountDirectory>().NoteSignedIn(body.Ana, TestClock.Now);
+        await body.OpenVote();
+        await body.Vote(body.Chair, Choice.No);
+        await body.Vote(body.Ana, Choice.Yes);
+        await body.Vote(body.Ben, Choice.Yes);
+        await body.Do(body.Chair, new MeetingCommand.CloseVote(1));
+        await body.Do(body.Chair, new MeetingCommand.FinishItem());
+        await body.Do(body.Chair, new MeetingCommand.Adjourn());
+        Assert.Contains("ana: What was decided in “June meeting”.", await SentByDay(1), StringComparer.Ordinal);
+
+        var propose = new MeetingCommand.ProposeCorrection(new FactCorrection.Void(1), "The wrong motion was put.");
+        var proposed = await Host.Door.Execute(
+            Caller.InProcess(clerk), body.Meeting, new("propose"), propose, Xunit.TestContext.Current.CancellationToken);
+        await body.Do(body.Chair, new MeetingCommand.ConfirmCorrection(Assert.IsType<Outcome.Recorded>(proposed).Version, Results: 1));
+
+        var mail = Assert.Single(await Sent());
+        Assert.Equal("Correction: What was decided in “June meeting”.", mail.Subject);
+        Assert.Contains("Vote 1 is void.", mail.Text, StringComparison.Ordinal);
+        Assert.Empty(await SentByDay(2));
+    }
+
+    private async Task ReadAll(MemberId member) => await InboxOf(member).MarkAllRead(await Get<RecordQueries>().Head(default));
+
+    private async Task<List<string>> SentByDay(int day)
+    {
+        Clock.Later = TimeSpan.FromDays(day);
+        return [.. (await Sent()).Select(mail => $"{mail.To.Split('@')[0]}: {mail.Subject}")];
+    }
+}
