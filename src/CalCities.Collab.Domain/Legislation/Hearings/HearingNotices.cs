@@ -38,9 +38,10 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
                 [new Retract(subject, ReportKey(hearing, view, e.Entry)), .. StopAsking(hearing, view.BillOf(e.Entry))],
             HearingEvent.Struck e =>
                 [new Retract(subject, ReportKey(hearing, view, e.Entry)), .. UndoNext(hearing, view, view.BillOf(e.Entry))],
-            HearingEvent.LettersDueSoon e => e.Bills.SelectMany((bill, item) => Remind(hearing, view, e, view.Find(bill)!, item)),
-            // A reminder that names another deadline, or a bill that won't be heard, would mislead.
-            HearingEvent.LetterReminderSet => StopReminding(hearing, view, view.Bills.Select(bill => bill.Bill)),
+            HearingEvent.LettersDueSoon e => e.Bills.Select((bill, item) => Remind(hearing, view, e, view.Find(bill)!, item)),
+            HearingEvent.LetterReminderSet when view.Reminder is { WasEverSent: true } =>
+                view.Bills.Select(bill => new Withdraw(SubjectOf(bill.Bill), ReminderKey(hearing))),
+            // The bill's own notice says that it won't be heard.
             HearingEvent.Listed e =>
                 StopReminding(hearing, view, e.Bills.Where(bill => bill.Now != HearingStanding.Set).Select(bill => bill.Bill)),
             _ => [],
@@ -88,7 +89,7 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
         ? [.. StopAsking(hearing, view.Find(bill)!), new Retract(SubjectOf(bill), NextKey(hearing))]
         : StopAsking(hearing, view.Find(bill)!);
 
-    private static NoticeAction[] Remind(HearingId hearing, HearingView view, HearingEvent.LettersDueSoon e, BillHeard bill, int item)
+    private static Tell Remind(HearingId hearing, HearingView view, HearingEvent.LettersDueSoon e, BillHeard bill, int item)
     {
         var interested = Audiences.FollowersOf(bill.Bill.Stream).Plus(Audiences.AskedToActOn(bill.Bill)).Among(Audiences.CityOfficials);
         var haveSent = Audiences.SendersOn(bill.Bill).Below(hearing.Committee).Linked();
@@ -100,8 +101,7 @@ public sealed class HearingNotices : INoticeRules<HearingEvent, HearingView>
             Key = ReminderKey(hearing),
             Due = e.Due,
         };
-        var tell = new Tell(interested.Except(haveSent), notice) { Item = item, IncludesActor = true };
-        return [new Retract(notice.Subject, notice.Key), tell];
+        return new(interested.Except(haveSent), notice) { Item = item, IncludesActor = true, Claim = California.Appointment(e.Due) };
     }
 
     private static IEnumerable<NoticeAction> StopReminding(HearingId hearing, HearingView view, IEnumerable<BillId> bills) =>

@@ -17,7 +17,7 @@ public sealed record LetterReminder(DateTimeOffset Due, ImmutableArray<BillId> S
     public static DateTimeOffset TimeFor(DateTimeOffset due) =>
         California.At(California.BusinessDaysBefore(California.Day(due), BusinessDaysAhead), Morning);
 
-    /// <summary>Sets the reminder, or sends it for the bills that have not had it. A deadline that has passed does nothing.</summary>
+    /// <summary>Sets the reminder, or sends it for the bills that have not had it.</summary>
     internal static Decision<HearingEvent> Check(HearingView state, HearingId hearing, Circumstances given)
     {
         var rule = given.Fact<CommitteeFact>(new CommitteeId(hearing.Committee).Stream)?.Letters
@@ -26,6 +26,9 @@ public sealed record LetterReminder(DateTimeOffset Due, ImmutableArray<BillId> S
         var reminder = state.Reminder?.Due == due ? state.Reminder : null;
         var waiting = state.Bills.Where(bill => bill.Standing == HearingStanding.Set).Select(bill => bill.Bill);
         ImmutableArray<BillId> bills = [.. waiting.Except(reminder?.SentFor ?? [])];
+        // Cities were told of a deadline to come, and the true one has passed.
+        if (due <= given.Time && state.Reminder is { SentFor.IsEmpty: false } sent && sent.Due > given.Time)
+            return new HearingEvent.LetterReminderSet(due, TimeFor(due));
         if (hearing.IsFloor || bills.IsEmpty || due <= given.Time)
             return Decision<HearingEvent>.Accept();
         if (given.Time >= TimeFor(due))

@@ -87,13 +87,23 @@ public sealed class HearingNoticesTests
         var later = Reminded.Knowing(new CommitteeId("CX15").Stream, new CommitteeFact(rule)).When(Check, By.Rule)
             .ThenRecorded(new HearingEvent.LetterReminderSet(Due.AddDays(5), Tuesday.AddDays(3)));
 
-        Assert.Equal([$"retract letters-due/CX15/{Id}"], Lines(later));
+        Assert.Equal([$"withdraw letters-due/CX15/{Id}"], Lines(later));
+    }
+
+    [Fact]
+    public void A_reminder_is_taken_back_when_the_true_deadline_has_passed()
+    {
+        var corrected = Reminded.Given(new HearingEvent.Arranged(new("", "", "", Tuesday.AddDays(-1), false), Mayor));
+
+        var after = corrected.When(Check, By.Rule).After;
+
+        Assert.Equal([$"withdraw letters-due/CX15/{Id}"], Lines(after));
+        after.When(Check, By.Rule).ThenNothing();
     }
 
     [Fact]
     public void A_reminder_goes_to_officials_who_follow_the_bill_or_were_asked_unless_their_city_has_sent_a_letter() => Assert.Equal(
         [
-            $"retract letters-due/CX15/{Id}",
             $"tell ((followers/bill/{Trees} and asked/{Trees}) among officials) except linked senders/{Trees}/CX15: "
                 + "Letters on AB 9001 are due soon. Your city can still send one.",
         ], Lines(Reminded));
