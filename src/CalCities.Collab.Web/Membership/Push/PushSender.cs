@@ -58,7 +58,7 @@ internal sealed class PushSender(
     private readonly PushServiceClient client = new(Http) { AutoRetryAfter = false };
     private readonly VapidTokens tokens = new();
 
-    /// <summary>Pushes that a service could not take yet. They end with their life, or with this host.</summary>
+    /// <summary>Pushes that wait for their service or for the morning. They end with their life, or with this host.</summary>
     private readonly ConcurrentQueue<Delivery> retries = new();
 
     private PushKeys? keys;
@@ -142,11 +142,16 @@ internal sealed class PushSender(
             return;
         var choices = await grains.GetGrain<IInboxGrain>(member.Value).Choices();
         var notices = InboxList.For(new(member, standing), await inbox.Within(member, first, last, cancel) ?? new([]));
-        var news = (await sent.ToSend(member, NoticeChannel.Push, notices.Rows)).Where(row => choices.Pushes(row, Clock.GetUtcNow()));
+        var (unsent, began) = (await sent.ToSend(member, NoticeChannel.Push, notices.Rows), Clock.GetUtcNow());
+        // Official results come at night, so a correction waits for the quiet hours to end.
+        if (MailTimes.AtOnce(began, choices) is var morning && morning > began && unsent.Any(row => row.IsFollowUp))
+            retries.Enqueue(delivery with { At = morning });
+        var news = unsent.Where(row => choices.Pushes(row, began));
         foreach (var rows in InboxList.Messages(news.Where(row => delivery.Only is not { } only || row.MessageItem == only.Item)))
         {
             var (row, text, now) = (rows[0], PushText.Of(rows), Clock.GetUtcNow());
-            var life = row.At + (row.Type.IsFleeting ? FleetingFor : OthersFor) - now;
+            var since = row.IsFollowUp ? MailTimes.AtOnce(row.At, choices) : row.At;
+            var life = since + (row.Type.IsFleeting ? FleetingFor : OthersFor) - now;
             if (life > TimeSpan.Zero)
                 await Task.WhenAll(devices.Select(device => SendOrRetry(device, rows, text, life)));
         }

@@ -110,10 +110,12 @@ public sealed class PushTests
     }
 
     [Fact]
-    public async Task A_phone_that_heard_of_a_gut_and_amend_hears_that_it_was_taken_back()
+    public async Task A_phone_that_heard_of_a_gut_and_amend_hears_that_it_was_taken_back_when_its_quiet_hours_end()
     {
+        var clock = new LaterClock();
         await using var service = await PushService.Start();
-        await using var host = await WholeHost.StartWith(services => services.AddSingleton(new PushServices(service.Address)));
+        await using var host =
+            await WholeHost.StartWith(all => all.AddSingleton(new PushServices(service.Address)).AddSingleton<TimeProvider>(clock));
         var (body, staff) = (await SittingBody.On(host), await host.Join("staff", "Lobbyist", null, Members.Duty.Staff));
         var (bill, latest) = (SomeBills.Number.Id, "20250AB900198AMD");
         var first = SomeBills.After(SomeBills.Observed).Versions[0];
@@ -126,7 +128,9 @@ public sealed class PushTests
 
         await body.Do(staff, bill, new BillCommand.RuleOnRewrite(latest, IsRewrite: true, "It is about the coast now."));
         var wrong = Read((await service.Next()).Text).Title;
+        await host.Grains.GetGrain<IInboxGrain>(body.Ana.Value).Choose(NoQuietHours with { QuietFrom = 8, QuietUntil = 18 });
         await body.Do(staff, bill, new BillCommand.RuleOnRewrite(latest, IsRewrite: false, "That was another bill."));
+        clock.Later = TimeSpan.FromHours(10);
 
         Assert.Equal($"An earlier notice was taken back: “{wrong}”", Read((await service.Next()).Text).Title);
     }
