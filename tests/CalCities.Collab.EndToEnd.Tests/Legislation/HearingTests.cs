@@ -15,7 +15,7 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
         var hearing = LiveHearing;
         await using var onBill = await Enter("eq-member-11", $"/bills/{Bill}?tab=hearings", new());
         await using var onBoard = await Enter("follower", "/hearings", new());
-        await using var desk = await Enter("eq-member-12", $"{hearing}/report", new(390, 844));
+        await using var desk = await Enter("eq-member-12", $"{hearing}/report", new(390, 600));
         await using var watching = await Enter("eq-member-15", hearing, new(390, 844));
         var stream = watching.Page.GetByRole(AriaRole.Link, new() { Name = "Assembly video" });
         await stream.FocusAsync();
@@ -40,7 +40,18 @@ public sealed class HearingTests(DemonstrationHub hub, Chromium chromium)
 
         // Fourteen presses: the roll, twelve members and the result. The connection is lost after the fifth member.
         await report.GetByText("Enter the roll call by name").ClickAsync();
-        await Vote("Aye", 17, 15, 2, 23, 28);
+        await Vote("Aye", 15, 17, 2, 23);
+        // By keyboard, where Tab has to scroll the page.
+        await OnPage.Button(desk, "District 23: None").EvaluateAsync(
+            """
+            async button => {
+                button.focus();
+                scrollBy(0, button.getBoundingClientRect().bottom - innerHeight);
+                for (const _ of [1, 2]) await new Promise(requestAnimationFrame);
+            }
+            """);
+        await desk.Page.Keyboard.PressAsync("Tab");
+        await desk.Page.Keyboard.PressAsync("Enter");
         await Assertions.Expect(OnPage.Part(watching, "Now")).ToContainTextAsync("5–0 The roll is open. It needs 7");
         await Assertions.Expect(watching.Page.Locator(".of-23")).ToHaveTextAsync("District 23 Aye");
         Assert.Empty(await desk.SeriousBarriers());

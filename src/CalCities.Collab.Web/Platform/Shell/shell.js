@@ -68,6 +68,8 @@ on('keydown', ({ key }) => {
   if (key === 'Enter' || key === ' ') return;
   lastPress = null;
   for (const was of gone) was.hadFocus = false;
+  // Tab may scroll the page, and so move the control that it leaves.
+  if (key === 'Tab') for (const was of standing.values()) was.hadFocus = false;
 });
 
 // In a list or a table, the row says what a control acts on.
