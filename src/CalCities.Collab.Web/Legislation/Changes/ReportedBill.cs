@@ -44,7 +44,13 @@ internal sealed record ReportedBill(WatchedBill Watched, ListEntry Entry, string
         }
     }
 
-    public string Status => Bill.Whereabouts.Length > 0 ? Bill.Whereabouts : "Not known";
+    public string Status => NewerThanHistory is { Bills: [{ Outcome: { } outcome }] } heard
+        ? $"{heard.Committee}: {(outcome with { Details = "" }).InWords()}"
+        : Bill.Whereabouts.Length > 0 ? Bill.Whereabouts : "Not known";
+
+    /// <summary>A hearing whose result the bill's history, and so its status, doesn't have yet.</summary>
+    private HearingRow? NewerThanHistory => Watched.Recent.LastOrDefault(row =>
+        row.Bills[0].Outcome is not null && Bill.SessionEnd is null && Bill.History.All(action => action.Date < row.Hearing.Day));
 
     public string? Hearing(DateOnly today)
     {
@@ -59,9 +65,11 @@ internal sealed record ReportedBill(WatchedBill Watched, ListEntry Entry, string
         return announced is { } day ? $"Hearing on {California.Date(day)}." : null;
     }
 
-    /// <summary>Null for a bill that has ended or is stopped, and for a measure that is not the Legislature's.</summary>
+    /// <summary>Null for a bill that has ended, is stopped or was just voted on, and for a measure that is not the Legislature's.</summary>
     public string? WayAhead(DateOnly today)
     {
+        if (NewerThanHistory is not null)
+            return null;
         var steps = BillSteps.Of(Bill);
         if (BillStatus.Of(Bill).HasEnded || Bill.Number!.Kind is not null || steps.Any(step => step.State == StepState.Stopped))
             return null;
