@@ -45,7 +45,7 @@ public static class HearingRefusals
     public static readonly Refusal NoVotesYet = new("NoVotesYet", "No vote is entered yet. Press Aye or No beside each member first.");
     public static readonly Refusal IsOfficial = new("IsOfficial", "The official result is in, so there is nothing more to enter.");
 
-    private const string IfCountIsRight = "If it is right, report the result without a count, and have league staff correct the members.";
+    private const string IfCountIsRight = "If it is right, report the result without a count. Staff can correct the list of members.";
 
     public static Refusal TooManyVotes(int seats) =>
         new("TooManyVotes", FormattableString.Invariant($"At most {seats} members can vote here. Check the count. {IfCountIsRight}"));

@@ -67,6 +67,7 @@ public sealed class ResultNoticesTests
         room.Import(new BillCommand.Observe(Voted));
 
         Assert.False(room.Last.IsUpdate);
+        Assert.EndsWith("It replaces “Passed 8–2”.", room.Last.Notice.Excerpt, StringComparison.Ordinal);
         Assert.Equal(
             ["Failed 4–3; it needed 7", "Failed 4–3; it needed 7. It may be voted on again", "Passed 8–2", "Passed 9–2"], room.Told);
     }

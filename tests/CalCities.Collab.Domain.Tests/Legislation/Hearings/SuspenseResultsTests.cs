@@ -114,5 +114,6 @@ public sealed class SuspenseResultsTests
     private static HearingEvent.ResultsReported Results(params ReportedResult[] results) => new([.. results], [], Line);
 
     private static IEnumerable<string> Told(FakeHearing hearing) =>
-        ResultNotices.When(hearing.Log[^1], hearing.State).OfType<Notices.NoticeAction.Tell>().Select(tell => tell.Notice.Sentence);
+        ResultNotices.When(hearing.Log[^1], hearing.State).OfType<Notices.NoticeAction.Tell>()
+            .Where(tell => tell.Notice.Type == ResultNotices.Result).Select(tell => tell.Notice.Sentence);
 }

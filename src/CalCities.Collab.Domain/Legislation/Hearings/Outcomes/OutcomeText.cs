@@ -54,7 +54,7 @@ public static class OutcomeText
         return outcome.Kind switch
         {
             OutcomeKind.Passed => $"Passed{tally}{amended}{details}{(outcome.GoesTo is "" ? "" : $", and goes to {outcome.GoesTo}")}",
-            OutcomeKind.Failed => $"Failed{tally}{details}{Shortfall(outcome)}",
+            OutcomeKind.Failed => $"Failed{tally}{(details == "" ? "" : $" (“{outcome.Details.TrimEnd('.')}”)")}{Shortfall(outcome)}",
             OutcomeKind.OnSuspense => $"Put on the suspense file, to be decided later{details}",
             OutcomeKind.Held => MomentKind.Held.InWords() + details,
             OutcomeKind.TwoYearBill => MomentKind.TwoYearBill.InWords() + details,

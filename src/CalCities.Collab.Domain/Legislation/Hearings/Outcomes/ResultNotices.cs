@@ -39,7 +39,7 @@ public sealed class ResultNotices : INoticeRules<HearingEvent, HearingView>
 
         var title = HearingNotices.TitleOf(hearing, view);
         var source = outcome.Certainty == Certainty.Official ? "The official result of" : "Confirmed by league staff, from";
-        var changes = string.Concat(told.ChangedVotes.Select(vote => $" {vote.Name} {vote.Ballot.AsVerb()}."));
+        var changes = told.Wrong is { } wrong ? Difference(outcome, wrong) : "";
         var sentence = $"{bill.Number}: {outcome.InWords()}.";
         var notice = new Notice(Result, subject, $"Results of the {title}", sentence, $"/hearings/{hearing}#bill-{bill.Bill}")
         {
@@ -47,9 +47,13 @@ public sealed class ResultNotices : INoticeRules<HearingEvent, HearingView>
             Key = key,
         };
         var followers = Audiences.FollowersOf(bill.Bill.Stream);
-        var claim = string.Join(' ', outcome.Votes.Select(vote => $"{vote.Name}:{vote.Ballot}").Prepend(sentence));
+        var claim = FormattableString.Invariant($"{sentence} {told.NameCorrections}");
         var tell = new Tell(followers, notice) { Item = item, Claim = claim, IsUpdate = told.IsUpdate };
         var others = Audiences.FollowersOf(SubjectId.OfCommittee(hearing.Committee)).Except(followers);
         return [tell, tell with { To = others, Notice = notice with { Type = OfCommittee, Key = committeeKey } }];
     }
+
+    private static string Difference(HearingOutcome outcome, HearingOutcome wrong) => (outcome with { Votes = [] }).Contradicts(wrong)
+        ? $" It replaces “{wrong.InWords()}”."
+        : string.Concat(outcome.VotesThatDiffer(wrong).Select(vote => $" {vote.Name} {vote.Ballot.AsVerb()}."));
 }

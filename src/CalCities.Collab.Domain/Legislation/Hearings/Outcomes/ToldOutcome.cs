@@ -1,26 +1,33 @@
-using System.Collections.Immutable;
-
 namespace CalCities.Collab.Hearings;
 
 /// <summary>What a bill's followers were last told of it at a hearing, and by which event.</summary>
 /// <param name="Outcome">Null where the result was taken back.</param>
 /// <param name="IsUpdate">What they were told before was true in its time.</param>
-/// <param name="ChangedVotes">The members whose votes had been told wrong.</param>
+/// <param name="Wrong">What they were told before, if that was wrong.</param>
 [GenerateSerializer, Immutable, Alias("hearings.told-outcome")]
-public sealed record ToldOutcome(HearingOutcome? Outcome, long Version, bool IsUpdate, ImmutableArray<MemberVote> ChangedVotes)
+public sealed record ToldOutcome(HearingOutcome? Outcome, long Version, bool IsUpdate, HearingOutcome? Wrong)
 {
+    /// <summary>How often members' votes were corrected. It tells two results apart that read alike.</summary>
+    [Id(4)]
+    public int NameCorrections { get; init; }
+
     /// <summary>It keeps its version unless there is something to tell. A source that only confirms the result is no news.</summary>
     internal static ToldOutcome? After(BillHeard bill, long version)
     {
         var (told, now) = (bill.Told?.Outcome, bill.Settled());
         if (told is null || now is null)
-            return told is null && now is null ? bill.Told : new(now, version, false, []);
+            return told is null && now is null ? bill.Told : Next(wrong: told ?? bill.Told?.Wrong);
         if (now.Contradicts(told))
-            return CameBefore(told, now, bill) ? new(now, version, true, []) : new(now, version, false, [.. now.VotesThatDiffer(told)]);
+            return Next(wrong: CameBefore(told, now, bill) ? null : told);
         if (now.MayReturn && !told.MayReturn)
-            return new(now, version, true, []);
+            return Next(wrong: null);
         // A notice gets its reader's legislators when it is read, so names that come later are told too.
         return now.Votes.IsEmpty ? bill.Told : bill.Told! with { Outcome = told with { Votes = now.Votes } };
+
+        ToldOutcome Next(HearingOutcome? wrong) => new(now, version, IsUpdate: told is not null && wrong is null, wrong)
+        {
+            NameCorrections = (bill.Told?.NameCorrections ?? 0) + (wrong is not null && now?.VotesThatDiffer(wrong).Any() is true ? 1 : 0),
+        };
     }
 
     /// <summary>Whether what was told is an earlier step of that day, as a failure is before a second vote.</summary>
