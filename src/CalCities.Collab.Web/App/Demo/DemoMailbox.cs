@@ -59,8 +59,12 @@ internal sealed class DemoMailbox(
         List<DemoEmail> emails = [];
         foreach (var (key, message) in messages)
         {
-            if (await preview.Write(address, message) is { } written)
-                emails.Add(new(key, written));
+            if (await preview.Write(address, message) is not { } written)
+                continue;
+            emails.Add(new(key, written));
+            // What the persona has seen here counts as sent, so that its correction follows.
+            if (written.OnSent is { } record)
+                await record();
         }
 
         return emails;

@@ -39,10 +39,10 @@ hearings:
 - { committee: CS59, day: today, time: now, room: "1021 O Street, Room 2100", bills: [AB 431, AB 1421] }
 
 - { committee: CX22, day: +1, time: Upon adjournment of Session, room: "1021 O Street, Room 1100", bills: [SB 569], every: 20 }
-- { committee: CX15, day: +2, time: "1:30 p.m.", room: "State Capitol, Room 447", bills: [AB 2002, SB 239, SB 296], every: 20 }
+- { committee: CX15, day: +2, time: "1:30 p.m.", room: "State Capitol, Room 447", bills: [AB 2002, SB 239], every: 20 }
 - { committee: CX13, day: +4, time: 9 a.m., room: "State Capitol, Room 437", bills: [SB 84], every: 20 }
 - { committee: CX10, day: +6, time: 9 a.m., room: "State Capitol, Room 437", bills: [AB 306, SB 16], every: 20 }
 - { committee: CS53, day: +7, time: "1:30 p.m.", room: "1021 O Street, Room 2100", bills: [AB 1337, AB 750], every: 20 }
 - { committee: CX19, day: +9, time: "2:30 p.m.", room: "State Capitol, Room 126", bills: [SB 296, SB 723], every: 20 }
-- { committee: CS48, day: +11, time: "9:30 a.m.", room: "1021 O Street, Room 1200", bills: [AB 262], every: 20 }
+- { committee: CS48, day: +3, time: "9:30 a.m.", room: "1021 O Street, Room 1200", bills: [AB 262], every: 20 }
 - { committee: CX05, day: +16, time: "1:30 p.m.", room: "State Capitol, Room 444", bills: [SB 594], every: 20 }
