@@ -99,8 +99,8 @@ public sealed partial class LetterPagesTests : PagesOnAHub
 
         await SignIn(staff);
         var ofStaff = Render<TodayPage>();
-        await Shows(ofStaff, ".card.due h2", "Set up this hub");
-        await Shows(ofStaff, ".item > a", "Enter dates: The Legislature’s deadlines for 2027");
+        await Shows(ofStaff, ".item > a",
+            "Take one: 1 hearing on league positions has no reporter", "Enter dates: The Legislature’s deadlines for 2027");
         await SignIn(davis);
         foreach (var command in new LetterCommand[]
                  {

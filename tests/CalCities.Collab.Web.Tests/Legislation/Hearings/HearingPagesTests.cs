@@ -256,7 +256,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await Shows(week, ".chip.live", "Live");
         await Say("Passed (reported, not confirmed)");
         await Report(Bill, MomentKind.Passed);
-        await Say("Passed");
+        await Say("Passed (confirmed by staff)");
         await Hub.ByRule("test", Today, "roll", (HearingCommand)new HearingCommand.TakeRoll(Bill, new(8, 1, 0, true, "Do pass")));
         await Say("Passed 8–1 (official)");
 
@@ -281,8 +281,8 @@ public sealed class HearingPagesTests : PagesOnAHub
         await SignIn(davis);
         var (week, ofBill) = (Render<HearingsThisWeek>(), Render<HearingsOfBill>(p => p.Add(x => x.Bill, SomeBills.After(SomeBills.Observed))));
         await Shows(week, ".week .muted", "Today 1:30 p.m.", $"{Day:ddd} 1:30 p.m.");
-        await week.WaitForAssertionAsync(() => Assert.Contains("Passed 9–4", week.FindAll(".week > li:first-child .line").Select(Words), StringComparer.Ordinal), Patience);
-        await Shows(ofBill, "tbody tr:last-child td:last-child", "Passed 9–4");
+        await week.WaitForAssertionAsync(() => Assert.Contains("Passed 9–4 (confirmed by staff)", week.FindAll(".week > li:first-child .line").Select(Words), StringComparer.Ordinal), Patience);
+        await Shows(ofBill, "tbody tr:last-child td:last-child", "Passed 9–4 (confirmed by staff)");
 
         clock.Later = TimeSpan.Zero;
         await Do(Later, Seen());
@@ -505,7 +505,7 @@ public sealed class HearingPagesTests : PagesOnAHub
         await SignIn(davis);
         var failed = SomeBills.Action(Day.Year, Day.Month, Day.Day, 4, "In committee: Set, first hearing. Failed passage.", "Assembly", "Committee", "CX15", "Failed Passage in Committee");
 
-        await Shows(Render<HearingsOfBill>(p => p.Add(x => x.Bill, SomeBills.After(SomeBills.Observed with { History = SomeBills.Observed.History!.Value.Add(failed) }))), "tbody td:last-child", "Failed");
+        await Shows(Render<HearingsOfBill>(p => p.Add(x => x.Bill, SomeBills.After(SomeBills.Observed with { History = SomeBills.Observed.History!.Value.Add(failed) }))), "tbody td:last-child", "Failed (official)");
     }
 
     [Fact]

@@ -37,6 +37,24 @@ public sealed class HearingResultTests : HearingMailHost
     }
 
     [Fact]
+    public async Task Results_of_one_hearing_that_wait_together_are_one_email()
+    {
+        var mayor = await Mayor("Davis", MailChoices.Usual with { QuietFrom = 8, QuietUntil = 12 });
+        BillId[] bills = [await Bill(1), await Bill(2)];
+        await Seat(bills);
+        foreach (var bill in bills)
+        {
+            await Follow(mayor, bill);
+            await Do(Staff, Hearing, new HearingCommand.Report(bill, new(MomentKind.Passed, 9, 2, "")));
+        }
+
+        Assert.Empty(await Sent());
+        Clock.Later = TimeSpan.FromHours(4);
+
+        Assert.Equal("Results of the December 28 Assembly Local Government hearing: 2 updates", Assert.Single(await Sent()).Subject);
+    }
+
+    [Fact]
     public async Task In_any_order_a_followers_last_email_is_what_the_hearing_told_last_and_none_comes_twice()
     {
         var stories = Enumerable.Range(0, Effort.Of(10, 100)).Select(seed => new HearingStory(seed, Monday)).ToList();
@@ -101,11 +119,11 @@ public sealed class HearingResultTests : HearingMailHost
     [Fact]
     public async Task A_confirmed_result_is_in_a_bills_changes_and_its_letters_until_it_is_undone()
     {
-        const string Failed = "Failed 2–1; it needed 7 (confirmed by staff).";
+        const string Failed = "Failed 2–1; it needed 7";
         var (bill, mayor) = await OnCall();
 
         await Do(Staff, Hearing, new HearingCommand.ReportRoll(bill, 0, new(MomentKind.Failed, 2, 1, "")));
-        Assert.All(await Sentences(), words => Assert.EndsWith(Failed, words, StringComparison.Ordinal));
+        Assert.All(await Sentences(), words => Assert.Contains(Failed, words, StringComparison.Ordinal));
 
         await Do(Staff, Hearing, new HearingCommand.Strike(3));
         Assert.All(await Sentences(), words => Assert.DoesNotContain("Failed", words, StringComparison.Ordinal));
@@ -118,6 +136,7 @@ public sealed class HearingResultTests : HearingMailHost
             return
             [
                 Changes.ChangeWords.Sentence(watched.Changes(Monday)[^1], watched.Bill),
+                new Changes.ReportedBill(watched, null!, "", []).Status,
                 LetterWay.Now(watched.Bill, Clock.GetUtcNow(), await hearings.Of(bill)).Words,
             ];
         }

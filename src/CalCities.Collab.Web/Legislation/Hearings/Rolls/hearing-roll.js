@@ -5,6 +5,7 @@ import { after, newId } from './unanswered.js';
 /**
  * @typedef {object} Press A member's vote, or without a member the roll's result with the count that was on the screen.
  * @property {string} id
+ * @property {number} at
  * @property {string} bill
  * @property {number} round
  * @property {string} answer
@@ -15,7 +16,7 @@ import { after, newId } from './unanswered.js';
  * @property {string} [words] What the desk's Details held.
  */
 
-// The hub's answer to a press can arrive before the page that shows it.
+// The hub's answer to a press can arrive before the page that shows it. A press without an answer for this long is said to wait.
 const shownWithin = 3000;
 
 /** @type {WeakMap<HTMLElement, () => void>} */
@@ -34,7 +35,7 @@ export function start(root, owner, { member, topic }) {
     running.get(root)?.();
     const queue = entryQueue(owner, member, topic, () => { settle(); draw(); });
     const waiting = () => /** @type {Press[]} */ (queue.waiting);
-    const settle = after(shownWithin, () => { recent = waiting(); draw(); });
+    const settle = after(shownWithin + 100, () => { recent = waiting(); draw(); });
     let recent = waiting();
     /** @type {Element | null} */
     let pressed = null;
@@ -67,7 +68,7 @@ export function start(root, owner, { member, topic }) {
             write(all(sheet, '.count')[0], `${ayes}–${noes}`);
             sheet.querySelector('fieldset')?.removeAttribute('disabled');
         }
-        const unsent = queue.isStalled ? waiting().length : 0;
+        const unsent = queue.isStalled || waiting()[0]?.at <= Date.now() - shownWithin ? waiting().length : 0;
         const words = `${unsent} ${unsent === 1 ? 'press is' : 'presses are'} waiting for the connection. Go on, and keep this tab open.`;
         write(all(root, '.unsent')[0], unsent ? words : '');
     }
@@ -79,7 +80,7 @@ export function start(root, owner, { member, topic }) {
         const row = button.closest('li')?.dataset, { bill = '', round } = sheet.dataset;
         const words = /** @type {HTMLInputElement | null} */ (root.querySelector('#said'))?.value;
         const what = row ? { member: row.member, name: row.name } : { ...count(sheet), words };
-        const entry = { id: newId(), bill, round: Number(round), answer: button.value, ...what };
+        const entry = { id: newId(), at: Date.now(), bill, round: Number(round), answer: button.value, ...what };
         [recent, pressed] = [[...recent, entry], button];
         queue.add(entry);
     }

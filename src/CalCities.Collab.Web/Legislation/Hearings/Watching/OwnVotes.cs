@@ -59,8 +59,8 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
         return lines.IsEmpty ? null : Part.Of<OwnVotesPart>("own-votes", string.Concat(lines), (nameof(OwnVotesPart.Lines), lines));
     }
 
-    private static string NameOf(BillHeard bill) =>
-        (OpenRoll.Of(bill)?.IsConfirmed ?? bill.Outcome!.IsSettled()) ? bill.Number : $"{bill.Number} (not confirmed)";
+    private static string VerbOf(BillHeard bill, Ballot ballot) =>
+        (OpenRoll.Of(bill)?.IsConfirmed ?? bill.Outcome!.IsSettled()) ? ballot.AsVerb() : $"reportedly {ballot.AsVerb()}";
 
     private bool Sits(Legislator person) => background.Members?.All.Any(member => member.Legislator == person.Id) is true;
 
@@ -69,8 +69,8 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
         var cast = votes[person.Id].Where(vote => vote.Ballot != Ballot.NotVoting || OpenRoll.Of(vote.Bill) is null).ToList();
         if (cast.Count == 0)
             return null;
-        var byBallot = cast.Take(MaxBills).GroupBy(vote => vote.Ballot, vote => NameOf(vote.Bill)).OrderBy(bills => bills.Key);
+        var byBallot = cast.Take(MaxBills).GroupBy(vote => VerbOf(vote.Bill, vote.Ballot), vote => vote.Bill.Number);
         var rest = cast.Count > MaxBills ? ". The other votes are under each bill" : "";
-        return string.Join("; ", byBallot.Select(bills => $"{bills.Key.AsVerb()} on {string.Join(", ", bills)}")) + rest;
+        return string.Join("; ", byBallot.Select(bills => $"{bills.Key} on {string.Join(", ", bills)}")) + rest;
     }
 }

@@ -26,7 +26,7 @@ internal static class ShownRoll
         var members = background.Members?.All ?? [];
         if (bill is null || hearing.IsFloor || VotesOn(bill, hearing, background) is not { IsEmpty: false } votes)
             return members.Select(one => new MemberTile(one.Legislator, one.Name, null, LegislatorWords.Role(one.Role)));
-        var silent = OpenRoll.Of(bill) is null ? "No vote" : "Not yet";
+        var silent = OpenRoll.Of(bill) is null ? "Didn’t vote" : "Not yet";
         return from vote in votes
                select new MemberTile(vote.Legislator, vote.Name, vote.Ballot, vote.Ballot == Ballot.NotVoting ? silent : $"{vote.Ballot}");
     }
@@ -39,6 +39,6 @@ internal static class ShownRoll
             return state;
         var left = members.All.Length - roll.Ayes - roll.Noes;
         var rest = left > 0 ? $", and {Plural.Of(left, "member hasn’t", "members haven’t")} voted" : "";
-        return FormattableString.Invariant($"{state} It needs {members.Needed}{rest}.");
+        return FormattableString.Invariant($"{state} It {(roll.Ayes < members.Needed ? "needs" : "has reached")} {members.Needed}{rest}.");
     }
 }
