@@ -207,15 +207,15 @@ public abstract partial class InboxContract(string database) : IAsyncLifetime
             Place = new("Secretary of State", null, null, "Chaptered", "Chaptered", new(2025, "1", false, 0), null),
         });
 
-        Assert.Equal(["Chaptered", "PassedCommittee", "PassedHouse", "HearingSet", "print"],
+        Assert.Equal(["Chaptered", "PassedHouse", "HearingSet", "print"],
             (await Of(oakland)).Where(row => row.Kind == InboxKind.Bills).Select(row => row.Notice.Key.Split(':')[0]));
-        Assert.Equal([(reported.Text, "AB 9001"), (set.Text, "AB 9001")],
-            (await Of(follower)).Select(row => (row.Excerpt, row.Notice.Title)));
+        Assert.Equal("AB 9001: Passed 9–0.", Assert.Single(await Of(oakland), row => row.Type == ResultNotices.Result).Notice.Sentence);
+        Assert.Equal([ResultNotices.OfCommittee, BillNotices.Changed], (await Of(follower)).Select(row => row.Type));
         Assert.Equal([GroupNotices.SeatGiven], (await Of(chair)).Select(row => row.Type));
 
         await Do(oakland, FollowingId.Of(oakland), new FollowingCommand.Unfollow(new($"bill/{Trees}")));
         await See(later with { AsOf = later.AsOf.AddDays(3), Place = later.Place with { Status = "Died" } });
-        Assert.Equal(5, (await Of(oakland)).Count(row => row.Kind == InboxKind.Bills));
+        Assert.Equal(4, (await Of(oakland)).Count(row => row.Kind == InboxKind.Bills));
     }
 
     [Fact]

@@ -121,15 +121,19 @@ public sealed class PushTests
         var first = SomeBills.After(SomeBills.Observed).Versions[0];
         var amended = SomeBills.Observed with { Versions = [first with { Id = latest, Order = 98 }, first] };
         await host.Do(bill, new BillCommand.Observe(amended));
-        await body.Do(body.Ana, FollowingId.Of(body.Ana), new FollowingCommand.Follow(SubjectId.Of(bill.Stream)));
-        await host.Grains.GetGrain<IInboxGrain>(body.Ana.Value).Choose(NoQuietHours);
-        using var phone = await host.Browser(body.Ana);
-        await TurnOn(phone, $"{service.Address}phone");
+        foreach (var (member, device) in new[] { (body.Ana, "asleep"), (body.Ben, "awake") })
+        {
+            await body.Do(member, FollowingId.Of(member), new FollowingCommand.Follow(SubjectId.Of(bill.Stream)));
+            using var phone = await host.Browser(member);
+            await TurnOn(phone, $"{service.Address}{device}");
+        }
 
         await body.Do(staff, bill, new BillCommand.RuleOnRewrite(latest, IsRewrite: true, "It is about the coast now."));
         var wrong = Read((await service.Next()).Text).Title;
+        await service.Next();
         await host.Grains.GetGrain<IInboxGrain>(body.Ana.Value).Choose(NoQuietHours with { QuietFrom = 8, QuietUntil = 18 });
         await body.Do(staff, bill, new BillCommand.RuleOnRewrite(latest, IsRewrite: false, "That was another bill."));
+        Assert.Equal("awake", (await service.Next()).Device);
         clock.Later = TimeSpan.FromHours(10);
 
         Assert.Equal($"An earlier notice was taken back: “{wrong}”", Read((await service.Next()).Text).Title);
