@@ -101,8 +101,7 @@ internal sealed class MailSender(
                 }
                 await sent.Record(written);
                 await Offer(mail, server, one.Id, written);
-                if (written.OnSent is { } onSent)
-                    await onSent();
+                await written.MarkSent();
                 await outbox.MarkSent(one);
             }
             catch (MailSetupException failure)

@@ -24,7 +24,9 @@ public sealed record WrittenMail(string To, string Subject, string Text)
     public MailedFile? Attachment { get; init; }
 
     /// <summary>Called once the mail server has taken it, and before the next email is written.</summary>
-    public Func<Task>? OnSent { internal get; init; }
+    public Func<Task>? OnSent { private get; init; }
+
+    public Task MarkSent() => OnSent?.Invoke() ?? Task.CompletedTask;
 }
 
 /// <summary>A group's list (RFC 2919), and the ids of the messages that an email follows, without their domain.</summary>

@@ -63,8 +63,7 @@ internal sealed class DemoMailbox(
                 continue;
             emails.Add(new(key, written));
             // What the persona has seen here counts as sent, so that its correction follows.
-            if (written.OnSent is { } record)
-                await record();
+            await written.MarkSent();
         }
 
         return emails;

@@ -10,9 +10,9 @@ public sealed class BillDeciderTests
     private static readonly Actor Import = new Actor.Program("import");
     private static readonly BillObservation Seen = SomeBills.Observed;
 
-    /// <summary>A month after its vote, which is then no news for a hearing.</summary>
+    /// <summary>Months after its votes, which are then no news for a hearing.</summary>
     private static FakeAggregate<BillDecider, BillView, BillCommand, BillEvent> Bill =>
-        new FakeAggregate<BillDecider, BillView, BillCommand, BillEvent>(Seen.Number.Id.Stream).At(By.Start.AddDays(30));
+        new FakeAggregate<BillDecider, BillView, BillCommand, BillEvent>(Seen.Number.Id.Stream).At(By.Start.AddDays(90));
 
     private static FakeAggregate<BillDecider, BillView, BillCommand, BillEvent> Known => Bill.Given(EventsOf(Seen));
 
@@ -228,5 +228,5 @@ public sealed class BillDeciderTests
     private static ImmutableArray<BillAction> WithLast(string text) => Seen.History!.Value.SetItem(2, Seen.History!.Value[2] with { Text = text });
 
     private static ImmutableArray<BillEvent> EventsOf(BillObservation seen) =>
-        BillDecider.Decide(BillView.Unknown, new BillCommand.Observe(seen), new Circumstances(Import, By.Start.AddDays(30), [])).Events;
+        BillDecider.Decide(BillView.Unknown, new BillCommand.Observe(seen), new Circumstances(Import, By.Start.AddDays(90), [])).Events;
 }
