@@ -58,16 +58,16 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
             or MeetingEvent.RollCallDemanded => [CallToVote(view)],
         MeetingEvent.VoteClosed e => [.. Closed(view, e), StopCalling(view)],
         MeetingEvent.ItemSent e => [Announce(view, view.Session!.Votes.ResultOf(e.Vote)!) with { IsUpdate = true }],
-        MeetingEvent.VoteVoided e => [new Withdraw(SubjectOf(view), KeyOf(e.Vote)), .. StandsAgain(view, e), StopCalling(view)],
+        MeetingEvent.VoteVoided e => [TakeBack(view, KeyOf(e.Vote)), .. StandsAgain(view, e), StopCalling(view)],
         MeetingEvent.BallotCorrected e => Corrected(view, e),
         MeetingEvent.VoteCorrected e => Recounted(view, e),
-        MeetingEvent.ResultRetracted e => [new Withdraw(SubjectOf(view), KeyOf(e.Vote))],
+        MeetingEvent.ResultRetracted e => [TakeBack(view, KeyOf(e.Vote))],
         MeetingEvent.RecordCorrected { Status.IsVoting: false } => [StopCalling(view)],
         MeetingEvent.Resolved e => e.On.Select(on => new Join(Audiences.ParticipantsIn(on.Bill), VotersOn(view, e.Vote, on.Item))),
         MeetingEvent.Adjourned => Summarize(view),
         MeetingEvent.MinutesApproved { AsCorrected: false } => [Minutes(view, "approved")],
         MeetingEvent.CorrectionsFinished => [Minutes(view, FormattableString.Invariant($"corrected/{recorded.Version}"))],
-        MeetingEvent.ApprovalUndone => [new Withdraw(SubjectOf(view), MinutesKey)],
+        MeetingEvent.ApprovalUndone => [TakeBack(view, MinutesKey)],
         _ => [],
     };
 
@@ -90,7 +90,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
     private static NoticeAction[] Summarize(MeetingView view)
     {
         if (!DecisionsOf(view).Any())
-            return [new Withdraw(SubjectOf(view), SummaryKey)];
+            return [TakeBack(view, SummaryKey)];
         var tell = Summary(view, claim: string.Join('\n', DecisionsOf(view)), changes: "");
         return [new Expire(SubjectOf(view), VotesKey) { OnlyWith = Decided }, tell with { IsUpdate = true }];
     }
@@ -102,6 +102,8 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
             Claim = claim,
             IncludesActor = true,
         };
+
+    private static Withdraw TakeBack(MeetingView view, string key) => new(SubjectOf(view), key) { IncludesEarlier = true };
 
     private static Tell Minutes(MeetingView view, string claim)
     {
@@ -192,7 +194,7 @@ public sealed class MeetingNotices : INoticeRules<MeetingEvent, MeetingView>
         {
             var done = view.Session!.Votes.ResultOf(e.Vote)!;
             var isTold = done.Stands && Parliamentarian.Disposes(view.Session, done.Motion.Kind);
-            yield return isTold ? Announce(view, done) : new Withdraw(SubjectOf(view), KeyOf(e.Vote));
+            yield return isTold ? Announce(view, done) : TakeBack(view, KeyOf(e.Vote));
         }
 
         yield return new Revise(SubjectOf(view), KeyOf(e.Vote), DecisionWords.CountOf(e.Why));

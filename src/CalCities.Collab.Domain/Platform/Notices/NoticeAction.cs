@@ -40,7 +40,11 @@ public abstract record NoticeAction
     /// The notices under a key were wrong, and nothing takes their place yet. Everyone who was told is told so. Give them a
     /// <see cref="Tell.Claim"/>, or the withdrawal is never emailed or pushed.
     /// </summary>
-    public sealed record Withdraw(SubjectId Subject, string Key) : NoticeAction;
+    public sealed record Withdraw(SubjectId Subject, string Key) : NoticeAction
+    {
+        /// <summary>The claims that updates had replaced were wrong too. One of them may be the last that a channel sent.</summary>
+        public bool IncludesEarlier { get; init; }
+    }
 
     /// <summary>
     /// Puts a notice on a named list for <see cref="TellSaved"/>, until a time. It replaces the list's notice of the same subject.

@@ -50,8 +50,9 @@ internal sealed partial class NoticeWriter
             """, sql.Parameters);
     }
 
-    private void Withdraw(SubjectId subject, string key)
+    private void Withdraw(NoticeAction.Withdraw withdraw)
     {
+        var (subject, key) = withdraw;
         if (!starts.CoversCorrections(recorded.Position))
         {
             Retract(subject, key);
@@ -60,6 +61,8 @@ internal sealed partial class NoticeWriter
 
         var path = PathOf(subject, key);
         SetWrong(true, IsAtPath, new { path });
+        if (withdraw.IncludesEarlier)
+            batch.Run($"update inbox_notices set wrong = 1 where {IsAtPath}", new { path });
         ReplaceWithCopies(path, asWithdrawals: true);
         ForgetTold(path);
         TouchRecipientsOf(path);

@@ -51,7 +51,7 @@ internal sealed partial class NoticeWriter(Recorded<object> recorded, IndexBatch
                 Retract(retract.Subject, retract.Key);
                 break;
             case NoticeAction.Withdraw withdraw:
-                Withdraw(withdraw.Subject, withdraw.Key);
+                Withdraw(withdraw);
                 break;
             case NoticeAction.Expire expire:
                 // Nothing past due is sent.

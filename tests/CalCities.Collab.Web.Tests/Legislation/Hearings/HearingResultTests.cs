@@ -37,6 +37,22 @@ public sealed class HearingResultTests : HearingMailHost
     }
 
     [Fact]
+    public async Task A_result_is_taken_back_by_email_though_its_update_was_never_sent()
+    {
+        var (bill, mayor) = await OnCall();
+        await Do(Staff, Hearing, new HearingCommand.ReportRoll(bill, 0, new(MomentKind.Failed, 2, 1, "")));
+        var failed = Assert.Single(await Sent());
+        await InboxOf(mayor).Choose(MailChoices.Usual with { QuietFrom = 8, QuietUntil = 12 });
+
+        await Do(Staff, Hearing, new HearingCommand.Report(bill, new(MomentKind.ReconsiderationGranted, null, null, "")));
+        await Do(Staff, Hearing, new HearingCommand.Strike(3));
+        Assert.Empty(await Sent());
+        Clock.Later = TimeSpan.FromHours(4);
+
+        Assert.Equal($"An earlier notice was taken back: “{failed.Subject}”", Assert.Single(await Sent()).Subject);
+    }
+
+    [Fact]
     public async Task Results_of_one_hearing_that_wait_together_are_one_email()
     {
         var mayor = await Mayor("Davis", MailChoices.Usual with { QuietFrom = 8, QuietUntil = 12 });

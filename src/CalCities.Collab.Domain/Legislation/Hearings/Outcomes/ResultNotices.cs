@@ -35,7 +35,7 @@ public sealed class ResultNotices : INoticeRules<HearingEvent, HearingView>
     {
         var (subject, key, committeeKey) = (SubjectId.Of(hearing.Stream), $"result/{bill.Bill}", $"committee/{bill.Bill}");
         if (bill.Told is not { Outcome: { } outcome } told)
-            return [new Withdraw(subject, key), new Withdraw(subject, committeeKey)];
+            return [.. new[] { key, committeeKey }.Select(one => new Withdraw(subject, one) { IncludesEarlier = true })];
 
         var title = HearingNotices.TitleOf(hearing, view);
         var source = outcome.Certainty == Certainty.Official ? "The official result of" : "Confirmed by league staff, from";

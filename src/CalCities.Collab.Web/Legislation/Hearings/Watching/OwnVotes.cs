@@ -69,7 +69,8 @@ internal sealed class OwnVotes(HearingId hearing, HearingView view, HearingBackg
         var cast = votes[person.Id].Where(vote => vote.Ballot != Ballot.NotVoting || OpenRoll.Of(vote.Bill) is null).ToList();
         if (cast.Count == 0)
             return null;
-        var byBallot = cast.Take(MaxBills).GroupBy(vote => VerbOf(vote.Bill, vote.Ballot), vote => vote.Bill.Number, StringComparer.Ordinal);
+        var byBallot = cast.Take(MaxBills)
+            .GroupBy(vote => VerbOf(vote.Bill, vote.Ballot), vote => vote.Bill.Number, StringComparer.Ordinal);
         var rest = cast.Count > MaxBills ? ". The other votes are under each bill" : "";
         return string.Join("; ", byBallot.Select(bills => $"{bills.Key} on {string.Join(", ", bills)}")) + rest;
     }
