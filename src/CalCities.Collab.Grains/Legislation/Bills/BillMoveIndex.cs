@@ -15,7 +15,7 @@ internal sealed class BillMoveIndex(IEventStore store, Kinds kinds) : IIndex
     private readonly ViewCache views = new(store, kinds);
 
     public string Name => IndexName;
-    public int Version => 1;
+    public int Version => 2;
     public IReadOnlyList<string> Tables => ["bill_moves"];
 
     public async Task Project(IReadOnlyList<Recorded<object>> events, IndexBatch batch, CancellationToken cancel)
