@@ -63,7 +63,7 @@ public static class OutcomeText
             OutcomeKind.Referred => $"Referred to {(outcome.GoesTo is "" ? "another committee" : outcome.GoesTo)}",
             OutcomeKind.ReconsiderationGranted => "Reconsideration granted. It may be voted on again",
             OutcomeKind.PassageUndone when outcome.Roll is null => "A vote to pass it was taken back",
-            OutcomeKind.PassageUndone => "The committee reopened its vote to pass it. No new vote has been published",
+            OutcomeKind.PassageUndone => "The committee reopened its vote to pass it. The hub doesn’t have the new vote",
             _ => outcome.Roll!.AsMotion(),
         };
     }
