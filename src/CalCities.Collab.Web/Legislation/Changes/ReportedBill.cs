@@ -45,7 +45,7 @@ internal sealed record ReportedBill(WatchedBill Watched, ListEntry Entry, string
     }
 
     public string Status => NewerThanHistory is { Bills: [{ Outcome: { } outcome }] } heard
-        ? $"{heard.Committee}: {(outcome with { Details = "" }).InWords()}"
+        ? $"{heard.Committee}: {(outcome with { Details = "" }).WithCertainty()}"
         : Bill.Whereabouts.Length > 0 ? Bill.Whereabouts : "Not known";
 
     /// <summary>A hearing whose result the bill's history, and so its status, doesn't have yet.</summary>

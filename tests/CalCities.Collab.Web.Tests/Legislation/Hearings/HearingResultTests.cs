@@ -135,7 +135,7 @@ public sealed class HearingResultTests : HearingMailHost
     [Fact]
     public async Task A_confirmed_result_is_in_a_bills_changes_and_its_letters_until_it_is_undone()
     {
-        const string Failed = "Failed 2–1; it needed 7";
+        const string Failed = "Failed 2–1; it needed 7 (confirmed by staff)";
         var (bill, mayor) = await OnCall();
 
         await Do(Staff, Hearing, new HearingCommand.ReportRoll(bill, 0, new(MomentKind.Failed, 2, 1, "")));
