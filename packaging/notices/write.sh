@@ -41,7 +41,7 @@ library() {   # library NAME/VERSION
 
 cat "$here/head.txt"
 add 'Public Sans' "$web/wwwroot/fonts/OFL.txt"
-add 'DejaVu Sans' "$web/Platform/Papers/Fonts/LICENSE.txt"
+add 'DejaVu Sans' "$web/../CalCities.Collab.Papers/Fonts/LICENSE.txt"
 add 'Material icons' "$here/licenses/Apache-2.0.txt"
 add us-atlas "$here/licenses/ISC.txt"
 add "Blazor's scripts" "$here/licenses/MIT.txt"

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace CalCities.Collab.Papers;
 
-/// <summary>A text for paper: minutes, result cards, letters. One model, shown by a page (<see cref="PaperText"/>), as PDF (<see cref="PaperPdf"/>) and as a Word document (<see cref="PaperWord"/>).</summary>
+/// <summary>A document, to be written as PDF (<see cref="PaperPdf"/>) or for Word (<see cref="PaperWord"/>).</summary>
 public sealed record Paper(string Title, ImmutableArray<PaperPart> Parts)
 {
     /// <summary>The PDF's running text is a point smaller, for a paper with long lists of names.</summary>
@@ -15,7 +15,7 @@ public sealed record Paper(string Title, ImmutableArray<PaperPart> Parts)
     public PaperPicture? Letterhead { get; init; }
 }
 
-/// <summary>A picture as <see cref="Articles.Pictures.ForPaper"/> stores it.</summary>
+/// <summary>A JPEG picture, with its size in pixels.</summary>
 public sealed record PaperPicture(ReadOnlyMemory<byte> Jpeg, int Width, int Height)
 {
     /// <summary>An inch and a half, in points.</summary>

@@ -4,7 +4,7 @@ using DiffPlex;
 namespace CalCities.Collab.Papers;
 
 /// <summary>Two texts word by word: the one before with what is gone struck, the one now with what is new underlined.</summary>
-internal static class WordChanges
+public static class WordChanges
 {
     private static readonly char[] Between = [' ', ',', ';', ':', '.', '(', ')', '/', '–'];
 

@@ -1,10 +1,9 @@
 using System.Collections.Immutable;
-using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Papers;
 
 /// <summary>Lays a paper out on US letter, in reading order and with a tag for each of its parts.</summary>
-internal sealed class PaperPdf
+public sealed class PaperPdf
 {
     private const float Indent = 20;
 
@@ -75,13 +74,13 @@ internal sealed class PaperPdf
     /// <summary>One of several pages has a bookmark for each chapter.</summary>
     public static byte[] Of(Paper paper, PaperFonts fonts)
     {
-        var (type, title) = (new Typesetter(fonts), PlainText.ForXml(paper.Title));
+        var (type, title) = (new Typesetter(fonts), Printable.Of(paper.Title));
         var layout = new PaperPdf(paper, type);
         var chapters = from part in paper.Parts.Index()
                        where layout.pages.Count > 1 && part.Item is PaperPart.Heading { Level: 1 }
-                       select new PdfBookmark(PlainText.ForXml(((PaperPart.Heading)part.Item).Text), layout.places[(part.Index, 0)], []);
+                       select new PdfBookmark(Printable.Of(((PaperPart.Heading)part.Item).Text), layout.places[(part.Index, 0)], []);
         var numbered = layout.Pages.Select((page, index) => page.WithFoot(title, index + 1, layout.pages.Count, type));
-        return PdfBinder.Write(title, [.. numbered], [.. chapters], type);
+        return PdfFile.Write(title, [.. numbered], [.. chapters], type);
     }
 
     private float LineOf(float size) => size * leading;
@@ -251,7 +250,7 @@ internal sealed class PaperPdf
             var rows = Math.Max(1, Math.Min((roll.Entries.Length - at + columns - 1) / columns, (int)((Bottom - y) / LineOf(size))));
             for (var place = 0; place < rows * columns && at < roll.Entries.Length; place++, at++)
             {
-                var entry = new PdfText(0, 0, PlainText.ForXml(roll.Entries[at]), size) { Tag = new("LBody", new("LI", list)) };
+                var entry = new PdfText(0, 0, Printable.Of(roll.Entries[at]), size) { Tag = new("LBody", new("LI", list)) };
                 var (column, row) = Math.DivRem(place, rows);
                 Put([entry], size, margin + column * Across / columns, y + row * LineOf(size));
             }

@@ -5,7 +5,7 @@ using System.Text;
 namespace CalCities.Collab.Papers;
 
 /// <summary>Writes a PDF's numbered objects in any order, and at the end the table that finds them (ISO 32000-1, 7.5).</summary>
-internal sealed class PdfOutput
+public sealed class PdfOutput
 {
     private readonly Stream target;
 

@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 
 namespace CalCities.Collab.Papers;
 
-/// <summary>A page to write: the hub's own text, or an upload's page above a foot. Sizes are in points.</summary>
-internal sealed record PdfPage(ImmutableArray<PdfText> Texts)
+/// <summary>A page to write: text to set, or a copied page above a foot. Sizes are in points.</summary>
+public sealed record PdfPage(ImmutableArray<PdfText> Texts)
 {
     public const float ShortSide = 612, LongSide = 792, Margin = 64;
 
@@ -36,7 +36,7 @@ internal sealed record PdfPage(ImmutableArray<PdfText> Texts)
 }
 
 /// <summary>Words in one look on one line. X is from the left, and Y is their baseline, from the top.</summary>
-internal sealed record PdfText(float X, float Y, string Text, float Size, PaperLook Look = PaperLook.Plain)
+public sealed record PdfText(float X, float Y, string Text, float Size, PaperLook Look = PaperLook.Plain)
 {
     /// <summary>What they are part of. Null for what a screen reader skips: a foot, or a table's head on a later page.</summary>
     public PdfTag? Tag { get; init; }
@@ -47,11 +47,11 @@ internal sealed record PdfText(float X, float Y, string Text, float Size, PaperL
     public int Color { get; init; }
 }
 
-/// <summary>An upload's page. It is fitted onto US letter above the foot, unless it keeps its size.</summary>
-internal sealed record PdfInsert(PdfSheet Sheet, PdfTag Tag, bool KeepsSize = false);
+/// <summary>A copied page. It is fitted onto US letter above the foot, unless it keeps its size.</summary>
+public sealed record PdfInsert(PdfSheet Sheet, PdfTag Tag, bool KeepsSize = false);
 
-/// <summary>A picture on a page of the hub's own. X is from the left, and Y is its upper edge, from the top.</summary>
-internal sealed record PdfPicture(PaperPicture Source, float X, float Y, float Width, float Height, PdfTag Tag);
+/// <summary>A picture on a page of text. X is from the left, and Y is its upper edge, from the top.</summary>
+public sealed record PdfPicture(PaperPicture Source, float X, float Y, float Width, float Height, PdfTag Tag);
 
 /// <summary>Leads to a place in the PDF, or else to an address.</summary>
-internal sealed record PdfLink(PaperPlace? To, string? Address);
+public sealed record PdfLink(PaperPlace? To, string? Address);

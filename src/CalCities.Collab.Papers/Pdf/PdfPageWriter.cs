@@ -5,7 +5,7 @@ namespace CalCities.Collab.Papers;
 
 /// <summary>Writes the pages of one PDF, with their tags, links and fonts.</summary>
 /// <param name="numbers">The objects that are reserved for the pages.</param>
-/// <param name="type">Null where no page has text of the hub's own.</param>
+/// <param name="type">Null where no page has text to set.</param>
 internal sealed class PdfPageWriter(PdfOutput output, int[] numbers, Typesetter? type)
 {
     private const double FootHeight = 36;

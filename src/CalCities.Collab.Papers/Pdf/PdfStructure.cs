@@ -3,7 +3,7 @@ using static CalCities.Collab.Papers.PdfOutput;
 namespace CalCities.Collab.Papers;
 
 /// <summary>A part of a document as a screen reader hears it. Role is a standard type such as "H2", "LI" or "TH".</summary>
-internal sealed class PdfTag(string role, PdfTag? parent = null)
+public sealed class PdfTag(string role, PdfTag? parent = null)
 {
     public string Role => role;
 

@@ -3,14 +3,14 @@ using System.Collections.Immutable;
 namespace CalCities.Collab.Papers;
 
 /// <summary>The fonts of PDF files: DejaVu Sans, which ships with the program, and Noto for other scripts where it is installed.</summary>
-internal sealed class PaperFonts
+public sealed class PaperFonts
 {
     public static readonly string ShippedFolder = Path.Combine(AppContext.BaseDirectory, "Fonts");
 
     /// <summary>Where Debian's fonts-noto-cjk and fonts-noto-core are installed.</summary>
     public static readonly ImmutableArray<string> SystemFolders = ["/usr/share/fonts/opentype/noto", "/usr/share/fonts/truetype/noto"];
 
-    /// <summary>Letters that a paper of this league can't do without.</summary>
+    /// <summary>Letters that a paper can't do without.</summary>
     private const string Needed = "La Cañada Flintridge “Yes” – ½ §";
 
     private static readonly (string Plain, string Bold)[] Files =
@@ -33,10 +33,10 @@ internal sealed class PaperFonts
     public static PaperFonts Shipped => LazyShipped.Value;
 
     /// <summary>The first face that has all of these letters; null where none has.</summary>
-    public PaperFace? With(string letters, bool bold) =>
+    internal PaperFace? With(string letters, bool bold) =>
         (bold ? boldFaces : plainFaces).Select(face => face.Value).FirstOrDefault(face => face?.Has(letters) == true);
 
-    public PaperFace Main(bool bold) => (bold ? boldFaces : plainFaces)[0].Value!;
+    internal PaperFace Main(bool bold) => (bold ? boldFaces : plainFaces)[0].Value!;
 
     /// <summary>The fonts in a folder, with Noto from there or from the system's folders. Null if it has no usable pair.</summary>
     public static PaperFonts? Find(string folder, IEnumerable<string> systemFolders)
@@ -63,15 +63,4 @@ internal sealed class PaperFonts
         var bold = path.Replace("-Regular.", "-Bold.", StringComparison.Ordinal);
         return File.Exists(bold) ? bold : path;
     }
-}
-
-/// <summary>Writes PDF files with the fonts in the folder Papers:Fonts, or else the shipped ones.</summary>
-internal sealed class PaperPress(IConfiguration settings)
-{
-    private readonly Lazy<PaperFonts?> configured = new(() =>
-        settings["Papers:Fonts"] is { Length: > 0 } folder ? PaperFonts.Find(folder, PaperFonts.SystemFolders) : null);
-
-    public PaperFonts Fonts => configured.Value ?? PaperFonts.Shipped;
-
-    public byte[] Print(Paper paper) => PaperPdf.Of(paper, Fonts);
 }

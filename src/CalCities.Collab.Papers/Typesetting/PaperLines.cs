@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
-using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Papers;
 
@@ -77,7 +76,7 @@ internal sealed partial class PaperLines(Typesetter type)
     /// <summary>A web address that is written out is a link too.</summary>
     private static IEnumerable<PaperRun> WithLinks(PaperRun run)
     {
-        var (text, from) = (PlainText.ForXml(run.Text), 0);
+        var (text, from) = (Printable.Of(run.Text), 0);
         foreach (var found in run is { Address: null, Look: not PaperLook.Struck } ? Address.Matches(text).AsEnumerable() : [])
         {
             yield return run with { Text = text[from..found.Index] };

@@ -3,7 +3,7 @@ using HarfBuzzSharp;
 namespace CalCities.Collab.Papers;
 
 /// <summary>Measures and shapes the lines of one paper in any script: each word in the first font that has it, joined and turned.</summary>
-internal sealed class Typesetter(PaperFonts fonts)
+public sealed class Typesetter(PaperFonts fonts)
 {
     private readonly Dictionary<(string, bool), Glyphs[]> known = [];
 
@@ -11,7 +11,7 @@ internal sealed class Typesetter(PaperFonts fonts)
     public float WidthOf(string line, bool bold) => Set(line, bold).Sum(glyphs => glyphs.Width);
 
     /// <summary>The line's glyphs, from left to right.</summary>
-    public Glyphs[] Set(string line, bool bold)
+    internal Glyphs[] Set(string line, bool bold)
     {
         if (known.TryGetValue((line, bold), out var set))
             return set;

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using CalCities.Collab.Kernel;
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
@@ -8,7 +7,7 @@ using DocumentFormat.OpenXml.Wordprocessing;
 namespace CalCities.Collab.Papers;
 
 /// <summary>A paper as a Word document to edit, whose headings are headings.</summary>
-internal static class PaperWord
+public static class PaperWord
 {
     /// <summary>Between paragraphs: 8 points, in twentieths.</summary>
     private const string Apart = "160";
@@ -21,7 +20,7 @@ internal static class PaperWord
         using var bytes = new MemoryStream();
         using (var document = WordprocessingDocument.Create(bytes, WordprocessingDocumentType.Document))
         {
-            (document.PackageProperties.Title, document.PackageProperties.Language) = (PlainText.ForXml(paper.Title), "en-US");
+            (document.PackageProperties.Title, document.PackageProperties.Language) = (Printable.Of(paper.Title), "en-US");
             var (main, margin) = (document.AddMainDocumentPart(), paper.IsDense ? Inch * 11 / 20 : Inch);
             var across = PageWidth - 2 * margin;
             main.AddNewPart<StyleDefinitionsPart>().Styles = new Styles(Defaults(paper), Style("Title", "Title", 36, null),
@@ -103,7 +102,7 @@ internal static class PaperWord
 
     private static Run Of(PaperRun run)
     {
-        var text = new Text(PlainText.ForXml(run.Text)) { Space = SpaceProcessingModeValues.Preserve };
+        var text = new Text(Printable.Of(run.Text)) { Space = SpaceProcessingModeValues.Preserve };
         return run.Look switch
         {
             PaperLook.Bold => new Run(new RunProperties(new Bold()), text),

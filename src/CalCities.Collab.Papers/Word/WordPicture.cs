@@ -1,4 +1,3 @@
-using CalCities.Collab.Kernel;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
 using Art = DocumentFormat.OpenXml.Drawing;
@@ -29,7 +28,7 @@ internal static class WordPicture
                 new Art.PresetGeometry(new Art.AdjustValueList()) { Preset = Art.ShapeTypeValues.Rectangle }));
         var inline = new Placing.Inline(
             new Placing.Extent { Cx = width, Cy = height },
-            new Placing.DocProperties { Id = 1, Name = "Letterhead", Description = PlainText.ForXml(words) },
+            new Placing.DocProperties { Id = 1, Name = "Letterhead", Description = Printable.Of(words) },
             new Art.Graphic(new Art.GraphicData(drawn) { Uri = drawn.NamespaceUri }));
         return new(
             new ParagraphProperties(new SpacingBetweenLines { After = "120" }, new Justification { Val = JustificationValues.Center }),

@@ -15,12 +15,13 @@ internal enum Area
     App,
 }
 
-/// <summary>A type's area is the folder of the file that declares it. A slice can have files in several areas.</summary>
+/// <summary>A type's area is the folder of the file that declares it.</summary>
 internal static partial class Areas
 {
     private static readonly ILookup<(string Project, string Type), Area> Declared = (
         from file in Repository.Sources("src", ".cs", ".razor")
         let path = file.Path.Split(Path.DirectorySeparatorChar)
+        where path[1] != "CalCities.Collab.Papers"
         let area = path.Length == 3 ? Area.App : Enum.Parse<Area>(path[2])
         let space = Namespace().Match(file.Text) is { Success: true } named
             ? named.Groups[1].Value
@@ -31,6 +32,8 @@ internal static partial class Areas
     /// <summary>Throws for a type that no file declares, or whose parts are in different areas.</summary>
     public static Area Of(Type type)
     {
+        if (type.Assembly == typeof(Papers.Paper).Assembly)
+            return Area.Platform;
         var areas = Declared[(type.Assembly.GetName().Name!, NameOf(type))].Distinct().ToList();
         return areas is [var area] ? area : throw new InvalidOperationException($"{type} is declared in {areas.Count} areas.");
     }

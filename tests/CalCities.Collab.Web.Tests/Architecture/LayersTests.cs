@@ -68,6 +68,13 @@ public sealed class LayersTests
             || name.StartsWith("Microsoft.AspNetCore.SignalR", StringComparison.Ordinal));
 
     [Fact]
+    public void The_writers_of_PDF_and_Word_files_know_nothing_of_the_hub() =>
+        Assert.Equal(["DiffPlex", "DocumentFormat.OpenXml", "DocumentFormat.OpenXml.Framework", "HarfBuzzSharp"],
+            References(typeof(Papers.Paper).Assembly)
+                .Where(name => !name.StartsWith("System", StringComparison.Ordinal) && name != "netstandard")
+                .Order(StringComparer.Ordinal));
+
+    [Fact]
     public void Pages_reach_no_database_but_through_the_grains() =>
         Assert.DoesNotContain(References(Web), name => name is "Dapper" or "Npgsql" or "Microsoft.Data.Sqlite" or "dbup-core");
 

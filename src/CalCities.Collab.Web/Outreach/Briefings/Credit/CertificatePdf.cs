@@ -32,7 +32,7 @@ internal static class CertificatePdf
             texts.Add(new(left, baseline, $"{line.Text} ", line.Size, look) { Tag = line.Tag, Color = line.Color });
         }
 
-        return PdfBinder.Write(Certificate.Title, [new([.. texts]) { IsLandscape = true, Decoration = Frame }], [], type);
+        return PdfFile.Write(Certificate.Title, [new([.. texts]) { IsLandscape = true, Decoration = Frame }], [], type);
     }
 
     private static IEnumerable<Line> TextOf(Certificate certificate, string host, bool isDemonstration)

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.IO.Compression;
 using System.Text;
 using UglyToad.PdfPig.Core;
@@ -6,13 +5,6 @@ using UglyToad.PdfPig.Tokens;
 using static CalCities.Collab.Papers.PdfOutput;
 
 namespace CalCities.Collab.Papers;
-
-/// <summary>A copied page, upright, as an object that a new page can draw. Sizes are in points.</summary>
-internal sealed record PdfSheet(int Form, double Width, double Height, ImmutableArray<SheetLink> Links);
-
-/// <summary>An area of a sheet that leads so many pages ahead (or back) in its own file, or else to an address.</summary>
-/// <param name="Border">The entries that say how it is framed or underlined.</param>
-internal sealed record SheetLink(PdfRectangle Area, int? PagesAhead, string? Address, string Border);
 
 /// <summary>Copies what pages look like, and their links. Filled-in fields, signatures and markup become part of the picture.</summary>
 internal sealed class PdfPageCopier(PdfSource source, PdfAnnotations annotations, PdfNavigation navigation, PdfOutput output)
@@ -100,7 +92,7 @@ internal sealed class PdfPageCopier(PdfSource source, PdfAnnotations annotations
         {
             var (target, address) = (navigation.PageOf(link), navigation.AddressOf(link));
             if ((target is not null || address is not null) && Transformed(PlaceOf(link), upright) is { } area)
-                yield return new(area, target - number, address, BorderOf(link));
+                yield return new((area.Left, area.Bottom, area.Right, area.Top), target - number, address, BorderOf(link));
         }
     }
 
