@@ -10,6 +10,8 @@ internal static class GovernanceArea
 {
     public static void AddGovernance(this WebApplicationBuilder builder)
     {
+        builder.Services.AddSingleton<ILedgerSource, MeetingEntries>().AddSingleton<ILedgerSource, ElectionEntries>()
+            .AddSingleton<ILedgerSource, ResolutionEntries>();
         builder.AddLedger();
         builder.Services.AddSingleton<PacketReader>().AddSingleton<PacketPress>().AddSingleton<PublicMinutes>().AddSingleton<Usher>();
     }

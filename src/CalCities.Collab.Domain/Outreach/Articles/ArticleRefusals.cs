@@ -4,7 +4,7 @@ namespace CalCities.Collab.Articles;
 
 public static class ArticleRefusals
 {
-    public static readonly Refusal OnlyStaff = new("OnlyStaff", "Only league staff can change the public pages.");
+    public static readonly Refusal OnlyStaff = PublicPages.OnlyStaff;
     public static readonly Refusal TitleTaken = new("TitleTaken",
         "This was already published. Open it and choose “Edit” to change it.");
     public static readonly Refusal ChangedMeanwhile = new("ChangedMeanwhile",

@@ -7,7 +7,7 @@ namespace CalCities.Collab.Articles;
 public sealed class ArticleRights : IRights
 {
     public static readonly Right Write =
-        new("any", ActorKinds.Staff, ArticleRefusals.OnlyStaff, "articles.publish", "articles.take-down");
+        new("any", PublicPages.Editors, ArticleRefusals.OnlyStaff, "articles.publish", "articles.take-down");
 
     public static readonly Right SeeAll = new("taken down or replaced", ActorKinds.Staff, ArticleRefusals.OnlyStaff, "see article");
 

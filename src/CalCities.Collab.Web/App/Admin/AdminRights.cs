@@ -5,14 +5,6 @@ using CalCities.Collab.Security;
 
 namespace CalCities.Collab.Admin;
 
-/// <summary>Refusals of the pages for whoever runs the hub.</summary>
-public static class AdminRefusals
-{
-    public static readonly Refusal SuspendedAccount = new("SuspendedAccount",
-        "The account with this address is suspended. Name another address; that admin can reinstate it.");
-    public static readonly Refusal OnlyAdmins = new("OnlyAdmins", "This is for the hub's administrators. Ask league staff.");
-}
-
 /// <summary>Who may see how the hub runs: its admins, and of some things the league's staff. None of it shows what people wrote.</summary>
 internal sealed class AdminRights : IRights
 {

@@ -30,7 +30,7 @@ public sealed partial class TodayPage : LiveComponent
     private int NewPosts => unread.Values.Sum();
 
     private IEnumerable<MeetingRow> LiveMeetings =>
-        latest?.Viewer is { } viewer ? (meetings?.Result?.Rows ?? []).Where(row => row.IsLive && OwnCalendar.IsOwn(viewer, row.Group)) : [];
+        latest?.Viewer is { } viewer ? (meetings?.Result?.Rows ?? []).Where(row => row.IsLive && OwnMeetings.IsOwn(viewer, row.Group)) : [];
 
     protected override async Task Follow()
     {

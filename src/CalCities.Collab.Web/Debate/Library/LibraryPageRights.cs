@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using CalCities.Collab.Articles;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Security;
 
@@ -13,6 +12,6 @@ internal sealed class LibraryPageRights : IRights
         new("any", Relations.Anyone, WebRefusals.NotFound,
             "page /library", "page /library/{Id}", "page /library/{Id}/{EditionNumber}",
             "page /library/{Id}/{EditionNumber}/{Paragraph}"),
-        new("any", ActorKinds.Staff, ArticleRefusals.OnlyStaff, "page /admin/library"),
+        new("any", PublicPages.Editors, PublicPages.OnlyStaff, "page /admin/library"),
     ];
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using CalCities.Collab.Articles;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Security;
 
@@ -13,6 +12,6 @@ internal sealed class RoundPageRights : IRights
         new("any", Relations.Anyone, WebRefusals.NotFound, "page /apply"),
         new("any", Relations.Everyone, KernelRefusals.NoStanding,
             "page /apply/{Id}", "page /appointments", "page /appointments/{Id}/{Desk}"),
-        new("any", ActorKinds.Staff, ArticleRefusals.OnlyStaff, "page /admin/rounds"),
+        new("any", PublicPages.Editors, PublicPages.OnlyStaff, "page /admin/rounds"),
     ];
 }

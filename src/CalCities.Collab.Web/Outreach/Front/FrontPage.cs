@@ -1,16 +1,16 @@
 using CalCities.Collab.Articles;
-using CalCities.Collab.Shell;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Front;
 
-/// <summary>A page of the front door, which anyone may read.</summary>
-public abstract class FrontPage : StaticPage
+/// <summary>A public page that shows articles.</summary>
+public abstract class FrontPage : PublicPage
 {
     [Inject] protected ArticleQueries Articles { get; set; } = null!;
 
-    /// <summary>Null unless staff are looking.</summary>
-    protected string? ForStaff(string address) => ArticleRights.MayWrite(Viewer) ? address : null;
+    /// <summary>The address of the text's first picture, if it has one.</summary>
+    protected static string? PictureOf(ArticleText text) =>
+        ArticleText.PicturesIn(text.Body).Select(ArticleText.AddressOfPicture).FirstOrDefault();
 
     protected string? EditOf(ArticleId id) => ForStaff(ArticleWords.EditOf(id));
 

@@ -1,9 +1,6 @@
 using System.Text;
-using CalCities.Collab.Conferences;
-using CalCities.Collab.Elections;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Mail;
-using CalCities.Collab.Meetings;
 using CalCities.Collab.SignIn;
 
 namespace CalCities.Collab.Ledger;
@@ -15,8 +12,6 @@ internal static class LedgerEndpoints
     /// <summary>After AddDemonstration, AddLive and AddInbox.</summary>
     public static void AddLedger(this WebApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<ILedgerSource, MeetingEntries>().AddSingleton<ILedgerSource, ElectionEntries>()
-            .AddSingleton<ILedgerSource, ResolutionEntries>();
         var host = Uri.TryCreate(MailLinks.From(builder.Configuration, []), UriKind.Absolute, out var hub) ? hub.IdnHost : "localhost";
         builder.Services.AddSingleton(services => new Notary(services, host)).AddSingleton<LedgerReader>();
         builder.Services.AddHostedService<NotarySchedule>();

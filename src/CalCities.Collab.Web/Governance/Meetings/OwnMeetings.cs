@@ -1,0 +1,14 @@
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Meetings;
+
+/// <summary>Which groups' meetings count as a member's own.</summary>
+internal static class OwnMeetings
+{
+    /// <summary>League staff and the league's clerk serve every group.</summary>
+    public static bool ServesAll(Viewer viewer) => viewer.Standing.Duty is Duty.Staff or Duty.Clerk;
+
+    public static bool IsOwn(Viewer viewer, GroupId group) => ServesAll(viewer) || viewer.Standing.RoleIn(group) is not null;
+}

@@ -1,0 +1,12 @@
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Shell;
+
+namespace CalCities.Collab.Front;
+
+/// <summary>A page that anyone may read.</summary>
+public abstract class PublicPage : StaticPage
+{
+    /// <summary>Null unless staff are looking.</summary>
+    protected string? ForStaff(string address) =>
+        Viewer is not null && (Relations.Of(Viewer.Standing) & PublicPages.Editors) != ActorKinds.Nobody ? address : null;
+}
