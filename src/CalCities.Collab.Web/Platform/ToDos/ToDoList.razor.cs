@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Contributions;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 using Microsoft.AspNetCore.Components;
@@ -9,9 +10,6 @@ namespace CalCities.Collab.Today;
 public sealed partial class ToDoList : LiveComponent, IWatching
 {
     private const int AtFirst = 3;
-
-    private static readonly Type[] AllSources =
-        [.. typeof(ToDoList).Assembly.GetTypes().Where(type => type.IsClass && type.IsAssignableTo(typeof(IToDoSource)))];
 
     private IToDoSource[]? sources;
     private List<ToDo> all = [];
@@ -38,7 +36,8 @@ public sealed partial class ToDoList : LiveComponent, IWatching
 
     protected override async Task Follow()
     {
-        sources ??= [.. (Only ?? AllSources).Select(type => (IToDoSource)ActivatorUtilities.CreateInstance(Services, type))];
+        sources ??= Only?.Select(type => (IToDoSource)ActivatorUtilities.CreateInstance(Services, type)).ToArray()
+            ?? Contributors<IToDoSource>.Create(Services);
         dismissed ??= await Dismissals.Keys();
         List<ToDo> found = [];
         if ((await Watch(Me)).Viewer is { } viewer)

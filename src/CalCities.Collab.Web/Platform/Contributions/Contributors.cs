@@ -1,0 +1,17 @@
+using System.Collections.Immutable;
+using System.Reflection;
+
+namespace CalCities.Collab.Contributions;
+
+/// <summary>The classes that implement a page's interface. This is how a page uses later areas without naming them.</summary>
+internal static class Contributors<T> where T : class
+{
+    public static ImmutableArray<Type> Types { get; } =
+    [
+        .. typeof(T).Assembly.GetTypes().Where(type => !type.IsAbstract && type.IsAssignableTo(typeof(T)))
+            .OrderBy(type => type.GetCustomAttribute<PartOrderAttribute>()?.Order ?? 0),
+    ];
+
+    /// <summary>A new one of each, with the services that its constructor asks for.</summary>
+    public static T[] Create(IServiceProvider services) => [.. Types.Select(type => (T)ActivatorUtilities.CreateInstance(services, type))];
+}
