@@ -1,11 +1,7 @@
 using System.Collections.Immutable;
-using CalCities.Collab.Conversations;
 using CalCities.Collab.Groups;
-using CalCities.Collab.Legislators;
-using CalCities.Collab.Letters;
 using CalCities.Collab.Live;
 using CalCities.Collab.Members;
-using CalCities.Collab.Records;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Cities;
@@ -17,27 +13,20 @@ public sealed partial class CityPage : LiveComponent
     internal const int AtFirst = 30;
 
     private Watch<CityView>? city;
-    private Watch<LegislatureView>? legislature;
     private IndexWatch<Officials>? officials;
-    private IndexWatch<ConversationList>? conversations;
     private IndexWatch<RosterRow[]>? assembly;
-    private IndexWatch<LetterList>? letters;
     private GroupRow? division;
     private bool looked, allOfficials;
 
     [Parameter, EditorRequired] public required string Slug { get; set; }
 
     [Inject] private MemberQueries Members { get; set; } = null!;
-    [Inject] private LetterQueries Letters { get; set; } = null!;
     [Inject] private GroupQueries Groups { get; set; } = null!;
-    [Inject] private ConversationQueries Conversations { get; set; } = null!;
 
     private CityView? view => city?.View;
     private CityId Id => new(Slug);
     private bool MayKeep => city?.Viewer is { } viewer && CityRights.MayKeep(viewer.Standing, Id);
     private bool MayDesignate => city?.Viewer is { } viewer && CityRights.MayDesignate(viewer.Standing, Id);
-    private bool MayHaveRecord => city?.Viewer is { } viewer && RecordRights.AgainstCity(viewer.Standing, viewer.Standing.Home, Id) is null;
-    private bool IsItsClerk => city?.Viewer is { } viewer && ConversationRights.MaySee(viewer.Standing, Id);
 
     protected override async Task Follow()
     {
@@ -47,7 +36,6 @@ public sealed partial class CityPage : LiveComponent
             return;
         }
 
-        legislature = await Watch(LegislatureId.California);
         city = await Watch(Id);
         looked = true;
         if (view is null)
@@ -56,9 +44,7 @@ public sealed partial class CityPage : LiveComponent
         officials = await WatchIndex(MemberQueries.TopicOf(id), "officials", async cancel => new Officials(await Members.Of(id, cancel)), (_, all) => all);
         assembly = await WatchIndex($"groups/{GroupId.Assembly}", "seats",
             async _ => (await Groups.Roster(GroupId.Assembly)).ToArray(), (_, all) => all);
-        letters = await WatchIndex(LetterQueries.TopicOf(id), "sent", cancel => Letters.SentBy(id, cancel), (_, all) => all);
         division = (await Groups.All()).FirstOrDefault(row => row.Group == view?.Division);
-        conversations = IsItsClerk ? await WatchIndex(ConversationQueries.TopicOf(id), "council", cancel => Conversations.Of(id, cancel), ConversationList.For) : null;
     }
 
     /// <summary>From the General Assembly's own roster, by which its roll is called.</summary>

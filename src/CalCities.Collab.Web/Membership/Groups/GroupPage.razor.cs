@@ -4,8 +4,6 @@ using CalCities.Collab.Cities;
 using CalCities.Collab.Design;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
-using CalCities.Collab.Meetings;
-using CalCities.Collab.Threads;
 using Microsoft.AspNetCore.Components;
 
 namespace CalCities.Collab.Groups;
@@ -27,13 +25,9 @@ public sealed partial class GroupPage : LiveComponent
     ];
 
     private Watch<GroupView>? group;
-    private IndexWatch<ThreadList>? threads;
-    private IndexWatch<MeetingList>? meetings;
     private IndexWatch<Roster>? roster;
     private IndexWatch<GroupNames>? groups;
     private bool looked;
-    private ThreadList? counted;
-    private ImmutableDictionary<ThreadId, int> unread = ImmutableDictionary<ThreadId, int>.Empty;
     private ImmutableArray<CityRow> cities = [];
 
     [Parameter, EditorRequired] public required string Slug { get; set; }
@@ -42,15 +36,11 @@ public sealed partial class GroupPage : LiveComponent
 
     [Inject] private GroupQueries Groups { get; set; } = null!;
     [Inject] private CityQueries Cities { get; set; } = null!;
-    [Inject] private ThreadQueries Threads { get; set; } = null!;
-    [Inject] private MeetingQueries Meetings { get; set; } = null!;
-    [Inject] private IGrainFactory Grains { get; set; } = null!;
 
     protected override bool FollowsEveryChange => true;
 
     private GroupView? view => group?.View;
     private IReadOnlyDictionary<string, GroupRow> names => groups?.Result?.BySlug ?? GroupNames.None;
-    private bool MayOpen => view is { End: null } && group?.Viewer is { } viewer && ThreadRights.MayWrite(viewer.Standing, new GroupId(Slug));
 
     private bool MayVacate(Appointer? by) => group?.Viewer is { } viewer && GroupRights.MayAppoint(viewer.Standing, by);
 
@@ -88,32 +78,14 @@ public sealed partial class GroupPage : LiveComponent
             return;
         if (cities.IsEmpty && view.Kind is GroupKind.Division or GroupKind.Exchange)
             cities = await Cities.All(Gone);
-        threads = await WatchIndex(ThreadQueries.TopicOf(id), "rows", cancel => Threads.Of(id, cancel), ThreadList.For);
-        meetings = await WatchIndex(MeetingQueries.TopicOf(id), "rows", cancel => Meetings.Of(id, cancel), (_, all) => all);
         roster = await WatchIndex($"groups/{id}", "roster", async _ => new Roster(await Groups.Roster(id)), (_, found) => found);
         groups = await WatchIndex(GroupQueries.TopicOfAll, "names", async _ => new GroupNames((await Groups.All(withEnded: true)).ToDictionary(row => row.Group.Value, StringComparer.Ordinal)), (_, all) => all);
-        if (threads.Result is { } list && !ReferenceEquals(counted, list))
-        {
-            counted = list;
-            unread = await Threads.CountUnread(Grains, Me, LatestThreads!.Value, Gone);
-        }
     }
 
     private PageTab[] OfferedTabs() => MayChange ? [.. AllTabs, Settings] : AllTabs;
 
     private bool MayChange => view is { End: null } && group?.Viewer is { Standing: var standing }
         && (GroupRights.MayKeep(standing) || GroupRights.AllowSoundings.Allows(standing.To(view.Group)));
-
-    private string NoThread => MayOpen
-        ? "No discussion yet. Start one, and everyone in this group sees it right away."
-        : "This group has no discussions open to all members yet. Follow it to hear when it does.";
-
-    private static string NoMeeting => "No meeting is scheduled. The group’s chair or clerk can schedule one.";
-
-    private IReadOnlyList<MeetingRow>? MeetingsByDay =>
-        meetings?.Result is { } all ? [.. all.Coming(Clock.GetUtcNow()), .. all.Past(Clock.GetUtcNow())] : null;
-
-    private ImmutableArray<ThreadRow>? LatestThreads => threads?.Result is { } list ? [.. list.Rows.Take(ThreadQueries.PageSize)] : null;
 
     private sealed record Roster(ImmutableArray<RosterRow> Rows);
 

@@ -17,7 +17,7 @@ public sealed class GroupComponentsTests : BunitContext
     public void Groups_are_listed_by_kind_with_their_sentence_size_and_next_meeting_and_ones_own_come_first()
     {
         var directory = Render<GroupDirectory>(p => p.Add(d => d.Groups, [Eq, Ps, Bay, Coast]).Add(d => d.Seats, [new Seat(Eq.Group, Role.Chair)])
-            .Add(d => d.Meetings, [new(Ps.Group, Ps.Name, new(2030, 1, 10, 18, 0, 0, TimeSpan.Zero), null)]));
+            .Add(d => d.Meetings, [new(Ps.Group, new(2030, 1, 10, 18, 0, 0, TimeSpan.Zero))]));
 
         Assert.Equal(["Your groups", "Policy committees", "Regional divisions", "Exchanges"],
             directory.FindAll("h2").Select(heading => heading.TextContent), StringComparer.Ordinal);

@@ -1,0 +1,18 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Contributions;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Cities;
+
+/// <summary>What later areas add to a city's page.</summary>
+public static class CitySlots
+{
+    /// <summary>Below the officials.</summary>
+    public sealed record Cards(CityId City, CityView View, Standing? Standing, ImmutableArray<MemberRow> Officials) : ISlot;
+
+    /// <summary>At the top of the side column.</summary>
+    public sealed record SideCards(CityId City, Standing? Standing) : ISlot;
+
+    /// <summary>At the end of the card "About".</summary>
+    public sealed record AboutLinks(CityId City, Standing? Standing) : ISlot;
+}

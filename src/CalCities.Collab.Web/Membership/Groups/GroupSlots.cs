@@ -1,0 +1,27 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Contributions;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Groups;
+
+/// <summary>What later areas add to a group's page.</summary>
+public static class GroupSlots
+{
+    /// <summary>Buttons in the heading of a group that has not ended.</summary>
+    public sealed record Actions(GroupView View, Standing Standing, string Tab) : ISlot;
+
+    /// <summary>The forms that those buttons open.</summary>
+    public sealed record Forms(GroupId Group, Standing Standing, ImmutableArray<RosterRow> Roster) : ISlot;
+
+    public sealed record DiscussionsTab(GroupView View, Standing? Standing) : ISlot;
+
+    /// <summary>At the top of the column beside the discussions.</summary>
+    public sealed record Upcoming(GroupView View) : ISlot;
+
+    public sealed record MeetingsTab(GroupView View, Standing? Standing, ImmutableArray<RosterRow> Roster) : ISlot;
+
+    public sealed record BillsTab(GroupView View) : ISlot;
+
+    /// <summary>Below the roster and the cities.</summary>
+    public sealed record PeopleTab(GroupId Group, ImmutableArray<RosterRow> Roster) : ISlot;
+}
