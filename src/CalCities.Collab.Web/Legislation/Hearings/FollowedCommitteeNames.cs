@@ -1,0 +1,11 @@
+using CalCities.Collab.Following;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Hearings;
+
+internal sealed class FollowedCommitteeNames(HearingQueries hearings) : ISubjectNames
+{
+    public async Task<IEnumerable<SubjectName>> Of(ILookup<string, string> keys, Standing reader, CancellationToken cancel) =>
+        from committee in await hearings.Committees(cancel)
+        select new SubjectName(SubjectId.OfCommittee(committee.Code), committee.Name);
+}

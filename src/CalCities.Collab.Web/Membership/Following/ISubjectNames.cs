@@ -1,0 +1,12 @@
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Following;
+
+internal sealed record SubjectName(SubjectId Subject, string Name);
+
+/// <summary>Names what a member follows in one slice, as far as they may read it.</summary>
+internal interface ISubjectNames
+{
+    /// <param name="keys">The keys of the followed subjects, by their type.</param>
+    Task<IEnumerable<SubjectName>> Of(ILookup<string, string> keys, Standing reader, CancellationToken cancel);
+}
