@@ -10,13 +10,13 @@ public sealed partial class StaticFormsTests
         [
             "Accounts/AccountsEndpoints.cs 2",   // signing in: creating a passkey
             "Api/V1/CommandsApi.cs 2",           // programs
-            "Briefings/RoomEndpoints.cs 1",      // programs: the room's script
+            "Briefings/Room/RoomEndpoints.cs 1", // programs: the room's script
+            "Demo/PersonaSignIn.cs 1",           // signing in
             "Extracts/ExtractHosting.cs 1",      // files: gigabytes, written as they arrive
             "Inbox/InboxEndpoints.cs 1",         // programs: one-click unsubscribe
             "Letters/LetterFiles.cs 1",          // files: a page can't answer with a zip
             "Push/PushHosting.cs 1",             // programs: a browser renews its subscription
             "Records/RecordEndpoints.cs 2",      // files: the same
-            "SignIn/PersonaSignIn.cs 1",
             "SignIn/SignInEndpoints.cs 1",
             "SignIn/SignInForms.cs 6",
         ],
@@ -26,10 +26,11 @@ public sealed partial class StaticFormsTests
     [Fact]
     public void Only_the_forms_of_those_endpoints_are_written_by_hand() => Assert.Equal(
         [
-            "Accounts/MePage.razor 1", "Demo/Guide.razor 1", "Demo/Tours.razor 1", "Extracts/ImportsPage.razor 1",
+            "Accounts/MePage.razor 1", "Demo/Guide.razor 1", "Demo/PersonaPicker.razor 1", "Demo/Tours.razor 1",
+            "Extracts/ImportsPage.razor 1",
             "Letters/BillLettersPage.razor 1", "Records/CityRecordPage.razor 1", "Records/MyRecordPage.razor 1",
             "Shell/MainLayout.razor 1", "Shell/PostAnswer.razor 1", "Shell/PostForm.razor 1",
-            "SignIn/CodePage.razor 1", "SignIn/LinkForm.razor 1", "SignIn/SignInPage.razor 1", "SignIn/WaysToSignIn.razor 2",
+            "SignIn/CodePage.razor 1", "SignIn/LinkForm.razor 1", "SignIn/WaysToSignIn.razor 2",
         ],
         Uses(PostingForm()));
 
