@@ -76,7 +76,12 @@ public abstract record ThreadCommand : ICommand
     public sealed record RemoveAttachment(PostId Id, string Hash) : ThreadCommand;
 
     [GenerateSerializer, Immutable, Alias("threads.agree")]
-    public sealed record Agree(PostId Id) : ThreadCommand;
+    public sealed record Agree(PostId Id) : ThreadCommand
+    {
+        /// <summary>The text that the member read; 0 is the first. It is refused if the post was edited since.</summary>
+        [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public int? Revision { get; init; }
+    }
 
     [GenerateSerializer, Immutable, Alias("threads.take-back-agreement")]
     public sealed record TakeBackAgreement(PostId Id) : ThreadCommand;

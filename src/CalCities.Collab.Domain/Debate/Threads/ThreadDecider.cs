@@ -259,6 +259,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             { State: PostState.Withdrawn } => ThreadRefusals.PostWithdrawn,
             var post when post.Author == by.Member => ThreadRefusals.OwnPost,
             var post when post.Agreed.Contains(by.Member.Value) => Decision<ThreadEvent>.Accept(),
+            var post when c.Revision is { } read && read != post.Lengths.Length - 1 => ThreadRefusals.EditedSince,
             { Agreed.Count: >= MaxAgreements } => ThreadRefusals.TooManyAgreements,
             var post when AnswersFellow(given, [post.Author]) is { } held => held,
             _ => new ThreadEvent.Agreed(c.Id, Line(book, by)),
