@@ -81,7 +81,7 @@ internal sealed partial class LivePage(Line line) : IAsyncDisposable, IInvocatio
         return wait.Seen.Task.WaitAsync(Limit);
     }
 
-    /// <summary>Says, as threads.js does, that the posts of these numbers were on the screen.</summary>
+    /// <summary>Says, as reading.js does, that the posts of these numbers were on the screen.</summary>
     public Task HasRead(IEnumerable<int> numbers) =>
         Send("BeginInvokeDotNetFromJS", "1", null, "Read", discussion, $"[[{string.Join(',', numbers)}]]");
 

@@ -36,7 +36,7 @@ public static class Pages
             circuits.DisconnectedCircuitMaxRetained = MaxRetainedCircuits;
             circuits.DisconnectedCircuitRetentionPeriod = TimeSpan.FromMinutes(3);
         }).AddHubOptions(hub => hub.ClientTimeoutInterval = LongestSilence);
-        ScriptArguments.AddTo(builder.Services);
+        Live.BlazorInternals.SerializeArgumentsByType(builder.Services);
         builder.Services.AddMudServices(mud =>
         {
             mud.SnackbarConfiguration.PositionClass = MudBlazor.Defaults.Classes.Position.BottomCenter;

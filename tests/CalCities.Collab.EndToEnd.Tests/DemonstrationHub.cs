@@ -76,6 +76,7 @@ internal static class ThreadOnPage
         var visitor = await chromium.Visit(host, settings);
         await visitor.SignIn(persona, $"/threads/{thread}");
         await Assertions.Expect(visitor.WritingBox()).ToBeEnabledAsync();
+        await visitor.SendsPresses();
         return visitor;
     }
 }

@@ -64,6 +64,14 @@ public sealed class Visitor : IAsyncDisposable
     public Task DropConnection() => Page.EvaluateAsync(
         "() => { lastSocket.close(); lastSocket.dispatchEvent(new CloseEvent('close', { code: 1000, wasClean: true })); }");
 
+    /// <summary>Waits until the page's ballot, or its discussion and writing box, are connected to the hub.</summary>
+    public Task SendsPresses() => Polling.Until("the page sends presses", () => Page.EvaluateAsync<bool>("""
+        async () => {
+          const { queueAt } = await import('./press-queue.js'), parts = [...document.querySelectorAll('[data-topic], .composer')];
+          return parts.length > 0 && parts.every(({ dataset }) => queueAt(dataset.topic ?? JSON.parse(dataset.settings).place).send);
+        }
+        """));
+
     /// <summary>Goes on with the Tab key until the keyboard stands on what the selector names.</summary>
     public async Task TabTo(string selector)
     {

@@ -119,12 +119,12 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
         async Task PostWithoutAnswer(string? thenTyped = null)
         {
             await visitor.WritingBox().FillAsync(Draft);
-            await visitor.Page.EvaluateAsync("async () => { (await import('./unanswered.js')).line.isDown = true; }");
+            await visitor.Page.EvaluateAsync("async () => { (await import('./circuit.js')).line.isDown = true; }");
             await visitor.PostButton().ClickAsync();
             await Assertions.Expect(visitor.Page.GetByText("Not posted yet")).ToBeVisibleAsync();
             if (thenTyped is not null)
                 await visitor.WritingBox().FillAsync(thenTyped);
-            await visitor.Page.EvaluateAsync("async () => { (await import('./unanswered.js')).line.isDown = false; }");
+            await visitor.Page.EvaluateAsync("async () => { (await import('./circuit.js')).line.isDown = false; }");
         }
     }
 
@@ -163,22 +163,8 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
     private static async Task Post(Visitor visitor)
     {
         await Assertions.Expect(visitor.WritingBox()).ToHaveValueAsync(Draft);
-        // Pressed while the line is down, it is kept and goes out when the line is back, or (the page was loaded again) waits for another press.
-        var isPosted = false;
-        for (var press = 1; press <= 10 && !isPosted; press++)
-        {
-            await visitor.PostButton().ClickAsync();
-            var end = await visitor.Page.WaitForFunctionAsync(
-                """
-                () => {
-                    const [composer, panel] = [document.querySelector('.composer'), document.getElementById('components-reconnect-modal')];
-                    if (composer?.querySelector('textarea').value === '') return 'posted';
-                    return composer && panel.hidden && !composer.querySelector('[aria-disabled]') ? 'kept' : null;
-                }
-                """);
-            isPosted = await end.JsonValueAsync<string>() is "posted";
-        }
-
+        await visitor.PostButton().ClickAsync();
+        await Assertions.Expect(visitor.WritingBox()).ToHaveValueAsync("");
         await Assertions.Expect(visitor.Posts().GetByRole(AriaRole.Listitem)).ToHaveCountAsync(1);
         await Assertions.Expect(visitor.Posts()).ToContainTextAsync(Draft);
     }

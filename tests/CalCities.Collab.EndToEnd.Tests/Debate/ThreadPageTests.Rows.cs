@@ -77,6 +77,7 @@ public sealed partial class ThreadPageTests
         await Post(chair, thread, "n9", "Said to a full hall.");
 
         await Assertions.Expect(reader.Posts()).ToContainTextAsync("Said to a full hall.");
+        Assert.Equal("1 new post", await reader.Page.Locator(".room > [role=status]").TextContentAsync());
         await Assertions.Expect(reader.Page.Locator(".jumps")).ToContainTextAsync("9 posts");
         await Assertions.Expect(reader.Page.Locator(".opening")).ToContainTextAsync("Section 42060");
         await Send(chair, thread, "hide", new ThreadCommand.Hide(new("n1"), "Off topic"));

@@ -115,18 +115,15 @@ public sealed class KeptBallotTests(DemonstrationHub hub, Chromium chromium) : I
 
     private static ILocator Receipt(Visitor visitor) => Part(visitor, "Vote").Locator(".receipt");
 
-    private static Task<IJSHandle> ScriptIsThere(Visitor visitor) =>
-        visitor.Page.WaitForFunctionAsync("() => !!document.querySelector('.kept-ballot')?.leave");
-
     private static Task<IJSHandle> NothingIsKept(Visitor visitor) =>
         visitor.Page.WaitForFunctionAsync("() => !Object.keys(sessionStorage).some(name => name.startsWith('unanswered'))");
 
     private static async Task SetLine(Visitor visitor, bool isDown) =>
-        await visitor.Page.EvaluateAsync("async isDown => { (await import('./unanswered.js')).line.isDown = isDown; }", isDown);
+        await visitor.Page.EvaluateAsync("async isDown => { (await import('./circuit.js')).line.isDown = isDown; }", isDown);
 
     private static async Task PressUnanswered(Visitor visitor, string choice)
     {
-        await ScriptIsThere(visitor);
+        await visitor.SendsPresses();
         await SetLine(visitor, isDown: true);
         await Press(visitor, choice);
         await Assertions.Expect(visitor.Page.GetByText($"{choice} is not confirmed yet")).ToBeVisibleAsync();
@@ -148,7 +145,7 @@ public sealed class KeptBallotTests(DemonstrationHub hub, Chromium chromium) : I
         await committee.Meet(Moment.RollCall);
         var phone = await chromium.Visit(host, new(390, 844));
         await phone.SignIn(Member.Value, $"/meetings/{committee.Meeting}");
-        await ScriptIsThere(phone);
+        await phone.SendsPresses();
         return phone;
     }
 }

@@ -13,7 +13,7 @@ namespace CalCities.Collab;
 [Collection(nameof(SecondLane))]
 public sealed class TrueRecordTests(DemonstrationHub hub, Chromium chromium)
 {
-    private const string SetLine = "async isDown => { (await import('./unanswered.js')).line.isDown = isDown; }";
+    private const string SetLine = "async isDown => { (await import('./circuit.js')).line.isDown = isDown; }";
 
     [Fact]
     public async Task The_mover_shown_is_recorded_a_late_objection_is_told_and_a_referral_arrives()
@@ -45,7 +45,7 @@ public sealed class TrueRecordTests(DemonstrationHub hub, Chromium chromium)
 
         await Open(chair, "Other actions");   // someone waits to speak, so the bar offers only a roll call
         await Press(chair, "Ask for unanimous consent");
-        await phone.Page.WaitForFunctionAsync("() => !!document.querySelector('.kept-ballot')?.leave");
+        await phone.SendsPresses();
         await phone.Page.EvaluateAsync(SetLine, true);
         await Press(phone, "I object: call the roll");
         await Assertions.Expect(Part(phone, "Vote")).ToContainTextAsync("Your objection is not confirmed yet");

@@ -1,4 +1,6 @@
 using CalCities.Collab.Meetings;
+using CalCities.Collab.Testing;
+using CalCities.Collab.Threads;
 using Microsoft.Playwright;
 using static CalCities.Collab.OnPage;
 
@@ -91,7 +93,7 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
-    public async Task A_ballot_pressed_too_early_is_not_cast_and_says_so_until_it_is_pressed_again()
+    public async Task A_ballot_pressed_before_the_page_is_live_is_pending_until_it_is_cast()
     {
         var member = SmallCommittee.Members[0];
         await using var committee = await SmallCommittee.Found(hub.Address);
@@ -99,25 +101,53 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
         await using var phone = await Phone();
         await phone.SignIn(member.Value, "/health/live");
         await Open(phone, $"/meetings/{committee.Meeting}");
-        var note = phone.Page.Locator(".stopped[role=alert]");
 
         await Press(phone, "Yes");
-        await Assertions.Expect(note).ToContainTextAsync("“Yes” did not go through");
+        await Assertions.Expect(Part(phone, "Vote").Locator(".unanswered")).ToContainTextAsync("Yes is");
+        await Assertions.Expect(Button(phone, "Yes")).ToHaveAttributeAsync("aria-pressed", "false");
         await phone.Picture("first-look-ballot");
-        Assert.Empty(await GoLive(phone));
-
-        await Assertions.Expect(note).ToHaveTextAsync("“Yes” did not go through. The page is ready now: please try again.");
-        await Assertions.Expect(Part(phone, "Vote").Locator(".receipt")).ToHaveTextAsync("Not recorded yet.");
         Assert.Empty(await committee.News());
+        await GoLive(phone);
 
-        // The same button in the same place has not changed, however soon it is pressed.
-        await phone.Page.EvaluateAsync("window.pressedAt = liveAt + 100");
-        await Press(phone, "Yes");
         await Assertions.Expect(Part(phone, "Vote").Locator(".receipt")).ToContainTextAsync("Recorded: Yes.");
-        await Assertions.Expect(note).ToHaveCountAsync(0);
         Assert.Equal([new MeetingEvent.Voted(1, member, Choice.Yes) { HasBlindReceipt = true }], await committee.News());
         await phone.Leave();
         await committee.VoidFirstVote();
+    }
+
+    [Fact]
+    public async Task A_discussion_takes_an_agreement_and_a_reply_before_it_is_live_and_says_what_still_waits_on_another_page()
+    {
+        var (thread, cancel) = (await DemonstrationHub.OpenThread(hub.Address, "Quick fingers"), TestContext.Current.CancellationToken);
+        await using var author = await (await HubSession.SignIn(hub.Address, "eq-member-02")).Connect(cancel);
+        await author.Execute(thread.Stream, "p1", new ThreadCommand.Post(new("p1"), null, null, Stance.None, "Rates rise.", []), cancel);
+        await using var phone = await Phone();
+        await phone.SignIn("eq-chair", "/health/live");
+        await Open(phone, $"/threads/{thread}");
+
+        await Press(phone, "Agree");
+        await phone.Page.GotoAsync("/help");
+        await phone.Page.GetByRole(AriaRole.Link, new() { Name = "Open its page to send it" }).ClickAsync();
+        await Assertions.Expect(Button(phone, "Agree")).ToHaveAttributeAsync("aria-busy", "true");
+        await Press(phone, "Reply");
+        await phone.WritingBox().FillAsync("Do they?");
+        await phone.Page.GetByLabel("Stance").SelectOptionAsync("Against");
+        await Press(phone, "Post");
+        await Press(phone, "More for post 1");
+        await OpenTab(phone, "Overview");
+        await Press(phone, "Start a straw poll");
+        await GoLive(phone);
+
+        await Assertions.Expect(phone.Page.Locator(".stopped")).ToContainTextAsync("“Start a straw poll” did not go through.");
+        await Assertions.Expect(phone.Page.Locator(".posts > li")).ToHaveCountAsync(2);
+        await Assertions.Expect(phone.Posts()).ToBeHiddenAsync();
+        await OpenTab(phone, "Posts");
+        await Assertions.Expect(Button(phone, "Agree 1")).ToHaveAttributeAsync("aria-pressed", "true");
+        await Assertions.Expect(Button(phone, "Quote")).ToBeVisibleAsync();
+        await Assertions.Expect(phone.Page.Locator("[data-row='2'] :is(.chip, .cited p, .words)"))
+            .ToHaveTextAsync(["Chair", "▼ Against", "Rates rise.", "Do they?"]);
+        await Assertions.Expect(phone.WritingBox()).ToHaveValueAsync("");
+        await phone.Leave();
     }
 
     /// <summary>On each of its pages the circuit is held back until <see cref="GoLive"/>.</summary>

@@ -36,7 +36,7 @@ public sealed class HomeScreenAppTests(DemonstrationHub hub, Chromium chromium)
         await using var committee = await SmallCommittee.Found(hub.Address);
         await committee.Meet(SmallCommittee.Moment.RollCall);
         await phone.SignIn(Member, $"/meetings/{committee.Meeting}");
-        await phone.Page.WaitForFunctionAsync("() => !!document.querySelector('.kept-ballot')?.leave");
+        await phone.SendsPresses();
         await CutTheLine(phone);
         await Press(phone, "Yes");
         await Expect(phone.Page.GetByText("Yes is not confirmed yet")).ToBeVisibleAsync();
@@ -103,7 +103,7 @@ public sealed class HomeScreenAppTests(DemonstrationHub hub, Chromium chromium)
     }
 
     private static async Task CutTheLine(Visitor phone) =>
-        await phone.Page.EvaluateAsync("async () => { (await import('./unanswered.js')).line.isDown = true; }");
+        await phone.Page.EvaluateAsync("async () => { (await import('./circuit.js')).line.isDown = true; }");
 
     /// <summary>A closed app loses its page and its tab's storage.</summary>
     private static async Task CloseAndOpen(Visitor phone)

@@ -59,6 +59,27 @@ public sealed class SlowLineTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task The_hub_still_moves_the_focus_where_Blazor_has_no_function_to_wrap()
+    {
+        await using var committee = await Found(hub.Address);
+        await committee.Meet(Moment.Posted);
+        await using var chair = await chromium.Visit(hub.Address);
+        await chair.Page.AddInitScriptAsync("""
+            addEventListener('DOMContentLoaded', () => {
+              const whole = Blazor;
+              window.Blazor = { start: options => (window.Blazor = whole).start(options) };
+            });
+            """);
+        await chair.SignIn(Chair, $"/meetings/{committee.Meeting}");
+
+        await Press(chair, "Open the roll");
+        await Press(chair, "No, go back");
+
+        await Expect(Button(chair, "Open the roll")).ToBeFocusedAsync();
+        await chair.Leave();
+    }
+
+    [Fact]
     public async Task A_desk_that_is_pressed_before_it_is_live_says_so()
     {
         await using var admin = await chromium.Visit(hub.Address);

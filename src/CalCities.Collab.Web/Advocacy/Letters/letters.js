@@ -1,6 +1,6 @@
 // The browser's part of a letter's draft: what is typed is kept here until the hub has it, over lost lines and loaded pages.
 import { storedDraft } from './drafts.js';
-import { after, call, line } from './unanswered.js';
+import { after, call, line } from './circuit.js';
 
 /** The fields ([data-field]) in `root`; `owner` is their component on the server, `values` what the hub has. */
 export function draft(root, owner, { place, values }) {

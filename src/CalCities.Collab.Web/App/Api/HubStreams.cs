@@ -69,7 +69,7 @@ internal sealed class HubStream<TSight, TView, TCommand, TEvent>(Type idType) : 
         // Nothing is kept for a program: it is told that something is new, and reads on from its own version as fast as it takes.
         var news = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
         await using var watch = await topics.Open(new Viewed(stream), member, Step, present: false, cancel);
-        watch.TellAtOnce();
+        watch.NotifyAtOnce();
         // Once for all waits: a wait with a token of its own would allocate for each event and follower.
         await using var ending = cancel.Register(() => news.Writer.TryWrite(true));
         var current = false;

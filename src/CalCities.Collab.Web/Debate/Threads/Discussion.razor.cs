@@ -1,16 +1,16 @@
+using System.Security.Cryptography;
 using CalCities.Collab.Design;
 using CalCities.Collab.Inbox;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
-using CalCities.Collab.Members;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
 namespace CalCities.Collab.Threads;
 
 /// <summary>
-/// A thread as one takes part in it, on its own page or on a bill's. It shows a window on the posts (some 60 at first, 200 at most);
-/// what is older or newer comes on demand. The browser's part (threads.js) keeps the place, tells what was read, and holds what is written.
+/// A discussion, on its own page or on a bill's. It connects a <see cref="DiscussionModel"/> to the thread's subscription and to the
+/// browser (posts.js). The posts' rows go out as shared HTML, and Blazor renders the rest. Give it the thread as its key.
 /// </summary>
 public sealed partial class Discussion : LiveComponent
 {
@@ -21,15 +21,24 @@ public sealed partial class Discussion : LiveComponent
             "where-we-stand", "thread-summary", "common-ground", "open-questions", "our-groups"),
     ];
 
+    /// <summary>With so many people here, a post or an agreement updates its row at once, and the rest of the page later.</summary>
+    internal const int Crowd = 100;
+
+    /// <summary>A host counts no further than a thousand people, so the rest is ten to twenty seconds late at most.</summary>
+    private const int DelayMsPerPerson = 10, TickMs = 250;
+
     private Watch<ThreadView>? thread;
-    private ThreadView? view;
-    private Composer? composer;
+    private Versions? readBefore;
+    private DiscussionModel? model;
+    private CircuitChannel? channel;
+    private ShownPosts rows = new(null);
+    private Company? company;
+    private (int Count, string Names, string Writing) here = (1, "", "");
+    private (Viewer?, LiveState, long?) renderedFor;
+    private ITimer? delayedRender;
     private ElementReference room;
-    private ThreadId shown;
-    private Versions? read;
-    private Reading? reading;
-    private DateOnly today;
-    private bool hasWritten;
+    private PostId? postToFocus;
+    private Refusal? draftRefusal;
 
     [Parameter, EditorRequired] public required ThreadId Thread { get; set; }
 
@@ -42,112 +51,193 @@ public sealed partial class Discussion : LiveComponent
     /// <summary>A post that gets the focus once the thread is shown.</summary>
     [Parameter] public PostId? OpensAt { get; set; }
 
-    /// <summary>The tab that its own page opens with on a phone. Later the browser switches them (thread-tabs.js).</summary>
+    /// <summary>The tab that its own page opens with on a phone. Later the browser switches them (threads.js).</summary>
     [Parameter] public PageTab? Tab { get; set; }
 
     [Inject] private IGrainFactory Grains { get; set; } = null!;
     [Inject] private ThreadQueries Queries { get; set; } = null!;
     [Inject] private InboxReader Inbox { get; set; } = null!;
 
-    private Standing Standing => thread!.Viewer!.Standing;
-    private bool CanPost => Reader.MayWrite && view!.Closing is null;
-    private int Unread => reading?.Left ?? 0;
-    private IDraftsAndMarksGrain Desk => field ??= Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
+    private IDraftsAndMarksGrain Marks => field ??= Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
 
-    /// <summary>A post changes none of this, except on a bill's page, where the header counts posts and stances.</summary>
-    private object HeaderShows =>
-        (IsPage ? 0 : view!.Version, progress?.State, (here, hereNames, hasWritten), Debater, view!.Head, view.Closing, thread!.State);
+    /// <summary>If this changes, even a crowd's pages render at once: a hidden post must leave the overview too.</summary>
+    private (Viewer?, LiveState, long?) UrgentState => (thread!.Viewer, thread.State, thread.View?.LastOtherChange);
+
+    /// <summary>Answers a press from the browser's queue (presses.js): "" if it is done, a refusal, or null to have it repeated.</summary>
+    [JSInvokable]
+    public async Task<string?> Press(string? id, string? body, string? moment)
+    {
+        if (model is not { } shown || ThreadPress.Parse(body) is not { } press)
+            return ThreadRefusals.NoSuchThread.Sentence;
+        if (moment == "late")
+            return "It got no answer for half an hour. Check the page, then press again if it is missing.";
+        if (press.PostIn(shown.View) is { } post)
+            shown.Open(press.Action, post);
+        Refusal? refusal = null;
+        foreach (var command in press.Commands(shown.View, shown.Reader))
+        {
+            // One press can reopen several questions.
+            var outcome = await Execute(Thread, new($"{id}{(command as ThreadCommand.MarkAnswer)?.Question}"), command);
+            if (outcome is Outcome.Unknown)
+                return null;
+            // If the id is taken, this very press was recorded, and its answer was lost.
+            if (outcome is Outcome.Refused refused && refused.Refusal != KernelRefusals.CommandIdReused)
+                refusal = refused.Refusal;
+        }
+
+        Change(() => shown.SetRefusal(press.Anchor, refusal));
+        return refusal?.Sentence ?? "";
+    }
+
+    [JSInvokable]
+    public void AtEnd(bool isInSight) => model?.IsEndInSight = isInSight;
+
+    /// <summary>Brings a post onto the page and gives it the focus; false if there is no such post.</summary>
+    [JSInvokable]
+    public bool Seek(string id)
+    {
+        if (model?.View.Find(new PostId(id)) is not { } post)
+            return false;
+        postToFocus = post.Id;
+        Change(() => model.Show(post));
+        return true;
+    }
+
+    /// <summary>The browser has had the posts of these numbers on the screen.</summary>
+    [JSInvokable]
+    public Task Read(int[]? numbers) => model is null ? Task.CompletedTask : MarkRead(Reading.Of(model.View, numbers ?? []));
+
+    public override ValueTask DisposeAsync()
+    {
+        CancelDelayedRender();
+        return base.DisposeAsync();
+    }
 
     protected override async Task Follow()
     {
+        if (readBefore is null)
+            (readBefore, postToFocus) = ((await Marks.ReadIn([Thread]))[Thread], OpensAt);
         thread = await Watch(Thread, present: true);
-        if (shown != Thread)
-        {
-            (shown, seek) = (Thread, OpensAt);
-            (read, reading) = ((await Desk.ReadIn([Thread])).Values.Single(), null);
-        }
+        Render();
     }
+
+    protected override void ShowChange()
+    {
+        var (isUrgent, drawnByBlazor) = (here.Count < Crowd || UrgentState != renderedFor, rows.DrawnByBlazor);
+        if (!isUrgent)
+            UpdateModelAndRows();
+        if (isUrgent || rows.DrawnByBlazor != drawnByBlazor)
+            Render();
+        else
+            delayedRender ??= Clock.CreateTimer(_ => _ = InvokeAsync(Render), null, RenderDelay(), Timeout.InfiniteTimeSpan);
+    }
+
+    protected override void Reconnected() => Change(() => rows = new(channel));
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (view?.Head is null || Gone.IsCancellationRequested)
+        if (model is null)
             return;
-        await StartScript("./threads.js", "follow", room);
-        if (seek is { } post && IsScriptStarted)
+        await StartScript("./posts.js", "follow", room);
+        if (postToFocus is { } post && IsScriptStarted)
         {
-            seek = null;
+            postToFocus = null;
             await CallScript("show", post.Value);
         }
     }
 
-    /// <summary>Takes what is new into account, once a rendering: the window, what was unread, who is here.</summary>
-    private void Take()
+    private void Change(Action change)
     {
-        view = thread?.View;
-        today = California.Day(Clock.GetUtcNow());
-        if (view?.Head is null)
-        {
-            // The list leaves the page, and its rows with it.
-            feed = null;
-            rows.SendAllAgain();
-            return;
-        }
-
-        feed ??= NewRowFeed();
-        if (window is null)
-        {
-            (window, heardUpTo) = (PostWindow.AtEnd(view.Posts.Count, Latest), view.Version);
-            hasWritten = view.Posts.Exists(post => post.Author == Me);
-        }
-
-        if (read is not null && reading is null)
-        {
-            reading = new(view, read, Me, window.From);
-            if (IsPage && reading.FirstNew is { } first)
-                window.Include(view.Find(first)!.Number - 1);
-        }
-
-        PlaceLines();
-        Authorize();
-        ShowRows();
-        Hear();
-        Present();
-        Drawn();
+        change();
+        Render();
     }
 
-    protected override void Reconnected()
+    private void Render()
     {
-        rows.SendAllAgain();
+        CancelDelayedRender();
+        if (thread is null || Gone.IsCancellationRequested)
+            return;
+        UpdateModelAndRows();
+        UpdateWhoIsHere();
+        renderedFor = UrgentState;
         StateHasChanged();
     }
 
-    private void Writes() => thread?.Signal(Kernel.Passing.Writing);
+    private void UpdateModelAndRows()
+    {
+        if (thread is not { View: { Head: not null } view, Viewer: { } viewer })
+        {
+            model = null;
+            return;
+        }
 
-    /// <summary>The browser has had the posts of these numbers on the screen.</summary>
-    [JSInvokable]
-    public Task Read(int[]? numbers) => view is null || numbers is null ? Task.CompletedTask : MarkRead(Reading.Of(view, numbers));
+        var today = California.Day(Clock.GetUtcNow());
+        if (model is null)
+        {
+            channel = NewHtmlChannel();
+            (model, rows) = (new(view, viewer, today, readBefore!, IsPage, Latest), new(channel));
+        }
+
+        var announcement = model.Apply(view, viewer, today);
+        rows.Show(model.Posts, model.Reader, announcement);
+    }
+
+    /// <summary>The count changes at once, and the names when they have been looked up.</summary>
+    private void UpdateWhoIsHere()
+    {
+        var now = Company.Of(thread!.Passing, Queries);
+        here.Count = now.CountWith(Me);
+        if (now.Named.IsCompleted)
+            (here.Names, here.Writing) = (now.Names, now.WritingBeside(Me));
+        else if (now != company && RendererInfo.IsInteractive)
+            _ = now.Named.ContinueWith(_ => InvokeAsync(Render), TaskScheduler.Default).Unwrap();
+        company = now;
+    }
+
+    /// <summary>Random, so that pages don't all render at once. But on a tick, since waking a thread costs as much as a row.</summary>
+    private TimeSpan RenderDelay()
+    {
+        var delay = RandomNumberGenerator.GetInt32(here.Count * DelayMsPerPerson, 2 * here.Count * DelayMsPerPerson) + TickMs;
+        return TimeSpan.FromMilliseconds(delay - ((Clock.GetUtcNow().ToUnixTimeMilliseconds() + delay) % TickMs));
+    }
+
+    private void CancelDelayedRender()
+    {
+        delayedRender?.Dispose();
+        delayedRender = null;
+    }
 
     private async Task MarkRead(Versions seen)
     {
-        await Desk.MarkRead(Thread, seen);
-        read = read?.With(seen.Runs);
+        await Marks.MarkRead(Thread, seen);
         Inbox.Tell(Me);
-        if (reading?.Take(seen) == true)
-            StateHasChanged();
+        if (model?.MarkRead(seen) == true)
+            Render();
     }
 
-    public override async ValueTask DisposeAsync()
+    private async Task<Outcome> SendCommand(CommandId id, ThreadCommand command)
     {
-        if (redrawing is not null)
-            await redrawing.DisposeAsync();
-        if (announcing is not null)
-            await announcing.DisposeAsync();
-        await base.DisposeAsync();
+        var outcome = await Execute(Thread, id, command);
+        Render();
+        return outcome;
     }
 
-    private bool Stands(PostId post) => view!.Find(post) is { State: PostState.Standing };
+    private async Task<Outcome> SendDraft(Draft draft, PostId? edited)
+    {
+        ThreadCommand command = edited is { } post ? new ThreadCommand.Edit(post, draft.Text, draft.Mentions) : Composer.PostOf(draft);
+        var outcome = await Execute(Thread, draft.Command, command);
+        draftRefusal = (outcome as Outcome.Refused)?.Refusal;
+        if (outcome is Outcome.Recorded && edited is null)
+            model?.ShowLatest(Latest);
+        else if (outcome is Outcome.Recorded)
+            model?.CloseForm();
+        Render();
+        return outcome;
+    }
 
-    private bool Agrees(PostView post) => post.Agreements.Any(agreement => agreement.Member == Me);
+    private ThreadView LatestView() => thread!.View ?? ThreadView.Blank(Thread.Stream);
 
-    private string Anchor(string part) => $"{part}-{Thread}";
+    private void CloseForm() => Change(() => model?.CloseForm());
+
+    private void SignalWriting() => thread?.Signal(Passing.Writing);
 }

@@ -1,7 +1,7 @@
 // An inspector's sheets. A code is only ever in this script, on the screen and on paper: the hub gets public keys and proofs.
 import { decrypt, newSheetCode, publicKeyOf, readSheetCode, sumChecked, trusteeKey } from './belenios.js';
 import { partsOf, show } from './secret-parts.js';
-import { call } from './unanswered.js';
+import { call } from './circuit.js';
 
 const unreachable = 'The hub is busy or can’t be reached. Keep this page open, and press again in a minute.';
 

@@ -1,16 +1,17 @@
 // A voter's secret ballot. The choice is read here and encrypted; only the encrypted ballot is stored and sent.
 import { makeBallot } from './belenios.js';
 import { partsOf } from './secret-parts.js';
-import { call, keeper, newId } from './unanswered.js';
+import { call } from './circuit.js';
+import { newId, queueAt } from './press-queue.js';
 
 const blank = 'choice-blank';
 const checking = 'The hub is checking your ballot. It isn’t cast yet: keep this page open.';
 const unconfirmed = 'Your ballot isn’t cast yet: the hub is busy or can’t be reached. Keep this page open, and it is sent again.';
 
 /** Takes the press on the ballot of one round; `owner` is its component on the server. */
-export function vote(root, owner, { member, place, election, most }) {
-    const { on, say, refuse, stop } = partsOf(root, () => unanswered.stop());
-    const unanswered = keeper(member, place, send);
+export function vote(root, owner, { place, election, most }) {
+    const { on, say, refuse, stop } = partsOf(root, () => disconnect());
+    const queue = queueAt(place);
     const inputs = () => [...root.querySelectorAll('input')];
     let isBusy = false;
 
@@ -21,18 +22,18 @@ export function vote(root, owner, { member, place, election, most }) {
         root.querySelector('[data-act]')?.setAttribute('aria-disabled', isBusy);
     }
 
-    async function send({ id, ballot }, moment) {
+    async function send([{ id, ballot }], moment) {
         if (moment === 'late') {
             wait('');
             refuse('Your ballot didn’t reach the hub. Mark it and cast it again.');
-            return true;
+            return 1;
         }
         if (moment === 'fresh' || !isBusy) wait(checking);
         const refusal = await call(owner, 'Cast', id, ballot).catch(() => null);
         wait(refusal === null ? unconfirmed : '');
         if (refusal) refuse(refusal);
         if (refusal === '') root.querySelector('[data-part="receipt"]').focus();
-        return refusal !== null;
+        return refusal === null ? 0 : 1;
     }
 
     on('change', 'input', changed => {
@@ -49,13 +50,13 @@ export function vote(root, owner, { member, place, election, most }) {
         wait('Encrypting your ballot …');
         try {
             const chosen = marked.filter(value => value !== blank).map(value => Number(value.split('-')[1]));
-            unanswered.press({ id: newId(), ballot: await makeBallot(election, chosen) });
+            queue.add({ id: newId(), ballot: await makeBallot(election, chosen) }, 'Your ballot', { lastOnly: true });
         } catch {
             wait('');
             refuse('This browser couldn’t encrypt your ballot. Reload the page, or use another browser.');
         }
     });
 
-    unanswered.resume();
+    const disconnect = queue.connect(send);
     return { stop };
 }

@@ -43,9 +43,16 @@ public sealed partial class KeptBallot : ScriptComponent
         var (vote, why) => $"Your {ObjectionIn(vote)} in vote {vote} was not recorded. {why.Sentence}",
     };
 
-    /// <summary>True when it is answered, with yes or no. The moment is "fresh", "again" or "late", as unanswered.js has them.</summary>
+    /// <summary>Answers a press from the browser's queue (presses.js): "", or null to have it repeated. A refusal is shown here.</summary>
     [JSInvokable]
-    public async Task<bool> Cast(string? id, string body, string? moment)
+    public async Task<string?> Press(string? id, string body, string? moment)
+    {
+        var isBallot = JsonElement.Parse(body).TryGetProperty("choice", out _);
+        return await (isBallot ? Cast(id, body, moment) : SendObjection(id, body)) ? "" : null;
+    }
+
+    /// <summary>True when it is answered, with yes or no.</summary>
+    private async Task<bool> Cast(string? id, string body, string? moment)
     {
         var ballot = JsonSerializer.Deserialize<MeetingCommand.Cast>(body, Kinds.Json) ?? throw new JsonException("It is no ballot.");
         var mayChange = moment == "fresh" && (castIn == ballot.Vote || StandingFor(ballot) is not null);
@@ -66,8 +73,7 @@ public sealed partial class KeptBallot : ScriptComponent
     }
 
     /// <summary>True when it is answered. An objection names its vote, so however late it is, it can't count in another.</summary>
-    [JSInvokable]
-    public async Task<bool> SendObjection(string? id, string body)
+    private async Task<bool> SendObjection(string? id, string body)
     {
         var objection = Kinds.OfTheHub.Read<MeetingCommand.Object>("meetings.object", body);
         var outcome = HasLeft(objection.Seat)
@@ -83,19 +89,7 @@ public sealed partial class KeptBallot : ScriptComponent
 
     protected override void OnParametersSet() => ForgetWhatIsSettled();
 
-    protected override async Task OnAfterRenderAsync(bool firstRender)
-    {
-        if (!firstRender)
-            return;
-        try
-        {
-            await StartScript("./ballot.js", "keep", root, new { member = Room.Me.Value, topic = Room.View.Meeting.Stream.ToString() });
-        }
-        catch (JSException)
-        {
-            // The script could not be loaded: the ballot's buttons work without it.
-        }
-    }
+    protected override Task OnAfterRenderAsync(bool firstRender) => StartScript("./presses.js", "deliverTo", root);
 
     /// <summary>Nothing is missed where the seat's ballot says the same, and a refusal is nothing to the next vote.</summary>
     private void ForgetWhatIsSettled()

@@ -3,25 +3,25 @@ using CalCities.Collab.Members;
 using CalCities.Collab.SignIn;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Authorization;
-using Microsoft.JSInterop;
 
 namespace CalCities.Collab.Live;
 
 /// <summary>
-/// A component that shows followed streams and lists: it follows when it is interactive, follows again when its parameters change,
-/// renders when something changes, and lets everything go when it is disposed. How to use it: <see cref="LiveTopics"/>.
-/// For a first look it reads through the same sights, but takes no step, is not "here" and sends nothing.
+/// A component that shows streams and lists live. Subscribe in <see cref="Follow"/>, as in <c>thread = await Watch(new ThreadId(Id))</c>,
+/// draw from <c>thread?.View</c>, and send commands with Execute. It renders when they change, and unsubscribes when it is disposed.
+/// In a first look (the server's plain HTML) it reads through the same sights, but is never updated, is not "here" and sends nothing.
 /// </summary>
 public abstract class LiveComponent : ScriptComponent
 {
-    private Dictionary<object, IAsyncDisposable> followed = [];
-    private Dictionary<object, IAsyncDisposable> before = [];
+    private readonly Dictionary<object, Subscription> subscriptions = [];
+
+    /// <summary>While Follow runs, the keys of the subscriptions that it has not asked for again.</summary>
+    private readonly List<object> unwanted = [];
+
     private readonly CancellationTokenSource gone = new();
     private readonly CancellationToken end;
     private Caller caller;
-    private bool following;
-    private bool again;
-    private bool listens;
+    private bool isFollowRunning, isFollowDue, listens;
 
     protected LiveComponent() => end = gone.Token;
 
@@ -40,7 +40,7 @@ public abstract class LiveComponent : ScriptComponent
     /// <summary>Cancelled when the component is disposed.</summary>
     protected CancellationToken Gone => end;
 
-    /// <summary>True for what stands on pages that never are live too: it shows what there is when the page is made, and lets go with it.</summary>
+    /// <summary>True if it also appears on static pages, where it shows the values at the time of the request.</summary>
     protected virtual bool ShowsStill => false;
 
     /// <summary>True where what it watches depends on what it sees: <see cref="Follow"/> is then called again after every change.</summary>
@@ -58,15 +58,15 @@ public abstract class LiveComponent : ScriptComponent
     }
 
     /// <summary>Null without a circuit.</summary>
-    private protected RowFeed? NewRowFeed() => Line.IsOpen ? new((JSRuntime)Runtime) : null;
+    private protected CircuitChannel? NewHtmlChannel() => Line.IsOpen ? new(Runtime) : null;
 
-    /// <summary>Calls <see cref="Follow"/> again and renders: what it rests on beside the parameters (who looks, say) has come only now.</summary>
+    /// <summary>Calls <see cref="Follow"/> again and renders, when something other than a parameter changes what to watch.</summary>
     protected async Task FollowAgain()
     {
-        again = true;
-        if (following)
+        isFollowDue = true;
+        if (isFollowRunning)
             return;
-        await FollowAll();
+        await FollowWhileDue();
         StateHasChanged();
     }
 
@@ -74,17 +74,13 @@ public abstract class LiveComponent : ScriptComponent
     protected async Task<Watch<TView>> Watch<TSight, TView, TEvent>(IViewedId<TSight, TView, TEvent> id, bool present = false)
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent> =>
-        (Watch<TView>)await Keep(id.Stream, async () =>
-        {
-            var watch = await Topics.Watch(id, Me, Step, present && !IsFirstLook, Gone);
-            ((IWatchOfStream)watch).SeenBy(Line.IsUp);
-            return watch;
-        });
+        await Subscribe(id.Stream, () => Topics.Watch(id, Me, Dispatch, present && !IsFirstLook, Gone));
 
-    /// <summary>Watches a list for the signed-in member; asked for again with the same topic and name, the same watch is returned.</summary>
-    protected async Task<IndexWatch<T>> WatchIndex<T>(string topic, string name, Func<CancellationToken, Task<T>> query, Func<Viewer, T, T> sight)
+    /// <summary>Watches a list for the signed-in member; the same topic and name give the same watch.</summary>
+    protected async Task<IndexWatch<T>> WatchIndex<T>(
+        string topic, string name, Func<CancellationToken, Task<T>> query, Func<Viewer, T, T> sight)
         where T : class =>
-        (IndexWatch<T>)await Keep((topic, name, typeof(T)), async () => await Topics.WatchIndex(topic, name, query, sight, Me, Step, Gone));
+        await Subscribe((topic, name, typeof(T)), () => Topics.WatchIndex(topic, name, query, sight, Me, Dispatch, Gone));
 
     /// <summary>
     /// Sends the signed-in member's command and, when it is recorded, returns as soon as the streams watched here show it.
@@ -98,14 +94,8 @@ public abstract class LiveComponent : ScriptComponent
         var outcome = await Door.Execute(caller, to, id, command, Gone);
         if (outcome is not Outcome.Recorded recorded)
             return outcome;
-        foreach (var watch in followed.Values.Concat(before.Values).ToArray())
-        {
-            if (watch is IWatchOfStream stream && stream.Stream == to.Stream)
-                await stream.CatchUp(recorded, Gone);
-            else if (watch is IWatchOfList list)
-                list.CatchUpLater(recorded);
-        }
-
+        foreach (var subscription in subscriptions.Values.ToArray())
+            await subscription.ShowOwnCommand(to.Stream, recorded, Gone);
         return outcome;
     }
 
@@ -117,22 +107,22 @@ public abstract class LiveComponent : ScriptComponent
         if (!listens)
         {
             listens = true;
-            Line.Changed += OnLine;
+            Line.Changed += OnConnectionChanged;
         }
 
-        again = true;
-        if (!following)
-            await FollowAll();
+        isFollowDue = true;
+        if (!isFollowRunning)
+            await FollowWhileDue();
     }
 
-    private async Task FollowAll()
+    private async Task FollowWhileDue()
     {
-        following = true;
+        isFollowRunning = true;
         try
         {
-            while (again && !end.IsCancellationRequested)
+            while (isFollowDue && !end.IsCancellationRequested)
             {
-                again = false;
+                isFollowDue = false;
                 await FollowOnce();
             }
         }
@@ -142,7 +132,7 @@ public abstract class LiveComponent : ScriptComponent
         }
         finally
         {
-            following = false;
+            isFollowRunning = false;
         }
     }
 
@@ -151,10 +141,9 @@ public abstract class LiveComponent : ScriptComponent
         GC.SuppressFinalize(this);
         if (end.IsCancellationRequested)
             return;
-        Line.Changed -= OnLine;
+        Line.Changed -= OnConnectionChanged;
         await gone.CancelAsync();
-        await LetGo(before);
-        await LetGo(followed);
+        await Unsubscribe(subscriptions.Keys);
         gone.Dispose();
         await base.DisposeAsync();
     }
@@ -164,47 +153,48 @@ public abstract class LiveComponent : ScriptComponent
         if (Authentication is null || (await Authentication).User is not { Identity.IsAuthenticated: true } user)
             return;
         (caller, Me) = (user.Caller(), user.Caller().Member);
-        (before, followed) = (followed, []);
+        unwanted.AddRange(subscriptions.Keys);
         try
         {
             await Follow();
         }
         finally
         {
-            await LetGo(before);
+            await Unsubscribe(unwanted);
+            unwanted.Clear();
         }
     }
 
-    private async Task<IAsyncDisposable> Keep(object key, Func<Task<IAsyncDisposable>> open)
+    private async Task<T> Subscribe<T>(object key, Func<Task<T>> open) where T : Subscription
     {
-        if (followed.TryGetValue(key, out var kept))
-            return kept;
-        if (!before.Remove(key, out var watch))
-            watch = await open();
+        unwanted.Remove(key);
+        if (subscriptions.TryGetValue(key, out var existing))
+            return (T)existing;
+        var subscription = await open();
         if (end.IsCancellationRequested)
         {
-            await watch.DisposeAsync();
+            await subscription.DisposeAsync();
             throw new OperationCanceledException(end);
         }
 
-        followed.Add(key, watch);
-        return watch;
+        subscription.SetConnected(Line.IsUp);
+        subscriptions.Add(key, subscription);
+        return subscription;
     }
 
-    /// <summary>The browser went or came back: who looks is here only while it is.</summary>
-    private void OnLine(object? line, EventArgs told) => _ = InvokeAsync(() =>
+    private void OnConnectionChanged(object? sender, EventArgs args) => _ = InvokeAsync(() =>
     {
-        foreach (var watch in followed.Values.Concat(before.Values).OfType<IWatchOfStream>())
-            watch.SeenBy(Line.IsUp);
+        foreach (var subscription in subscriptions.Values)
+            subscription.SetConnected(Line.IsUp);
         if (Line.IsUp && !end.IsCancellationRequested)
             Reconnected();
     });
 
-    private Task Step(Action step) => IsFirstLook ? Task.CompletedTask : InvokeAsync(() =>
+    private Task Dispatch(Action refresh) => IsFirstLook ? Task.CompletedTask : InvokeAsync(() =>
     {
         if (end.IsCancellationRequested)
             return;
-        step();
+        refresh();
         if (FollowsEveryChange)
             _ = FollowAfterChange();
         else
@@ -224,10 +214,12 @@ public abstract class LiveComponent : ScriptComponent
         }
     }
 
-    private static async Task LetGo(Dictionary<object, IAsyncDisposable> watches)
+    private async Task Unsubscribe(IEnumerable<object> keys)
     {
-        foreach (var watch in watches.Values.ToArray())
-            await watch.DisposeAsync();
-        watches.Clear();
+        foreach (var key in keys.ToArray())
+        {
+            if (subscriptions.Remove(key, out var subscription))
+                await subscription.DisposeAsync();
+        }
     }
 }

@@ -8,6 +8,14 @@ namespace CalCities.Collab.Live;
 /// <param name="ChangedAt">When that event was recorded; null without a view, and while later events are hidden from the viewer.</param>
 public readonly record struct Seen<TView>(TView? View, long Version, DateTimeOffset? ChangedAt) where TView : class;
 
+/// <summary>Holds a shared view while it is read once.</summary>
+internal sealed class OneTimeReader : ISubscriber
+{
+    public void Changed()
+    {
+    }
+}
+
 public sealed partial class LiveTopics
 {
     private static readonly TimeSpan ReadWithin = TimeSpan.FromSeconds(20);
@@ -20,15 +28,8 @@ public sealed partial class LiveTopics
     public async Task<Seen<TView>> Read<TSight, TView, TEvent>(
         IViewedId<TSight, TView, TEvent> id, Viewer? viewer, CancellationToken cancel = default)
         where TSight : ISight<TView, TEvent>
-        where TView : class, IView<TView, TEvent>
-    {
-        if (viewer is null || await Current<TView, TEvent>(id.Stream, cancel) is not { } now)
-            return default;
-        if (TSight.For(viewer, now.View) is not { } view)
-            return default;
-        var version = TSight.SeenUpTo(viewer, now.View, now.Version);
-        return new(view, version, version == now.Version ? now.ChangedAt : null);
-    }
+        where TView : class, IView<TView, TEvent> =>
+        viewer is not null && await Current<TView, TEvent>(id.Stream, cancel) is { } now ? now.SeenBy<TSight>(viewer) : default;
 
     /// <summary>The same for a reader who need not be a member; null is the public. Without such a stream the view is blank.</summary>
     /// <exception cref="TimeoutException">The stream can't be read now.</exception>
@@ -42,7 +43,7 @@ public sealed partial class LiveTopics
     /// The view that this host's pages share, once it has reached the version that the stream's grain has committed. Null for a stream
     /// without events, so a made-up address leaves nothing to follow.
     /// </summary>
-    private async Task<StreamNow<TView>?> Current<TView, TEvent>(StreamId stream, CancellationToken cancel)
+    private async Task<StreamSnapshot<TView, TEvent>?> Current<TView, TEvent>(StreamId stream, CancellationToken cancel)
         where TView : class, IView<TView, TEvent>
     {
         if (!stream.IsWellFormed())
@@ -51,24 +52,24 @@ public sealed partial class LiveTopics
         if (committed == 0)
             return null;
 
-        var glance = new Glance();
-        var topic = Join<TView, TEvent>(stream, glance);
+        var reader = new OneTimeReader();
+        var shared = Join<TView, TEvent>(stream, reader);
         try
         {
-            if (!await topic.Reach(committed, ReadWithin, cancel))
+            if (!await shared.Reach(committed, ReadWithin, cancel))
             {
-                throw topic.State == LiveState.Broken
+                throw shared.State == LiveState.Broken
                     ? new InvalidOperationException($"{stream} has an event that this version of the program can't show.")
                     : new TimeoutException($"{stream} can't be read now.");
             }
 
-            // A topic that is left while it still counts as loading is dropped, and the next reader would fold it again.
-            await topic.Ready.WaitAsync(ReadWithin, Clock, cancel);
-            return topic.Now;
+            // A view that is left while it still counts as loading is dropped, and the next reader would fold it again.
+            await shared.Ready.WaitAsync(ReadWithin, Clock, cancel);
+            return shared.Now;
         }
         finally
         {
-            topic.Leave(glance);
+            shared.Leave(reader);
         }
     }
 }

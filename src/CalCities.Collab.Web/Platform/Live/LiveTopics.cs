@@ -6,24 +6,8 @@ using CalCities.Collab.Members;
 namespace CalCities.Collab.Live;
 
 /// <summary>
-/// What this host's pages follow, each thing once however many pages show it. Pages mostly derive from <see cref="LiveComponent"/>:
-/// <code>
-/// public partial class ThreadPage : LiveComponent
-/// {
-///     private Watch&lt;ThreadView&gt;? thread;
-///     private IndexWatch&lt;ThreadList&gt;? others;
-///
-///     protected override async Task Follow()      // called for the first look, when live, and again when parameters change
-///     {
-///         thread = await Watch(new ThreadId(Id), present: true);
-///         others = await WatchIndex($"threads-of-bill/{Bill}", "open", cancel =&gt; Lists.OpenOn(Bill, cancel), ThreadList.For);
-///     }
-/// }
-/// </code>
-/// then render from <c>thread?.View</c> (null: nothing that the viewer may see; tell "loading" by <c>thread?.State</c>), and send commands with
-/// <c>await Execute(new ThreadId(Id), commandId, new ThreadCommand.Post(…))</c>, which returns when the page shows what was recorded.
-/// Presence: <c>present: true</c> says "here" by itself; call <c>thread.Signal(Passing.Writing)</c> when a key is pressed; read <c>thread.Passing</c>.
-/// Everything is let go when the component is disposed. To read a view once, call <see cref="Read"/>.
+/// This host's shared views, and the way to subscribe to one. A page subscribes through <see cref="LiveComponent"/>. To read a view once,
+/// call <see cref="Read"/>.
 /// </summary>
 public sealed partial class LiveTopics
 {
@@ -32,126 +16,109 @@ public sealed partial class LiveTopics
 
     private static readonly TimeSpan StopWithin = TimeSpan.FromSeconds(5);
 
-    private readonly ConcurrentDictionary<object, Topic> topics = new();
-    private readonly List<Topic> resting = [];
+    private readonly ConcurrentDictionary<object, SharedView> views = new();
+    private readonly List<SharedView> idle = [];
 
-    /// <summary>One for all topics: each member's standing is one, and thousands of timers cost more than what they start.</summary>
+    /// <summary>One for all views: each member's standing is one, and thousands of timers cost more than what they start.</summary>
     private readonly ITimer renewal;
 
     internal LiveTopics(ILiveSource source, TimeProvider clock, ILogger<LiveTopics> logger)
     {
         (Source, Clock, Logger) = (source, clock, logger);
-        renewal = clock.CreateTimer(_ => FollowAgain(), null, Topic.RenewEvery, Topic.RenewEvery);
+        renewal = clock.CreateTimer(_ => FollowAgain(), null, SharedView.RenewEvery, SharedView.RenewEvery);
     }
 
     internal ILiveSource Source { get; }
     internal TimeProvider Clock { get; }
     internal ILogger Logger { get; }
 
-    /// <summary>How many topics this host follows now.</summary>
-    internal int Count => topics.Count;
+    /// <summary>How many views this host follows now.</summary>
+    internal int Count => views.Count;
 
-    /// <summary>
-    /// Follows a stream for a viewer and returns when there is a first thing to show. Each later change is handed to <paramref name="step"/>
-    /// on a pool thread, one at a time, at most twenty times a second: it runs the given action where the page lives and renders.
-    /// </summary>
-    /// <param name="present">Says to the others that the viewer is here, as long as they may see the stream and the watch lives.</param>
+    /// <summary>Subscribes a member to a stream, and returns when there is something to show.</summary>
+    /// <param name="dispatch">Called for each change, one at a time. It runs the given refresh on the page's thread, then renders.</param>
+    /// <param name="present">Shows the member to others as here, as long as they may see the stream.</param>
     public async Task<Watch<TView>> Watch<TSight, TView, TEvent>(
-        IViewedId<TSight, TView, TEvent> id, MemberId member, Func<Action, Task> step, bool present = false,
+        IViewedId<TSight, TView, TEvent> id, MemberId member, Func<Action, Task> dispatch, bool present = false,
         CancellationToken cancel = default)
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent> =>
-        await Open(id, member, step, present, cancel);
+        await Open(id, member, dispatch, present, cancel);
 
     /// <summary>
-    /// Follows a list across streams ("threads-of-bill/202520260AB831"). Pages that give the same topic and the same name share one result,
-    /// queried again at most four times a second, so the name must hold every argument of the query. The query is uncut;
-    /// <paramref name="sight"/> is pure and returns what the viewer may see of its result.
+    /// Subscribes a member to a list ("threads-of-bill/202520260AB831"). Pages that give the same topic and name share one result, so the
+    /// name must hold every argument of the query. <paramref name="sight"/> is pure, and returns what a viewer may see of the result.
     /// </summary>
     public async Task<IndexWatch<T>> WatchIndex<T>(
-        string topic, string name, Func<CancellationToken, Task<T>> query, Func<Viewer, T, T> sight, MemberId member, Func<Action, Task> step, CancellationToken cancel = default)
+        string topic, string name, Func<CancellationToken, Task<T>> query, Func<Viewer, T, T> sight, MemberId member,
+        Func<Action, Task> dispatch, CancellationToken cancel = default)
         where T : class
     {
-        var watch = new ListWatch<T>(this, topic, name, query, sight, member, step);
-        try
-        {
-            await watch.Begin(cancel);
-            return watch;
-        }
-        catch
-        {
-            await watch.DisposeAsync();
-            throw;
-        }
+        var watch = new IndexWatch<T>(this, topic, name, query, sight, member, dispatch);
+        await watch.Start(cancel);
+        return watch;
     }
 
     /// <summary>Follows everything again now: hosts have come or gone, and with them the grains that knew of us.</summary>
     public void FollowAgain()
     {
-        foreach (var topic in topics.Values)
-            topic.Renew();
+        foreach (var view in views.Values)
+            view.Renew();
     }
 
-    /// <summary>Stops following everything, so that grains on other hosts don't call this one any more; takes five seconds at most.</summary>
+    /// <summary>Stops following everything, so that grains on other hosts don't call this one any more.</summary>
     internal async Task Stop()
     {
         await renewal.DisposeAsync();
-        var ended = Task.WhenAll(topics.Values.Select(topic => topic.Stop()));
+        var ended = Task.WhenAll(views.Values.Select(view => view.Stop()));
         await Task.WhenAny(ended, Task.Delay(StopWithin, Clock));
     }
 
     internal async Task<StreamWatch<TSight, TView, TEvent>> Open<TSight, TView, TEvent>(
-        IViewedId<TSight, TView, TEvent> id, MemberId member, Func<Action, Task> step, bool present, CancellationToken cancel)
+        IViewedId<TSight, TView, TEvent> id, MemberId member, Func<Action, Task> dispatch, bool present, CancellationToken cancel)
         where TSight : ISight<TView, TEvent>
         where TView : class, IView<TView, TEvent>
     {
-        var watch = new StreamWatch<TSight, TView, TEvent>(this, id.Stream, member, step);
-        try
-        {
-            await watch.Begin(present, cancel);
-            return watch;
-        }
-        catch
-        {
-            await watch.DisposeAsync();
-            throw;
-        }
+        var watch = new StreamWatch<TSight, TView, TEvent>(this, id.Stream, member, dispatch, present);
+        await watch.Start(cancel);
+        return watch;
     }
 
-    internal StreamTopic<TView, TEvent> Join<TView, TEvent>(StreamId stream, IWatcher watcher) where TView : class, IView<TView, TEvent> =>
-        Join(stream, () => new StreamTopic<TView, TEvent>(this, stream), watcher);
+    internal SharedStream<TView, TEvent> Join<TView, TEvent>(StreamId stream, ISubscriber subscriber)
+        where TView : class, IView<TView, TEvent> =>
+        Join(stream, () => new SharedStream<TView, TEvent>(this, stream), subscriber);
 
-    [SuppressMessage("Reliability", "CA2000", Justification = "A topic ends itself when nobody watches it.")]
-    internal TTopic Join<TTopic>(object key, Func<TTopic> make, IWatcher watcher) where TTopic : Topic
+    [SuppressMessage("Reliability", "CA2000", Justification = "A view ends itself when nobody watches it.")]
+    internal TShared Join<TShared>(object key, Func<TShared> make, ISubscriber subscriber) where TShared : SharedView
     {
         for (; ; )
         {
-            var topic = (TTopic)topics.GetOrAdd(key, static (_, make) => make(), make);
-            if (topic.TryJoin(watcher))
-                return topic;
-            Forget(key, topic);
+            var view = (TShared)views.GetOrAdd(key, static (_, make) => make(), make);
+            if (view.TryJoin(subscriber))
+                return view;
+            Forget(key, view);
         }
     }
 
-    internal void Forget(object key, Topic topic) => topics.TryRemove(new KeyValuePair<object, Topic>(key, topic));
+    internal void Forget(object key, SharedView view) => views.TryRemove(new KeyValuePair<object, SharedView>(key, view));
 
-    /// <summary>Notes a topic that stays without pages. If that makes too many, returns the oldest, for the caller to drop.</summary>
-    internal Topic? StartResting(Topic topic)
+    /// <summary>Notes a view that stays without pages. If that makes too many, returns the oldest, for the caller to drop.</summary>
+    internal SharedView? AddIdle(SharedView view)
     {
-        lock (resting)
+        lock (idle)
         {
-            resting.Add(topic);
-            if (resting.Count <= MaxResting)
+            idle.Add(view);
+            if (idle.Count <= MaxResting)
                 return null;
-            var oldest = resting[0];
-            resting.RemoveAt(0);
+            var oldest = idle[0];
+            idle.RemoveAt(0);
             return oldest;
         }
     }
 
-    internal void StopResting(Topic topic)
+    internal void RemoveIdle(SharedView view)
     {
-        lock (resting)
-            resting.Remove(topic);
+        lock (idle)
+            idle.Remove(view);
     }
 }

@@ -71,15 +71,6 @@ public abstract class ScriptComponent : ReadingComponent, IAsyncDisposable
             await started.InvokeVoidAsync(function, arguments);
     });
 
-    /// <summary>The same for a function that returns a text; null without a script.</summary>
-    protected async Task<string?> AskScript(string function, params object?[] arguments)
-    {
-        string? answer = null;
-        if (started is { } script)
-            await UnlessGone(async () => answer = await script.InvokeAsync<string?>(function, arguments));
-        return answer;
-    }
-
     /// <summary>Calls a function of a module that has nothing to start or stop.</summary>
     protected Task CallModule(string file, string function, params object?[] arguments) => UnlessGone(async () =>
     {

@@ -8,10 +8,11 @@
   const isInFirstLook = element => !!element?.closest?.('#first-look');
   let first, live;
 
-  // Presses. One that needs the circuit is not kept for later, when the page may ask something else.
+  // Scripts take some presses from the moment that presses.js runs. The others are refused: later the page may ask something else.
   const controls = 'button, [role="button"], input:is([type="checkbox"], [type="radio"], [type="submit"], [type="file"])';
   const ofTheBrowser = 'form[action] button:not([type="button"])';
-  const ofTheShell = '.me, .unfold, .show-all:not(.everywhere), [name="theme"]';
+  const ofScripts = '[data-press], [data-local], .me, .unfold, .show-all:not(.everywhere), [name="theme"]';
+  const works = control => control.matches(ofTheBrowser) || control.matches(`[data-takes-presses] :is(${ofScripts})`);
   let refused;
 
   function say(sentence) {
@@ -40,7 +41,8 @@
     const control = event.target.closest(controls);
     // Blazor would follow a link in the drawing that nobody sees yet.
     if (event.target.closest('a[href]')) event.stopPropagation();
-    else if (control && !control.matches(ofTheBrowser) && !(first && control.matches(ofTheShell))) refuse(event, control);
+    else if (control && !works(control)) refuse(event, control);
+    else if (control) refused = null;
   });
   on('submit', event => {
     if (isInFirstLook(event.target) && !event.target.hasAttribute('action')) refuse(event, event.target);
@@ -51,14 +53,15 @@
   on('input', event => {
     const field = event.target;
     if (!isInFirstLook(field) || field.matches(controls)) return;
-    if (!field.matches('select')) return typed.add(field);
+    if (!field.matches('select:not([data-local])')) return typed.add(field);
     // Some lists send a command as one chooses.
     for (const option of field.options) option.selected = option.defaultSelected;
     refuse(event, field);
   });
   on('scroll', ({ target }) => { if (isInFirstLook(target)) scrolled.add(target); });
   const unfolding = new MutationObserver(changes => unfolded.push(...changes));
-  unfolding.observe(document, { subtree: true, attributeFilter: ['open', 'aria-expanded', 'data-pressed', 'tabindex'] });
+  const attributeFilter = ['open', 'aria-expanded', 'aria-current', 'data-tab', 'data-open', 'data-pressed', 'tabindex'];
+  unfolding.observe(document, { subtree: true, attributeFilter });
 
   /** What stands in an element's place in the circuit's drawing. */
   function twinOf(element) {
@@ -70,7 +73,7 @@
   }
 
   const wordsOf = element => element?.textContent.replace(/\s/g, '');
-  const around = control => control?.closest('.card') ?? control?.parentElement;
+  const around = control => control?.closest('li[id], .composer, .card') ?? control?.parentElement;
   const unchangedTwinOf = control => wordsOf(around(control)) === wordsOf(around(twinOf(control))) ? twinOf(control) : null;
 
   /** The same place in the twin's text, which the circuit cuts into other nodes. */
@@ -113,6 +116,7 @@
     const offsets = [...scrolled].map(part => [twinOf(part), part.scrollLeft, part.scrollTop]);
 
     live.hidden = false;
+    dispatchEvent(new Event('beforelive'));
     for (const { target, attributeName: name } of unfolded) {
       if (target.hasAttribute(name)) twinOf(target)?.setAttribute(name, target.getAttribute(name));
       else twinOf(target)?.removeAttribute(name);

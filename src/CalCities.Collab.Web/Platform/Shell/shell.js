@@ -136,9 +136,12 @@ new MutationObserver(changes => {
   if (refused && !hasMovedOn()) refused.focus({ preventScroll: hasScrolled });
 }).observe(document.body, { subtree: true, attributeFilter: ['aria-invalid'] });
 
-/** Blazor and MudBlazor have no setting for this, so their own functions are wrapped. A dialog always takes the focus from behind it. */
+/**
+ * Blazor and MudBlazor have no setting for this, so their own functions are wrapped. If Blazor's is gone, the hub always moves the focus.
+ * A dialog always takes the focus from behind it.
+ */
 function guardFocus() {
-  const { domWrapper } = Blazor._internal, { focus } = domWrapper;
+  const domWrapper = Blazor._internal?.domWrapper ?? {}, { focus } = domWrapper;
   domWrapper.focus = (element, preventScroll) => {
     const dialog = element?.closest?.('.mud-dialog');
     if (dialog ? dialog.contains(document.activeElement) && hasMovedOn() : hasMovedOn()) return;
@@ -253,7 +256,8 @@ addEventListener('beforeunload', event => {
 const panel = document.getElementById('components-reconnect-modal');
 if (panel) {
     const [title, text, act] = ['connection-title', 'connection-text', 'connection-act'].map(id => document.getElementById(id));
-    const lost = ['Connection lost', 'Reconnecting. You can keep writing: drafts are kept, and what you posted is recorded. Buttons work again once the connection is back.'];
+    const lost = ['Connection lost', 'Reconnecting. You can keep writing. Posts, votes and agreements are sent when the connection is '
+        + 'back, and other buttons work again then.'];
     const words = {
         show: lost,
         retrying: lost,
@@ -304,14 +308,15 @@ if (panel) {
         return parts;
     };
 
-    guardFocus();
-    Blazor.start({
-        circuit: {
-            reconnectionOptions: {
-                // Half an hour at about eight seconds. Jitter: four hundred pages that lost one host don't return in the same instant.
-                maxRetries: 225,
-                retryIntervalMilliseconds: (attempt, max) => attempt >= max ? null : Math.min(8000, 500 * 1.5 ** attempt) * (0.5 + Math.random()),
-            },
-        },
+    const reconnectionOptions = {
+        // Half an hour at about eight seconds. Jitter: four hundred pages that lost one host don't return in the same instant.
+        maxRetries: 225,
+        retryIntervalMilliseconds: (attempt, max) => attempt >= max ? null : Math.min(8000, 500 * 1.5 ** attempt) * (0.5 + Math.random()),
+    };
+
+    // Blazor's script runs after this one.
+    addEventListener('DOMContentLoaded', () => {
+        guardFocus();
+        Blazor.start({ circuit: { reconnectionOptions } });
     });
 }

@@ -364,7 +364,7 @@ public sealed class LiveHubTests(PassKeepers keepers) : IAsyncLifetime, IClassFi
         var next = followed.MoveNextAsync().AsTask();
         await MemoryLog.Until(() =>
         {
-            log.Clock.Advance(Telling.Every);
+            log.Clock.Advance(ChangeNotifier.Interval);
             return next.IsCompleted;
         }, "a message");
         Assert.True(await next);

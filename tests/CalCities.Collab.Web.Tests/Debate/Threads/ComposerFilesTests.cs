@@ -135,11 +135,7 @@ public sealed class ComposerFilesTests : PagesOnAHub
     private static Chosen Pdf(int number) => new($"{number}.pdf", Encoding.ASCII.GetBytes($"%PDF-{number}"));
 
     /// <summary>Returns why nothing was posted, or null.</summary>
-    private static async Task<string?> Post(IRenderedComponent<Composer> box)
-    {
-        await box.InvokeAsync(() => box.Instance.TakePart(1, 0, "See this."));
-        return (await box.InvokeAsync(() => box.Instance.PostIt(box.Instance.Key, 1, 1, "None", []))).Refusal;
-    }
+    private static async Task<string?> Post(IRenderedComponent<Composer> box) => (await box.Post("See this.")).Refusal;
 
     private async Task<IRenderedComponent<Composer>> Open()
     {

@@ -20,13 +20,12 @@ public sealed partial class DiscussionTests
         await Say(chair, "p1", "Ask the **county** to pay.");
         await Say(chair, "p2", string.Concat(Enumerable.Repeat("Rates follow costs. ", 60)));
         var page = await Show(member, ".motions");
-        var talk = page.FindComponent<Discussion>().Instance;
 
-        await page.InvokeAsync(() => talk.Press("propose", "p2"));
+        await Deliver(page, "propose post-p2");
         Assert.Contains("only its beginning is filled in", Words(page.Find(".motions .stale")), StringComparison.Ordinal);
         Assert.Empty(page.FindAll(".card:has(> .motions) > .unfold"));
         await Enter(page, "#propose-wording", "My own words");
-        await page.InvokeAsync(() => talk.Press("propose", "p1"));
+        await Deliver(page, "propose post-p1");
         Assert.Equal("My own words", page.Find("#propose-wording").GetAttribute("value"));
 
         await Tap(page, ".motions", "Replace it with post #1");
@@ -139,7 +138,10 @@ public sealed partial class DiscussionTests
         page.WaitForAssertionAsync(() => Assert.Equal(texts, page.FindAll(selector).Select(Words), StringComparer.Ordinal));
 
     private static Task Tap(IRenderedComponent<ThreadPage> page, string within, string text) => page.InvokeAsync(() =>
-        page.FindAll($"{within} button").First(button => string.Equals(Words(button), text, StringComparison.Ordinal)).ClickAsync(new()));
+    {
+        var button = page.FindAll($"{within} button").First(one => Words(one) == text);
+        return button.GetAttribute("data-press") is { } body ? Deliver(page, body) : button.ClickAsync(new());
+    });
 
     private static Task Enter(IRenderedComponent<ThreadPage> page, string field, string text) =>
         page.InvokeAsync(() => page.Find(field).ChangeAsync(new ChangeEventArgs { Value = text }));

@@ -69,25 +69,21 @@ public sealed partial class DiscussionTests
         await Say(chair, "later", "Producers.");
         var other = await Show(await hub.Join("eq-member-02", "Mayor", "Eureka", Duty.None, (Eq, Role.Member)));
         Assert.Equal(["Answer", "I’d like to know", "More", "Reply", "Agree", "More"],
-            other.FindAll("#post-q .actions button, #post-reply .actions button").Select(Words));
+            other.FindAll("#post-q .actions > button, #post-reply .actions > button").Select(Words));
 
         var page = await Show(member);
         string[] Marks() => [.. page.FindAll("li.post :is(.answered, .unanswered)").Select(Words)];
-        Task Act(string act, string post) => page.InvokeAsync(() => page.FindComponent<Discussion>().Instance.Press(act, post));
         Assert.Equal(["Open"], Marks());
         await Press(page, "Mark as the answer");
         Assert.Equal(["Answered in #2", "The answer to #1"], Marks());
-        await Act("more", "reply");
         await Press(page, "Not the answer");
         Assert.Equal(["Open"], Marks());
 
-        await Act("more", "later");
-        await Press(page, "Answers a question");
+        await Tap(page, "#post-later", "Answers a question");
         await page.InvokeAsync(() => page.Find("#question-choice").ChangeAsync(new() { Value = "q" }));
         await page.InvokeAsync(() => page.Find("#post-later form").SubmitAsync());
         Assert.Equal(["Answered in #3", "The answer to #1"], Marks());
         Assert.Empty(page.FindAll("#question-choice"));
-        await Act("more", "q");
         await Press(page, "Reopen the question");
         Assert.Equal(["Open"], Marks());
     }

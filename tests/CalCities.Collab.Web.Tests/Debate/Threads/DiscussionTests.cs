@@ -21,7 +21,6 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     private static readonly ThreadId Bins = new("bins");
     private TestHub hub = null!;
     private LiveTopics topics = null!;
-    private BunitJSModuleInterop script = null!;
     private MemberId chair, member;
     private BunitAuthorizationContext signedIn = null!;
     private int sent;
@@ -38,10 +37,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         Services.AddSingleton(topics).AddScoped<CircuitLine>().AddSingleton(hub.Door).AddSingleton(hub.Grains).AddSingleton(TestClock.Shared).AddQueries(hub.Services);
         signedIn = this.AddAuthorization();
         SetRendererInfo(new RendererInfo("Server", isInteractive: true));
-        script = JSInterop.SetupModule("./threads.js");
-        script.Mode = JSRuntimeMode.Loose;
-        script.SetupModule("compose", _ => true).Mode = JSRuntimeMode.Loose;
-        script.SetupModule("follow", _ => true).Mode = JSRuntimeMode.Loose;
+        JSInterop.Mode = JSRuntimeMode.Loose;
         await Do(chair, new ThreadCommand.Open(Eq, null, "Who pays for the bins?", Readers.GroupOnly));
     }
 
@@ -69,116 +65,11 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     }
 
     [Fact]
-    public async Task Another_s_post_stands_on_the_page_by_itself_and_is_announced_as_a_count()
+    public async Task Another_s_post_appears_by_itself()
     {
         var page = await Show(chair);
-        await Say(member, "p1", "secret words");
-        await page.WaitForAssertionAsync(() => Assert.Equal("1 new post", page.FindAll("[role=status]").Select(Words).Single(text => text.Length > 0)));
-        Assert.NotNull(page.Find("#post-p1"));
-        Assert.DoesNotContain(page.FindAll("[role=status], [role=alert], [aria-live]"), region => region.TextContent.Contains("secret", StringComparison.Ordinal));
-    }
-
-    [Fact]
-    public async Task A_post_is_sent_once_under_the_ids_of_its_draft_and_then_leaves_the_desk()
-    {
-        var page = await Show(member);
-        var composer = page.FindComponent<Composer>();
-        await Ready(page);
-        await Hand(composer, 1, "Half a post");
-        Assert.True(await page.InvokeAsync(() => composer.Instance.Keep(composer.Instance.Key, 1, 1, "None", [])));
-        var kept = await Desk(member).Draft("bins");
-        Assert.Equal("Half a post", kept!.Text);
-
-        await Hand(composer, 2, "A whole post");
-        Assert.Null((await Send(composer, 2, 1, "Against", [])).Refusal);
-        Assert.Null(await Desk(member).Draft("bins"));
-        var row = page.Find("ol[aria-label=Posts] > li");
-        Assert.Equal(($"post-{kept.Post}", "A whole post", "▼ Against"), (row.Id, row.QuerySelector(".words")!.TextContent.Trim(), row.QuerySelector(".chip")!.TextContent));
-
-        await Hand(composer, 3, "Another");
-        Assert.Null((await Send(composer, 3, 1, "None", [])).Refusal);
-        Assert.Equal(2, page.FindAll("ol[aria-label=Posts] > li").Count);
-    }
-
-    [Fact]
-    public async Task A_refused_post_keeps_its_draft_and_says_what_would_work()
-    {
-        var page = await Show(member);
-        var composer = page.FindComponent<Composer>();
-        await Ready(page);
-        await Hand(composer, 1, "Ask @Follower");
-        Assert.Equal(ThreadRefusals.MentionCannotRead.Sentence, (await Send(composer, 1, 1, "None", ["follower"])).Refusal);
-        Assert.Equal("Ask @Follower", (await Desk(member).Draft("bins"))!.Text);
-    }
-
-    [Fact]
-    public async Task A_draft_comes_back_with_its_ids_so_that_a_post_sent_before_a_crash_is_not_sent_again()
-    {
-        await Desk(member).Keep(new Draft("bins", 5, new CommandId("post-keptkey"), new PostId("keptkey"), "Begun yesterday", Stance.IfAmended, null, null, []));
-        var page = await Show(member);
-        await Ready(page);
-        var composer = page.FindComponent<Composer>();
-        await Hand(composer, 6, "Begun yesterday, ended today");
-        Assert.Null((await Send(composer, 6, 1, "IfAmended", [])).Refusal);
-        Assert.Equal("post-keptkey", page.Find("ol[aria-label=Posts] > li").Id);
-    }
-
-    [Fact]
-    public async Task A_post_whose_answer_was_lost_with_the_connection_is_not_posted_twice()
-    {
-        var page = await Show(member);
-        await Ready(page);
-        var composer = page.FindComponent<Composer>();
-        var key = composer.Instance.Key;
-        await Hand(composer, 1, "Once");
-        Assert.Null((await composer.InvokeAsync(() => composer.Instance.PostIt(key, 1, 1, "None", []))).Refusal);
-        await Hand(composer, 2, "Once");
-        Assert.Equal(new PostAnswer(null, composer.Instance.Key), await composer.InvokeAsync(() => composer.Instance.PostIt(key, 2, 1, "None", [])));
-        await Hand(composer, 3, "Something else");
-        Assert.Equal(
-            new PostAnswer("Your earlier text was already posted. If this is something new, send it again.", composer.Instance.Key),
-            await composer.InvokeAsync(() => composer.Instance.PostIt(key, 3, 1, "None", [])));
-        Assert.Equal([$"post-{key}"], page.FindAll("ol[aria-label=Posts] > li").Select(row => row.Id));
-    }
-
-    [Fact]
-    public async Task A_page_that_was_loaded_again_goes_on_under_the_key_of_its_draft_unless_that_is_posted()
-    {
-        await Say(member, "posted0key", "Posted before the reload");
-        var page = await Show(member);
-        await Ready(page);
-        var composer = page.FindComponent<Composer>();
-        Assert.False(await composer.InvokeAsync(() => composer.Instance.Resume("posted0key")));
-        Assert.False(await composer.InvokeAsync(() => composer.Instance.Resume("no key")));
-        Assert.True(await composer.InvokeAsync(() => composer.Instance.Resume("unsent0key")));
-        await Hand(composer, 1, "Unsent");
-        Assert.Null((await Send(composer, 1, 1, "None", [])).Refusal);
-        Assert.Equal(["post-posted0key", "post-unsent0key"], page.FindAll("ol[aria-label=Posts] > li").Select(row => row.Id));
-    }
-
-    [Fact]
-    public async Task A_text_that_came_in_wrong_parts_is_neither_kept_nor_posted()
-    {
-        var page = await Show(member);
-        var composer = page.FindComponent<Composer>();
-        await Ready(page);
-        await page.InvokeAsync(() =>
-        {
-            composer.Instance.TakePart(1, 0, "one");
-            composer.Instance.TakePart(1, 2, "three");
-        });
-        Assert.False(await page.InvokeAsync(() => composer.Instance.Keep(composer.Instance.Key, 1, 2, "None", [])));
-        Assert.Equal("That didn't go through. Your text is kept: send it again.", (await Send(composer, 1, 2, "None", [])).Refusal);
-        await page.InvokeAsync(() =>
-        {
-            for (var i = 0; i < 20; i++)
-                composer.Instance.TakePart(2, i, new string('x', 2_500));
-        });
-        Assert.False(await page.InvokeAsync(() => composer.Instance.Keep(composer.Instance.Key, 2, 20, "None", [])));
-        await Hand(composer, 3, "x");
-        Assert.False(await page.InvokeAsync(() => composer.Instance.Keep(composer.Instance.Key, 3, 1, "Sideways", [])));
-        Assert.False(await page.InvokeAsync(() => composer.Instance.Keep(composer.Instance.Key, 3, 1, "None", [.. Enumerable.Repeat("m", 11)])));
-        Assert.Null(await Desk(member).Draft("bins"));
+        await Say(member, "p1", "New words");
+        await Reads(page, "#post-p1 .words", "New words");
     }
 
     [Fact]
@@ -237,21 +128,18 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_author_edits_with_the_earlier_text_to_be_seen_and_withdraws_when_asked_twice()
+    public async Task An_author_edits_with_the_earlier_text_to_be_seen_and_withdraws()
     {
         await Say(member, "p1", "First text");
         var page = await Show(member);
         await Press(page, "Edit");
         var composer = page.FindComponents<Composer>().Single(c => c.Instance.Editing is not null);
         await composer.WaitForAssertionAsync(() => Assert.False(composer.Find("textarea").HasAttribute("disabled")));
-        await Hand(composer, 1, "Second text");
-        Assert.Null((await Send(composer, 1, 1, "None", [])).Refusal);
+        Assert.Null((await composer.Post("Second text")).Refusal);
         Assert.Equal("Second text", Words(page.Find("#post-p1 .words")));
         await Press(page, "edited");
         Assert.Equal("First text", Words(page.Find("#post-p1 .history .words")));
 
-        await Press(page, "More");
-        await Press(page, "Withdraw");
         await Press(page, "Yes, withdraw it");
         Assert.StartsWith("Withdrawn by its author", Words(page.Find("#post-p1 .removed")), StringComparison.Ordinal);
     }
@@ -273,10 +161,8 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     {
         await Say(member, "p1", "Names a private person");
         var page = await Show(chair);
-        await Press(page, "More");
         await Press(page, "Pin");
         Assert.Equal("Council Member, Arcata Names a private person", Words(page.Find("[aria-label=Pinned] a")));
-        await Press(page, "More");
         await Press(page, "Hide");
         // Found and pressed in one turn of the renderer: a live update may render between two.
         await page.InvokeAsync(() => page.Find("#reason-bins").ChangeAsync(new() { Value = "Privacy" }));
@@ -293,24 +179,11 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     {
         await Say(chair, "p1", "one");
         var page = await Show(member);
-        await Press(page, "More");
         Assert.Equal(["Reply", "Agree", "More", "Quote", "Propose a motion"], page.FindAll("#post-p1 .actions button").Select(Words));
         Assert.DoesNotContain(page.FindAll("button"), button => Words(button).Contains("thread", StringComparison.Ordinal));
 
         var stranger = await Show(new MemberId("follower"), "h1");
         Assert.Equal("Discussion not found", Words(stranger.Find("h1")));
-    }
-
-    [Fact]
-    public async Task One_answers_and_quotes_a_post_from_its_row()
-    {
-        await Say(member, "p1", "Rates follow costs.");
-        var page = await Show(chair);
-        await Press(page, "Reply");
-        Assert.Equal("Replying to Council Member, Arcata Rates follow costs.", Words(page.Find(".composer .cited")));
-        await Press(page, "More");
-        await Press(page, "Quote");
-        Assert.Equal(["Reply", "Agree", "More"], page.FindAll("#post-p1 .actions button").Select(Words));
     }
 
     [Fact]
@@ -320,11 +193,9 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         await Do(chair, new ThreadCommand.Pin(new("p1")));
         await Do(chair, new ThreadCommand.Hide(new("p1"), "By mistake"));
         var page = await Show(chair);
-        await Press(page, "More");
         Assert.Equal(["More", "Unpin", "Show again"], page.FindAll("#post-p1 .actions button").Select(Words));
         await Press(page, "Show again");
         Assert.Empty(page.FindAll("#post-p1 .removed"));
-        await Press(page, "More");
         await Press(page, "Unpin");
         Assert.Empty(page.FindAll("[aria-label=Pinned]"));
     }
@@ -364,15 +235,14 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         await Say(chair, "p1", "one");
         await Say(member, "p2", "two");
         var page = await Show(member);
-        var talk = page.FindComponent<Discussion>().Instance;
         var before = page.Find("ol[aria-label=Posts]").OuterHtml;
-        foreach (var (act, post) in new (string?, string?)[] { ("agree", "p3"), ("agree", null), ("agree", ""), (null, "p1"), ("", "p1"), ("AGREE", "p1"), ("2", "p1"), ("close", "p1") })
-            await page.InvokeAsync(() => talk.Press(act, post));
+        foreach (var body in new[] { null, "", "agree", "agree post-p3 0", "AGREE post-p1 0", "close post-p1", "pick poll-x y" })
+            await Deliver(page, body);
         Assert.Equal(before, page.Find("ol[aria-label=Posts]").OuterHtml);
 
-        await page.InvokeAsync(() => talk.Press("pin", "p1"));
+        await Deliver(page, "pin post-p1");
+        await Deliver(page, "agree post-p2 0");
         Assert.Equal(ThreadRefusals.OnlyTheChair.Sentence, Words(page.Find("#post-p1 [role=alert]")));
-        await page.InvokeAsync(() => talk.Press("agree", "p2"));
         Assert.Equal(ThreadRefusals.OwnPost.Sentence, Words(page.Find("#post-p2 [role=alert]")));
     }
 
@@ -387,26 +257,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         await Until(() => watch.Passing.IsEmpty);
     }
 
-    [Fact]
-    public void A_quote_names_the_words_that_were_marked_or_the_beginning()
-    {
-        Assert.Equal(new Quote(new("p"), 0, 4, 12), Composer.QuoteOf(Post("The marked words"), " marked words "));
-        Assert.Equal(new Quote(new("p"), 0, 0, 3), Composer.QuoteOf(Post("abc"), null));
-    }
-
-    [Fact]
-    public void A_quote_of_a_long_post_ends_with_a_word_and_of_an_unread_one_is_none()
-    {
-        Assert.Equal(new Quote(new("p"), 0, 0, 199), Composer.QuoteOf(Post(string.Concat(Enumerable.Repeat("four ", 100))), "not in it"));
-        Assert.Equal(new Quote(new("p"), 0, 0, 200), Composer.QuoteOf(Post(new string('x', 300)), null));
-        Assert.Null(Composer.QuoteOf(Post("x") with { Revisions = [] }, null));
-    }
-
     private IDraftsAndMarksGrain Desk(MemberId of) => hub.Grains.GetGrain<IDraftsAndMarksGrain>(of.Value);
-
-    private static PostView Post(string body) =>
-        new(new("p"), 1, 2, new("m"), new Byline("Mayor", "Davis", Role.Chair, Duty.None), DateTimeOffset.UnixEpoch, Stance.None, null, null, PostState.Standing, null,
-            [new Revision(DateTimeOffset.UnixEpoch, body, [])], []);
 
     private async Task<IRenderedComponent<ThreadPage>> Show(MemberId viewer, string until = ".page-head h1")
     {
@@ -419,22 +270,15 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
     private static Task Ready(IRenderedComponent<ThreadPage> page) =>
         page.WaitForAssertionAsync(() => Assert.False(page.Find("textarea").HasAttribute("disabled")));
 
-    private static Task Hand(IRenderedComponent<Composer> composer, long revision, string text) =>
-        composer.InvokeAsync(() => composer.Instance.TakePart(revision, 0, text));
-
-    private static Task<PostAnswer> Send(IRenderedComponent<Composer> composer, long revision, int count, string stance, string[] mentions) =>
-        composer.InvokeAsync(() => composer.Instance.PostIt(composer.Instance.Key, revision, count, stance, mentions));
-
     private static IElement Button(IRenderedComponent<ThreadPage> page, string text) =>
         page.FindAll("button").Single(button => string.Equals(Words(button), text, StringComparison.Ordinal));
 
-    /// <summary>Presses a button of a row as threads.js does: by what it says it does, and the row that it stands in.</summary>
-    private static Task Press(IRenderedComponent<ThreadPage> page, string text)
-    {
-        var button = Button(page, text);
-        var row = button.Closest("li.post")!;
-        return page.InvokeAsync(() => page.FindComponent<Discussion>().Instance.Press(button.GetAttribute("data-act"), row.Id!["post-".Length..]));
-    }
+    private static Task<string?> Press(IRenderedComponent<ThreadPage> page, string text) =>
+        Deliver(page, Button(page, text).GetAttribute("data-press"));
+
+    /// <summary>Hands a press over as presses.js does.</summary>
+    private static Task<string?> Deliver(IRenderedComponent<ThreadPage> page, string? body, string? id = null, string moment = "fresh") =>
+        page.InvokeAsync(() => page.FindComponent<Discussion>().Instance.Press(id ?? Guid.NewGuid().ToString("N"), body, moment));
 
     private static string Words(IElement element) => string.Join(' ', element.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 

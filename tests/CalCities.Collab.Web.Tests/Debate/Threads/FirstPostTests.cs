@@ -27,10 +27,7 @@ public sealed class FirstPostTests : PagesOnAHub
         staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
         await Do(Bill, new BillCommand.Observe(SomeBills.Observed));
         await Hub.CaughtUp();
-        var script = JSInterop.SetupModule("./threads.js");
-        script.Mode = JSRuntimeMode.Loose;
-        script.SetupModule("compose", _ => true).Mode = JSRuntimeMode.Loose;
-        script.SetupModule("follow", _ => true).Mode = JSRuntimeMode.Loose;
+        JSInterop.Mode = JSRuntimeMode.Loose;
     }
 
     [Fact, Everyday]
@@ -39,16 +36,15 @@ public sealed class FirstPostTests : PagesOnAHub
         await SignIn(davis);
         var page = Render<BillDiscussion>(p => p.Add(c => c.Bill, Bill));
         await page.WaitForAssertionAsync(() => Assert.False(page.Find("textarea").HasAttribute("disabled")), Patience);
-        var composer = page.FindComponent<Composer>().Instance;
+        var composer = page.FindComponent<Composer>();
         await page.InvokeAsync(() => page.Find("#first-post-group").ChangeAsync(new() { Value = "hced" }));
-        await page.InvokeAsync(composer.Types);
+        await page.InvokeAsync(composer.Instance.Types);
         await As(staff)(new("open-to-all"), new("open"), new ThreadCommand.Open(housing, Bill, "For everyone", Readers.AllMembers));
         await Shows(page, ".talk-head h2", "For everyone");
         Assert.EndsWith("in Housing. Only that group and league staff can read it.", Words(page.Find("#first-post-readers")),
             StringComparison.Ordinal);
 
-        await page.InvokeAsync(() => composer.TakePart(1, 0, "Trees first."));
-        Assert.Null((await page.InvokeAsync(() => composer.PostIt(composer.Key, 1, 1, "For", []))).Refusal);
+        Assert.Null((await composer.Post("Trees first.")).Refusal);
 
         await Shows(page, "li.post .words", "Trees first.");
         await Shows(page, "#first-post-readers");

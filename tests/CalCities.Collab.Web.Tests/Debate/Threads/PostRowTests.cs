@@ -34,7 +34,7 @@ public sealed class PostRowTests : BunitContext
         Assert.Equal(["Reply", "Agree 1", "More"], Buttons(Of("one")));
         Assert.Equal(["Reply", "Edit", "More"], Buttons(Of("m")));
 
-        IEnumerable<string> Buttons(SharedHtml row) => Shown([row]).FindAll("button").Select(button => button.TextContent);
+        IEnumerable<string> Buttons(SharedHtml row) => Shown([row]).FindAll(".actions > button").Select(one => one.TextContent);
     }
 
     [Fact]

@@ -87,7 +87,7 @@ public sealed partial class RoomTests
     /// <summary>Waits while the clock goes on in the steps in which pages are told.</summary>
     private Task Told(Func<bool> reached) => MemoryLog.Until(() =>
     {
-        log.Clock.Advance(Telling.Every);
+        log.Clock.Advance(ChangeNotifier.Interval);
         return reached();
     });
 

@@ -89,9 +89,9 @@ public sealed partial class RoomTests
         answer.SetResult(new Outcome.Refused(MeetingRefusals.NoSuchVote));
         var asked = Do(Debated(TallyPolicy.Live), Chair, new MeetingCommand.OpenVote(1, VoteMethod.UnanimousConsent));
         var kept = Render<KeptBallot>(p => p.Add(c => c.Room, RoomOf(asked, Ana)));
-        var pressed = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(asked, Ana))).Find("[data-ballot]").GetAttribute("data-ballot")!;
+        var pressed = Render<VoteCard>(p => p.Add(c => c.Room, RoomOf(asked, Ana))).Find("[data-press]").GetAttribute("data-press")!;
 
-        Assert.True(await kept.InvokeAsync(() => kept.Instance.SendObjection("press-1", pressed)));
+        Assert.Equal("", await kept.InvokeAsync(() => kept.Instance.Press("press-1", pressed, "fresh")));
         var adopted = Do(asked.At(By.Start.AddHours(1)), Chair, new MeetingCommand.CloseVote(1));
         var recess = new MeetingCommand.MakeMotion(Ana.Member, MotionKind.Recess, new(null, "", "")) { SecondedBy = Ben.Member };
         var next = Do(Do(adopted, Clerk, recess), Chair, new MeetingCommand.OpenVote(2, VoteMethod.RollCall));

@@ -48,7 +48,7 @@ public sealed class BillPageTests : BunitContext, IAsyncLifetime
 
         await MemoryLog.Until(() =>
         {
-            log.Clock.Advance(Telling.Every);
+            log.Clock.Advance(ChangeNotifier.Interval);
             return Text(page.Find("h1")) == "AB 9001: Sweepstakes";
         });
     }
@@ -63,7 +63,7 @@ public sealed class BillPageTests : BunitContext, IAsyncLifetime
 
         await MemoryLog.Until(() =>
         {
-            log.Clock.Advance(Telling.Every);
+            log.Clock.Advance(ChangeNotifier.Interval);
             return page.FindAll("h1").Any(h1 => Text(h1) == "Bill not found");
         });
         Assert.Equal("/bills", page.Find("a.btn").GetAttribute("href"));

@@ -151,7 +151,7 @@ public sealed class BillsPageTests : BunitContext, IAsyncLifetime
         var page = Render<BillsPage>();
         await MemoryLog.Until(() =>
         {
-            log.Clock.Advance(Telling.Every);
+            log.Clock.Advance(ChangeNotifier.Interval);
             return Text(page.Find("[role=status]")) == summary;
         }, summary);
         return page;

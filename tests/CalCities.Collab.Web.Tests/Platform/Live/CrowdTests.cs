@@ -12,8 +12,8 @@ public sealed class CrowdTests
 {
     private const int Pages = 500;
 
-    private static readonly int Full = StreamTopic<GroupView, GroupEvent>.MaxPassing;
-    private static readonly TimeSpan Pause = Pages * StreamTopic<GroupView, GroupEvent>.CompanyForEachPage;
+    private static readonly int Full = SharedStream<GroupView, GroupEvent>.MaxPassing;
+    private static readonly TimeSpan Pause = Pages * PresenceList.PauseForEachPage;
     private static readonly GroupId Eq = new("eq");
 
     private readonly MemoryLog log = new();
@@ -38,15 +38,15 @@ public sealed class CrowdTests
         await Until(() =>
         {
             _ = group.Signal(new Passing(new MemberId($"m{came++}"), Passing.Here));
-            log.Clock.Advance(Telling.Every);
+            log.Clock.Advance(ChangeNotifier.Interval);
             shown.Add(pages[0].Passing.Length);
             return shown.Count > 3;
         });
         Assert.True(log.Clock.GetElapsedTime(began) >= Pause, $"Told three times while {came} came.");
 
-        log.Clock.Advance(Telling.Every);
+        log.Clock.Advance(ChangeNotifier.Interval);
         group.Append(chair, new GroupEvent.SeatFilled(new("m0"), Role.Member));
-        log.Clock.Advance(Telling.Every);
+        log.Clock.Advance(ChangeNotifier.Interval);
         await Until(() => pages.All(page => page.Version == 3));
     }
 
@@ -54,13 +54,13 @@ public sealed class CrowdTests
     public async Task A_meeting_lists_more_people_than_other_streams()
     {
         var assembly = new MeetingId("assembly").Stream;
-        var topic = log.Topics.Join<MeetingView, MeetingEvent>(assembly, new Glance());
+        var topic = log.Topics.Join<MeetingView, MeetingEvent>(assembly, new OneTimeReader());
         await topic.Ready;
 
         foreach (var number in Enumerable.Range(0, Full + 1))
             await log.Of<MeetingEvent>(assembly).Signal(new Passing(new($"m{number}"), Passing.Here));
 
-        Assert.Equal(Full + 1, topic.Now.Passing.Length);
+        Assert.Equal(Full + 1, topic.Presence.Current.Length);
     }
 
     [Fact]
@@ -68,7 +68,7 @@ public sealed class CrowdTests
     {
         await Open(Pages);
         await using var program = await log.Topics.Open(Eq, chair, Take, false, default);
-        program.TellAtOnce();
+        program.NotifyAtOnce();
         await group.Signal(new Passing(new("first"), Passing.Here));
         await group.Signal(new Passing(new("second"), Passing.Here));
 
@@ -95,14 +95,14 @@ public sealed class CrowdTests
     public async Task A_meeting_knows_of_a_delegate_who_comes_after_a_thousand_guests()
     {
         var stream = new MeetingId("assembly").Stream;
-        var topic = log.Topics.Join<MeetingView, MeetingEvent>(stream, new Glance());
+        var topic = log.Topics.Join<MeetingView, MeetingEvent>(stream, new OneTimeReader());
         await topic.Ready;
         for (var i = 0; i < Full; i++)
             await log.Of<MeetingEvent>(stream).Signal(new Passing(new MemberId($"m{i}"), Passing.Here));
 
-        topic.Arrive(chair);
+        topic.Presence.Arrive(chair);
 
-        await Until(() => topic.Now.Passing.Contains(new Passing(chair, Passing.Here)));
+        await Until(() => topic.Presence.Current.Contains(new Passing(chair, Passing.Here)));
     }
 
     [Fact]
@@ -110,7 +110,7 @@ public sealed class CrowdTests
     {
         var page = (await Open(1))[0];
         await using var program = await log.Topics.Open(Eq, chair, Take, false, default);
-        program.TellAtOnce();
+        program.NotifyAtOnce();
 
         for (var version = 2; version <= 10; version++)
         {
@@ -132,7 +132,7 @@ public sealed class CrowdTests
 
     private Task Told(Func<bool> reached) => Until(() =>
     {
-        log.Clock.Advance(Telling.Every);
+        log.Clock.Advance(ChangeNotifier.Interval);
         return reached();
     });
 }

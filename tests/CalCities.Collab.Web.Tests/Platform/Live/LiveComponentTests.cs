@@ -58,7 +58,7 @@ public sealed class LiveComponentTests : BunitContext
         panel.Render(p => p.Add(c => c.Slug, "ps"));
         await panel.WaitForAssertionAsync(() => Assert.Equal(("Public Safety", "threads of ps"), (panel.Find("h2").TextContent, panel.Find("p").TextContent)));
 
-        log.Clock.Advance(Topic.KeepUnwatched);
+        log.Clock.Advance(SharedView.KeepUnwatched);
         await MemoryLog.Until(() => Eq.Followers == 0);
         Assert.Contains(new Passing(me, Passing.Left), Eq.Signals);
     }
@@ -72,7 +72,7 @@ public sealed class LiveComponentTests : BunitContext
 
         await line.OnConnectionDownAsync(null!, CancellationToken.None);
         await MemoryLog.Until(() => Eq.Signals.LastOrDefault() == new Passing(me, Passing.Left));
-        log.Clock.Advance(StreamTopic<GroupView, GroupEvent>.SayHereEvery * 3);   // nobody says "here" meanwhile
+        log.Clock.Advance(PresenceList.HeartbeatEvery * 3);   // nobody says "here" meanwhile
         panel.Render(p => p.Add(c => c.Slug, "eq"));
         Assert.Equal([Passing.Here, Passing.Left], Eq.Signals.Select(signal => signal.Kind), StringComparer.Ordinal);
         Assert.Equal(1, Eq.Followers);
@@ -128,7 +128,7 @@ public sealed class LiveComponentTests : BunitContext
 
     private Task Told(IRenderedComponent<GroupPanel> panel, string seat) => MemoryLog.Until(() =>
     {
-        log.Clock.Advance(Telling.Every);
+        log.Clock.Advance(ChangeNotifier.Interval);
         return panel.FindAll("li").Any(li => li.TextContent == seat);
     });
 

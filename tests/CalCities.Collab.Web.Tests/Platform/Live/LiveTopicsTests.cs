@@ -71,7 +71,7 @@ public sealed class LiveTopicsTests
         for (var i = 0; i < 5; i++)
         {
             group.Append(me, new GroupEvent.SeatFilled(new MemberId($"m{i}"), Role.Member));
-            log.Clock.Advance(Telling.Every);
+            log.Clock.Advance(ChangeNotifier.Interval);
         }
 
         await Told(() => other.Version == 6);
@@ -84,7 +84,7 @@ public sealed class LiveTopicsTests
         var (me, group) = (log.Join("eq-chair"), Founded());
         var watch = await Watch(me);
 
-        log.Clock.Advance(Topic.RenewEvery);
+        log.Clock.Advance(SharedView.RenewEvery);
         await Until(() => group.Follows == 2);
         group.Leave();
         await Until(() => group is { Follows: 3, Followers: 1 });
@@ -103,7 +103,7 @@ public sealed class LiveTopicsTests
         log.OnNotice = _ => { };
 
         group.Append(me, [.. Enumerable.Range(0, 30).Select(i => new GroupEvent.SeatFilled(new MemberId($"m{i}"), Role.Member))]);
-        log.Clock.Advance(Topic.RenewEvery);
+        log.Clock.Advance(SharedView.RenewEvery);
 
         await Told(() => watch.Version == 31);
         Assert.Equal(Folded(group), watch.View!.Seats.Count);
@@ -182,7 +182,7 @@ public sealed class LiveTopicsTests
         Assert.Equal(2, log.Topics.Count);
 
         await second.DisposeAsync();
-        log.Clock.Advance(Topic.KeepUnwatched - TimeSpan.FromSeconds(1));
+        log.Clock.Advance(SharedView.KeepUnwatched - TimeSpan.FromSeconds(1));
         Assert.Equal((2, 1), (log.Topics.Count, group.Followers));
 
         log.Clock.Advance(TimeSpan.FromSeconds(1));
@@ -194,11 +194,11 @@ public sealed class LiveTopicsTests
     {
         var (me, group) = (log.Join("eq-chair"), Founded());
         await (await Watch(me)).DisposeAsync();
-        log.Clock.Advance(Topic.KeepUnwatched / 2);
+        log.Clock.Advance(SharedView.KeepUnwatched / 2);
         group.Append(me, new GroupEvent.SeatFilled(me, Role.Chair));
 
         var back = await Watch(me);
-        log.Clock.Advance(Topic.KeepUnwatched);
+        log.Clock.Advance(SharedView.KeepUnwatched);
 
         Assert.Equal((2, 2, 1), (back.Version, log.Topics.Count, group.Followers));
     }
@@ -319,10 +319,10 @@ public sealed class LiveTopicsTests
         var (chair, group) = (log.Join("eq-chair"), Founded());
         var mine = await Watch(chair);
 
-        for (var i = 0; i <= StreamTopic<GroupView, GroupEvent>.MaxPassing; i++)
+        for (var i = 0; i <= SharedStream<GroupView, GroupEvent>.MaxPassing; i++)
             await group.Signal(new Passing(new MemberId($"m{i}"), Passing.Here));
 
-        await Told(() => mine.Passing.Length == StreamTopic<GroupView, GroupEvent>.MaxPassing);
+        await Told(() => mine.Passing.Length == SharedStream<GroupView, GroupEvent>.MaxPassing);
     }
 
     /// <summary>Waits while the clock goes on in the steps in which pages are told.</summary>
@@ -332,7 +332,7 @@ public sealed class LiveTopicsTests
         return reached();
     }, what);
 
-    private void Tick() => log.Clock.Advance(Telling.Every);
+    private void Tick() => log.Clock.Advance(ChangeNotifier.Interval);
 
     private MemoryStream<GroupEvent> Founded()
     {

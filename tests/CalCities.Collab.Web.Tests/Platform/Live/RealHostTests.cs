@@ -87,14 +87,14 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
         var live = new LiveTopics(new ClusterSource(hub.Grains), clock, NullLogger<LiveTopics>.Instance);
         await (await Watch(live, vice)).DisposeAsync();
 
-        clock.Advance(Topic.KeepUnwatched);
+        clock.Advance(SharedView.KeepUnwatched);
         await Until(() => live.Count == 0);
 
         await using var back = await Watch(live, vice);
         await Post(hub, chair, "p1");
         await Until(() =>
         {
-            clock.Advance(Telling.Every);
+            clock.Advance(ChangeNotifier.Interval);
             return back.View?.Posts.Count == 1;
         });
         await live.Stop();

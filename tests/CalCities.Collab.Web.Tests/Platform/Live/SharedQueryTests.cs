@@ -5,7 +5,7 @@ using CalCities.Collab.Members;
 namespace CalCities.Collab.Live;
 
 [Quick]
-public sealed class IndexTopicTests
+public sealed class SharedQueryTests
 {
     private const string Threads = "threads-of-bill/202520260AB831";
 
@@ -14,7 +14,7 @@ public sealed class IndexTopicTests
     private int queries;
     private string content = "nothing";
 
-    public IndexTopicTests() => me = log.Join("eq-chair");
+    public SharedQueryTests() => me = log.Join("eq-chair");
 
     [Fact]
     public async Task Pages_of_one_list_share_one_query()
@@ -65,7 +65,7 @@ public sealed class IndexTopicTests
         Assert.True(log.Clock.GetElapsedTime(since) >= watch.Result!.Rest);
 
         Change("two", 6, Threads);
-        log.Clock.Advance(IndexTopic<Costly>.QueryEvery);
+        log.Clock.Advance(SharedQuery<Costly>.QueryEvery);
         var second = await WatchCostly();
         await MemoryLog.Until(() => Volatile.Read(ref queries) == 3);
         await Told(() => second.Result!.Content == "two");
@@ -88,7 +88,7 @@ public sealed class IndexTopicTests
 
         log.OnNotice = _ => { };
         Change("two", 5, Threads);
-        log.Clock.Advance(Topic.RenewEvery);
+        log.Clock.Advance(SharedView.RenewEvery);
         await Told(() => watch.Result == "two");
     }
 
@@ -206,7 +206,7 @@ public sealed class IndexTopicTests
 
     private Task Told(Func<bool> reached) => MemoryLog.Until(() =>
     {
-        log.Clock.Advance(Telling.Every);
+        log.Clock.Advance(ChangeNotifier.Interval);
         return reached();
     });
 

@@ -69,5 +69,5 @@ public sealed class WatcherTests
     }
 
     private bool Send(Watcher watcher, Frame frame, bool isBehind = false) =>
-        watcher.Send(frame, [], isBehind, clock, clock.GetTimestamp());
+        watcher.Show(frame, isBehind, clock, clock.GetTimestamp());
 }

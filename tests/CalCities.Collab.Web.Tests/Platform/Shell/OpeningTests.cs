@@ -47,13 +47,13 @@ public sealed class OpeningTests : BunitContext
         await using (await log.Topics.Watch(new GroupId(Eq.Events[0].Stream.Key), me, Count, cancel: Cancel))
         {
             Eq.Append(me, new GroupEvent.SeatFilled(me, Role.Chair));
-            await MemoryLog.Until(() => Passes(Telling.Every) && Volatile.Read(ref steps) > 0);
+            await MemoryLog.Until(() => Passes(ChangeNotifier.Interval) && Volatile.Read(ref steps) > 0);
         }
 
         Assert.Empty(await page.InvokeAsync(() => page.FindAll("li")));
         Assert.Empty(Eq.Signals);
         await DisposeComponentsAsync();
-        await MemoryLog.Until(() => Passes(Topic.KeepUnwatched) && log.Topics.Count == 0);
+        await MemoryLog.Until(() => Passes(SharedView.KeepUnwatched) && log.Topics.Count == 0);
 
         Task Count(Action step) => Task.FromResult(Interlocked.Increment(ref steps));
     }

@@ -60,7 +60,7 @@ internal sealed record EmailedPost(
     /// <summary>As on the page, an answer to a reply stands beside it and quotes it.</summary>
     public ThreadCommand.Post AsCommand(string mailId, PostView? answered)
     {
-        var quote = answered?.InReplyTo is null ? null : Composer.QuoteOf(answered, marked: null);
+        var quote = answered?.InReplyTo is null ? null : PostCitation.Latest(answered, marked: null);
         return new(IdOf(mailId), answered?.InReplyTo ?? answered?.Id, quote, Stance.None, Words, [])
         {
             Attachments = Attachments.IsEmpty ? null : Attachments,

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Threads;
@@ -7,18 +8,46 @@ namespace CalCities.Collab.Threads;
 /// <summary>Who reads the posts, what they may do, and what they have opened.</summary>
 public sealed record PostReader(MemberId Me, RowRights Rights, PostId? FirstUnread, ImmutableDictionary<PostId, OpenedRow> Opened)
 {
+    private static readonly Memo<ImmutableList<PostView>, PostView[]> Questions = new();
+
     /// <summary>What happened after each post; null while nothing has.</summary>
     public ILookup<PostId, ThreadLine>? Lines { get; init; }
 
-    /// <summary>The post below which a form is open.</summary>
-    public PostId? WithForm { get; init; }
+    /// <summary>The form that is open below a post.</summary>
+    public (PostId Post, RowForm Kind)? Form { get; init; }
 
-    /// <summary>The post below which a refusal stands.</summary>
-    public PostId? WithRefusal { get; init; }
+    /// <summary>Why presses were refused, by the id on the page of their post, motion or poll.</summary>
+    public ImmutableDictionary<string, Refusal> Refusals { get; init; } = [];
+
+    /// <summary>The number of the first question whose answer the reader may mark.</summary>
+    private int? FirstQuestion { get; init; }
 
     public bool MayWrite => Rights.HasFlag(RowRights.Write);
 
     public bool MayMarkAnswerFor(MemberId asker) => MayWrite && (Rights.HasFlag(RowRights.MarkAnswers) || asker == Me);
+
+    /// <summary>The questions whose answer the reader may mark.</summary>
+    public IEnumerable<PostView> QuestionsIn(ThreadView view) => Questions
+        .Get(view.Posts, static posts => [.. posts.Where(post => post is { Stance: Stance.Question, State: PostState.Standing })])
+        .Where(question => MayMarkAnswerFor(question.Author));
+
+    public PostReader With(PostId post, OpenedRow row) => this with { Opened = Opened.SetItem(post, row) };
+
+    /// <summary>The rights only choose which buttons a row has. The decider checks each command.</summary>
+    public PostReader WithRights(Standing standing, ThreadView view, bool showsMotions)
+    {
+        var group = view.Head!.Group;
+        var rights = If(ThreadRights.MayWrite(standing, group), RowRights.Write)
+            | If(ThreadRights.MayChair(standing, group), RowRights.Chair)
+            | If(ThreadRights.MayHide(standing, group), RowRights.Hide)
+            | If(ThreadRights.MarkAnswer.Allows(standing.To(group)), RowRights.MarkAnswers)
+            | If(ThreadRights.RequestWithholding.Allows(standing.To(group)), RowRights.Withhold)
+            | If(showsMotions && view.Closing is null && ThreadRights.Propose.Allows(standing.To(group)), RowRights.Propose);
+        var reader = this with { Rights = rights };
+        return reader with { FirstQuestion = reader.QuestionsIn(view).FirstOrDefault()?.Number };
+
+        static RowRights If(bool isAllowed, RowRights right) => isAllowed ? right : RowRights.None;
+    }
 
     public RowLook LookOf(SharedPost shared) => new(Rights, Opened.GetValueOrDefault(shared.Post.Id))
     {
@@ -26,6 +55,7 @@ public sealed record PostReader(MemberId Me, RowRights Rights, PostId? FirstUnre
         Agrees = shared.Agrees(Me),
         IsFirstUnread = shared.Post.Id == FirstUnread,
         MayMarkAsAnswer = shared.Around.OpenQuestion is { } asked && MayMarkAnswerFor(asked.Author),
+        FollowsQuestion = shared.Post.Number > FirstQuestion,
         MayUnmark = shared.Around.AnswerOf.Count > 0 && shared.Around.AnswerOf.Any(question => MayMarkAnswerFor(question.Author)),
         MayReopen = shared.Around.Answer is not null && MayMarkAnswerFor(shared.Post.Author),
     };
@@ -33,9 +63,10 @@ public sealed record PostReader(MemberId Me, RowRights Rights, PostId? FirstUnre
     /// <summary>Whether only this page can draw a row: it has a form, a live part, or lines that others may not see.</summary>
     public bool NeedsCircuit(SharedPost shared) =>
         shared.HasLivePart || (!shared.Post.Attachments.IsEmpty && shared.Post.Author == Me)
-        || HasSomethingBelow(shared.Post.Id) || Lines?.Contains(shared.Post.Id) == true;
+        || HasSomethingBelow(shared) || Lines?.Contains(shared.Post.Id) == true;
 
-    public bool HasSomethingBelow(PostId post) => post == WithForm || post == WithRefusal;
+    public bool HasSomethingBelow(SharedPost shared) =>
+        shared.Post.Id == Form?.Post || (!Refusals.IsEmpty && Refusals.ContainsKey(shared.Anchor));
 }
 
 /// <summary>What a reader may do with anyone's post.</summary>
@@ -59,13 +90,17 @@ public readonly record struct RowLook(RowRights Rights, OpenedRow Opened)
     public bool Agrees { get; init; }
     public bool IsFirstUnread { get; init; }
     public bool MayMarkAsAnswer { get; init; }
+    public bool FollowsQuestion { get; init; }
     public bool MayUnmark { get; init; }
     public bool MayReopen { get; init; }
 }
 
-/// <summary>What a viewer has opened in a row; withdrawing is asked twice, and they are sure after the first time.</summary>
-public readonly record struct OpenedRow(bool More, bool History, bool Everyone, bool Sure)
+/// <summary>What a reader has opened in a row: its earlier texts, and the names of everyone who agrees.</summary>
+public readonly record struct OpenedRow(bool History, bool Everyone);
+
+public enum RowForm
 {
-    /// <summary>Whether an earlier post is a question for which the viewer may mark the answer, as of when More was pressed.</summary>
-    public bool FollowsQuestion { get; init; }
+    Edit,
+    Hide,
+    ChooseQuestion,
 }

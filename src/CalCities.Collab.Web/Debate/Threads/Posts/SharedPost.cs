@@ -26,6 +26,9 @@ public sealed class SharedPost
     public PostSurroundings Around { get; }
     public bool CitesParagraphs { get; }
 
+    /// <summary>The id of its row on the page.</summary>
+    public string Anchor => field ??= $"post-{Post.Id}";
+
     /// <summary>A quoted passage and a cited paragraph are read for each page.</summary>
     public bool HasLivePart => CitesParagraphs || Post.Passage is not null;
 

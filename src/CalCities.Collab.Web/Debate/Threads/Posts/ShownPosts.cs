@@ -2,55 +2,58 @@ using CalCities.Collab.Live;
 
 namespace CalCities.Collab.Threads;
 
-/// <summary>The posts on one page, and which of them the browser has to be sent.</summary>
-internal sealed class ShownPosts
+/// <summary>Remembers which rows one browser has, and sends it those that differ. A new one sends them all.</summary>
+/// <param name="channel">Null where Blazor draws every row: in a first look.</param>
+internal sealed class ShownPosts(IHtmlChannel? channel)
 {
     private List<SharedPost> posts = [], before = [];
-    private List<SharedPost> live = [];
-    private PostReader? reader;
+    private PostReader? readerBefore;
 
-    public IReadOnlyList<SharedPost> All => posts;
+    /// <summary>The rows that don't go through the channel. It stays the same list while they do.</summary>
+    public IReadOnlyList<SharedPost> DrawnByBlazor { get; private set; } = [];
 
-    /// <summary>Those that need the circuit. It stays the same list while they do.</summary>
-    public IReadOnlyList<SharedPost> Live => live;
-
-    /// <summary>The browser may have missed something, or has lost its list.</summary>
-    public void SendAllAgain()
-    {
-        posts.Clear();
-        reader = null;
-    }
-
-    /// <param name="feed">Null where Blazor draws every row: in a first look.</param>
-    public void Show(IEnumerable<SharedPost> now, PostReader by, RowFeed? feed)
+    public void Show(IEnumerable<SharedPost> now, PostReader reader, string? announcement)
     {
         (before, posts) = (posts, before);
         posts.AddRange(now);
-        if (feed is not null && (by != reader || !posts.SequenceEqual(before)))
-            feed.Send(posts.Select(shared => shared.Post.Number), Changed(by));
-        var needed = posts.FindAll(by.NeedsCircuit);
-        if (!needed.SequenceEqual(live))
-            live = needed;
-        reader = by;
+        if (reader != readerBefore || announcement is not null || !posts.SequenceEqual(before))
+            channel?.Send(new(IsWhole: readerBefore is null, ChangedRows(reader)) { Order = NumberRanges(), Announcement = announcement });
+        var drawn = channel is null ? [.. posts] : posts.FindAll(reader.NeedsCircuit);
+        if (!drawn.SequenceEqual(DrawnByBlazor))
+            DrawnByBlazor = drawn;
+        readerBefore = reader;
         before.Clear();
     }
 
-    private IEnumerable<SharedHtml> Changed(PostReader by)
+    private Dictionary<string, string?> ChangedRows(PostReader reader)
     {
-        var next = 0;
-        foreach (var shared in posts)
+        var (changed, isSameReader, next) = (new Dictionary<string, string?>(StringComparer.Ordinal), reader == readerBefore, 0);
+        foreach (var post in posts)
         {
             // Rows mostly keep their order.
-            var place = next < before.Count && before[next].Post.Number == shared.Post.Number ? next : PlaceBefore(shared.Post.Number);
-            var old = place < 0 ? null : before[place];
+            var place = next < before.Count && before[next] == post ? next : before.IndexOf(post);
             next = place + 1;
-            if ((old == shared && ReferenceEquals(by, reader)) || by.NeedsCircuit(shared))
+            if ((place >= 0 && isSameReader) || reader.NeedsCircuit(post))
                 continue;
-            var look = by.LookOf(shared);
-            if (old != shared || reader!.NeedsCircuit(old) || reader.LookOf(old) != look)
-                yield return shared.Html(look);
+            var look = reader.LookOf(post);
+            if (place < 0 || readerBefore!.NeedsCircuit(post) || readerBefore.LookOf(post) != look)
+                changed[post.Anchor] = post.Html(look).Markup.Value;
         }
+
+        return changed;
     }
 
-    private int PlaceBefore(int number) => before.FindIndex(shared => shared.Post.Number == number);
+    private List<int[]> NumberRanges()
+    {
+        List<int[]> ranges = [];
+        foreach (var number in posts.Select(shared => shared.Post.Number))
+        {
+            if (ranges is [.., var last] && last[1] == number - 1)
+                last[1] = number;
+            else
+                ranges.Add([number, number]);
+        }
+
+        return ranges;
+    }
 }

@@ -1,7 +1,9 @@
 // The browser's part of reading a thread: it keeps the place while posts come and go, and leads to a post or to the writing box.
+import { call, pageIsShown } from './circuit.js';
+import { actionOf } from './patch.js';
+import { deliverTo } from './presses.js';
 import { markReading } from './reading.js';
-import { followTabs } from './thread-tabs.js';
-import { call, pageIsShown } from './unanswered.js';
+import { openTab } from './threads.js';
 
 /** The posts in `room`: keeps the place, follows permalinks, tells the server what was read and whether the end is in sight. */
 export async function follow(room, owner) {
@@ -12,7 +14,7 @@ export async function follow(room, owner) {
     const writingBox = () => card.querySelector(':scope > .composer');
     const listening = new AbortController();
     const on = (target, name, act, more) => target.addEventListener(name, act, { signal: listening.signal, ...more });
-    const openTab = followTabs(section, listening.signal);
+    const delivery = deliverTo(section, owner);
     let kept = null, sought = null, focused = null, pressed = null, wasAtEnd = true;
     // We keep the place ourselves: browsers differ, and one of them doesn't.
     document.documentElement.style.overflowAnchor = 'none';
@@ -67,7 +69,8 @@ export async function follow(room, owner) {
     on(window, 'resize', () => { pick(); marks.look(); });
     for (const name of ['focusin', 'input']) on(section, name, pick);
     // A press above the posts may unfold something and push them down. Not every browser gives the pressed button the focus.
-    on(section, 'click', ({ target }) => keep(card.contains(target) ? beforeTheEyes() : target), { capture: true });
+    const keepPressed = ({ target }) => keep(card.contains(target) ? beforeTheEyes() : target);
+    for (const name of ['click', 'pressed']) on(section, name, keepPressed, { capture: true });
     on(document, 'visibilitychange', () => { marks.tell(); marks.look(); });
 
     const watching = new MutationObserver(() => {
@@ -94,7 +97,7 @@ export async function follow(room, owner) {
             return;
         }
         sought = null;
-        openTab('posts');
+        openTab(section, 'posts');
         post.scrollIntoView({ block: 'center', behavior: 'instant' });
         post.focus({ preventScroll: true });
         post.classList.remove('found');
@@ -125,7 +128,7 @@ export async function follow(room, owner) {
     });
 
     function write() {
-        openTab('posts');
+        openTab(section, 'posts');
         writingBox()?.querySelector('textarea').focus({ preventScroll: true });
         writingBox()?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
     }
@@ -138,17 +141,7 @@ export async function follow(room, owner) {
         write();
     });
 
-    // Buttons of rows have no handlers of their own: what they are to do is handed over from here.
-    on(posts, 'click', event => {
-        const button = event.target.closest('button[data-act]');
-        if (!button) return;
-        pressed = button.dataset.act;
-        if (pressed === 'propose') {
-            focused = null;   // its form takes the focus
-            openTab('overview');
-        }
-        call(owner, 'Press', pressed, idOf(button.closest('li.post'))).catch(() => { });
-    });
+    on(posts, 'pressed', ({ target }) => { pressed = actionOf(target); });
 
     // What has the focus in a row may go with a press: an editor is put away, the rarer acts are. The row keeps the focus then, at the
     // button that was pressed if it still stands.
@@ -159,8 +152,10 @@ export async function follow(room, owner) {
         if (!focused || focused.element.isConnected || document.activeElement !== document.body) return;
         // A row is replaced when a form opens in it.
         const row = document.getElementById(focused.row.id);
-        const button = act => row?.querySelector(`[data-act="${act}"]`);
-        (button(focused.element.dataset.act) ?? button(pressed) ?? button('more') ?? row)?.focus({ preventScroll: true });
+        const shown = [...row?.querySelectorAll('[data-press]') ?? []].filter(one => one.offsetParent);
+        const button = action => shown.find(one => actionOf(one) === action);
+        const more = row?.querySelector('[data-local="toggle"]');
+        (button(actionOf(focused.element)) ?? button(pressed) ?? more ?? row)?.focus({ preventScroll: true });
     }
     on(window, 'hashchange', hash);
 
@@ -177,19 +172,10 @@ export async function follow(room, owner) {
     room.leave = () => {
         watching.disconnect();
         marks.stop();
+        delivery.stop();
         listening.abort();
         document.documentElement.style.overflowAnchor = '';
     };
 
-    return {
-        show,
-        /** The words that the reader has marked in a post, as far as a quote holds them. */
-        marked(id) {
-            const words = getSelection();
-            const post = document.getElementById(`post-${id}`)?.querySelector('.words');
-            const text = words.rangeCount && post?.contains(words.getRangeAt(0).commonAncestorContainer) ? words.toString().trim() : '';
-            return [...text].slice(0, 300).join('');
-        },
-        stop: room.leave,
-    };
+    return { show, stop: room.leave };
 }

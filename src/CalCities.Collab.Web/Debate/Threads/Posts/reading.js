@@ -1,5 +1,6 @@
 // Tells a discussion which posts were read: those on the screen at two looks in a row, not what flew by, and nothing above or below.
-import { call, resendEvery } from './unanswered.js';
+import { call } from './circuit.js';
+import { resendEvery } from './press-queue.js';
 
 const lookEvery = 600;
 

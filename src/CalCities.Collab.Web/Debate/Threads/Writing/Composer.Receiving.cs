@@ -11,12 +11,15 @@ public sealed partial class Composer
     /// <summary>Parts of 2,500 units each fill the longest text of a desk.</summary>
     private const int MaxParts = 20;
 
+    private const string AlreadyPosted = "Your earlier text was already posted. If this is something new, send it again.";
+
     /// <summary>Someone typing is saved some once a second; a page driven by hand no more often than this.</summary>
     private static readonly TimeSpan KeepEvery = TimeSpan.FromMilliseconds(250);
     private readonly StringBuilder parts = new();
     private (string Key, string Text) sent = ("", "");
     private long receiving = -1;
     private int received;
+    private bool isSending;
     private long lastKept = long.MinValue;
 
     /// <summary>The text as it would be posted; null unless the writer asked to see that.</summary>
@@ -45,18 +48,17 @@ public sealed partial class Composer
 
     /// <summary>Shows what has been handed over as it would be posted, or stops showing it.</summary>
     [JSInvokable]
-    public void Preview(string? from, long revision, int count, string? stance, string[]? mentions)
+    public void Preview(WrittenPost written)
     {
-        preview = preview is null && from == key && Taken(revision, count, stance, mentions) is { } draft ? PreviewOf(draft) : null;
+        preview = preview is null && Taken(written) is { } draft ? PreviewOf(draft) : null;
         StateHasChanged();
     }
 
     /// <summary>Puts what has been handed over on the desk; true when it is kept there durably.</summary>
     [JSInvokable]
-    public async Task<bool> Keep(string? from, long revision, int count, string? stance, string[]? mentions)
+    public async Task<bool> Keep(WrittenPost written)
     {
-        if (isSending || !string.Equals(from, key, StringComparison.Ordinal) || Taken(revision, count, stance, mentions) is not { } draft
-            || (lastKept != long.MinValue && Clock.GetElapsedTime(lastKept) < KeepEvery))
+        if (Taken(written) is not { } draft || (lastKept != long.MinValue && Clock.GetElapsedTime(lastKept) < KeepEvery))
             return false;
         lastKept = Clock.GetTimestamp();
         if (preview is not null)
@@ -68,35 +70,26 @@ public sealed partial class Composer
         return await Desk.Keep(draft);
     }
 
-    /// <summary>
-    /// A page that was loaded again has a text of its own under this key. True: the key is the draft's now. False: it was posted under that
-    /// key before the page went.
-    /// </summary>
+    /// <summary>Whether a draft was posted, though its browser never heard so; null while that isn't known.</summary>
     [JSInvokable]
-    public bool Resume(string? from)
-    {
-        if (from is null || !new PostId(from).IsAcceptable || from.Contains('-', StringComparison.Ordinal)
-            || (Editing is null && Look?.Find(new PostId(from)) is not null))
-            return false;
-        key = from;
-        return true;
-    }
+    public bool? WasPosted(string? draftKey) => isSending ? null : PostedText(draftKey) is not null;
 
-    /// <summary>Posts what has been handed over, under the key that its page knows.</summary>
+    /// <summary>Posts what has been handed over, if it still goes to the audience that its writer saw.</summary>
     [JSInvokable]
-    public async Task<PostAnswer> PostIt(string? from, long revision, int count, string? stance, string[]? mentions)
+    public async Task<PostAnswer> PostIt(WrittenPost written, string? audience)
     {
         if (isSending)
             return new("It is already being sent.", key) { IsUnsure = true };
-        if (Taken(revision, count, stance, mentions) is not { } draft)
+        if (Taken(written) is not { } draft)
             return new("That didn't go through. Your text is kept: send it again.", key);
-        if (!string.Equals(from, key, StringComparison.Ordinal))
+        if (PostedText(key) is { } posted)
         {
-            // The answer to what was sent last never reached the page: the connection was lost between.
-            return string.Equals(from, sent.Key, StringComparison.Ordinal) && string.Equals(draft.Text, sent.Text, StringComparison.Ordinal)
-                ? new(null, key)
-                : new("Your earlier text was already posted. If this is something new, send it again.", key);
+            var isSame = PlainText.Lines(posted) == PlainText.Lines(draft.Text);
+            return new(isSame ? null : AlreadyPosted, key = NewKey());
         }
+
+        if (audience != Audience)
+            return new("This was not posted, because its group or readers have changed. Check them, then send it again.", key);
 
         isSending = true;
         try
@@ -110,14 +103,13 @@ public sealed partial class Composer
                 case Outcome.Recorded:
                     sent = (key, draft.Text);
                     await AtTheDesk(Desk.PutAway(Place, draft.Command));
-                    Renew();
-                    (of, inReplyTo, quote, preview) = (null, null, null, null);
+                    (key, preview) = (NewKey(), null);
                     await ForgetAttachmentsOf(draft);
                     StateHasChanged();
                     return new(null, key);
+                case Outcome.Refused { Refusal: var why } when why == KernelRefusals.CommandIdReused || why == ThreadRefusals.PostIdTaken:
+                    return new(AlreadyPosted, key = NewKey());
                 case Outcome.Refused { Refusal: var refusal }:
-                    if (refusal == KernelRefusals.CommandIdReused || refusal == ThreadRefusals.PostIdTaken)
-                        Renew();   // another page of this member has posted under this draft's ids: this one needs its own
                     return new(refusal.Sentence, key);
                 default:
                     return new("The hub can't confirm yet that this was saved.", key) { IsUnsure = true };
@@ -144,13 +136,29 @@ public sealed partial class Composer
         }
     }
 
-    /// <summary>The draft of the parts that have come, or null where one is missing or something is no draft's.</summary>
-    private Draft? Taken(long revision, int count, string? stance, string[]? mentions) =>
-        isReady && revision == receiving && count == received && Enum.TryParse<Stance>(stance, out var said)
-            && Enum.IsDefined(said) && mentions is null or { Length: <= ThreadDecider.MaxMentions }
-        && (mentions ?? []).All(mention => mention is { Length: <= StreamId.MaxKeyLength })
-            ? new Draft(Place, revision, Command, Post, parts.ToString(), said, inReplyTo, quote,
-                [.. (mentions ?? []).Select(mention => new MemberId(mention))])
-            { Attachments = attachments.IsEmpty ? null : attachments }
-            : null;
+    private string? PostedText(string? draftKey) =>
+        draftKey == sent.Key ? sent.Text : LatestView?.Invoke().Find(new PostId(draftKey ?? ""))?.Revisions.FirstOrDefault()?.Body;
+
+    /// <summary>The draft of the parts that have come, whose key is then the box's. Null if a part is missing or a value is bad.</summary>
+    private Draft? Taken(WrittenPost written)
+    {
+        var mentions = written.Mentions ?? [];
+        if (isSending || written.Revision != receiving || written.Parts != received)
+            return null;
+        if (written.Key is null || !new PostId(written.Key).IsAcceptable || written.Key.Contains('-', StringComparison.Ordinal))
+            return null;
+        if (!Enum.TryParse<Stance>(written.Stance, out var stance) || !Enum.IsDefined(stance))
+            return null;
+        if (mentions.Length > ThreadDecider.MaxMentions || mentions.Any(mention => mention is not { Length: <= StreamId.MaxKeyLength }))
+            return null;
+
+        key = written.Key;
+        var (parent, quote) = written.Citation is { Post: { } cited } citation && LatestView?.Invoke() is { } view
+            ? (citation.ParentIn(view), citation.QuoteOf(view.Find(new PostId(cited))))
+            : (null, null);
+        return new(Place, receiving, Command, Post, parts.ToString(), stance, parent, quote, [.. mentions.Select(one => new MemberId(one))])
+        {
+            Attachments = attachments.IsEmpty ? null : attachments,
+        };
+    }
 }

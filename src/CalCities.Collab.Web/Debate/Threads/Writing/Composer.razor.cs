@@ -9,24 +9,22 @@ using Microsoft.JSInterop;
 namespace CalCities.Collab.Threads;
 
 /// <summary>
-/// Where a post is written or edited. The browser keeps the text, counts it, and hands it over in parts; what is kept lies on the member's
-/// desk, with the ids that the post will have: sent twice, it is posted once. What comes from the browser is never trusted to be in order or in bounds.
+/// Where a post is written or edited. The draft belongs to the browser (composer.js), which hands it over to be saved, previewed or posted.
+/// Only its files are held here. What comes from the browser is never trusted to be in order or in bounds.
 /// </summary>
 public sealed partial class Composer : ScriptComponent
 {
-    /// <summary>A quote without marked words is the post's first sentence or so.</summary>
-    private const int QuoteLength = 200;
-
     /// <summary>The kinds are those of formatting.js, and the ids of their icons.</summary>
     private static readonly (string Kind, string Name)[] Formats = [("bold", "Bold"), ("list", "Bulleted list"), ("link", "Link")];
 
     private readonly string id = Guid.NewGuid().ToString("N")[..8];
     private ElementReference root;
-    private string key = "";
-    private PostId? inReplyTo;
-    private Quote? quote;
-    private PostView? of;
-    private bool isReady, isSending;
+
+    /// <summary>Of the draft that was handed over last.</summary>
+    private string key = NewKey();
+
+    /// <summary>What the box starts with: the saved draft's text, and the rest as JSON. Null while it is read.</summary>
+    private (string Text, string Settings)? start;
 
     private CommandId Command => new($"{(Editing is null ? "post" : $"edit-{Editing.Id}")}-{key}");
     private PostId Post => Editing?.Id ?? new PostId(key);
@@ -51,61 +49,26 @@ public sealed partial class Composer : ScriptComponent
     /// <summary>Told when editing is given up.</summary>
     [Parameter] public Action? Close { get; set; }
 
-    /// <summary>The thread as the writer sees it, for what is quoted.</summary>
-    [Parameter] public ThreadView? Look { get; set; }
+    /// <summary>The thread as the writer sees it, for what is quoted and what is posted already.</summary>
+    [Parameter] public Func<ThreadView>? LatestView { get; set; }
 
     [Inject] private IGrainFactory Grains { get; set; } = null!;
     [Inject] private ThreadQueries Queries { get; set; } = null!;
     [Inject] private TimeProvider Clock { get; set; } = null!;
     [Inject] private ILogger<Composer> Logger { get; set; } = null!;
 
-    /// <summary>The key of what is being written.</summary>
-    internal string Key => key;
-
     private IDraftsAndMarksGrain Desk => Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
     private string Place => Editing is null ? $"{Thread}" : $"{Thread}/{Editing.Id}";
     private string Label => Editing is null ? "Write to the committee" : "New text of your post";
-    private PostView? Cited => of;
 
-    /// <summary>What the text answers and quotes, as the browser compares it after the page was loaded again.</summary>
-    private string Citing => $"{inReplyTo} {quote}";
+    /// <summary>Where the post would go. A press carries what this was when it was made.</summary>
+    private string Audience => $"{Group} {Readers}";
 
     private string Part(string name) => $"{name}-{id}";
 
-    /// <summary>Answers or quotes a post, with the words marked in it if they stand in its text; moves the focus here, as the press asked.</summary>
-    internal async Task Cite(PostView cited, bool answers, string? marked)
-    {
-        of = cited;
-        if (answers)
-            inReplyTo = cited.InReplyTo ?? cited.Id;   // one level: an answer to an answer stands beside it, and quotes it
-        quote = QuoteOf(cited, marked);
-        StateHasChanged();
-        await CallScript("touch", Citing);
-    }
-
-    /// <summary>The marked words where they stand in the post's text, else its beginning up to the end of a word.</summary>
-    internal static Quote? QuoteOf(PostView cited, string? marked)
-    {
-        if (cited.Text is not { Body: var body })
-            return null;
-        var revision = cited.Revisions.Length - 1;
-        if (PostWords.Find(body, marked ?? "") is var (start, length))
-            return new Quote(cited.Id, revision, start, length);
-        var end = body.Length;
-        if (end > QuoteLength)
-        {
-            end = body.LastIndexOfAny([' ', '\n'], QuoteLength);
-            end = end < QuoteLength / 2 ? QuoteLength : end;
-        }
-
-        return new Quote(cited.Id, revision, 0, end);
-    }
-
-    private async Task Uncite()
-    {
-        (of, inReplyTo, quote) = (null, null, null);
-        await CallScript("touch", Citing);
-    }
+    /// <summary>The command that makes a new post of a draft.</summary>
+    internal static ThreadCommand.Post PostOf(Draft draft) =>
+        new(draft.Post, draft.InReplyTo, draft.Quote, draft.Stance, draft.Text, draft.Mentions) { Attachments = draft.Attachments };
 
     private async Task GiveUp()
     {
@@ -114,70 +77,56 @@ public sealed partial class Composer : ScriptComponent
         Close?.Invoke();
     }
 
-    /// <summary>Of the thread a composer shows only what it cites, so most posts of others pass it by.</summary>
+    /// <summary>It shows nothing of the thread, so others' posts don't render it.</summary>
     public override Task SetParametersAsync(ParameterView parameters)
     {
-        var (tookStance, edited) = (TakesStance, Editing);
+        var before = (TakesStance, Editing, Group, Readers);
         parameters.SetParameterProperties(this);
-        var looksTheSame = isReady && Cited is null && tookStance == TakesStance && edited == Editing;
-        return looksTheSame ? Task.CompletedTask : base.SetParametersAsync(ParameterView.Empty);
+        return before == (TakesStance, Editing, Group, Readers) ? Task.CompletedTask : base.SetParametersAsync(ParameterView.Empty);
     }
 
-    protected override async Task OnAfterRenderAsync(bool firstRender)
+    protected override async Task OnInitializedAsync()
     {
-        if (!firstRender)
-            return;
-        var kept = await Desk.Draft(Place);
-        if (kept is not null && Editing is null && Look?.Find(kept.Post) is not null)
+        var saved = await Desk.Draft(Place);
+        if (saved is not null && LatestView?.Invoke().Find(saved.Post) is not null)
         {
-            // It was posted just before the page or the host went: what is on the desk is no draft any more.
-            await Desk.PutAway(Place, kept.Command);
-            kept = null;
+            // It was posted just before the page or the host went.
+            if (!IsFirstLook)
+                await Desk.PutAway(Place, saved.Command);
+            saved = null;
         }
 
-        if (kept is null)
+        (key, attachments) = (saved?.Command.Value.Split('-')[^1] ?? key, saved?.Attachments ?? []);
+        var (stance, known) = ($"{saved?.Stance ?? Stance.None}", await Mentioned(saved));
+        var settings = new
         {
-            Renew();
-        }
-        else
-        {
-            key = kept.Command.Value[(kept.Command.Value.LastIndexOf('-') + 1)..];
-            attachments = kept.Attachments ?? [];
-            (inReplyTo, quote, of) = (kept.InReplyTo, kept.Quote, Look?.Find(kept.Quote?.Of ?? kept.InReplyTo ?? default));
-        }
-
-        var settings = Written(new
-        {
-            member = Me.Value,
             place = $"{Me}:{Place}",
-            key,
-            most = ThreadDecider.MaxBodyLength,
-            kept = IDraftsAndMarksGrain.MaxTextLength,
-            text = kept?.Text ?? Editing?.Text?.Body ?? "",
-            stance = (kept?.Stance ?? Stance.None).ToString(),
-            mentions = await Carried(kept),
-            revision = kept?.Revision ?? 0,
-            citing = Citing,
-            edits = Editing is not null,
-        });
-        if (!await StartScript("./threads.js", "compose", root, settings))
-            return;
-
-        // Not before: what is written into a box without its script would be kept nowhere.
-        isReady = true;
-        StateHasChanged();
-        if (Editing is not null)
-            await CallScript("focus");
+            isEdit = Editing is not null,
+            maxPosted = ThreadDecider.MaxBodyLength,
+            maxSaved = IDraftsAndMarksGrain.MaxTextLength,
+            saved = new { key, revision = saved?.Revision ?? 0, stance, known, citation = CitationOf(saved) },
+        };
+        start = (saved?.Text ?? Editing?.Text?.Body ?? "", JsonSerializer.Serialize(settings));
     }
 
-    /// <summary>Each circuit would else build, and keep, some 20 KiB of knowledge of these types.</summary>
-    private static JsonElement Written<T>(T settings) => JsonSerializer.SerializeToElement(settings, JsonSerializerOptions.Web);
+    protected override Task OnAfterRenderAsync(bool firstRender) =>
+        root.Id is null ? Task.CompletedTask : StartScript("./composer.js", "connect", root);
 
-    /// <summary>Whom the text may mention already: by the names in the post that is edited, and by today's for a draft.</summary>
-    private async Task<NameToMention[]> Carried(Draft? kept) =>
+    private object? CitationOf(Draft? saved) => saved?.Quote is not { } quote || LatestView?.Invoke() is not { } view ? null : new
+    {
+        post = quote.Of.Value,
+        revision = quote.Revision,
+        range = new[] { quote.Start, quote.Length },
+        replyTo = saved.InReplyTo?.Value,
+        by = view.Find(quote.Of)?.By.DisplayName,
+        words = QuotedWords.Of(view, quote),
+    };
+
+    /// <summary>Names and ids of those whom the text may mention already: in the post that is edited, and in a draft.</summary>
+    private async Task<string[][]> Mentioned(Draft? saved) =>
     [
-        .. (Editing?.Text?.Mentions ?? []).Select(mention => new NameToMention(mention.Member.Value, mention.Name)),
-        .. (await Queries.Names(kept?.Mentions ?? [])).Select(person => new NameToMention(person.Key.Value, person.Value)),
+        .. (Editing?.Text?.Mentions ?? []).Select(mention => new[] { mention.Name, mention.Member.Value }),
+        .. (await Queries.Names(saved?.Mentions ?? [])).Select(person => new[] { person.Value, person.Key.Value }),
     ];
 
     /// <summary>People whose name holds this and who may read the thread.</summary>
@@ -189,9 +138,6 @@ public sealed partial class Composer : ScriptComponent
 
     [JSInvokable]
     public void Types() => Writing();
-
-    /// <summary>The ids of a draft come from one key, so that a page can hold on to them over a reload.</summary>
-    private void Renew() => key = NewKey();
 
     private static string NewKey() => Guid.NewGuid().ToString("N")[..20];
 

@@ -1,5 +1,5 @@
 // Names after an @ in a writing box: arrows choose, Enter or Tab takes, Escape closes.
-import { after, call } from './unanswered.js';
+import { after, call } from './circuit.js';
 
 /** A name that is taken goes into `box`, and with its member's id into `known`. */
 export function suggestNames({ box, list, heard, owner, known, taken }) {
@@ -16,7 +16,7 @@ export function suggestNames({ box, list, heard, owner, known, taken }) {
         if (typed === null) return close();
         const mine = ++asked;
         try {
-            const found = await call(owner, 'Suggest', typed);
+            const found = await call(owner(), 'Suggest', typed);
             if (mine === asked && beginning() !== null) show(found);
         } catch {
             close();

@@ -65,7 +65,7 @@ public sealed partial class CallingRoll : ScriptComponent
             return;
         try
         {
-            await StartScript("./roll-call.js", "start", root, new { member = Room.Me.Value, topic = Room.View.Meeting.Stream.ToString() });
+            await StartScript("./roll-call.js", "start", root, new { topic = Room.View.Meeting.Stream.ToString() });
         }
         catch (JSException)
         {

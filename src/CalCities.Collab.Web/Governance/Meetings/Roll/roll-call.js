@@ -1,7 +1,8 @@
 // The cursor and keys of the clerk's grid (CallingRoll). A key is bound here, at once, to the row under the cursor and the vote on the
 // screen. Only the clerk moves the cursor: nothing that the hub sends does, so no key can land on another name than she meant.
 import { entryQueue } from './roll-entries.js';
-import { newId, pageIsShown } from './unanswered.js';
+import { pageIsShown } from './circuit.js';
+import { newId } from './press-queue.js';
 
 const ballots = ['Yes', 'No', 'Abstain'];
 const byKey = { y: 'Yes', n: 'No', a: 'Abstain', x: 'NoAnswer' };
@@ -11,9 +12,9 @@ const inWords = answer => ({ NoAnswer: 'No answer', NotVoting: 'Not voting' })[a
 const noticedAfter = 2000;
 
 /** Runs the grid inside `root` for every roll call of one meeting; `owner` is its component on the server. */
-export function start(root, owner, { member, topic }) {
+export function start(root, owner, { topic }) {
     root.leave?.();   // the answer to a first call was lost with the line
-    const queue = entryQueue(owner, member, topic, draw), listening = new AbortController();
+    const queue = entryQueue(owner, topic, draw), listening = new AbortController();
     let grid, cursor, said;
 
     // The names that the cursor stops at, fixed when she starts down the list. One who votes by phone after that is still a stop.

@@ -1,6 +1,7 @@
 // A reporter's presses on a committee's roll (RollSheet). Each shows at once, and waits in the queue until the hub has answered it.
 import { entryQueue } from './roll-entries.js';
-import { after, newId } from './unanswered.js';
+import { after } from './circuit.js';
+import { newId } from './press-queue.js';
 
 /**
  * @typedef {object} Press A member's vote, or without a member the roll's result with the count that was on the screen.
@@ -30,10 +31,10 @@ function write(element, words) {
     if (element.textContent !== words) element.textContent = words;
 }
 
-/** @param {HTMLElement} root @param {object} owner @param {{ member: string, topic: string }} settings */
-export function start(root, owner, { member, topic }) {
+/** @param {HTMLElement} root @param {import('./circuit.js').Owner} owner @param {{ topic: string }} settings */
+export function start(root, owner, { topic }) {
     running.get(root)?.();
-    const queue = entryQueue(owner, member, topic, () => { settle(); draw(); });
+    const queue = entryQueue(owner, topic, () => { settle(); draw(); });
     const waiting = () => /** @type {Press[]} */ (queue.waiting);
     const settle = after(shownWithin + 100, () => { recent = waiting(); draw(); });
     let recent = waiting();

@@ -3,41 +3,77 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Microsoft.JSInterop;
 
-namespace CalCities.Collab.Hosting;
+namespace CalCities.Collab.Live;
 
 /// <summary>
-/// Writes what a circuit hands to a script as the type that it is. Left alone, System.Text.Json first describes each of the type's
-/// interfaces, thirty for a number, and keeps that in settings of which Blazor makes one for each circuit: a sixth of a page's memory.
+/// The two savings for which Blazor has no public API. They use protected members of JSRuntime, because a circuit accepts no subclass of
+/// ours. If .NET removes one, pages work the same and cost more.
 /// </summary>
-internal sealed class ScriptArguments : JsonConverter<object>
+internal static class BlazorInternals
 {
-    private static readonly ScriptArguments Instance = new();
-
-    /// <summary>Call it after Blazor's services are added.</summary>
-    public static void AddTo(IServiceCollection services)
+    /// <summary>Calls a script's function. The browser's answer would cost the host as much as the call.</summary>
+    /// <param name="arguments">A JSON array.</param>
+    public static async Task CallWithoutAnswer(IJSRuntime script, string function, string arguments)
     {
-        var blazors = services.Last(service => service.ServiceType == typeof(IJSRuntime));
-        var create = ActivatorUtilities.CreateFactory(blazors.ImplementationType!, []);
-        services.AddScoped<IJSRuntime>(provider =>
+        try
         {
-            var script = (JSRuntime)create(provider, null);
-            SettingsOf(script).Converters.Add(Instance);
+            if (!Try(script, runtime => BeginInvokeJS(runtime, taskId: 0, function, arguments, JSCallResultType.JSVoidResult, 0)))
+                await script.InvokeVoidAsync(function, JsonSerializer.Deserialize<object[]>(arguments));
+        }
+        catch (Exception gone) when (gone is JSDisconnectedException or InvalidOperationException or OperationCanceledException)
+        {
+            // The browser is disconnected.
+        }
+    }
+
+    /// <summary>
+    /// Saves a sixth of a page's memory. For an argument of type object, System.Text.Json describes each of its type's interfaces, and
+    /// keeps that in settings that Blazor makes for each circuit. Call it after Blazor's services are added.
+    /// </summary>
+    public static void SerializeArgumentsByType(IServiceCollection services)
+    {
+        if (services.Last(service => service.ServiceType == typeof(IJSRuntime)).ImplementationType is not { } type)
+            return;
+        var create = ActivatorUtilities.CreateFactory(type, []);
+        services.AddScoped(provider =>
+        {
+            var script = (IJSRuntime)create(provider, null);
+            Try(script, runtime => SettingsOf(runtime).Converters.Add(new ByRuntimeType()));
             return script;
         });
     }
 
-    /// <summary>They are meant for subclasses, and a circuit takes no other than Blazor's own.</summary>
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_JsonSerializerOptions")]
-    internal static extern JsonSerializerOptions SettingsOf(JSRuntime script);
+    internal static extern JsonSerializerOptions SettingsOf(JSRuntime runtime);
 
-    public override object Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        JsonElement.ParseValue(ref reader);
+    [UnsafeAccessor(UnsafeAccessorKind.Method)]
+    private static extern void BeginInvokeJS(
+        JSRuntime runtime, long taskId, string function, string? arguments, JSCallResultType result, long target);
 
-    public override void Write(Utf8JsonWriter writer, object value, JsonSerializerOptions options)
+    private static bool Try(IJSRuntime script, Action<JSRuntime> use)
     {
-        if (value.GetType() == typeof(object))
-            writer.WriteRawValue("{}");
-        else
-            JsonSerializer.Serialize(writer, value, value.GetType(), options);
+        try
+        {
+            use((JSRuntime)script);
+            return true;
+        }
+        catch (Exception changed) when (changed is MissingMethodException or InvalidCastException)
+        {
+            return false;
+        }
+    }
+
+    private sealed class ByRuntimeType : JsonConverter<object>
+    {
+        public override object Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            JsonElement.ParseValue(ref reader);
+
+        public override void Write(Utf8JsonWriter writer, object value, JsonSerializerOptions options)
+        {
+            if (value.GetType() == typeof(object))
+                writer.WriteRawValue("{}");
+            else
+                JsonSerializer.Serialize(writer, value, value.GetType(), options);
+        }
     }
 }

@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.Components.Server.Circuits;
 namespace CalCities.Collab.Live;
 
 /// <summary>
-/// Whether a circuit's browser is on the line. A circuit that lost its browser (a phone that sleeps, a dropped network) is kept for some minutes in case it comes
-/// back: until then nobody looks at its pages, and its member isn't shown as here.
+/// Whether a circuit's browser is connected. A circuit that lost its browser is kept for some minutes in case it comes back.
+/// Until then its member isn't shown as here.
 /// </summary>
 internal sealed class CircuitLine : CircuitHandler
 {

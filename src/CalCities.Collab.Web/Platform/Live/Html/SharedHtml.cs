@@ -1,5 +1,3 @@
-using System.Text.Encodings.Web;
-using System.Text.Json;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Rendering;
 using Microsoft.AspNetCore.Components.Web;
@@ -15,15 +13,10 @@ public sealed class SharedHtml
 {
     private static readonly IServiceProvider NoServices = new ServiceCollection().BuildServiceProvider();
 
-    /// <summary>It goes to a script in a message, never into a document.</summary>
-    private static readonly JsonSerializerOptions Unescaped = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
-
     private SharedHtml(string html) => Markup = new(html);
 
-    /// <summary>Blazor replaces it whole when it changes. What can have the focus goes through <see cref="RowFeed"/> instead.</summary>
+    /// <summary>Blazor replaces it whole when it changes. What can have the focus goes through an <see cref="IHtmlChannel"/>.</summary>
     public MarkupString Markup { get; }
-
-    internal string Json => field ??= JsonSerializer.Serialize(Markup.Value, Unescaped);
 
     /// <param name="content">Has no handlers, needs no services and waits for nothing.</param>
     public static SharedHtml Of(RenderFragment content) => new(Render(content, NoServices).GetAwaiter().GetResult());

@@ -1,12 +1,16 @@
 // Changes what a page shows into what the hub sent, in place. So the focus, a selection, typed text and what is unfolded stay.
 
 /** What tells an element from its siblings. A button never turns into one that does something else. */
-const keys = ['id', 'data-act', 'data-part'];
+const keys = ['id', 'data-local', 'data-part'];
+
+/** @param {Element} element */
+export const actionOf = element => element.getAttribute('data-act') ?? element.getAttribute('data-press');
 
 /** @param {Node} one @param {Node} other */
 function isAlike(one, other) {
   if (!(one instanceof Element && other instanceof Element)) return one.nodeName === other.nodeName;
-  return one.nodeName === other.nodeName && keys.every(key => one.getAttribute(key) === other.getAttribute(key));
+  return one.nodeName === other.nodeName && actionOf(one) === actionOf(other)
+    && keys.every(key => one.getAttribute(key) === other.getAttribute(key));
 }
 
 /** @param {string} html One element. */
@@ -22,7 +26,8 @@ export function update(shown, sent, kept) {
   }
   for (const name of new Set([...shown.getAttributeNames(), ...sent.getAttributeNames()])) {
     const value = sent.getAttribute(name);
-    if (kept.includes(name) || shown.getAttribute(name) === value) continue;
+    if (kept.includes(name) || (name === 'aria-expanded' && shown.hasAttribute('data-local'))) continue;
+    if (shown.getAttribute(name) === value) continue;
     if (value === null) shown.removeAttribute(name);
     else shown.setAttribute(name, value);
   }

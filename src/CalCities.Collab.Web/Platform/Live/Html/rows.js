@@ -1,6 +1,8 @@
-// Keeps a list whose rows come as shared HTML (RowFeed.cs). Every row has its number in data-row. A row that holds a form or a live part
-// is drawn by Blazor into the same list, and then stands in for the one that was sent.
+// Keeps a list whose rows come as shared HTML (CircuitChannel.cs). Every row has its number in data-row. A row that holds a form or a live
+// part is drawn by Blazor into the same list, and then stands in for the one that was sent.
 import { parse, update } from './patch.js';
+
+/** @typedef {{ parts: Record<string, string>, order: [number, number][], announcement?: string }} HtmlPatch */
 
 /** @param {Element} row */
 const numberOf = row => Number(row.getAttribute('data-row'));
@@ -18,17 +20,20 @@ class Rows {
   /** Moving a row takes the focus from it, so one that stands in its place stays. @type {WeakSet<Element>} */
   placed = new WeakSet();
 
-  /** @param {[number, number][]} runs @param {string[]} changed */
-  take(runs, changed) {
-    this.order = runs.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, step) => first + step));
-    for (const row of changed.map(parse)) {
+  /** @param {HtmlPatch} patch */
+  apply({ parts, order, announcement }) {
+    this.order = order.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, step) => first + step));
+    for (const row of Object.values(parts).map(parse)) {
       const shown = this.sent.get(numberOf(row));
-      if (shown) update(shown, row, ['open']);
+      if (shown) update(shown, row, ['open', 'aria-busy']);
       else this.sent.set(numberOf(row), row);
     }
     const wanted = new Set(this.order);
     for (const number of this.sent.keys()) if (!wanted.has(number)) this.drop(number);
     this.arrange();
+    // The same words again would not be a change, and so not be spoken.
+    const status = this.list?.nextElementSibling;
+    if (announcement && status) status.textContent = status.textContent === announcement ? `${announcement}\u00a0` : announcement;
   }
 
   /** @param {number} number */
@@ -50,6 +55,7 @@ class Rows {
       this.placed.add(row);
       next = row;
     }
+    document.dispatchEvent(new Event('rowschanged'));
   }
 }
 
@@ -63,17 +69,18 @@ function rowsOf(feed) {
   return rows;
 }
 
-/** @param {string} feed @param {[number, number][]} runs @param {string[]} changed */
-const patchRows = (feed, runs, changed) => rowsOf(feed).take(runs, changed);
+/** @param {string} feed @param {HtmlPatch} patch */
+const patchRows = (feed, patch) => rowsOf(feed).apply(patch);
 Object.assign(window, { patchRows });
 
-// It stands right after its list, so the rows are there before anything is painted.
+// It stands right after its list, so the rows are there before anything is painted. It is the list's live region too.
 customElements.define('row-feed', class extends HTMLElement {
   watching = new MutationObserver(() => rowsOf(this.feed).arrange());
 
   get feed() { return this.getAttribute('feed') ?? ''; }
 
   connectedCallback() {
+    if (!this.feed) return;   // a first look
     const rows = rowsOf(this.feed);
     rows.list = /** @type {Element} */ (this.previousElementSibling);
     rows.arrange();

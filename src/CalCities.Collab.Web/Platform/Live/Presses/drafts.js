@@ -2,11 +2,11 @@
 // Each tab has its own drafts (sessionStorage). The device keeps a copy (localStorage), which a tab takes if it has no such draft.
 // Both belong to one member, and go when that member signs out or another signs in.
 
-// A key is a kind and a place. An open tab outlasts an upgrade, so the keys and the shapes of their values never change.
-//   draft <member>:<place>         a post or an edit (threads.js)
+// A key is a kind and a place. An open tab outlasts an upgrade, so the keys never change, and earlier values stay readable.
+//   draft <member>:<place>         a post or an edit (composer.js)
 //   draft <member>:suspense <hearing>   the marks on a suspense sheet (suspense.js)
 //   letter <member>:<place>[ was]  the fields of a letter, and what they held before (letters.js)
-//   unanswered <member> <place>    a post or ballot that was sent and has no answer (unanswered.js); a secret ballot only encrypted
+//   unanswered <member> <place>    a press without an answer, or a list of them (press-queue.js); a secret ballot only encrypted
 //   unanswered <member> roll-call <place>   a roll's entries that have no answer (roll-entries.js); never copied
 //   typed                          the text fields of every SendForm (below); copied one by one, as "field <name>"
 //   copy <member> <key>            on the device: { at, value }, a draft and when it was written
@@ -34,7 +34,7 @@ function attempt(act, otherwise) {
     }
 }
 
-const tabKeys = () => attempt(() => Object.keys(sessionStorage), []);
+export const tabKeys = () => attempt(() => Object.keys(sessionStorage), []);
 const deviceKeys = () => attempt(() => Object.keys(localStorage), []).filter(key => key.startsWith('copy '));
 const ownsDevice = () => !!member && attempt(() => localStorage.getItem('owner')) === member;
 
@@ -124,6 +124,8 @@ if (member) {
     tabDraft('owner').write(member);
     if (!ownsDevice()) attempt(() => localStorage.setItem('owner', member));
     addEventListener('storage', ({ key, newValue }) => { if (key === 'owner' && newValue !== member) signOutTab(); });
+    // Even a static page says that a press is still waiting.
+    if (tabKeys().some(key => key.startsWith(unansweredPrefix))) import('./presses.js').catch(() => { });
 }
 
 document.addEventListener('submit', ({ target }) => {

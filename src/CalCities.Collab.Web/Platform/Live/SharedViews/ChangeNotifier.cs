@@ -1,13 +1,13 @@
 namespace CalCities.Collab.Live;
 
 /// <summary>
-/// Tells a topic's pages that it has changed: at most twenty times a second, never twice at once, and a few pages at a time, so that a
-/// ballot or a key never waits behind thousands of renderings.
+/// Tells a shared view's subscribers that it has changed: at most twenty times a second, never twice at once, and a few pages at a
+/// time, so that a ballot or a key never waits behind thousands of renderings.
 /// </summary>
-internal sealed class Telling : IDisposable
+internal sealed class ChangeNotifier : IDisposable
 {
-    /// <summary>Faster than this no reader sees a difference, and each telling renders every page.</summary>
-    public static readonly TimeSpan Every = TimeSpan.FromMilliseconds(50);
+    /// <summary>Faster than this no reader sees a difference, and each round renders every page.</summary>
+    public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
     private const int PagesInATurn = 16;
 
@@ -17,28 +17,28 @@ internal sealed class Telling : IDisposable
 
     private readonly Lock gate = new();
     private readonly TimeProvider clock;
-    private readonly Func<IWatcher[]> watchers;
+    private readonly Func<ISubscriber[]> subscribers;
     private readonly ITimer timer;
     private long lastBegun;
     private bool isDue;
     private bool isUnderWay;
     private bool isDisposed;
 
-    public Telling(TimeProvider clock, Func<IWatcher[]> watchers)
+    public ChangeNotifier(TimeProvider clock, Func<ISubscriber[]> subscribers)
     {
-        (this.clock, this.watchers) = (clock, watchers);
+        (this.clock, this.subscribers) = (clock, subscribers);
         lastBegun = clock.GetTimestamp() - (60 * clock.TimestampFrequency);
         timer = clock.CreateTimer(_ => Begin(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
-    public void Ask()
+    public void Notify()
     {
         lock (gate)
         {
             if (isDue)
                 return;
             isDue = true;
-            Plan();
+            Schedule();
         }
     }
 
@@ -49,11 +49,11 @@ internal sealed class Telling : IDisposable
         timer.Dispose();
     }
 
-    private void Plan()
+    private void Schedule()
     {
         if (isUnderWay || isDisposed || !isDue)
             return;
-        if (Every - clock.GetElapsedTime(lastBegun) is { Ticks: > 0 } wait)
+        if (Interval - clock.GetElapsedTime(lastBegun) is { Ticks: > 0 } wait)
             timer.Change(wait, Timeout.InfiniteTimeSpan);
         else
             Begin();
@@ -68,17 +68,17 @@ internal sealed class Telling : IDisposable
             (isUnderWay, isDue, lastBegun) = (true, false, clock.GetTimestamp());
         }
 
-        ThreadPool.UnsafeQueueUserWorkItem(static telling => _ = telling.TellAll(), this, preferLocal: false);
+        ThreadPool.UnsafeQueueUserWorkItem(static notifier => _ = notifier.NotifyAll(), this, preferLocal: false);
     }
 
-    private async Task TellAll()
+    private async Task NotifyAll()
     {
         try
         {
-            await Parallel.ForEachAsync(watchers().Chunk(PagesInATurn), HalfTheProcessors, static async (some, _) =>
+            await Parallel.ForEachAsync(subscribers().Chunk(PagesInATurn), HalfTheProcessors, static async (some, _) =>
             {
-                foreach (var watcher in some)
-                    watcher.Changed();
+                foreach (var subscriber in some)
+                    subscriber.Changed();
                 await Task.Yield();
             });
         }
@@ -87,7 +87,7 @@ internal sealed class Telling : IDisposable
             lock (gate)
             {
                 isUnderWay = false;
-                Plan();
+                Schedule();
             }
         }
     }

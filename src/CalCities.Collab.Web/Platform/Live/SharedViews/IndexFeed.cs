@@ -4,7 +4,7 @@ using CalCities.Collab.Kernel;
 namespace CalCities.Collab.Live;
 
 /// <summary>What has changed in the indexes, followed once for all lists of this host.</summary>
-internal sealed class IndexFeed(LiveTopics topics) : Topic(topics, Key), IIndexFollower
+internal sealed class IndexFeed(LiveTopics topics) : SharedView(topics, Key), IIndexFollower
 {
     public const string Key = "indexes";
 
@@ -70,9 +70,9 @@ internal sealed class IndexFeed(LiveTopics topics) : Topic(topics, Key), IIndexF
         return true;
     }
 
-    protected override async Task Round(bool follow)
+    protected override async Task Update(bool renew)
     {
-        if (!follow)
+        if (!renew)
             return;
         var answer = await Source.Feed.Follow(reference ??= Source.Reference<IIndexFollower>(this));
         lock (Gate)
@@ -86,19 +86,7 @@ internal sealed class IndexFeed(LiveTopics topics) : Topic(topics, Key), IIndexF
         QueryAgain(_ => true);
     }
 
-    protected override async Task End()
-    {
-        if (reference is null)
-            return;
-        try
-        {
-            await Source.Feed.Unfollow(reference);
-        }
-        finally
-        {
-            Source.Release(reference);
-        }
-    }
+    protected override Task End() => Unfollow(reference, Source.Feed.Unfollow);
 
     private static string IndexOf(string topic) => topic.Split('/', 2)[0];
 
@@ -111,18 +99,18 @@ internal sealed class IndexFeed(LiveTopics topics) : Topic(topics, Key), IIndexF
 
     private void QueryAgain(Func<string, bool> changed)
     {
-        foreach (var list in Watchers().OfType<IIndexList>())
+        foreach (var list in Subscribers().OfType<ISharedQuery>())
         {
             if (changed(list.Topic))
-                list.Query();
+                list.Invalidate();
         }
     }
 }
 
 /// <summary>A list that is queried again when the index says so.</summary>
-internal interface IIndexList : IWatcher
+internal interface ISharedQuery : ISubscriber
 {
     string Topic { get; }
 
-    void Query();
+    void Invalidate();
 }

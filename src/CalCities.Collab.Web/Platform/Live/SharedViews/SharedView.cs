@@ -3,52 +3,18 @@ using System.Threading.Channels;
 
 namespace CalCities.Collab.Live;
 
-/// <summary>How what a page shows stands to the log.</summary>
-public enum LiveState
-{
-    /// <summary>Nothing has come yet.</summary>
-    Loading,
-
-    /// <summary>Followed: what is shown was up to date at the last word, which is twenty seconds old at most.</summary>
-    Live,
-
-    /// <summary>The last try to follow or read failed and is being repeated: what is shown may be old.</summary>
-    Behind,
-
-    /// <summary>Something in the log can't be shown by this version of the program; what is shown ends before it, and stays so.</summary>
-    Broken,
-}
-
-internal static class LiveStates
-{
-    /// <summary>What a page says that shows several topics: broken before loading before behind.</summary>
-    public static LiveState Worst(params ReadOnlySpan<LiveState> states) =>
-        states.Contains(LiveState.Broken) ? LiveState.Broken
-        : states.Contains(LiveState.Loading) ? LiveState.Loading
-        : states.Contains(LiveState.Behind) ? LiveState.Behind
-        : LiveState.Live;
-}
-
-/// <summary>A page, or another reader, of a topic. Called on a pool thread; it may render, but waits for nothing.</summary>
-internal interface IWatcher
+/// <summary>Whoever reads a shared view. It is called on a pool thread; it may render, but waits for nothing.</summary>
+internal interface ISubscriber
 {
     void Changed();
 }
 
-/// <summary>A reader that looks when it wants to.</summary>
-internal sealed class Glance : IWatcher
-{
-    public void Changed()
-    {
-    }
-}
-
 /// <summary>
-/// One thing that this host follows for all its pages: the loop that follows and pulls (never two at once, failures with growing pauses),
-/// the pages, told at most twenty times a second, and the end after five minutes without a page.
+/// A value that this host keeps up to date once for all its pages: a stream's view, or a query's result. It is unfiltered, so pages get it
+/// through a <see cref="Subscription"/>. One loop updates it and retries what fails, from its first subscriber until after its last.
 /// </summary>
-[SuppressMessage("Design", "CA1001", Justification = "A topic ends itself, with all it holds, when nobody watches it.")]
-internal abstract class Topic
+[SuppressMessage("Design", "CA1001", Justification = "It ends itself, with all it holds, when it has no subscriber.")]
+internal abstract class SharedView
 {
     /// <summary>A grain forgets its followers after sixty seconds: two renewals may be lost.</summary>
     public static readonly TimeSpan RenewEvery = TimeSpan.FromSeconds(20);
@@ -59,24 +25,24 @@ internal abstract class Topic
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(5);
 
-    private readonly Channel<bool> wake = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Channel<bool> wake =
+        Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
     private readonly CancellationTokenSource stop = new();
     private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly HashSet<IWatcher> watchers = [];
+    private readonly HashSet<ISubscriber> subscribers = [];
     private readonly object key;
     private readonly ITimer idle;
-    private readonly Telling telling;
-    private bool started;
-    private bool resting;
-    private bool dropped;
+    private readonly ChangeNotifier notifier;
+    private TaskCompletionSource? nextChange;
+    private bool started, isIdle, dropped;
     private int renewalDue = 1;
 
-    protected Topic(LiveTopics topics, object key)
+    protected SharedView(LiveTopics topics, object key)
     {
         (Topics, this.key) = (topics, key);
         idle = Clock.CreateTimer(_ => Drop(evenIfWatched: false), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        telling = new(Clock, Watchers);
+        notifier = new(Clock, Subscribers);
     }
 
     /// <summary>Guards what notices, the loop and the pages share; nothing waits under it, and no page's code runs under it.</summary>
@@ -87,26 +53,24 @@ internal abstract class Topic
     protected ILiveSource Source => Topics.Source;
     protected ILogger Logger => Topics.Logger;
     protected CancellationToken Stopping => stop.Token;
-
-    /// <summary>Read it under the gate.</summary>
-    protected int WatcherCount => watchers.Count;
+    protected int SubscriberCount => subscribers.Count;
 
     /// <summary>Completes with the first state that isn't loading.</summary>
     public Task Ready => ready.Task;
 
     public LiveState State { get; private set; }
 
-    /// <summary>Joins, and starts following with the first to join; false when the topic has just been dropped.</summary>
-    public bool TryJoin(IWatcher watcher)
+    /// <summary>Joins, and starts following with the first to join; false when the view has just been dropped.</summary>
+    public bool TryJoin(ISubscriber subscriber)
     {
         lock (Gate)
         {
             if (dropped)
                 return false;
-            if (resting)
-                Topics.StopResting(this);
-            resting = false;
-            watchers.Add(watcher);
+            if (isIdle)
+                Topics.RemoveIdle(this);
+            isIdle = false;
+            subscribers.Add(subscriber);
             idle.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
             if (!started)
             {
@@ -120,25 +84,25 @@ internal abstract class Topic
         }
     }
 
-    public virtual void Leave(IWatcher watcher)
+    public virtual void Leave(ISubscriber subscriber)
     {
         var toDrop = this;
         lock (Gate)
         {
-            if (!watchers.Remove(watcher) || watchers.Count > 0 || dropped)
+            if (!subscribers.Remove(subscriber) || subscribers.Count > 0 || dropped)
                 return;
             if (IsWorthKeeping)
             {
-                resting = true;
+                isIdle = true;
                 idle.Change(KeepUnwatched, Timeout.InfiniteTimeSpan);
-                toDrop = Topics.StartResting(this);
+                toDrop = Topics.AddIdle(this);
             }
         }
 
         toDrop?.Drop(evenIfWatched: false);
     }
 
-    /// <summary>Stops following whoever watches; completes when the other side knows.</summary>
+    /// <summary>Stops even if it has subscribers; completes when its grain knows.</summary>
     public Task Stop()
     {
         Drop(evenIfWatched: true);
@@ -152,7 +116,7 @@ internal abstract class Topic
         Wake();
     }
 
-    /// <summary>False for what would only fill memory: streams that don't exist, topics that have stopped.</summary>
+    /// <summary>False for what would only fill memory: streams that don't exist, views that are broken.</summary>
     protected abstract bool IsWorthKeeping { get; }
 
     /// <summary>Called once, when the first page joins.</summary>
@@ -160,17 +124,60 @@ internal abstract class Topic
     {
     }
 
-    /// <summary>One round: follows if that is due, then pulls until nothing lacks. Whatever it throws is tried again later.</summary>
-    protected abstract Task Round(bool follow);
+    /// <summary>Registers with its grain if that is due, then reads what is missing. If it throws, it is called again.</summary>
+    protected abstract Task Update(bool renew);
 
     /// <summary>Called once when nobody will watch any more.</summary>
     protected abstract Task End();
 
+    protected async Task Unfollow<TFollower>(TFollower? reference, Func<TFollower, Task> unfollow) where TFollower : IGrainObserver
+    {
+        if (reference is null)
+            return;
+        try
+        {
+            await unfollow(reference);
+        }
+        finally
+        {
+            Source.Release(reference);
+        }
+    }
+
     protected void Wake() => wake.Writer.TryWrite(true);
 
-    protected void Tell() => telling.Ask();
+    protected void NotifySubscribers()
+    {
+        lock (Gate)
+        {
+            nextChange?.SetResult();
+            nextChange = null;
+        }
 
-    protected void Enter(LiveState state)
+        notifier.Notify();
+    }
+
+    /// <summary>Waits until a change makes the condition true; false if that takes too long, or the view is broken.</summary>
+    protected async Task<bool> WaitUntil(Func<bool> condition, TimeSpan atMost, CancellationToken cancel)
+    {
+        for (var since = Clock.GetTimestamp(); atMost - Clock.GetElapsedTime(since) is { Ticks: > 0 } left;)
+        {
+            Task changed;
+            lock (Gate)
+            {
+                if (condition() || State == LiveState.Broken)
+                    break;
+                changed = (nextChange ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+            }
+
+            await changed.WaitAsync(left, Clock, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            cancel.ThrowIfCancellationRequested();
+        }
+
+        return condition();
+    }
+
+    protected void SetState(LiveState state)
     {
         lock (Gate)
         {
@@ -180,29 +187,29 @@ internal abstract class Topic
         }
 
         ready.TrySetResult();
-        Tell();
+        NotifySubscribers();
     }
 
-    protected IWatcher[] Watchers()
+    protected ISubscriber[] Subscribers()
     {
         lock (Gate)
-            return [.. watchers];
+            return [.. subscribers];
     }
 
     private void Drop(bool evenIfWatched)
     {
         lock (Gate)
         {
-            if (watchers.Count > 0 && !evenIfWatched || dropped)
+            if (subscribers.Count > 0 && !evenIfWatched || dropped)
                 return;
             dropped = true;
-            if (resting)
-                Topics.StopResting(this);
+            if (isIdle)
+                Topics.RemoveIdle(this);
         }
 
         Topics.Forget(key, this);
         idle.Dispose();
-        telling.Dispose();
+        notifier.Dispose();
         stop.Cancel();
         if (!started)
             ended.TrySetResult();
@@ -213,25 +220,26 @@ internal abstract class Topic
         var failures = 0;
         while (!stop.IsCancellationRequested && State != LiveState.Broken)
         {
-            var follow = Interlocked.Exchange(ref renewalDue, 0) == 1;
+            var renew = Interlocked.Exchange(ref renewalDue, 0) == 1;
             try
             {
-                await Round(follow);
+                await Update(renew);
                 failures = 0;
-                Enter(LiveState.Live);
+                SetState(LiveState.Live);
                 await wake.Reader.ReadAsync(stop.Token);
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
             {
                 break;
             }
-            catch (Exception failure) // A database away, a host gone, an answer too late: all are tried again, for as long as someone watches.
+            catch (Exception failure) // A lost database or host comes back, so it is tried again.
             {
                 Logger.LogWarning(failure, "{Topic} can't be followed now.", key);
                 Interlocked.Exchange(ref renewalDue, 1);
-                Enter(LiveState.Behind);
+                SetState(LiveState.Behind);
                 var pause = FirstPause * Math.Pow(2, Math.Min(failures++, 10));
-                await Task.Delay(pause < LongestPause ? pause : LongestPause, Clock, stop.Token).ContinueWith(static _ => { }, TaskScheduler.Default);
+                await Task.Delay(pause < LongestPause ? pause : LongestPause, Clock, stop.Token)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }
 

@@ -4,297 +4,170 @@ using CalCities.Collab.Members;
 
 namespace CalCities.Collab.Live;
 
-/// <summary>
-/// One page's look at one stream. What it shows changes only in the steps that it hands to the page (or in <see cref="CatchUp"/>),
-/// so one rendering never mixes two moments. Dispose it when the page goes.
-/// </summary>
-public abstract class Watch<TView> : IAsyncDisposable where TView : class
+/// <summary>One reader's subscription to a stream.</summary>
+public abstract class Watch<TView> : Subscription where TView : class
 {
-    private protected Watch(StreamId stream) => Stream = stream;
+    private protected Watch(LiveTopics topics, StreamId stream, MemberId member, Func<Action, Task> dispatch)
+        : base(topics, member, dispatch) => Stream = stream;
 
     public StreamId Stream { get; }
 
-    /// <summary>What this viewer may see; null when there is no such stream, or none that they may know of, or nothing has come yet (<see cref="State"/>).</summary>
-    public abstract TView? View { get; }
+    /// <summary>What the reader may see; null while it is loading, and if there is no such stream that they may know of.</summary>
+    public TView? View { get; private protected set; }
 
     /// <summary>The version of the last event that <see cref="View"/> shows anything of; 0 without a view.</summary>
-    public abstract long Version { get; }
+    public long Version { get; private protected set; }
 
-    public abstract LiveState State { get; }
+    /// <summary>Who is here and who is writing, the reader too; empty without a view.</summary>
+    public ImmutableArray<Passing> Passing { get; private protected set; } = [];
 
-    /// <summary>Who looks, with their present standing; null while it isn't known, or when they have none.</summary>
-    public abstract Viewer? Viewer { get; }
-
-    /// <summary>Who is here and who is writing, the viewer too; empty without a view.</summary>
-    public abstract ImmutableArray<Passing> Passing { get; }
-
-    /// <summary>Shows the viewer's own command: waits (ten seconds at most) until the view holds what it recorded. False: still behind, say so.</summary>
+    /// <summary>Waits ten seconds at most until the view includes a command; false if it doesn't.</summary>
     public abstract Task<bool> CatchUp(Outcome.Recorded outcome, CancellationToken cancel = default);
 
-    /// <summary>Tells the others that the viewer is writing (<see cref="Kernel.Passing.Writing"/>); call it as often as they type, it passes one on every two seconds.</summary>
+    /// <summary>Tells the others that the reader is writing. Call it at every key: one call in two seconds is passed on.</summary>
     public abstract void Signal(string kind);
-
-    public abstract ValueTask DisposeAsync();
 }
 
-/// <summary>A watch of a stream, whatever its view.</summary>
-internal interface IWatchOfStream
-{
-    StreamId Stream { get; }
-
-    Task<bool> CatchUp(Outcome.Recorded outcome, CancellationToken cancel = default);
-
-    /// <summary>Whether a browser is on the line to look at it: without one the viewer isn't here.</summary>
-    void SeenBy(bool browser);
-}
-
-/// <inheritdoc />
-internal sealed class StreamWatch<TSight, TView, TEvent> : Watch<TView>, IWatcher, IWatchOfStream
+/// <summary>A <see cref="Watch{TView}"/> with the types that pages need not name.</summary>
+internal sealed class StreamWatch<TSight, TView, TEvent> : Watch<TView>
     where TSight : ISight<TView, TEvent>
     where TView : class, IView<TView, TEvent>
 {
-    public static readonly TimeSpan CatchUpWithin = TimeSpan.FromSeconds(10);
-    public static readonly TimeSpan SignalEvery = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan SignalEvery = TimeSpan.FromSeconds(2);
 
-    private readonly LiveTopics topics;
-    private readonly StreamTopic<TView, TEvent> topic;
-    private readonly StreamTopic<MemberView, MemberEvent> standing;
-    private readonly MemberId member;
-    private readonly PageSteps steps;
-    private readonly Lock gate = new();
-    private Seen seen = new(null, 0, LiveState.Loading, null, []);
-    // What the page took in its last step that it was drawn after: what one's own command has shown since is yet to be drawn. Null until Begin.
-    private Seen? drawn;
-    private (TView? Uncut, Viewer? Viewer, TView? Cut, long Version, bool Threw) last;
-    private bool present;
-    private bool seenByBrowser = true;
-    private bool arrived;
-    private bool disposed;
-    private long lastSignal;
+    private readonly SharedStream<TView, TEvent> shared;
+    private readonly ReaderFilter<StreamSnapshot<TView, TEvent>, Seen<TView>> filter;
+    private TView? unfiltered;
 
-    public StreamWatch(LiveTopics topics, StreamId stream, MemberId member, Func<Action, Task> step) : base(stream)
+    /// <summary>What the page last rendered. After a CatchUp the values are ahead of it.</summary>
+    private (Viewer? Viewer, LiveState State, long Version, ImmutableArray<Passing> Passing) rendered;
+
+    private bool showsPresence, isConnected = true, isHere;
+    private long? lastSignal;
+
+    public StreamWatch(LiveTopics topics, StreamId stream, MemberId member, Func<Action, Task> dispatch, bool present)
+        : base(topics, stream, member, dispatch)
     {
-        (this.topics, this.member) = (topics, member);
-        lastSignal = topics.Clock.GetTimestamp() - topics.Clock.TimestampFrequency * 60;
-        steps = new PageSteps(step, Draw, topics.Logger) { IsDue = IsNew };
-        standing = topics.Join<MemberView, MemberEvent>(member.Stream, this);
-        topic = topics.Join<TView, TEvent>(stream, this);
+        showsPresence = present;
+        filter = new(static (viewer, now) => now.SeenBy<TSight>(viewer), topics.Logger);
+        shared = topics.Join<TView, TEvent>(stream, this);
     }
 
-    public override TView? View => seen.View;
-    public override long Version => seen.Version;
-    public override LiveState State => seen.State;
-    public override Viewer? Viewer => seen.Viewer;
-    public override ImmutableArray<Passing> Passing => seen.Passing;
-
-    /// <summary>Waits for the first word from both streams (ten seconds at most) and shows it.</summary>
-    public async Task Begin(bool present, CancellationToken cancel)
+    /// <summary>The version up to which an API client may be told now that something happened.</summary>
+    public long ToldUpTo
     {
-        try
+        get
         {
-            await Task.WhenAll(standing.Ready, topic.Ready).WaitAsync(CatchUpWithin, topics.Clock, cancel);
+            lock (Gate)
+                return View is null ? 0 : Math.Min(Version, TSight.ToldUpTo(Viewer!, unfiltered!));
         }
-        catch (TimeoutException)
-        {
-            // The page says that it is waiting, and is told when something comes.
-        }
-
-        lock (gate)
-            this.present = present;
-        Draw();
     }
 
-    /// <summary>For a program: its step only wakes it, so it need not wait for the pages' turn.</summary>
-    public void TellAtOnce() => topic.TellAtOnce(this);
+    private protected override SharedView Shared => shared;
 
-    public void Changed() => steps.Run();
+    public void NotifyAtOnce() => shared.NotifyAtOnce(this);
 
-    public override async Task<bool> CatchUp(Outcome.Recorded outcome, CancellationToken cancel = default)
-    {
-        var reached = await topic.Reach(outcome.Version, CatchUpWithin, cancel);
-        Take();
-        return reached;
-    }
+    public override Task<bool> CatchUp(Outcome.Recorded outcome, CancellationToken cancel = default) => Reach(outcome.Version, cancel);
 
-    /// <summary>Waits (ten seconds at most) until the view holds every command that was acknowledged before this call.</summary>
-    public async Task CatchUp(CancellationToken cancel)
-    {
-        await topic.Reach(await topics.Source.Stream<TEvent>(Stream).CommittedVersion(), CatchUpWithin, cancel);
-        Take();
-    }
+    /// <summary>Waits ten seconds at most until the view includes every command that was acknowledged before this call.</summary>
+    public async Task CatchUp(CancellationToken cancel) =>
+        await Reach(await Topics.Source.Stream<TEvent>(Stream).CommittedVersion(), cancel);
 
     public override void Signal(string kind)
     {
-        if (seen.View is null || topics.Clock.GetElapsedTime(lastSignal) < SignalEvery)
+        if (View is null || (lastSignal is { } last && Topics.Clock.GetElapsedTime(last) < SignalEvery))
             return;
-        lastSignal = topics.Clock.GetTimestamp();
-        topic.Signal(new Passing(member, kind));
+        lastSignal = Topics.Clock.GetTimestamp();
+        _ = shared.Signal([new(Member, kind)]);
     }
 
-    /// <summary>The next events above a version as this viewer may see them, with versions that leave nothing out: hidden ones come as null. They end at <see cref="ToldUpTo"/>.</summary>
+    /// <summary>The next events after a version, up to <see cref="ToldUpTo"/>. One that is hidden from the reader comes as null.</summary>
     public async ValueTask<ImmutableArray<(long Version, Recorded<TEvent>? Event)>> EventsAfter(long after)
     {
-        var events = await topic.EventsAfter(after);
-        Take();
-        if (last is not { Uncut: { } view, Viewer: { } viewer, Cut: not null })
-            return [];
-        var upTo = TSight.ToldUpTo(viewer, view);
-        var told = ImmutableArray.CreateBuilder<(long, Recorded<TEvent>?)>(events.Length);
-        for (var i = 0; i < events.Length && events[i].Version <= upTo; i++)
-            told.Add((events[i].Version, TSight.For(viewer, view, events[i])));
-        return told.DrainToImmutable();
+        var events = await shared.EventsAfter(after);
+        lock (Gate)
+        {
+            Refresh();
+            var upTo = View is null ? 0 : TSight.ToldUpTo(Viewer!, unfiltered!);
+            var visible = ImmutableArray.CreateBuilder<(long, Recorded<TEvent>?)>(events.Length);
+            for (var i = 0; i < events.Length && events[i].Version <= upTo; i++)
+                visible.Add((events[i].Version, TSight.For(Viewer!, unfiltered!, events[i])));
+            return visible.DrainToImmutable();
+        }
     }
-
-    /// <summary>The version up to which a program may be told now that something happened.</summary>
-    public long ToldUpTo => last is { Uncut: { } view, Viewer: { } viewer } ? Math.Min(seen.Version, TSight.ToldUpTo(viewer, view)) : 0;
 
     public override ValueTask DisposeAsync()
     {
-        steps.Stop();
-        lock (gate)
-        {
-            disposed = true;
-            Appear();
-        }
-
-        topic.Leave(this);
-        standing.Leave(this);
-        return ValueTask.CompletedTask;
+        showsPresence = false;
+        UpdatePresence();
+        return base.DisposeAsync();
     }
 
-    public void SeenBy(bool browser)
+    internal override Task ShowOwnCommand(StreamId to, Outcome.Recorded outcome, CancellationToken cancel) =>
+        to == Stream ? CatchUp(outcome, cancel) : Task.CompletedTask;
+
+    internal override void SetConnected(bool isConnected)
     {
-        lock (gate)
-        {
-            seenByBrowser = browser;
-            Appear();
-        }
+        this.isConnected = isConnected;
+        UpdatePresence();
     }
 
-    /// <summary>Someone is shown as present only where they may see, and while their browser is on the line.</summary>
-    private void Appear()
+    /// <summary>A page doesn't render for a hidden event: the renderings would count a hidden roll call's ballots.</summary>
+    private protected override bool HasVisibleChange()
     {
-        var appears = present && seenByBrowser && !disposed && seen.View is not null;
-        if (arrived == appears)
-            return;
-        arrived = appears;
-        if (arrived)
-            topic.Arrive(member);
-        else
-            topic.Depart(member);
-    }
-
-    /// <summary>False where all that is new since the page was drawn is what this viewer may not see: the moments at which a hidden roll call moves would count it too.</summary>
-    private bool IsNew()
-    {
-        lock (gate)
+        lock (Gate)
         {
-            if (drawn is not { } shown)
-                return false;
-            var now = topic.Now;
+            var now = shared.Now;
             try
             {
-                return shown is not { View: not null, Viewer: { } viewer } || viewer.Standing != standing.Now.View.Standing || shown.State != LiveStates.Worst(topic.State, standing.State)
-                    || shown.Passing != now.Passing || shown.Version != TSight.SeenUpTo(viewer, now.View, now.Version);
+                return rendered.Version == 0 || CurrentViewer() is not { } viewer
+                    || rendered != (viewer, WorstState(), TSight.SeenUpTo(viewer, now.View, now.Version), shared.Presence.Current);
             }
-            catch (Exception) // The step that looks through the same sight says so, and shows nothing.
+            catch (Exception) // The filter runs into the same failure, and reports it.
             {
                 return true;
             }
         }
     }
 
-    /// <summary>The page's own step: it is drawn right after it.</summary>
-    private void Draw()
+    private protected override void RefreshForPage()
     {
-        lock (gate)
+        lock (Gate)
         {
-            Take();
-            drawn = seen;
+            Refresh();
+            rendered = (Viewer, State, Version, Passing);
         }
     }
 
-    /// <summary>Looks again at both streams, through the sight.</summary>
-    private void Take()
+    private async Task<bool> Reach(long version, CancellationToken cancel)
     {
-        lock (gate)
-        {
-            var (now, who) = (topic.Now, standing.Now);
-            var viewer = who.View.Standing is { } present ? seen.Viewer is { } before && before.Standing == present ? before : new Viewer(member, present) : null;
-            if (!ReferenceEquals(last.Uncut, now.View) || !ReferenceEquals(last.Viewer, viewer))
-                last = Look(now, viewer);
-            var state = last.Threw ? LiveState.Broken : LiveStates.Worst(topic.State, standing.State);
-            var (version, passing) = last.Cut is null ? (0, []) : (last.Version, now.Passing);
-            if (!seen.Is(last.Cut, version, state, viewer, passing))
-                seen = new Seen(last.Cut, version, state, viewer, passing);
-            Appear();
-        }
+        var isReached = await shared.Reach(version, LongestWait, cancel);
+        lock (Gate)
+            Refresh();
+        return isReached;
     }
 
-    private (TView? Uncut, Viewer? Viewer, TView? Cut, long Version, bool Threw) Look(StreamNow<TView> now, Viewer? viewer)
+    private void Refresh()
     {
-        // A stream without events doesn't exist; nobody is asked about it, so it looks just as one that may not be seen.
-        if (now.Version == 0 || viewer is null)
-            return (now.View, viewer, null, 0, false);
-        try
-        {
-            return (now.View, viewer, TSight.For(viewer, now.View), TSight.SeenUpTo(viewer, now.View, now.Version), false);
-        }
-        catch (Exception failure) // A sight that fails shows nothing, rather than too much.
-        {
-            topics.Logger.LogError(failure, "Nobody can say what {Member} may see of {Stream}.", member, Stream);
-            return (now.View, viewer, null, 0, true);
-        }
+        var (state, now) = (WorstState(), shared.Now);
+        (unfiltered, Viewer) = (now.View, CurrentViewer());
+        (View, Version, _) = filter.Apply(Viewer, now);
+        Passing = View is null ? [] : shared.Presence.Current;
+        State = filter.HasFailed ? LiveState.Broken : state;
+        UpdatePresence();
     }
 
-    private sealed record Seen(TView? View, long Version, LiveState State, Viewer? Viewer, ImmutableArray<Passing> Passing)
+    private void UpdatePresence()
     {
-        public bool Is(TView? view, long version, LiveState state, Viewer? viewer, ImmutableArray<Passing> passing) =>
-            ReferenceEquals(View, view) && Version == version && State == state && ReferenceEquals(Viewer, viewer) && Passing == passing;
-    }
-}
-
-/// <summary>Runs a page's step where the page lives, one at a time; what comes meanwhile is one further step, so a slow page delays only itself.</summary>
-internal sealed class PageSteps(Func<Action, Task> step, Action take, ILogger logger)
-{
-    private const int Idle = 0, Running = 1, Again = 2, Stopped = 3;
-    private int state;
-
-    /// <summary>Asked just before each step: two topics may tell of what one step has shown.</summary>
-    public Func<bool> IsDue { get; init; } = static () => true;
-
-    public void Run()
-    {
-        for (; ; )
+        lock (Gate)
         {
-            var now = Volatile.Read(ref state);
-            if (now is Again or Stopped)
+            if (isHere == (showsPresence && isConnected && View is not null))
                 return;
-            if (Interlocked.CompareExchange(ref state, now + 1, now) != now)
-                continue;
-            if (now == Idle)
-                _ = Go();
-            return;
+            isHere = !isHere;
+            if (isHere)
+                shared.Presence.Arrive(Member);
+            else
+                shared.Presence.Depart(Member);
         }
-    }
-
-    public void Stop() => Interlocked.Exchange(ref state, Stopped);
-
-    private async Task Go()
-    {
-        do
-        {
-            Interlocked.CompareExchange(ref state, Running, Again);
-            try
-            {
-                if (IsDue())
-                    await step(take);
-            }
-            catch (Exception failure) // The page may just have gone; its next step, if there is one, tells more.
-            {
-                logger.LogDebug(failure, "A page couldn't be told.");
-            }
-        }
-        while (Interlocked.CompareExchange(ref state, Idle, Running) == Again);
     }
 }

@@ -4,7 +4,7 @@ using CalCities.Collab.Kernel;
 namespace CalCities.Collab.Live;
 
 /// <summary>One show on this host, whatever its view.</summary>
-internal abstract class Broadcast : IWatcher
+internal abstract class Broadcast : ISubscriber
 {
     private readonly Channel<bool> wake =
         Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
@@ -39,17 +39,17 @@ internal sealed class Broadcast<TView, TEvent, TAudience>(IShow<TView, TAudience
 
     public override async Task Run(Action<List<Watcher>> watchers, IServiceProvider services)
     {
-        var (topic, renderer) = (topics.Join<TView, TEvent>(Stream, this), new PartRenderer(services));
+        var (shared, renderer) = (topics.Join<TView, TEvent>(Stream, this), new PartRenderer(services));
         try
         {
             await using var ticking = topics.Clock.CreateTimer(_ => Changed(), null, Tick, Tick);
-            topic.TellAtOnce(this);
-            await topic.Ready;
+            shared.NotifyAtOnce(this);
+            await shared.Ready;
             List<Watcher> watching = [];
             for (watchers(watching); watching.Count > 0; watchers(watching))
             {
                 var hasNewcomer = watching.Exists(watcher => watcher.IsNew);
-                var (view, isBehind) = (topic.Now.View, topic.State != LiveState.Live || outage.IsOn);
+                var (view, isBehind) = (shared.Now.View, shared.State != LiveState.Live || outage.IsOn);
                 show.Attended(watching.Select(watcher => watcher.Who), hasNewcomer, view, topics.Clock.GetUtcNow());
                 var sent = await SendToAll(watching, view, isBehind, renderer);
                 await Task.Delay(Rest + (sent * RestForEachPage), topics.Clock);
@@ -58,7 +58,7 @@ internal sealed class Broadcast<TView, TEvent, TAudience>(IShow<TView, TAudience
         }
         finally
         {
-            topic.Leave(this);
+            shared.Leave(this);
         }
     }
 
@@ -85,11 +85,12 @@ internal sealed class Broadcast<TView, TEvent, TAudience>(IShow<TView, TAudience
 
             if (watcher.IsBusy)
                 continue;
-            byte[] own = [];
-            if (show.OwnPart(who, view, now) is { } part && !part.Shows.Equals(watcher.OwnShows))
-                (own, watcher.OwnShows) = (Frame.EventOf(part.Id, await renderer.Render(part)), part.Shows);
-            if (watcher.Send(frame, own, isBehind, clock, timestamp))
+            if (watcher.Show(frame, isBehind, clock, timestamp))
                 sent++;
+            if (show.OwnPart(who, view, now) is not { } part || part.Shows.Equals(watcher.OwnShows))
+                continue;
+            watcher.OwnShows = part.Shows;
+            watcher.Send(new(IsWhole: false, new(StringComparer.Ordinal) { [part.Id] = await renderer.Render(part) }));
         }
 
         return sent;

@@ -4,10 +4,10 @@ using CalCities.Collab.Kernel;
 namespace CalCities.Collab.Live;
 
 /// <summary>
-/// One open page of a broadcast. Nothing is queued for it: while it has not taken the last event it is passed over, and then it gets
-/// the difference to the latest frame.
+/// The event stream of one page of a broadcast. Nothing is queued for it: while it has not taken the last event it is skipped, and then
+/// it gets the difference to the latest frame.
 /// </summary>
-internal sealed class Watcher(PipeWriter output, Actor? who)
+internal sealed class Watcher(PipeWriter output, Actor? who) : IHtmlChannel
 {
     /// <summary>watch.js gives a line up after twelve seconds of silence.</summary>
     public static readonly TimeSpan BeatEvery = TimeSpan.FromSeconds(5);
@@ -40,37 +40,37 @@ internal sealed class Watcher(PipeWriter output, Actor? who)
             ended.TrySetResult(lastEvent);
     }
 
-    /// <summary>Sends what the page lacks, or a heartbeat if one is due. False if there was nothing to send.</summary>
-    public bool Send(Frame frame, byte[] own, bool isBehind, TimeProvider clock, long now)
+    public void Send(HtmlPatch patch) => Write(patch.ServerSentEvent);
+
+    /// <summary>Sends what the page lacks of a frame, or a heartbeat if one is due. False if there was nothing to send.</summary>
+    public bool Show(Frame frame, bool isBehind, TimeProvider clock, long now)
     {
-        var changes = frame == shown ? [] : frame.Since(shown);
-        var isQuiet = changes.Length == 0 && own.Length == 0;
-        var beats = isBehind != wasBehind || (isQuiet && clock.GetElapsedTime(lastSent, now) >= BeatEvery);
-        (shown, wasBehind) = (frame, isBehind);
-        if (isQuiet && !beats)
-            return false;
-        lastSent = now;
+        var hasChanged = frame != shown && frame.Since(shown) is { IsWhole: true } or { Parts.Count: > 0 };
+        var beats = isBehind != wasBehind || (!hasChanged && clock.GetElapsedTime(lastSent, now) >= BeatEvery);
+        if (hasChanged)
+            Send(frame.Since(shown));
         if (beats)
-            Write([.. changes, .. own, .. isBehind ? BehindBeat : LiveBeat]);
-        else
-            Write(own.Length == 0 ? changes : [.. changes, .. own]);
-        return true;
+            Write(isBehind ? BehindBeat : LiveBeat);
+        (shown, wasBehind, lastSent) = (frame, isBehind, hasChanged || beats ? now : lastSent);
+        return hasChanged || beats;
     }
 
-    private void Write(byte[] events)
+    private void Write(byte[] bytes)
     {
         lock (gate)
         {
             if (!ended.Task.IsCompleted)
-                flushing = Flush(events);
+                flushing = WriteAfterLast(bytes);
         }
     }
 
-    private async Task Flush(byte[] events)
+    private async Task WriteAfterLast(byte[] bytes)
     {
         try
         {
-            await output.WriteAsync(events);
+            await flushing.WaitAsync(CancellationToken.None);
+            if (!ended.Task.IsCompleted)
+                await output.WriteAsync(bytes);
         }
         catch (Exception gone) when (gone is IOException or OperationCanceledException or InvalidOperationException)
         {

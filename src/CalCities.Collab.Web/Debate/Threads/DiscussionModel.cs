@@ -1,0 +1,145 @@
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>
+/// What one reader sees of a discussion during one visit: which posts are on the page, which are unread, and what is open or refused in
+/// their rows. <see cref="Discussion"/> passes it each new view and each press, and draws it.
+/// </summary>
+internal sealed class DiscussionModel
+{
+    private readonly bool isPage;
+    private PostWindow allPosts;
+    private FilteredPosts? filtered;
+    private Versions read;
+    private DateOnly today;
+    private ThreadLine[] lines = [];
+
+    /// <param name="isPage">True on the discussion's own page, which has its motions and opens at the first unread post.</param>
+    /// <param name="latest">How many of the latest posts it opens with.</param>
+    public DiscussionModel(ThreadView view, Viewer viewer, DateOnly today, Versions read, bool isPage, int latest)
+    {
+        (View, Viewer, this.today, this.read, this.isPage) = (view, viewer, today, read, isPage);
+        HasWritten = view.Posts.Exists(post => post.Author == viewer.Member);
+        allPosts = PostWindow.AtEnd(view.Posts.Count, latest);
+        Unread = new(view, read, viewer.Member, allPosts.From);
+        if (isPage && Unread.FirstNew is { } first)
+            allPosts.Include(view.Find(first)!.Number - 1);
+        Reader = new PostReader(viewer.Member, RowRights.None, Unread.FirstNew, []).WithRights(viewer.Standing, view, isPage);
+        PlaceLines();
+    }
+
+    /// <summary>It has passed the reader's filter.</summary>
+    public ThreadView View { get; private set; }
+
+    public Viewer Viewer { get; private set; }
+    public PostReader Reader { get; private set; }
+    public Reading Unread { get; }
+    public bool HasWritten { get; private set; }
+    public PostFilter Filter { get; private set; } = PostFilter.None;
+    public ThreadProgress? Progress { get; private set; }
+
+    /// <summary>The post that the reader has asked to turn into a motion.</summary>
+    public ProposalSource? Proposing { get; private set; }
+
+    /// <summary>Only a reader who sees the end of the posts has old ones dropped from the page for new ones.</summary>
+    public bool IsEndInSight { get; set; } = true;
+
+    public PostWindow Window => filtered?.Window ?? allPosts;
+
+    /// <summary>Null while nothing is filtered.</summary>
+    public int? Matches => filtered?.Window.Count;
+
+    /// <summary>The posts on the page, in their order.</summary>
+    public IEnumerable<SharedPost> Posts =>
+        SharedBlock.PostsAt(View, filtered?.Shown ?? Enumerable.Range(allPosts.From, allPosts.To - allPosts.From), today);
+
+    /// <summary>Moves on to a later view. Returns what a screen reader should say of others' new posts, if there are any.</summary>
+    public string? Apply(ThreadView view, Viewer viewer, DateOnly day)
+    {
+        var added = view.Posts.GetRange(View.Posts.Count, view.Posts.Count - View.Posts.Count);
+        var byOthers = added.Count(post => post.Author != viewer.Member);
+        var hasOtherChange = view.LastOtherChange != View.LastOtherChange || viewer != Viewer;
+        (View, Viewer, today) = (view, viewer, day);
+        HasWritten |= byOthers < added.Count;
+        allPosts.Follow(view.Posts.Count, IsEndInSight && filtered is null);
+        filtered?.Follow(view, IsEndInSight);
+        if (hasOtherChange || added.Exists(post => post.Stance == Stance.Question))
+            Reader = Reader.WithRights(viewer.Standing, view, isPage);
+        if (hasOtherChange)
+            PlaceLines();
+        return byOthers == 0 ? null : Plural.Of(byOthers, "new post");
+    }
+
+    public void SetFilter(PostFilter filter)
+    {
+        var readBefore = read;
+        Filter = filter;
+        filtered = filter.Kind == PostKind.All && string.IsNullOrWhiteSpace(filter.Typed)
+            ? null
+            : new(View, filter, isNew: post => post.Author != Viewer.Member && !readBefore.Contains(post.Version));
+    }
+
+    /// <summary>Brings a post onto the page, and ends a filter that hides it.</summary>
+    public void Show(PostView post)
+    {
+        if (filtered?.Include(post) == true)
+            return;
+        SetFilter(PostFilter.None);
+        allPosts.Include(post.Number - 1);
+    }
+
+    public void ShowLatest(int atLeast)
+    {
+        SetFilter(PostFilter.None);
+        (allPosts, IsEndInSight) = (PostWindow.AtEnd(View.Posts.Count, Math.Max(allPosts.To - allPosts.From, atLeast)), true);
+    }
+
+    /// <summary>True if fewer posts are unread now.</summary>
+    public bool MarkRead(Versions seen)
+    {
+        read = read.With(seen.Runs);
+        return Unread.Take(seen);
+    }
+
+    public void SetProgress(ThreadProgress progress)
+    {
+        Progress = progress;
+        PlaceLines();
+    }
+
+    /// <summary>Handles the presses that open something and record nothing. For the others, see <see cref="ThreadPress"/>.</summary>
+    public void Open(string action, PostView post)
+    {
+        var row = Reader.Opened.GetValueOrDefault(post.Id);
+        if (action == "propose")
+            Proposing = new(post);
+        Reader = action switch
+        {
+            "show-history" => Reader.With(post.Id, row with { History = true }),
+            "close-history" => Reader.With(post.Id, row with { History = false }),
+            "everyone" => Reader.With(post.Id, row with { Everyone = true }),
+            "edit" => Reader with { Form = (post.Id, RowForm.Edit) },
+            "hide" => Reader with { Form = (post.Id, RowForm.Hide) },
+            "choose-question" => Reader with { Form = (post.Id, RowForm.ChooseQuestion) },
+            // Another answer was marked just before the press. The list of questions says so, and nothing is replaced unseen.
+            "answer" when post.AnswerOf.IsEmpty && PostSurroundings.OpenQuestionOf(View, post) is null =>
+                Reader with { Form = (post.Id, RowForm.ChooseQuestion) },
+            _ => Reader,
+        };
+    }
+
+    public void CloseForm() => Reader = Reader with { Form = null };
+
+    /// <summary>A refusal stays at its post, motion or poll until the next press there.</summary>
+    public void SetRefusal(string anchor, Refusal? refusal) =>
+        Reader = Reader with { Refusals = refusal is null ? Reader.Refusals.Remove(anchor) : Reader.Refusals.SetItem(anchor, refusal) };
+
+    /// <summary>Puts what happened to motions between the posts. New lines redraw their rows, so equal ones are left alone.</summary>
+    private void PlaceLines()
+    {
+        ThreadLine[] now = isPage ? [.. ThreadLine.OfMotions(View), .. Progress?.Results ?? []] : [];
+        if (!now.SequenceEqual(lines))
+            (lines, Reader) = (now, Reader with { Lines = ThreadLine.ByPost(View, now) });
+    }
+}

@@ -1,0 +1,317 @@
+// The writing box. It holds the draft, and works before the page is live: Post goes into the queue of presses.
+import { after, call, line, pageIsShown } from './circuit.js';
+import { draftKeys, storedDraft } from './drafts.js';
+import { format } from './formatting.js';
+import { suggestNames } from './mentions.js';
+import { newId, queueAt } from './press-queue.js';
+import { setText } from './presses.js';
+
+/** @typedef {import('./circuit.js').Owner} Owner */
+/** @typedef {{ post: string, revision: number, marked?: string, replyTo?: string, by: string, words?: string }} Citation */
+
+/**
+ * @typedef {object} Draft
+ * @property {string} key The ids of the post and its command are made from it.
+ * @property {number} revision Grows with each change.
+ * @property {string} text
+ * @property {string} stance
+ * @property {[string, string][]} known The names and ids of those who were picked for a mention.
+ * @property {Citation | null} citation
+ */
+
+// A circuit takes 32 KiB a message; 2,500 characters are at most 15,000 bytes, even where every one is escaped.
+const part = /[\s\S]{1,2500}/gu;
+const maxMentions = 10;
+const newKey = () => newId().slice(0, 20);
+
+/** @param {number} number */
+const count = number => number.toLocaleString('en-US');
+
+class Composer {
+    /** Null until the page is live. @type {Owner | null} */
+    owner = null;
+    listening = new AbortController();
+    saveLater = after(700, () => this.save());
+    disconnect = () => { };
+    saveSoon = () => performance.now() - this.savedAt > 3000 ? void this.save() : this.saveLater();
+    isSaving = false;
+    savedAt = 0;
+    signaledAt = -Infinity;
+    frame = 0;
+
+    /** @param {HTMLElement} root @param {Draft} [carried] From the same box in the first look. */
+    constructor(root, carried) {
+        const { saved, ...settings } = JSON.parse(root.dataset.settings ?? '');
+        /** @type {{ place: string, isEdit: boolean, maxPosted: number, maxSaved: number }} */
+        this.settings = settings;
+        this.root = root;
+        this.box = /** @type {HTMLTextAreaElement} */ (this.find('textarea'));
+        this.choice = root.querySelector('select');
+        this.stored = storedDraft(`draft ${settings.place}`);
+        this.queue = queueAt(settings.place);
+        this.done = settings.isEdit ? 'saved' : 'posted';
+
+        // The newer of the hub's draft and this browser's, and after it what was typed before this script was there.
+        const own = carried ?? this.stored.read(), { value, defaultValue } = this.box, chosen = this.choice?.value ?? 'None';
+        /** @type {Draft} */
+        this.draft = { ...saved, text: defaultValue, ...own?.revision >= saved.revision && own };
+        /** @type {number} The revision that the hub has. */
+        this.savedRevision = saved.revision;
+        this.known = new Map([...saved.known, ...this.draft.known]);
+        if (this.draft.text !== defaultValue) this.box.value = this.draft.text + (value === defaultValue ? '' : `\n${value}`);
+        if (this.choice && chosen === 'None') this.choice.value = this.draft.stance;
+        this.names = suggestNames({
+            box: this.box, list: this.find('[role="listbox"]'), heard: this.find('[data-part="heard"]'), known: this.known,
+            owner: () => this.owner, taken: () => this.readFields(),
+        });
+        this.readFields();
+        this.draw();
+        this.listen();
+
+        if (settings.isEdit) this.focus();
+        // The post may have been edited elsewhere since.
+        if (settings.isEdit && this.queue.waiting.length) this.queue.store([]);
+        if (draftKeys(`${this.queue.key}/`).length) {
+            this.say('Your edit of an earlier post may not have been saved. Press Edit on that post: your text is kept there.');
+        }
+    }
+
+    /** @param {string} selector */
+    find(selector) { return /** @type {HTMLElement} */ (this.root.querySelector(selector)); }
+
+    listen() {
+        /** @param {EventTarget} target @param {string} types @param {(event: any) => void} act */
+        const on = (target, types, act, capture = false) => {
+            for (const type of types.split(' ')) target.addEventListener(type, act, { signal: this.listening.signal, capture });
+        };
+        const { root, box, names, settings: { maxPosted, maxSaved } } = this;
+        // A browser may report each line of a paste: once a frame is enough, or when the page goes.
+        on(box, 'input', () => { this.frame ||= requestAnimationFrame(() => this.readFields()); });
+        on(root, 'change', () => this.readFields());
+        on(document, 'visibilitychange', () => this.readFields());
+        on(window, 'pagehide', () => { this.readFields(); this.save(); });
+        on(window, 'presses', () => this.draw());
+        on(document, 'rowschanged', () => this.draw());
+        on(box, 'blur', () => setTimeout(names.close, 200));
+        on(box, 'beforeinput', event => {
+            const added = event.data?.length ?? event.dataTransfer?.getData('text/plain').length ?? 0;
+            if (box.textLength - (box.selectionEnd - box.selectionStart) + added <= maxSaved) return;
+            event.preventDefault();
+            this.say(`That would be more than ${count(maxSaved)} characters. A post holds ${count(maxPosted)}: paste less, or link to it.`);
+        });
+        on(box, 'keydown', event => {
+            if (names.isOpen()) return names.press(event);
+            if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+            event.preventDefault();
+            this.post();
+        });
+        // On a phone the box is one line until it is used. Safari gives buttons no focus, so this isn't :focus-within.
+        on(root, 'focusin input', () => root.toggleAttribute('data-open', true));
+        on(window, 'click', event => root.toggleAttribute('data-open', event.composedPath().includes(root)), true);
+    }
+
+    readFields() {
+        cancelAnimationFrame(this.frame);
+        this.frame = 0;
+        const text = this.box.value, stance = this.choice?.value || 'None';
+        if (text === this.draft.text && stance === this.draft.stance) return;
+        if (text.length <= this.settings.maxPosted && !this.queue.waiting.length) this.say('');
+        this.change({ text, stance });
+        this.names.askLater();
+        if (performance.now() - this.signaledAt > 2000) this.signalWriting();
+    }
+
+    signalWriting() {
+        this.signaledAt = performance.now();
+        call(this.owner, 'Types').catch(() => { });
+    }
+
+    /** @param {Partial<Draft>} changes */
+    change(changes) {
+        this.draft = { ...this.draft, ...changes, known: [...this.known], revision: Math.max(Date.now(), this.draft.revision + 1) };
+        this.stored.write(this.draft);
+        this.draw();
+        this.saveSoon();
+    }
+
+    draw() {
+        const { text: { length }, citation } = this.draft, most = this.settings.maxPosted, isPending = this.queue.waiting.length > 0;
+        let status = length > most * 0.8 ? `${count(length)} of ${count(most)}` : '';
+        if (length > most) status = `${count(length - most)} characters too long`;
+        setText(this.find('[data-part="count"]'), status);
+        this.find('[data-part="count"]').classList.toggle('over', length > most);
+        this.box.toggleAttribute('aria-invalid', length > most);
+        if (isPending) this.find('[data-part="post"]').setAttribute('aria-busy', 'true');
+        else this.find('[data-part="post"]').removeAttribute('aria-busy');
+
+        this.find('.cited').hidden = !citation;
+        const isRemoved = document.getElementById(`post-${citation?.post}`)?.querySelector('.removed');
+        setText(this.find('[data-part="verb"]'), citation?.replyTo ? 'Replying to' : 'Quoting');
+        setText(this.find('.cited b'), citation?.by ?? '');
+        setText(this.find('.cited p'), isRemoved ? '(no longer shown)' : citation?.words ?? '');
+        this.find('.cited button').setAttribute('aria-label', citation?.replyTo ? 'Cancel the reply' : "Don't quote");
+    }
+
+    /** @param {string} sentence */
+    say(sentence) {
+        setText(this.find('[data-part="say"]'), sentence);
+        this.find('[data-part="say"]').hidden = !sentence;
+    }
+
+    /** WebKit would show the box alone, and leave its button below the screen. */
+    focus() {
+        this.box.focus({ preventScroll: true });
+        this.root.toggleAttribute('data-open', true);
+        this.root.scrollIntoView({ block: 'nearest' });
+    }
+
+    /** A quote leaves the draft a reply to what it replied to. @param {Citation | null} citation */
+    cite(citation) {
+        this.change({ citation: citation && { replyTo: this.draft.citation?.replyTo, ...citation } });
+        this.focus();
+    }
+
+    /** Hands the draft to a method of the component (WrittenPost.cs). @param {string} method @param {...unknown} args */
+    async handOver(method, ...args) {
+        const { key, revision, text, stance, citation } = this.draft;
+        const parts = text.replace(/\p{Surrogate}/gu, '\ufffd').match(part) ?? [''];
+        const named = [...this.known].filter(([name]) => text.includes(`@${name}`)).map(([, id]) => id);
+        const written = { key, revision, parts: parts.length, stance, citation, mentions: [...new Set(named)].slice(0, maxMentions) };
+        const calls = parts.map((words, index) => call(this.owner, 'TakePart', revision, index, words));
+        return (await Promise.all([...calls, call(this.owner, method, written, ...args)])).pop();
+    }
+
+    async save() {
+        const { revision } = this.draft;
+        if (!this.owner || this.isSaving || revision === this.savedRevision) return;
+        [this.isSaving, this.savedAt] = [true, performance.now()];
+        if (!this.queue.waiting.length && await this.handOver('Keep').catch(() => false)) {
+            this.savedRevision = Math.max(revision, this.savedRevision);
+        }
+        this.isSaving = false;
+        if (this.savedRevision !== this.draft.revision) setTimeout(this.saveSoon, 1500);
+        else if (!this.queue.waiting.length) this.stored.removeCopy();   // it would come back after being posted from another device
+    }
+
+    preview() {
+        this.readFields();
+        this.handOver('Preview').catch(() => this.say('The preview needs a connection. Your text is kept.'));
+    }
+
+    post() {
+        this.readFields();
+        const { text, revision, key } = this.draft, { maxPosted, isEdit } = this.settings;
+        if (this.queue.waiting[0]?.command.revision === revision) return void this.queue.deliver();
+        if (!text.trim()) return this.say('This post is empty. Write a few words.');
+        if (text.length > maxPosted) return this.say(`A post holds ${count(maxPosted)} characters. Shorten it, or send it as two.`);
+        this.say('');
+        this.stored.write(this.draft);
+        const press = { key, revision, text, audience: this.root.dataset.audience };
+        this.queue.add(press, isEdit ? 'Your edit' : 'Your post', { lastOnly: true });
+    }
+
+    /** Sends a press of Post, unless the draft has changed since. @type {import('./press-queue.js').Send} */
+    send = async ([press], moment) => {
+        this.readFields();
+        const isCurrent = press.revision === this.draft.revision && moment !== 'late';
+        const answer = await (isCurrent ? this.handOver('PostIt', press.audience) : this.giveUp(press.key)).catch(() => null);
+        if (!answer || answer.isUnsure) {
+            this.say(`Not ${this.done} yet: the hub can’t be reached. Keep this page open, `
+                + 'and your text goes out as soon as the hub is back.');
+            return 0;
+        }
+        this.readFields();
+        if (answer.refusal || this.draft.text !== press.text) {
+            if (answer.key !== this.draft.key) this.change({ key: answer.key });
+            this.say(answer.refusal ?? `Your text is ${this.done} as you submitted it, without your later changes.`);
+        } else {
+            this.clear(answer.key);
+        }
+        return 1;
+    };
+
+    /** An earlier try may have arrived, and its answer been lost. */
+    async giveUp(key = this.draft.key) {
+        const wasPosted = await call(this.owner, 'WasPosted', key);
+        if (wasPosted) return { key: newKey() };
+        const refusal = `This text was not ${this.done}. Check it, then press ${this.settings.isEdit ? 'Save' : 'Post'} again.`;
+        return { key: this.draft.key, refusal, isUnsure: wasPosted === null };
+    }
+
+    /** @param {string} key */
+    clear(key) {
+        this.forget();
+        this.draft = { ...this.draft, key, text: '', stance: 'None', known: [], citation: null };
+        this.known.clear();
+        this.box.value = '';
+        if (this.choice) this.choice.value = 'None';
+        this.say('');
+        this.root.toggleAttribute('data-open', false);
+        if (!this.settings.isEdit) this.root.dispatchEvent(new Event('posted', { bubbles: true }));
+        setText(this.find('[data-part="heard"]'), this.settings.isEdit ? 'Saved' : 'Posted');
+        setTimeout(setText, 3000, this.find('[data-part="heard"]'), '');
+    }
+
+    forget() {
+        this.readFields();
+        this.savedRevision = this.draft.revision;
+        this.stored.remove();
+        this.queue.store([]);
+    }
+
+    /** @param {Owner} owner */
+    connect(owner) {
+        this.owner = owner;
+        this.disconnect = this.queue.connect(this.send);
+        line.back.add(this.saveSoon);
+        this.saveSoon();
+        this.names.askLater();
+        if (this.draft.revision === this.savedRevision || this.queue.waiting.length) return;
+        this.signalWriting();
+        // Another device may have posted under this draft's key.
+        const { key } = this.draft;
+        call(owner, 'WasPosted', key).then(wasPosted => {
+            if (wasPosted && key === this.draft.key && !this.queue.waiting.length) this.change({ key: newKey() });
+        }, () => { });
+    }
+
+    stop() {
+        this.owner = null;
+        this.readFields();
+        this.disconnect();
+        line.back.delete(this.saveSoon);
+        this.listening.abort();
+    }
+}
+
+/** The latest box for each place. @type {Map<string, Composer>} */
+const composers = new Map();
+
+/** @param {Element} element In a writing box. */
+export function composerIn(element) {
+    const root = /** @type {HTMLElement} */ (element.closest('.composer')), { place } = JSON.parse(root.dataset.settings ?? '');
+    const before = composers.get(place);
+    if (before?.root === root) return before;
+    before?.stop();
+    const composer = new Composer(root, before?.root.closest('#first-look') ? before.draft : undefined);
+    composers.set(place, composer);
+    return composer;
+}
+
+export const start = composerIn;
+
+/** @type {Record<string, (button: HTMLElement) => void>} */
+export const actions = {
+    post: button => composerIn(button).post(),
+    preview: button => composerIn(button).preview(),
+    uncite: button => composerIn(button).cite(null),
+    format: button => format(composerIn(button).box, button.dataset.format ?? ''),
+};
+
+/** Called by the component once it is live, which may be after the person has left it. @param {Element | null} root @param {Owner} owner */
+export async function connect(root, owner) {
+    await pageIsShown;
+    const composer = root && composerIn(root);
+    composer?.connect(owner);
+    return { forget: () => composer?.forget(), stop: () => composer?.stop() };
+}

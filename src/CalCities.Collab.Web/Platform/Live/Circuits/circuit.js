@@ -1,0 +1,43 @@
+// Calls from a script to its component on the server, over the page's circuit.
+
+/** @typedef {{ invokeMethodAsync(method: string, ...args: unknown[]): Promise<any> }} Owner A component with [JSInvokable] methods. */
+
+/** The hub itself tries for half a minute before it says that it can't tell. */
+const answerWithin = 45_000;
+
+/** The connection. `back` has the functions to run whenever it is back. @type {{ isDown: boolean, back: Set<() => void> }} */
+export const line = { isDown: false, back: new Set() };
+
+/** @type {Set<(why: Error) => void>} */
+const openCalls = new Set();
+
+document.getElementById('components-reconnect-modal')?.addEventListener('components-reconnect-state-changed', event => {
+    line.isDown = /** @type {CustomEvent} */ (event).detail.state !== 'hide';
+    if (line.isDown) for (const fail of openCalls) fail(new Error('The connection was lost.'));
+    else for (const act of line.back) act();
+});
+
+/** Until the first look has gone (first-look.js), what the circuit draws is not on the screen. */
+export const pageIsShown = document.querySelector('.interactive:not(:has(> #live)), #first-look')
+    && new Promise(go => addEventListener('live', go));
+
+/**
+ * Unlike Blazor's own call, it fails when the connection is lost, and doesn't wait forever.
+ * @param {Owner | null} owner
+ * @param {string} method
+ * @param {...unknown} args
+ */
+export function call(owner, method, ...args) {
+    return new Promise((done, fail) => {
+        if (!owner || line.isDown) return fail(new Error('There is no connection.'));
+        const timer = setTimeout(() => fail(new Error('No answer.')), answerWithin);
+        openCalls.add(fail);
+        owner.invokeMethodAsync(method, ...args).then(done, fail).finally(() => { clearTimeout(timer); openCalls.delete(fail); });
+    });
+}
+
+/** Debounces: `act` runs once the returned function has not been called for `delay` ms. @param {number} delay @param {() => void} act */
+export function after(delay, act) {
+    let timer = 0;
+    return Object.assign(() => { clearTimeout(timer); timer = setTimeout(act, delay); }, { stop: () => clearTimeout(timer) });
+}

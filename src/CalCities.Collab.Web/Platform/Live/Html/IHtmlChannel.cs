@@ -1,0 +1,31 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using CalCities.Collab.Kernel;
+
+namespace CalCities.Collab.Live;
+
+/// <summary>
+/// Sends changed HTML to one browser, where patch.js applies it in place. It goes over the page's circuit (<see cref="CircuitChannel"/>) or
+/// over an event stream (<see cref="Watcher"/>). The browser doesn't answer, so after a lost connection everything is sent again.
+/// </summary>
+internal interface IHtmlChannel
+{
+    void Send(HtmlPatch patch);
+}
+
+/// <param name="IsWhole">Whether it has all parts, and not only those that changed.</param>
+/// <param name="Parts">The HTML of elements, by their ids; null removes one.</param>
+internal sealed record HtmlPatch(bool IsWhole, Dictionary<string, string?> Parts)
+{
+    public static readonly JsonSerializerOptions Json =
+        new(JsonSerializerDefaults.Web) { Encoder = Kinds.Json.Encoder, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
+
+    /// <summary>For a list: the numbers of all its rows, as ranges with a first and a last number.</summary>
+    public IReadOnlyList<int[]>? Order { get; init; }
+
+    /// <summary>For a list: what a screen reader says as the rows change.</summary>
+    public string? Announcement { get; init; }
+
+    /// <summary>It is serialized once, however many pages get it.</summary>
+    internal byte[] ServerSentEvent => field ??= [.. "data: "u8, .. JsonSerializer.SerializeToUtf8Bytes(this, Json), .. "\n\n"u8];
+}

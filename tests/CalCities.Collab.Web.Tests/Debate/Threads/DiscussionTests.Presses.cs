@@ -1,0 +1,115 @@
+using System.Text.Json;
+using Bunit;
+using CalCities.Collab.Members;
+using CalCities.Collab.Voting;
+using static CalCities.Collab.Threads.WritingBox;
+
+namespace CalCities.Collab.Threads;
+
+// Drafts and presses as the browser's queue hands them over: late, twice, or to a new circuit.
+public sealed partial class DiscussionTests
+{
+    [Fact]
+    public async Task A_saved_draft_comes_back_with_its_key_and_quote_and_goes_when_it_is_posted()
+    {
+        await Say(chair, "p1", "Rates follow costs.");
+        Assert.True(await (await Box(member)).Save("Half a post", Written with { Citation = new("p1", 0, "follow", "p1") }));
+
+        var box = await Box(member);
+        var saved = JsonElement.Parse(box.Find(".composer").GetAttribute("data-settings")!).GetProperty("saved");
+        var again = saved.Deserialize<WrittenPost>(JsonSerializerOptions.Web)! with { Revision = 2, Parts = 1, Stance = "Against" };
+        Assert.Equal("Half a post", box.Find("textarea").TextContent);
+        Assert.Null((await box.Post("A whole post", again)).Refusal);
+
+        Assert.Null(await Desk(member).Draft("bins"));
+        await Reads(await Show(member), "#post-key1 :is(.chip, .cited > *, .words)",
+            "▼ Against", "Replying to Mayor, Davis", "follow", "A whole post");
+    }
+
+    [Fact]
+    public async Task A_refused_post_keeps_its_draft_and_says_what_would_work()
+    {
+        var answer = await (await Box(member)).Post("Ask @Follower", Written with { Mentions = ["follower"] });
+
+        Assert.Equal(new(ThreadRefusals.MentionCannotRead.Sentence, "key1"), answer);
+        Assert.Equal("Ask @Follower", (await Desk(member).Draft("bins"))!.Text);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_post_whose_answer_was_lost_is_not_posted_twice(bool reloads)
+    {
+        var box = await Box(member);
+        Assert.Null((await box.Post("Once")).Refusal);
+        box = reloads ? await Box(member) : box;
+
+        Assert.Equal((true, false), (box.Instance.WasPosted("key1"), box.Instance.WasPosted("key2")));
+        Assert.Null((await box.Post("Once")).Refusal);
+        var other = await box.Post("Something else");
+        Assert.Equal("Your earlier text was already posted. If this is something new, send it again.", other.Refusal);
+        await box.Post("Something else", Written with { Key = other.Key });
+        await Reads(await Show(member), ".posts .words", "Once", "Something else");
+    }
+
+    [Fact]
+    public async Task A_post_does_not_go_to_other_readers_than_its_writer_saw()
+    {
+        var box = await Box(member);
+
+        var answer = await box.Post("Between us", audience: "hced GroupOnly");
+
+        Assert.Contains("readers have changed", answer.Refusal, StringComparison.Ordinal);
+        Assert.False(box.Instance.WasPosted("key1"));
+    }
+
+    [Fact]
+    public async Task A_draft_with_a_missing_part_or_a_bad_value_is_neither_saved_nor_posted()
+    {
+        var box = await Box(member);
+        WrittenPost[] bad =
+        [
+            Written with { Parts = 2 }, Written with { Key = "no key" }, Written with { Key = null }, Written with { Stance = "Sideways" },
+            Written with { Mentions = [.. Enumerable.Repeat("m", 11)] },
+        ];
+        foreach (var written in bad)
+        {
+            Assert.False(await box.Save("x", written));
+            Assert.Equal("That didn't go through. Your text is kept: send it again.", (await box.Post("x", written)).Refusal);
+        }
+
+        Assert.False(await box.Save(new string('x', IDraftsAndMarksGrain.MaxTextLength + 1), Written));
+        Assert.Null(await Desk(member).Draft("bins"));
+    }
+
+    [Fact]
+    public async Task An_agreement_with_words_that_were_edited_meanwhile_is_refused_until_it_is_pressed_again()
+    {
+        await Say(member, "p1", "Support it.");
+        var page = await Show(chair);
+        var pressed = Button(page, "Agree").GetAttribute("data-press");
+        await Do(member, new ThreadCommand.Edit(new("p1"), "Oppose it.", []));
+        await Reads(page, ".posts .words", "Oppose it.");
+
+        Assert.Equal(ThreadRefusals.EditedSince.Sentence, await Deliver(page, pressed));
+        await Reads(page, ".posts :is(.agreed, .refusal)", ThreadRefusals.EditedSince.Sentence);
+        Assert.Equal("", await Press(page, "Agree"));
+        await Reads(page, ".posts :is(.agreed, .refusal)", "Mayor, Davis agrees");
+    }
+
+    [Fact]
+    public async Task A_press_that_comes_again_or_too_late_does_not_undo_a_later_one()
+    {
+        await Do(chair, new ThreadCommand.OpenPoll("When?", PollKind.Dates, ["2027-01-08", "2027-01-12"]));
+        var page = await Show(member, "#poll-1");
+        await Deliver(page, "pick poll-1 0", "first");
+        await Deliver(page, "pick poll-1 1");
+        await Deliver(page, "unpick poll-1 0");
+
+        Assert.Equal("", await Deliver(page, "pick poll-1 0", "first", "again"));
+        Assert.Contains("half an hour", await Deliver(page, "pick poll-1 0", moment: "late"), StringComparison.Ordinal);
+        await Reads(page, "#poll-1 .option b", "0", "1");
+    }
+
+    private async Task<IRenderedComponent<Composer>> Box(MemberId writer) => (await Show(writer, "textarea")).FindComponent<Composer>();
+}
