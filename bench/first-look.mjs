@@ -1,5 +1,6 @@
 // node bench/first-look.mjs [--signed-out] ADDRESS [RUNS [PORT [PATH...]]]
 // The main pages of a demonstration that runs on this machine, on a phone with a slow line and an empty cache.
+// Then how soon a discussion answers the finger there.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -15,7 +16,7 @@ if (!URL.canParse(address) || !(runs >= 1)) {
   console.error('ADDRESS of a demonstration, RUNS of each page (3), PORT of the relay');
   process.exit(2);
 }
-const hub = new URL(address), persona = 'eq-chair';
+const hub = new URL(address), persona = 'eq-chair', discussion = '/threads/sb594-landfills';
 const bytesAMillisecond = 200, roundTrip = 150, packet = 1460;
 
 // The line: a relay, which holds WebSockets as it does requests. Connections take turns on it, and opening one costs a round trip.
@@ -103,24 +104,76 @@ function watch(isStatic) {
   };
 }
 
+/** In a discussion: tries to type and press in every frame from the first that can be read, and again once the page is live. */
+function useDiscussion() {
+  const find = selector => document.querySelector(`:is(${selector}):not([hidden] *)`);
+  const until = async holds => {
+    do await new Promise(requestAnimationFrame); while (!holds());
+    return performance.now();
+  };
+  const timePress = async (selector, shows) => {
+    const began = performance.now();
+    find(selector).click();
+    return await until(() => find(shows)?.checkVisibility()) - began;
+  };
+  const type = value => Object.assign(find('.composer textarea'), { value }).dispatchEvent(new Event('input', { bubbles: true }));
+  const agree = '[data-act="agree"]', isAnswered = () => !find(`${agree}[aria-busy]`);
+  window.used = (async () => {
+    const filled = await until(() => find('.post .words'));
+    const [typed, pressed] = await Promise.all([
+      until(() => find('.composer textarea:enabled') && type(`At ${filled}`)),
+      until(() => { find(agree)?.click(); return !isAnswered(); }),
+    ]);
+    const recorded = await until(isAnswered);
+    if (find('.composer textarea').value !== `At ${filled}`) throw new Error('What was typed is lost.');
+    const readable = Math.max(filled, performance.getEntriesByName('first-contentful-paint')[0].startTime);
+    const menu = await timePress('[data-local="toggle"]', '[data-local="quote"]');
+    const reply = await timePress('[data-local="reply"]', '.composer:focus-within .cited');
+    const agreement = await timePress(agree, `${agree}[aria-busy]`);
+    type('');
+    find('[data-local="uncite"]').click();
+    await until(() => isAnswered() && !JSON.stringify(localStorage).includes('draft'));
+    return [Math.max(0, typed - readable, pressed - readable), recorded - readable, menu, reply, agreement];
+  })();
+}
+
 const isWatched = path => /^\/hearings\/C[^/]*$|\/watch$/.test(path);
 
-async function measure(path, next, cookies) {
+/** A phone with an empty cache, which runs a script in each page. */
+async function newPhone(cookies, source) {
   const { browserContextId } = await ask('Target.createBrowserContext');
   const { targetId } = await ask('Target.createTarget', { url: 'about:blank', browserContextId });
   const { sessionId } = await ask('Target.attachToTarget', { targetId, flatten: true });
   const tell = (method, params) => ask(method, params, sessionId);
   const valueOf = async expression => {
     const { result, exceptionDetails } = await tell('Runtime.evaluate', { expression, awaitPromise: true, returnByValue: true });
-    if (exceptionDetails) throw new Error(`${path} or ${next} did not open.`);
+    if (exceptionDetails) throw new Error(`The page failed at ${expression}.`);
     return result.value;
   };
   await Promise.all([
     tell('Page.enable'), tell('Runtime.enable'), tell('Runtime.addBinding', { name: 'painted' }),
     tell('Network.setCookies', { cookies: cookies.map(([name, value]) => ({ name, value, url: origin })) }),
     tell('Emulation.setDeviceMetricsOverride', { width: 390, height: 844, deviceScaleFactor: 1, mobile: true }),
-    tell('Page.addScriptToEvaluateOnNewDocument', { source: `(${watch})(${isSignedOut})` }),
+    tell('Page.addScriptToEvaluateOnNewDocument', { source }),
   ]);
+  return { tell, valueOf, close: () => ask('Target.disposeBrowserContext', { browserContextId }) };
+}
+
+/** The first visit, and a second one with a full cache. */
+async function measureUse(cookies) {
+  const { tell, valueOf, close } = await newPhone(cookies, `(${useDiscussion})()`), visits = [];
+  while (visits.length < 2) {
+    await tell('Page.navigate', { url: `${origin}${discussion}?visit=${visits.length}` });
+    visits.push(await valueOf('used'));
+  }
+  await close();
+  return visits;
+}
+
+const mediansOf = rows => rows[0].map((_, at) => rows.map(row => row[at]).sort((one, other) => one - other)[(runs - 1) >> 1]);
+
+async function measure(path, next, cookies) {
+  const { tell, valueOf, close } = await newPhone(cookies, `(${watch})(${isSignedOut})`);
   received += bytesSoFar();
   let bytesAtPaint;
   onPainted = () => { bytesAtPaint = bytesSoFar(); };
@@ -128,7 +181,7 @@ async function measure(path, next, cookies) {
   const [painted, live] = await valueOf('opened'), bytes = bytesSoFar();
   // A page without a circuit leaves by a new request, and so does a link to one.
   const toNext = isSignedOut || [path, next].some(isWatched) ? NaN : await valueOf(`goTo(${JSON.stringify(next)})`);
-  await ask('Target.disposeBrowserContext', { browserContextId });
+  await close();
   return [painted, bytesAtPaint / 1000, isSignedOut ? NaN : live, bytes / 1000, toNext];
 }
 
@@ -152,7 +205,7 @@ async function aHearing(cookies) {
 try {
   const cookies = isSignedOut ? [] : await signIn();
   const usual = isSignedOut ? ['/', '/league/eq'] : [
-    '/', '/bills', '/bills/202520260AB306', '/threads/sb594-landfills', '/hearings', await aHearing(cookies), '/meetings',
+    '/', '/bills', '/bills/202520260AB306', discussion, '/hearings', await aHearing(cookies), '/meetings',
     '/meetings/eq-next', '/groups', '/groups/eq', '/meetings/eq-next/screen', '/directory', '/inbox', '/letters',
   ];
   const pages = paths.length ? paths : usual;
@@ -161,8 +214,16 @@ try {
   for (const [at, path] of pages.entries()) {
     const rows = [];
     for (let run = 0; run < runs; run++) rows.push(await measure(path, pages[(at + 1) % pages.length], cookies));
-    const medians = rows[0].map((_, column) => rows.map(row => row[column]).sort((one, other) => one - other)[(runs - 1) >> 1]);
-    console.log(`| \`${path}\` | ${medians.map(one => Math.round(one) || '').join(' | ')} |`);
+    console.log(`| \`${path}\` | ${mediansOf(rows).map(one => Math.round(one) || '').join(' | ')} |`);
+  }
+  if (pages.includes(discussion)) {
+    const rows = [];
+    for (let run = 0; run < runs; run++) rows.push(await measureUse(cookies));
+    const [first, again] = [0, 1].map(visit => mediansOf(rows.map(visits => visits[visit])).map(Math.round));
+    const names = ['From readable to usable', 'From readable until the first press is answered', "A post's menu opens", 'Reply is ready',
+      'Agree shows as pending'];
+    console.log('\n| A discussion | first visit, ms | full cache, ms |\n|---|---|---|');
+    for (const [at, name] of names.entries()) console.log(`| ${name} | ${first[at]} | ${again[at]} |`);
   }
 } finally {
   ask('Browser.close');   // it may end without an answer
