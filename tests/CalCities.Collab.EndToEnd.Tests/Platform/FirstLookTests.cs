@@ -116,6 +116,22 @@ public sealed class FirstLookTests(DemonstrationHub hub, Chromium chromium)
     }
 
     [Fact]
+    public async Task A_post_goes_out_though_the_line_was_cut_while_the_circuit_started()
+    {
+        var thread = await DemonstrationHub.OpenThread(hub.Address, "A false start");
+        await using var phone = await chromium.Visit(hub.Address, new(390, 844, ReadsFirstLook: true));
+        await phone.Page.AddInitScriptAsync("""
+            if (!sessionStorage.wasCut) WebSocket.prototype.send = function () { sessionStorage.wasCut = true; this.close(); };
+            """);
+        await phone.SignIn("eq-chair", $"/threads/{thread}");
+
+        await phone.WritingBox().FillAsync("Still here.");
+        await Press(phone, "Post");
+
+        await Assertions.Expect(phone.Posts().Locator(".words")).ToHaveTextAsync(["Still here."]);
+    }
+
+    [Fact]
     public async Task A_discussion_takes_an_agreement_and_a_reply_before_it_is_live_and_says_what_still_waits_on_another_page()
     {
         var (thread, cancel) = (await DemonstrationHub.OpenThread(hub.Address, "Quick fingers"), TestContext.Current.CancellationToken);

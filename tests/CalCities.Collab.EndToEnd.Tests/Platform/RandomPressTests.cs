@@ -51,7 +51,7 @@ public sealed class RandomPressTests(DemonstrationHub hub, Chromium chromium)
             shown(step).click();
             if (shown('.stopped')) write('refused', [...read('refused'), step]);
           }
-          await until(() => shown('[data-live]') && !Object.keys(sessionStorage).some(key => key.startsWith('unanswered')));
+          await until(() => !Object.keys(sessionStorage).some(key => key.startsWith('unanswered')));
           document.documentElement.dataset.finished = '';
         })();
         """;

@@ -68,7 +68,7 @@ class Composer {
         this.draw();
         this.listen();
 
-        if (settings.isEdit) this.focus();
+        if (settings.isEdit) queueMicrotask(() => this.focus());   // once rows.js has put its row in place
         // The post may have been edited elsewhere since.
         if (settings.isEdit && this.queue.waiting.length) this.queue.store([]);
         if (draftKeys(`${this.queue.key}/`).length) {

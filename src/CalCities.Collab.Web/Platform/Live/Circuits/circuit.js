@@ -21,6 +21,19 @@ document.getElementById('components-reconnect-modal')?.addEventListener('compone
 export const pageIsShown = document.querySelector('.interactive:not(:has(> #live)), #first-look')
     && new Promise(go => addEventListener('live', go));
 
+let failedAt = Infinity;
+for (const type of ['error', 'unhandledrejection', 'components-reconnect-state-changed']) {
+    addEventListener(type, () => { failedAt = Math.min(failedAt, performance.now()); }, type !== 'error');
+}
+
+/** Blazor never recovers from a connection that is lost while the circuit starts. This reloads such a page once the hub answers. */
+export async function reloadIfStartFailed() {
+    const isStuck = () => performance.now() - failedAt > 5000 && document.getElementById('first-look');
+    if (!isStuck() || !(await fetch('/health/live').catch(() => null))?.ok || !isStuck()) return;
+    failedAt = Infinity;
+    location.reload();
+}
+
 /**
  * Unlike Blazor's own call, it fails when the connection is lost, and doesn't wait forever.
  * @param {Owner | null} owner

@@ -15,7 +15,7 @@ import { storedDraft, tabDraft, tabKeys, unansweredPrefix } from './drafts.js';
 export const resendEvery = 5000;
 
 /** As long as a page tries to reconnect. Later, the person would not expect it to be sent. */
-const resendFor = 30 * 60_000;
+export const resendFor = 30 * 60_000;
 
 const prefix = `${unansweredPrefix}${document.documentElement.dataset.member} `;
 

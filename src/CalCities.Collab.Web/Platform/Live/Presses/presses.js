@@ -5,8 +5,8 @@
 //   data-script="./x.js" also has the module's start(element) called, once the element is shown
 import './shell.js';
 import './menus.js';
-import { call } from './circuit.js';
-import { newId, queueAt, queues, resendEvery } from './press-queue.js';
+import { call, reloadIfStartFailed } from './circuit.js';
+import { newId, queueAt, queues, resendEvery, resendFor } from './press-queue.js';
 
 /** @type {Map<string, { start(root: HTMLElement): void, actions: Record<string, (button: HTMLElement) => void> }>} */
 const modules = new Map();
@@ -123,6 +123,14 @@ function reportStranded() {
     }
 }
 
+function checkWaitingPresses() {
+    const waiting = [...queues.values()].flatMap(queue => queue.waiting);
+    if (!waiting.length) return;
+    showPending();
+    reportStranded();
+    if (waiting.some(press => Date.now() - press.at < resendFor)) reloadIfStartFailed();
+}
+
 function updatePage() {
     // A script that fails to load is reported when its button is pressed.
     for (const root of all('[data-script]:not(#live[hidden] *)')) startScript(root).catch(() => { });
@@ -144,6 +152,6 @@ document.addEventListener('readystatechange', updatePage);
 addEventListener('beforelive', updatePage);
 addEventListener('presses', showPending);
 addEventListener('presses', () => { if (stranded.size) reportStranded(); });
-setInterval(() => { if ([...queues.values()].some(queue => queue.waiting.length)) { showPending(); reportStranded(); } }, 2000);
+setInterval(checkWaitingPresses, 2000);
 updatePage();
 document.documentElement.dataset.takesPresses = '';
