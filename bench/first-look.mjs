@@ -117,7 +117,7 @@ function useDiscussion() {
     return await until(() => find(shows)?.checkVisibility()) - began;
   };
   const type = value => Object.assign(find('.composer textarea'), { value }).dispatchEvent(new Event('input', { bubbles: true }));
-  const agree = '[data-act="agree"]', isAnswered = () => !find(`${agree}[aria-busy]`);
+  const agree = '[data-key="agree"]', isAnswered = () => !find(`${agree}[aria-busy]`);
   window.used = (async () => {
     const filled = await until(() => find('.post .words'));
     const [typed, pressed] = await Promise.all([

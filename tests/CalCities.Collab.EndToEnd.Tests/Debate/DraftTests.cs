@@ -37,9 +37,35 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
         await elsewhere.SignIn("eq-member-04");
         await WaitUntilKept(elsewhere, thread.Value);
         await Post(elsewhere);
+        await visitor.Page.ReloadAsync();
+        await Assertions.Expect(visitor.WritingBox()).ToHaveValueAsync("");
 
         await visitor.Leave();
         await elsewhere.Leave();
+    }
+
+    [Fact]
+    public async Task A_text_whose_press_is_too_old_stays_though_another_was_posted_under_its_key()
+    {
+        var thread = await DemonstrationHub.OpenThread(hub.Address, "One key on two devices");
+        await using var staff = await chromium.VisitThread(hub.Address, "staff", thread);
+        await staff.WritingBox().FillAsync(Draft);
+        await Post(staff);
+        await staff.Page.EvaluateAsync(
+            """
+            place => {
+                const draft = { key: document.querySelector('li.post').id.slice(5), revision: 1, text: 'Another', stance: 'None' };
+                sessionStorage[`draft ${place}`] = JSON.stringify(draft);
+                sessionStorage[`unanswered staff ${place}`] = JSON.stringify({ command: draft, at: 1 });
+            }
+            """, $"staff:{thread}");
+
+        await staff.Page.ReloadAsync();
+
+        await Assertions.Expect(staff.Page.GetByText("This text was not posted.")).ToBeVisibleAsync();
+        await staff.PostButton().ClickAsync();
+        await Assertions.Expect(staff.Posts().Locator(".words")).ToHaveTextAsync([Draft, "Another"]);
+        await staff.Leave();
     }
 
     [Fact]

@@ -31,7 +31,7 @@ public sealed class RandomPressTests(DemonstrationHub hub, Chromium chromium)
           set(hear) { set.call(this, message => setTimeout(() => this.loses || hear(message), delay)); },
         });
         new MutationObserver(() => {
-          if (shown('#post-p1 .refusal')) write('refused', [...new Set([...read('refused'), '#post-p1 [data-act=agree]'])]);
+          if (shown('#post-p1 .refusal')) write('refused', [...new Set([...read('refused'), '#post-p1 [data-key=agree]'])]);
         }).observe(document, { childList: true, subtree: true });
 
         (async () => {
@@ -91,7 +91,7 @@ public sealed class RandomPressTests(DemonstrationHub hub, Chromium chromium)
         }
     }
 
-    private static string Agree(string post) => $"#post-{post} [data-act=agree]";
+    private static string Agree(string post) => $"#post-{post} [data-key=agree]";
 
     private static string Pick(int choice) => $"[data-press='pick poll-1 {choice}']";
 

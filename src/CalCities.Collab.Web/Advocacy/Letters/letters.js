@@ -94,7 +94,7 @@ export function draft(root, owner, { place, values }) {
     // A button beside the fields may be pressed without their losing the focus: what was typed goes first.
     on(window, 'click', ({ target }) => { if (target.closest('button')) keep(); }, { capture: true });
     on(window, 'pagehide', keep);
-    line.back.add(keep);
+    line.onReconnect.add(keep);
 
     for (const [name, text] of waiting) {
         fields.get(name).value = text;
@@ -103,6 +103,6 @@ export function draft(root, owner, { place, values }) {
     show(values);
     tell();
     keep();
-    root.leave = () => { listening.abort(); line.back.delete(keep); tell.stop(); keepLater.stop(); };
+    root.leave = () => { listening.abort(); line.onReconnect.delete(keep); tell.stop(); keepLater.stop(); };
     return { show, drop, stop: root.leave };
 }

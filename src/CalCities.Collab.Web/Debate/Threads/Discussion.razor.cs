@@ -24,7 +24,7 @@ public sealed partial class Discussion : LiveComponent
     /// <summary>With so many people here, a post or an agreement updates its row at once, and the rest of the page later.</summary>
     internal const int Crowd = 100;
 
-    /// <summary>A host counts no further than a thousand people, so the rest is ten to twenty seconds late at most.</summary>
+    /// <summary>In a crowd, all but the rows wait 10 to 20 ms per person. A host counts a thousand people at most.</summary>
     private const int DelayMsPerPerson = 10, TickMs = 250;
 
     private Watch<ThreadView>? thread;
@@ -32,11 +32,11 @@ public sealed partial class Discussion : LiveComponent
     private DiscussionModel? model;
     private CircuitChannel? channel;
     private ShownPosts rows = new(null);
-    private Company? company;
+    private PeopleHere? people;
     private (int Count, string Names, string Writing) here = (1, "", "");
     private (Viewer?, LiveState, long?) renderedFor;
     private ITimer? delayedRender;
-    private ElementReference room;
+    private ElementReference postsElement;
     private PostId? postToFocus;
     private Refusal? draftRefusal;
 
@@ -60,21 +60,22 @@ public sealed partial class Discussion : LiveComponent
 
     private IDraftsAndMarksGrain Marks => field ??= Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
 
-    /// <summary>If this changes, even a crowd's pages render at once: a hidden post must leave the overview too.</summary>
+    /// <summary>Posts and agreements leave this as it is. Any other change renders at once, since it may hide a post.</summary>
     private (Viewer?, LiveState, long?) UrgentState => (thread!.Viewer, thread.State, thread.View?.LastOtherChange);
 
     /// <summary>Answers a press from the browser's queue (presses.js): "" if it is done, a refusal, or null to have it repeated.</summary>
     [JSInvokable]
-    public async Task<string?> Press(string? id, string? body, string? moment)
+    public async Task<string?> Press(string? id, string? body, string? attempt)
     {
         if (model is not { } shown || ThreadPress.Parse(body) is not { } press)
             return ThreadRefusals.NoSuchThread.Sentence;
-        if (moment == "late")
+        if (attempt == "late")
             return "It got no answer for half an hour. Check the page, then press again if it is missing.";
-        if (press.PostIn(shown.View) is { } post)
-            shown.Open(press.Action, post);
+        var isDisplayOnly = press.PostIn(shown.View) is { } post && shown.ApplyDisplayAction(press.Action, post);
+        if ((isDisplayOnly ? [] : press.Commands(shown.View, shown.Reader)) is not { } commands)
+            return "Nothing was done, because this page is out of date. Reload it, then press again.";
         Refusal? refusal = null;
-        foreach (var command in press.Commands(shown.View, shown.Reader))
+        foreach (var command in commands)
         {
             // One press can reopen several questions.
             var outcome = await Execute(Thread, new($"{id}{(command as ThreadCommand.MarkAnswer)?.Question}"), command);
@@ -105,7 +106,7 @@ public sealed partial class Discussion : LiveComponent
 
     /// <summary>The browser has had the posts of these numbers on the screen.</summary>
     [JSInvokable]
-    public Task Read(int[]? numbers) => model is null ? Task.CompletedTask : MarkRead(Reading.Of(model.View, numbers ?? []));
+    public Task Read(int[]? numbers) => model is null ? Task.CompletedTask : MarkRead(UnreadPosts.VersionsOf(model.View, numbers ?? []));
 
     public override ValueTask DisposeAsync()
     {
@@ -138,7 +139,7 @@ public sealed partial class Discussion : LiveComponent
     {
         if (model is null)
             return;
-        await StartScript("./posts.js", "follow", room);
+        await StartScript("./posts.js", "follow", postsElement);
         if (postToFocus is { } post && IsScriptStarted)
         {
             postToFocus = null;
@@ -185,13 +186,13 @@ public sealed partial class Discussion : LiveComponent
     /// <summary>The count changes at once, and the names when they have been looked up.</summary>
     private void UpdateWhoIsHere()
     {
-        var now = Company.Of(thread!.Passing, Queries);
+        var now = PeopleHere.Of(thread!.Passing, Queries);
         here.Count = now.CountWith(Me);
         if (now.Named.IsCompleted)
             (here.Names, here.Writing) = (now.Names, now.WritingBeside(Me));
-        else if (now != company && RendererInfo.IsInteractive)
+        else if (now != people && RendererInfo.IsInteractive)
             _ = now.Named.ContinueWith(_ => InvokeAsync(Render), TaskScheduler.Default).Unwrap();
-        company = now;
+        people = now;
     }
 
     /// <summary>Random, so that pages don't all render at once. But on a tick, since waking a thread costs as much as a row.</summary>
@@ -229,7 +230,7 @@ public sealed partial class Discussion : LiveComponent
         draftRefusal = (outcome as Outcome.Refused)?.Refusal;
         if (outcome is Outcome.Recorded && edited is null)
             model?.ShowLatest(Latest);
-        else if (outcome is Outcome.Recorded)
+        else if (outcome is Outcome.Recorded && model?.Reader.Form == (edited!.Value, RowForm.Edit))
             model?.CloseForm();
         Render();
         return outcome;

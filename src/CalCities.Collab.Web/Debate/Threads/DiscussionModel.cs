@@ -34,7 +34,7 @@ internal sealed class DiscussionModel
 
     public Viewer Viewer { get; private set; }
     public PostReader Reader { get; private set; }
-    public Reading Unread { get; }
+    public UnreadPosts Unread { get; }
     public bool HasWritten { get; private set; }
     public PostFilter Filter { get; private set; } = PostFilter.None;
     public ThreadProgress? Progress { get; private set; }
@@ -59,14 +59,14 @@ internal sealed class DiscussionModel
     {
         var added = view.Posts.GetRange(View.Posts.Count, view.Posts.Count - View.Posts.Count);
         var byOthers = added.Count(post => post.Author != viewer.Member);
-        var hasOtherChange = view.LastOtherChange != View.LastOtherChange || viewer != Viewer;
+        var isMoreThanPosts = view.LastOtherChange != View.LastOtherChange || viewer != Viewer;
         (View, Viewer, today) = (view, viewer, day);
         HasWritten |= byOthers < added.Count;
         allPosts.Follow(view.Posts.Count, IsEndInSight && filtered is null);
         filtered?.Follow(view, IsEndInSight);
-        if (hasOtherChange || added.Exists(post => post.Stance == Stance.Question))
+        if (isMoreThanPosts || added.Exists(post => post.Stance == Stance.Question))
             Reader = Reader.WithRights(viewer.Standing, view, isPage);
-        if (hasOtherChange)
+        if (isMoreThanPosts)
             PlaceLines();
         return byOthers == 0 ? null : Plural.Of(byOthers, "new post");
     }
@@ -99,7 +99,7 @@ internal sealed class DiscussionModel
     public bool MarkRead(Versions seen)
     {
         read = read.With(seen.Runs);
-        return Unread.Take(seen);
+        return Unread.MarkRead(seen);
     }
 
     public void SetProgress(ThreadProgress progress)
@@ -108,25 +108,28 @@ internal sealed class DiscussionModel
         PlaceLines();
     }
 
-    /// <summary>Handles the presses that open something and record nothing. For the others, see <see cref="ThreadPress"/>.</summary>
-    public void Open(string action, PostView post)
+    /// <summary>Handles a press that changes only what this reader is shown. False for any other.</summary>
+    public bool ApplyDisplayAction(string action, PostView post)
     {
         var row = Reader.Opened.GetValueOrDefault(post.Id);
         if (action == "propose")
             Proposing = new(post);
-        Reader = action switch
+        var changed = action switch
         {
+            "propose" => Reader,
             "show-history" => Reader.With(post.Id, row with { History = true }),
             "close-history" => Reader.With(post.Id, row with { History = false }),
-            "everyone" => Reader.With(post.Id, row with { Everyone = true }),
+            "show-who-agrees" => Reader.With(post.Id, row with { AllWhoAgree = true }),
             "edit" => Reader with { Form = (post.Id, RowForm.Edit) },
             "hide" => Reader with { Form = (post.Id, RowForm.Hide) },
             "choose-question" => Reader with { Form = (post.Id, RowForm.ChooseQuestion) },
             // Another answer was marked just before the press. The list of questions says so, and nothing is replaced unseen.
             "answer" when post.AnswerOf.IsEmpty && PostSurroundings.OpenQuestionOf(View, post) is null =>
                 Reader with { Form = (post.Id, RowForm.ChooseQuestion) },
-            _ => Reader,
+            _ => null,
         };
+        Reader = changed ?? Reader;
+        return changed is not null;
     }
 
     public void CloseForm() => Reader = Reader with { Form = null };

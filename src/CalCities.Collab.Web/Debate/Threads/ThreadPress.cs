@@ -14,8 +14,8 @@ internal sealed record ThreadPress(string Action, string Anchor, string[] Seen)
 
     public PostView? PostIn(ThreadView view) => Anchor.Split('-', 2) is ["post", var id] ? view.Find(new PostId(id)) : null;
 
-    /// <summary>A press can arrive twice, so none of them toggles.</summary>
-    public ThreadCommand[] Commands(ThreadView view, PostReader reader) => (Action, PostIn(view), Seen) switch
+    /// <summary>Null if the action or its post is unknown. A press can arrive twice, so none of them toggles.</summary>
+    public ThreadCommand[]? Commands(ThreadView view, PostReader reader) => (Action, PostIn(view), Seen) switch
     {
         ("agree", { } post, [var revision]) => [new ThreadCommand.Agree(post.Id) { Revision = Number(revision) }],
         ("unagree", { } post, _) => [new ThreadCommand.TakeBackAgreement(post.Id)],
@@ -26,13 +26,14 @@ internal sealed record ThreadPress(string Action, string Anchor, string[] Seen)
         ("reopen-question", { } post, _) => [new ThreadCommand.MarkAnswer(post.Id, null)],
         ("answer", { } post, _) when PostSurroundings.OpenQuestionOf(view, post) is { } question =>
             [new ThreadCommand.MarkAnswer(question.Id, post.Id)],
+        ("answer", not null, _) => [],
         ("unanswer", { } post, _) =>
             [.. reader.QuestionsIn(view).Where(one => one.Answer == post.Id).Select(one => new ThreadCommand.MarkAnswer(one.Id, null))],
-        ("sound", null, [var version, var answer]) when Enum.TryParse<Support>(answer, out var support) =>
+        ("set-support", null, [var version, var answer]) when Enum.TryParse<Support>(answer, out var support) =>
             [new ThreadCommand.Sound(AnchorNumber, Number(version), support)],
-        ("unsound", null, [var version, _]) => [new ThreadCommand.Sound(AnchorNumber, Number(version), null)],
+        ("clear-support", null, [var version, _]) => [new ThreadCommand.Sound(AnchorNumber, Number(version), null)],
         ("pick" or "unpick", null, [var choice]) => [AnswerPoll(view, reader, Number(choice))],
-        _ => [],
+        _ => null,
     };
 
     private int AnchorNumber => Number(Anchor.Split('-')[^1]);

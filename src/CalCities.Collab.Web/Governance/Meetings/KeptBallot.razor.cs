@@ -45,18 +45,18 @@ public sealed partial class KeptBallot : ScriptComponent
 
     /// <summary>Answers a press from the browser's queue (presses.js): "", or null to have it repeated. A refusal is shown here.</summary>
     [JSInvokable]
-    public async Task<string?> Press(string? id, string body, string? moment)
+    public async Task<string?> Press(string? id, string body, string? attempt)
     {
         var isBallot = JsonElement.Parse(body).TryGetProperty("choice", out _);
-        return await (isBallot ? Cast(id, body, moment) : SendObjection(id, body)) ? "" : null;
+        return await (isBallot ? Cast(id, body, attempt) : SendObjection(id, body)) ? "" : null;
     }
 
     /// <summary>True when it is answered, with yes or no.</summary>
-    private async Task<bool> Cast(string? id, string body, string? moment)
+    private async Task<bool> Cast(string? id, string body, string? attempt)
     {
         var ballot = JsonSerializer.Deserialize<MeetingCommand.Cast>(body, Kinds.Json) ?? throw new JsonException("It is no ballot.");
-        var mayChange = moment == "fresh" && (castIn == ballot.Vote || StandingFor(ballot) is not null);
-        var outcome = Against(ballot, moment) is { } against
+        var mayChange = attempt == "fresh" && (castIn == ballot.Vote || StandingFor(ballot) is not null);
+        var outcome = Against(ballot, attempt) is { } against
             ? new Outcome.Refused(new("NotSent", against))
             : await Room.Execute(new(id ?? ""), ballot with { OnlyIfFirst = !mayChange });
         if (outcome is Outcome.Unknown)
@@ -111,8 +111,8 @@ public sealed partial class KeptBallot : ScriptComponent
 
     private Ballot? StandingFor(MeetingCommand.Cast ballot) => Room.View.BallotOf(ballot.Vote, ballot.Seat);
 
-    private string? Against(MeetingCommand.Cast ballot, string? moment) =>
-        moment == "late" ? TooLate : HasLeft(ballot.Seat) ? OtherSeat : null;
+    private string? Against(MeetingCommand.Cast ballot, string? attempt) =>
+        attempt == "late" ? TooLate : HasLeft(ballot.Seat) ? OtherSeat : null;
 
     /// <summary>A clerk may act for any seat: what they pressed as a member is not entered for whoever has their seat by now.</summary>
     private bool HasLeft(MemberId seat) => Room.IsClerk && Room.Session!.Roll.SeatOf(Room.Me)?.Holder != seat;

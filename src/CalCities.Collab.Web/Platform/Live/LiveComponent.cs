@@ -41,7 +41,7 @@ public abstract class LiveComponent : ScriptComponent
     protected CancellationToken Gone => end;
 
     /// <summary>True if it also appears on static pages, where it shows the values at the time of the request.</summary>
-    protected virtual bool ShowsStill => false;
+    protected virtual bool RendersOnStaticPages => false;
 
     /// <summary>True where what it watches depends on what it sees: <see cref="Follow"/> is then called again after every change.</summary>
     protected virtual bool FollowsEveryChange => false;
@@ -102,7 +102,8 @@ public abstract class LiveComponent : ScriptComponent
     protected sealed override async Task OnParametersSetAsync()
     {
         await base.OnParametersSetAsync();
-        if (end.IsCancellationRequested || !(RendererInfo.IsInteractive || IsFirstLook || (ShowsStill && AssignedRenderMode is null)))
+        var subscribes = RendererInfo.IsInteractive || IsFirstLook || (RendersOnStaticPages && AssignedRenderMode is null);
+        if (!subscribes || end.IsCancellationRequested)
             return;
         if (!listens)
         {

@@ -83,7 +83,7 @@ public sealed class DiscussionModelTests
         Assert.Null(Sent(view));
         Assert.Equal("post-p2", Sent(Record(new ThreadEvent.Agreed(new("p2"), By))));
         Assert.Equal("post-p4 1 new post", Sent(Write(1)));
-        model.Open("hide", view.Posts[0]);
+        model.ApplyDisplayAction("hide", view.Posts[0]);
         Assert.Equal(("", "post-p1"), (Sent(view), Assert.Single(rows.DrawnByBlazor).Anchor));
         model.CloseForm();
         Assert.Equal("post-p1", Sent(view));

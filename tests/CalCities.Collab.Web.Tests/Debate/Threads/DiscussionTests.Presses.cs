@@ -44,7 +44,7 @@ public sealed partial class DiscussionTests
         Assert.Null((await box.Post("Once")).Refusal);
         box = reloads ? await Box(member) : box;
 
-        Assert.Equal((true, false), (box.Instance.WasPosted("key1"), box.Instance.WasPosted("key2")));
+        Assert.Equal(("Once", ""), (box.Instance.TextPostedUnder("key1"), box.Instance.TextPostedUnder("key2")));
         Assert.Null((await box.Post("Once")).Refusal);
         var other = await box.Post("Something else");
         Assert.Equal("Your earlier text was already posted. If this is something new, send it again.", other.Refusal);
@@ -60,7 +60,7 @@ public sealed partial class DiscussionTests
         var answer = await box.Post("Between us", audience: "hced GroupOnly");
 
         Assert.Contains("readers have changed", answer.Refusal, StringComparison.Ordinal);
-        Assert.False(box.Instance.WasPosted("key1"));
+        Assert.Equal("", box.Instance.TextPostedUnder("key1"));
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public sealed partial class DiscussionTests
         await Deliver(page, "unpick poll-1 0");
 
         Assert.Equal("", await Deliver(page, "pick poll-1 0", "first", "again"));
-        Assert.Contains("half an hour", await Deliver(page, "pick poll-1 0", moment: "late"), StringComparison.Ordinal);
+        Assert.Contains("half an hour", await Deliver(page, "pick poll-1 0", attempt: "late"), StringComparison.Ordinal);
         await Reads(page, "#poll-1 .option b", "0", "1");
     }
 

@@ -52,22 +52,22 @@ public sealed partial class DiscussionTests
     public async Task Who_is_here_is_worked_out_once_and_told_to_each_from_their_own_place()
     {
         ImmutableArray<Passing> passing = [new(chair, Passing.Here), new(member, Passing.Here), new(member, Passing.Writing)];
-        var company = Company.Of(passing, Services.GetRequiredService<ThreadQueries>());
-        await company.Named;
+        var people = PeopleHere.Of(passing, Services.GetRequiredService<ThreadQueries>());
+        await people.Named;
 
-        Assert.Same(company, Company.Of(passing, Services.GetRequiredService<ThreadQueries>()));
-        Assert.Equal("Council Member, Arcata; Mayor, Davis", company.Names);
-        Assert.Equal((2, 3), (company.CountWith(chair), company.CountWith(new("follower"))));
-        Assert.Equal(("Council Member, Arcata is writing …", ""), (company.WritingBeside(chair), company.WritingBeside(member)));
+        Assert.Same(people, PeopleHere.Of(passing, Services.GetRequiredService<ThreadQueries>()));
+        Assert.Equal("Council Member, Arcata; Mayor, Davis", people.Names);
+        Assert.Equal((2, 3), (people.CountWith(chair), people.CountWith(new("follower"))));
+        Assert.Equal(("Council Member, Arcata is writing …", ""), (people.WritingBeside(chair), people.WritingBeside(member)));
     }
 
     [Fact]
     public async Task Of_a_hall_the_first_are_named_and_its_writers_counted()
     {
-        var others = Enumerable.Range(0, Company.MostNamed).Select(i => new Passing(new MemberId($"m{i}"), Passing.Writing));
-        var company = Company.Of([new(chair, Passing.Here), .. others], Services.GetRequiredService<ThreadQueries>());
-        await company.Named;
+        var others = Enumerable.Range(0, PeopleHere.MostNamed).Select(i => new Passing(new MemberId($"m{i}"), Passing.Writing));
+        var people = PeopleHere.Of([new(chair, Passing.Here), .. others], Services.GetRequiredService<ThreadQueries>());
+        await people.Named;
 
-        Assert.Equal(("Mayor, Davis; and more", "20 people are writing …"), (company.Names, company.WritingBeside(chair)));
+        Assert.Equal(("Mayor, Davis; and more", "20 people are writing …"), (people.Names, people.WritingBeside(chair)));
     }
 }

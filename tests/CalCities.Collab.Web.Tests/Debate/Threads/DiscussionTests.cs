@@ -237,7 +237,7 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         var page = await Show(member);
         var before = page.Find("ol[aria-label=Posts]").OuterHtml;
         foreach (var body in new[] { null, "", "agree", "agree post-p3 0", "AGREE post-p1 0", "close post-p1", "pick poll-x y" })
-            await Deliver(page, body);
+            Assert.NotEmpty((await Deliver(page, body))!);
         Assert.Equal(before, page.Find("ol[aria-label=Posts]").OuterHtml);
 
         await Deliver(page, "pin post-p1");
@@ -277,8 +277,8 @@ public sealed partial class DiscussionTests : BunitContext, IAsyncLifetime
         Deliver(page, Button(page, text).GetAttribute("data-press"));
 
     /// <summary>Hands a press over as presses.js does.</summary>
-    private static Task<string?> Deliver(IRenderedComponent<ThreadPage> page, string? body, string? id = null, string moment = "fresh") =>
-        page.InvokeAsync(() => page.FindComponent<Discussion>().Instance.Press(id ?? Guid.NewGuid().ToString("N"), body, moment));
+    private static Task<string?> Deliver(IRenderedComponent<ThreadPage> page, string? body, string? id = null, string attempt = "fresh") =>
+        page.InvokeAsync(() => page.FindComponent<Discussion>().Instance.Press(id ?? Guid.NewGuid().ToString("N"), body, attempt));
 
     private static string Words(IElement element) => string.Join(' ', element.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 

@@ -38,7 +38,7 @@ public sealed class FirstPostTests : PagesOnAHub
         await page.WaitForAssertionAsync(() => Assert.False(page.Find("textarea").HasAttribute("disabled")), Patience);
         var composer = page.FindComponent<Composer>();
         await page.InvokeAsync(() => page.Find("#first-post-group").ChangeAsync(new() { Value = "hced" }));
-        await page.InvokeAsync(composer.Instance.Types);
+        await page.InvokeAsync(composer.Instance.OnTyping);
         await As(staff)(new("open-to-all"), new("open"), new ThreadCommand.Open(housing, Bill, "For everyone", Readers.AllMembers));
         await Shows(page, ".talk-head h2", "For everyone");
         Assert.EndsWith("in Housing. Only that group and league staff can read it.", Words(page.Find("#first-post-readers")),

@@ -17,6 +17,6 @@ internal static class WritingBox
     public static Task<bool> Save(this IRenderedComponent<Composer> box, string text, WrittenPost written) => box.InvokeAsync(() =>
     {
         box.Instance.TakePart(written.Revision, 0, text);
-        return box.Instance.Keep(written);
+        return box.Instance.SaveDraft(written);
     });
 }

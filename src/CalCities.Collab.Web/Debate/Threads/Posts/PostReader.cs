@@ -61,7 +61,7 @@ public sealed record PostReader(MemberId Me, RowRights Rights, PostId? FirstUnre
     };
 
     /// <summary>Whether only this page can draw a row: it has a form, a live part, or lines that others may not see.</summary>
-    public bool NeedsCircuit(SharedPost shared) =>
+    public bool IsDrawnByBlazor(SharedPost shared) =>
         shared.HasLivePart || (!shared.Post.Attachments.IsEmpty && shared.Post.Author == Me)
         || HasSomethingBelow(shared) || Lines?.Contains(shared.Post.Id) == true;
 
@@ -96,7 +96,7 @@ public readonly record struct RowLook(RowRights Rights, OpenedRow Opened)
 }
 
 /// <summary>What a reader has opened in a row: its earlier texts, and the names of everyone who agrees.</summary>
-public readonly record struct OpenedRow(bool History, bool Everyone);
+public readonly record struct OpenedRow(bool History, bool AllWhoAgree);
 
 public enum RowForm
 {

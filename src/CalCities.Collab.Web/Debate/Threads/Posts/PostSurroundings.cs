@@ -7,7 +7,7 @@ namespace CalCities.Collab.Threads;
 /// What a row shows that isn't in its post: whom it answers or quotes, the words quoted, whether it is pinned, and the day in California
 /// (a time of today is written without its date). It is the same for all viewers.
 /// </summary>
-public sealed record PostSurroundings(string? Answers, string? Quoted, bool IsPinned, DateOnly Today)
+public sealed record PostSurroundings(string? CitedName, string? Quoted, bool IsPinned, DateOnly Today)
 {
     /// <summary>The same array for the same post, so that equal surroundings compare as equal.</summary>
     private static readonly Memo<PostView, LinkedPost[]> QuestionsOf = new();

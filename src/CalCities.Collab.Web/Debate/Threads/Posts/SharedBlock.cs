@@ -5,7 +5,7 @@ using CalCities.Collab.Kernel;
 namespace CalCities.Collab.Threads;
 
 /// <summary>
-/// Ten posts in a row, as all who may read the same see them. A long thread's posts are worked out only where a page shows them.
+/// Ten consecutive posts, cached per filtered view. A long thread's posts are worked out only where a page shows them.
 /// </summary>
 public sealed class SharedBlock
 {

@@ -38,7 +38,7 @@ public sealed class SharedPost
 
     public bool Agrees(MemberId member) => agreeing.Contains(member);
 
-    /// <summary>Only of a row that needs no circuit.</summary>
+    /// <summary>Not for a row that Blazor draws.</summary>
     public SharedHtml Html(RowLook look) =>
         ImmutableInterlocked.GetOrAdd(ref rows, look, static (look, shared) => SharedHtml.Of(PostRow.Of(shared, look)), this);
 }

@@ -9,7 +9,7 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
     private List<SharedPost> posts = [], before = [];
     private PostReader? readerBefore;
 
-    /// <summary>The rows that don't go through the channel. It stays the same list while they do.</summary>
+    /// <summary>The rows that don't go through the channel. It is the same list until they change.</summary>
     public IReadOnlyList<SharedPost> DrawnByBlazor { get; private set; } = [];
 
     public void Show(IEnumerable<SharedPost> now, PostReader reader, string? announcement)
@@ -18,7 +18,7 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
         posts.AddRange(now);
         if (reader != readerBefore || announcement is not null || !posts.SequenceEqual(before))
             channel?.Send(new(IsWhole: readerBefore is null, ChangedRows(reader)) { Order = NumberRanges(), Announcement = announcement });
-        var drawn = channel is null ? [.. posts] : posts.FindAll(reader.NeedsCircuit);
+        var drawn = channel is null ? [.. posts] : posts.FindAll(reader.IsDrawnByBlazor);
         if (!drawn.SequenceEqual(DrawnByBlazor))
             DrawnByBlazor = drawn;
         readerBefore = reader;
@@ -33,10 +33,10 @@ internal sealed class ShownPosts(IHtmlChannel? channel)
             // Rows mostly keep their order.
             var place = next < before.Count && before[next] == post ? next : before.IndexOf(post);
             next = place + 1;
-            if ((place >= 0 && isSameReader) || reader.NeedsCircuit(post))
+            if ((place >= 0 && isSameReader) || reader.IsDrawnByBlazor(post))
                 continue;
             var look = reader.LookOf(post);
-            if (place < 0 || readerBefore!.NeedsCircuit(post) || readerBefore.LookOf(post) != look)
+            if (place < 0 || readerBefore!.IsDrawnByBlazor(post) || readerBefore.LookOf(post) != look)
                 changed[post.Anchor] = post.Html(look).Markup.Value;
         }
 

@@ -16,7 +16,7 @@ export async function follow(room, owner) {
     const on = (target, name, act, more) => target.addEventListener(name, act, { signal: listening.signal, ...more });
     const delivery = deliverTo(section, owner);
     let kept = null, sought = null, focused = null, pressed = null, wasAtEnd = true;
-    // We keep the place ourselves: browsers differ, and one of them doesn't.
+    // We keep the scroll position ourselves, because Safari has no scroll anchoring.
     document.documentElement.style.overflowAnchor = 'none';
 
     const top = element => element.getBoundingClientRect().top;
@@ -25,10 +25,10 @@ export async function follow(room, owner) {
         kept = element ? { element, top: top(element), at: scrollY } : null;
     }
 
-    const pick = () => keep(beforeTheEyes());
+    const saveAnchor = () => keep(scrollAnchor());
 
     /** What the reader is working in, else the end of the posts if they can see it, else the first post in sight. */
-    function beforeTheEyes() {
+    function scrollAnchor() {
         const [last, active] = [card.querySelector(':scope > .writing'), document.activeElement];
         const isOutside = section.contains(active) && !card.contains(active);
         const used = isOutside ? active : active?.closest('li.post, .post-filters');
@@ -52,7 +52,7 @@ export async function follow(room, owner) {
 
     const marks = markReading(room, posts, owner, lowerEdge);
 
-    function end() {
+    function reportAtEnd() {
         const last = posts.lastElementChild;
         const isAtEnd = !last || last.getBoundingClientRect().top < innerHeight;
         if (isAtEnd === wasAtEnd) return;
@@ -64,12 +64,12 @@ export async function follow(room, owner) {
     on(window, 'scroll', () => {
         if (moved) return;
         moved = true;
-        requestAnimationFrame(() => { moved = false; pick(); end(); marks.look(); });
+        requestAnimationFrame(() => { moved = false; saveAnchor(); reportAtEnd(); marks.look(); });
     }, { passive: true });
-    on(window, 'resize', () => { pick(); marks.look(); });
-    for (const name of ['focusin', 'input']) on(section, name, pick);
+    on(window, 'resize', () => { saveAnchor(); marks.look(); });
+    for (const name of ['focusin', 'input']) on(section, name, saveAnchor);
     // A press above the posts may unfold something and push them down. Not every browser gives the pressed button the focus.
-    const keepPressed = ({ target }) => keep(card.contains(target) ? beforeTheEyes() : target);
+    const keepPressed = ({ target }) => keep(card.contains(target) ? scrollAnchor() : target);
     for (const name of ['click', 'pressed']) on(section, name, keepPressed, { capture: true });
     on(document, 'visibilitychange', () => { marks.tell(); marks.look(); });
 
@@ -84,8 +84,8 @@ export async function follow(room, owner) {
         }
         refocus();
         if (sought) show(sought);
-        pick();
-        end();
+        saveAnchor();
+        reportAtEnd();
         marks.look();
     });
     watching.observe(section, { childList: true, subtree: true, characterData: true });
@@ -103,7 +103,7 @@ export async function follow(room, owner) {
         post.classList.remove('found');
         void post.offsetWidth;   // begins the highlight anew
         post.classList.add('found');
-        pick();
+        saveAnchor();
     }
 
     async function seek(id) {
@@ -143,8 +143,7 @@ export async function follow(room, owner) {
 
     on(posts, 'pressed', ({ target }) => { pressed = actionOf(target); });
 
-    // What has the focus in a row may go with a press: an editor is put away, the rarer acts are. The row keeps the focus then, at the
-    // button that was pressed if it still stands.
+    // A press can close the editor or the More menu. The row then keeps the focus, on the button that was pressed if that is still there.
     on(posts, 'focusin', ({ target }) => { focused = { element: target, row: target.closest('li.post') }; });
     for (const name of ['focusin', 'pointerdown']) on(document, name, ({ target }) => { if (!posts.contains(target)) focused = null; });
 
@@ -166,7 +165,7 @@ export async function follow(room, owner) {
 
     const unread = section.matches('.debate') && !location.hash && scrollY === 0 && posts.querySelector('.unread-mark');
     if (unread && top(unread) > lowerEdge() - 120) unread.scrollIntoView({ behavior: 'instant' });
-    pick();
+    saveAnchor();
     hash();
     marks.look();
     room.leave = () => {

@@ -4,7 +4,7 @@ import { resendEvery } from './press-queue.js';
 
 const lookEvery = 600;
 
-// Each telling is a write. In a crowd it waits this long for each who is here, which is ten seconds at most, or until the page goes.
+// Read marks are sent in batches, so many ms apart per person here: ten seconds at most, or when the page goes.
 const waitForEachHere = 10;
 
 const numberOf = post => Number(post.dataset.row);

@@ -62,7 +62,7 @@ public sealed partial class Composer
         StateHasChanged();
         try
         {
-            if (!await Desk.CountUpload())
+            if (!await Drafts.CountUpload())
                 return "You have attached too many files in a short time. Wait ten minutes, then attach it again.";
             var content = new byte[file.Size];
             await using (var stream = file.OpenReadStream(Attachment.MaxBytes, CancellationToken.None))
@@ -95,11 +95,12 @@ public sealed partial class Composer
     private Task SetAttachments(ImmutableArray<Attachment> files)
     {
         attachments = files;
-        return AtTheDesk(Desk.KeepAttachments(new Draft(Place, 0, Command, Post, "", Stance.None, null, null, []) { Attachments = files }));
+        return IgnoreFailure(
+            Drafts.KeepAttachments(new Draft(Place, 0, Command, Post, "", Stance.None, null, null, []) { Attachments = files }));
     }
 
     /// <summary>Why the post can't go out with its files now; null if it can.</summary>
-    private async Task<string?> AgainstAttachments(Draft draft)
+    private async Task<string?> AttachmentRefusal(Draft draft)
     {
         if (uploads > 0)
             return "A file is still being attached. When it is listed, press Post again.";

@@ -8,19 +8,19 @@ namespace CalCities.Collab.Threads;
 // Takes the text from the browser, part by part, and keeps or posts it.
 public sealed partial class Composer
 {
-    /// <summary>Parts of 2,500 units each fill the longest text of a desk.</summary>
+    /// <summary>So many parts hold the longest draft.</summary>
     private const int MaxParts = 20;
 
     private const string AlreadyPosted = "Your earlier text was already posted. If this is something new, send it again.";
 
-    /// <summary>Someone typing is saved some once a second; a page driven by hand no more often than this.</summary>
-    private static readonly TimeSpan KeepEvery = TimeSpan.FromMilliseconds(250);
+    /// <summary>The rate limit for saving drafts.</summary>
+    private static readonly TimeSpan SaveEvery = TimeSpan.FromMilliseconds(250);
     private readonly StringBuilder parts = new();
     private (string Key, string Text) sent = ("", "");
     private long receiving = -1;
     private int received;
     private bool isSending;
-    private long lastKept = long.MinValue;
+    private long lastSaved = long.MinValue;
 
     /// <summary>The text as it would be posted; null unless the writer asked to see that.</summary>
     private Revision? preview;
@@ -50,29 +50,29 @@ public sealed partial class Composer
     [JSInvokable]
     public void Preview(WrittenPost written)
     {
-        preview = preview is null && Taken(written) is { } draft ? PreviewOf(draft) : null;
+        preview = preview is null && AssembleDraft(written) is { } draft ? PreviewOf(draft) : null;
         StateHasChanged();
     }
 
-    /// <summary>Puts what has been handed over on the desk; true when it is kept there durably.</summary>
+    /// <summary>Saves what has been handed over; true when it is stored.</summary>
     [JSInvokable]
-    public async Task<bool> Keep(WrittenPost written)
+    public async Task<bool> SaveDraft(WrittenPost written)
     {
-        if (Taken(written) is not { } draft || (lastKept != long.MinValue && Clock.GetElapsedTime(lastKept) < KeepEvery))
+        if (AssembleDraft(written) is not { } draft || (lastSaved != long.MinValue && Clock.GetElapsedTime(lastSaved) < SaveEvery))
             return false;
-        lastKept = Clock.GetTimestamp();
+        lastSaved = Clock.GetTimestamp();
         if (preview is not null)
         {
             preview = PreviewOf(draft);
             StateHasChanged();
         }
 
-        return await Desk.Keep(draft);
+        return await Drafts.Keep(draft);
     }
 
-    /// <summary>Whether a draft was posted, though its browser never heard so; null while that isn't known.</summary>
+    /// <summary>The text that was posted under a draft's key, from any browser: "" if none was, null while that isn't known.</summary>
     [JSInvokable]
-    public bool? WasPosted(string? draftKey) => isSending ? null : PostedText(draftKey) is not null;
+    public string? TextPostedUnder(string? draftKey) => isSending ? null : PostedText(draftKey) ?? "";
 
     /// <summary>Posts what has been handed over, if it still goes to the audience that its writer saw.</summary>
     [JSInvokable]
@@ -80,7 +80,7 @@ public sealed partial class Composer
     {
         if (isSending)
             return new("It is already being sent.", key) { IsUnsure = true };
-        if (Taken(written) is not { } draft)
+        if (AssembleDraft(written) is not { } draft)
             return new("That didn't go through. Your text is kept: send it again.", key);
         if (PostedText(key) is { } posted)
         {
@@ -94,15 +94,15 @@ public sealed partial class Composer
         isSending = true;
         try
         {
-            await AtTheDesk(Desk.Keep(draft));
-            if (await AgainstAttachments(draft) is { } against)
+            await IgnoreFailure(Drafts.Keep(draft));
+            if (await AttachmentRefusal(draft) is { } against)
                 return new(against, key);
             var outcome = await Send(draft, Editing?.Id);
             switch (outcome)
             {
                 case Outcome.Recorded:
                     sent = (key, draft.Text);
-                    await AtTheDesk(Desk.PutAway(Place, draft.Command));
+                    await IgnoreFailure(Drafts.PutAway(Place, draft.Command));
                     (key, preview) = (NewKey(), null);
                     await ForgetAttachmentsOf(draft);
                     StateHasChanged();
@@ -124,15 +124,15 @@ public sealed partial class Composer
     private Revision PreviewOf(Draft draft) =>
         new(Clock.GetUtcNow(), draft.Text.Length > ThreadDecider.MaxBodyLength ? "This text is too long for one post." : draft.Text, []);
 
-    private async Task AtTheDesk(Task keeping)
+    private async Task IgnoreFailure(Task keeping)
     {
         try
         {
             await keeping;
         }
-        catch (Exception failure) // Whatever ails the storage of drafts must not keep a post from the log: the browser has the text too.
+        catch (Exception failure) // A failure to save a draft must not stop its post: the browser has the text too.
         {
-            Logger.LogWarning(failure, "A draft could not be kept or put away.");
+            Logger.LogWarning(failure, "A draft could not be saved or deleted.");
         }
     }
 
@@ -140,7 +140,7 @@ public sealed partial class Composer
         draftKey == sent.Key ? sent.Text : LatestView?.Invoke().Find(new PostId(draftKey ?? ""))?.Revisions.FirstOrDefault()?.Body;
 
     /// <summary>The draft of the parts that have come, whose key is then the box's. Null if a part is missing or a value is bad.</summary>
-    private Draft? Taken(WrittenPost written)
+    private Draft? AssembleDraft(WrittenPost written)
     {
         var mentions = written.Mentions ?? [];
         if (isSending || written.Revision != receiving || written.Parts != received)

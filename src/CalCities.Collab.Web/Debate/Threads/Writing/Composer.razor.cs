@@ -57,7 +57,7 @@ public sealed partial class Composer : ScriptComponent
     [Inject] private TimeProvider Clock { get; set; } = null!;
     [Inject] private ILogger<Composer> Logger { get; set; } = null!;
 
-    private IDraftsAndMarksGrain Desk => Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
+    private IDraftsAndMarksGrain Drafts => Grains.GetGrain<IDraftsAndMarksGrain>(Me.Value);
     private string Place => Editing is null ? $"{Thread}" : $"{Thread}/{Editing.Id}";
     private string Label => Editing is null ? "Write to the committee" : "New text of your post";
 
@@ -70,9 +70,9 @@ public sealed partial class Composer : ScriptComponent
     internal static ThreadCommand.Post PostOf(Draft draft) =>
         new(draft.Post, draft.InReplyTo, draft.Quote, draft.Stance, draft.Text, draft.Mentions) { Attachments = draft.Attachments };
 
-    private async Task GiveUp()
+    private async Task CancelEdit()
     {
-        await Desk.PutAway(Place, Command);
+        await Drafts.PutAway(Place, Command);
         await CallScript("forget");
         Close?.Invoke();
     }
@@ -87,12 +87,12 @@ public sealed partial class Composer : ScriptComponent
 
     protected override async Task OnInitializedAsync()
     {
-        var saved = await Desk.Draft(Place);
+        var saved = await Drafts.Draft(Place);
         if (saved is not null && LatestView?.Invoke().Find(saved.Post) is not null)
         {
             // It was posted just before the page or the host went.
             if (!IsFirstLook)
-                await Desk.PutAway(Place, saved.Command);
+                await Drafts.PutAway(Place, saved.Command);
             saved = null;
         }
 
@@ -137,7 +137,7 @@ public sealed partial class Composer : ScriptComponent
             : [];
 
     [JSInvokable]
-    public void Types() => Writing();
+    public void OnTyping() => Writing();
 
     private static string NewKey() => Guid.NewGuid().ToString("N")[..20];
 

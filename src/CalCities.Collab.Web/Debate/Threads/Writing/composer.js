@@ -4,7 +4,7 @@ import { draftKeys, storedDraft } from './drafts.js';
 import { format } from './formatting.js';
 import { suggestNames } from './mentions.js';
 import { newId, queueAt } from './press-queue.js';
-import { setText } from './presses.js';
+import { notify, setText } from './presses.js';
 
 /** @typedef {import('./circuit.js').Owner} Owner */
 /** @typedef {{ post: string, revision: number, marked?: string, replyTo?: string, by: string, words?: string }} Citation */
@@ -12,7 +12,7 @@ import { setText } from './presses.js';
 /**
  * @typedef {object} Draft
  * @property {string} key The ids of the post and its command are made from it.
- * @property {number} revision Grows with each change.
+ * @property {number} revision The time of its last change. A citation's revision counts its post's edits instead.
  * @property {string} text
  * @property {string} stance
  * @property {[string, string][]} known The names and ids of those who were picked for a mention.
@@ -26,6 +26,9 @@ const newKey = () => newId().slice(0, 20);
 
 /** @param {number} number */
 const count = number => number.toLocaleString('en-US');
+
+/** The hub tidies white space and control characters. @param {string | null} posted @param {string} typed */
+const isSameText = (posted, typed) => new Set([posted, typed].map(text => text?.normalize().replace(/[\s\p{C}]/gu, ''))).size === 1;
 
 class Composer {
     /** Null until the page is live. @type {Owner | null} */
@@ -49,6 +52,7 @@ class Composer {
         this.choice = root.querySelector('select');
         this.stored = storedDraft(`draft ${settings.place}`);
         this.queue = queueAt(settings.place);
+        this.verb = settings.isEdit ? 'Save' : 'Post';
         this.done = settings.isEdit ? 'saved' : 'posted';
 
         // The newer of the hub's draft and this browser's, and after it what was typed before this script was there.
@@ -57,11 +61,11 @@ class Composer {
         this.draft = { ...saved, text: defaultValue, ...own?.revision >= saved.revision && own };
         /** @type {number} The revision that the hub has. */
         this.savedRevision = saved.revision;
-        this.known = new Map([...saved.known, ...this.draft.known]);
+        this.mentions = new Map([...saved.known, ...this.draft.known]);
         if (this.draft.text !== defaultValue) this.box.value = this.draft.text + (value === defaultValue ? '' : `\n${value}`);
         if (this.choice && chosen === 'None') this.choice.value = this.draft.stance;
         this.names = suggestNames({
-            box: this.box, list: this.find('[role="listbox"]'), heard: this.find('[data-part="heard"]'), known: this.known,
+            box: this.box, list: this.find('[role="listbox"]'), heard: this.find('[data-part="heard"]'), known: this.mentions,
             owner: () => this.owner, taken: () => this.readFields(),
         });
         this.readFields();
@@ -69,7 +73,7 @@ class Composer {
         this.listen();
 
         if (settings.isEdit) queueMicrotask(() => this.focus());   // once rows.js has put its row in place
-        // The post may have been edited elsewhere since.
+        // An edit is not sent after a reload: the post may have been edited elsewhere since.
         if (settings.isEdit && this.queue.waiting.length) this.queue.store([]);
         if (draftKeys(`${this.queue.key}/`).length) {
             this.say('Your edit of an earlier post may not have been saved. Press Edit on that post: your text is kept there.');
@@ -123,13 +127,14 @@ class Composer {
 
     signalWriting() {
         this.signaledAt = performance.now();
-        call(this.owner, 'Types').catch(() => { });
+        call(this.owner, 'OnTyping').catch(() => { });
     }
 
     /** @param {Partial<Draft>} changes */
     change(changes) {
-        this.draft = { ...this.draft, ...changes, known: [...this.known], revision: Math.max(Date.now(), this.draft.revision + 1) };
+        this.draft = { ...this.draft, ...changes, known: [...this.mentions], revision: Math.max(Date.now(), this.draft.revision + 1) };
         this.stored.write(this.draft);
+        if (this.queue.waiting.length && !this.queue.isSending) this.say(`You changed it while it waited. Press ${this.verb} to send it.`);
         this.draw();
         this.saveSoon();
     }
@@ -140,7 +145,8 @@ class Composer {
         if (length > most) status = `${count(length - most)} characters too long`;
         setText(this.find('[data-part="count"]'), status);
         this.find('[data-part="count"]').classList.toggle('over', length > most);
-        this.box.toggleAttribute('aria-invalid', length > most);
+        // shell.js moves the focus to a field each time that it is marked.
+        if (this.box.getAttribute('aria-invalid') !== `${length > most}`) this.box.setAttribute('aria-invalid', `${length > most}`);
         if (isPending) this.find('[data-part="post"]').setAttribute('aria-busy', 'true');
         else this.find('[data-part="post"]').removeAttribute('aria-busy');
 
@@ -154,6 +160,7 @@ class Composer {
 
     /** @param {string} sentence */
     say(sentence) {
+        if (sentence && !this.root.isConnected) notify(sentence);
         setText(this.find('[data-part="say"]'), sentence);
         this.find('[data-part="say"]').hidden = !sentence;
     }
@@ -165,7 +172,7 @@ class Composer {
         this.root.scrollIntoView({ block: 'nearest' });
     }
 
-    /** A quote leaves the draft a reply to what it replied to. @param {Citation | null} citation */
+    /** Quoting keeps the reply target. @param {Citation | null} citation */
     cite(citation) {
         this.change({ citation: citation && { replyTo: this.draft.citation?.replyTo, ...citation } });
         this.focus();
@@ -175,7 +182,7 @@ class Composer {
     async handOver(method, ...args) {
         const { key, revision, text, stance, citation } = this.draft;
         const parts = text.replace(/\p{Surrogate}/gu, '\ufffd').match(part) ?? [''];
-        const named = [...this.known].filter(([name]) => text.includes(`@${name}`)).map(([, id]) => id);
+        const named = [...this.mentions].filter(([name]) => text.includes(`@${name}`)).map(([, id]) => id);
         const written = { key, revision, parts: parts.length, stance, citation, mentions: [...new Set(named)].slice(0, maxMentions) };
         const calls = parts.map((words, index) => call(this.owner, 'TakePart', revision, index, words));
         return (await Promise.all([...calls, call(this.owner, method, written, ...args)])).pop();
@@ -185,7 +192,7 @@ class Composer {
         const { revision } = this.draft;
         if (!this.owner || this.isSaving || revision === this.savedRevision) return;
         [this.isSaving, this.savedAt] = [true, performance.now()];
-        if (!this.queue.waiting.length && await this.handOver('Keep').catch(() => false)) {
+        if (!this.queue.waiting.length && await this.handOver('SaveDraft').catch(() => false)) {
             this.savedRevision = Math.max(revision, this.savedRevision);
         }
         this.isSaving = false;
@@ -207,42 +214,39 @@ class Composer {
         this.say('');
         this.stored.write(this.draft);
         const press = { key, revision, text, audience: this.root.dataset.audience };
-        this.queue.add(press, isEdit ? 'Your edit' : 'Your post', { lastOnly: true });
+        this.queue.add(press, isEdit ? 'Your edit' : 'Your post', { lastOnly: true, ...isEdit && { page: '' } });
     }
 
     /** Sends a press of Post, unless the draft has changed since. @type {import('./press-queue.js').Send} */
-    send = async ([press], moment) => {
+    send = async ([press], attempt) => {
         this.readFields();
-        const isCurrent = press.revision === this.draft.revision && moment !== 'late';
-        const answer = await (isCurrent ? this.handOver('PostIt', press.audience) : this.giveUp(press.key)).catch(() => null);
+        const isCurrent = press.revision === this.draft.revision && attempt !== 'late';
+        const answer = await (isCurrent ? this.handOver('PostIt', press.audience) : this.resolveStalePress(press)).catch(() => null);
         if (!answer || answer.isUnsure) {
-            this.say(`Not ${this.done} yet: the hub can’t be reached. Keep this page open, `
-                + 'and your text goes out as soon as the hub is back.');
+            const next = isCurrent ? 'Keep this page open, and your text goes out when it is back' : `Press ${this.verb} to send this text`;
+            if (this.root.isConnected) this.say(`Not ${this.done} yet: the hub can’t be reached. ${next}.`);
             return 0;
         }
         this.readFields();
-        if (answer.refusal || this.draft.text !== press.text) {
-            if (answer.key !== this.draft.key) this.change({ key: answer.key });
-            this.say(answer.refusal ?? `Your text is ${this.done} as you submitted it, without your later changes.`);
-        } else {
-            this.clear(answer.key);
-        }
+        const hasChanged = this.draft.revision !== press.revision;
+        if (!answer.refusal && this.draft.text === press.text) this.clear(answer.key);
+        else if (answer.key !== this.draft.key) this.change({ key: answer.key });
+        this.say(answer.refusal ?? (hasChanged ? `Your text is ${this.done} as you submitted it, without your later changes.` : ''));
         return 1;
     };
 
-    /** An earlier try may have arrived, and its answer been lost. */
-    async giveUp(key = this.draft.key) {
-        const wasPosted = await call(this.owner, 'WasPosted', key);
-        if (wasPosted) return { key: newKey() };
-        const refusal = `This text was not ${this.done}. Check it, then press ${this.settings.isEdit ? 'Save' : 'Post'} again.`;
-        return { key: this.draft.key, refusal, isUnsure: wasPosted === null };
+    /** Such a press isn't sent again, but an earlier try may have arrived. @param {{ key?: string, text: string }} press */
+    async resolveStalePress({ key = this.draft.key, text }) {
+        const posted = await call(this.owner, 'TextPostedUnder', key);
+        const refusal = `This text was not ${this.done}. Check it, then press ${this.verb} again.`;
+        return { key: posted ? newKey() : this.draft.key, refusal: isSameText(posted, text) ? null : refusal, isUnsure: posted === null };
     }
 
     /** @param {string} key */
     clear(key) {
         this.forget();
         this.draft = { ...this.draft, key, text: '', stance: 'None', known: [], citation: null };
-        this.known.clear();
+        this.mentions.clear();
         this.box.value = '';
         if (this.choice) this.choice.value = 'None';
         this.say('');
@@ -263,15 +267,17 @@ class Composer {
     connect(owner) {
         this.owner = owner;
         this.disconnect = this.queue.connect(this.send);
-        line.back.add(this.saveSoon);
+        line.onReconnect.add(this.saveSoon);
         this.saveSoon();
         this.names.askLater();
         if (this.draft.revision === this.savedRevision || this.queue.waiting.length) return;
         this.signalWriting();
         // Another device may have posted under this draft's key.
         const { key } = this.draft;
-        call(owner, 'WasPosted', key).then(wasPosted => {
-            if (wasPosted && key === this.draft.key && !this.queue.waiting.length) this.change({ key: newKey() });
+        call(owner, 'TextPostedUnder', key).then(posted => {
+            if (!posted || key !== this.draft.key || this.queue.waiting.length) return;
+            if (isSameText(posted, this.box.value)) this.clear(newKey());
+            else this.change({ key: newKey() });
         }, () => { });
     }
 
@@ -279,7 +285,7 @@ class Composer {
         this.owner = null;
         this.readFields();
         this.disconnect();
-        line.back.delete(this.saveSoon);
+        line.onReconnect.delete(this.saveSoon);
         this.listening.abort();
     }
 }

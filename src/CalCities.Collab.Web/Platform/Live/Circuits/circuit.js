@@ -5,8 +5,8 @@
 /** The hub itself tries for half a minute before it says that it can't tell. */
 const answerWithin = 45_000;
 
-/** The connection. `back` has the functions to run whenever it is back. @type {{ isDown: boolean, back: Set<() => void> }} */
-export const line = { isDown: false, back: new Set() };
+/** The connection. @type {{ isDown: boolean, onReconnect: Set<() => void> }} */
+export const line = { isDown: false, onReconnect: new Set() };
 
 /** @type {Set<(why: Error) => void>} */
 const openCalls = new Set();
@@ -14,7 +14,7 @@ const openCalls = new Set();
 document.getElementById('components-reconnect-modal')?.addEventListener('components-reconnect-state-changed', event => {
     line.isDown = /** @type {CustomEvent} */ (event).detail.state !== 'hide';
     if (line.isDown) for (const fail of openCalls) fail(new Error('The connection was lost.'));
-    else for (const act of line.back) act();
+    else for (const act of line.onReconnect) act();
 });
 
 /** Until the first look has gone (first-look.js), what the circuit draws is not on the screen. */
@@ -28,7 +28,8 @@ for (const type of ['error', 'unhandledrejection', 'components-reconnect-state-c
 
 /** Blazor never recovers from a connection that is lost while the circuit starts. This reloads such a page once the hub answers. */
 export async function reloadIfStartFailed() {
-    const isStuck = () => performance.now() - failedAt > 5000 && document.getElementById('first-look');
+    const hasStopped = () => document.getElementById('blazor-error-ui')?.style.display === 'block';
+    const isStuck = () => performance.now() - failedAt > 5000 && (document.getElementById('first-look') || hasStopped());
     if (!isStuck() || !(await fetch('/health/live').catch(() => null))?.ok || !isStuck()) return;
     failedAt = Infinity;
     location.reload();

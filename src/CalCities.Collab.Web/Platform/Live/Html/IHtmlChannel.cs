@@ -14,7 +14,7 @@ internal interface IHtmlChannel
 }
 
 /// <param name="IsWhole">Whether it has all parts, and not only those that changed.</param>
-/// <param name="Parts">The HTML of elements, by their ids; null removes one.</param>
+/// <param name="Parts">The HTML of elements, by their ids; null removes one. A list drops the rows that its Order lacks.</param>
 internal sealed record HtmlPatch(bool IsWhole, Dictionary<string, string?> Parts)
 {
     public static readonly JsonSerializerOptions Json =

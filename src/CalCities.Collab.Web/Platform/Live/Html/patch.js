@@ -4,7 +4,7 @@
 const keys = ['id', 'data-local', 'data-part'];
 
 /** @param {Element} element */
-export const actionOf = element => element.getAttribute('data-act') ?? element.getAttribute('data-press');
+export const actionOf = element => element.getAttribute('data-key') ?? element.getAttribute('data-press');
 
 /** @param {Node} one @param {Node} other */
 function isAlike(one, other) {

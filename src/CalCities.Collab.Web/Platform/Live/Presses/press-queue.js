@@ -8,7 +8,7 @@ import { storedDraft, tabDraft, tabKeys, unansweredPrefix } from './drafts.js';
 /**
  * @callback Send
  * @param {any[]} commands Those that wait, oldest first.
- * @param {'fresh' | 'again' | 'late'} moment Of the oldest: right after its press, at a later try, or when it should be given up.
+ * @param {'fresh' | 'again' | 'late'} attempt Of the oldest: right after its press, at a later try, or when it should be given up.
  * @returns {Promise<number>} How many of them were answered, with yes or no.
  */
 
@@ -41,12 +41,16 @@ class PressQueue {
         // Earlier releases stored a roll's entries as bare commands.
         /** @type {Press[]} */
         this.waiting = [storedDraft(this.key).read() ?? []].flat().map(one => one.command ? one : { command: one, at: Date.now() });
-        line.back.add(() => this.deliver());
+        line.onReconnect.add(() => this.deliver());
     }
 
-    /** @param {unknown} command @param {string} name For messages, such as "Your post". With `lastOnly` it replaces those that wait. */
-    add(command, name, { lastOnly = false } = {}) {
-        const press = { command, at: Date.now(), name, page: location.pathname + location.search };
+    /**
+     * With `lastOnly` it replaces those that wait. Opening its `page` sends it, if the person has left.
+     * @param {unknown} command
+     * @param {string} name For messages, such as "Your post".
+     */
+    add(command, name, { lastOnly = false, page = location.pathname + location.search } = {}) {
+        const press = { command, at: Date.now(), name, page };
         this.untried.add(press);
         this.store(lastOnly ? [press] : [...this.waiting, press]);
         this.deliver();

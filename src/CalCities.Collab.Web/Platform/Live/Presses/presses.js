@@ -1,7 +1,8 @@
 // Buttons that work from the first paint, and while the connection is down.
 //   data-press="text"    goes into the queue of the data-topic around it, and from there to the Press method of that topic's component
 //   data-last-only       beside data-topic: a press replaces those that wait
-//   data-local="name"    calls actions[name](button) of the module that the data-script around it names
+//   data-local="name"    calls actions[name](button) of the module that the data-script around it names; on a select, a bare
+//                        data-local lets it be used in a first look
 //   data-script="./x.js" also has the module's start(element) called, once the element is shown
 import './shell.js';
 import './menus.js';
@@ -30,8 +31,8 @@ export function setText(element, words) {
  */
 export function deliverTo(root, owner) {
     const queue = queueOf(root);
-    const stop = queue.connect(async ([{ id, body }], moment) => {
-        const { name } = queue.waiting[0], refusal = await call(owner, 'Press', id, body, moment);
+    const stop = queue.connect(async ([{ id, body }], attempt) => {
+        const { name } = queue.waiting[0], refusal = await call(owner, 'Press', id, body, attempt);
         if (refusal && !isOnScreen(refusal)) notify(`${name}: ${refusal}`);
         return refusal === null ? 0 : 1;
     });

@@ -46,7 +46,7 @@ internal sealed class IndexFeed(LiveTopics topics) : SharedView(topics, Key), II
         return Task.CompletedTask;
     }
 
-    /// <summary>Waits until a topic's index has reached a position, asking the runner itself if no notice says so.</summary>
+    /// <summary>Waits until a topic's index has reached a position, asking the runner itself if no hint says so.</summary>
     public async Task<bool> Reach(string topic, long position, TimeSpan atMost, CancellationToken cancel)
     {
         var since = Clock.GetTimestamp();
@@ -77,7 +77,7 @@ internal sealed class IndexFeed(LiveTopics topics) : SharedView(topics, Key), II
         var answer = await Source.Feed.Follow(reference ??= Source.Reference<IIndexFollower>(this));
         lock (Gate)
         {
-            // Lower than before: the indexes are being rebuilt, or a notice has overtaken this answer. The lists are asked again.
+            // Lower than before: the indexes are being rebuilt, or a hint has overtaken this answer. The lists are asked again.
             if (answer.Progress == noticed)
                 return;
             (noticed, reached) = (answer.Progress, answer);
@@ -90,7 +90,7 @@ internal sealed class IndexFeed(LiveTopics topics) : SharedView(topics, Key), II
 
     private static string IndexOf(string topic) => topic.Split('/', 2)[0];
 
-    /// <summary>Answers and notices arrive in any order. Called under the gate.</summary>
+    /// <summary>Answers and hints arrive in any order. Called under the gate.</summary>
     private void Learn(FeedReached now)
     {
         if (now.Progress >= reached.Progress)

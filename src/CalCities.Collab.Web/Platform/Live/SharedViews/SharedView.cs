@@ -45,7 +45,7 @@ internal abstract class SharedView
         notifier = new(Clock, Subscribers);
     }
 
-    /// <summary>Guards what notices, the loop and the pages share; nothing waits under it, and no page's code runs under it.</summary>
+    /// <summary>Guards what hints, the loop and the pages share; nothing waits under it, and no page's code runs under it.</summary>
     protected Lock Gate { get; } = new();
 
     protected LiveTopics Topics { get; }

@@ -4,12 +4,12 @@ using CalCities.Collab.Members;
 namespace CalCities.Collab.Threads;
 
 /// <summary>One visit to a thread: the posts of others that were new when it began, and which of them are still unread.</summary>
-internal sealed class Reading
+internal sealed class UnreadPosts
 {
     private readonly List<PostView> unread;
 
     /// <param name="firstShown">How many posts stand before those that the page opens with.</param>
-    public Reading(ThreadView view, Versions read, MemberId reader, int firstShown)
+    public UnreadPosts(ThreadView view, Versions read, MemberId reader, int firstShown)
     {
         var beginsAtTheTop = read.Runs.IsEmpty && firstShown == 0;
         unread = beginsAtTheTop ? [] : [.. view.Posts.Where(post => post.Author != reader && !read.Contains(post.Version))];
@@ -23,12 +23,12 @@ internal sealed class Reading
 
     public int Left => unread.Count;
 
-    /// <summary>What is read with the posts of these numbers: each with what happened since the one before, so that runs meet.</summary>
-    public static Versions Of(ThreadView view, IEnumerable<int> numbers) => Versions.None.With(
+    /// <summary>The versions of the posts with these numbers. Each includes the events before it, so that ranges merge.</summary>
+    public static Versions VersionsOf(ThreadView view, IEnumerable<int> numbers) => Versions.None.With(
         from number in numbers
         where number >= 1 && number <= view.Posts.Count
         select new VersionRun(number == 1 ? 0 : view.Posts[number - 2].Version, view.Posts[number - 1].Version));
 
-    /// <summary>True when fewer are left by it.</summary>
-    public bool Take(Versions seen) => unread.RemoveAll(post => seen.Contains(post.Version)) > 0;
+    /// <summary>True if fewer are unread now.</summary>
+    public bool MarkRead(Versions seen) => unread.RemoveAll(post => seen.Contains(post.Version)) > 0;
 }

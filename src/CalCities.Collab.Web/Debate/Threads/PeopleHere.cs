@@ -6,7 +6,7 @@ using CalCities.Collab.Members;
 namespace CalCities.Collab.Threads;
 
 /// <summary>Who is in a thread and who is writing, counted and named once for all pages of a host.</summary>
-internal sealed class Company
+internal sealed class PeopleHere
 {
     /// <summary>What a tooltip holds.</summary>
     internal const int MostNamed = 20;
@@ -14,13 +14,13 @@ internal sealed class Company
     /// <summary>Two writers are named, and the viewer may be a third.</summary>
     private const int WritersNamed = 3;
 
-    private static readonly Memo<(ImmutableArray<Passing> Passing, ThreadQueries Queries), Company> Known = new();
+    private static readonly Memo<(ImmutableArray<Passing> Passing, ThreadQueries Queries), PeopleHere> Known = new();
 
     private readonly HashSet<MemberId> here;
     private readonly MemberId[] writers;
     private ImmutableDictionary<MemberId, string> names = ImmutableDictionary<MemberId, string>.Empty;
 
-    private Company(ImmutableArray<Passing> passing, ThreadQueries queries)
+    private PeopleHere(ImmutableArray<Passing> passing, ThreadQueries queries)
     {
         here = [.. passing.Select(one => one.Member)];
         writers = [.. passing.Where(one => one.Kind is Passing.Writing).Select(one => one.Member)];
@@ -33,8 +33,8 @@ internal sealed class Company
     /// <summary>Of those who are here, the first twenty.</summary>
     public string Names { get; private set; } = "";
 
-    /// <summary>A topic's list is the same array for as long as nobody comes or goes.</summary>
-    public static Company Of(ImmutableArray<Passing> passing, ThreadQueries queries) =>
+    /// <summary>The list is the same array for as long as nobody comes or goes.</summary>
+    public static PeopleHere Of(ImmutableArray<Passing> passing, ThreadQueries queries) =>
         Known.Get(ImmutableCollectionsMarshal.AsArray(passing)!, (passing, queries), static key => new(key.Passing, key.Queries));
 
     /// <summary>The viewer is here, whether or not the others have heard of it.</summary>
