@@ -50,9 +50,7 @@ internal sealed class DiscussionModel
     /// <summary>Null while nothing is filtered.</summary>
     public int? Matches => filtered?.Window.Count;
 
-    /// <summary>The posts on the page, in their order.</summary>
-    public IEnumerable<SharedPost> Posts =>
-        SharedBlock.PostsAt(View, filtered?.Shown ?? Enumerable.Range(allPosts.From, allPosts.To - allPosts.From), today);
+    public PostList Posts => filtered is null ? PostList.Of(View, allPosts, today) : new(View, filtered.Shown, today);
 
     /// <summary>Moves on to a later view. Returns what a screen reader should say of others' new posts, if there are any.</summary>
     public string? Apply(ThreadView view, Viewer viewer, DateOnly day)

@@ -64,7 +64,7 @@ public sealed class DiscussionModelTests
         var model = Open(1);
         Write(1, "me", Stance.Question);
         model.Apply(Write(1), Me, Today);
-        Assert.Equal([false, false, true], model.Posts.Select(post => model.Reader.LookOf(post).FollowsQuestion));
+        Assert.Equal([false, false, true], model.Posts.All.Select(post => model.Reader.LookOf(post).FollowsQuestion));
         Assert.Equal(RowRights.Write | RowRights.Propose, model.Reader.Rights);
 
         model.Apply(Record(new ThreadEvent.Closed(By)), Me, Today);
@@ -116,7 +116,7 @@ public sealed class DiscussionModelTests
         Assert.Equal(new Quote(new("p"), 0, start, length), new PostCitation("p", 0, marked, null).QuoteOf(view.Posts[0]));
     }
 
-    private static IEnumerable<int> Numbers(DiscussionModel model) => model.Posts.Select(shared => shared.Post.Number);
+    private static IEnumerable<int> Numbers(DiscussionModel model) => model.Posts.All.Select(shared => shared.Post.Number);
 
     private DiscussionModel Open(int posts) => new(Write(posts), Me, Today, Versions.None, isPage: true, PostWindow.AtFirst);
 

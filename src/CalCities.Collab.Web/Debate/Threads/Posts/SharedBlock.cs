@@ -25,18 +25,6 @@ public sealed class SharedBlock
         return blocks.GetOrAdd(index, static (index, of) => Make(of.view, index, of.today), (view, today));
     }
 
-    /// <param name="places">In the thread, from 0.</param>
-    internal static IEnumerable<SharedPost> PostsAt(ThreadView view, IEnumerable<int> places, DateOnly today)
-    {
-        (int Index, ImmutableArray<SharedPost> Posts) block = (-1, []);
-        foreach (var place in places)
-        {
-            if (place / Length != block.Index)
-                block = (place / Length, Of(view, place / Length, today).Posts);
-            yield return block.Posts[place % Length];
-        }
-    }
-
     private static SharedBlock Make(ThreadView view, int index, DateOnly today)
     {
         var first = index * Length;

@@ -1,3 +1,4 @@
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Live;
 
 namespace CalCities.Collab.Threads;
@@ -6,54 +7,46 @@ namespace CalCities.Collab.Threads;
 /// <param name="channel">Null where Blazor draws every row: in a first look.</param>
 internal sealed class ShownPosts(IHtmlChannel? channel)
 {
-    private List<SharedPost> posts = [], before = [];
+    /// <summary>A new post or agreement is the same patch for most of a crowd.</summary>
+    private static readonly Memo<(string Id, string Html, string? Announcement), HtmlPatch> OneRowPatches = new(capacity: 16);
+
+    private PostList? before;
     private PostReader? readerBefore;
 
     /// <summary>The rows that don't go through the channel. It is the same list until they change.</summary>
     public IReadOnlyList<SharedPost> DrawnByBlazor { get; private set; } = [];
 
-    public void Show(IEnumerable<SharedPost> now, PostReader reader, string? announcement)
+    public void Show(PostList posts, PostReader reader, string? announcement)
     {
-        (before, posts) = (posts, before);
-        posts.AddRange(now);
-        if (reader != readerBefore || announcement is not null || !posts.SequenceEqual(before))
-            channel?.Send(new(IsWhole: readerBefore is null, ChangedRows(reader)) { Order = NumberRanges(), Announcement = announcement });
-        var drawn = channel is null ? [.. posts] : posts.FindAll(reader.IsDrawnByBlazor);
-        if (!drawn.SequenceEqual(DrawnByBlazor))
-            DrawnByBlazor = drawn;
-        readerBefore = reader;
-        before.Clear();
-    }
-
-    private Dictionary<string, string?> ChangedRows(PostReader reader)
-    {
-        var (changed, isSameReader, next) = (new Dictionary<string, string?>(StringComparer.Ordinal), reader == readerBefore, 0);
-        foreach (var post in posts)
+        var changed = posts.Since(before);
+        if (readerBefore is not null && reader != readerBefore)
+            changed = [.. changed.Union(posts.All.Where(post => LooksDifferent(post, reader)))];
+        if (before is null || changed.Length > 0 || announcement is not null || (posts != before && !posts.All.SequenceEqual(before.All)))
         {
-            // Rows mostly keep their order.
-            var place = next < before.Count && before[next] == post ? next : before.IndexOf(post);
-            next = place + 1;
-            if ((place >= 0 && isSameReader) || reader.IsDrawnByBlazor(post))
-                continue;
-            var look = reader.LookOf(post);
-            if (place < 0 || readerBefore!.IsDrawnByBlazor(post) || readerBefore.LookOf(post) != look)
-                changed[post.Anchor] = post.Html(look).Markup.Value;
+            var sent = channel is null ? [] : Array.FindAll(changed, post => !reader.IsDrawnByBlazor(post));
+            channel?.Send(PatchOf(posts, sent, reader, announcement));
+            if (sent.Length < changed.Length || DrawnByBlazor.Count > 0)
+                SetDrawnByBlazor(channel is null ? posts.All : Array.FindAll(posts.All, reader.IsDrawnByBlazor));
         }
 
-        return changed;
+        (before, readerBefore) = (posts, reader);
     }
 
-    private List<int[]> NumberRanges()
+    private static HtmlPatch PatchOf(PostList posts, SharedPost[] rows, PostReader reader, string? announcement)
     {
-        List<int[]> ranges = [];
-        foreach (var number in posts.Select(shared => shared.Post.Number))
-        {
-            if (ranges is [.., var last] && last[1] == number - 1)
-                last[1] = number;
-            else
-                ranges.Add([number, number]);
-        }
+        return rows is [var only] ? OneRowPatches.Get(posts, (only.Anchor, HtmlOf(only), announcement), _ => Create()) : Create();
 
-        return ranges;
+        string HtmlOf(SharedPost post) => post.Html(reader.LookOf(post)).Markup.Value;
+
+        HtmlPatch Create() => new(false, rows.ToDictionary(row => row.Anchor, string? (row) => HtmlOf(row), StringComparer.Ordinal))
+        {
+            Order = posts.NumberRanges,
+            Announcement = announcement,
+        };
     }
+
+    private bool LooksDifferent(SharedPost post, PostReader reader) =>
+        (reader.IsDrawnByBlazor(post), reader.LookOf(post)) != (readerBefore!.IsDrawnByBlazor(post), readerBefore.LookOf(post));
+
+    private void SetDrawnByBlazor(SharedPost[] drawn) => DrawnByBlazor = drawn.SequenceEqual(DrawnByBlazor) ? DrawnByBlazor : drawn;
 }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Microsoft.JSInterop;
 
 namespace CalCities.Collab.Live;
@@ -9,6 +8,5 @@ internal sealed class CircuitChannel(IJSRuntime script) : IHtmlChannel
     /// <summary>Goes into the attribute "feed" of the element "row-feed" that follows the list.</summary>
     public string Id { get; } = Guid.NewGuid().ToString("N")[..12];
 
-    public void Send(HtmlPatch patch) =>
-        _ = BlazorInternals.CallWithoutAnswer(script, "patchRows", $"[\"{Id}\",{JsonSerializer.Serialize(patch, HtmlPatch.Json)}]");
+    public void Send(HtmlPatch patch) => _ = BlazorInternals.CallWithoutAnswer(script, "patchRows", $"[\"{Id}\",{patch.Text}]");
 }

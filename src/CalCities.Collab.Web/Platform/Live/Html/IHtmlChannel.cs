@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using CalCities.Collab.Kernel;
@@ -13,7 +14,7 @@ internal interface IHtmlChannel
     void Send(HtmlPatch patch);
 }
 
-/// <param name="IsWhole">Whether it has all parts, and not only those that changed.</param>
+/// <param name="IsWhole">Whether parts that it lacks are to be removed.</param>
 /// <param name="Parts">The HTML of elements, by their ids; null removes one. A list drops the rows that its Order lacks.</param>
 internal sealed record HtmlPatch(bool IsWhole, Dictionary<string, string?> Parts)
 {
@@ -27,5 +28,7 @@ internal sealed record HtmlPatch(bool IsWhole, Dictionary<string, string?> Parts
     public string? Announcement { get; init; }
 
     /// <summary>It is serialized once, however many pages get it.</summary>
-    internal byte[] ServerSentEvent => field ??= [.. "data: "u8, .. JsonSerializer.SerializeToUtf8Bytes(this, Json), .. "\n\n"u8];
+    internal string Text => field ??= JsonSerializer.Serialize(this, Json);
+
+    internal byte[] ServerSentEvent => field ??= Encoding.UTF8.GetBytes($"data: {Text}\n\n");
 }
