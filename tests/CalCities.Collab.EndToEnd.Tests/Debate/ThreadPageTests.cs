@@ -148,6 +148,7 @@ public sealed partial class ThreadPageTests(DemonstrationHub hub, Chromium chrom
         await keys.PressAsync("Enter");
         await Assertions.Expect(mine.GetByRole(AriaRole.Textbox)).ToBeFocusedAsync();
         await keys.TypeAsync(", edited");
+        await Assertions.Expect(mine.GetByRole(AriaRole.Textbox)).ToHaveValueAsync("My own words, edited");
         await keys.PressAsync("Control+Enter");
         var history = mine.GetByRole(AriaRole.Button, new() { Name = "edited", Exact = true });
         await history.FocusAsync();

@@ -63,6 +63,7 @@ class Composer {
         this.savedRevision = saved.revision;
         this.mentions = new Map([...saved.known, ...this.draft.known]);
         if (this.draft.text !== defaultValue) this.box.value = this.draft.text + (value === defaultValue ? '' : `\n${value}`);
+        if (this.box.textLength && document.activeElement !== this.box) this.box.selectionStart = this.box.textLength;
         if (this.choice && chosen === 'None') this.choice.value = this.draft.stance;
         this.names = suggestNames({
             box: this.box, list: this.find('[role="listbox"]'), heard: this.find('[data-part="heard"]'), known: this.mentions,
@@ -140,7 +141,8 @@ class Composer {
     }
 
     draw() {
-        const { text: { length }, citation } = this.draft, most = this.settings.maxPosted, isPending = this.queue.waiting.length > 0;
+        const { text: { length }, citation } = this.draft, most = this.settings.maxPosted;
+        const isPending = this.queue.waiting[0]?.command.revision === this.draft.revision;
         let status = length > most * 0.8 ? `${count(length)} of ${count(most)}` : '';
         if (length > most) status = `${count(length - most)} characters too long`;
         setText(this.find('[data-part="count"]'), status);
