@@ -98,8 +98,8 @@ public sealed class OpeningTests : BunitContext
         const BindingFlags Own = BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
         string[] onNoLivePage =
         [
-            "AccountsDesk", "AuditDesk", "ByTheNumbers", "CityChoices", "DestinationForm", "LinkForm", "RosterDesk", "RosterRowForm",
-            "SaveSearch", "StalePositions",
+            "AccountLegislatorsCard", "AccountsDesk", "AuditDesk", "ByTheNumbers", "CityChoices", "DestinationForm", "LinkForm",
+            "RosterDesk", "RosterRowForm", "SaveSearch", "StalePositions",
         ];
 
         // The banner asks only who is signed in, which is known.
