@@ -6,5 +6,5 @@ namespace CalCities.Collab.SignIn;
 public static class SignInSlots
 {
     /// <summary>Ways to sign in that only a demonstration has.</summary>
-    public sealed record DemoWays(string? ReturnUrl) : ISlot;
+    public sealed record DemoWays(string? ReturnUrl, string? Query) : ISlot;
 }
