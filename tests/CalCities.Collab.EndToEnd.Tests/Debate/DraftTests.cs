@@ -62,7 +62,7 @@ public sealed class DraftTests(DemonstrationHub hub, Chromium chromium)
 
         await staff.Page.ReloadAsync();
 
-        await Assertions.Expect(staff.Page.GetByText("This text was not posted.")).ToBeVisibleAsync();
+        await Assertions.Expect(staff.Page.GetByText("This text was not posted. An earlier version was.")).ToBeVisibleAsync();
         await staff.PostButton().ClickAsync();
         await Assertions.Expect(staff.Posts().Locator(".words")).ToHaveTextAsync([Draft, "Another"]);
         await staff.Leave();

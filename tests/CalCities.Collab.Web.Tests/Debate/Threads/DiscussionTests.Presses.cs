@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Bunit;
+using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 using CalCities.Collab.Voting;
 using static CalCities.Collab.Threads.WritingBox;
@@ -44,12 +45,30 @@ public sealed partial class DiscussionTests
         Assert.Null((await box.Post("Once")).Refusal);
         box = reloads ? await Box(member) : box;
 
-        Assert.Equal(("Once", ""), (box.Instance.TextPostedUnder("key1"), box.Instance.TextPostedUnder("key2")));
+        Assert.Equal(("Once", ""), (await box.Instance.TextPostedUnder("key1"), await box.Instance.TextPostedUnder("key2")));
         Assert.Null((await box.Post("Once")).Refusal);
         var other = await box.Post("Something else");
         Assert.Equal("Your earlier text was already posted. If this is something new, send it again.", other.Refusal);
         await box.Post("Something else", Written with { Key = other.Key });
         await Reads(await Show(member), ".posts .words", "Once", "Something else");
+    }
+
+    [Fact]
+    public async Task The_files_of_a_post_that_was_recorded_without_an_answer_do_not_stay_for_the_next()
+    {
+        var draft = new Draft("bins", 1, new("post-key1"), new("key1"), "See this.", Stance.None, null, null, [])
+        {
+            Attachments = [new(Hash: new('a', 64), Name: "costs.pdf", Format: FileFormat.Pdf, Length: 6)],
+        };
+        await Desk(member).Keep(draft);
+        var page = await Show(member, ".composer .attached");
+        await Do(member, Composer.PostOf(draft));
+        await Reads(page, ".posts .words", "See this.");
+
+        Assert.Null((await page.FindComponent<Composer>().Post("See this.")).Refusal);
+
+        Assert.Empty(page.FindAll(".composer .attached"));
+        Assert.Null(await Desk(member).Draft("bins"));
     }
 
     [Fact]
@@ -60,7 +79,7 @@ public sealed partial class DiscussionTests
         var answer = await box.Post("Between us", audience: "hced GroupOnly");
 
         Assert.Contains("readers have changed", answer.Refusal, StringComparison.Ordinal);
-        Assert.Equal("", box.Instance.TextPostedUnder("key1"));
+        Assert.Equal("", await box.Instance.TextPostedUnder("key1"));
     }
 
     [Fact]

@@ -122,9 +122,9 @@ public sealed partial class Composer
     }
 
     /// <summary>A file that was chosen while the post was on its way stays for the next one.</summary>
-    private Task ForgetAttachmentsOf(Draft posted)
+    private Task ForgetAttachments(ImmutableArray<Attachment> posted)
     {
-        (attachments, notAttached, fileNews) = (attachments.RemoveRange(posted.Attachments ?? []), [], "");
+        (attachments, notAttached, fileNews) = (attachments.RemoveAll(file => posted.Any(one => one.Hash == file.Hash)), [], "");
         return attachments.IsEmpty ? Task.CompletedTask : SetAttachments(attachments);
     }
 }

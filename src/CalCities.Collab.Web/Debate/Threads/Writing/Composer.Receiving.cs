@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -72,7 +73,7 @@ public sealed partial class Composer
 
     /// <summary>The text that was posted under a draft's key, from any browser: "" if none was, null while that isn't known.</summary>
     [JSInvokable]
-    public string? TextPostedUnder(string? draftKey) => isSending ? null : PostedText(draftKey) ?? "";
+    public async Task<string?> TextPostedUnder(string? draftKey) => isSending ? null : await FinishIfPosted(draftKey) ?? "";
 
     /// <summary>Posts what has been handed over, if it still goes to the audience that its writer saw.</summary>
     [JSInvokable]
@@ -82,7 +83,7 @@ public sealed partial class Composer
             return new("It is already being sent.", key) { IsUnsure = true };
         if (AssembleDraft(written) is not { } draft)
             return new("That didn't go through. Your text is kept: send it again.", key);
-        if (PostedText(key) is { } posted)
+        if (await FinishIfPosted(key) is { } posted)
         {
             var isSame = PlainText.Lines(posted) == PlainText.Lines(draft.Text);
             return new(isSame ? null : AlreadyPosted, key = NewKey());
@@ -101,11 +102,7 @@ public sealed partial class Composer
             switch (outcome)
             {
                 case Outcome.Recorded:
-                    sent = (key, draft.Text);
-                    await IgnoreFailure(Drafts.PutAway(Place, draft.Command));
-                    (key, preview) = (NewKey(), null);
-                    await ForgetAttachmentsOf(draft);
-                    StateHasChanged();
+                    await Finish(draft.Text, draft.Attachments ?? []);
                     return new(null, key);
                 case Outcome.Refused { Refusal: var why } when why == KernelRefusals.CommandIdReused || why == ThreadRefusals.PostIdTaken:
                     return new(AlreadyPosted, key = NewKey());
@@ -136,8 +133,27 @@ public sealed partial class Composer
         }
     }
 
-    private string? PostedText(string? draftKey) =>
-        draftKey == sent.Key ? sent.Text : LatestView?.Invoke().Find(new PostId(draftKey ?? ""))?.Revisions.FirstOrDefault()?.Body;
+    /// <summary>Returns the text that was posted under a key. This box may not have heard of that, and still list its files.</summary>
+    private async Task<string?> FinishIfPosted(string? draftKey)
+    {
+        if (draftKey == sent.Key)
+            return sent.Text;
+        if (LatestView?.Invoke().Find(new PostId(draftKey ?? "")) is not { Revisions: [var first, ..] } post)
+            return null;
+        if (draftKey == key)
+            await Finish(first.Body, post.Attachments);
+        return first.Body;
+    }
+
+    /// <summary>Removes the draft that is now a post.</summary>
+    private async Task Finish(string text, ImmutableArray<Attachment> files)
+    {
+        sent = (key, text);
+        await IgnoreFailure(Drafts.PutAway(Place, Command));
+        (key, preview) = (NewKey(), null);
+        await ForgetAttachments(files);
+        StateHasChanged();
+    }
 
     /// <summary>The draft of the parts that have come, whose key is then the box's. Null if a part is missing or a value is bad.</summary>
     private Draft? AssembleDraft(WrittenPost written)

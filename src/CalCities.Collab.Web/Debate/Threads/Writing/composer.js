@@ -135,7 +135,7 @@ class Composer {
     change(changes) {
         this.draft = { ...this.draft, ...changes, known: [...this.mentions], revision: Math.max(Date.now(), this.draft.revision + 1) };
         this.stored.write(this.draft);
-        if (this.queue.waiting.length && !this.queue.isSending) this.say(`You changed it while it waited. Press ${this.verb} to send it.`);
+        if (this.queue.waiting.length && !this.queue.isSending) this.say(`Press ${this.verb} again to send it with your changes.`);
         this.draw();
         this.saveSoon();
     }
@@ -240,7 +240,8 @@ class Composer {
     /** Such a press isn't sent again, but an earlier try may have arrived. @param {{ key?: string, text: string }} press */
     async resolveStalePress({ key = this.draft.key, text }) {
         const posted = await call(this.owner, 'TextPostedUnder', key);
-        const refusal = `This text was not ${this.done}. Check it, then press ${this.verb} again.`;
+        const earlier = posted ? ' An earlier version was.' : '';
+        const refusal = `This text was not ${this.done}.${earlier} Check it, then press ${this.verb} again.`;
         return { key: posted ? newKey() : this.draft.key, refusal: isSameText(posted, text) ? null : refusal, isUnsure: posted === null };
     }
 
