@@ -19,11 +19,10 @@ public abstract class LiveComponent : ScriptComponent
     private readonly List<object> unwanted = [];
 
     private readonly CancellationTokenSource gone = new();
-    private readonly CancellationToken end;
     private Caller caller;
-    private bool isFollowRunning, isFollowDue, listens;
+    private bool isFollowRunning, isFollowDue;
 
-    protected LiveComponent() => end = gone.Token;
+    protected LiveComponent() => Gone = gone.Token;
 
     [Inject] protected TimeProvider Clock { get; set; } = null!;
     [Inject] protected NavigationManager Navigation { get; set; } = null!;
@@ -38,7 +37,7 @@ public abstract class LiveComponent : ScriptComponent
     protected MemberId Me { get; private set; }
 
     /// <summary>Cancelled when the component is disposed.</summary>
-    protected CancellationToken Gone => end;
+    protected CancellationToken Gone { get; }
 
     /// <summary>True if it also appears on static pages, where it shows the values at the time of the request.</summary>
     protected virtual bool RendersOnStaticPages => false;
@@ -103,14 +102,10 @@ public abstract class LiveComponent : ScriptComponent
     {
         await base.OnParametersSetAsync();
         var subscribes = RendererInfo.IsInteractive || IsFirstLook || (RendersOnStaticPages && AssignedRenderMode is null);
-        if (!subscribes || end.IsCancellationRequested)
+        if (!subscribes || Gone.IsCancellationRequested)
             return;
-        if (!listens)
-        {
-            listens = true;
-            Line.Changed += OnConnectionChanged;
-        }
-
+        Line.Changed -= OnConnectionChanged;
+        Line.Changed += OnConnectionChanged;
         isFollowDue = true;
         if (!isFollowRunning)
             await FollowWhileDue();
@@ -121,13 +116,13 @@ public abstract class LiveComponent : ScriptComponent
         isFollowRunning = true;
         try
         {
-            while (isFollowDue && !end.IsCancellationRequested)
+            while (isFollowDue && !Gone.IsCancellationRequested)
             {
                 isFollowDue = false;
                 await FollowOnce();
             }
         }
-        catch (OperationCanceledException) when (end.IsCancellationRequested)
+        catch (OperationCanceledException) when (Gone.IsCancellationRequested)
         {
             // The page went while it was waiting.
         }
@@ -140,7 +135,7 @@ public abstract class LiveComponent : ScriptComponent
     public override async ValueTask DisposeAsync()
     {
         GC.SuppressFinalize(this);
-        if (end.IsCancellationRequested)
+        if (Gone.IsCancellationRequested)
             return;
         Line.Changed -= OnConnectionChanged;
         await gone.CancelAsync();
@@ -172,10 +167,10 @@ public abstract class LiveComponent : ScriptComponent
         if (subscriptions.TryGetValue(key, out var existing))
             return (T)existing;
         var subscription = await open();
-        if (end.IsCancellationRequested)
+        if (Gone.IsCancellationRequested)
         {
             await subscription.DisposeAsync();
-            throw new OperationCanceledException(end);
+            throw new OperationCanceledException(Gone);
         }
 
         subscription.SetConnected(Line.IsUp);
@@ -187,13 +182,13 @@ public abstract class LiveComponent : ScriptComponent
     {
         foreach (var subscription in subscriptions.Values)
             subscription.SetConnected(Line.IsUp);
-        if (Line.IsUp && !end.IsCancellationRequested)
+        if (Line.IsUp && !Gone.IsCancellationRequested)
             Reconnected();
     });
 
     private Task Dispatch(Action refresh) => IsFirstLook ? Task.CompletedTask : InvokeAsync(() =>
     {
-        if (end.IsCancellationRequested)
+        if (Gone.IsCancellationRequested)
             return;
         refresh();
         if (FollowsEveryChange)

@@ -72,8 +72,8 @@ public sealed class RealHostTests(PostgresFixture postgres) : IClassFixture<Post
 
         var recorded = await Post(hub, chair, "p1");
 
-        Assert.True(await list.CatchUp(recorded, Cancel));
-        Assert.Equal(1, list.Result!.Rows.Single().Posts);
+        await list.ShowOwnCommand(default, recorded, Cancel);
+        await Until(() => list.Result!.Rows.Single().Posts == 1);
         await Post(hub, chair, "p2");
         await Until(() => list.Result!.Rows.Single().Posts == 2); // by the notice
     }

@@ -99,11 +99,9 @@ public sealed class SharedQueryTests
         log.OnNotice = _ => { };
         Change("mine", 9, Threads);
 
-        var caughtUp = watch.CatchUp(new Outcome.Recorded(1, 9), TestContext.Current.CancellationToken);
-        await Told(() => caughtUp.IsCompleted);
+        await watch.ShowOwnCommand(default, new Outcome.Recorded(1, 9), TestContext.Current.CancellationToken);
 
-        Assert.True(await caughtUp);
-        Assert.Equal(("mine", false), (watch.Result, watch.IsUpdating));
+        await Told(() => watch is { Result: "mine", IsUpdating: false });
     }
 
     [Fact]
@@ -111,14 +109,11 @@ public sealed class SharedQueryTests
     {
         var watch = await Watch();
 
-        var caughtUp = watch.CatchUp(new Outcome.Recorded(1, 9), TestContext.Current.CancellationToken);
+        await watch.ShowOwnCommand(default, new Outcome.Recorded(1, 9), TestContext.Current.CancellationToken);
         for (var i = 0; i < 19; i++)
             log.Clock.Advance(TimeSpan.FromMilliseconds(100));
-        Assert.False(caughtUp.IsCompleted);
-        await Told(() => caughtUp.IsCompleted);
-
-        Assert.False(await caughtUp);
-        Assert.True(watch.IsUpdating);
+        Assert.False(watch.IsUpdating);
+        await Told(() => watch.IsUpdating);
 
         Change("mine", 9, Threads);
         await Told(() => watch is { Result: "mine", IsUpdating: false });
@@ -132,9 +127,9 @@ public sealed class SharedQueryTests
         log.Feed.Lagging = [new("meetings", 0, IsFailing: true)];
         Change("mine", 9, Threads);
 
-        var (healthy, failing) = (watch.CatchUp(new Outcome.Recorded(1, 9), cancel), meetings.CatchUp(new Outcome.Recorded(1, 9), cancel));
-        await Told(() => healthy.IsCompleted && failing.IsCompleted);
-        Assert.Equal((false, true), (watch.IsUpdating, meetings.IsUpdating));
+        foreach (var list in new[] { watch, meetings })
+            await list.ShowOwnCommand(default, new Outcome.Recorded(1, 9), cancel);
+        await Told(() => watch is { Result: "mine", IsUpdating: false } && meetings.IsUpdating);
 
         log.Feed.Lagging = [];
         log.Feed.Advance(9);

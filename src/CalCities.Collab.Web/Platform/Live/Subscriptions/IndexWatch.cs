@@ -30,20 +30,17 @@ public sealed class IndexWatch<T> : Subscription where T : class
 
     private protected override SharedView Shared => shared;
 
-    /// <summary>Waits two seconds at most until the list includes a command. If it doesn't, <see cref="IsUpdating"/> is true.</summary>
-    public async Task<bool> CatchUp(Outcome.Recorded outcome, CancellationToken cancel = default)
-    {
-        var isReached = await Reach(outcome.Position, cancel);
-        RefreshForPage();
-        return isReached;
-    }
-
-    /// <summary>Nobody waits for a list.</summary>
+    /// <summary>Nobody waits for a list. If it lacks the command after two seconds, <see cref="IsUpdating"/> is true.</summary>
     internal override Task ShowOwnCommand(StreamId to, Outcome.Recorded outcome, CancellationToken cancel)
     {
         _ = Task.Run(async () =>
         {
-            await Reach(outcome.Position, CancellationToken.None);
+            if (!await shared.Reach(outcome.Position, CatchUpWithin, CancellationToken.None))
+            {
+                lock (Gate)
+                    awaitedPosition = Math.Max(awaitedPosition, outcome.Position);
+            }
+
             UpdatePage();
         }, CancellationToken.None);
         return Task.CompletedTask;
@@ -58,14 +55,5 @@ public sealed class IndexWatch<T> : Subscription where T : class
             (Result, IsUpdating) = (filter.Apply(Viewer, now.Result), awaitedPosition > now.Position);
             State = filter.HasFailed ? LiveState.Broken : state;
         }
-    }
-
-    private async Task<bool> Reach(long position, CancellationToken cancel)
-    {
-        if (await shared.Reach(position, CatchUpWithin, cancel))
-            return true;
-        lock (Gate)
-            awaitedPosition = Math.Max(awaitedPosition, position);
-        return false;
     }
 }
