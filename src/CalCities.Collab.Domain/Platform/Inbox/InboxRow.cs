@@ -84,7 +84,7 @@ public sealed record SentClaim(string Value, string Sentence, bool IsWrong, bool
 /// <summary>Some of a member's notices.</summary>
 public sealed record InboxList(ImmutableArray<InboxRow> Rows) : ICostlyList
 {
-    /// <summary>From here on the bell says "99+".</summary>
+    /// <summary>After so many posts in a row, one more is not urgent.</summary>
     private const int BusyDebate = 100;
 
     /// <summary>Each post changes the inbox of all who follow its debate, and each inbox holds all of its posts.</summary>
@@ -133,6 +133,11 @@ public sealed record InboxEntry(ImmutableArray<InboxRow> Rows, bool IsUnread)
 
     /// <summary>It shows each of its notices. Otherwise it has only one, or counts them.</summary>
     public bool IsList => Rows.Length > 1 && Rows.Any(row => row.Type.Counted is null || row.IsReplacement);
+
+    /// <summary>Each unread entry counts once, and so do a discussion's posts, replies and mentions together.</summary>
+    public static int CountUnread(IEnumerable<InboxEntry> entries) => entries.Where(entry => entry.IsUnread).Select(entry => entry.Newest)
+        .Select(row => row.Notice.Subject.Type == SubjectId.Thread ? row.Notice.Subject.ToString() : row.ReadKey)
+        .Distinct(StringComparer.Ordinal).Count();
 
     /// <summary>Groups rows by their read key, unread ones apart from the rest; newest first.</summary>
     public static ImmutableArray<InboxEntry> Of(InboxList list, InboxMarks marks, IReadOnlyDictionary<ThreadId, Versions> threads) =>

@@ -24,8 +24,10 @@ public abstract class InboxComponent : LiveComponent
     /// <summary>What stands in it, newest first; null while it isn't known yet.</summary>
     protected ImmutableArray<InboxEntry>? Entries { get; private set; }
 
-    /// <summary>Events that the member hasn't read.</summary>
-    protected int Unread => Entries?.Where(entry => entry.IsUnread).Sum(entry => entry.Rows.Length) ?? 0;
+    /// <summary>The number on the bell and in the inbox's heading.</summary>
+    protected int Unread => InboxEntry.CountUnread(Entries ?? []);
+
+    private int UnreadNotices => Entries?.Where(entry => entry.IsUnread).Sum(entry => entry.Rows.Length) ?? 0;
 
     protected override async Task Follow()
     {
@@ -85,8 +87,8 @@ public abstract class InboxComponent : LiveComponent
         hasMoved = true;
         try
         {
-            var (list, unread) = (counted, Unread);
-            if (await Count() && (hasMoved || !ReferenceEquals(counted, list) || Unread != unread))
+            var (list, unread) = (counted, UnreadNotices);
+            if (await Count() && (hasMoved || !ReferenceEquals(counted, list) || UnreadNotices != unread))
                 StateHasChanged();
         }
         catch (Exception failure) when (!Gone.IsCancellationRequested) // Nothing awaits this, so the page's error boundary gets it.

@@ -88,7 +88,7 @@ public sealed class InboxPageTests : PagesOnAHub
     }
 
     [Fact]
-    public async Task New_posts_of_a_thread_are_one_entry_that_leads_to_the_first_of_them_and_the_bell_counts_them()
+    public async Task New_posts_of_a_thread_are_one_entry_that_leads_to_the_first_of_them_and_the_bell_counts_the_thread_once()
     {
         await Send(arcata, FollowingId.Of(arcata), new FollowingCommand.Follow(SubjectId.Of(Rates.Stream)));
         await Send(arcata, Rates, new ThreadCommand.Post(new("opening"), null, null, Stance.None, "Opening", []));
@@ -105,14 +105,14 @@ public sealed class InboxPageTests : PagesOnAHub
 
         await Shows(page, Titles, $"New: {Mentioned}", $"New: {TwoPosts}", $"New: {Joined}");
         Assert.Equal(["/threads/rates#post-three", "/threads/rates#post-one", "/groups/eq"], page.FindAll("ul[aria-label=Notifications] a").Select(link => link.GetAttribute("href")!));
-        await Shows(bell, ".bell .count", "4");
-        Assert.Equal("Inbox, 4 new", bell.Find(".bell").GetAttribute("aria-label"));
-        Assert.Equal("There is something new in your inbox.", bell.Find("[role=status]").TextContent);
-        await Shows(page, "h1", "Inbox: 4 new");
+        await Shows(bell, ".bell .count", "2");
+        Assert.Equal("Inbox, 2 new", bell.Find(".bell").GetAttribute("aria-label"));
+        await Shows(page, "h1", "Inbox: 2 new");
 
         // What was read in the thread is read here, once anything tells; and the bell hears of the page's marks at once.
         await Hub.Grains.GetGrain<IDraftsAndMarksGrain>(arcata.Value).MarkRead(Rates, Versions.UpTo(4));
         Services.GetRequiredService<InboxReader>().Tell(arcata);
+        await Shows(page, Titles, $"New: {Mentioned}", TwoPosts, $"New: {Joined}");
         await Shows(bell, ".bell .count", "2");
         await page.InvokeAsync(() => page.Find("button[aria-label^='Mark as read: Mayor, Davis']").Click());
         await Shows(bell, ".bell .count", "1");
@@ -121,6 +121,9 @@ public sealed class InboxPageTests : PagesOnAHub
         await Shows(page, "h1", "Inbox");
         Assert.Equal("", bell.Find("[role=status]").TextContent);
         await Shows(page, Titles, Mentioned, TwoPosts, Joined);
+
+        await Post("four", "Fourth");
+        await Shows(bell, ".bell .count, [role=status]", "1", "There is something new in your inbox.");
     }
 
     [Fact]
@@ -145,7 +148,7 @@ public sealed class InboxPageTests : PagesOnAHub
         await Hub.CaughtUp();
         await SignIn(arcata);
         var page = Render<InboxPage>();
-        await Shows(page, "h1", "Inbox: 3 new");
+        await Shows(page, "h1", "Inbox: 2 new");
 
         await page.InvokeAsync(() => page.Find("button[aria-label^='Mark as read: Mayor, Davis mentioned']").Click());
 
