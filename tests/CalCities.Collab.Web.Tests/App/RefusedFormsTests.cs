@@ -16,6 +16,8 @@ public sealed class RefusedFormsTests(SmallLeague league) : IClassFixture<SmallL
 {
     [Theory]
     [InlineData("/league/latino", "JoinInput")]
+    [InlineData("/league/latino", "AskInput")]
+    [InlineData("/league/latino", "WithdrawInput")]
     [InlineData("/league/latino", "LeaveInput")]
     [InlineData("/roadmap", "DatesInput")]
     public async Task A_visitor_who_sends_a_members_form_to_a_public_page_is_told_to_sign_in(string page, string model)

@@ -16,6 +16,8 @@ public abstract record RoundCommand : ICommand
     {
         Open c => [.. c.Plan.Groups.Select(group => group.Stream)],
         Apply c => [c.City.Stream, .. c.Choices.Concat(c.Through).Select(group => group.Stream)],
+        AskToJoin c => [c.City.Stream, c.Group.Stream],
+        UndoApproval c => [c.Group.Stream],
         _ => [],
     };
 
@@ -29,6 +31,14 @@ public abstract record RoundCommand : ICommand
     [GenerateSerializer, Immutable, Alias("applications.apply")]
     public sealed record Apply(CityId City, ImmutableArray<GroupId> Choices, ImmutableArray<GroupId> Through, string Brings, bool HasServed)
         : RoundCommand;
+
+    /// <summary>An official of this city asks to join a caucus. Sent to <see cref="RoundId.ToJoin"/>.</summary>
+    [GenerateSerializer, Immutable, Alias("applications.ask-to-join")]
+    public sealed record AskToJoin(GroupId Group, CityId City) : RoundCommand;
+
+    /// <summary>Declines a request to join that was approved by mistake, which ends the seat.</summary>
+    [GenerateSerializer, Immutable, Alias("applications.undo-approval")]
+    public sealed record UndoApproval(MemberId Member, GroupId Group) : RoundCommand;
 
     [GenerateSerializer, Immutable, Alias("applications.withdraw")]
     public sealed record Withdraw : RoundCommand;

@@ -23,24 +23,28 @@ public sealed class RoundDecider : IDecider<RoundView, RoundCommand, RoundEvent>
     public static RoundView Initial { get; } =
         new(null, IsFinished: false, ImmutableSortedDictionary.Create<string, Applicant>(StringComparer.Ordinal));
 
-    public static int FoldVersion => 1;
+    public static int FoldVersion => 2;
 
     public static Decision<RoundEvent> Decide(RoundView state, RoundCommand command, Circumstances given)
     {
-        if (Forbidden(command, given.Actor) is { } refusal)
+        if (Forbidden(state.Plan, command, given.Actor) is { } refusal)
             return refusal;
+        if (command is RoundCommand.AskToJoin ask)
+            return JoinRequests.Ask(state, ask, given);
         if (state.Plan is not { } plan)
             return command is RoundCommand.Open open ? Open(open.Plan, given) : RoundRefusals.NoSuchRound;
         return command switch
         {
             RoundCommand.Open => RoundRefusals.AlreadyOpened,
+            RoundCommand.MoveDeadline or RoundCommand.Apply or RoundCommand.Finish when plan.IsForJoining() => RoundRefusals.ForJoining,
             RoundCommand.MoveDeadline or RoundCommand.Apply when state.IsFinished => RoundRefusals.NotOpen,
             RoundCommand.MoveDeadline c when !HasDaysAhead(plan with { LastDay = c.LastDay }, given) => RoundRefusals.BadDays,
             RoundCommand.MoveDeadline c => new RoundEvent.DeadlineMoved(c.LastDay),
             RoundCommand.Apply c => Apply(state, plan, c, given),
             RoundCommand.Withdraw => Withdraw(state, ((Actor.Person)given.Actor).Member),
             RoundCommand.Pass c => Pass(state.Find(c.Member), c),
-            RoundCommand.Appoint c => Appoint(plan, state.Find(c.Member), c),
+            RoundCommand.Appoint c => Appoint(plan, state.Find(c.Member), c, given.Time),
+            RoundCommand.UndoApproval c => JoinRequests.UndoApproval(state.Find(c.Member), c, given),
             RoundCommand.Settle c => Settle(state.Find(c.Member), c),
             RoundCommand.Finish => Finish(state),
             _ => throw new UnreachableException($"No rule for {command.GetType().Name}."),
@@ -49,18 +53,20 @@ public sealed class RoundDecider : IDecider<RoundView, RoundCommand, RoundEvent>
 
     public static RoundView Fold(RoundView state, Recorded<RoundEvent> recorded) => RoundView.Fold(state, recorded);
 
-    private static Refusal? Forbidden(RoundCommand command, Actor actor) => (command, actor) switch
+    private static Refusal? Forbidden(RoundPlan? plan, RoundCommand command, Actor actor) => (command, actor) switch
     {
         (RoundCommand.Settle, _) => RoundRights.Settle.Against(Relations.Of(actor)),
         (RoundCommand.Apply c, Actor.Person person) => RoundRights.Apply.Against(person.Standing.To(c.City)),
+        (RoundCommand.AskToJoin c, Actor.Person person) => RoundRights.Apply.Against(person.Standing.To(c.City)),
         (RoundCommand.Withdraw, Actor.Person) => RoundRights.Withdraw.Against(ActorKinds.Oneself),
-        (RoundCommand.Pass c, Actor.Person person) => AgainstDeciding(person, c.Member, c.By),
-        (RoundCommand.Appoint c, Actor.Person person) => AgainstDeciding(person, c.Member, c.By),
+        (RoundCommand.Pass c, Actor.Person person) => AgainstDeciding(plan, person, c.Member, c.By),
+        (RoundCommand.Appoint c, Actor.Person person) => AgainstDeciding(plan, person, c.Member, c.By),
+        (RoundCommand.UndoApproval c, Actor.Person person) => AgainstDeciding(plan, person, c.Member, new(c.Group.Value)),
         _ => RoundRights.Keep.Against(Relations.Of(actor)),
     };
 
-    private static Refusal? AgainstDeciding(Actor.Person officer, MemberId applicant, Appointer by) =>
-        officer.Member == applicant ? RoundRefusals.NotOneself : RoundRights.Decide.Against(RoundRights.To(officer.Standing, by));
+    private static Refusal? AgainstDeciding(RoundPlan? plan, Actor.Person officer, MemberId applicant, Appointer by) =>
+        officer.Member == applicant ? RoundRefusals.NotOneself : RoundRights.Decide.Against(RoundRights.To(officer.Standing, by, plan));
 
     private static bool HasDaysAhead(RoundPlan plan, Circumstances given) =>
         plan.FirstDay >= California.Statehood && plan.FirstDay <= plan.LastDay && plan.LastDay >= California.Day(given.Time);
@@ -69,6 +75,8 @@ public sealed class RoundDecider : IDecider<RoundView, RoundCommand, RoundEvent>
     {
         var plan = asked with { Title = PlainText.Line(asked.Title), Groups = [.. asked.Groups.Distinct()] };
         var groups = plan.Groups.Select(group => given.Fact<GroupFact>(group.Stream)).ToList();
+        if (plan.IsForJoining() || given.To.Key.StartsWith(RoundId.JoinPrefix, StringComparison.Ordinal))
+            return RoundRefusals.ForJoining;
         if (!PlainText.Fits(plan.Title, MaxTitleLength))
             return RoundRefusals.BadTitle;
         if (!HasDaysAhead(plan, given))
@@ -119,9 +127,14 @@ public sealed class RoundDecider : IDecider<RoundView, RoundCommand, RoundEvent>
         return new RoundEvent.PassedOn(c.Member, next);
     }
 
-    private static Decision<RoundEvent> Appoint(RoundPlan plan, Applicant? applicant, RoundCommand.Appoint c)
+    private static Decision<RoundEvent> Appoint(RoundPlan plan, Applicant? applicant, RoundCommand.Appoint c, DateTimeOffset now)
     {
-        if (applicant is null || !applicant.WaitsFor(c.By))
+        if (applicant is null || applicant.With.By != c.By)
+            return RoundRefusals.MovedOn;
+        var isCorrection = plan.IsForJoining() && applicant.Progress is Progress.NotPlaced;
+        if (isCorrection && !JoinRequests.IsRecent(applicant, now))
+            return RoundRefusals.TooLateToCorrect;
+        if (!isCorrection && applicant.Progress is not Progress.Waiting)
             return RoundRefusals.MovedOn;
         var isWished = plan.Purpose.OpenTo(applicant.Application, c.By).Any(wish => wish.Group == c.Offer.Group);
         if (!isWished || !plan.Purpose.Roles().Contains(c.Offer.Role) || (c.Offer.NextTerm && !plan.ForNextTerm))

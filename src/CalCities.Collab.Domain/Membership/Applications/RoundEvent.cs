@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using System.Text.Json.Serialization;
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
@@ -19,7 +20,15 @@ public abstract record RoundEvent
     public sealed record DeadlineMoved(DateOnly LastDay) : RoundEvent;
 
     [GenerateSerializer, Immutable, Alias("applications.applied.v1")]
-    public sealed record Applied(Application Application) : RoundEvent;
+    public sealed record Applied(Application Application) : RoundEvent
+    {
+        /// <summary>For a request to join: the caucus's chairs and vice chairs at the time.</summary>
+        [Id(1), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public ImmutableArray<MemberId>? Officers { get; init; }
+    }
+
+    [GenerateSerializer, Immutable, Alias("applications.approval-undone.v1")]
+    public sealed record ApprovalUndone(MemberId Member, GroupId Group) : RoundEvent;
 
     [GenerateSerializer, Immutable, Alias("applications.withdrawn.v1")]
     public sealed record Withdrawn(MemberId Member) : RoundEvent;
@@ -55,6 +64,7 @@ public abstract record RoundEvent
         PassedOn e => (e.Member, $"No seat yet. It is now with the {e.To.Name}."),
         Appointed e => (e.Member, $"You are appointed {e.Offer.InWords(e.GroupName)}."),
         NotPlaced e => (e.Member, "You were not placed this time. Thank you for applying. You can attend meetings and apply next time."),
+        ApprovalUndone e => (e.Member, "The approval was taken back."),
         Opened or DeadlineMoved or Chosen or Returned or Finished => null,
         _ => throw new UnreachableException($"No news of {GetType().Name}."),
     };
@@ -68,6 +78,8 @@ public enum Purpose
     Chairs = 1,
     CoastalLeadership = 2,
     CaucusBoards = 3,
+    /// <summary>See <see cref="JoinRequests"/>.</summary>
+    CaucusMembership = 4,
 }
 
 /// <summary>Officials apply from the first to the last day, both included, in California.</summary>
@@ -75,6 +87,8 @@ public enum Purpose
 public sealed record RoundPlan(
     string Title, Purpose Purpose, ImmutableArray<GroupId> Groups, DateOnly FirstDay, DateOnly LastDay, bool ForNextTerm)
 {
+    public bool IsForJoining() => Purpose == Purpose.CaucusMembership;
+
     public bool IsOpenAt(DateTimeOffset time) => FirstDay <= California.Day(time) && California.Day(time) <= LastDay;
 }
 

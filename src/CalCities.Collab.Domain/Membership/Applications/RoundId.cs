@@ -1,3 +1,4 @@
+using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 
 namespace CalCities.Collab.Applications;
@@ -6,7 +7,12 @@ namespace CalCities.Collab.Applications;
 [GenerateSerializer, Immutable, Alias("applications.id")]
 public readonly record struct RoundId(string Value) : IAggregateId<RoundCommand, RoundEvent>, IViewedId<RoundSight, RoundView, RoundEvent>
 {
+    internal const string JoinPrefix = "join.";
+
     public StreamId Stream => new("round", Value);
+
+    /// <summary>The round that holds a caucus's <see cref="JoinRequests"/>.</summary>
+    public static RoundId ToJoin(GroupId caucus) => new(JoinPrefix + caucus.Value);
 
     public override string ToString() => Value;
 }

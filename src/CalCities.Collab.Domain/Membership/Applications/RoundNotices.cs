@@ -18,9 +18,42 @@ public sealed class RoundNotices : INoticeRules<RoundEvent, RoundView>
         CoversWholeLog = true,
     };
 
+    public static readonly NoticeType JoinAsked = new("join-asked", InboxKind.Seats, NoticeType.AnyMember)
+    {
+        Counted = (count, caucus) => $"{count} requests to join the {caucus} are waiting for your answer.",
+    };
+
+    public static readonly NoticeType JoinDeclined = new("join-declined", InboxKind.Applications, NoticeType.AnyMember);
+
     public static int Version => 2;
 
-    public static IEnumerable<NoticeAction> When(Recorded<RoundEvent> recorded, RoundView view)
+    public static IEnumerable<NoticeAction> When(Recorded<RoundEvent> recorded, RoundView view) =>
+        view.Plan?.IsForJoining() == true ? OfJoinRequest(recorded, view) : OfApplication(recorded, view);
+
+    /// <summary>The group itself tells of a seat that is given or ends. Staff stand in where a caucus has no officers.</summary>
+    private static IEnumerable<NoticeAction> OfJoinRequest(Recorded<RoundEvent> recorded, RoundView view)
+    {
+        if (recorded.Event.News() is not var (member, _))
+            yield break;
+        var (subject, key, caucus) = (SubjectId.Of(recorded.Stream), $"request/{member}", view.Find(member)!.With);
+        yield return new Retract(subject, key);
+        if (recorded.Event is RoundEvent.Applied applied)
+        {
+            var officers = Audience.Of(applied.Officers ?? []);
+            yield return new Tell(officers.IsNobody ? Audiences.Staff : officers,
+                About(JoinAsked, $"A request to join the {caucus.Name} is waiting for your answer.", "?tab=people"));
+        }
+        else if (recorded.Event is RoundEvent.NotPlaced)
+        {
+            yield return new Tell(Audience.Of(member),
+                About(JoinDeclined, $"Your request to join the {caucus.Name} was declined. Its officers can tell you more.", ""));
+        }
+
+        Notice About(NoticeType type, string sentence, string query) =>
+            new(type, subject, caucus.Name, sentence, $"/groups/{caucus.By.Group}{query}") { Key = key };
+    }
+
+    private static IEnumerable<NoticeAction> OfApplication(Recorded<RoundEvent> recorded, RoundView view)
     {
         if (recorded.Event.News() is not var (applicant, words))
             yield break;

@@ -34,5 +34,11 @@ public static class RoundRefusals
     public static readonly Refusal MovedOn = new("MovedOn",
         "This application has moved on since you opened the page. Its current status is shown.");
     public static readonly Refusal NotAskedFor = new("NotAskedFor", "Choose one of the seats that the applicant asked for.");
+    public static readonly Refusal ForJoining = new("ForJoining",
+        "Requests to join a caucus have no round to open, extend or finish. Ask and answer on the caucus’s page.");
+    public static readonly Refusal NoApprovalNeeded = new("NoApprovalNeeded", "This group needs no approval. Press Join on its page.");
+    public static readonly Refusal AlreadyAMember = new("AlreadyAMember", "You already belong to this group. Open its page to take part.");
+    public static readonly Refusal TooLateToCorrect = new("TooLateToCorrect",
+        "This answer can no longer be changed. Ask league staff to fill or vacate the seat.");
     public static readonly Refusal StillSeating = new("StillSeating", "An appointment is being recorded. Try again in a moment.");
 }

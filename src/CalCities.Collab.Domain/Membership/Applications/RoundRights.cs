@@ -13,12 +13,13 @@ public sealed class RoundRights : IRights
     public static readonly Right Keep =
         new("any", ActorKinds.Staff, RoundRefusals.OnlyStaff, "applications.open", "applications.move-deadline", "applications.finish");
 
-    public static readonly Right Apply = new("open", ActorKinds.CityOfficial, RoundRefusals.OnlyOfficials, "applications.apply");
+    public static readonly Right Apply =
+        new("open", ActorKinds.CityOfficial, RoundRefusals.OnlyOfficials, "applications.apply", "applications.ask-to-join");
 
     public static readonly Right Withdraw = new("one's own", ActorKinds.Oneself, RoundRefusals.OnlyOfficials, "applications.withdraw");
 
     public static readonly Right Decide = new("on one's desk", ActorKinds.AppointingOfficer | ActorKinds.Staff,
-        RoundRefusals.OnlyItsOfficer, "applications.pass", "applications.appoint");
+        RoundRefusals.OnlyItsOfficer, "applications.pass", "applications.appoint", "applications.undo-approval");
 
     public static readonly Right Settle = new("chosen", ActorKinds.Rule, RoundRefusals.OnlyTheGroup, "applications.settle");
 
@@ -33,10 +34,17 @@ public sealed class RoundRights : IRights
 
     public static bool MayApply(Standing standing) => standing.Home is { } city && Apply.Allows(standing.To(city));
 
-    public static bool MayDecide(Standing standing, Appointer by) => Decide.Allows(To(standing, by));
+    public static bool MayDecide(Standing standing, Appointer by) => Decide.Allows(To(standing, by, plan: null));
 
     public static bool Presides(Standing standing, Appointer by) => standing.RoleIn(by.Group) == Role.Chair;
 
-    internal static ActorKinds To(Standing standing, Appointer by) =>
-        Relations.Of(standing) | (Presides(standing, by) ? ActorKinds.AppointingOfficer : ActorKinds.Nobody);
+    /// <summary>Whether they answer requests to join this caucus.</summary>
+    public static bool MayAdmit(Standing standing, GroupId caucus) =>
+        JoinRequests.IsOfficer(standing.RoleIn(caucus)) || Decide.Allows(Relations.Of(standing));
+
+    internal static ActorKinds To(Standing standing, Appointer by, RoundPlan? plan)
+    {
+        var isOfficer = plan?.IsForJoining() == true ? JoinRequests.IsOfficer(standing.RoleIn(by.Group)) : Presides(standing, by);
+        return Relations.Of(standing) | (isOfficer ? ActorKinds.AppointingOfficer : ActorKinds.Nobody);
+    }
 }

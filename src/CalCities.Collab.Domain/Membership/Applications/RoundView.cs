@@ -35,6 +35,7 @@ public sealed record RoundView(RoundPlan? Plan, bool IsFinished, ImmutableSorted
         RoundEvent.Returned e => With(e.Member, new Progress.Waiting(e.Hindrance)),
         RoundEvent.Appointed e => With(e.Member, new Progress.Appointed(e.Offer)),
         RoundEvent.NotPlaced e => With(e.Member, new Progress.NotPlaced()),
+        RoundEvent.ApprovalUndone e => With(e.Member, new Progress.NotPlaced()),
         RoundEvent.Finished => this with { IsFinished = true },
         _ => throw new UnreachableException($"No view of {happened.GetType().Name}."),
     };
@@ -89,15 +90,15 @@ public sealed class RoundSight : ISight<RoundView, RoundEvent>
 {
     public static RoundView? For(Viewer viewer, RoundView view) => view with
     {
-        Applicants = view.Applicants.RemoveRange(from one in view.Applicants where !MayRead(viewer, one.Value) select one.Key),
+        Applicants = view.Applicants.RemoveRange(from one in view.Applicants where !MayRead(viewer, view, one.Value) select one.Key),
     };
 
     public static Recorded<RoundEvent>? For(Viewer viewer, RoundView view, Recorded<RoundEvent> recorded) =>
         RoundRights.MayKeep(viewer.Standing) || recorded.Event.News()?.Applicant == viewer.Member ? recorded : null;
 
-    private static bool MayRead(Viewer viewer, Applicant applicant)
+    private static bool MayRead(Viewer viewer, RoundView view, Applicant applicant)
     {
         var self = applicant.Application.Member == viewer.Member ? ActorKinds.Oneself : ActorKinds.Nobody;
-        return applicant.Reached.Any(desk => RoundRights.Read.Allows(self | RoundRights.To(viewer.Standing, desk.By)));
+        return applicant.Reached.Any(desk => RoundRights.Read.Allows(self | RoundRights.To(viewer.Standing, desk.By, view.Plan)));
     }
 }

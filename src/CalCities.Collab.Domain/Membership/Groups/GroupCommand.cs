@@ -19,6 +19,7 @@ public abstract record GroupCommand : ICommand
     {
         Merge c when StreamId.TryParse(c.Into.Stream.ToString(), out var into) => [into],
         Join c => [c.City.Stream],
+        NameLobbyist { Lobbyist.Member: { } member } when member.Stream.IsWellFormed() => [member.Stream],
         SeatElected c => [c.Election.Stream],
         NoteElection c => [c.Election.Stream],
         _ => [],
@@ -80,6 +81,14 @@ public abstract record GroupCommand : ICommand
     /// <summary>Says whether officials may join by themselves, and so read the group's own threads.</summary>
     [GenerateSerializer, Immutable, Alias("groups.set-open")]
     public sealed record SetOpen(bool IsOpen) : GroupCommand;
+
+    /// <summary>Says whether those who want to join a caucus must ask its officers. Nobody loses a seat by it.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.require-approval")]
+    public sealed record RequireApproval(bool Required) : GroupCommand;
+
+    /// <summary>Says whom its page names as its lobbyist. With null, that is the lead of its policy area, if it has one.</summary>
+    [GenerateSerializer, Immutable, Alias("groups.name-lobbyist")]
+    public sealed record NameLobbyist(Lobbyist? Lobbyist) : GroupCommand;
 
     /// <summary>Says which cities an exchange is for, or which job titles a department. Nobody loses a seat by it.</summary>
     [GenerateSerializer, Immutable, Alias("groups.set-eligibility")]

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using CalCities.Collab.Applications;
 using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Meetings;
@@ -68,7 +69,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     private static readonly ImmutableSortedDictionary<string, Held> NoSeats = ImmutableSortedDictionary.Create<string, Held>(StringComparer.Ordinal);
 
     public static Body Initial => new Body.Unfounded();
-    public static int FoldVersion => 10;
+    public static int FoldVersion => 11;
 
     public static Decision<GroupEvent> Decide(Body state, GroupCommand command, Circumstances given) =>
         SittingMeetings.Tell(state, Secretaries.Follow(state, command, Rule(state, command, given)));
@@ -78,7 +79,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         {
             _ when Forbidden(state, command, given.Actor) is { } refusal => refusal,
 
-            (Body.Unfounded, GroupCommand.Found c) => Unnamed(c.Name, c.Scope) is { } refusal ? refusal : new GroupEvent.Founded(c.Name, c.Kind, c.Scope),
+            (Body.Unfounded, GroupCommand.Found c) => Found(c),
             (_, GroupCommand.Found) => GroupRefusals.AlreadyFounded,
             (Body.Unfounded, _) => GroupRefusals.NotFounded,
             (_, GroupCommand.SeatApplicant c) => Answer(c, SeatApplicant(state, c, given.Actor)),
@@ -99,6 +100,8 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded g, GroupCommand.NameSecretary c) => Secretaries.Name(g, c.Member),
             (Body.Founded g, GroupCommand.Allot c) => Allot(g, c),
             (Body.Founded g, GroupCommand.SetOpen c) => Joining.SetOpen(g.Known, c.IsOpen),
+            (Body.Founded g, GroupCommand.RequireApproval c) => Joining.RequireApproval(g.Known, c.Required),
+            (Body.Founded, GroupCommand.NameLobbyist c) => Lobbyist.Name(c.Lobbyist, given),
             (Body.Founded g, GroupCommand.SetEligibility c) => Joining.SetEligibility(g.Known, c.Eligibility),
             (Body.Founded g, GroupCommand.UpdateDefaults c) => UpdateDefaults(g, c),
             (Body.Founded g, GroupCommand.Join c) => Joining.Join(g, (Actor.Person)given.Actor, given.Fact<CityFact>(c.City.Stream)),
@@ -144,6 +147,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded g, GroupEvent.TextInEmailAllowed e) => g with { Known = g.Known with { KeepsTextOutOfEmail = !e.Allowed } },
             (Body.Founded g, GroupEvent.GuardSet e) => g with { Known = g.Known with { Guard = e.Mode } },
             (Body.Founded g, GroupEvent.OpenSet e) => g with { Known = g.Known with { IsOpen = e.IsOpen } },
+            (Body.Founded g, GroupEvent.ApprovalRequired e) => g with { Known = g.Known with { NeedsApproval = e.Required } },
             (Body.Founded g, GroupEvent.EligibilitySet e) => g with { Known = g.Known with { Eligibility = e.Eligibility } },
             (Body.Founded g, GroupEvent.RulesSet e) => g with { Known = g.Known with { Rules = e.Rules } },
             (Body.Founded g, GroupEvent.Allotted e) => g with { Allotments = e.Seats == 0 ? g.Allotments.Remove(e.Appointer.Value) : g.Allotments.SetItem(e.Appointer.Value, e.Seats) },
@@ -159,7 +163,7 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
             (Body.Founded { Next: { } next } g, GroupEvent.NextAppointed e) =>
                 g with { Next = next with { Seats = next.Seats.SetItem(e.Member.Value, new Held(e.Role, e.Appointer, e.AlternateFor)) } },
             (Body.Founded { Next: { } next } g, GroupEvent.NextVacated e) => g with { Next = next with { Seats = next.Seats.Remove(e.Member.Value) } },
-            (_, GroupEvent.ApplicantAnswered or GroupEvent.SeatsChangedInMeeting) => state,
+            (_, GroupEvent.ApplicantAnswered or GroupEvent.SeatsChangedInMeeting or GroupEvent.LobbyistNamed) => state,
             (Body.Founded g, GroupEvent.MeetingNoted { IsSitting: true } e) => g with { Sitting = [.. g.Sitting.Union([e.Meeting])] },
             (Body.Founded g, GroupEvent.MeetingNoted e) => g with { Sitting = g.Sitting.Remove(e.Meeting) },
             (Body.Founded g, GroupEvent.ElectionNoted e) => g with { Known = g.Known with { Claims = e.Claims, Defeats = e.Defeats } },
@@ -221,10 +225,21 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
         GroupCommand.SeatApplicant or GroupCommand.SeatElected or GroupCommand.NoteMeeting or GroupCommand.NoteElection =>
             GroupRights.ByRule.Against(Relations.Of(actor)),
         GroupCommand.Leave => GroupRights.Leave.Against(actor is Actor.Person ? ActorKinds.Oneself : ActorKinds.Nobody),
-        GroupCommand.AllowSoundings or GroupCommand.AllowTextInEmail or GroupCommand.NameSecretary => GroupRights.AllowSoundings.Against(
-            actor is Actor.Person by && state is Body.Founded g ? by.Standing.To(g.Id) : Relations.Of(actor)),
+        GroupCommand.AllowSoundings or GroupCommand.AllowTextInEmail or GroupCommand.NameSecretary or GroupCommand.RequireApproval =>
+            GroupRights.AllowSoundings.Against(
+                actor is Actor.Person by && state is Body.Founded g ? by.Standing.To(g.Id) : Relations.Of(actor)),
         _ => GroupRights.Keep.Against(Relations.Of(actor)),
     };
+
+    private static Decision<GroupEvent> Found(GroupCommand.Found c)
+    {
+        if (Unnamed(c.Name, c.Scope) is { } refusal)
+            return refusal;
+        var founded = new GroupEvent.Founded(c.Name, c.Kind, c.Scope);
+        if (c.Kind != GroupKind.Caucus)
+            return founded;
+        return Decision<GroupEvent>.Accept([founded, new GroupEvent.ApprovalRequired(true), new GroupEvent.OpenSet(true)]);
+    }
 
     private static Refusal? Unnamed(string? name, string? scope) =>
         name is not { Length: > 0 and <= MaxNameLength } ? GroupRefusals.NameMissing : scope is not { Length: <= MaxScopeLength } ? GroupRefusals.ScopeTooLong : null;
@@ -286,6 +301,8 @@ public sealed class GroupDecider : IDecider<Body, GroupCommand, GroupEvent>
     {
         if (state is not Body.Founded g)
             return GroupRefusals.Ended;
+        if (c.Round == RoundId.ToJoin(g.Id))
+            return Joining.Admit(g, c.Member);
         if ((c.NextTerm ? g.Next?.Seats : g.Seats) is not { } seats)
             return GroupRefusals.NoTermPlanned;
         if (c.Role != Role.Member && seats.Any(seat => seat.Value.Role == c.Role && seat.Key != c.Member.Value))

@@ -42,6 +42,12 @@ public abstract record GroupEvent
     [GenerateSerializer, Immutable, Alias("groups.open-set.v1")]
     public sealed record OpenSet(bool IsOpen) : GroupEvent;
 
+    [GenerateSerializer, Immutable, Alias("groups.approval-required.v1")]
+    public sealed record ApprovalRequired(bool Required) : GroupEvent;
+
+    [GenerateSerializer, Immutable, Alias("groups.lobbyist-named.v1")]
+    public sealed record LobbyistNamed(Lobbyist? Lobbyist) : GroupEvent;
+
     [GenerateSerializer, Immutable, Alias("groups.eligibility-set.v1")]
     public sealed record EligibilitySet(Eligibility Eligibility) : GroupEvent;
 

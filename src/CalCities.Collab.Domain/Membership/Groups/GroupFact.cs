@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using CalCities.Collab.Cities;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
 
@@ -49,7 +50,7 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
     [Id(6)]
     public int Vacancies { get; init; }
 
-    /// <summary>Officials may join by themselves.</summary>
+    /// <summary>Officials may join without staff: by themselves, or with approval.</summary>
     [Id(8)]
     public bool IsOpen { get; init; }
 
@@ -72,6 +73,10 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
     [Id(13)]
     public MemberId? Secretary { get; init; }
 
+    /// <summary>Its officers approve each new member.</summary>
+    [Id(14)]
+    public bool NeedsApproval { get; init; }
+
     /// <summary>Those who hold an elected office now.</summary>
     [Id(83)]
     public ImmutableArray<ElectedOfficer> Officers { get; init; } = [];
@@ -83,4 +88,11 @@ public sealed record GroupFact(string Name, GroupKind Kind) : Fact
     /// <summary>Who was voted on for an office without being elected, and hasn't won a vote for it since.</summary>
     [Id(85)]
     public ImmutableArray<Candidacy> Defeats { get; init; } = [];
+
+    /// <summary>Eligible officials can take a seat, and read its members-only threads, without asking anyone.</summary>
+    public bool AllowsSelfJoin() => IsOpen && !NeedsApproval && !HasEnded;
+
+    /// <summary>Why someone couldn't join even with approval; null if they could.</summary>
+    public Refusal? AgainstAdmitting(GroupId id, MemberId member, Standing standing, CityFact? home) =>
+        Joining.Against(id, this with { NeedsApproval = false }, member, standing, home);
 }

@@ -32,6 +32,10 @@ public static class GroupRefusals
 
     public static readonly Refusal NeverOpen = new("NeverOpen", "Only divisions, departments, caucuses and exchanges can be open to join.");
     public static readonly Refusal NotOpen = new("NotOpen", "This group isn’t open to join. Ask league staff for a seat.");
+    public static readonly Refusal NeedsApproval = new("NeedsApproval",
+        "This caucus’s officers approve new members. Ask to join, and their answer will come to your inbox.");
+    public static readonly Refusal OnlyCaucusesApprove = new("OnlyCaucusesApprove",
+        "Only a caucus can require approval. To limit who joins another group, ask league staff to close it.");
     public static readonly Refusal OnlyOfficials = new("OnlyOfficials",
         "Only officials of member cities can join. If you are one, ask league staff to check your account.");
     public static readonly Refusal OtherDivision = new("OtherDivision",
@@ -46,6 +50,10 @@ public static class GroupRefusals
         $"List up to {Eligibility.MaxTitles} job titles, such as City Clerk, each of up to {Eligibility.MaxTitleLength} characters.");
     public static readonly Refusal OfficeFilled = new("OfficeFilled", "That office is filled. Vacate it on the group’s page first.");
     public static readonly Refusal AskToLeave = new("AskToLeave", "To give up this seat, ask whoever appointed you, or league staff.");
+
+    public static readonly Refusal LobbyistIsNotStaff = new("LobbyistIsNotStaff", "Choose a member of league staff as the lobbyist.");
+    public static readonly Refusal ContactTooLong = new("ContactTooLong",
+        $"Say how to reach the lobbyist in up to {Lobbyist.MaxContactLength} characters.");
 
     public static readonly Refusal HasLeagueClerk = new("HasLeagueClerk",
         "The league’s clerk keeps this group’s record. For a clerk of its own, ask league staff to add one.");

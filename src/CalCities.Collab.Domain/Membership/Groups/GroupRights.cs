@@ -8,12 +8,12 @@ namespace CalCities.Collab.Groups;
 public sealed class GroupRights : IRights
 {
     public static readonly Right Keep = new("any", ActorKinds.Program | ActorKinds.Admin | ActorKinds.Staff, GroupRefusals.OnlyTheHub,
-        "groups.found", "groups.rename", "groups.empower", "groups.set-guard", "groups.set-rules", "groups.allot",
+        "groups.found", "groups.rename", "groups.empower", "groups.set-guard", "groups.set-rules", "groups.allot", "groups.name-lobbyist",
         "groups.set-open", "groups.set-eligibility", "groups.plan-term", "groups.merge", "groups.retire", "groups.move-seat");
 
     public static readonly Right AllowSoundings = new("any",
         ActorKinds.Program | ActorKinds.Admin | ActorKinds.Staff | ActorKinds.Chair | ActorKinds.ViceChair, GroupRefusals.OnlyChairOrStaff,
-        "groups.allow-soundings", "groups.allow-text-in-email", "groups.name-secretary");
+        "groups.allow-soundings", "groups.allow-text-in-email", "groups.name-secretary", "groups.require-approval");
 
     /// <summary>Also by the rule that follows who is a member city.</summary>
     public static readonly Right AllotVote = new("a member city's vote", ActorKinds.Program | ActorKinds.Rule | ActorKinds.Admin | ActorKinds.Staff, GroupRefusals.OnlyTheHub, "groups.allot");

@@ -13,8 +13,14 @@ public sealed record GroupView(
     /// <summary>How it meets and votes.</summary>
     public BodyRules Rules { get; init; } = BodyRules.OfTheLeague;
 
-    /// <summary>Officials may join by themselves.</summary>
+    /// <summary>Officials may join without staff: by themselves, or with approval.</summary>
     public bool IsOpen { get; init; }
+
+    /// <inheritdoc cref="GroupFact.NeedsApproval"/>
+    public bool NeedsApproval { get; init; }
+
+    /// <summary>Null where the lead of its policy area stands in.</summary>
+    public Lobbyist? Lobbyist { get; init; }
 
     /// <inheritdoc cref="GroupFact.SoundingsAreOff"/>
     public bool SoundingsAreOff { get; init; }
@@ -44,6 +50,9 @@ public sealed record GroupView(
 
     /// <summary>The version of the last event that gave another role to someone who had a seat.</summary>
     public long? RoleChangedAt { get; init; }
+
+    /// <inheritdoc cref="GroupFact.AllowsSelfJoin"/>
+    public bool AllowsSelfJoin() => IsOpen && !NeedsApproval && End is null;
 
     public ImmutableArray<ElectedOfficer> Officers() => ElectedOfficers.Serving(Elected, Seats);
 
@@ -104,6 +113,8 @@ public sealed record GroupView(
             GroupEvent.SoundingsAllowed e => view with { SoundingsAreOff = !e.Allowed },
             GroupEvent.TextInEmailAllowed e => view with { KeepsTextOutOfEmail = !e.Allowed },
             GroupEvent.OpenSet e => view with { IsOpen = e.IsOpen },
+            GroupEvent.ApprovalRequired e => view with { NeedsApproval = e.Required },
+            GroupEvent.LobbyistNamed e => view with { Lobbyist = e.Lobbyist },
             GroupEvent.EligibilitySet e => view with { Eligibility = e.Eligibility },
             GroupEvent.RulesSet e => view with { Rules = e.Rules },
             GroupEvent.Allotted e => view with { Allotments = e.Seats == 0 ? view.Allotments.Remove(e.Appointer.Value) : view.Allotments.SetItem(e.Appointer.Value, e.Seats) },

@@ -19,7 +19,7 @@ public static class Joining
 
     /// <summary>
     /// Why someone can't join; null if they can. The decider and every page that offers Join ask this.
-    /// <paramref name="home"/> is the fact of their city.
+    /// <paramref name="home"/> is the fact of their city. <see cref="GroupRefusals.NeedsApproval"/> means that they may ask.
     /// </summary>
     public static Refusal? Against(GroupId id, GroupFact group, MemberId member, Standing standing, CityFact? home)
     {
@@ -38,7 +38,9 @@ public static class Joining
             return GroupRefusals.OtherCity;
         if (!eligible.IncludesOffice(standing.Office))
             return GroupRefusals.OtherOffice;
-        return group.Seats.Count >= GroupDecider.MaxSeats ? GroupRefusals.Full : null;
+        if (group.Seats.Count >= GroupDecider.MaxSeats)
+            return GroupRefusals.Full;
+        return group.NeedsApproval ? GroupRefusals.NeedsApproval : null;
     }
 
     internal static Decision<GroupEvent> SetEligibility(GroupFact group, Eligibility eligibility)
@@ -55,13 +57,25 @@ public static class Joining
         return group.IsOpen == isOpen ? Decision<GroupEvent>.Accept() : new GroupEvent.OpenSet(isOpen);
     }
 
+    internal static Decision<GroupEvent> RequireApproval(GroupFact group, bool required)
+    {
+        if (group.Kind != GroupKind.Caucus)
+            return GroupRefusals.OnlyCaucusesApprove;
+        return group.NeedsApproval == required ? Decision<GroupEvent>.Accept() : new GroupEvent.ApprovalRequired(required);
+    }
+
     internal static Decision<GroupEvent> Join(Body.Founded group, Actor.Person official, CityFact? city)
     {
         if (Against(group.Id, group.Known with { Seats = group.Seats }, official.Member, official.Standing, city) is { } refusal)
             return refusal;
-        return group.Seats.ContainsKey(official.Member.Value)
-            ? Decision<GroupEvent>.Accept()
-            : new GroupEvent.SeatFilled(official.Member, Role.Member);
+        return Admit(group, official.Member);
+    }
+
+    internal static Decision<GroupEvent> Admit(Body.Founded group, MemberId member)
+    {
+        if (group.Seats.ContainsKey(member.Value))
+            return Decision<GroupEvent>.Accept();
+        return group.Seats.Count >= GroupDecider.MaxSeats ? GroupRefusals.Full : new GroupEvent.SeatFilled(member, Role.Member);
     }
 
     internal static Decision<GroupEvent> Leave(Body.Founded group, MemberId member)

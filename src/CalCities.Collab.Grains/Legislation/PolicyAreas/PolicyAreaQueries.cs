@@ -37,6 +37,12 @@ public sealed class PolicyAreaQueries(IHubDatabase database)
     public Task<ImmutableDictionary<BillId, AreasOfBill>> OfSession(string years, CancellationToken cancel = default) =>
         Read(years, $"{years}A", cancel);
 
+    public async Task<MemberId?> LeadOf(GroupId area, CancellationToken cancel = default)
+    {
+        var leads = await Query<string>("select member from area_leads where area = @area", new { area = area.Value }, cancel);
+        return leads.SingleOrDefault() is { } lead ? new MemberId(lead) : null;
+    }
+
     /// <summary>For league staff alone, as the rules are.</summary>
     public async Task<Suggestions> Suggest(
         string years, IReadOnlyDictionary<GroupId, AreaRules> rules, DateOnly today, CancellationToken cancel = default)

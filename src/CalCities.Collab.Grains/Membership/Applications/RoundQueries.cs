@@ -11,13 +11,16 @@ namespace CalCities.Collab.Applications;
 public sealed record RoundRow(RoundId Id, RoundPlan Plan, bool IsFinished);
 
 /// <summary>How many applications of a round wait on a desk.</summary>
-public sealed record WaitingRow(RoundId Round, string Title, Appointer Desk, int Count);
+public sealed record WaitingRow(RoundId Round, RoundPlan Plan, Appointer Desk, int Count);
 
 public sealed record WaitingList(ImmutableArray<WaitingRow> Rows)
 {
     /// <summary>The desks that are the viewer's own.</summary>
     public static WaitingList For(Viewer viewer, WaitingList all) =>
-        new(all.Rows.RemoveAll(row => !RoundRights.Presides(viewer.Standing, row.Desk)));
+        new(all.Rows.RemoveAll(row => !Decides(viewer.Standing, row)));
+
+    private static bool Decides(Standing standing, WaitingRow row) =>
+        row.Plan.IsForJoining() ? RoundRights.MayAdmit(standing, row.Desk.Group) : RoundRights.Presides(standing, row.Desk);
 }
 
 /// <summary>Rounds of applications, from their index.</summary>
@@ -45,7 +48,7 @@ public sealed class RoundQueries(IHubDatabase database)
             select r.id, r.plan, a.desk, count(*) from round_applicants a join rounds r on r.id = a.round
             where a.desk is not null group by r.id, r.plan, a.desk order by r.id, a.desk
             """));
-        return new([.. rows.Select(row => new WaitingRow(new(row.Id), Read(row.Plan).Title, new(row.Desk), (int)row.Count))]);
+        return new([.. rows.Select(row => new WaitingRow(new(row.Id), Read(row.Plan), new(row.Desk), (int)row.Count))]);
     }
 
     private static RoundPlan Read(string plan) => JsonSerializer.Deserialize<RoundPlan>(plan, Kinds.Json)!;
@@ -57,7 +60,9 @@ public sealed class RoundQueries(IHubDatabase database)
         return
         [
             .. from row in rows
-               select new RoundRow(new(row.Id), Read(row.Plan) with { LastDay = DateOnly.FromDayNumber(row.Day) }, row.Finished == 1),
+               let plan = Read(row.Plan)
+               where !plan.IsForJoining()
+               select new RoundRow(new(row.Id), plan with { LastDay = DateOnly.FromDayNumber(row.Day) }, row.Finished == 1),
         ];
     }
 }

@@ -72,7 +72,7 @@ public static class Personas
         Of("Community Development Director", "planning-and-community-development"), Of("Public Works Director", "public-works"), Of("City Engineer", "public-works"),
     ]);
 
-    /// <summary>The caucuses, open to every member: each seats one of a committee's council members, an office that several hold in every city.</summary>
+    /// <summary>Each caucus seats one of a committee's council members, an office that several hold in every city.</summary>
     private static readonly ImmutableDictionary<int, GroupId> Caucuses = ImmutableDictionary.CreateRange(
     [
         KeyValuePair.Create(30, new GroupId("african-american")), KeyValuePair.Create(32, new GroupId("asian-pacific-islander")),

@@ -12,7 +12,7 @@ public abstract class RoundPage : StaticPage
 
     [Inject] protected GroupQueries Groups { get; set; } = null!;
 
-    protected override bool IsThere => Round.Plan is not null;
+    protected override bool IsThere => Round.Plan is { } plan && !plan.IsForJoining();
 
     protected RoundId RoundId => new(Id);
 

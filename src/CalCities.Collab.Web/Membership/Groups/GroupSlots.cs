@@ -18,6 +18,9 @@ public static class GroupSlots
     /// <summary>At the top of the column beside the discussions.</summary>
     public sealed record Upcoming(GroupView View) : ISlot;
 
+    /// <summary>Below the officers.</summary>
+    public sealed record Contacts(GroupView View) : ISlot;
+
     public sealed record MeetingsTab(GroupView View, Standing? Standing, ImmutableArray<RosterRow> Roster) : ISlot;
 
     public sealed record BillsTab(GroupView View) : ISlot;

@@ -33,7 +33,8 @@ internal static class LeagueSeed
         // Before it opens, so that it is never open to everyone.
         if (group.Eligibility is { } eligibility)
             position = await door.Send(group.Group, $"eligibility-{group.Group}", new GroupCommand.SetEligibility(eligibility), cancel);
-        if (Joining.MayBeOpen(group.Kind))
+        // A caucus takes requests from its founding.
+        if (Joining.MayBeOpen(group.Kind) && group.Kind != GroupKind.Caucus)
             position = await door.Send(group.Group, $"open-{group.Group}", new GroupCommand.SetOpen(true), cancel);
         // Sent together, appended together.
         var allotted = await Task.WhenAll(League.Allotments.Where(seats => seats.Group == group.Group)

@@ -33,6 +33,7 @@ public sealed partial class PublicGroupPage
     private ImmutableArray<CityRow> cities = [];
     private string? introduction;
     private Refusal? hindrance;
+    private bool isWaiting;
 
     /// <summary>The viewer's own division or department, where this one isn't theirs.</summary>
     private GroupRow? instead;
@@ -53,7 +54,8 @@ public sealed partial class PublicGroupPage
 
     protected override bool IsThere => group is not null;
 
-    protected override FormHandler[] Handlers => [On<JoinInput>(_ => Join()), On<LeaveInput>(_ => Leave())];
+    protected override FormHandler[] Handlers =>
+        [On<JoinInput>(_ => Join()), On<AskInput>(_ => AskToJoin()), On<WithdrawInput>(_ => Withdraw()), On<LeaveInput>(_ => Leave())];
 
     private GroupFamily Family => GroupFamily.Of(known.Kind)!;
 
@@ -62,12 +64,22 @@ public sealed partial class PublicGroupPage
     private string? Done => (Asked("done"), Seat) switch
     {
         ("join", not null) => "You have joined. Its agendas will come to your inbox.",
+        ("ask", null) when isWaiting => "Your request was sent.",
+        ("withdraw", null) when !isWaiting => "You withdrew your request.",
         ("leave", null) => "You have left this group.",
         _ => null,
     };
 
+    private string Status => Seat switch
+    {
+        not null => "You belong to this group.",
+        _ when isWaiting => "Your request is waiting for approval. The answer comes to your inbox.",
+        _ => hindrance?.Sentence ?? WayIn,
+    };
+
     private string WayIn => known switch
     {
+        { IsOpen: true, NeedsApproval: true } => "Any official of a member city can ask to join. Its officers approve new members.",
         { IsOpen: true, Kind: GroupKind.Division } => "Any official of a member city in this division can join.",
         { IsOpen: true, Eligibility.Titles.IsEmpty: false } => "Officials who do this work for a member city can join.",
         { IsOpen: true, Eligibility.Cities.IsEmpty: false } => "Any official of a member city listed below can join.",
@@ -94,6 +106,8 @@ public sealed partial class PublicGroupPage
         if (Viewer is not null && Seat is null && known.IsOpen)
         {
             hindrance = await JoinOffer.Against(Grains, id, Viewer);
+            isWaiting = hindrance == GroupRefusals.NeedsApproval
+                && JoinRequests.IsPending((await Topics.Read(RoundId.ToJoin(id), Viewer)).View?.Find(Viewer.Member));
             if (hindrance == GroupRefusals.OtherDivision || hindrance == GroupRefusals.OtherOffice)
                 instead = (await JoinOffer.OpenTo(Grains, groups.Where(row => row.Kind == known.Kind), Viewer)).FirstOrDefault();
         }
@@ -147,6 +161,22 @@ public sealed partial class PublicGroupPage
             Refuse(Viewer is null ? WebRefusals.SignInFirst : GroupRefusals.OnlyOfficials);
     }
 
+    private async Task AskToJoin()
+    {
+        if (Viewer?.Standing.Home is { } city)
+            await Send(RoundId.ToJoin(group!.Group), new RoundCommand.AskToJoin(group.Group, city), $"/league/{Slug}?done=ask");
+        else
+            Refuse(Viewer is null ? WebRefusals.SignInFirst : GroupRefusals.OnlyOfficials);
+    }
+
+    private async Task Withdraw()
+    {
+        if (Viewer is null)
+            Refuse(WebRefusals.SignInFirst);
+        else
+            await Send(RoundId.ToJoin(group!.Group), new RoundCommand.Withdraw(), $"/league/{Slug}?done=withdraw");
+    }
+
     private async Task Leave()
     {
         if (Viewer is null)
@@ -156,6 +186,10 @@ public sealed partial class PublicGroupPage
     }
 
     private sealed record JoinInput;
+
+    private sealed record AskInput;
+
+    private sealed record WithdrawInput;
 
     private sealed record LeaveInput;
 }

@@ -29,7 +29,8 @@ public sealed class GroupDeciderTests
     {
         var longest = new string('n', GroupDecider.MaxNameLength);
 
-        Group.When(new GroupCommand.Found(longest, GroupKind.Caucus, ""), By.TheHub).ThenRecorded(new GroupEvent.Founded(longest, GroupKind.Caucus, ""));
+        Group.When(new GroupCommand.Found(longest, GroupKind.Division, ""), By.TheHub)
+            .ThenRecorded(new GroupEvent.Founded(longest, GroupKind.Division, ""));
         Group.When(new GroupCommand.Found(longest + "n", GroupKind.Caucus, ""), By.TheHub).ThenRefused(GroupRefusals.NameMissing);
         Group.When(new GroupCommand.Found("", GroupKind.Caucus, ""), By.TheHub).ThenRefused(GroupRefusals.NameMissing);
     }

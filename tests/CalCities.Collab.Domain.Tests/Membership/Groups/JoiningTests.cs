@@ -28,6 +28,21 @@ public sealed class JoiningTests
     }
 
     [Fact]
+    public void A_new_caucus_needs_approval_until_an_officer_turns_that_off()
+    {
+        var (id, off) = (new GroupId("latino"), new GroupCommand.RequireApproval(false));
+        var caucus = new FakeGroup(id.Stream).Knowing(Join.City.Stream, Davis)
+            .When(new GroupCommand.Found("Latino", GroupKind.Caucus, ""), Staff).After;
+        caucus.When(Join, Official).ThenRefused(GroupRefusals.NeedsApproval);
+        caucus.When(off, By.Person("member", new Seat(id, Role.Member))).ThenRefused(GroupRefusals.OnlyChairOrStaff);
+        Open("valley").When(off, Staff).ThenRefused(GroupRefusals.OnlyCaucusesApprove);
+
+        var open = caucus.When(off, By.Person("chair", new Seat(id, Role.Chair))).ThenRecorded(new GroupEvent.ApprovalRequired(false));
+        open.When(Join, Official).ThenRecorded(new GroupEvent.SeatFilled(new("davis"), Role.Member));
+        Assert.Equal([false, true], new[] { caucus, open }.Select(one => ((GroupFact)GroupDecider.Tell(one.State)!).AllowsSelfJoin()));
+    }
+
+    [Fact]
     public void Nobody_seats_themselves_in_a_committee_in_another_division_or_for_a_city_that_is_not_theirs_or_no_member()
     {
         Group("eq", GroupKind.PolicyCommittee).When(new GroupCommand.SetOpen(true), Staff).ThenRefused(GroupRefusals.NeverOpen);

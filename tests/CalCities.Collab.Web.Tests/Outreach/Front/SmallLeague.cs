@@ -30,7 +30,7 @@ public class SmallLeague : IAsyncLifetime
         await Host.Do(Valley, new GroupCommand.Found("Valley", GroupKind.Division, "A region."));
         await Host.Do(Latino, new GroupCommand.Found("Latino", GroupKind.Caucus, "A caucus."));
         await Host.Do(GroupId.Board, new GroupCommand.Found("Board", GroupKind.Board, "Decides."));
-        await Host.Do(Latino, new GroupCommand.SetOpen(true));
+        await Host.Do(Latino, new GroupCommand.RequireApproval(false));
         await Host.Do(Eq, new GroupCommand.Allot(new(Valley.Value), 1));
         await Host.Do(new CityId("davis"), new CityCommand.Register("Davis", "Yolo", Valley));
         await Host.Do(new CityId("davis"), new CityCommand.Admit(new(1950, 1, 1)));

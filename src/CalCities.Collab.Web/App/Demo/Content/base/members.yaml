@@ -88,3 +88,16 @@ scripts:
       hasServed: true
       brings: We just finished our housing element. I would bring what we learned.
   - { by: staff, do: applications.pass, with: { member: cs-member-11, by: north-bay } }
+
+# A request waits for the Latino Caucus's president.
+- stream: round/join.latino
+  acts:
+  - { at: -2 16:20, by: cs-member-03, do: applications.ask-to-join, with: { group: latino, city: cs-member-03 } }
+
+- stream: group/latino
+  acts:
+  - { at: -8 09:00, by: staff, do: groups.name-lobbyist, with: { lobbyist: { member: staff, contact: "staff@example.org, 916-555-0142" } } }
+
+- stream: group/eq
+  acts:
+  - { at: -8 09:00, by: staff, do: groups.name-lobbyist, with: { lobbyist: { member: staff, contact: "staff@example.org, 916-555-0142" } } }

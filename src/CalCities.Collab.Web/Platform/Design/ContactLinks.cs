@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace CalCities.Collab.Briefings;
+namespace CalCities.Collab.Design;
 
 /// <summary>Finds the ways to reach someone in a line such as "Member Services, events@example.org, (916) 555-0100".</summary>
 internal static partial class ContactLinks

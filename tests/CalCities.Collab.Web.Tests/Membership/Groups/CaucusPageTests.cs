@@ -1,0 +1,107 @@
+using Bunit;
+using CalCities.Collab.Accounts;
+using CalCities.Collab.Cities;
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+using CalCities.Collab.PolicyAreas;
+using CalCities.Collab.SignIn;
+using CalCities.Collab.Threads;
+using CalCities.Collab.Today;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Authorization;
+
+namespace CalCities.Collab.Groups;
+
+/// <summary>Requests to join and the lobbyist, with several people's pages open at once.</summary>
+public sealed class CaucusPageTests : PagesOnAHub
+{
+    private const string Notices = "ul[aria-label=Notifications] b", Private = "a[href^='/threads/ours']";
+    private const string Card = "[aria-labelledby=lobbyist] a";
+
+    private GroupId latino;
+    private MemberId vice, mayor, staff;
+
+    protected override async Task Begin()
+    {
+        latino = await Hub.Found("latino", "Latino", GroupKind.Caucus);
+        await Do(new CityId("eureka"), new CityCommand.Register("Eureka", "Humboldt", await Hub.Found("n", "North", GroupKind.Division)));
+        await Do(new CityId("eureka"), new CityCommand.Admit(new(1950, 1, 1)));
+        vice = await Hub.Join("vice", "Mayor", "Davis", seats: (latino, Role.ViceChair));
+        mayor = await Hub.Join("mayor", "Mayor", "Eureka");
+        staff = await Hub.Join("staff", "Legislative staff", null, Duty.Staff);
+        await Send(vice, new ThreadId("ours"), new ThreadCommand.Open(latino, null, "Between us", Readers.GroupOnly));
+        await Send(vice, new ThreadId("ours"), new ThreadCommand.Post(new("first"), null, null, Stance.None, "Hello", []));
+        await Hub.CaughtUp();
+    }
+
+    [Fact]
+    public async Task Whoever_asks_to_join_reads_the_caucuss_discussions_only_while_an_officers_approval_stands()
+    {
+        var (page, inbox, toDos) = (Open(mayor, latino), As<InboxPage>(mayor), As<ToDoList>(vice));
+        await Press(page, "Ask to join");
+        await Press(page, "Withdraw my request");
+        await Press(page, "Ask to join");
+        await Shows(page, "header .chip", "Waiting for approval");
+        await Shows(toDos, "a[href='/groups/latino?tab=people']", "Review: Latino Caucus");
+        await Shows(As<InboxPage>(vice), "a[href$='tab=people'] b", "New: A request to join the Latino Caucus is waiting for your answer.");
+        Assert.Empty(page.FindAll(Private));
+
+        GoTo("tab=people");
+        var officers = Open(vice, latino);
+        await Press(officers, "Decline");
+        await Shows(inbox, Notices, "New: Your request to join the Latino Caucus was declined. Its officers can tell you more.");
+        await Shows(toDos, ".item");
+        await Shows(page, "header .chip", "Request declined");
+
+        await Press(officers, "Approve instead");
+        await Shows(inbox, Notices, "New: You joined Latino as a member, so see what is coming up there.");
+        GoTo("tab=discussions");
+        await page.WaitForAssertionAsync(() => Assert.NotEmpty(page.FindAll(Private)), Patience);
+
+        GoTo("tab=people");
+        await Press(officers, "Decline instead");
+        await Shows(page, "#roster", "Roster 1 seated");
+        GoTo("tab=settings");
+        await Press(officers, "Let any official join");
+        await Shows(page, "header button.primary", "Join");
+    }
+
+    [Fact]
+    public async Task A_groups_lobbyist_is_its_areas_lead_until_staff_name_someone_or_nobody()
+    {
+        var (eq, other) = (await Hub.Found("eq", "Environmental Quality"), await Hub.Join("other", "Advocate", null, Duty.Staff));
+        await Hub.Grains.GetGrain<IContactGrain>(staff.Value).Save(new("lead@example.org", ""));
+        var rules = AreaRulesView.Unchanged.Of(eq) with { Lead = staff };
+        await Send(staff, AreaRulesId.League, new AreaRulesCommand.Set(Area: eq, Rules: rules, Shown: 0));
+        await Hub.CaughtUp();
+        var page = Open(mayor, eq);
+        await Shows(page, Card, "Legislative staff", "lead@example.org");
+
+        await Send(staff, eq, new GroupCommand.NameLobbyist(new(other, "Call (916) 555-0100")));
+        await Shows(page, Card, "Advocate", "(916) 555-0100");
+        await Send(staff, eq, new GroupCommand.NameLobbyist(Lobbyist.Nobody));
+        await Shows(page, Card);
+    }
+
+    private static async Task Press(IRenderedComponent<GroupPage> page, string words)
+    {
+        await page.WaitForAssertionAsync(() => Assert.Contains(page.FindAll("button"), button => Words(button) == words), Patience);
+        await page.InvokeAsync(() => page.FindAll("button").Single(button => Words(button) == words).ClickAsync(new()));
+    }
+
+    private async Task<AuthenticationState> Session(MemberId member)
+    {
+        var pass = await Hub.Grains.GetGrain<IAccessGrain>(member.Value).Begin("A browser", "test");
+        return new(SignedIn.Principal(new(member, pass), member.Value));
+    }
+
+    private IRenderedComponent<T> As<T>(MemberId member) where T : IComponent => Render<T>(p => p.AddCascadingValue(Session(member)));
+
+    private IRenderedComponent<GroupPage> Open(MemberId member, GroupId group) =>
+        Render<GroupPage>(p => p.AddCascadingValue(Session(member)).Add(page => page.Slug, group.Value));
+
+    private async Task Send<TCommand, TEvent>(MemberId by, IAggregateId<TCommand, TEvent> to, TCommand command)
+        where TCommand : class, ICommand => Assert.IsType<Outcome.Recorded>(await Hub.Door.Execute(
+            Caller.InProcess(by), to, new(Guid.NewGuid().ToString("N")), command, Xunit.TestContext.Current.CancellationToken));
+}
