@@ -1,6 +1,7 @@
 using CalCities.Collab.Groups;
 using CalCities.Collab.Kernel;
 using CalCities.Collab.Members;
+using CalCities.Collab.Threads;
 
 namespace CalCities.Collab.Conversations;
 
@@ -21,6 +22,14 @@ public abstract record ConversationCommand : ICommand
     /// <summary>What they were about to say was refused: that act makes them no participant.</summary>
     [GenerateSerializer, Immutable, Alias("conversations.leave")]
     public sealed record Leave(MemberId Member, CommandId Act) : ConversationCommand;
+
+    /// <summary>A thread in which they have spoken now has this subject. It is never refused, since it has happened.</summary>
+    [GenerateSerializer, Immutable, Alias("conversations.link")]
+    public sealed record Link(MemberId Member, LocalBody Body, string Subject, ThreadId Thread) : ConversationCommand;
+
+    /// <summary>Undoes a link. What they said while the thread had this subject still counts.</summary>
+    [GenerateSerializer, Immutable, Alias("conversations.unlink")]
+    public sealed record Unlink(MemberId Member, ThreadId Thread) : ConversationCommand;
 
     /// <summary>The member has read the warning and goes on.</summary>
     [GenerateSerializer, Immutable, Alias("conversations.take-note")]

@@ -8,7 +8,11 @@ namespace CalCities.Collab.Conversations;
 
 /// <summary>What the door may know of it: who takes part, and who has taken note of the warning; by member id.</summary>
 [GenerateSerializer, Immutable, Alias("conversations.fact")]
-public sealed record ConversationFact(ImmutableSortedDictionary<string, Part> Parts, ImmutableSortedSet<string> Warned) : Fact;
+public sealed record ConversationFact(ImmutableSortedDictionary<string, Part> Parts, ImmutableSortedSet<string> Warned) : Fact
+{
+    /// <summary>More than half of the body's seats, vacant ones too.</summary>
+    public static bool IsMajority(int members, int size) => 2 * members > size;
+}
 
 /// <summary>A member's part: for good once an act of theirs is recorded (Stays), else as long as acts are under way.</summary>
 [GenerateSerializer, Immutable, Alias("conversations.part")]
@@ -37,6 +41,8 @@ public sealed class ConversationDecider : IDecider<Conversation, ConversationCom
     /// <summary>A member's acts under way at once: a person has one or two pages open, a program its retries.</summary>
     public const int MaxUnderWay = 20;
 
+    private const string LinkPrefix = $"{CommandId.PolicyPrefix}link:";
+
     public static Conversation Initial => new Conversation.Silent();
     public static int FoldVersion => 1;
 
@@ -47,7 +53,8 @@ public sealed class ConversationDecider : IDecider<Conversation, ConversationCom
 
             (_, ConversationCommand.Enter c) when PartOf(state, c.Member) is { Stays: true } or { UnderWay.Count: >= MaxUnderWay } => Decision<ConversationEvent>.Accept(),
             (_, ConversationCommand.Enter c) when PartOf(state, c.Member) is { UnderWay: var under } && under.Contains(c.Act.Value) => Decision<ConversationEvent>.Accept(),
-            (_, ConversationCommand.Enter c) when IsMajority(Others(state, c.Member) + 1, c.Size) && Against(state, c) is { } refusal => refusal,
+            (_, ConversationCommand.Enter c)
+                when ConversationFact.IsMajority(Others(state, c.Member) + 1, c.Size) && Against(state, c) is { } refusal => refusal,
             (_, ConversationCommand.Enter c) => new ConversationEvent.Entered(c.Member, c.Body, c.Subject, c.Act),
 
             (_, ConversationCommand.Stay c) => PartOf(state, c.Member) is { Stays: false } ? new ConversationEvent.Stayed(c.Member, c.Act) : Decision<ConversationEvent>.Accept(),
@@ -55,6 +62,8 @@ public sealed class ConversationDecider : IDecider<Conversation, ConversationCom
                 ? new ConversationEvent.Left(c.Member, c.Act)
                 : Decision<ConversationEvent>.Accept(),
 
+            (_, ConversationCommand.Link c) => Link(PartOf(state, c.Member), c),
+            (_, ConversationCommand.Unlink c) => Unlink(PartOf(state, c.Member), c),
             (_, ConversationCommand.TakeNote) => TakeNote(state, given.Actor),
 
             _ => throw new UnreachableException($"No rule for {command.GetType().Name} in {state.GetType().Name}."),
@@ -70,14 +79,12 @@ public sealed class ConversationDecider : IDecider<Conversation, ConversationCom
             (Conversation.UnderWay s, ConversationEvent.Left e) =>
                 PartOf(s, e.Member)!.UnderWay.Remove(e.Act.Value) is { IsEmpty: false } left ? With(s, e.Member, new Part(false, left))
                 : s with { Known = s.Known with { Parts = s.Known.Parts.Remove(e.Member.Value) } },
+            (Conversation.UnderWay, ConversationEvent.Linked or ConversationEvent.Unlinked) => state,
             (Conversation.UnderWay s, ConversationEvent.NoteTaken e) => s with { Known = s.Known with { Warned = s.Known.Warned.Add(e.Member.Value) } },
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
         };
 
     public static Fact? Tell(Conversation state) => state is Conversation.UnderWay s ? s.Known : null;
-
-    /// <summary>More than half of the body's seats, vacant ones too.</summary>
-    internal static bool IsMajority(int members, int size) => 2 * members > size;
 
     private static Refusal? Against(Conversation state, ConversationCommand.Enter c) => c.Mode switch
     {
@@ -85,6 +92,24 @@ public sealed class ConversationDecider : IDecider<Conversation, ConversationCom
         GuardMode.Warn => state is Conversation.UnderWay s && s.Known.Warned.Contains(c.Member.Value) ? null : ConversationRefusals.MajorityWarning,
         _ => ConversationRefusals.MajorityOfCouncil,
     };
+
+    private static Decision<ConversationEvent> Link(Part? part, ConversationCommand.Link c)
+    {
+        if (part is { Stays: true })
+            return Decision<ConversationEvent>.Accept();
+        var entered = new ConversationEvent.Entered(c.Member, c.Body, c.Subject, new(LinkPrefix + c.Thread.Value));
+        return Decision<ConversationEvent>.Accept([entered, new ConversationEvent.Linked(c.Member)]);
+    }
+
+    private static Decision<ConversationEvent> Unlink(Part? part, ConversationCommand.Unlink c)
+    {
+        var left = new ConversationEvent.Left(c.Member, new(LinkPrefix + c.Thread.Value));
+        if (part is null || !part.UnderWay.Contains(left.Act.Value))
+            return Decision<ConversationEvent>.Accept();
+        if (part.UnderWay.Remove(left.Act.Value).Any(act => act.StartsWith(LinkPrefix, StringComparison.Ordinal)))
+            return left;
+        return Decision<ConversationEvent>.Accept([left, new ConversationEvent.Unlinked(c.Member)]);
+    }
 
     private static Decision<ConversationEvent> TakeNote(Conversation state, Actor actor) =>
         ConversationRights.TakeNote.Against(

@@ -20,4 +20,12 @@ public abstract record ConversationEvent
 
     [GenerateSerializer, Immutable, Alias("conversations.note-taken.v1")]
     public sealed record NoteTaken(MemberId Member) : ConversationEvent;
+
+    /// <summary>They have spoken in a thread that got this subject later. That counts as an act that stays under way.</summary>
+    [GenerateSerializer, Immutable, Alias("conversations.linked.v1")]
+    public sealed record Linked(MemberId Member) : ConversationEvent;
+
+    /// <summary>The last such thread has lost this subject again.</summary>
+    [GenerateSerializer, Immutable, Alias("conversations.unlinked.v1")]
+    public sealed record Unlinked(MemberId Member) : ConversationEvent;
 }

@@ -8,7 +8,8 @@ namespace CalCities.Collab.Conversations;
 /// <summary>Who may do what with a council's part in a conversation.</summary>
 public sealed class ConversationRights : IRights
 {
-    public static readonly Right Count = new("any", ActorKinds.Rule, ConversationRefusals.OnlyTheDoor, "conversations.enter", "conversations.stay", "conversations.leave");
+    public static readonly Right Count = new("any", ActorKinds.Rule, ConversationRefusals.OnlyTheDoor,
+        "conversations.enter", "conversations.stay", "conversations.leave", "conversations.link", "conversations.unlink");
 
     /// <summary>Of a council of which they are a member.</summary>
     public static readonly Right TakeNote = new("a warning to oneself", ActorKinds.Oneself, ConversationRefusals.NothingToNote, "conversations.take-note");

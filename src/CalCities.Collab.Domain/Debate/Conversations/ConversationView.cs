@@ -16,6 +16,8 @@ public sealed record ConversationView(ConversationId Id, CityId? City, string Su
         {
             ConversationEvent.Entered e => view with { City = e.Body.City, Subject = e.Subject },
             ConversationEvent.Stayed e => view with { Since = view.Since.SetItem(e.Member.Value, recorded.Time) },
+            ConversationEvent.Linked e => view with { Since = view.Since.SetItem(e.Member.Value, recorded.Time) },
+            ConversationEvent.Unlinked e => view with { Since = view.Since.Remove(e.Member.Value) },
             ConversationEvent.Left or ConversationEvent.NoteTaken => view,
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} is shown nowhere."),
         };

@@ -10,6 +10,12 @@ namespace CalCities.Collab.Threads;
 [GenerateSerializer, Immutable, Alias("threads.fact")]
 public sealed record ThreadFact(GroupId Group, BillId? Bill, string Title, Readers Readers) : Fact
 {
+    [Id(4)]
+    public bool IsDuplicate { get; init; }
+
+    [Id(5)]
+    public bool IsRemoved { get; init; }
+
     /// <summary>Whether someone of this standing may read it.</summary>
     public bool MayBeReadBy(Standing standing) => ThreadRights.MayRead(standing, Group, Readers);
 
@@ -59,6 +65,21 @@ public sealed record ThreadBook(ThreadFact About, ImmutableDictionary<string, En
     [Id(9)]
     public WithholdingState Withholding { get; init; } = WithholdingState.None;
 
+    /// <summary>The ids of everyone who has written or answered anything in it.</summary>
+    [Id(10)]
+    public ImmutableHashSet<string> Writers { get; init; } = ImmutableHashSet.Create<string>(StringComparer.Ordinal);
+
+    /// <summary>Who closed it last.</summary>
+    [Id(11)]
+    public MemberId? ClosedBy { get; init; }
+
+    [Id(12)]
+    public ImmutableArray<AnswerRequest> Requests { get; init; } = [];
+
+    /// <summary>How many motions had been proposed when its bill last changed.</summary>
+    [Id(13)]
+    public int ProposalsBeforeBill { get; init; }
+
     public Entry? this[PostId id] => id.Value is { } key && Posts.TryGetValue(key, out var entry) ? entry : null;
 }
 
@@ -91,6 +112,10 @@ public sealed record Entry(MemberId Author, bool IsReply, ImmutableArray<int> Le
     /// <summary>The hashes of all files that it came with.</summary>
     [Id(11)]
     public ImmutableArray<string> AllAttachments { get; init; } = [];
+
+    /// <summary>Who agreed with an earlier text, and has not taken that back.</summary>
+    [Id(12)]
+    public ImmutableHashSet<string> AgreedEarlier { get; init; } = ImmutableHashSet.Create<string>(StringComparer.Ordinal);
 }
 
 [GenerateSerializer, Alias("threads.state.post")]

@@ -27,6 +27,6 @@ internal static class HeadRules
         return new ThreadEvent.ReadersSet(ThreadDecider.Line(book, by), c.Readers);
     }
 
-    private static Refusal? Forbidden(ThreadBook book, Actor.Person by) =>
+    public static Refusal? Forbidden(ThreadBook book, Actor.Person by) =>
         ThreadRights.EditHead.Against(ThreadRights.To(by.Member, by.Standing, book.About.Group, book.OpenedBy));
 }

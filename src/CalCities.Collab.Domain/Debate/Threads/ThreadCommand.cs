@@ -17,15 +17,19 @@ public abstract record ThreadCommand : ICommand
 
     ImmutableArray<StreamId> ICommand.Needs => this switch
     {
-        Open { Bill: { } bill } c => [c.Group.Stream, bill.Stream],
-        Open c => [c.Group.Stream],
+        Open { Bill: { } bill } c => [c.Group.Stream, bill.Stream, .. StreamsOf(c.FirstPost?.Mentions ?? [])],
+        Open c => [c.Group.Stream, .. StreamsOf(c.FirstPost?.Mentions ?? [])],
+        SetBill { Bill: { } bill } => [bill.Stream],
+        Move c => [c.Group.Stream],
+        CloseAsDuplicate c => [c.Of.Stream],
         Post c => StreamsOf(c.Mentions),
         Edit c => StreamsOf(c.Mentions),
         _ => [],
     };
 
     bool ICommand.NeedsParents =>
-        this is Post { Passage: not null } or Propose or Reword or SuggestChange or Sound or OpenPoll or AnswerPoll or SendToAgenda;
+        this is Post { Passage: not null } or Propose or Reword or SuggestChange or Sound or OpenPoll or AnswerPoll or SendToAgenda
+            or AskGroup or RemindGroup;
 
     /// <summary>All threads on a bill are one conversation, whatever their groups; one without a bill is its own.</summary>
     ConversationTopic? ICommand.Joins(StreamId to, Fact? told) => (this, told) switch
@@ -41,11 +45,16 @@ public abstract record ThreadCommand : ICommand
     /// <summary>It tells others something of the matter itself. Keeping order and setting the agenda don't.</summary>
     private bool SpeaksToOthers => this is Post or Edit or Agree or Summarize or Propose or Reword or RestoreProposal
         or SuggestChange or AcceptChange or DeclineChange or Sound { Answer: not null }
-        or OpenPoll or AnswerPoll { Picks.IsDefaultOrEmpty: false };
+        or OpenPoll or AnswerPoll { Picks.IsDefaultOrEmpty: false } or SetStance { Stance: not Stance.None } or AskGroup;
 
     /// <summary>Opens the thread in a group, on a bill or (no bill) on a topic of the group's own.</summary>
     [GenerateSerializer, Immutable, Alias("threads.open")]
-    public sealed record Open(GroupId Group, BillId? Bill, string Title, Readers Readers) : ThreadCommand;
+    public sealed record Open(GroupId Group, BillId? Bill, string Title, Readers Readers) : ThreadCommand
+    {
+        /// <summary>If this post is refused, no thread is opened.</summary>
+        [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Post? FirstPost { get; init; }
+    }
 
     /// <summary>Writes a post. A reply answers a post that is no reply itself; a quote may be of any post. Every mention stands in the body as "@Mayor, Davis".</summary>
     [GenerateSerializer, Immutable, Alias("threads.post")]
@@ -66,7 +75,16 @@ public abstract record ThreadCommand : ICommand
 
     /// <summary>Puts another text in the place of one's own; the earlier ones stay readable. Mentions are those of the new text.</summary>
     [GenerateSerializer, Immutable, Alias("threads.edit")]
-    public sealed record Edit(PostId Id, string Body, ImmutableArray<MemberId> Mentions) : ThreadCommand;
+    public sealed record Edit(PostId Id, string Body, ImmutableArray<MemberId> Mentions) : ThreadCommand
+    {
+        /// <summary>The stance of the new text. Without it, the post shows its stance as given before the edit.</summary>
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Stance? Stance { get; init; }
+    }
+
+    /// <summary>A member takes a side without a post. None takes their stance back.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.set-stance")]
+    public sealed record SetStance(Stance Stance) : ThreadCommand;
 
     [GenerateSerializer, Immutable, Alias("threads.withdraw")]
     public sealed record Withdraw(PostId Id) : ThreadCommand;
@@ -103,6 +121,20 @@ public abstract record ThreadCommand : ICommand
     /// <summary>Limits a thread to its group. That can be undone only until something else happens in the thread.</summary>
     [GenerateSerializer, Immutable, Alias("threads.set-readers")]
     public sealed record SetReaders(Readers Readers) : ThreadCommand;
+
+    /// <summary>Sets, changes or removes the thread's bill. IsWarned goes on although a council's majority has then spoken.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.set-bill")]
+    public sealed record SetBill(BillId? Bill, bool IsWarned) : ThreadCommand;
+
+    [GenerateSerializer, Immutable, Alias("threads.move")]
+    public sealed record Move(GroupId Group) : ThreadCommand;
+
+    [GenerateSerializer, Immutable, Alias("threads.close-as-duplicate")]
+    public sealed record CloseAsDuplicate(ThreadId Of) : ThreadCommand;
+
+    /// <summary>Closes an empty thread, and takes it out of lists and search. Reopening undoes that.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.remove")]
+    public sealed record Remove : ThreadCommand;
 
     [GenerateSerializer, Immutable, Alias("threads.pin")]
     public sealed record Pin(PostId Id) : ThreadCommand;
@@ -172,7 +204,12 @@ public abstract record ThreadCommand : ICommand
 
     /// <summary>A member says whether they could support this version. No answer takes theirs back.</summary>
     [GenerateSerializer, Immutable, Alias("threads.sound")]
-    public sealed record Sound(int Proposal, int Version, Support? Answer) : ThreadCommand, IAboutProposal;
+    public sealed record Sound(int Proposal, int Version, Support? Answer) : ThreadCommand, IAboutProposal
+    {
+        /// <summary>Set by the hub for an answer by an emailed link. No program can send it.</summary>
+        [Id(3), JsonIgnore]
+        public bool IsByEmail { get; init; }
+    }
 
     [GenerateSerializer, Immutable, Alias("threads.open-poll")]
     public sealed record OpenPoll(string Question, PollKind Kind, ImmutableArray<string> Choices) : ThreadCommand
@@ -184,7 +221,23 @@ public abstract record ThreadCommand : ICommand
 
     /// <summary>Polls count from 1, choices from 0. No picks take one's answer back.</summary>
     [GenerateSerializer, Immutable, Alias("threads.answer-poll")]
-    public sealed record AnswerPoll(int Poll, ImmutableArray<int> Picks) : ThreadCommand, IAboutPoll;
+    public sealed record AnswerPoll(int Poll, ImmutableArray<int> Picks) : ThreadCommand, IAboutPoll
+    {
+        /// <inheritdoc cref="Sound.IsByEmail"/>
+        [Id(2), JsonIgnore]
+        public bool IsByEmail { get; init; }
+    }
+
+    /// <summary>Asks the group's members to answer a motion or poll by the end of a day. Sent again, it changes the day.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.ask-group")]
+    public sealed record AskGroup(GroupQuestion Question, DateOnly Due) : ThreadCommand;
+
+    /// <summary>Reminds those who have not answered, once a day at most.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.remind-group")]
+    public sealed record RemindGroup(GroupQuestion Question) : ThreadCommand;
+
+    [GenerateSerializer, Immutable, Alias("threads.stop-asking")]
+    public sealed record StopAsking(GroupQuestion Question) : ThreadCommand;
 
     [GenerateSerializer, Immutable, Alias("threads.set-poll")]
     public sealed record SetPoll(int Poll, bool IsOpen) : ThreadCommand, IAboutPoll;

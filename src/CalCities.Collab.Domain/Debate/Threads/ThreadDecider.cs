@@ -41,7 +41,7 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
     public const int MaxOutcomeLength = 600;
 
     public static DiscussionThread Initial => new DiscussionThread.Unopened();
-    public static int FoldVersion => 7;
+    public static int FoldVersion => 8;
 
     public static Decision<ThreadEvent> Decide(DiscussionThread state, ThreadCommand command, Circumstances given) =>
         given.Actor is Actor.Person person ? Decide(state, command, person, given) : ThreadRefusals.OnlyPeople;
@@ -55,13 +55,13 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (_, ThreadCommand.Open) => ThreadRefusals.AlreadyOpened,
             (_, _) when !ThreadRights.MayWrite(by.Standing, BookOf(state).About.Group) => ThreadRefusals.NoSeat,
 
+            (DiscussionThread.Closed t, ThreadCommand.Reopen) => RepairRules.Reopen(t.Book, by),
             (_, ThreadCommand.Close or ThreadCommand.Reopen or ThreadCommand.Pin or ThreadCommand.Unpin)
                 when !ThreadRights.MayChair(by.Standing, BookOf(state).About.Group) => ThreadRefusals.OnlyTheChair,
             (_, ThreadCommand.Hide or ThreadCommand.Unhide)
                 when !ThreadRights.MayHide(by.Standing, BookOf(state).About.Group) => ThreadRefusals.OnlyChairOrStaff,
 
             (_, ThreadCommand.Close c) => Close(state, c, by),
-            (DiscussionThread.Closed t, ThreadCommand.Reopen) => new ThreadEvent.Reopened(Line(t.Book, by)),
             (DiscussionThread.Open, ThreadCommand.Reopen) => Decision<ThreadEvent>.Accept(),
 
             (_, ThreadCommand.Pin c) => Pin(BookOf(state), c, by),
@@ -79,6 +79,11 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (_, ThreadCommand.RemoveAttachment c) => AttachmentRules.Remove(BookOf(state), c, by),
             (_, ThreadCommand.Retitle c) => HeadRules.Retitle(BookOf(state), c, by),
             (_, ThreadCommand.SetReaders c) => HeadRules.SetReaders(BookOf(state), c, by),
+            (_, ThreadCommand.SetBill c) => RepairRules.SetBill(BookOf(state), c, by, given),
+            (_, ThreadCommand.Move c) => RepairRules.Move(BookOf(state), c, by, given),
+            (_, ThreadCommand.CloseAsDuplicate c) => RepairRules.CloseAsDuplicate(state, c, by, given),
+            (_, ThreadCommand.Remove) => RepairRules.Remove(state, by),
+            (_, ThreadCommand.StopAsking c) => AskingRules.Stop(BookOf(state), c, by),
             (_, ThreadCommand.RequestWithholding c) => WithholdingRules.Request(BookOf(state), c, by),
             (_, ThreadCommand.DecideWithholding c) => WithholdingRules.Decide(BookOf(state), c, by),
 
@@ -90,6 +95,9 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             (DiscussionThread.Open t, ThreadCommand.Announce c) => AnnouncementRules.Announce(t.Book, c, by),
             (DiscussionThread.Open t, ThreadCommand.Agree c) => Agree(t.Book, c, by, given),
             (DiscussionThread.Open t, ThreadCommand.TakeBackAgreement c) => TakeBackAgreement(t.Book, c, by),
+            (DiscussionThread.Open t, ThreadCommand.SetStance c) => SetStance(t.Book, c, by),
+            (DiscussionThread.Open t, ThreadCommand.AskGroup c) => AskingRules.Ask(t.Book, c, by, given),
+            (DiscussionThread.Open t, ThreadCommand.RemindGroup c) => AskingRules.Remind(t.Book, c, by, given),
             (DiscussionThread.Open t, ThreadCommand.Propose c) => ProposalRules.Propose(t.Book, c, by, given),
             (DiscussionThread.Open t, ThreadCommand.Reword c) => ProposalRules.Reword(t.Book, c, by, given),
             (DiscussionThread.Open t, ThreadCommand.RestoreProposal c) => ProposalRules.Restore(t.Book, c, by),
@@ -104,84 +112,28 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
             _ => throw new UnreachableException($"No rule for {command.GetType().Name} in {state.GetType().Name}."),
         };
 
-    public static DiscussionThread Fold(DiscussionThread state, Recorded<ThreadEvent> recorded)
-    {
-        var next = After(state, recorded);
-        var endsUndo = BookOf(next).MayWiden && recorded.Event is not (ThreadEvent.ReadersSet or ThreadEvent.Retitled);
-        return endsUndo ? WithBook(next, BookOf(next) with { MayWiden = false }) : next;
-    }
-
-    private static DiscussionThread After(DiscussionThread state, Recorded<ThreadEvent> recorded) =>
-        (state, recorded.Event) switch
-        {
-            (DiscussionThread.Unopened, ThreadEvent.Opened e) => new DiscussionThread.Open(new ThreadBook(
-                new ThreadFact(e.Group, e.Bill, e.Title, e.Readers),
-                ImmutableDictionary.Create<string, Entry>(StringComparer.Ordinal), ImmutableHashSet.Create<string>(StringComparer.Ordinal))
-            { OpenedBy = AuthorOf(recorded) }),
-
-            (DiscussionThread.Open t, ThreadEvent.Posted e) => t with
-            {
-                Book = t.Book with
-                {
-                    Posts = t.Book.Posts.Add(e.Post.Value, new Entry(AuthorOf(recorded), e.InReplyTo is not null, [e.Body.Length], PostState.Standing,
-                        ImmutableHashSet.Create<string>(StringComparer.Ordinal))
-                    {
-                        Mentions = e.Mentions,
-                        Number = t.Book.Posts.Count + 1,
-                        IsQuestion = e.Stance == Stance.Question,
-                        Attachments = e.Attachments is { } files ? [.. files.Select(file => file.Hash)] : [],
-                        AllAttachments = e.Attachments is { } all ? [.. all.Select(file => file.Hash)] : [],
-                    }),
-                },
-            },
-            (DiscussionThread.Open t, ThreadEvent.Edited e) =>
-                With(t, e.Post, entry => entry with { Lengths = entry.Lengths.Add(e.Body.Length), Mentions = e.Mentions }),
-            (DiscussionThread.Open t, ThreadEvent.Withdrawn e) => WithState(t, e.Post, PostState.Withdrawn),
-            (DiscussionThread.Open t, ThreadEvent.Announced e) => With(t, e.Post, entry => entry with { IsAnnounced = true }),
-            (DiscussionThread.Open t, ThreadEvent.Agreed e) => With(t, e.Post, entry => entry with { Agreed = entry.Agreed.Add(AuthorOf(recorded).Value) }),
-            (DiscussionThread.Open t, ThreadEvent.AgreementTakenBack e) => With(t, e.Post, entry => entry with { Agreed = entry.Agreed.Remove(AuthorOf(recorded).Value) }),
-
-            (DiscussionThread.Open t, ThreadEvent.Closed) => new DiscussionThread.Closed(t.Book, ""),
-            (DiscussionThread.Closed t, ThreadEvent.OutcomeStated e) => t with { Outcome = e.Text },
-            (DiscussionThread.Closed t, ThreadEvent.Reopened) => new DiscussionThread.Open(t.Book),
-
-            (not DiscussionThread.Unopened, ThreadEvent.Pinned e) => WithBook(state, BookOf(state) with { Pins = BookOf(state).Pins.Add(e.Post.Value) }),
-            (not DiscussionThread.Unopened, ThreadEvent.Unpinned e) => WithBook(state, BookOf(state) with { Pins = BookOf(state).Pins.Remove(e.Post.Value) }),
-            (not DiscussionThread.Unopened, ThreadEvent.Hidden e) => WithState(state, e.Post, PostState.Hidden),
-            (not DiscussionThread.Unopened, ThreadEvent.Unhidden e) => WithState(state, e.Post, PostState.Standing),
-            (not DiscussionThread.Unopened, ThreadEvent.AnswerMarked e) =>
-                With(state, e.Question, entry => entry with { Answer = e.Answer }),
-            (not DiscussionThread.Unopened, ThreadEvent.AttachmentRemoved e) =>
-                With(state, e.Post, entry => entry with { Attachments = entry.Attachments.Remove(e.Hash, StringComparer.Ordinal) }),
-            (not DiscussionThread.Unopened, ThreadEvent.Summarized) =>
-                WithBook(state, BookOf(state) with { SummaryRevision = BookOf(state).SummaryRevision + 1 }),
-            (not DiscussionThread.Unopened, ThreadEvent.Retitled e) =>
-                WithBook(state, BookOf(state) with { About = BookOf(state).About with { Title = e.Title } }),
-            (not DiscussionThread.Unopened, ThreadEvent.ReadersSet { Readers: var to }) => WithBook(state,
-                BookOf(state) with { About = BookOf(state).About with { Readers = to }, MayWiden = to == Readers.GroupOnly }),
-            (not DiscussionThread.Unopened, IAboutWithholding) =>
-                WithBook(state, BookOf(state) with { Withholding = BookOf(state).Withholding.After(recorded) }),
-            (not DiscussionThread.Unopened, IAboutProposal) =>
-                WithBook(state, BookOf(state) with { Proposals = Proposal.Fold(BookOf(state).Proposals, recorded) }),
-            (not DiscussionThread.Unopened, IAboutPoll) =>
-                WithBook(state, BookOf(state) with { Polls = StrawPoll.Fold(BookOf(state).Polls, recorded) }),
-            (not DiscussionThread.Unopened, IAboutSubmission) =>
-                WithBook(state, BookOf(state) with { Submissions = Submission.Fold(BookOf(state).Submissions, recorded) }),
-
-            _ => throw new UnreachableException($"{recorded.Event.GetType().Name} can't follow {state.GetType().Name}."),
-        };
+    public static DiscussionThread Fold(DiscussionThread state, Recorded<ThreadEvent> recorded) => ThreadFold.After(state, recorded);
 
     public static Fact? Tell(DiscussionThread state) => state is DiscussionThread.Unopened ? null : BookOf(state).About;
 
     private static Decision<ThreadEvent> Open(ThreadCommand.Open c, Actor.Person by, Circumstances given)
     {
-        var title = PlainText.Line(c.Title);
+        if (given.Fact<GroupFact>(c.Group.Stream) is not { HasEnded: false } group)
+            return ThreadRefusals.NoSuchGroup;
+        if (!ThreadRights.MayWrite(by.Standing, c.Group))
+            return ThreadRefusals.NoSeat;
         var bill = c.Bill is { } id ? given.Fact<BillFact>(id.Stream) : null;
-        return given.Fact<GroupFact>(c.Group.Stream) is not { HasEnded: false } group ? ThreadRefusals.NoSuchGroup
-            : !ThreadRights.MayWrite(by.Standing, c.Group) ? ThreadRefusals.NoSeat
-            : c.Bill is not null && bill is null ? ThreadRefusals.NoSuchBill
-            : title.Length > MaxTitleLength || PlainText.IsBlank(title) ? ThreadRefusals.BadTitle
-            : new ThreadEvent.Opened(Byline.Of(by.Standing, c.Group), c.Group, group.Name, c.Bill, bill?.Number, title, c.Readers);
+        if (c.Bill is not null && bill is null)
+            return ThreadRefusals.NoSuchBill;
+        var title = PlainText.Line(c.Title);
+        if (!PlainText.Fits(title, MaxTitleLength))
+            return ThreadRefusals.BadTitle;
+
+        var opened = new ThreadEvent.Opened(Byline.Of(by.Standing, c.Group), c.Group, group.Name, c.Bill, bill?.Number, title, c.Readers);
+        if (c.FirstPost is null)
+            return opened;
+        var posted = Post(ThreadFold.NewBook(opened, by.Member), c.FirstPost, by, given);
+        return posted.Refusal is null ? Decision<ThreadEvent>.Accept([opened, .. posted.Events]) : posted;
     }
 
     private static Decision<ThreadEvent> Close(DiscussionThread state, ThreadCommand.Close c, Actor.Person by)
@@ -234,6 +186,8 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         var post = book[c.Id]!;
         if (post.Lengths.Length > MaxEdits)
             return ThreadRefusals.TooManyEdits;
+        if (c.Stance is { } stance && (post.IsQuestion ? ThreadRefusals.NotASide : AgainstSide(book, stance, by)) is { } noStance)
+            return noStance;
         var named = c.Mentions.IsDefault ? [] : c.Mentions;
         if (named.Length > MaxMentions)
             return ThreadRefusals.TooManyMentions;
@@ -243,8 +197,22 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         var added = named.RemoveAll(member => staying.Any(mention => mention.Member == member));
         if ((Unacceptable(book, body, added, given) ?? AnswersFellow(given, named)) is { } against)
             return against;
-        return new ThreadEvent.Edited(c.Id, body, [.. staying, .. Mentioned(added, given)]);
+        return new ThreadEvent.Edited(c.Id, body, [.. staying, .. Mentioned(added, given)]) { Stance = c.Stance };
     }
+
+    private static Decision<ThreadEvent> SetStance(ThreadBook book, ThreadCommand.SetStance c, Actor.Person by)
+    {
+        if ((ThreadRights.TakeStance.Against(by.Standing.To(book.About.Group)) ?? AgainstSide(book, c.Stance, by)) is { } refusal)
+            return refusal;
+        return new ThreadEvent.StanceSet(Line(book, by), c.Stance);
+    }
+
+    private static Refusal? AgainstSide(ThreadBook book, Stance stance, Actor.Person by) => stance switch
+    {
+        Stance.None => null,
+        Stance.For or Stance.IfAmended or Stance.Against => ThreadRights.TakeStance.Against(by.Standing.To(book.About.Group)),
+        _ => ThreadRefusals.NotASide,
+    };
 
     private static Decision<ThreadEvent> Withdraw(ThreadBook book, ThreadCommand.Withdraw c, Actor.Person by) =>
         book[c.Id] is { State: PostState.Withdrawn } gone && gone.Author == by.Member ? Decision<ThreadEvent>.Accept()
@@ -270,8 +238,9 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
         book[c.Id] switch
         {
             null => ThreadRefusals.NoSuchPost,
-            var post when !post.Agreed.Contains(by.Member.Value) => Decision<ThreadEvent>.Accept(),
-            _ => new ThreadEvent.AgreementTakenBack(c.Id),
+            var post when post.Agreed.Contains(by.Member.Value) || post.AgreedEarlier.Contains(by.Member.Value) =>
+                new ThreadEvent.AgreementTakenBack(c.Id),
+            _ => Decision<ThreadEvent>.Accept(),
         };
 
     private static Decision<ThreadEvent> Pin(ThreadBook book, ThreadCommand.Pin c, Actor.Person by) =>
@@ -366,28 +335,12 @@ public sealed class ThreadDecider : IDecider<DiscussionThread, ThreadCommand, Th
 
     internal static Byline Line(ThreadBook book, Actor.Person by) => Byline.Of(by.Standing, book.About.Group);
 
-    private static ThreadBook BookOf(DiscussionThread state) => state switch
+    internal static ThreadBook BookOf(DiscussionThread state) => state switch
     {
         DiscussionThread.Open t => t.Book,
         DiscussionThread.Closed t => t.Book,
         _ => throw new UnreachableException("A thread that nobody opened keeps nothing."),
     };
-
-    private static DiscussionThread WithBook(DiscussionThread state, ThreadBook book) => state switch
-    {
-        DiscussionThread.Open t => t with { Book = book },
-        DiscussionThread.Closed t => t with { Book = book },
-        _ => throw new UnreachableException("A thread that nobody opened keeps nothing."),
-    };
-
-    private static DiscussionThread With(DiscussionThread state, PostId id, Func<Entry, Entry> change)
-    {
-        var book = BookOf(state);
-        return WithBook(state, book with { Posts = book.Posts.SetItem(id.Value, change(book.Posts[id.Value])) });
-    }
-
-    private static DiscussionThread WithState(DiscussionThread state, PostId id, PostState to) =>
-        With(state, id, entry => entry with { State = to });
 
     internal static MemberId AuthorOf(Recorded<ThreadEvent> recorded) =>
         recorded.Actor.Member ?? throw new UnreachableException("A thread's events are all acts of a person.");

@@ -15,6 +15,11 @@ public abstract record ThreadEvent
 {
     private ThreadEvent() { }
 
+    /// <summary>Whether the open-meeting guard counted its command.</summary>
+    internal bool SpeaksToOthers() => this is Opened or Posted or Edited or Agreed or Summarized or Proposed or Reworded or ProposalRestored
+        or ChangeSuggested or ChangeAccepted or ChangeDeclined or Sounded { Answer: not null }
+        or PollOpened or PollAnswered { Picks.IsEmpty: false } or StanceSet { Stance: not Stance.None } or GroupAsked;
+
     /// <summary>The group's name and the bill's number ("AB 831") are those of that day.</summary>
     [GenerateSerializer, Immutable, Alias("threads.opened.v1")]
     public sealed record Opened(Byline By, GroupId Group, string GroupName, BillId? Bill, string? BillNumber, string Title, Readers Readers)
@@ -42,6 +47,10 @@ public abstract record ThreadEvent
     [GenerateSerializer, Immutable, Alias("threads.edited.v1")]
     public sealed record Edited(PostId Post, string Body, ImmutableArray<Mention> Mentions) : ThreadEvent
     {
+        /// <summary>Null where its author didn't say which stance the new text has.</summary>
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Stance? Stance { get; init; }
+
         /// <summary>The text as it reads on one line, without its marks.</summary>
         public string Words => PostWords.Marked(Body);
     }
@@ -58,6 +67,9 @@ public abstract record ThreadEvent
     [GenerateSerializer, Immutable, Alias("threads.agreement-taken-back.v1")]
     public sealed record AgreementTakenBack(PostId Post) : ThreadEvent;
 
+    [GenerateSerializer, Immutable, Alias("threads.stance-set.v1")]
+    public sealed record StanceSet(Byline By, Stance Stance) : ThreadEvent, ISigned;
+
     [GenerateSerializer, Immutable, Alias("threads.closed.v1")]
     public sealed record Closed(Byline By) : ThreadEvent, ISigned;
 
@@ -73,6 +85,27 @@ public abstract record ThreadEvent
 
     [GenerateSerializer, Immutable, Alias("threads.readers-set.v1")]
     public sealed record ReadersSet(Byline By, Readers Readers) : ThreadEvent, ISigned;
+
+    /// <summary>Speakers are the council members who had taken part. HasMajority doesn't say of which council.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.bill-set.v1")]
+    public sealed record BillSet(
+        Byline By, BillId? Before, BillId? Bill, string? BillNumber, ImmutableArray<CouncilSpeaker> Speakers, bool HasMajority)
+        : ThreadEvent, ISigned;
+
+    [GenerateSerializer, Immutable, Alias("threads.moved.v1")]
+    public sealed record Moved(Byline By, GroupId Before, GroupId Group, string GroupName) : ThreadEvent, ISigned;
+
+    /// <summary>Follows Closed. It has no title, since this thread's readers may not be the other's.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.duplicate-marked.v1")]
+    public sealed record DuplicateMarked(Byline By, ThreadId Of) : ThreadEvent, ISigned;
+
+    /// <summary>Follows Closed.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.removed.v1")]
+    public sealed record Removed(Byline By) : ThreadEvent, ISigned;
+
+    /// <summary>Follows Reopened in a thread that was removed.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.restored.v1")]
+    public sealed record Restored(Byline By) : ThreadEvent, ISigned;
 
     [GenerateSerializer, Immutable, Alias("threads.pinned.v1")]
     public sealed record Pinned(PostId Post, Byline By) : ThreadEvent, ISigned;
@@ -145,7 +178,11 @@ public abstract record ThreadEvent
     public sealed record ChangeWithdrawn(int Proposal, int Suggestion, Byline By) : ThreadEvent, ISigned, IAboutProposal;
 
     [GenerateSerializer, Immutable, Alias("threads.sounded.v1")]
-    public sealed record Sounded(int Proposal, int Version, Byline By, Support? Answer) : ThreadEvent, ISigned, IAboutProposal;
+    public sealed record Sounded(int Proposal, int Version, Byline By, Support? Answer) : ThreadEvent, ISigned, IAboutProposal
+    {
+        [Id(4), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsByEmail { get; init; }
+    }
 
     [GenerateSerializer, Immutable, Alias("threads.poll-opened.v1")]
     public sealed record PollOpened(int Poll, Byline By, string Question, PollKind Kind, ImmutableArray<string> Choices)
@@ -157,7 +194,23 @@ public abstract record ThreadEvent
     }
 
     [GenerateSerializer, Immutable, Alias("threads.poll-answered.v1")]
-    public sealed record PollAnswered(int Poll, Byline By, ImmutableArray<int> Picks) : ThreadEvent, ISigned, IAboutPoll;
+    public sealed record PollAnswered(int Poll, Byline By, ImmutableArray<int> Picks) : ThreadEvent, ISigned, IAboutPoll
+    {
+        [Id(3), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsByEmail { get; init; }
+    }
+
+    /// <summary>Members are those who had not answered.</summary>
+    [GenerateSerializer, Immutable, Alias("threads.group-asked.v1")]
+    public sealed record GroupAsked(GroupQuestion Question, Byline By, DateOnly Due, ImmutableArray<MemberId> Members)
+        : ThreadEvent, ISigned, IAboutRequest;
+
+    [GenerateSerializer, Immutable, Alias("threads.group-reminded.v1")]
+    public sealed record GroupReminded(GroupQuestion Question, Byline By, ImmutableArray<MemberId> Members)
+        : ThreadEvent, ISigned, IAboutRequest;
+
+    [GenerateSerializer, Immutable, Alias("threads.asking-stopped.v1")]
+    public sealed record AskingStopped(GroupQuestion Question, Byline By) : ThreadEvent, ISigned, IAboutRequest;
 
     [GenerateSerializer, Immutable, Alias("threads.poll-set.v1")]
     public sealed record PollSet(int Poll, Byline By, bool IsOpen) : ThreadEvent, ISigned, IAboutPoll;

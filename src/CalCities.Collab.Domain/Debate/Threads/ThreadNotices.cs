@@ -64,6 +64,8 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
             [new Relabel(SubjectOf(view), view.Head!.Title, IsForGroupOnly: view.Head.Readers != Readers.AllMembers)],
         ThreadEvent.AnswerMarked e => [new Expire(SubjectOf(view), $"answer/{e.Question}"), .. Answer(view, view.Find(e.Question)!)],
         ThreadEvent.Reopened => [new Expire(SubjectOf(view), "outcome")],
+        ThreadEvent.Removed => [new Retract(SubjectOf(view), OpenedKey)],
+        ThreadEvent.Restored => [new Restore(SubjectOf(view), OpenedKey)],
         ThreadEvent.OutcomeStated e => Conclude(view, e),
         _ => [],
     };
@@ -137,7 +139,7 @@ public sealed class ThreadNotices : INoticeRules<ThreadEvent, ThreadView>
         if (question.Answer is not { } answer)
             return [];
         var notice = About(view, Answered, $"Your question in “{view.Head!.Title}” was answered.");
-        var askers = Audience.Of(question.Agreements.Select(agreement => agreement.Member).Append(question.Author));
+        var askers = Audience.Of(question.Agreements.Concat(question.EarlierAgreements).Select(one => one.Member).Append(question.Author));
         return [new Tell(askers, notice with { Address = $"/threads/{view.Id}#post-{answer}", Key = $"answer/{question.Id}/{answer}" })];
     }
 

@@ -14,7 +14,7 @@ public static class ThreadRefusals
     public static readonly Refusal BadTitle = new("BadTitle",
         $"A discussion needs a title of 1 to {ThreadDecider.MaxTitleLength} characters that says what it is about.");
     public static readonly Refusal NotOpen = new("NotOpen",
-        "The chair has closed this discussion. Your text is kept: ask the chair to reopen it.");
+        "This discussion is closed. Your text is kept: ask the chair to reopen it.");
     public static readonly Refusal Full = new("Full",
         $"This discussion has reached the limit of {ThreadDecider.MaxPosts:N0} posts. Start another discussion.");
     public static readonly Refusal BadPostId = new("BadPostId", "This post has an invalid id. Reload the page and try again.");
@@ -48,6 +48,8 @@ public static class ThreadRefusals
         $"A discussion can have up to {ThreadDecider.MaxPins} pinned posts. Unpin one first.");
     public static readonly Refusal BadReason = new("BadReason", $"Give a reason of up to {ThreadDecider.MaxReasonLength} characters. It is shown in place of the post.");
     public static readonly Refusal NoStance = new("NoStance", "Only this group's members can take a stance. Post without a stance.");
+    public static readonly Refusal NotASide = new("NotASide",
+        "Choose For, If amended, Against or no stance. To ask a question, or to turn one into a stance, write a new post.");
     public static readonly Refusal AnswersFellow = new("AnswersFellow",
         "This replies to a member of your own council or commission, which the open-meeting law (Gov. Code 54952.2) restricts outside a noticed meeting. "
         + "Say it to the whole discussion without replying, quoting, naming or agreeing, or at a noticed meeting.");
@@ -56,7 +58,7 @@ public static class ThreadRefusals
         + "Say it to the whole discussion instead, or acknowledge this and continue.");
 
     public static readonly Refusal MayNotEditHead = new("MayNotEditHead",
-        "Whoever started a discussion, the chair, the vice chair or league staff can change its title and readers. Ask one of them.");
+        "Whoever started a discussion, the chair, the vice chair or league staff can correct it. Ask one of them.");
     public static readonly Refusal StaysInGroup = new("StaysInGroup",
         "People wrote here for this group alone, so it can’t be opened to all members. Start another discussion for them.");
     public static readonly Refusal OutcomeTooLong =

@@ -27,7 +27,9 @@ public sealed class ThreadRights : IRights
     { Never = Apart };
 
     /// <summary>Staff and clerks serve, partners have no vote: a stance is a seat's.</summary>
-    public static readonly Right TakeStance = new("open, with a stance", Voters | ActorKinds.ApiToken, ThreadRefusals.NoStance, "threads.post") { Never = Apart | ActorKinds.Staff };
+    public static readonly Right TakeStance = new("open, with a stance", Voters | ActorKinds.ApiToken, ThreadRefusals.NoStance,
+        "threads.post", "threads.set-stance")
+    { Never = Apart | ActorKinds.Staff };
 
     /// <summary>Beside the right to write: it is one's own.</summary>
     public static readonly Right ChangePost = new("a post of one's own", ActorKinds.Oneself | ActorKinds.ApiToken, ThreadRefusals.NotYours, "threads.edit", "threads.withdraw") { Never = Apart };
@@ -82,7 +84,16 @@ public sealed class ThreadRights : IRights
     { Never = Apart };
 
     public static readonly Right EditHead = new("open or closed", ActorKinds.Oneself | Chairs | ActorKinds.Staff | ActorKinds.ApiToken,
-        ThreadRefusals.MayNotEditHead, "threads.retitle", "threads.set-readers")
+        ThreadRefusals.MayNotEditHead, "threads.retitle", "threads.set-readers", "threads.set-bill", "threads.move",
+        "threads.close-as-duplicate", "threads.remove")
+    { Never = Apart };
+
+    public static readonly Right UndoClosing = new("removed or closed as a duplicate",
+        ActorKinds.Oneself | Chairs | ActorKinds.Staff | ActorKinds.ApiToken, ThreadRefusals.OnlyTheChair, "threads.reopen")
+    { Never = Apart };
+
+    public static readonly Right AskGroup = new("a proposed motion or poll", Chairs | ActorKinds.Staff | ActorKinds.ApiToken,
+        AskingRefusals.OnlyChairOrStaffAsk, "threads.ask-group", "threads.remind-group", "threads.stop-asking")
     { Never = Apart };
 
     /// <summary>It takes two people, so never a program.</summary>
@@ -103,6 +114,7 @@ public sealed class ThreadRights : IRights
     [
         ReadGroupOnly, ReadOpen, ReadRemoved, Write, TakeStance, ChangePost, RemoveAttachment, Chair, Hide, Announce,
         Summarize, MarkAnswer, Propose, Reword, Retract, Sound, PickDates, SendToAgenda, EditHead, RequestWithholding, ConfirmWithholding,
+        UndoClosing, AskGroup,
     ];
 
     /// <summary>Who someone is to a thing in a group's thread that the owner wrote: the kinds to ask a row with.</summary>

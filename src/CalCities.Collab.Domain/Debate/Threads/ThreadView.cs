@@ -20,7 +20,7 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
     /// <summary>The stream's version that this view has folded.</summary>
     public long Version { get; private init; }
 
-    /// <summary>The version of the last event that was neither a new post nor an agreement.</summary>
+    /// <summary>The version of the last event that was not a new post, an agreement or a stance.</summary>
     public long LastOtherChange { get; private init; }
 
     /// <summary>Null before the thread is opened.</summary>
@@ -34,11 +34,19 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
     /// <summary>Pinned posts, first pinned first.</summary>
     public ImmutableArray<PostId> Pins { get; private init; } = [];
 
-    /// <summary>
-    /// Each member's latest stance, by member id. A post without one changes nothing and a withdrawn one no longer counts.
-    /// A question counts only for a member who has stated no stance.
-    /// </summary>
-    public ImmutableSortedDictionary<string, MemberStance> Stances { get; private init; } = ImmutableSortedDictionary.Create<string, MemberStance>(StringComparer.Ordinal);
+    /// <summary>The ids of each post's replies, for posts that have any.</summary>
+    public ImmutableDictionary<PostId, ImmutableList<PostId>> Replies { get; private init; } = [];
+
+    /// <summary>Everyone whom the open-meeting guard would count here.</summary>
+    public ImmutableHashSet<MemberId> Speakers { get; private init; } = [];
+
+    /// <summary>Its changes of bill and group, oldest first.</summary>
+    public ImmutableArray<Recorded<ThreadEvent>> Repairs { get; private init; } = [];
+
+    /// <summary>Each motion and poll in their order, with the last post before it.</summary>
+    public ImmutableArray<(GroupQuestion Question, PostId? After, DateTimeOffset At)> Questions { get; private init; } = [];
+
+    public ImmutableArray<AnswerRequest> Requests { get; private init; } = [];
 
     /// <summary>Null while there is none.</summary>
     public Summary? Summary { get; private init; }
@@ -92,9 +100,6 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
         return start < end ? body[start..end] : null;
     }
 
-    /// <summary>How many members hold a stance now.</summary>
-    public int Count(Stance stance) => Stances.Values.Count(held => held.Stance == stance);
-
     public static ThreadView Fold(ThreadView view, Recorded<ThreadEvent> recorded)
     {
         var next = recorded.Event switch
@@ -104,17 +109,21 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
                 Head = new ThreadHead(e.Title, e.Group, e.GroupName, e.Bill, e.BillNumber, e.Readers, Author(recorded), e.By, recorded.Time),
             },
             ThreadEvent.Posted e => Posted(view, e, recorded),
-            ThreadEvent.Edited e => view.With(e.Post, post => post with { Revisions = post.Revisions.Add(new Revision(recorded.Time, e.Body, e.Mentions)) }),
-            ThreadEvent.Withdrawn e => Withdrawn(view, e, recorded),
+            ThreadEvent.Edited e => view.WithStanceAfter(e).With(e.Post, post => post.Edited(e, recorded.Time)),
+            ThreadEvent.Withdrawn e => view.WithoutStanceOf(view.Find(e.Post)!)
+                .With(e.Post, post => post with { State = PostState.Withdrawn, Removal = new(post.By, recorded.Time, null) }),
+            ThreadEvent.StanceSet { Stance: Stance.None } => view.WithStatements(Author(recorded), []),
+            ThreadEvent.StanceSet e => view.WithStance(Author(recorded), new(e.Stance, e.By, null)),
             ThreadEvent.AttachmentRemoved e =>
                 view.With(e.Post, post => post with { RemovedAttachments = post.RemovedAttachments.Add(e.Hash) }),
-            ThreadEvent.Agreed e => view.With(e.Post, post => post with { Agreements = post.Agreements.Add(new Agreement(Author(recorded), e.By)) }),
-            ThreadEvent.AgreementTakenBack e => view.With(e.Post, post => post with
-            {
-                Agreements = post.Agreements.RemoveAll(agreement => agreement.Member == Author(recorded)),
-            }),
+            ThreadEvent.Agreed e => view.With(e.Post, post => post.AgreedBy(Author(recorded), e.By)),
+            ThreadEvent.AgreementTakenBack e => view.With(e.Post, post => post.WithoutAgreementOf(Author(recorded))),
             ThreadEvent.Closed e => view with { Closing = new ThreadClosing(e.By, recorded.Time) },
-            ThreadEvent.Reopened => view with { Closing = null },
+            ThreadEvent.DuplicateMarked e => view with { Closing = view.Closing! with { DuplicateOf = e.Of } },
+            ThreadEvent.Removed => view with { Closing = view.Closing! with { IsRemoved = true } },
+            ThreadEvent.Reopened or ThreadEvent.Restored => view with { Closing = null },
+            ThreadEvent.BillSet e => view.Repaired(recorded, view.Head! with { Bill = e.Bill, BillNumber = e.BillNumber }),
+            ThreadEvent.Moved e => view.Repaired(recorded, view.Head! with { Group = e.Group, GroupName = e.GroupName }),
             ThreadEvent.OutcomeStated e => view with { Closing = view.Closing! with { Outcome = e.Text } },
             ThreadEvent.Retitled e => view with { Head = view.Head! with { Title = e.Title } },
             ThreadEvent.ReadersSet e => view with { Head = view.Head! with { Readers = e.Readers, WasNarrowed = true } },
@@ -132,14 +141,22 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
             IAboutWithholding e => view.AfterWithholding(e.Post, recorded),
             IAboutProposal => view with { Proposals = Proposal.Fold(view.Proposals, recorded) },
             IAboutPoll => view with { Polls = StrawPoll.Fold(view.Polls, recorded) },
+            IAboutRequest => view with { Requests = AnswerRequest.Fold(view.Requests, recorded) },
             IAboutSubmission => view with { Submissions = Submission.Fold(view.Submissions, recorded) },
             _ => throw new UnreachableException($"{recorded.Event.GetType().Name} is shown nowhere."),
         };
         if (recorded.Event is ThreadEvent.Hidden or ThreadEvent.Unhidden or ThreadEvent.Withdrawn
             or IAboutProposal or IAboutSubmission or IAboutWithholding)
             next = next.Reviewed();
-        var isRoutine = recorded.Event is ThreadEvent.Posted or ThreadEvent.Agreed or ThreadEvent.AgreementTakenBack;
-        return next with { Version = recorded.Version, LastOtherChange = isRoutine ? view.LastOtherChange : recorded.Version };
+        var isRoutine = recorded.Event is ThreadEvent.Posted or ThreadEvent.Agreed or ThreadEvent.AgreementTakenBack
+            or ThreadEvent.StanceSet;
+        return next with
+        {
+            Version = recorded.Version,
+            LastOtherChange = isRoutine ? view.LastOtherChange : recorded.Version,
+            Speakers = recorded.Event.SpeaksToOthers() ? view.Speakers.Add(Author(recorded)) : view.Speakers,
+            Questions = view.QuestionsAfter(recorded),
+        };
     }
 
     /// <summary>Whether none of these posts is hidden or withdrawn.</summary>
@@ -199,25 +216,33 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
         { Attachments = e.Attachments ?? [], Passage = e.Passage, IsByEmail = e.IsByEmail };
         var same = ReferenceEquals(view.Posts, view.PostsForAll);
         var posts = view.Posts.Add(post);
-        return view with
+        return view.WithStance(post.Author, new(e.Stance, e.By, e.Post)) with
         {
             Posts = posts,
             PostsForAll = same ? posts : view.PostsForAll.Add(post),
             Places = view.Places.Add(e.Post.Value, view.Posts.Count),
-            Stances = WithStanceOf(view.Stances, post),
+            Replies = view.RepliesWith(post),
         };
     }
 
-    private static ImmutableSortedDictionary<string, MemberStance> WithStanceOf(
-        ImmutableSortedDictionary<string, MemberStance> stances, PostView post)
+    /// <summary>A reply to a reply names that one in its quote, and the first post of the exchange as its parent.</summary>
+    private ImmutableDictionary<PostId, ImmutableList<PostId>> RepliesWith(PostView post)
     {
-        var before = stances.GetValueOrDefault(post.Author.Value);
-        var hasStated = before is { Stance: not Stance.Question };
-        if (post.Stance == Stance.None || (post.Stance == Stance.Question && hasStated))
-            return stances;
-        var held = new MemberStance(post.Stance, post.By, post.Id) { First = hasStated ? before!.First : post.Stance };
-        return stances.SetItem(post.Author.Value, held);
+        if (post.InReplyTo is not { } parent)
+            return Replies;
+        var answered = post.Quote is { Of: var quoted } && Find(quoted)?.InReplyTo == parent ? quoted : parent;
+        return Replies.SetItem(answered, Replies.GetValueOrDefault(answered, []).Add(post.Id));
     }
+
+    private ThreadView Repaired(Recorded<ThreadEvent> recorded, ThreadHead head) =>
+        this with { Head = head, Repairs = Repairs.Add(recorded) };
+
+    private ImmutableArray<(GroupQuestion, PostId?, DateTimeOffset)> QuestionsAfter(Recorded<ThreadEvent> recorded) => recorded.Event switch
+    {
+        ThreadEvent.Proposed e => Questions.Add((GroupQuestion.Motion(e.Proposal), Posts.LastOrDefault()?.Id, recorded.Time)),
+        ThreadEvent.PollOpened e => Questions.Add((GroupQuestion.Poll(e.Poll), Posts.LastOrDefault()?.Id, recorded.Time)),
+        _ => Questions,
+    };
 
     private static ThreadView AnswerMarked(ThreadView view, ThreadEvent.AnswerMarked e)
     {
@@ -226,19 +251,6 @@ public sealed partial record ThreadView : IView<ThreadView, ThreadEvent>
         if (e.Answer is { } answer)
             view = view.With(answer, post => post with { AnswerOf = post.AnswerOf.Add(e.Question) });
         return view.With(e.Question, post => post with { Answer = e.Answer });
-    }
-
-    private static ThreadView Withdrawn(ThreadView view, ThreadEvent.Withdrawn e, Recorded<ThreadEvent> recorded)
-    {
-        var author = Author(recorded);
-        var next = view.With(e.Post, post => post with { State = PostState.Withdrawn, Removal = new Removal(post.By, recorded.Time, null) });
-        if (next.Find(e.Post)!.Stance == Stance.None)
-        {
-            return next;
-        }
-
-        var remaining = next.Posts.Where(post => post.Author == author && post.State != PostState.Withdrawn);
-        return next with { Stances = remaining.Aggregate(next.Stances.Remove(author.Value), WithStanceOf) };
     }
 
     private ThreadView With(PostId id, Func<PostView, PostView> change)
@@ -272,70 +284,9 @@ public sealed record ThreadClosing(Byline By, DateTimeOffset At)
 {
     /// <summary>What came of the thread, in the chair's words; empty if she gave none.</summary>
     public string Outcome { get; init; } = "";
-}
 
-/// <summary>
-/// A post. Version is the stream's when it was written (unread marks count by it). Revisions: the first text, then each edit; none when this
-/// viewer may not read them. Removal says by whom, when and (hidden, not withdrawn) why its words are gone from the page.
-/// </summary>
-public sealed record PostView(
-    PostId Id, int Number, long Version, MemberId Author, Byline By, DateTimeOffset At, Stance Stance, PostId? InReplyTo, Quote? Quote,
-    PostState State, Removal? Removal, ImmutableArray<Revision> Revisions, ImmutableArray<Agreement> Agreements)
-{
-    /// <summary>The post that was marked as its answer. <see cref="ThreadView.AnswerTo"/> says whether that still counts.</summary>
-    public PostId? Answer { get; init; }
+    public ThreadId? DuplicateOf { get; init; }
 
-    /// <summary>It was sent to everyone who has a seat in the group.</summary>
-    public bool IsAnnounced { get; init; }
-
-    public bool IsByEmail { get; init; }
-
-    /// <summary>The questions that it is marked as answering.</summary>
-    public ImmutableArray<PostId> AnswerOf { get; init; } = [];
-
-    /// <summary>Its files, the removed ones too; none when this viewer may not read its words.</summary>
-    public ImmutableArray<Attachment> Attachments { get; init; } = [];
-
-    /// <summary>The hashes of the files that its author has removed.</summary>
-    public ImmutableArray<string> RemovedAttachments { get; init; } = [];
-
-    /// <summary>The hashes of the files that a waiting request asks to erase.</summary>
-    public ImmutableArray<string> HeldAttachments { get; init; } = [];
-
-    /// <summary>The files whose bytes are gone, by hash.</summary>
-    public ImmutableDictionary<string, Withheld> ErasedAttachments { get; init; } = [];
-
-    /// <summary>Set while its text is withheld from everyone.</summary>
-    public Withheld? Withheld { get; init; }
-
-    /// <summary>The passage of the bill that it quotes; null too when this viewer may not read its words.</summary>
-    public Passage? Passage { get; init; }
-
-    /// <summary>The present text; null when this viewer may not read it.</summary>
-    public Revision? Text => Revisions.IsEmpty ? null : Revisions[^1];
-
-    /// <summary>Readers don't get it: its author removed it, or it is erased or about to be.</summary>
-    public bool IsRemoved(Attachment file) => IsGone(file) || RemovedAttachments.Contains(file.Hash, StringComparer.Ordinal)
-        || HeldAttachments.Contains(file.Hash, StringComparer.Ordinal);
-
-    /// <summary>Not even its author or the clerk gets it.</summary>
-    public bool IsGone(Attachment file) => Withheld is not null || ErasedAttachments.ContainsKey(file.Hash);
-
-    internal PostView WithoutWords() =>
-        this with { Revisions = [], Quote = null, Attachments = [], RemovedAttachments = [], Passage = null };
-}
-
-/// <summary>A text as it stood from a time on.</summary>
-public sealed record Revision(DateTimeOffset At, string Body, ImmutableArray<Mention> Mentions);
-
-public sealed record Agreement(MemberId Member, Byline By);
-
-/// <summary>Hidden by someone with a reason, or withdrawn by its author without one.</summary>
-public sealed record Removal(Byline By, DateTimeOffset At, string? Reason);
-
-/// <summary>A member's latest stance and the post that says it.</summary>
-public sealed record MemberStance(Stance Stance, Byline By, PostId Post)
-{
-    /// <summary>The stance that they began with.</summary>
-    public Stance First { get; init; }
+    /// <summary>It was empty, and is in no list.</summary>
+    public bool IsRemoved { get; init; }
 }

@@ -19,6 +19,9 @@ public sealed record Versions(ImmutableArray<VersionRun> Runs)
 
     public bool Contains(long version) => Runs.Any(run => run.After < version && version <= run.UpTo);
 
+    public Versions Without(long version) => None.With(Runs.SelectMany(run =>
+        new[] { run with { UpTo = Math.Min(run.UpTo, version - 1) }, run with { After = Math.Max(run.After, version) } }));
+
     public Versions With(IEnumerable<VersionRun> more)
     {
         List<VersionRun> joined = [];

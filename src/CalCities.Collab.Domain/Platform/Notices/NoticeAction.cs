@@ -59,7 +59,11 @@ public abstract record NoticeAction
     public sealed record Revise(SubjectId Subject, string Key, string Excerpt) : NoticeAction;
 
     /// <summary>Gives all of a subject's notices its new title, also where their sentences quote it, and its new readers.</summary>
-    public sealed record Relabel(SubjectId Subject, string Title, bool IsForGroupOnly) : NoticeAction;
+    public sealed record Relabel(SubjectId Subject, string Title, bool IsForGroupOnly) : NoticeAction
+    {
+        /// <summary>Set where the subject has moved to another group.</summary>
+        public Groups.GroupId? Group { get; init; }
+    }
 
     /// <summary>Takes back the notices under a key: from some members, or from all, and then the same news can be told again.</summary>
     public sealed record Retract(SubjectId Subject, string Key, Audience? From = null) : NoticeAction;

@@ -41,6 +41,10 @@ public interface IDraftsAndMarksGrain : IGrainWithStringKey
     /// <summary>The member has read these versions too. A host that is killed may lose the last minute's marks.</summary>
     [Alias("MarkSeen")]
     Task MarkRead(ThreadId thread, Versions seen);
+
+    /// <summary>The post of this version is new again.</summary>
+    [Alias("MarkUnread")]
+    Task MarkUnread(ThreadId thread, long version);
 }
 
 /// <summary>
@@ -124,11 +128,13 @@ internal sealed class DraftsAndMarksGrain(
     public Task<ImmutableDictionary<ThreadId, Versions>> ReadIn(ImmutableArray<ThreadId> threads) =>
         Task.FromResult(threads.Distinct().ToImmutableDictionary(thread => thread, ReadOf));
 
-    public async Task MarkRead(ThreadId thread, Versions seen)
+    public Task MarkRead(ThreadId thread, Versions seen) => SetRead(thread, ReadOf(thread).With(seen.Runs));
+
+    public Task MarkUnread(ThreadId thread, long version) => SetRead(thread, ReadOf(thread).Without(version));
+
+    private async Task SetRead(ThreadId thread, Versions read)
     {
-        var before = ReadOf(thread);
-        var read = before.With(seen.Runs);
-        if (read.Runs.SequenceEqual(before.Runs))
+        if (read.Runs.SequenceEqual(ReadOf(thread).Runs))
             return;
         var kept = marks.State.Marks.RemoveAll(mark => mark.Thread == thread).Add(new DeskMark(thread, 0) { Read = read });
         marks.State = new DeskMarks(kept.Count > MaxMarks ? kept.RemoveAt(0) : kept);

@@ -12,7 +12,7 @@ public static class StoredCopies
     public const string EmailPrefix = "email-";
 
     /// <summary>What stands for the thread's id in a first post's draft, while its thread is unknown.</summary>
-    public const string BillDraftPrefix = "bill.", PassageDraftPrefix = "passage.";
+    public const string BillDraftPrefix = "bill.", PassageDraftPrefix = "passage.", NewDraftPrefix = "new.";
 
     /// <summary>What the names of the file kinds of a thread begin with.</summary>
     public static string KindPrefix(string thread) => $"attachment/{thread}";
@@ -21,7 +21,7 @@ public static class StoredCopies
     internal static void DeleteFile(IndexBatch batch, ThreadId thread, string hash)
     {
         const string IsCopy = "hash = @hash and substr(kind, 1, length(@prefix)) = @prefix";
-        foreach (var place in new[] { $"{thread}/", BillDraftPrefix, PassageDraftPrefix })
+        foreach (var place in new[] { $"{thread}/", BillDraftPrefix, PassageDraftPrefix, NewDraftPrefix })
         {
             var copy = new { hash, prefix = KindPrefix(place) };
             batch.Run($"delete from file_pieces where file in (select id from files where {IsCopy})", copy);

@@ -107,6 +107,19 @@ internal sealed class ThreadIndex : IIndex
             case ThreadEvent.ReadersSet e:
                 batch.Run("update threads_list set readers = @readers where thread = @thread", new { thread, readers = (int)e.Readers });
                 break;
+            case ThreadEvent.BillSet e:
+                batch.Run("update threads_list set bill = @bill, bill_number = @BillNumber where thread = @thread",
+                    new { thread, bill = e.Bill?.Value, e.BillNumber });
+                batch.Touch($"bill/{e.Before}");
+                break;
+            case ThreadEvent.Moved e:
+                batch.Run("update threads_list set group_slug = @slug, group_name = @GroupName where thread = @thread",
+                    new { thread, slug = e.Group.Value, e.GroupName });
+                batch.Touch($"group/{e.Before}");
+                break;
+            case ThreadEvent.Removed:
+                batch.Run("update threads_list set closed = 2 where thread = @thread", new { thread });
+                break;
             case ThreadEvent.Closed:
                 batch.Run("update threads_list set closed = 1 where thread = @thread", new { thread });
                 break;

@@ -17,6 +17,7 @@ public enum ThreadScope
     MyGroups,
     Mine,
     MineOrMyGroups,
+    PostedIn,
 }
 
 /// <summary>All threads page by page, from the Threads index. Each page holds only what its viewer may know of.</summary>
@@ -60,6 +61,8 @@ public sealed class ThreadListQueries(IHubDatabase database)
                 ThreadScope.MyGroups => inMyGroups,
                 ThreadScope.Mine => IsMine,
                 ThreadScope.MineOrMyGroups => $"({IsMine} or {inMyGroups})",
+                ThreadScope.PostedIn =>
+                    $"{IsMine} and exists (select 1 from thread_posts w where w.thread = t.thread and w.author = @member)",
                 _ => group is null ? "1 = 1" : "t.group_slug = @slug",
             };
             var groups = await connection.QueryAsync<string>(
@@ -76,8 +79,8 @@ public sealed class ThreadListQueries(IHubDatabase database)
             };
             var rows = await connection.QueryAsync<ThreadListed>(new CommandDefinition(
                 $"""
-                select {ThreadListed.Columns} from threads_list t
-                where (t.readers = @everyone or {Dialect.Among(database.IsPostgres, "t.group_slug", "@inside")}) and {isInScope}
+                {ThreadListed.Select}
+                and (t.readers = @everyone or {Dialect.Among(database.IsPostgres, "t.group_slug", "@inside")}) and {isInScope}
                 order by t.moved desc limit @size offset @skip
                 """, parameters, cancellationToken: cancel));
             return ThreadList.For(viewer, new([.. rows.Select(row => row.ToThreadRow())])).Rows;
@@ -88,7 +91,7 @@ public sealed class ThreadListQueries(IHubDatabase database)
         var narrowed = (group is null ? "" : " and t.group_slug = @group") + (bill is null ? "" : " and t.bill = @bill");
         var rows = await connection.QueryAsync<ThreadListed>(new CommandDefinition(
             $"""
-            select {ThreadListed.Columns} from threads_list t where t.moved < @below{narrowed} order by t.moved desc limit @limit
+            {ThreadListed.Select} and t.moved < @below{narrowed} order by t.moved desc limit @limit
             """, new { below, group = group?.Value, bill = bill?.Value, limit = Batch }, cancellationToken: cancel));
         return rows.Select(row => (row.ToThreadRow(), row.Moved)).ToImmutableArray();
     }, cancel);

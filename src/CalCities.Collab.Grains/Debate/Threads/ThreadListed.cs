@@ -5,12 +5,14 @@ namespace CalCities.Collab.Threads;
 /// <summary>A row of the list of threads, as a query reads it; Moved is the position of the event that moved it last.</summary>
 internal sealed class ThreadListed
 {
-    /// <summary>Of threads_list t.</summary>
-    public const string Columns =
+    /// <summary>Add conditions with "and". The column closed is 1 for a closed thread, and 2 for a removed one.</summary>
+    public const string Select =
         """
-        t.thread as Thread, t.group_slug as GroupSlug, t.group_name as GroupName, t.bill as Bill, t.bill_number as BillNumber, t.title as Title,
-        t.readers as Readers, t.closed as Closed, t.opened_by as OpenedBy, t.posts as Posts, t.last_by as LastBy,
-        case when t.last_removed = 0 then t.last_excerpt end as LastExcerpt, t.last_version as LastVersion, t.moved_at as MovedAt, t.moved as Moved
+        select t.thread as Thread, t.group_slug as GroupSlug, t.group_name as GroupName, t.bill as Bill, t.bill_number as BillNumber,
+        t.title as Title, t.readers as Readers, t.closed as Closed, t.opened_by as OpenedBy, t.posts as Posts, t.last_by as LastBy,
+        case when t.last_removed = 0 then t.last_excerpt end as LastExcerpt, t.last_version as LastVersion, t.moved_at as MovedAt,
+        t.moved as Moved
+        from threads_list t where t.closed <> 2
         """;
 
     public string Thread { get; init; } = "";

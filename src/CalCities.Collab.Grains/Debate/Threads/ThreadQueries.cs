@@ -98,6 +98,9 @@ public sealed class ThreadQueries(IHubDatabase database)
         return new([.. all.Rows.UnionBy(open.Rows, row => row.Thread)]);
     }
 
+    public Task<ThreadList> OpenIn(GroupId group, CancellationToken cancel = default) =>
+        List("t.group_slug = @key and t.closed = 0", group.Value, int.MaxValue, cancel);
+
     /// <summary>All of a group's threads on bills.</summary>
     public Task<ThreadList> OnBills(GroupId group, CancellationToken cancel = default) =>
         List("t.group_slug = @key and t.bill is not null", group.Value, int.MaxValue, cancel);
@@ -204,7 +207,7 @@ public sealed class ThreadQueries(IHubDatabase database)
     {
         var rows = await connection.QueryAsync<ThreadListed>(new CommandDefinition(
             $"""
-            select {ThreadListed.Columns} from threads_list t where {where} order by t.moved desc limit @limit
+            {ThreadListed.Select} and {where} order by t.moved desc limit @limit
             """, new { key, limit }, cancellationToken: cancel));
         return new ThreadList([.. rows.Select(row => row.ToThreadRow())]);
     }, cancel);

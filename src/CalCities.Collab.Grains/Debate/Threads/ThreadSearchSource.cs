@@ -18,6 +18,7 @@ internal sealed class ThreadSearchSource : SearchSource<ThreadView, ThreadEvent>
         "threads.hidden.v1", "threads.withdrawn.v1", "threads.edited.v1", "threads.attachment-removed.v1",
         "threads.proposal-withdrawn.v1", "threads.reworded.v1", "threads.change-accepted.v1",
         "threads.retitled.v1", "threads.readers-set.v1", "threads.withholding-requested.v1", "threads.text-withheld.v1",
+        "threads.moved.v1", "threads.removed.v1",
     ];
 
     public override bool MayRead(Standing reader, string audience) =>
@@ -25,19 +26,22 @@ internal sealed class ThreadSearchSource : SearchSource<ThreadView, ThreadEvent>
 
     protected override string? PartOf(ThreadEvent happened) => happened switch
     {
-        ThreadEvent.Opened or ThreadEvent.Retitled or ThreadEvent.ReadersSet => Whole,
+        _ when happened is ThreadEvent.Opened or ThreadEvent.Removed || Relabels(happened) => Whole,
         ThreadEvent.Proposed or ThreadEvent.Reworded or ThreadEvent.ChangeAccepted or ThreadEvent.ProposalWithdrawn
             or ThreadEvent.ProposalRestored => FormattableString.Invariant($"motion {((IAboutProposal)happened).Proposal}"),
         _ => PostOf(happened)?.Value,
     };
 
-    protected override bool Relabels(ThreadEvent happened) => happened is ThreadEvent.Retitled or ThreadEvent.ReadersSet;
+    protected override bool Relabels(ThreadEvent happened) =>
+        happened is ThreadEvent.Retitled or ThreadEvent.ReadersSet or ThreadEvent.Moved or ThreadEvent.BillSet or ThreadEvent.Restored;
 
     /// <summary>A motion that was made from a post is stored with it, because hiding the post hides both.</summary>
     protected override string? Holder(ThreadView view, ThreadEvent happened) => ProposalOf(view, happened)?.From?.Value;
 
     protected override IEnumerable<SearchDocument> Describe(ThreadView view, Recorded<ThreadEvent> recorded)
     {
+        if (view.Closing is { IsRemoved: true })
+            return [];
         var head = view.Head!;
         var thread = new SearchDocument($"/threads/{view.Id}", head.Title, head.GroupName, California.Day(head.At),
             [SearchPassage.Heading(head.BillNumber ?? "")])

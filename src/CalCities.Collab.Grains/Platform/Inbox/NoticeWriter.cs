@@ -262,6 +262,8 @@ internal sealed partial class NoticeWriter(Recorded<object> recorded, IndexBatch
             update inbox_notices set sentence = replace(sentence, '“' || title || '”', @quoted), title = @Title, group_only = @groupOnly
             where {IsAtPath}
             """, new { path = to.Subject.Value, to.Title, quoted = $"“{to.Title}”", groupOnly = to.IsForGroupOnly ? 1 : 0 });
+        if (to.Group is { } group)
+            batch.Run($"update inbox_notices set group_slug = @slug where {IsAtPath}", new { path = to.Subject.Value, slug = group.Value });
         TouchRecipientsOf(to.Subject.Value);
     }
 

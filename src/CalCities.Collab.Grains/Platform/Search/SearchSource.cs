@@ -36,7 +36,7 @@ internal abstract class SearchSource
 /// <summary>The documents that replace those of a part of a stream, as of a position in the log.</summary>
 internal sealed record SearchPart(string Name, long Position, ImmutableArray<SearchDocument> Documents)
 {
-    /// <summary>All other parts of the stream take the title and audience of its first document.</summary>
+    /// <summary>All other parts of the stream take the title, audience and bill of its first document, and end with its byline.</summary>
     public bool Relabels { get; init; }
 }
 

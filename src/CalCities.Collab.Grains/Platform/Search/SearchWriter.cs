@@ -27,13 +27,19 @@ internal sealed class SearchWriter(IndexBatch batch, bool isPostgres)
         if (kind == SearchKind.Bill)
             lastBill = Math.Max(lastBill, part.Position);
         var key = stream.ToString();
-        batch.Run("delete from search_passages where stream = @key and part = @Name", new { key, part.Name });
         if (part is { Relabels: true, Documents: [var first, ..] })
         {
-            batch.Run("update search_passages set title = @title, audience = @Audience where stream = @key",
-                new { key, title = Storable(first.Title), first.Audience });
+            const string OldByline = "select ' · ' || min(byline) from search_passages where stream = @key and part = @Name";
+            var (title, by) = (Storable(first.Title), Storable(first.Byline));
+            batch.Run(
+                $"""
+                update search_passages set title = @title, audience = @Audience, bill = @bill,
+                    byline = coalesce(replace(byline, ({OldByline}), ' · ' || @by), byline)
+                where stream = @key and part <> @Name
+                """, new { key, part.Name, title, by, first.Audience, bill = first.Bill?.Value });
         }
 
+        batch.Run("delete from search_passages where stream = @key and part = @Name", new { key, part.Name });
         var pieces = from document in part.Documents
                      from passage in document.Passages
                      from piece in passage.Pieces()

@@ -17,14 +17,15 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
 {
     private readonly Dictionary<string, Written> posts = new(StringComparer.Ordinal);
     private readonly Dictionary<int, PostId?> motionSources = [];
+    private readonly List<string?> earlierBills = [];
     private WithholdingState withholding = WithholdingState.None;
     private ThreadEvent.Opened? about;
-    private bool knowsTitle;
+    private bool knowsTitle, learnsTitles = true;
     private DateTimeOffset opened;
     private string title = "";
 
     /// <summary>All that the record's reader may know of what the thread is about.</summary>
-    public string Subject => $"{(knowsTitle ? title : "")}\n{about?.BillNumber}";
+    public string Subject => $"{(knowsTitle ? title : "")}\n{string.Join('\n', earlierBills)}\n{about?.BillNumber}";
 
     /// <summary>Why an event's words are left out, if they are.</summary>
     public Withheld? Covering(object happened) => withholding.Covering(happened, motionSources.GetValueOrDefault);
@@ -58,11 +59,24 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
                     knowsTitle = judge.KnowsTitle(recorded);
                     (about, opened, title) = (e, recorded.Time, knowsTitle ? e.Title : "Thread");
                     break;
-                case ThreadEvent.Retitled e when knowsTitle:
+                case ThreadEvent.Retitled e when knowsTitle && learnsTitles:
                     title = e.Title;
                     break;
                 case ThreadEvent.ReadersSet e:
                     about = about! with { Readers = e.Readers };
+                    break;
+                case ThreadEvent.BillSet e:
+                    earlierBills.Add(about!.BillNumber);
+                    about = about with { Bill = e.Bill, BillNumber = e.BillNumber };
+                    break;
+                case ThreadEvent.Moved e:
+                    var left = $"moved on {California.Date(recorded.Time)} to {e.GroupName}";
+                    about = about! with { GroupName = $"{about.GroupName}; {left}" };
+                    // Someone who only closed or pinned may not read it there.
+                    learnsTitles = about.Readers == Readers.AllMembers || judge.IsTheirs(recorded);
+                    break;
+                case ThreadEvent.Edited e:
+                    posts[e.Post.Value] = posts[e.Post.Value] with { LastEdit = recorded.Version };
                     break;
                 case ThreadEvent.Proposed e:
                     motionSources[e.Proposal] = e.From;
@@ -108,6 +122,8 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
             await to.WriteLineAsync($"## {Heading(happened)}");
             await to.WriteLineAsync();
             await to.WriteLineAsync($"- {Source(kept.Recorded, told)}");
+            if (happened is ThreadEvent.Agreed agreed && posts.GetValueOrDefault(agreed.Post.Value)?.LastEdit > kept.Recorded.Version)
+                await to.WriteLineAsync("- That post was edited afterward");
             foreach (var line in Details(happened))
                 await to.WriteLineAsync($"- {line}");
             if (Covering(happened) is { } withheld)
@@ -148,6 +164,12 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
         ThreadEvent.AgreementTakenBack e => $"Took back the agreement with {OfAnother(e.Post)}",
         ThreadEvent.Closed => "Closed the thread",
         ThreadEvent.Reopened => "Reopened the thread",
+        ThreadEvent.StanceSet e => e.Stance == Stance.None ? "Took back the stance" : $"Took the stance {StanceWords.Name(e.Stance)}",
+        ThreadEvent.BillSet e => e.BillNumber is { } number ? $"Set the bill to {Line(number)}" : "Removed the bill",
+        ThreadEvent.Moved e => $"Moved the thread to {Line(e.GroupName)}",
+        ThreadEvent.DuplicateMarked e => $"Marked the thread as a duplicate of thread {Line(e.Of.Value)}",
+        ThreadEvent.Removed => "Removed the empty thread",
+        ThreadEvent.Restored => "Restored the thread",
         ThreadEvent.Announced e => $"Sent post {Named(e.Post)} to the whole group",
         ThreadEvent.Pinned e => $"Pinned {OfAnother(e.Post)}",
         ThreadEvent.Unpinned e => $"Unpinned {OfAnother(e.Post)}",
@@ -164,7 +186,7 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
         ThreadEvent.Summarized e => e.Text.Length == 0 ? "Removed the summary" : "Wrote the summary",
         ThreadEvent.AnswerMarked { Answer: { } answer } e => $"Marked {OfAnother(answer)} as the answer to {OfAnother(e.Question)}",
         ThreadEvent.AnswerMarked e => $"Reopened the question in {OfAnother(e.Question)}",
-        IAboutProposal or IAboutPoll or IAboutSubmission => ProposalRecord.Heading(happened),
+        IAboutProposal or IAboutPoll or IAboutRequest or IAboutSubmission => ProposalRecord.Heading(happened),
         _ => Kinds.OfTheHub.NameOf(happened),
     };
 
@@ -190,6 +212,10 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
                 yield return $"Stance: {posted.Stance switch { Stance.For => "for", Stance.Against => "against", Stance.IfAmended => "if amended", _ => "a question" }}";
         }
 
+        if (happened is ThreadEvent.Edited { Stance: { } stance })
+            yield return $"Stance: {StanceWords.Name(stance)}";
+        if (happened is ThreadEvent.Sounded { IsByEmail: true } or ThreadEvent.PollAnswered { IsByEmail: true })
+            yield return "Answered by an emailed link";
         if (happened is ThreadEvent.Posted { Mentions: { IsDefaultOrEmpty: false } mentions })
             yield return $"Mentions {Line(string.Join("; ", mentions.Select(mention => mention.Name)))}";
     }
@@ -250,5 +276,7 @@ internal sealed class ThreadRecord(ThreadId thread, FileStore files)
     private sealed record Written(int Number, string By, DateTimeOffset At, string? Became)
     {
         public IReadOnlyList<Attachment> Files { get; init; } = [];
+
+        public long LastEdit { get; init; }
     }
 }

@@ -17,9 +17,8 @@ public sealed class ProposalNoticesTests
         Proposed.After(Chair, new Sound(1, 1, Support.Can)).After(Neighbour, new SuggestChange(1, 1, IfAmended("a deadline is set"), ""));
 
     [Fact]
-    public void A_proposed_motion_is_told_to_all_who_are_in_the_debate() => Assert.Equal(
-        [$"tell {Involved}: Council Member, Arcata proposed a motion in {Title}. Read it and suggest changes."],
-            Lines(Proposed));
+    public void A_proposed_motion_is_told_to_all_who_are_in_the_debate_and_to_the_other_seats() => Assert.Equal(
+        AlsoToSeats(Involved, $"Council Member, Arcata proposed a motion in {Title}. Read it and suggest changes."), Lines(Proposed));
 
     [Fact]
     public void A_suggestion_is_told_to_the_proposer() => Assert.Equal(
@@ -70,12 +69,14 @@ public sealed class ProposalNoticesTests
         var log = Debated.After(Author, poll).After(Neighbour, new AnswerPoll(1, [0])).After(Author, poll with { Replaces = 1 }).Log;
 
         Assert.Equal(
-            [
-                $"tell ({Involved} and eq-member-02): Council Member, Arcata corrected a straw poll in {Title}. "
-                + "Answer it, or check your answer.",
-            ], NoticeLines.ActionsFor<ProposalNotices, ThreadEvent, ThreadView>(log[..^1]).Lines());
+            AlsoToSeats($"({Involved} and eq-member-02)",
+                $"Council Member, Arcata corrected a straw poll in {Title}. Answer it, or check your answer."),
+            NoticeLines.ActionsFor<ProposalNotices, ThreadEvent, ThreadView>(log[..^1]).Lines());
         Assert.Equal(["retract poll/1"], NoticeLines.ActionsFor<ProposalNotices, ThreadEvent, ThreadView>(log).Lines());
     }
+
+    private static string[] AlsoToSeats(string audience, string sentence) =>
+        [$"tell {audience}: {sentence}", $"tell seats/eq except muted/eq except stopped/thread/t1: {sentence}"];
 
     private static string[] Lines(FakeThread thread) =>
         NoticeLines.ActionsFor<ProposalNotices, ThreadEvent, ThreadView>(thread.Log).Lines();

@@ -226,8 +226,8 @@ public sealed class ProposalTests
                       select command.GetType().Name;
         Assert.Equal(
             [
-                "AcceptChange", "Agree", "AnswerPoll", "DeclineChange", "Edit", "Open", "OpenPoll", "Post", "Propose", "RestoreProposal",
-                "Reword", "Sound", "SuggestChange", "Summarize",
+                "AcceptChange", "Agree", "AnswerPoll", "AskGroup", "DeclineChange", "Edit", "Open", "OpenPoll", "Post", "Propose",
+                "RestoreProposal", "Reword", "SetStance", "Sound", "SuggestChange", "Summarize",
             ], counted.Order(StringComparer.Ordinal));
         Assert.Null(((ICommand)new Sound(1, 1, null)).Joins(Nothing.Stream, about));
     }

@@ -208,6 +208,32 @@ public sealed class SerialMeetingGuardTests : IAsyncLifetime
         Assert.Empty(ConversationList.For(new(new("staff"), new Standing("Staff", null, Duty.Staff, [])), list).Rows);
     }
 
+    [Fact]
+    public async Task Setting_a_bill_counts_the_thread_s_speakers_warns_of_a_majority_and_is_undone_with_a_wrong_bill()
+    {
+        var (council, staff) = (await Council("Davis", 3), new MemberId("staff"));
+        await Posted(council[0], Water);
+        await Posted(council[1], Topic);
+
+        await SetBill(bill, isWarned: false, counted: 2);
+        var stance = new ThreadCommand.SetStance(Stance.For);
+        Assert.Equal(new Outcome.Refused(ConversationRefusals.MajorityOfCouncil), await Send(council[2], Parks, stance));
+
+        await SetBill(null, isWarned: false, counted: 1);
+        Assert.IsType<Outcome.Recorded>(await Send(council[2], Parks, stance));
+        var warned = await Send(staff, Topic, new ThreadCommand.SetBill(bill, IsWarned: false));
+        Assert.Equal(new Outcome.Refused(RepairRefusals.MajorityHasSpoken), warned);
+        await SetBill(bill, isWarned: true, counted: 3);
+
+        async Task SetBill(BillId? to, bool isWarned, int counted)
+        {
+            Assert.IsType<Outcome.Recorded>(await Send(staff, Topic, new ThreadCommand.SetBill(to, isWarned)));
+            await hub.CaughtUp();
+            var list = await hub.Services.GetRequiredService<ConversationQueries>().Of(CityId.OfName("Davis"), CancellationToken.None);
+            Assert.Equal(counted, list.Rows.Count(row => row.Subject == bill.Value));
+        }
+    }
+
     private int councils;
 
     /// <summary>New members of a city's council, with a seat in both committees.</summary>

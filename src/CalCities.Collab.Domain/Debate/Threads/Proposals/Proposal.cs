@@ -66,6 +66,9 @@ public sealed record Proposal(
 
     public MotionWords Words => Wordings[^1].Words;
 
+    /// <summary>An answer to an earlier version doesn't count.</summary>
+    public bool IsAnsweredBy(MemberId member) => Soundings.GetValueOrDefault(member.Value)?.Version == Version;
+
     /// <summary>Those who gave this answer to the present version.</summary>
     public IEnumerable<Sounding> Answered(Support answer) =>
         Soundings.Values.Where(sounding => sounding.Version == Version && sounding.Answer == answer);

@@ -11,6 +11,9 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
 {
     public static readonly NoticeType Asked = new("proposal-or-poll", InboxKind.Threads, ThreadNotices.MayRead) { StandsAlone = true };
 
+    /// <summary>For the group's seats who have not taken part in the thread.</summary>
+    public static readonly NoticeType AskedOfSeats = Asked with { Name = "proposal-or-poll-for-seats" };
+
     public static readonly NoticeType Changed = new("proposal-changed", InboxKind.Replies, ThreadNotices.MayRead) { StandsAlone = true };
 
     public static readonly NoticeType Sent = new("proposal-sent", InboxKind.Threads, ThreadNotices.MayRead) { StandsAlone = true };
@@ -18,7 +21,7 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
     public static readonly NoticeType BriefWithdrawn =
         new("brief-withdrawn", InboxKind.Replies, ThreadNotices.MayRead) { StandsAlone = true };
 
-    public static int Version => 2;
+    public static int Version => 3;
 
     public static IEnumerable<NoticeAction> When(Recorded<ThreadEvent> recorded, ThreadView view) =>
         TakeBack(recorded.Event, view).Concat(Announce(recorded.Event, view));
@@ -52,8 +55,8 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
         var title = view.Head?.Title;
         return happened switch
         {
-            ThreadEvent.Proposed e => [Say(ThreadNotices.Involved(view), Asked, e.Proposal, MotionKey(e.Proposal),
-                $"{e.By.DisplayName} proposed a motion in “{title}”. Read it and suggest changes.")],
+            ThreadEvent.Proposed e => AlsoToSeats(view, Say(ThreadNotices.Involved(view), Asked, e.Proposal, MotionKey(e.Proposal),
+                $"{e.By.DisplayName} proposed a motion in “{title}”. Read it and suggest changes.")),
             ThreadEvent.Reworded e => [Reworded(e.Proposal)],
             ThreadEvent.ChangeSuggested e => [Say(Proposer(e.Proposal), Changed, e.Proposal, ChangeKey(e.Proposal, e.Suggestion),
                 $"{e.By.DisplayName} suggested a change to your motion in “{title}”. You can accept or decline it.")],
@@ -61,7 +64,7 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
             ThreadEvent.ChangeDeclined e => [Decided(e.Proposal, e.Suggestion, e.By, "declined")],
             ThreadEvent.ProposalWithdrawn e => [Say(Proposer(e.Proposal), Changed, e.Proposal, RemovalKey(e.Proposal),
                 $"{e.By.DisplayName} removed your proposed motion from “{title}”. You can still read it there.")],
-            ThreadEvent.PollOpened e => [PollOpened(view, e)],
+            ThreadEvent.PollOpened e => AlsoToSeats(view, PollOpened(view, e)),
             ThreadEvent.SentToAgenda e => [Say(Behind(e.Proposal), Sent, e.Proposal, AgendaKey(e.Proposal),
                 $"{e.By.DisplayName} sent a motion from “{title}” to the agenda.")],
             ThreadEvent.TakenOffAgenda { Requester: null } e => [Say(Behind(e.Proposal), Sent, e.Proposal, AgendaKey(e.Proposal),
@@ -99,6 +102,12 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
         }
     }
 
+    private static IEnumerable<NoticeAction> AlsoToSeats(ThreadView view, Tell tell)
+    {
+        var seats = Audiences.UnmutedSeatsOf(view.Head!.Group).Except(Audiences.WhoStopped(tell.Notice.Subject));
+        return [tell, new Tell(seats, tell.Notice with { Type = AskedOfSeats })];
+    }
+
     /// <summary>A correction is also told to those who answered the earlier poll.</summary>
     private static Tell PollOpened(ThreadView view, ThreadEvent.PollOpened e)
     {
@@ -110,7 +119,7 @@ public sealed class ProposalNotices : INoticeRules<ThreadEvent, ThreadView>
         }
 
         var notice = ThreadNotices.About(view, Asked, sentence);
-        return new(to, notice with { Address = $"/threads/{view.Id}#poll-{e.Poll}", Key = PollKey(e.Poll) });
+        return new(to, notice with { Address = GroupQuestion.Poll(e.Poll).AddressIn(view.Id), Key = PollKey(e.Poll) });
     }
 
     private static string MotionKey(int proposal) => $"motion/{proposal}";

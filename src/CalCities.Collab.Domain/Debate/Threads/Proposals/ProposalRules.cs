@@ -64,6 +64,8 @@ internal static class ProposalRules
             return Decision<ThreadEvent>.Accept();
         if (!proposal.MayBeRestoredBy(by.Member, ThreadRights.MayHide(by.Standing, book.About.Group)))
             return ProposalRefusals.WithdrawnByOther;
+        if (proposal.Words.Position is not null && proposal.Number <= book.ProposalsBeforeBill)
+            return RepairRefusals.MotionOfAnotherBill;
         return new ThreadEvent.ProposalRestored(c.Proposal, ThreadDecider.Line(book, by));
     }
 
@@ -73,6 +75,8 @@ internal static class ProposalRules
             return forbidden;
         if (Shown(book, c.Proposal) is not { } proposal)
             return ProposalRefusals.ProposalGone;
+        if (c.IsByEmail && AskingRules.Open(book, GroupQuestion.Motion(c.Proposal), given) is null)
+            return AskingRefusals.NotAskedNow;
         var (before, line) = (proposal.Soundings.GetValueOrDefault(by.Member.Value), ThreadDecider.Line(book, by));
         if (c.Answer is not { } answer)
             return before is null ? Decision<ThreadEvent>.Accept() : new ThreadEvent.Sounded(c.Proposal, before.Version, line, null);
@@ -86,7 +90,7 @@ internal static class ProposalRules
             return Decision<ThreadEvent>.Accept();
         if (ThreadDecider.AnswersFellow(given, [proposal.Proposer]) is { } held)
             return held;
-        return new ThreadEvent.Sounded(c.Proposal, c.Version, line, answer);
+        return new ThreadEvent.Sounded(c.Proposal, c.Version, line, answer) { IsByEmail = c.IsByEmail };
     }
 
     /// <summary>A proposal that everyone in the thread can read: not withdrawn, and not made from a post that is hidden now.</summary>

@@ -22,6 +22,8 @@ public sealed record StrawPoll(Poll Poll, MemberId Asker, Byline By, ImmutableSo
     /// <summary>Removed ones included.</summary>
     public const int MaxInThread = 30;
 
+    public bool IsAnsweredBy(MemberId member) => Answers.ContainsKey(member.Value);
+
     public ImmutableArray<int> PicksOf(MemberId member) => Answers.GetValueOrDefault(member.Value)?.Picks ?? [];
 
     internal static ImmutableArray<StrawPoll> Fold(ImmutableArray<StrawPoll> polls, Recorded<ThreadEvent> recorded)

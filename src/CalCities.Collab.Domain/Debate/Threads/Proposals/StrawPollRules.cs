@@ -37,6 +37,8 @@ internal static class StrawPollRules
         var right = poll.Kind == PollKind.Dates ? ThreadRights.PickDates : ThreadRights.Sound;
         if (right.Against(by.Standing.To(book.About.Group)) is { } forbidden)
             return forbidden;
+        if (c.IsByEmail && AskingRules.Open(book, GroupQuestion.Poll(c.Poll), given) is null)
+            return AskingRefusals.NotAskedNow;
         ImmutableArray<int> picks = c.Picks.IsDefault ? [] : [.. c.Picks.Distinct().Order()];
         if (picks.SequenceEqual(asked.PicksOf(by.Member)))
             return Decision<ThreadEvent>.Accept();
@@ -48,7 +50,7 @@ internal static class StrawPollRules
             return ProposalRefusals.SoundingsOff;
         if (ThreadDecider.AnswersFellow(given, [asked.Asker]) is { } held)
             return held;
-        return new ThreadEvent.PollAnswered(c.Poll, ThreadDecider.Line(book, by), picks);
+        return new ThreadEvent.PollAnswered(c.Poll, ThreadDecider.Line(book, by), picks) { IsByEmail = c.IsByEmail };
     }
 
     public static Decision<ThreadEvent> Set(ThreadBook book, ThreadCommand.SetPoll c, Actor.Person by)
@@ -87,9 +89,9 @@ internal static class StrawPollRules
     }
 
     /// <summary>Finding a date sounds nobody out on the matter.</summary>
-    private static bool IsTurnedOff(ThreadBook book, PollKind kind, Circumstances given) =>
+    public static bool IsTurnedOff(ThreadBook book, PollKind kind, Circumstances given) =>
         kind != PollKind.Dates && ProposalRules.GroupOf(book, given) is { SoundingsAreOff: true };
 
-    private static StrawPoll? Find(ThreadBook book, int number) =>
+    public static StrawPoll? Find(ThreadBook book, int number) =>
         book.Polls.ElementAtOrDefault(number - 1) is { IsRemoved: false } poll ? poll : null;
 }

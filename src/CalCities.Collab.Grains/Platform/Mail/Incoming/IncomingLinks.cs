@@ -12,8 +12,8 @@ internal static partial class IncomingLinks
     [GeneratedRegex(@"https://[\w.-]*safelinks\.protection\.(outlook\.com|office365\.us)/[^\s<>]*[^\s<>.,;)\]]", MailWords.Linear)]
     private static partial Regex SafeLink { get; }
 
-    [GeneratedRegex(@"[\w.-]*(\+|%2B)reply-[a-z2-7]{24}@[\w.-]*\w|https?://[^\s<>]*(inbox(/|%2F|_)stop|email(/|%2F|_)confirm)[^\s<>]*",
-        MailWords.Linear)]
+    [GeneratedRegex(@"[\w.-]*(\+|%2B)reply-[a-z2-7]{24}@[\w.-]*\w"
+        + @"|https?://[^\s<>]*(inbox(/|%2F|_)stop|email(/|%2F|_)(confirm|answer))[^\s<>]*", MailWords.Linear)]
     private static partial Regex Secret { get; }
 
     /// <summary>Outlook's plain text repeats each address and phone number as a link.</summary>

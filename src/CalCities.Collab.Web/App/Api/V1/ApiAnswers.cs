@@ -24,7 +24,7 @@ public sealed record ThreadAnswer(
     [property: Description("Ids of the pinned posts, first pinned first.")] IReadOnlyList<string> Pins,
     [property: Description("Each member's latest stance.")] IReadOnlyList<StanceAnswer> Stances);
 
-/// <summary>A member's latest stance, and the post that says it.</summary>
+/// <summary>A member's latest stance, and the post that says it; empty if it was set without one.</summary>
 public sealed record StanceAnswer(string Member, string By, string Stance, string Post);
 
 /// <summary>A post as you may see it; revisions are empty where its words may not be read, and the last one is the present text.</summary>
@@ -46,6 +46,12 @@ public sealed record PostAnswer(
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull), Description("When, by whom and why its text was withheld from everyone.")]
     public string? Withheld { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<EarlierAgreementAnswer>? EarlierAgreements { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull), Description("True if the last edit didn't confirm its stance.")]
+    public bool? IsStanceOfEarlierText { get; init; }
 }
 
 /// <summary>Words of another post: so many characters (UTF-16 units) from a start in one of its revisions.</summary>
@@ -57,8 +63,11 @@ public sealed record RemovalAnswer(string By, DateTimeOffset At, string? Reason)
 /// <summary>A text (Markdown) as it stood from a time on.</summary>
 public sealed record RevisionAnswer(DateTimeOffset At, string Body);
 
-/// <summary>Someone who agrees.</summary>
+/// <summary>Someone who agrees with the present text.</summary>
 public sealed record AgreementAnswer(string Member, string By);
+
+/// <summary>Someone who agreed with an earlier revision, counted from 0.</summary>
+public sealed record EarlierAgreementAnswer(string Member, string By, int Revision);
 
 /// <summary>A bill in a list.</summary>
 public sealed record BillRowAnswer(string Id, string Number, string Subject, string Authors, string Whereabouts, string Status, DateOnly? LastDate, string LastAction);

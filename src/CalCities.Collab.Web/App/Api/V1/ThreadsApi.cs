@@ -66,7 +66,8 @@ internal static class ThreadsApi
             (view, version) => view.Head is not { } head ? Versioned.NotFound : TypedResults.Ok(new ThreadAnswer(
             view.Id.Value, version, head.Title, head.Group.Value, head.GroupName, head.Bill?.Value, head.BillNumber, head.Readers.ToString(), view.Closing is not null,
             head.OpenedBy.Value, head.By.DisplayName, head.At, view.Posts.Count, [.. view.Pins.Select(pin => pin.Value)],
-            [.. view.Stances.Select(held => new StanceAnswer(held.Key, held.Value.By.DisplayName, held.Value.Stance.ToString(), held.Value.Post.Value))])));
+            [.. view.Stances.Select(held =>
+                new StanceAnswer(held.Key, held.Value.By.DisplayName, held.Value.Stance.ToString(), held.Value.Post?.Value ?? ""))])));
 
     private static async Task<IResult> Posts(
         HttpContext http, LiveTopics topics, string id, string? cursor, [Description(AtLeast)] long? atLeast,
@@ -92,6 +93,10 @@ internal static class ThreadsApi
     {
         Attachments = AttachmentAnswer.Of(thread, post),
         IsByEmail = post.IsByEmail ? true : null,
+        EarlierAgreements = post.EarlierAgreements.IsEmpty
+            ? null
+            : [.. post.EarlierAgreements.Select(one => new EarlierAgreementAnswer(one.Member.Value, one.By.DisplayName, one.Revision))],
+        IsStanceOfEarlierText = post.IsStanceOfEarlierText ? true : null,
         Withheld = post.Withheld?.InWords(),
         Passage = post.Passage is { } at ? new(at.Bill.Value, at.Version, at.Start, at.Length) : null,
     };

@@ -35,7 +35,7 @@ public sealed class ApiRightsTests : IAsyncLifetime
         new ThreadCommand.Edit(new("own"), "b", []),
         new ThreadCommand.Announce(new("own")),
         new ThreadCommand.Withdraw(new("own")),
-        .. Sample.OfEvery<ThreadCommand>(new PostId("p1"), "why", ImmutableArray<MemberId>.Empty, 1)
+        .. Sample.OfEvery<ThreadCommand>(new PostId("p1"), "why", ImmutableArray<MemberId>.Empty, 1, Eq, SomeBills.Number.Id, Stance.For)
             .Where(command => command is not (ThreadCommand.Open or ThreadCommand.Post or ThreadCommand.Announce))
             .OrderBy(command => command is ThreadCommand.Close or ThreadCommand.Reopen),
     ];
@@ -159,7 +159,8 @@ public sealed class ApiRightsTests : IAsyncLifetime
     /// <summary>Their samples need not fit the thread. A conflict then shows that the right was there.</summary>
     private static bool MayMisfit(ICommand command) =>
         command is IAboutProposal or IAboutPoll or ThreadCommand.Summarize or ThreadCommand.MarkAnswer or ThreadCommand.Propose
-            or ThreadCommand.OpenPoll or ThreadCommand.SetReaders;
+            or ThreadCommand.OpenPoll or ThreadCommand.SetReaders or ThreadCommand.AskGroup or ThreadCommand.RemindGroup
+            or ThreadCommand.CloseAsDuplicate or ThreadCommand.Remove;
 
     /// <summary>What stands against someone whatever they ask; null for who has standing.</summary>
     private static string? Closed(ActorKinds kinds) => kinds switch
@@ -185,7 +186,8 @@ public sealed class ApiRightsTests : IAsyncLifetime
         if (Row("threads.open", "open").Against(kinds) is { } noSeat)
             return $"403 {noSeat.Code}";
         var own = command is ThreadCommand.Edit { Id.Value: "own" } or ThreadCommand.Withdraw { Id.Value: "own" };
-        var row = rows.First(row => row.State == "open, with a stance" == command is ThreadCommand.Post { Stance: not Stance.None });
+        var hasStance = command is ThreadCommand.Post { Stance: not Stance.None } or ThreadCommand.SetStance;
+        var row = rows.First(row => row.State == "open, with a stance" == hasStance);
         return row.Against(own ? kinds | ActorKinds.Oneself : kinds) is { } refusal ? $"403 {refusal.Code}" : "done";
     }
 

@@ -1,0 +1,48 @@
+using CalCities.Collab.Inbox;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Notices;
+using static CalCities.Collab.Notices.NoticeAction;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>Who is asked to answer. Like an announcement, it reaches those who turned the group's emails off.</summary>
+public sealed class AskingNotices : INoticeRules<ThreadEvent, ThreadView>
+{
+    public static readonly NoticeType Requested = new("answer-requested", InboxKind.Mentions, ThreadNotices.MayRead) { StandsAlone = true };
+
+    public static int Version => 1;
+
+    /// <summary>The question that a notice asks its reader to answer: on a chair's request, or again after its wording changed.</summary>
+    public static GroupQuestion? QuestionOf(Notice notice) => notice.Key.Split('/') switch
+    {
+        [_, var question] when notice.Type == Requested => GroupQuestion.Parse(question),
+        ["motion", var number] when notice.Type == ProposalNotices.Changed => GroupQuestion.Parse($"motion-{number}"),
+        _ => null,
+    };
+
+    public static IEnumerable<NoticeAction> When(Recorded<ThreadEvent> recorded, ThreadView view)
+    {
+        if (recorded.Event is not IAboutRequest { Question: var question })
+            yield break;
+        var (subject, key, reminderKey) = (ThreadNotices.SubjectOf(view), $"asked/{question}", $"reminded/{question}");
+        yield return new Retract(subject, reminderKey);
+        if (view.Requests.FirstOrDefault(one => one.Question == question) is not { } request)
+        {
+            yield return new Withdraw(subject, key) { IncludesEarlier = true };
+            yield break;
+        }
+
+        var due = California.Date(request.Due);
+        var sentence = $"{request.By.DisplayName} asks you to answer a {question.Noun()} in “{view.Head!.Title}” by {due}.";
+        var notice = ThreadNotices.About(view, Requested, sentence) with
+        {
+            Address = question.AddressIn(view.Id),
+            Key = key,
+            Due = California.EndOf(request.Due),
+        };
+        if (recorded.Event is ThreadEvent.GroupAsked asked)
+            yield return new Tell(Audience.Of(asked.Members), notice) { Claim = $"{due}/{request.Since}", IsUpdate = true };
+        else if (recorded.Event is ThreadEvent.GroupReminded reminded)
+            yield return new Tell(Audience.Of(reminded.Members), notice with { Key = reminderKey, Sentence = $"Reminder: {sentence}" });
+    }
+}

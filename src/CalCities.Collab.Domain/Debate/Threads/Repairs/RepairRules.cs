@@ -1,0 +1,111 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Bills;
+using CalCities.Collab.Groups;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Threads;
+
+/// <summary>Someone who has taken part in a thread, and their council or commission.</summary>
+[GenerateSerializer, Immutable, Alias("threads.council-speaker")]
+public sealed record CouncilSpeaker(MemberId Member, LocalBody Body);
+
+/// <summary>What the door found before a thread's bill is set: its speakers, and whether they complete a majority on that bill.</summary>
+[GenerateSerializer, Immutable, Alias("threads.speakers-fact")]
+public sealed record SpeakersFact(ImmutableArray<CouncilSpeaker> Speakers, bool HasMajority) : Fact;
+
+/// <summary>The rules for a thread that was started in the wrong place, or twice.</summary>
+internal static class RepairRules
+{
+    public static Decision<ThreadEvent> SetBill(ThreadBook book, ThreadCommand.SetBill c, Actor.Person by, Circumstances given)
+    {
+        if (HeadRules.Forbidden(book, by) is { } forbidden)
+            return forbidden;
+        if (c.Bill == book.About.Bill)
+            return Decision<ThreadEvent>.Accept();
+        var bill = c.Bill is { } id ? given.Fact<BillFact>(id.Stream) : null;
+        if (c.Bill is not null && bill is null)
+            return ThreadRefusals.NoSuchBill;
+        if (!book.Submissions.IsEmpty)
+            return RepairRefusals.HasMotionOnAgenda;
+        if (HasPositionMotion(book))
+            return RepairRefusals.HasPositionMotion;
+        var (speakers, hasMajority) = given.Fact<SpeakersFact>(given.To) ?? new([], HasMajority: false);
+        if (hasMajority && !c.IsWarned)
+            return RepairRefusals.MajorityHasSpoken;
+        return new ThreadEvent.BillSet(ThreadDecider.Line(book, by), book.About.Bill, c.Bill, bill?.Number, speakers, hasMajority);
+    }
+
+    public static Decision<ThreadEvent> Move(ThreadBook book, ThreadCommand.Move c, Actor.Person by, Circumstances given)
+    {
+        if (HeadRules.Forbidden(book, by) is { } forbidden)
+            return forbidden;
+        if (c.Group == book.About.Group)
+            return Decision<ThreadEvent>.Accept();
+        if (given.Fact<GroupFact>(c.Group.Stream) is not { HasEnded: false } group)
+            return ThreadRefusals.NoSuchGroup;
+        if (!ThreadRights.MayWrite(by.Standing, c.Group))
+            return RepairRefusals.NoSeatThere;
+        if (WouldWiden(book, by.Member))
+            return RepairRefusals.WouldWidenReaders;
+        if (!book.Submissions.IsEmpty)
+            return RepairRefusals.HasMotionOnAgenda;
+        if (HasPositionMotion(book) && group.Power is not (GroupPower.Recommends or GroupPower.Decides))
+            return RepairRefusals.HasPositionMotion;
+        var line = ThreadDecider.Line(book, by);
+        var stopped = book.Requests.Select(request => new ThreadEvent.AskingStopped(request.Question, line));
+        return Decision<ThreadEvent>.Accept([.. stopped, new ThreadEvent.Moved(line, book.About.Group, c.Group, group.Name)]);
+    }
+
+    public static Decision<ThreadEvent> CloseAsDuplicate(
+        DiscussionThread state, ThreadCommand.CloseAsDuplicate c, Actor.Person by, Circumstances given)
+    {
+        var book = ThreadDecider.BookOf(state);
+        if (HeadRules.Forbidden(book, by) is { } forbidden)
+            return forbidden;
+        var original = c.Of.Stream == given.To ? null : given.Fact<ThreadFact>(c.Of.Stream);
+        if (original is not { IsDuplicate: false, IsRemoved: false } || !original.MayBeReadBy(by.Standing))
+            return RepairRefusals.NoOriginal;
+        return AfterClosing(state, new ThreadEvent.DuplicateMarked(ThreadDecider.Line(book, by), c.Of));
+    }
+
+    public static Decision<ThreadEvent> Remove(DiscussionThread state, Actor.Person by)
+    {
+        var book = ThreadDecider.BookOf(state);
+        if (HeadRules.Forbidden(book, by) is { } forbidden)
+            return forbidden;
+        if (book.About.IsRemoved)
+            return Decision<ThreadEvent>.Accept();
+        if (book.Posts.Values.Any(post => post.State != PostState.Withdrawn) || book.Proposals.Any(motion => motion.WithdrawnBy is null)
+            || book.Polls.Any(poll => !poll.IsRemoved))
+            return RepairRefusals.NotEmpty;
+        return AfterClosing(state, new ThreadEvent.Removed(ThreadDecider.Line(book, by)));
+    }
+
+    /// <summary>A starter undoes her own repair, but never a chair's closing.</summary>
+    public static Decision<ThreadEvent> Reopen(ThreadBook book, Actor.Person by)
+    {
+        var right = book.About.IsDuplicate || book.About.IsRemoved ? ThreadRights.UndoClosing : ThreadRights.Chair;
+        if (right.Against(ThreadRights.To(by.Member, by.Standing, book.About.Group, book.ClosedBy!.Value)) is { } forbidden)
+            return forbidden;
+        var reopened = new ThreadEvent.Reopened(ThreadDecider.Line(book, by));
+        return book.About.IsRemoved ? Decision<ThreadEvent>.Accept([reopened, new ThreadEvent.Restored(reopened.By)]) : reopened;
+    }
+
+    /// <summary>Even where all members read, the new group's chairs and clerk would get what was taken down.</summary>
+    private static bool WouldWiden(ThreadBook book, MemberId mover)
+    {
+        if (book.Writers.All(writer => writer == mover.Value))
+            return false;
+        return book.About.Readers != Readers.AllMembers || book.Proposals.Any(motion => motion.WithdrawnBy is not null)
+            || book.Posts.Values.Any(post => post.State != PostState.Standing || post.Attachments.Length < post.AllAttachments.Length);
+    }
+
+    private static bool HasPositionMotion(ThreadBook book) =>
+        book.Proposals.Any(motion => motion is { WithdrawnBy: null, Words.Position: not null });
+
+    private static Decision<ThreadEvent> AfterClosing(DiscussionThread state, ThreadEvent happened) =>
+        state is DiscussionThread.Open
+            ? Decision<ThreadEvent>.Accept([new ThreadEvent.Closed(((ISigned)happened).By), happened])
+            : happened;
+}

@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using CalCities.Collab.Kernel;
+using CalCities.Collab.Members;
+
+namespace CalCities.Collab.Threads;
+
+// Where each member stands, from their posts and from the stances that they set without one.
+public sealed partial record ThreadView
+{
+    /// <summary>
+    /// Each member's latest stance, by member id. A post without one changes nothing and a withdrawn one no longer counts.
+    /// A question counts only for a member who has stated no stance.
+    /// </summary>
+    public ImmutableSortedDictionary<string, MemberStance> Stances { get; private init; } =
+        ImmutableSortedDictionary.Create<string, MemberStance>(StringComparer.Ordinal);
+
+    /// <summary>The stances that each member has stated and not taken back, oldest first.</summary>
+    private ImmutableDictionary<MemberId, ImmutableList<MemberStance>> Statements { get; init; } = [];
+
+    /// <summary>How many members hold a stance now.</summary>
+    public int Count(Stance stance) => Stances.Values.Count(held => held.Stance == stance);
+
+    private ThreadView WithStance(MemberId member, MemberStance stated) =>
+        stated.Stance == Stance.None ? this : WithStatements(member, Statements.GetValueOrDefault(member, []).Add(stated));
+
+    private ThreadView WithoutStanceOf(PostView post) => post.Stance == Stance.None
+        ? this
+        : WithStatements(post.Author, Statements.GetValueOrDefault(post.Author, []).RemoveAll(stated => stated.Post == post.Id));
+
+    /// <summary>A corrected stance is its author's latest, and no change of sides.</summary>
+    private ThreadView WithStanceAfter(ThreadEvent.Edited e)
+    {
+        var post = Find(e.Post)!;
+        if (e.Stance is not { } stance || stance == post.Stance)
+            return this;
+        return WithoutStanceOf(post).WithStance(post.Author, new(stance, post.By, post.Id));
+    }
+
+    private ThreadView WithStatements(MemberId member, ImmutableList<MemberStance> stated)
+    {
+        var latest = stated.FindLast(IsSide) ?? stated.LastOrDefault();
+        var held = latest is null ? null : latest with { First = (stated.Find(IsSide) ?? latest).Stance };
+        return this with
+        {
+            Statements = Statements.SetItem(member, stated),
+            Stances = held is null ? Stances.Remove(member.Value) : Stances.SetItem(member.Value, held),
+        };
+
+        static bool IsSide(MemberStance one) => one.Stance != Stance.Question;
+    }
+}
+
+/// <summary>A member's stance, and the post that says it, if one does.</summary>
+public sealed record MemberStance(Stance Stance, Byline By, PostId? Post)
+{
+    /// <summary>The stance that they began with.</summary>
+    public Stance First { get; init; }
+}
